@@ -8,7 +8,14 @@ import { isMessage } from "./requests/write.ts";
 import { CutFrame } from "./text/cut-frame.ts";
 import { jsonArray } from "./text/json.ts";
 import { cutLargeValues } from "./text/large-literals.ts";
-import { encloseLong, type Piece, type Text } from "./text/long-text.ts";
+import {
+  encloseLong,
+  grouped,
+  hasBytes,
+  JoinedPieces,
+  type Piece,
+  type Text,
+} from "./text/long-text.ts";
 import { namesWithin, nestsWithin } from "./text/text.ts";
 
 export interface RawMessage {
@@ -40,15 +47,33 @@ export function decodeFrame(frame: string | CutFrame): DecodedFrame {
     // The parser's message quotes the payload, which must not be echoed.
     return { messages: [], fault: "not JSON" };
   }
+  return Array.isArray(parsed) ? decodeMessages(parsed) : decodeMessage(parsed);
+}
+
+function decodeMessage(message: unknown): DecodedFrame {
+  const fault = faultOf(message);
+  return { messages: fault === null ? [rawMessage(message)] : [], fault };
+}
+
+function decodeMessages(parsed: readonly unknown[]): DecodedFrame {
   const messages: RawMessage[] = [];
-  for (const message of Array.isArray(parsed) ? (parsed as unknown[]) : [parsed]) {
-    if (!isMessage(message)) return { messages, fault: "a message is an object" };
-    const id = message["id"];
-    if (!isWireInteger(id) || id < 1)
-      return { messages, fault: "a message has a positive integer as its id" };
-    messages.push({ id, members: message });
+  for (const message of parsed) {
+    const fault = faultOf(message);
+    if (fault !== null) return { messages, fault };
+    messages.push(rawMessage(message));
   }
   return { messages, fault: null };
+}
+
+function faultOf(message: unknown): string | null {
+  if (!isMessage(message)) return "a message is an object";
+  const id = message["id"];
+  return isWireInteger(id) && id >= 1 ? null : "a message has a positive integer as its id";
+}
+
+function rawMessage(message: unknown): RawMessage {
+  const members = message as RawMessage["members"];
+  return { id: members["id"] as number, members };
 }
 
 /**
@@ -68,8 +93,9 @@ export function chunk(text: Piece): Chunk {
 
 export function chunksOf(text: Text, messages = 1): readonly Chunk[] {
   if (typeof text === "string") return [{ text, messages, piece: null }];
-  if (messages === 1 && text.pieces.length === 1) return [chunk(text.pieces[0]!)];
-  const { pieces } = messages === 1 ? text : encloseLong("[", text, "]");
+  const all = (messages === 1 ? text : encloseLong("[", text, "]")).pieces;
+  const pieces = messages === 1 && all.some(hasBytes) ? grouped(all) : all;
+  if (messages === 1 && pieces.length === 1) return [chunk(pieces[0]!)];
   return pieces.map((text, at, { length }) => ({
     text,
     messages: 1,
@@ -84,22 +110,37 @@ export function unitsOfChunks(chunks: readonly Chunk[]): number {
 }
 
 /** Joins whole messages into frames of at most `unitsMax` UTF-16 units. A chunk is never split. */
-export function encodeFrames(chunks: readonly Chunk[], unitsMax: number): string[] {
+export function framesOf(chunks: readonly Chunk[], unitsMax: number): Piece[] {
   const first = chunks[0];
   if (chunks.length === 1 && first !== undefined)
-    return [first.messages === 1 ? String(first.text) : `[${String(first.text)}]`];
-  const frames: string[] = [];
+    return [first.messages === 1 ? first.text : arrayOf([first.text])];
+  const frames: Piece[] = [];
   let texts: Piece[] = [];
   let units = 0;
   for (const { text } of chunks) {
     if (texts.length > 0 && units + text.length > unitsMax) {
-      frames.push(jsonArray(texts));
+      frames.push(arrayOf(texts));
       texts = [];
       units = 0;
     }
     texts.push(text);
     units += text.length + 1;
   }
-  if (texts.length > 0) frames.push(jsonArray(texts));
+  if (texts.length > 0) frames.push(arrayOf(texts));
   return frames;
+}
+
+export function encodeFrames(chunks: readonly Chunk[], unitsMax: number): string[] {
+  return framesOf(chunks, unitsMax).map(String);
+}
+
+function arrayOf(items: readonly Piece[]): Piece {
+  if (!items.some(hasBytes)) return jsonArray(items);
+  const array = new JoinedPieces();
+  for (const item of items) {
+    array.add(array.length === 0 ? "[" : ",");
+    array.add(item);
+  }
+  array.add("]");
+  return array;
 }

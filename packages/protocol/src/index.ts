@@ -18,6 +18,7 @@ export * from "./requests/read.ts";
 export * from "./requests/reconfig.ts";
 export * from "./requests/request.ts";
 export * from "./requests/write.ts";
+export { ByteWriter } from "./text/byte-writer.ts";
 export * from "./text/cut-frame.ts";
 export * from "./text/json.ts";
 export { cutLargeValues } from "./text/large-literals.ts";

@@ -4,7 +4,7 @@
  */
 import { Buffer, isAscii } from "node:buffer";
 import { crc32 } from "node:zlib";
-import { type KeptText as Kept, keepLongTexts } from "@copse/protocol";
+import { ByteWriter, type KeptText as Kept, keepLongTexts, type Piece } from "@copse/protocol";
 
 /** Bytes of the longest character: with as many left over, nothing was cut off. */
 const longestBytes = 4;
@@ -52,6 +52,44 @@ export class KeptText implements Kept {
   toString(): string {
     return this.bytes.toString("latin1");
   }
+
+  writeTo(writer: ByteWriter): void {
+    writer.bytes(this.bytes);
+  }
+}
+
+/** UTF-16 units from which a native call is quicker than a loop. */
+const nativeUnits = 48;
+const unitBytesMax = 3;
+export const longBytes = 4_096;
+
+export class BufferWriter extends ByteWriter {
+  override text(text: string): this {
+    if (text.length < nativeUnits) return super.text(text);
+    const from = this.reserve(text.length * unitBytesMax);
+    this.length = from + (this.memory as Buffer).write(text, from);
+    return this;
+  }
+
+  override end(): Piece {
+    const bytes = this.release() as Buffer;
+    return bytes.length >= longBytes && isAscii(bytes) ? keptCopy(bytes) : bytes.toString();
+  }
+
+  endAsBuffer(): Buffer {
+    return Buffer.from(this.release());
+  }
+
+  protected override allocate(bytes: number): Uint8Array {
+    return Buffer.allocUnsafeSlow(bytes);
+  }
+}
+
+/** A part of Node's pool would keep all of it in memory. */
+export function keptCopy(bytes: Uint8Array): KeptText {
+  const copy = Buffer.allocUnsafeSlow(bytes.length);
+  copy.set(bytes);
+  return new KeptText(copy);
 }
 
 const spaces = 0x20202020;
@@ -60,7 +98,7 @@ const highest = 0x80808080;
 const [quote, backslash] = [0x22, 0x5c];
 
 export function keepTexts(): void {
-  keepLongTexts({ text: keptOf, literal: literalOf });
+  keepLongTexts({ text: keptOf, literal: literalOf, writer: () => new BufferWriter() });
 }
 
 function keptOf(text: string): KeptText | string {

@@ -100,11 +100,11 @@ export class JuteWriter {
     }
   }
 
-  buffer(value: Buffer | null): void {
+  buffer(value: Uint8Array | null): void {
     this.int(value?.length ?? -1);
     if (value === null) return;
     const at = this.#room(value.length);
-    value.copy(this.#bytes, at);
+    this.#bytes.set(value, at);
   }
 
   text(value: string, length: number = Buffer.byteLength(value)): void {

@@ -1,6 +1,6 @@
 /** Parts that many requests and replies share. */
 import { isAscii, isUtf8 } from "node:buffer";
-import { type Stat, textOf, type Value, valueOfBytes } from "@copse/protocol";
+import { literalIn, type Stat, textOf, type Value, valueOfBytes } from "@copse/protocol";
 import type { JuteReader, JuteWriter } from "./jute.ts";
 import type { Result } from "./messages.ts";
 import { isPossible } from "./paths.ts";
@@ -46,6 +46,9 @@ export function readData(input: JuteReader): {
 export function writeData({ value = null, data }: Result, output: JuteWriter): void {
   if (data !== undefined) return output.text(data);
   if (value === null) return output.buffer(null);
+  const literal = literalIn(value);
+  if (typeof literal !== "string" && literal.length === value.bytes + 2)
+    return output.buffer(literal.bytes.subarray(1, -1));
   const { json, isBase64, bytes } = value;
   if (isBase64) output.buffer(Buffer.from(json.slice(1, -1), "base64"));
   else if (json.includes("\\")) output.text(textOf(value)!);

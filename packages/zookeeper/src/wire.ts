@@ -10,6 +10,7 @@ import {
   encodeResult,
   type Fields,
   LongText,
+  literalIn,
   MultiReply,
   type PageWriter,
   type ReadWriter,
@@ -147,7 +148,10 @@ export const zookeeperWire: Wire = {
     stat: (stat) => stat,
     result: (_op, result) => new DataFields(result as Result),
     get: (value, stat) =>
-      new DataFields({ value, stat: stat as Stat }, resultBytes + (value?.json.length ?? 0)),
+      new DataFields(
+        { value, stat: stat as Stat },
+        resultBytes + (value === null ? 0 : literalIn(value).length),
+      ),
     exists: (stat) => new DataFields({ stat: stat as Stat | null }),
     children: () => new Names(),
     read: () => new Read(),
@@ -161,7 +165,7 @@ export const zookeeperWire: Wire = {
     results: (reply) => ({ write: () => written(reply) }),
     reply: (id, answer) => {
       const { zxid, result, length } = answer as DataFields;
-      return new LongText([new MessageText({ id, zxid, result }, length)], length);
+      return new MessageText({ id, zxid, result }, length);
     },
   },
   events: {

@@ -9,6 +9,7 @@ import {
   ItemList,
   joinTexts,
   LongText,
+  type Piece,
   type Text,
 } from "../text/long-text.ts";
 import { readData, type Value } from "../text/value.ts";
@@ -23,7 +24,13 @@ import {
 } from "./reply.ts";
 import type { Op, Results } from "./result.ts";
 import { encodeStat, type Stat } from "./stat.ts";
-import { encodeResult, type MultiReply, type WriteReply } from "./write-reply.ts";
+import {
+  encodeResult,
+  type MultiReply,
+  StatMessage,
+  StatReply,
+  type WriteReply,
+} from "./write-reply.ts";
 
 /** Shared by all readers of the znode. */
 export type WrittenStat = string | Stat;
@@ -34,7 +41,7 @@ export type StatText = string;
 export type Fields = Text;
 
 /** A reply without its id, which may wait in the connection's queue. */
-export type Body = Text;
+export type Body = Text | StatReply;
 
 export interface ReplyWriter {
   stat(stat: Stat): WrittenStat;
@@ -59,7 +66,7 @@ export interface ReplyWriter {
   written(reply: WriteReply): Body;
   /** `written`, in several turns. */
   results(reply: MultiReply): ResultsWriter;
-  reply(id: number, body: Body): Text;
+  reply(id: number, body: Body): Text | Piece;
 }
 
 export interface TurnLeft {
@@ -211,8 +218,11 @@ export const jsonReplies: ReplyWriter = {
       ? encodeBody(zxid, fields)
       : encloseLong(encodeBody(zxid, ""), fields, ""),
   refused: encodeRefused,
-  written: ({ text }) => text,
+  written: (reply) => (reply instanceof StatReply ? reply : reply.text),
   results: (reply) => new JsonResults(reply),
-  reply: (id, body) =>
-    typeof body === "string" ? encodeReply(id, body) : encloseLong(`{"id":${id}`, body, "}"),
+  reply: (id, body) => {
+    if (typeof body === "string") return encodeReply(id, body);
+    if (body instanceof StatReply) return new StatMessage(id, body);
+    return encloseLong(`{"id":${id}`, body, "}");
+  },
 };

@@ -1,4 +1,5 @@
 /** Never changes, so it can be shared. */
+import { type ByteWriter, phrase } from "../text/byte-writer.ts";
 import { integerUnits, literal, literalUnits } from "../text/literal.ts";
 
 export interface Stat {
@@ -42,6 +43,40 @@ export function encodeStat(stat: Stat): string {
   text += `,"aversion":${aversion},"ephemeralOwner":${owner === null ? "null" : literal(owner)},"dataLength":${dataLength},"numChildren":${numChildren}`;
   if (ttl !== undefined) text += `,"ttl":${ttl}`;
   return container === undefined ? `${text}}` : `${text},"container":${container}}`;
+}
+
+const names = {
+  czxid: phrase('{"czxid":'),
+  mzxid: phrase(',"mzxid":'),
+  pzxid: phrase(',"pzxid":'),
+  ctime: phrase(',"ctime":'),
+  mtime: phrase(',"mtime":'),
+  version: phrase(',"version":'),
+  cversion: phrase(',"cversion":'),
+  aversion: phrase(',"aversion":'),
+  ephemeralOwner: phrase(',"ephemeralOwner":'),
+  dataLength: phrase(',"dataLength":'),
+  numChildren: phrase(',"numChildren":'),
+};
+const [noOwner, end] = [phrase("null"), phrase("}")];
+
+export function writeStat(stat: Stat, writer: ByteWriter): void {
+  writer.phrase(names.czxid).integer(stat.czxid);
+  writer.phrase(names.mzxid).integer(stat.mzxid);
+  writer.phrase(names.pzxid).integer(stat.pzxid);
+  writer.phrase(names.ctime).integer(stat.ctime);
+  writer.phrase(names.mtime).integer(stat.mtime);
+  writer.phrase(names.version).integer(stat.version);
+  writer.phrase(names.cversion).integer(stat.cversion);
+  writer.phrase(names.aversion).integer(stat.aversion);
+  writer.phrase(names.ephemeralOwner);
+  if (stat.ephemeralOwner === null) writer.phrase(noOwner);
+  else writer.text(literal(stat.ephemeralOwner));
+  writer.phrase(names.dataLength).integer(stat.dataLength);
+  writer.phrase(names.numChildren).integer(stat.numChildren);
+  if (stat.ttl !== undefined) writer.text(`,"ttl":${stat.ttl}`);
+  if (stat.container !== undefined) writer.text(`,"container":${stat.container}`);
+  writer.phrase(end);
 }
 
 export function statUnits(stat: Stat): number {

@@ -2,12 +2,13 @@
  * Every member keeps the replies of writes, but only the client's member sends one. So most are
  * kept as the stat, which the history has anyway, and encoded on demand.
  */
-import { integerUnits, literal, literalUnits } from "../text/literal.ts";
+import { type ByteWriter, type Piece, phrase } from "../text/byte-writer.ts";
+import { integerUnits, isPlain, literal, literalUnits } from "../text/literal.ts";
 import { flat } from "../text/text.ts";
 import type { Refusal } from "./error-code.ts";
-import { encodeBody, encodeFields, encodeObject, encodeRefused } from "./reply.ts";
+import { encodeBody, encodeFields, encodeObject, encodeRefused, encodeReply } from "./reply.ts";
 import type { Results } from "./result.ts";
-import { encodeStat, type Stat, statUnits } from "./stat.ts";
+import { encodeStat, type Stat, statUnits, writeStat } from "./stat.ts";
 
 export interface WriteReply {
   readonly text: string;
@@ -43,9 +44,8 @@ export class StatReply implements WriteReply {
     return `${path},"stat":${encodeStat(this.stat)}`;
   }
 
-  /** In one piece, because the garbage collector copies all pieces of waiting replies. */
   get text(): string {
-    return flat(encodeBody(this.zxid, this.fields));
+    return encodeBody(this.zxid, this.fields);
   }
 
   get units(): number {
@@ -56,6 +56,42 @@ export class StatReply implements WriteReply {
   get fieldsUnits(): number {
     const path = this.path === null ? 0 : ',"path":'.length + literalUnits(this.path);
     return path + ',"stat":'.length + statUnits(this.stat);
+  }
+}
+
+const names = {
+  id: phrase('{"id":'),
+  zxid: phrase(',"zxid":'),
+  path: phrase(',"path":'),
+  stat: phrase(',"stat":'),
+};
+const [quote, end] = [phrase('"'), phrase("}")];
+
+export class StatMessage implements Piece {
+  readonly id: number;
+  readonly reply: StatReply;
+  readonly length: number;
+
+  constructor(id: number, reply: StatReply) {
+    this.id = id;
+    this.reply = reply;
+    this.length = names.id.length + integerUnits(id) + reply.units + end.length;
+  }
+
+  toString(): string {
+    return encodeReply(this.id, this.reply.text);
+  }
+
+  writeTo(writer: ByteWriter): void {
+    const { zxid, path, stat } = this.reply;
+    writer.phrase(names.id).integer(this.id).phrase(names.zxid).integer(zxid);
+    if (path !== null) {
+      writer.phrase(names.path);
+      if (isPlain(path)) writer.phrase(quote).text(path).phrase(quote);
+      else writer.text(literal(path));
+    }
+    writeStat(stat, writer.phrase(names.stat));
+    writer.phrase(end);
   }
 }
 

@@ -2,13 +2,31 @@
  * Text that stays in pieces until it is sent: flattening 12 MB takes a whole turn of the loop, and
  * encoding it another.
  */
+import type { ByteWriter, Piece } from "./byte-writer.ts";
 import { utf8Length } from "./utf8.ts";
 
-/** Text, or an object that writes it when it is sent. */
-export interface Piece {
-  /** UTF-16 units, estimated for unwritten text. */
-  readonly length: number;
-  toString(): string;
+export type { Piece };
+
+export function hasBytes(piece: Piece): boolean {
+  return typeof piece !== "string" && piece.writeTo !== undefined;
+}
+
+export class JoinedPieces implements Piece {
+  readonly #pieces: Piece[] = [];
+  length = 0;
+
+  add(piece: Piece): void {
+    this.#pieces.push(piece);
+    this.length += piece.length;
+  }
+
+  toString(): string {
+    return this.#pieces.join("");
+  }
+
+  writeTo(writer: ByteWriter): void {
+    for (const piece of this.#pieces) writer.piece(piece);
+  }
 }
 
 export class LongText {
@@ -48,6 +66,25 @@ export function joinTexts(before: string, texts: readonly Text[], after: string)
 
 /** A longer item has its own piece. */
 const pieceUnits = 262_144;
+
+/** Saves a system call for each piece. */
+export function grouped(pieces: readonly Piece[]): readonly Piece[] {
+  const groups: Piece[] = [];
+  let group: JoinedPieces | null = null;
+  for (const piece of pieces) {
+    if (piece.length >= pieceUnits) {
+      groups.push(piece);
+      group = null;
+      continue;
+    }
+    if (group === null || group.length + piece.length > pieceUnits) {
+      group = new JoinedPieces();
+      groups.push(group);
+    }
+    group.add(piece);
+  }
+  return groups;
+}
 
 /**
  * Items that are joined at once, and their UTF-16 units: joining all of them at the end would take

@@ -4,6 +4,7 @@
  */
 import { isRefusal, type Refusal, refuse } from "../replies/error-code.ts";
 import { base64Encode, bytesIn, isBase64 } from "./base64.ts";
+import { ByteWriter } from "./byte-writer.ts";
 import { isBetterAsBase64, literalOf, unitsIn } from "./escaped-text.ts";
 import { escapesIn, isPlain } from "./literal.ts";
 import { enclose, LongText, type Piece, type Text } from "./long-text.ts";
@@ -23,6 +24,7 @@ const longUnits = 4_096;
 
 /** ASCII outside of the strings of the host. */
 export interface KeptText extends Piece {
+  readonly bytes: Uint8Array;
   /** True if a character is below U+0020. */
   readonly hasControls: boolean;
 }
@@ -32,9 +34,14 @@ export interface TextKeeper {
   text(text: string): KeptText | string;
   /** Returns null if the text has escapes or is not ASCII. */
   literal(bytes: Uint8Array): KeptText | null;
+  writer(): ByteWriter;
 }
 
-let keeper: TextKeeper = { text: (text) => text, literal: () => null };
+let keeper: TextKeeper = {
+  text: (text) => text,
+  literal: () => null,
+  writer: () => new ByteWriter(),
+};
 
 /**
  * Sets how the host keeps long texts. The garbage collector copies strings, which for 10 kB takes
@@ -42,6 +49,10 @@ let keeper: TextKeeper = { text: (text) => text, literal: () => null };
  */
 export function keepLongTexts(by: TextKeeper): void {
   keeper = by;
+}
+
+export function hostWriter(): ByteWriter {
+  return keeper.writer();
 }
 
 export function keptText(text: string): KeptText | string {
@@ -60,10 +71,10 @@ abstract class KnownValue implements Value {
 }
 
 class LongValue extends KnownValue {
-  readonly literal: Piece;
+  readonly literal: KeptText;
   readonly isBase64: boolean;
 
-  constructor(literal: Piece, bytes: number, isBase64: boolean) {
+  constructor(literal: KeptText, bytes: number, isBase64: boolean) {
     super(bytes);
     this.literal = literal;
     this.isBase64 = isBase64;
@@ -127,8 +138,7 @@ export function keptBytes(kept: KeptValue): number {
  */
 const countedUnits = 65_536;
 
-/** The literal need not be a string. */
-export function literalIn(value: Value): Piece {
+export function literalIn(value: Value): KeptText | string {
   return value instanceof LongValue ? value.literal : value.json;
 }
 
@@ -243,7 +253,7 @@ const uncopiedUnits = 65_536;
 export function readData(value: Value | null): Text {
   if (value === null || value instanceof EscapedTextValue) return shownData(value);
   const literal = literalIn(value);
-  if (literal.length < uncopiedUnits) return shownData(value);
+  if (typeof literal === "string" && literal.length < uncopiedUnits) return shownData(value);
   const name = value.isBase64 ? ',"data64":' : ',"data":';
   const bytes = typeof literal === "string" ? utf8Length(literal) : literal.length;
   return new LongText([name, literal, ""], name.length + bytes);

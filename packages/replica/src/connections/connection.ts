@@ -13,6 +13,8 @@ import {
   chunksOf,
   type EventWriter,
   jsonWire,
+  LongText,
+  type Piece,
   type ReplyWriter,
   type Text,
   type Wire,
@@ -271,9 +273,9 @@ export class Connection {
     if (message !== null) this.send(message);
   }
 
-  sendMessage(message: Text): void {
-    if (typeof message === "string") this.send(chunk(message));
-    else for (const piece of chunksOf(message)) this.send(piece);
+  sendMessage(message: Text | Piece): void {
+    if (message instanceof LongText) for (const piece of chunksOf(message)) this.send(piece);
+    else this.send(chunk(message));
   }
 
   send(message: Chunk): void {

@@ -2,15 +2,10 @@
  * `drained` is sent once when the backlog has fallen below the low-water mark. A silent client is
  * pinged, then closed.
  */
-import {
-  type Chunk,
-  changeFrameBytesMax,
-  closeCode,
-  encodeFrames,
-  type Frame,
-} from "@copse/protocol";
+import { type Chunk, changeFrameBytesMax, closeCode, type Frame, framesOf } from "@copse/protocol";
 import { backlogBytesLow, type Input } from "@copse/replica";
 import { TokenBucket, TurnCount } from "./rates.ts";
+import { sendable } from "./sendable.ts";
 
 /** Subscriptions split their frames at the same size. */
 const frameUnitsMax = changeFrameBytesMax;
@@ -35,7 +30,7 @@ interface Transport {
 
 export interface FrameSocket extends Transport {
   send(frame: string | Buffer): number;
-  sendPiece(text: string, isLast: boolean): number;
+  sendPiece(text: string | Buffer, isLast: boolean): number;
 }
 
 export interface MessageSocket extends Transport {
@@ -90,12 +85,12 @@ export class ClientSocket {
   ): number {
     const only = chunks[0];
     if (only !== undefined && only.piece !== null)
-      return socket.sendPiece(String(only.text), only.piece === "last");
+      return socket.sendPiece(sendable(only.text), only.piece === "last");
     if (chunks.length === 1 && only !== undefined) return socket.send(encodeOnce(only));
     let backlog = 0;
-    for (const frame of encodeFrames(chunks, frameUnitsMax)) {
+    for (const frame of framesOf(chunks, frameUnitsMax)) {
       // The frame before may have ended the connection.
-      if (this.#isOpen) backlog = socket.send(frame);
+      if (this.#isOpen) backlog = socket.send(sendable(frame));
     }
     return backlog;
   }

@@ -4,9 +4,8 @@
  */
 import { Buffer, isAscii } from "node:buffer";
 import { type CutFrame, type Frame, FrameCutter, type Value, valueOfKept } from "@copse/protocol";
-import { KeptText } from "../kept-text.ts";
+import { keptCopy, longBytes } from "../kept-text.ts";
 
-const longBytes = 4_096;
 const member: Buffer = Buffer.from('"data":"');
 const [quote, backslash] = [0x22, 0x5c];
 /** The characters after a backslash in the host's literals, except `u`. */
@@ -15,7 +14,7 @@ for (const character of '"\\bfnrt') isShortEscape[character.charCodeAt(0)] = 1;
 
 /** @param bytes valid UTF-8, which may change after the call */
 export function frameOf(bytes: Buffer): Frame {
-  return (bytes.length < longBytes ? null : cutFrame(bytes)) ?? bytes.toString("utf8");
+  return (bytes.length < longBytes ? null : cutFrame(bytes)) ?? bytes.toString();
 }
 
 /** Returns null if the bytes must be decoded as a whole. */
@@ -59,8 +58,7 @@ function escapedAt(bytes: Buffer, start: number): Literal | null {
 }
 
 function literalIn(bytes: Buffer, start: number, end: number, escapes: number): Literal | null {
-  const copy = Buffer.allocUnsafeSlow(end - start);
-  bytes.copy(copy, 0, start, end);
-  const value = isAscii(copy) ? valueOfKept(new KeptText(copy), escapes) : null;
+  const literal = bytes.subarray(start, end);
+  const value = isAscii(literal) ? valueOfKept(keptCopy(literal), escapes) : null;
   return value === null ? null : { value, end };
 }

@@ -281,7 +281,7 @@ class OpenUwsSocket implements FrameSocket {
     return this.#sent(this.#socket.send(frame, false));
   }
 
-  sendPiece(text: string, isLast: boolean): number {
+  sendPiece(text: string | Buffer, isLast: boolean): number {
     const socket = this.#socket;
     const isFirst = !this.#isInFrame;
     this.#isInFrame = !isLast;

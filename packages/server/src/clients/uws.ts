@@ -37,9 +37,9 @@ export interface UwsSocket<Data> {
   getUserData(): Data;
   /** 1: sent, 0: waiting, 2: dropped. */
   send(frame: string | Buffer, isBinary?: boolean, compress?: boolean): number;
-  sendFirstFragment(text: string, isBinary: boolean): number;
-  sendFragment(text: string): number;
-  sendLastFragment(text: string): number;
+  sendFirstFragment(text: string | Buffer, isBinary: boolean): number;
+  sendFragment(text: string | Buffer): number;
+  sendLastFragment(text: string | Buffer): number;
   getBufferedAmount(): number;
   ping(): number;
   end(code?: number, reason?: string): void;

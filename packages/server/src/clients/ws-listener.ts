@@ -319,7 +319,7 @@ class WsSocket implements FrameSocket {
     return this.#socket.bufferedAmount;
   }
 
-  sendPiece(text: string, isLast: boolean): number {
+  sendPiece(text: string | Buffer, isLast: boolean): number {
     if (this.#socket.readyState === this.#socket.OPEN)
       this.#socket.send(text, { binary: false, fin: isLast }, this.#onSent);
     return this.#socket.bufferedAmount;

@@ -71,8 +71,8 @@ export class HttpSocket implements FrameSocket {
     return this.#bytes;
   }
 
-  sendPiece(text: string, isLast: boolean): number {
-    this.#begun.push(text);
+  sendPiece(text: string | Buffer, isLast: boolean): number {
+    this.#begun.push(String(text));
     if (!isLast) return this.#bytes;
     const around = jsonObject({ n: this.#number }, { frame: "\n" }).split("\n");
     this.#add([around[0]!, ...this.#begun, `${around[1]!}\n`]);

@@ -79,8 +79,8 @@ export class InnerClient implements FrameSocket {
     return this.unsentBytes;
   }
 
-  sendPiece(text: string, isLast: boolean): number {
-    this.#pieces.push(text);
+  sendPiece(text: string | Buffer, isLast: boolean): number {
+    this.#pieces.push(String(text));
     return isLast ? this.send(this.#pieces.splice(0).join("")) : 0;
   }
 

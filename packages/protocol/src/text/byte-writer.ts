@@ -1,0 +1,123 @@
+/** Writes UTF-8 into reused memory. Joined strings cause twenty times their size in garbage. */
+import { integerUnits } from "./literal.ts";
+import { textOfUnits } from "./units.ts";
+import { utf8Decode, utf8Encode } from "./utf8.ts";
+
+/** Text, or an object that writes it when it is sent. */
+export interface Piece {
+  /** UTF-16 units, estimated for unwritten text. */
+  readonly length: number;
+  toString(): string;
+  writeTo?(writer: ByteWriter): void;
+}
+
+/** Constant ASCII, as words of eight bytes. */
+export interface Phrase {
+  readonly length: number;
+  readonly words: readonly number[];
+}
+
+const wordBytes = 8;
+const firstBytes = 1_024;
+const keptBytesMax = 1_048_576;
+const integerBytesMax = 17;
+const [minus, zero] = [0x2d, 0x30];
+
+export function phrase(text: string): Phrase {
+  const count = Math.ceil(text.length / wordBytes);
+  const view = new DataView(utf8Encode(text.padEnd(count * wordBytes)).buffer);
+  const words: number[] = [];
+  for (let at = 0; at < count; at++) words.push(view.getFloat64(at * wordBytes, true));
+  return { length: text.length, words };
+}
+
+export class ByteWriter {
+  protected memory: Uint8Array = this.allocate(firstBytes);
+  #view: DataView = new DataView(this.memory.buffer);
+  length = 0;
+
+  phrase({ length, words }: Phrase): this {
+    const from = this.reserve(length + wordBytes);
+    const view = this.#view;
+    for (let at = 0; at < words.length; at++)
+      view.setFloat64(from + at * wordBytes, words[at]!, true);
+    this.length = from + length;
+    return this;
+  }
+
+  integer(integer: number): this {
+    this.reserve(integerBytesMax);
+    if (integer < 0) this.memory[this.length++] = minus;
+    const size = Math.abs(integer);
+    if (size < 1e9) return this.#digits(size | 0, integerUnits(size));
+    const high = Math.floor(size / 1e8) | 0;
+    return this.#digits(high, integerUnits(high)).#digits((size - high * 1e8) | 0, 8);
+  }
+
+  text(text: string): this {
+    const from = this.reserve(text.length);
+    const { memory } = this;
+    for (let at = 0; at < text.length; at++) {
+      const unit = text.charCodeAt(at);
+      if (unit >= 0x80) return this.bytes(utf8Encode(text));
+      memory[from + at] = unit;
+    }
+    this.length = from + text.length;
+    return this;
+  }
+
+  bytes(bytes: Uint8Array): this {
+    const from = this.reserve(bytes.length);
+    this.memory.set(bytes, from);
+    this.length = from + bytes.length;
+    return this;
+  }
+
+  piece(piece: Piece): this {
+    if (typeof piece === "string" || piece.writeTo === undefined) return this.text(String(piece));
+    piece.writeTo(this);
+    return this;
+  }
+
+  /** Returns the text, and empties the writer. */
+  end(): Piece {
+    return textOfUnits(utf8Decode(this.release())!);
+  }
+
+  /** The result is valid until the next write. */
+  protected release(): Uint8Array {
+    const written = this.memory.subarray(0, this.length);
+    this.length = 0;
+    if (this.memory.length > keptBytesMax) this.#resize(firstBytes);
+    return written;
+  }
+
+  protected allocate(bytes: number): Uint8Array {
+    return new Uint8Array(bytes);
+  }
+
+  protected reserve(bytes: number): number {
+    const { length } = this;
+    if (length + bytes > this.memory.length) this.#resize(2 * length + bytes);
+    return length;
+  }
+
+  #resize(bytes: number): void {
+    const memory = this.allocate(bytes);
+    memory.set(this.memory.subarray(0, this.length));
+    this.memory = memory;
+    this.#view = new DataView(memory.buffer);
+  }
+
+  #digits(integer: number, count: number): this {
+    const { memory, length } = this;
+    let left = integer;
+    for (let at = length + count - 1; at >= length; at--) {
+      const tens = (left / 10) | 0;
+      memory[at] = zero + left - tens * 10;
+      left = tens;
+    }
+    this.length = length + count;
+    return this;
+  }
+}
