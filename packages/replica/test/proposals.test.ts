@@ -1,6 +1,5 @@
 /** Lost txns are proposed again when the oldest has waited too long. */
 import { payloadText } from "@copse/raft";
-import { encodeEntry, encodeTxn } from "@copse/tree";
 import { expect, it } from "vitest";
 import type { Order } from "../src/order/order.ts";
 import { Proposals } from "../src/order/proposals.ts";
@@ -121,8 +120,10 @@ it("applies all txns of an entry that is delivered twice, although one waits for
 it("keeps few long txns of other members that are lost after their check", () => {
   const { proposals } = new Proposing();
   for (let count = 0; count < 100; count++) {
-    const txn = encodeTxn({ kind: "expire", session: "x".repeat(1_000_000), generation: count });
-    expect(proposals.isReadable(`#other:${count} ${encodeEntry([txn], 1)}`)).toBe(true);
+    const txn = { kind: "expire", session: "x".repeat(1_000_000), generation: count };
+    expect(
+      proposals.isReadable(`#other:${count} ${JSON.stringify({ format: 1, txns: [txn] })}`),
+    ).toBe(true);
   }
   expect(proposals.readAheadUnits).toBeLessThan(20_000_000);
 });

@@ -39,6 +39,7 @@ export {
   type ShownRole,
   shownRole,
 } from "./ensemble.ts";
+export { EntryWriter } from "./entry-writer.ts";
 export type { ZnodeChange, ZnodeState } from "./history/change.ts";
 export type { HistoryTxn } from "./history/kept-txn.ts";
 export { zxidAt } from "./history/moment.ts";
@@ -46,10 +47,7 @@ export { isPolicyPath, policyOf } from "./history/policy.ts";
 export { type CheckedSchemas, schemaFor } from "./history/schemas.ts";
 export { mayFollow, mayShow } from "./history/sight.ts";
 export {
-  encodeLargeEntry,
-  encodeLargeTxn,
   isLarge,
-  type LargeTxn,
   largePrintOf,
 } from "./large-value.ts";
 export type { Change } from "./operations/change.ts";
@@ -75,9 +73,7 @@ export {
   type EndTxn,
   type EvictTxn,
   type ExpireTxn,
-  encodeEntry,
   encodeOperation,
-  encodeTxn,
   type LapseTxn,
   type OpenTxn,
   printOf,

@@ -4,8 +4,6 @@ import {
   cutLargeValues,
   decodeGuards,
   decodeWrite,
-  encodeLogEntry,
-  encodeLoggedWrite,
   encodeWrite,
   fingerprint,
   type Guard,
@@ -143,16 +141,6 @@ export function printOf(operation: string, guards: readonly Guard[]): number {
 
 export function encodeOperation(write: Write | Authenticate): string {
   return write.op === "auth" ? JSON.stringify(write) : encodeWrite(write);
-}
-
-export function encodeTxn(txn: Txn, operation?: string): string {
-  if (txn.kind !== "write") return JSON.stringify(txn);
-  // Flattened, because it is kept until the end of the turn.
-  return encodeLoggedWrite(txn, operation ?? encodeOperation(txn.write));
-}
-
-export function encodeEntry(texts: readonly string[], format = 1): string {
-  return encodeLogEntry(format, texts);
 }
 
 /** @throws Error if the payload is invalid or has an unknown format */

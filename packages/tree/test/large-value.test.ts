@@ -3,18 +3,12 @@ import { crc32 } from "node:zlib";
 import { decodeWrite, isRefusal, noLimits, type SingleWrite } from "@copse/protocol";
 import { describe, expect, it } from "vitest";
 import { apply } from "../src/apply.ts";
-import {
-  encodeLargeEntry,
-  encodeLargeTxn,
-  isLarge,
-  type LargeTxn,
-  largePrintOf,
-} from "../src/large-value.ts";
+import { isLarge, largePrintOf } from "../src/large-value.ts";
 import { SnapshotLoader, SnapshotWriter, snapshotFormatOf } from "../src/snapshot.ts";
 import { Tree } from "../src/tree.ts";
-import { decodeTxns, encodeEntry, encodeTxn, type WriteTxn } from "../src/txn.ts";
+import { decodeTxns, type WriteTxn } from "../src/txn.ts";
 import { formatOf } from "../src/txn-format.ts";
-import { writeTxn } from "./write-txn.ts";
+import { entryOf, writeTxn } from "./write-txn.ts";
 
 const text = "x".repeat(10_000);
 
@@ -28,7 +22,7 @@ function largeTxn(
   tree: Tree,
   message: Record<string, unknown>,
   guards: WriteTxn["guards"] = [],
-): LargeTxn {
+): WriteTxn {
   const txn = writeTxn(tree, "s", decoded(message) as WriteTxn["write"]);
   if (!isLarge(txn.write)) throw new Error("the value is not large");
   return {
@@ -67,6 +61,7 @@ const asked = [
   { op: "set", path: "/a", data: text.replace("x", "y") },
   { op: "set", path: "/a", data64: Buffer.alloc(8_000, 0xff).toString("base64") },
   { op: "create", path: "/a", data: text },
+  { op: "create", path: '/,"data":#', data: text },
   { op: "create", path: "/a", data: text, sequential: true, parents: true, counter: 3 },
   {
     op: "create",
@@ -78,14 +73,15 @@ const asked = [
 ];
 
 describe("large values", () => {
-  it("are written to the log in parts that equal the whole", () => {
+  it("are written to the log alone or with other txns", () => {
     const tree = treeWithSession();
     for (const message of asked) {
       const txn = largeTxn(tree, message, [{ path: "/g", czxid: 3 }]);
-      const whole = decodeTxns(encodeEntry([encodeTxn(txn)], formatOf(txn)));
-      expect(decodeTxns(encodeLargeEntry(encodeLargeTxn(txn), formatOf(txn)).join(""))).toEqual(
-        whole,
-      );
+      const small = writeTxn(tree, "s", { op: "set", path: '/,"data":#', value: null, version: 1 });
+      for (const txns of [[txn], [small, txn, txn, small]]) {
+        expect(decodeTxns(entryOf(txns))).toEqual(txns);
+        expect(JSON.parse(entryOf(txns)).format).toBe(8);
+      }
       expect(formatOf(txn)).toBe(8);
     }
   });

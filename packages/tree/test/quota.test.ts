@@ -5,9 +5,9 @@ import { describe, expect, it } from "vitest";
 import { apply } from "../src/apply.ts";
 import { QuotaTable } from "../src/operations/quota.ts";
 import { Tree } from "../src/tree.ts";
-import { decodeTxns, encodeEntry, encodeTxn, type WriteTxn } from "../src/txn.ts";
+import { decodeTxns, type WriteTxn } from "../src/txn.ts";
 import { formatOf } from "../src/txn-format.ts";
-import { writeTxn } from "./write-txn.ts";
+import { entryOf, writeTxn } from "./write-txn.ts";
 
 const paths = ["/a", "/a/b", "/a/b/c", "/d"] as const;
 const text = (data: string): Value => madeValue(data, Buffer.byteLength(data), false);
@@ -187,7 +187,7 @@ describe("quotas", () => {
     const plain = txnOf(tree, create("/a", null) as WriteTxn["write"]);
     const bound = txnOf(tree, { op: "multi", ops: [create("/copse/quota/a", "{}", true)] });
     expect([formatOf(plain), formatOf(bound)]).toEqual([1, 2]);
-    const entry = encodeEntry([encodeTxn(bound)], formatOf(bound));
+    const entry = entryOf([bound]);
     expect(entry).toContain('"format":2');
     expect(decodeTxns(entry)).toEqual([bound]);
   });

@@ -10,9 +10,9 @@ import { digestOf } from "../src/digest.ts";
 import { replyUnitsMax } from "../src/session-table.ts";
 import { SnapshotLoader, SnapshotWriter } from "../src/snapshot.ts";
 import { Tree } from "../src/tree.ts";
-import { decodeTxns, encodeEntry, encodeTxn, type Txn, type WriteTxn } from "../src/txn.ts";
+import { decodeTxns, type Txn, type WriteTxn } from "../src/txn.ts";
 import { nextVersion, pathOf, statOf, type Znode } from "../src/znode.ts";
-import { writeTxn } from "./write-txn.ts";
+import { entryOf, writeTxn } from "./write-txn.ts";
 
 type Wire = WriteTxn["write"];
 const text = (data: string): Value => madeValue(data, Buffer.byteLength(data), false);
@@ -201,7 +201,7 @@ describe("apply", () => {
         const bodies: string[] = [];
         const txns = run(tree, given, ({ reply }) => bodies.push(reply!.text));
         const replica = freshTree();
-        const replayed = decodeTxns(encodeEntry(txns.map((txn) => encodeTxn(txn)))).map(
+        const replayed = decodeTxns(entryOf(txns)).map(
           (txn, at) => apply(replica, txn, 1_000 + at, 1).reply!.text,
         );
         expect(replayed).toEqual(bodies);

@@ -1,6 +1,7 @@
 /** The next write of a session. */
+import { EntryWriter } from "../src/entry-writer.ts";
 import type { Tree } from "../src/tree.ts";
-import { encodeOperation, printOf, type WriteTxn } from "../src/txn.ts";
+import { encodeOperation, printOf, type Txn, type WriteTxn } from "../src/txn.ts";
 
 export function writeTxn(tree: Tree, session: string, write: WriteTxn["write"]): WriteTxn {
   const known = tree.sessions.get(session);
@@ -18,4 +19,10 @@ export function writeTxn(tree: Tree, session: string, write: WriteTxn["write"]):
     guards: [],
     write,
   };
+}
+
+export function entryOf(txns: readonly Txn[]): string {
+  const writer = new EntryWriter();
+  for (const txn of txns) writer.add(txn);
+  return writer.end().join("");
 }

@@ -269,14 +269,16 @@ function decodeStepTime(message: Record<string, unknown>, limits: Limits): StepT
   return reader.fault ?? { op: "stepTime", time };
 }
 
-export function encodeWrite(write: Write | SingleWrite): string {
-  if (write.op === "multi") return `{"op":"multi","ops":[${write.ops.map(encodeWrite).join(",")}]}`;
+/** @param standIn replaces the literal of the value */
+export function encodeWrite(write: Write | SingleWrite, standIn?: string): string {
+  if (write.op === "multi")
+    return `{"op":"multi","ops":[${write.ops.map((op) => encodeWrite(op)).join(",")}]}`;
   if (write.op === "reconfig") return encodeReconfig(write);
   if (write.op === "stepTime" || write.op === "undo" || write.op === "forget")
     return JSON.stringify(write);
   if (isIdentityWrite(write)) return encodeIdentityWrite(write);
   let text = `{"op":"${write.op}","path":${literal(write.path)}`;
-  if (write.op === "create" || write.op === "set") text += encodeData(write.value);
+  if (write.op === "create" || write.op === "set") text += encodeData(write.value, standIn);
   if (write.op === "create") {
     if (write.isEphemeral) text += ',"ephemeral":true';
     if (write.isSequential) text += ',"sequential":true';
@@ -285,14 +287,19 @@ export function encodeWrite(write: Write | SingleWrite): string {
     if (write.acl !== null) text += `,"acl":${JSON.stringify(write.acl)}`;
     if (write.parents) text += ',"parents":true';
     if (write.counter !== undefined) text += `,"counter":${write.counter}`;
-    return `${text}}`;
+    return closed(text);
   }
   if (write.op === "setAcl") {
     if (write.acl !== null) text += `,"acl":${JSON.stringify(write.acl)}`;
     if (write.defaultAcl != null) text += `,"default":${JSON.stringify(write.defaultAcl)}`;
   }
   if (write.op === "delete" && write.isRecursive) text += ',"recursive":true';
-  return write.version === -1 ? `${text}}` : `${text},"version":${write.version}}`;
+  return closed(write.version === -1 ? text : `${text},"version":${write.version}`);
+}
+
+/** The result of `join` is quicker to read than that of `+`. */
+function closed(members: string): string {
+  return [members, "}"].join("");
 }
 
 /**

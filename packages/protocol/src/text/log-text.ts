@@ -1,7 +1,6 @@
-/**
- * Writes in the log (SPEC.md, part F), encoded by hand at a third of the cost of `JSON.stringify`.
- */
+/** Writes in the log (SPEC.md, part F). */
 import type { Guard } from "../requests/write.ts";
+import { type ByteWriter, phrase } from "./byte-writer.ts";
 
 export interface LoggedWrite {
   readonly session: string;
@@ -33,11 +32,34 @@ export interface LoggedWrite {
   readonly name?: string;
 }
 
-export function encodeLoggedWrite(write: LoggedWrite, operation: string): string {
-  const { session, generation, id, after, ack, print, address, guards } = write;
-  const { format, wall, certificate, budget, retentionMs, isWorldAdmin, schemas, why, name } =
-    write;
-  let text = `{"kind":"write","session":"${session}","generation":${generation},"id":${id},"after":${after},"ack":${ack},"print":${print},"address":"${address}"`;
+const names = {
+  session: phrase('{"kind":"write","session":"'),
+  generation: phrase('","generation":'),
+  id: phrase(',"id":'),
+  after: phrase(',"after":'),
+  ack: phrase(',"ack":'),
+  print: phrase(',"print":'),
+  address: phrase(',"address":"'),
+  write: phrase(',"write":'),
+};
+const quote = phrase('"');
+
+/** The operation and a closing brace must follow. */
+export function beginLoggedWrite(write: LoggedWrite, writer: ByteWriter): void {
+  writer.phrase(names.session).text(write.session);
+  writer.phrase(names.generation).integer(write.generation);
+  writer.phrase(names.id).integer(write.id);
+  writer.phrase(names.after).integer(write.after);
+  writer.phrase(names.ack).integer(write.ack);
+  writer.phrase(names.print).integer(write.print);
+  writer.phrase(names.address).text(write.address).phrase(quote);
+  writer.text(optionalMembers(write)).phrase(names.write);
+}
+
+function optionalMembers(write: LoggedWrite): string {
+  const { guards, format, wall, certificate, budget } = write;
+  const { retentionMs, isWorldAdmin, schemas, why, name } = write;
+  let text = "";
   if (guards.length > 0) text += `,"guard":${JSON.stringify(guards)}`;
   if (format !== undefined) text += `,"format":${format}`;
   if (wall !== undefined) text += `,"wall":${wall}`;
@@ -48,9 +70,11 @@ export function encodeLoggedWrite(write: LoggedWrite, operation: string): string
   if (schemas !== undefined) text += `,"schemas":${JSON.stringify(schemas)}`;
   if (why !== undefined) text += `,"why":${JSON.stringify(why)}`;
   if (name !== undefined) text += `,"name":${JSON.stringify(name)}`;
-  return `${text},"write":${operation}}`;
+  return text;
 }
 
-export function encodeLogEntry(format: number, txns: readonly string[]): string {
-  return `{"format":${format},"txns":[${txns.length === 1 ? txns[0]! : txns.join(",")}]}`;
+export function entryStart(format: number): string {
+  return `{"format":${format},"txns":[`;
 }
+
+export const entryEnd = "]}";

@@ -235,9 +235,10 @@ export function textValue(text: string, dataBytesMax: number): Value | Refusal {
 }
 
 /** The member has a comma before it. Decoding it returns the same value. */
-export function encodeData(value: Value | null): string {
+export function encodeData(value: Value | null, standIn?: string): string {
   if (value === null) return "";
-  return value.isBase64 ? `,"data64":${value.json}` : `,"data":${value.json}`;
+  const json = standIn ?? value.json;
+  return value.isBase64 ? `,"data64":${json}` : `,"data":${json}`;
 }
 
 /** `encodeData` for clients, with all text in `data`. */

@@ -4,17 +4,13 @@
  * Those of one turn share an entry, with the member's name and a number. Txns that seem lost are
  * proposed again in their order, and the state ignores a second copy.
  */
-import { keptText, type Piece } from "@copse/protocol";
+import { literalIn } from "@copse/protocol";
 import { Parts, type Payload, partsOf, payloadText } from "@copse/raft";
 import {
   decodeTxns,
-  encodeEntry,
-  encodeLargeEntry,
-  encodeLargeTxn,
-  encodeTxn,
-  formatOf,
+  EntryWriter,
+  encodeOperation,
   isLarge,
-  type LargeTxn,
   type Txn,
   type TxnResult,
 } from "@copse/tree";
@@ -52,6 +48,7 @@ export interface MatchedTxns {
  */
 const entryTxnsMax = 4_096;
 const entryUnitsMax = 65_536;
+const joinedUnitsMax = 4_096;
 /** Znodes that an entry's txns change, without the last one: it is applied in one turn. */
 const entryChangesMax = 1_024;
 /** Milliseconds without the oldest txn, before all are proposed again. They double each time. */
@@ -85,10 +82,8 @@ export class Proposals {
   readonly #changesIn: (txn: Txn) => number;
   #gathered: PendingTxn[] = [];
   /** Txns in flight have no text, and are encoded again if necessary. */
-  #texts: string[] = [];
-  #units = 0;
+  #entry: EntryWriter = new EntryWriter();
   #changes = 0;
-  #format = 1;
   #count = 0;
   /** Entries, oldest first. A search in so few is quicker than a Map. */
   #inFlight: ProposedEntry[] = [];
@@ -149,20 +144,24 @@ export class Proposals {
     if (this.#trace?.follows === true && txn.kind === "write") {
       this.#trace.tell({ kind: "proposed", session: txn.session, id: txn.id, op: txn.write.op });
     }
-    if (txn.kind === "write" && isLarge(txn.write))
-      return this.#proposeLarge(proposal, { ...txn, write: txn.write });
-    const text = encodeTxn(txn, operation);
+    if (txn.kind !== "write") this.#gather(proposal, 0);
+    else if (isLarge(txn.write)) this.#gather(proposal, literalIn(txn.write.value).length);
+    else {
+      const text = operation ?? encodeOperation(txn.write);
+      this.#gather(proposal, text.length, text);
+    }
+  }
+
+  #gather(proposal: PendingTxn, units: number, operation?: string): void {
     if (
       this.#gathered.length >= entryTxnsMax ||
-      this.#units + text.length > entryUnitsMax ||
+      this.#entry.length + units > entryUnitsMax ||
       this.#changes >= entryChangesMax
     )
       this.#close();
     this.#gathered.push(proposal);
-    this.#texts.push(text);
-    this.#units += text.length;
-    this.#changes += this.#changesIn(txn);
-    this.#format = Math.max(this.#format, formatOf(txn));
+    this.#entry.add(proposal.txn, operation);
+    this.#changes += this.#changesIn(proposal.txn);
   }
 
   flush(): void {
@@ -251,27 +250,9 @@ export class Proposals {
 
   #close(): void {
     if (this.#gathered.length === 0) return;
-    const gathered = this.#gathered;
-    const texts = this.#texts;
-    const format = this.#format;
+    const payload = new Parts(this.#entry.end(this.#sent(this.#gathered)));
     this.#empty();
-    if (texts.length === 1 && texts[0]!.length > entryUnitsMax)
-      return this.#proposeParts(gathered, encodeLargeEntry(texts.map(keptText), format));
-    // The log keeps the text for long.
-    const text = keptText(encodeEntry(texts, format));
-    if (typeof text === "string") this.#order.propose(this.#sent(gathered) + text);
-    else this.#proposeParts(gathered, ["", text]);
-  }
-
-  /** Proposes a large txn as an entry of its own, with the value as a separate part. */
-  #proposeLarge(proposal: PendingTxn, txn: LargeTxn): void {
-    this.#close();
-    this.#proposeParts([proposal], encodeLargeEntry(encodeLargeTxn(txn), formatOf(txn)));
-  }
-
-  /** Joining the parts would take time. */
-  #proposeParts(proposals: readonly PendingTxn[], [first = "", ...rest]: readonly Piece[]): void {
-    this.#order.propose(new Parts([`${this.#sent(proposals)}${first}`, ...rest]));
+    this.#order.propose(payload.length < joinedUnitsMax ? payloadText(payload) : payload);
   }
 
   /** Marks the txns as in flight and returns their header. */
@@ -291,10 +272,8 @@ export class Proposals {
 
   #empty(): void {
     this.#gathered = [];
-    this.#texts = [];
-    this.#units = 0;
+    if (this.#entry.length > 0) this.#entry = new EntryWriter();
     this.#changes = 0;
-    this.#format = 1;
   }
 
   #proposeAgain(): void {

@@ -6,8 +6,7 @@ import type { OrderedEntry } from "./order.ts";
 export function stamped(time: number, payload: Payload): Payload {
   const stamp = `${time} `;
   if (typeof payload === "string") return stamp + payload;
-  const [first = "", ...rest] = payload.parts;
-  return new Parts([stamp + first, ...rest]);
+  return new Parts(payload.parts.with(0, stamp + payload.parts[0]));
 }
 
 export function orderedEntry({
@@ -15,8 +14,8 @@ export function orderedEntry({
   term,
   payload,
 }: Pick<Entry, "index" | "term" | "payload">): OrderedEntry {
-  const [head = "", ...rest] = partsOf(payload);
-  const first = String(head);
+  const parts = partsOf(payload);
+  const first = String(parts[0] ?? "");
   const space = first.indexOf(" ");
   if (space < 0) return { index, term, time: 0, payload: "" };
   const unstamped = first.slice(space + 1);
@@ -24,6 +23,6 @@ export function orderedEntry({
     index,
     term,
     time: Number(first.slice(0, space)),
-    payload: rest.length === 0 ? unstamped : new Parts([unstamped, ...rest]),
+    payload: parts.length === 1 ? unstamped : new Parts(parts.with(0, unstamped)),
   };
 }

@@ -1,0 +1,56 @@
+/** Encodes txns as one entry of the log. Large values are parts of their own, without a copy. */
+import {
+  type ByteWriter,
+  beginLoggedWrite,
+  entryEnd,
+  entryStart,
+  hostWriter,
+  literalIn,
+  type Piece,
+} from "@copse/protocol";
+import { isLarge, type LargeWrite, textAround } from "./large-value.ts";
+import { encodeOperation, type Txn } from "./txn.ts";
+import { formatOf } from "./txn-format.ts";
+
+export class EntryWriter {
+  readonly #writer: ByteWriter = hostWriter();
+  #parts: Piece[] = [];
+  #partUnits = 0;
+  #format = 1;
+
+  get length(): number {
+    return this.#partUnits + this.#writer.length;
+  }
+
+  /** @param operation its text, if known */
+  add(txn: Txn, operation?: string): void {
+    const writer = this.#writer;
+    if (this.length > 0) writer.text(",");
+    this.#format = Math.max(this.#format, formatOf(txn));
+    if (txn.kind !== "write") return void writer.text(JSON.stringify(txn));
+    beginLoggedWrite(txn, writer);
+    if (isLarge(txn.write)) this.#addLarge(txn.write);
+    else writer.text(operation ?? encodeOperation(txn.write));
+    writer.text("}");
+  }
+
+  /** Returns the entry after `head`, and empties the writer. */
+  end(head = ""): readonly Piece[] {
+    const parts = this.#parts;
+    parts.unshift(head + entryStart(this.#format));
+    parts.push(this.#writer.text(entryEnd).end());
+    this.#parts = [];
+    this.#partUnits = 0;
+    this.#format = 1;
+    return parts;
+  }
+
+  #addLarge(write: LargeWrite): void {
+    const [before, after] = textAround(write);
+    const text = this.#writer.text(before).end();
+    const literal = literalIn(write.value);
+    this.#parts.push(text, literal);
+    this.#partUnits += text.length + literal.length;
+    this.#writer.text(after);
+  }
+}
