@@ -17,7 +17,7 @@ export default defineConfig({
     rolldownOptions: {
       // The guide's page of settings is generated from their table.
       input: ["src/main.ts", "src/settings/settings.ts"],
-      output: { chunkFileNames: "[name].js" },
+      output: { chunkFileNames: "[name].js", topLevelVar: false },
     },
   },
 });

@@ -12,12 +12,16 @@ export const rulesPath = "/copse/rules";
 // biome-ignore lint/suspicious/noControlCharactersInRegex: control characters are what it looks for
 const forbidden = /[\u0000-\u001f\u007f-\u009f\ufff0-\uffff]/;
 const plain = /^[\w\-/ ]+$/;
+const usual = /^(?:\/[\w-][\w.-]*)+$/;
+const usualUnitsMax = 256;
+const slash = 0x2f;
 
 export function pathFault(
   path: string,
   pathBytesMax: number,
   pathDepthMax: number = Number.POSITIVE_INFINITY,
 ): string | null {
+  if (isUsual(path, pathBytesMax, 2 * pathDepthMax)) return null;
   if (!path.startsWith("/")) return "a path starts with /";
   if (path.length === 1) return null;
   if (path.endsWith("/")) return "a path has no trailing /";
@@ -32,11 +36,16 @@ export function pathFault(
   return utf8Length(path) > pathBytesMax ? tooLong(pathBytesMax) : null;
 }
 
+function isUsual(path: string, bytesMax: number, unitsMax: number): boolean {
+  return path.length <= Math.min(usualUnitsMax, bytesMax, unitsMax) && usual.test(path);
+}
+
 export function sequentialPathFault(
   path: string,
   pathBytesMax: number,
-  pathDepthMax?: number,
+  pathDepthMax: number = Number.POSITIVE_INFINITY,
 ): string | null {
+  if (isUsual(path, pathBytesMax - sequenceDigits, 2 * pathDepthMax)) return null;
   return pathFault(path + "0".repeat(sequenceDigits), pathBytesMax, pathDepthMax);
 }
 
@@ -51,13 +60,20 @@ function tooLong(pathBytesMax: number): string {
   return `a path has at most ${pathBytesMax} bytes`;
 }
 
+/** `lastIndexOf` takes five times as long. */
+function lastSlashIn(path: string): number {
+  let at = path.length - 1;
+  while (at >= 0 && path.charCodeAt(at) !== slash) at--;
+  return at;
+}
+
 export function parentOf(path: string): string {
-  const slash = path.lastIndexOf("/");
-  return slash <= 0 ? "/" : path.slice(0, slash);
+  const end = lastSlashIn(path);
+  return end <= 0 ? "/" : path.slice(0, end);
 }
 
 export function nameOf(path: string): string {
-  return path.slice(path.lastIndexOf("/") + 1);
+  return path.slice(lastSlashIn(path) + 1);
 }
 
 export function joinPath(parent: string, name: string): string {
@@ -66,10 +82,9 @@ export function joinPath(parent: string, name: string): string {
 
 export function isWithin(path: string, ancestor: string): boolean {
   if (ancestor === "/") return true;
-  return (
-    path.startsWith(ancestor) &&
-    (path.length === ancestor.length || path.charCodeAt(ancestor.length) === 0x2f)
-  );
+  const { length } = ancestor;
+  if (path.length <= length) return path === ancestor;
+  return path.charCodeAt(length) === slash && path.startsWith(ancestor);
 }
 
 /** The prefixes of recipes' znodes. */
@@ -87,7 +102,7 @@ export function comparePaths(a: string, b: string): number {
   for (let at = 0; at < length; at++) {
     const left = a.charCodeAt(at);
     const right = b.charCodeAt(at);
-    if (left !== right) return (left === 0x2f ? -1 : left) - (right === 0x2f ? -1 : right);
+    if (left !== right) return (left === slash ? -1 : left) - (right === slash ? -1 : right);
   }
   return a.length - b.length;
 }

@@ -69,6 +69,7 @@ export { Tree, type TreeLimits } from "./tree.ts";
 export {
   type Authenticate,
   type ConfigureTxn,
+  type DraftTxn,
   decodeTxns,
   type EndTxn,
   type EvictTxn,

@@ -77,7 +77,8 @@ export class Session {
 
   reply(id: number): KeptReply | undefined {
     if (id > this.lastId) return undefined;
-    return this.#replies.find((reply) => reply.id === id);
+    for (const reply of this.#replies) if (reply.id === id) return reply;
+    return undefined;
   }
 
   remember(kept: KeptReply): void {

@@ -15,7 +15,14 @@ import { HistoryStore } from "./history/history-store.ts";
 import { QuotaTable } from "./operations/quota.ts";
 import { AsideBudget, copier, TreeReader, TreeView } from "./reader.ts";
 import { type Session, type SessionTable, sessionTable } from "./session-table.ts";
-import { addBytes, bareZnode, countAbove, nextVersion, type Znode } from "./znode.ts";
+import {
+  addBytes,
+  bareZnode,
+  countAbove,
+  nextVersion,
+  type ParentState,
+  type Znode,
+} from "./znode.ts";
 
 /** Replicated, because they affect results. */
 export interface TreeLimits {
@@ -147,10 +154,13 @@ export class Tree {
     this.#touchChildren(parent, path, zxid, 1);
     const parentState = parent.becomeParent();
     parentState.creations++;
-    this.#journal?.push(() => parentState.creations--);
     this.#link(znode, path);
-    this.#journal?.push(() => this.#unlink(znode, path));
+    this.#journal?.push(this.#undoOfLink(znode, path));
     this.#noteQuota(path, znode.value);
+  }
+
+  #undoOfLink(znode: Znode, path: string): () => void {
+    return () => this.#unlink(znode, path);
   }
 
   #noteRules(parent: string, value: Value | null): void {
@@ -274,7 +284,7 @@ export class Tree {
   }
 
   keepSession(session: Session): void {
-    for (const keep of this.#sessionReaders) keep(session);
+    if (this.#sessionReaders.size > 0) for (const keep of this.#sessionReaders) keep(session);
   }
 
   #noteQuota(path: string, value: Value | null): void {
@@ -290,14 +300,11 @@ export class Tree {
   }
 
   #touchChildren(parent: Znode, childPath: string, zxid: number, step: 1 | -1): void {
-    this.#keep(parentOf(childPath), parent);
+    if (this.#views.size > 0) this.#keep(parentOf(childPath), parent);
     const parentState = parent.becomeParent();
-    const { pzxid, cversion } = parentState;
-    this.#journal?.push(() =>
-      Object.assign(parentState, { pzxid, cversion, size: parentState.size - step }),
-    );
+    this.#journal?.push(undoOfCounts(parentState));
     parentState.pzxid = zxid;
-    parentState.cversion = nextVersion(cversion);
+    parentState.cversion = nextVersion(parentState.cversion);
     parentState.size += step;
   }
 
@@ -332,7 +339,12 @@ export class Tree {
   }
 }
 
-/** A closure in `setValue` would be allocated on every call. */
+/** A closure inside a method would allocate on every call. */
+function undoOfCounts(parentState: ParentState): () => void {
+  const { pzxid, cversion, size, creations } = parentState;
+  return () => Object.assign(parentState, { pzxid, cversion, size, creations });
+}
+
 function undoOfValue(znode: Znode): () => void {
   const { value, mzxid, mtime, version } = znode;
   return () => {

@@ -37,6 +37,8 @@ export interface WriteTxn extends LoggedWrite {
   readonly schemas?: CheckedSchemas;
 }
 
+export type DraftTxn = { -readonly [Name in keyof WriteTxn]: WriteTxn[Name] };
+
 export interface OpenTxn {
   readonly kind: "open" | "move";
   readonly session: string;
@@ -174,29 +176,9 @@ function decodeTxn(txn: Record<string, unknown>): Txn {
   const guards = decodeGuards(txn, noLimits);
   if (isRefusal(write) || isRefusal(guards))
     throw new Error("an entry holds a write that does not decode");
-  const {
-    session,
-    generation,
-    id,
-    after,
-    ack,
-    print,
-    address,
-    format,
-    wall,
-    certificate,
-    budget,
-    retentionMs,
-    isWorldAdmin,
-    schemas,
-    why,
-    name,
-  } = txn as unknown as WriteTxn;
-  const said = {
-    ...(typeof why === "string" ? { why } : {}),
-    ...(typeof name === "string" ? { name } : {}),
-  };
-  const plain: WriteTxn = {
+  const logged = txn as unknown as WriteTxn;
+  const { session, generation, id, after, ack, print, address, why, name } = logged;
+  const decoded: DraftTxn = {
     kind: "write",
     session,
     generation,
@@ -207,19 +189,22 @@ function decodeTxn(txn: Record<string, unknown>): Txn {
     address,
     guards,
     write,
-    ...said,
   };
-  if (format === undefined) return plain;
-  return {
-    ...plain,
-    format,
-    ...(wall === undefined ? {} : { wall }),
-    ...(certificate === undefined ? {} : { certificate }),
-    ...(budget === undefined ? {} : { budget }),
-    ...(retentionMs === undefined ? {} : { retentionMs }),
-    ...(isWorldAdmin === undefined ? {} : { isWorldAdmin }),
-    ...(schemas === undefined ? {} : { schemas }),
-  };
+  if (typeof why === "string") decoded.why = why;
+  if (typeof name === "string") decoded.name = name;
+  copyTerms(logged, decoded);
+  return decoded;
+}
+
+function copyTerms(from: WriteTxn, to: DraftTxn): void {
+  if (from.format === undefined) return;
+  to.format = from.format;
+  if (from.wall !== undefined) to.wall = from.wall;
+  if (from.certificate !== undefined) to.certificate = from.certificate;
+  if (from.budget !== undefined) to.budget = from.budget;
+  if (from.retentionMs !== undefined) to.retentionMs = from.retentionMs;
+  if (from.isWorldAdmin !== undefined) to.isWorldAdmin = from.isWorldAdmin;
+  if (from.schemas !== undefined) to.schemas = from.schemas;
 }
 
 type Shape = Readonly<Record<string, "string" | "number" | "object" | "array">>;
@@ -298,14 +283,15 @@ function expectShape(given: unknown, shape: Shape): void {
     string,
     unknown
   >;
-  for (const [name, kind] of Object.entries(shape)) {
+  for (const name in shape) {
+    const kind = shape[name];
     const member = members[name];
-    const isRight =
-      kind === "array"
-        ? Array.isArray(member)
-        : kind === "object"
-          ? typeof member === kind && member !== null
-          : typeof member === kind;
-    if (!isRight) throw new Error(`an entry holds a txn with an invalid ${name}`);
+    if (!isOfKind(member, kind!)) throw new Error(`an entry holds a txn with an invalid ${name}`);
   }
+}
+
+function isOfKind(member: unknown, kind: Shape[string]): boolean {
+  if (kind === "number") return typeof member === "number";
+  if (kind === "string") return typeof member === "string";
+  return kind === "array" ? Array.isArray(member) : typeof member === "object" && member !== null;
 }

@@ -160,24 +160,29 @@ export class Znode {
 }
 
 function siblings(): SortedList<Znode> {
-  return new SortedList((name, znode) => (name < znode.name ? -1 : name === znode.name ? 0 : 1));
+  return new SortedList(compareName);
+}
+
+function compareName(name: string, znode: Znode): number {
+  return name < znode.name ? -1 : name === znode.name ? 0 : 1;
 }
 
 export function statOf(znode: Znode): Stat {
+  const { parentState, kind } = znode;
   const stat = {
     czxid: znode.czxid,
     mzxid: znode.mzxid,
-    pzxid: znode.pzxid,
+    pzxid: parentState?.pzxid ?? znode.czxid,
     ctime: znode.ctime,
     mtime: znode.mtime,
     version: znode.version,
-    cversion: znode.cversion,
+    cversion: parentState?.cversion ?? 0,
     aversion: znode.aversion,
-    ephemeralOwner: znode.kind.owner,
+    ephemeralOwner: kind.owner,
     dataLength: znode.dataLength,
-    numChildren: znode.numChildren,
+    numChildren: parentState?.size ?? 0,
   };
-  const { ttl, isContainer } = znode.kind;
+  const { ttl, isContainer } = kind;
   if (ttl > 0) return { ...stat, ttl };
   return isContainer ? { ...stat, container: true } : stat;
 }

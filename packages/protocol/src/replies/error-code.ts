@@ -47,7 +47,7 @@ export function refuse(code: ErrorCode, message: string, path?: string): Refusal
 }
 
 export function isRefusal(value: object | string): value is Refusal {
-  return typeof value === "object" && "code" in value;
+  return typeof value === "object" && (value as Partial<Refusal>).code !== undefined;
 }
 
 /** WebSocket close codes (SPEC.md, "Fields of messages"). */

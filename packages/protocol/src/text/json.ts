@@ -14,3 +14,9 @@ export function jsonObject(members: object, texts: Readonly<Record<string, strin
   for (const name in texts) text += `${text === "{" ? "" : ","}"${name}":${texts[name]}`;
   return `${text}}`;
 }
+
+export function jsonOfTexts(texts: Readonly<Record<string, string | number | boolean>>): string {
+  let text = "";
+  for (const name in texts) text += `${text === "" ? '"' : ',"'}${name}":${texts[name]}`;
+  return `{${text}}`;
+}

@@ -29,6 +29,7 @@ export function cutLargeValues(frame: string): CutFrame | null {
     if (!isBase64 && !frame.startsWith(textMember, at)) continue;
     const start = at + (isBase64 ? base64Member : textMember).length;
     if (start < from || frame.charCodeAt(start) !== 0x22) continue;
+    if (isShortAt(frame, start)) continue;
     const found = isBase64
       ? base64At(frame, start)
       : (plainAt(frame, start) ?? canonicalAt(frame, start));
@@ -40,6 +41,11 @@ export function cutLargeValues(frame: string): CutFrame | null {
     at = end;
   }
   return cutter.end(frame.slice(from), frame.length);
+}
+
+function isShortAt(frame: string, start: number): boolean {
+  const quote = frame.indexOf('"', start + 1);
+  return quote >= 0 && quote + 1 - start < largeUnits && frame.charCodeAt(quote - 1) !== 0x5c;
 }
 
 interface LiteralEnd {

@@ -34,7 +34,10 @@ export function literalUnits(text: string): number {
 
 export function integerUnits(integer: number): number {
   const size = Math.abs(integer);
-  let count = integer < 0 ? 2 : 1;
-  for (let power = 10; power <= size; power *= 10) count++;
+  const sign = integer < 0 ? 1 : 0;
+  if (size < 1e4) return sign + (size < 10 ? 1 : size < 100 ? 2 : size < 1e3 ? 3 : 4);
+  const isLong = size >= 1e12;
+  let count = sign + (isLong ? 13 : 5);
+  for (let power = isLong ? 1e13 : 1e5; power <= size; power *= 10) count++;
   return count;
 }

@@ -29,11 +29,14 @@ export function nestsWithin(
 /** With so few brackets, their order does not matter. */
 function hasFew(text: string, bracketsMax: number, commasMax: number): boolean {
   if (text.length > commasMax) return false;
-  let left = bracketsMax;
-  for (const bracket of ["{", "["])
-    for (let at = text.indexOf(bracket); at >= 0; at = text.indexOf(bracket, at + 1))
-      if (--left < 0) return false;
-  return true;
+  return countUpTo(text, "{", bracketsMax) + countUpTo(text, "[", bracketsMax) <= bracketsMax;
+}
+
+function countUpTo(text: string, part: string, most: number): number {
+  let count = 0;
+  for (let at = text.indexOf(part); at >= 0 && count <= most; at = text.indexOf(part, at + 1))
+    count++;
+  return count;
 }
 
 /** Shorter JSON text can't have too many names. */

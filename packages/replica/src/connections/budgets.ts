@@ -204,14 +204,17 @@ export class Budgets {
     held.replyBytes = bytes;
   }
 
+  keepsTooMuch(account: Account): boolean {
+    return account.replyBytes > this.limits.replyBytesPerAddress;
+  }
+
   /**
-   * Refuses a write that would store another reply over the limit. Few stored bytes are never
-   * refused because of others.
+   * For an address that keeps too much. Few bytes are never refused because of others.
    * @param kept bytes of the session with this reply
    */
-  refusalToKeep(account: Account, kept: () => number): Refusal | null {
+  refusalToKeep(kept: number): Refusal | null {
     const most = this.limits.replyBytesPerAddress;
-    if (account.replyBytes <= most || kept() <= heldBytesMin) return null;
+    if (kept <= heldBytesMin) return null;
     this.refused("replyBytesPerAddress");
     return refuse(
       "QUOTA_EXCEEDED",

@@ -290,7 +290,8 @@ export class Connection {
   }
 
   #giveAside(): void {
-    for (const message of this.#aside ?? []) this.#give(message);
+    if (this.#aside === null) return;
+    for (const message of this.#aside) this.#give(message);
     this.#aside = null;
   }
 
@@ -378,18 +379,7 @@ export class Connection {
         this.#giveAside();
         break;
       }
-      const { before = [], body, close, after } = slot.answer;
-      slot.answer = null;
-      const aside = this.#aside ?? [];
-      this.#aside = null;
-      // Frees the answer; the place in the queue is freed later.
-      this.#slots[this.#head++] = answered;
-      if (slot.holdsWrites) this.#holding--;
-      for (const message of before) this.send(message);
-      this.reply(slot.id, body);
-      after?.();
-      for (const message of aside) this.#give(message);
-      if (close !== undefined) this.close(close.code, close.reason);
+      this.#sendAnswer(slot, slot.answer);
     }
     if (this.#head === this.#slots.length) {
       if (this.#head > 0) this.#slots = [];
@@ -399,5 +389,19 @@ export class Connection {
       this.#head = 0;
     }
     this.#isPumping = false;
+  }
+
+  #sendAnswer(slot: Slot, { before, body, close, after }: Answer): void {
+    slot.answer = null;
+    const aside = this.#aside;
+    this.#aside = null;
+    // Frees the answer; the place in the queue is freed later.
+    this.#slots[this.#head++] = answered;
+    if (slot.holdsWrites) this.#holding--;
+    if (before !== undefined) for (const message of before) this.send(message);
+    this.reply(slot.id, body);
+    after?.();
+    if (aside !== null) for (const message of aside) this.#give(message);
+    if (close !== undefined) this.close(close.code, close.reason);
   }
 }

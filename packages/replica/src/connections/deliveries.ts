@@ -102,7 +102,9 @@ export class Deliveries {
   #deliver(outbox: Outbox, most: number): number {
     const { connection, chunks, units: all } = outbox;
     this.#waiting[kindOf(all)]!.delete(outbox);
-    let [units, next, backlog] = [0, 0, 0];
+    let units = 0;
+    let next = 0;
+    let backlog = 0;
     while (next < chunks.length && units < most) {
       const end = endOfDelivery(chunks, next, most - units);
       const delivered = end - next === chunks.length ? chunks : chunks.slice(next, end);

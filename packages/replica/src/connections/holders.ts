@@ -79,6 +79,8 @@ export class Holder implements HolderKey {
   readonly key: string;
   readonly kind: IdentityClass;
   readonly limits: ClassBudget;
+  /** The creator and its limits for a txn; null without limits. */
+  readonly created: CreatorBudget | null;
   watches = 0;
   subscriptions = 0;
   unsentBytes = 0;
@@ -90,6 +92,7 @@ export class Holder implements HolderKey {
     this.key = key;
     this.kind = kind;
     this.limits = limits;
+    this.created = this.#created;
     this.#requests = new Allowance(limits.requestsPerSecond, limits.requestsBurst, now);
     this.#bytes = new Allowance(limits.bytesPerSecond, limits.bytesBurst, now);
   }
@@ -148,8 +151,7 @@ export class Holder implements HolderKey {
       : null;
   }
 
-  /** The creator and its limits for a txn; null without limits. */
-  get created(): CreatorBudget | null {
+  get #created(): CreatorBudget | null {
     const { znodes, createdBytes, ephemerals } = this.limits;
     if (znodes === none && createdBytes === none && ephemerals === none) return null;
     return {

@@ -18,6 +18,11 @@ export class Turn {
     this.#until = this.#look() + ms;
   }
 
+  /** A time after the arrival of this turn's messages. */
+  get time(): number {
+    return this.#lookedAt;
+  }
+
   nextTime(): number {
     return ++this.#messages < lightMax ? this.#lookedAt : this.#look();
   }

@@ -136,14 +136,11 @@ export class Roster {
   canUse(format: number): boolean {
     for (const { facts } of this.#state.peers.linked.values())
       if ((facts.reads ?? 0) < format) return false;
-    return this.#state.tree.ensemble.members.every(({ id, directory, reads = 0 }) => {
-      return (
-        directory === null ||
-        id === this.#options.member ||
-        this.#state.peers.linked.has(id) ||
-        reads >= format
-      );
-    });
+    for (const { id, directory, reads = 0 } of this.#state.tree.ensemble.members) {
+      if (reads >= format || directory === null) continue;
+      if (id !== this.#options.member && !this.#state.peers.linked.has(id)) return false;
+    }
+    return true;
   }
 
   /**

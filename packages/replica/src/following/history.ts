@@ -7,9 +7,11 @@
  */
 import {
   type AclItem,
+  encodeStat,
   jsonArray,
-  jsonObject,
+  jsonOfTexts,
   keptValue,
+  literal,
   nestedLiteral,
   type Value,
 } from "@copse/protocol";
@@ -121,9 +123,8 @@ export class History {
   #dropOldest(): void {
     this.#changes -= this.#txns.oldestCount;
     if (this.#acls.size > 0) this.#countAcls(this.#txns.oldest.changes, -1);
-    const { zxid, bytes } = this.#txns.drop();
-    this.#bytes -= bytes;
-    this.#floor = zxid;
+    this.#bytes -= this.#txns.oldestBytes;
+    this.#floor = this.#txns.drop();
   }
 
   #countAcls(changes: readonly Change[], step: 1 | -1): void {
@@ -191,25 +192,28 @@ function* encodeLines(
       const text = encodeChange(change, acls, aclLines);
       for (const line of aclLines.splice(0)) yield line;
       if (units + text.length > lineUnits && units > 0) {
-        yield jsonObject({ zxid, more: true }, { changes: jsonArray(texts) });
+        yield jsonOfTexts({ zxid, more: true, changes: jsonArray(texts) });
         texts = [];
         units = 0;
       }
       texts.push(text);
       units += text.length;
     }
-    yield jsonObject({ zxid }, { changes: jsonArray(texts) });
+    yield jsonOfTexts({ zxid, changes: jsonArray(texts) });
   }
 }
 
 function encodeChange(
-  { acl, before, parentAcl, value, isEphemeral: _, ...members }: Change,
+  { acl, before, parentAcl, value, kind, path, stat }: Change,
   acls: AclLines,
   lines: string[],
 ): string {
   const refer = (one: Acl | null): string =>
     one === null ? "null" : String(acls.refer(one, (line) => lines.push(line)));
-  return jsonObject(members, {
+  return jsonOfTexts({
+    kind: literal(kind),
+    path: literal(path),
+    stat: stat === null ? "null" : encodeStat(stat),
     value: value === null ? "null" : encodeValue(value),
     acl: refer(acl),
     before: refer(before),
@@ -218,7 +222,7 @@ function encodeChange(
 }
 
 function encodeValue({ json, bytes, isBase64 }: Value): string {
-  return jsonObject({ bytes, isBase64 }, { json: nestedLiteral(json) });
+  return jsonOfTexts({ bytes, isBase64, json: nestedLiteral(json) });
 }
 
 /**

@@ -73,6 +73,10 @@ export class StoredTxns {
     return this.#numbers[this.#first * numbersEach + countAt]!;
   }
 
+  get oldestBytes(): number {
+    return this.#numbers[this.#first * numbersEach + bytesAt]!;
+  }
+
   get oldest(): TxnChanges {
     return this.#txnAt(this.#first);
   }
@@ -95,10 +99,12 @@ export class StoredTxns {
     this.#txns++;
   }
 
-  drop(): { readonly zxid: number; readonly bytes: number } {
+  /** Returns the zxid. */
+  drop(): number {
     const first = this.#first * numbersEach;
     const length = this.#numbers[first + lengthAt]!;
-    for (const reading of this.#readings) this.#keepFor(reading, length);
+    if (this.#readings.size > 0)
+      for (const reading of this.#readings) this.#keepFor(reading, length);
     for (let index = 0; index < length; index++) {
       const at = this.#place(index);
       this.#paths[at] = "";
@@ -108,7 +114,7 @@ export class StoredTxns {
     this.#first = this.#place(length);
     this.#length -= length;
     this.#txns--;
-    return { zxid: this.#numbers[first + zxidAt]!, bytes: this.#numbers[first + bytesAt]! };
+    return this.#numbers[first + zxidAt]!;
   }
 
   since(zxid: number): readonly TxnChanges[] {

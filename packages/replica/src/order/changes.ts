@@ -15,7 +15,7 @@ const identitiesPerChange = 4;
 export function changesOf(write: Write | SingleWrite | Authenticate, tree: Tree): number {
   switch (write.op) {
     case "multi":
-      return write.ops.reduce((sum, op) => sum + changesOf(op, tree), 0);
+      return changesOfAll(write.ops, tree);
     case "create":
       return (write.parents ? depthOf(write.path) : 1) + identitiesIn(write.acl);
     case "setAcl":
@@ -37,6 +37,10 @@ export function changesOf(write: Write | SingleWrite | Authenticate, tree: Tree)
   }
 }
 
+function changesOfAll(ops: readonly SingleWrite[], tree: Tree): number {
+  return ops.reduce((sum, op) => sum + changesOf(op, tree), 0);
+}
+
 function undoneBy({ path, scope, since, until }: Undo, { history, limits }: Tree): number {
   let count = 0;
   history.visit({ path, isTree: scope === "tree", since, until }, (change) => {
@@ -47,10 +51,10 @@ function undoneBy({ path, scope, since, until }: Undo, { history, limits }: Tree
 }
 
 /** In znodes: a few identities take as long as one. */
-function identitiesIn(...acls: readonly (readonly AclItem[] | null | undefined)[]): number {
-  const count = acls
-    .flatMap((acl) => acl ?? [])
-    .reduce((sum, item) => sum + demanded(item).length, 0);
+function identitiesIn(acl: readonly AclItem[] | null, defaults: typeof acl = null): number {
+  let count = 0;
+  if (acl !== null) for (const item of acl) count += demanded(item).length;
+  if (defaults !== null) for (const item of defaults) count += demanded(item).length;
   return Math.floor(count / identitiesPerChange);
 }
 

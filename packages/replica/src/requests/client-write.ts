@@ -2,7 +2,7 @@
  * A client's proposed write. One object without closures, because a thousand may wait for a sync
  * and the garbage collector copies them all.
  */
-import { closeCode, MultiReply } from "@copse/protocol";
+import { closeCode, type ErrorCode, MultiReply } from "@copse/protocol";
 import { permissionOf, type Tree, type TxnResult, type WriteTxn } from "@copse/tree";
 import { type Audit, auditOf, type DenialSink, denialOf } from "../answers/audit.ts";
 import type { Budgets } from "../connections/budgets.ts";
@@ -44,32 +44,26 @@ export class ClientWrite implements PendingTxn {
 
   settle(applied: TxnResult): void {
     const { outcome, code, reply } = applied;
-    const { tally, turn, trace, tree, budgets } = this.#host;
+    const { tally, turn, tree, budgets } = this.#host;
     budgets.countReplies(this.txn.session, tree.sessions);
     tally.answered(this.txn.write.op, turn.nextTime() - this.#heardAt, this.#traceparent);
     if (outcome !== "repeated") this.#audit(applied);
-    if (code !== null) {
-      tally.refused(code);
-      if (trace?.follows === true) trace.tell({ kind: "refused", ...this.#connection.who, code });
-    }
-    if (code === "NO_AUTH" && this.#host.denied !== null) {
-      const { write } = this.txn;
-      this.#host.denied(() =>
-        denialOf(
-          this.#connection,
-          write.op,
-          "path" in write ? write.path : "/",
-          permissionOf(write),
-          true,
-          this.#host.tree,
-        ),
-      );
-    }
+    if (code !== null) this.#reportRefusal(code);
     if (reply instanceof MultiReply) return this.#answerInSlices(reply);
     const body = this.#connection.replies.written(reply!);
     const close =
       code === "SESSION_EXPIRED" ? expired : code === "AUTH_FAILED" ? failed : undefined;
     this.#connection.answer(this.#slot, close === undefined ? { body } : { body, close });
+  }
+
+  #reportRefusal(code: ErrorCode): void {
+    const { tally, trace, tree, denied } = this.#host;
+    tally.refused(code);
+    if (trace?.follows === true) trace.tell({ kind: "refused", ...this.#connection.who, code });
+    if (code !== "NO_AUTH") return;
+    const { write } = this.txn;
+    const path = "path" in write ? write.path : "/";
+    denied?.(() => denialOf(this.#connection, write.op, path, permissionOf(write), true, tree));
   }
 
   #answerInSlices(reply: MultiReply): void {

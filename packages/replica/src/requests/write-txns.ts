@@ -13,6 +13,7 @@ import {
 import {
   type Authenticate,
   asksForAdmin,
+  type DraftTxn,
   encodeOperation,
   expandedFault,
   formatNeeded,
@@ -39,7 +40,7 @@ export interface WriteTxnsState {
   readonly hash: Hash;
   readonly policy: Policy;
   readonly roster: Pick<Roster, "canUse">;
-  readonly budgets: Pick<Budgets, "refusalToKeep">;
+  readonly budgets: Pick<Budgets, "keepsTooMuch" | "refusalToKeep">;
   readonly schemaChecks: SchemaChecks;
   readonly reservedRoot?: string;
 }
@@ -91,7 +92,7 @@ export class WriteTxns {
         : kept;
     const { address } = connection;
     // One literal gives all txns the same shape, which saves a third of a write's time.
-    const plainest: WriteTxn = {
+    const txn: DraftTxn = {
       kind: "write",
       session,
       generation,
@@ -103,11 +104,8 @@ export class WriteTxns {
       guards,
       write: plain,
     };
-    const txn = this.#withReason(
-      this.#judged(connection, plainest, needed, isAnew),
-      connection,
-      request,
-    );
+    this.#addTerms(txn, connection, needed, isAnew);
+    this.#addReason(txn, connection, request);
     // The original text is valid only for an unchanged write.
     const checked = schemaChecks.checked(txn, connection.caller);
     return { txn: checked, operation: plain === write ? asked : undefined };
@@ -134,28 +132,31 @@ export class WriteTxns {
     { id, ack }: WriteRequest,
     write: Write | Authenticate,
   ): Write | Authenticate | Refusal {
-    const { clock, tree, budgets, reservedRoot } = this.#state;
+    const { clock, tree, reservedRoot } = this.#state;
     if (write.op === "auth") return write;
     const isRepeated = id <= connection.lastWriteId;
-    const kept = (): number => keptWith(write, ack, tree.sessions.get(connection.session!.id));
     const beyond = isRepeated
       ? null
       : (tooManyChanges(write, connection, tree) ??
         strangersQuota(write, connection) ??
         (reservedRoot === undefined ? null : createdWithin(reservedRoot, write)) ??
-        budgets.refusalToKeep(connection.account, kept));
+        this.#refusalToKeep(connection, write, ack));
     if (beyond !== null) return beyond;
     const plain =
       write.op === "stepTime" ? { ...write, time: clock.wall() } : withUniqueAcls(write);
     return isRepeated ? plain : (expandedFault(plain, connection.caller) ?? plain);
   }
 
-  /** Adds fields that older members ignore. */
-  #withReason(txn: WriteTxn, { name }: Connection, request: WriteRequest): WriteTxn {
-    const why = request.kind === "write" ? request.why : undefined;
-    const isNamed = name !== "" && this.#state.tree.history.isOn;
-    if (why === undefined && !isNamed) return txn;
-    return { ...txn, ...(why === undefined ? {} : { why }), ...(isNamed ? { name } : {}) };
+  #refusalToKeep({ account, session }: Connection, write: Write, ack: number): Refusal | null {
+    const { budgets, tree } = this.#state;
+    if (!budgets.keepsTooMuch(account)) return null;
+    return budgets.refusalToKeep(keptWith(write, ack, tree.sessions.get(session!.id)));
+  }
+
+  /** Older members ignore these fields. */
+  #addReason(txn: DraftTxn, { name }: Connection, request: WriteRequest): void {
+    if (request.kind === "write" && request.why !== undefined) txn.why = request.why;
+    if (name !== "" && this.#state.tree.history.isOn) txn.name = name;
   }
 
   #print(
@@ -176,12 +177,12 @@ export class WriteTxns {
   }
 
   /** Uses the oldest format that has it all. */
-  #judged(
+  #addTerms(
+    txn: DraftTxn,
     { identities: { held, certificate }, holder }: Connection,
-    txn: WriteTxn,
     needed: ReturnType<typeof formatNeeded>,
     isAnew: boolean,
-  ): WriteTxn {
+  ): void {
     const { policy, clock, roster } = this.#state;
     const { write } = txn;
     const budget =
@@ -194,17 +195,15 @@ export class WriteTxns {
       held.proofs.length > 0 ||
       certificate !== null ||
       write.op === "auth";
-    if (!isAnew && !usesFormat5) return txn;
-    const common = asksForAdmin(write) ? { ...txn, isWorldAdmin: policy.isWorldAdmin } : txn;
-    if (!usesFormat5 || !roster.canUse(5)) return isAnew ? { ...common, format: 3 } : txn;
-    return {
-      ...common,
-      format: writtenFormats[needed],
-      wall: clock.wall(),
-      ...(certificate === null ? {} : { certificate }),
-      ...(budget === null ? {} : { budget }),
-      ...(write.op === "revoke" ? { retentionMs: policy.retentionMsOf(write.identity) } : {}),
-    };
+    const hasFormat5 = usesFormat5 && roster.canUse(5);
+    if (!isAnew && !hasFormat5) return;
+    txn.format = hasFormat5 ? writtenFormats[needed] : 3;
+    if (asksForAdmin(write)) txn.isWorldAdmin = policy.isWorldAdmin;
+    if (!hasFormat5) return;
+    txn.wall = clock.wall();
+    if (certificate !== null) txn.certificate = certificate;
+    if (budget !== null) txn.budget = budget;
+    if (write.op === "revoke") txn.retentionMs = policy.retentionMsOf(write.identity);
   }
 }
 

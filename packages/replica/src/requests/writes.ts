@@ -45,11 +45,15 @@ export class Writes {
     if (connection.isReadOnly || isReadOnly) return answers.refuse(connection, id, readOnly);
     if (!connection.holdsWrites && !findsItsChanges(write))
       return this.propose(connection, connection.enqueue(id), request, write);
+    this.#proposeLater(connection, request, write);
+  }
+
+  #proposeLater(connection: Connection, request: WriteRequest, write: Write): void {
     const run = (slot: Slot): null => {
       this.propose(connection, slot, request, write);
       return null;
     };
-    connection.enqueue(id, run, true);
+    connection.enqueue(request.id, run, true);
   }
 
   propose(

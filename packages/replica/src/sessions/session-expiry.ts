@@ -45,7 +45,7 @@ export class SessionExpiry {
   touch(session: string, now: number): boolean {
     const timer = this.#timers.get(session);
     if (timer === undefined || timer.isExpiring) return false;
-    timer.deadline = now + timer.timeoutMs;
+    timer.deadline = Math.max(timer.deadline, now + timer.timeoutMs);
     return true;
   }
 

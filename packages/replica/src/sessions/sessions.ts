@@ -9,6 +9,7 @@ import { closeCode, type Revoke } from "@copse/protocol";
 import type { Session, Tree, Txn, TxnResult, WriteTxn } from "@copse/tree";
 import type { Budgets } from "../connections/budgets.ts";
 import type { Connection } from "../connections/connection.ts";
+import type { Turn } from "../connections/turn.ts";
 import type { Peers } from "../ensemble/peers.ts";
 import type { Roster } from "../ensemble/roster.ts";
 import type { Coordinator } from "../order/coordinator.ts";
@@ -24,6 +25,7 @@ export interface SessionsState {
   readonly tree: Tree;
   readonly proposals: Proposals;
   readonly clock: Clock;
+  readonly turn: Pick<Turn, "time">;
   readonly timing: Timing;
   readonly budgets: Budgets;
   readonly coordinator: Coordinator;
@@ -68,7 +70,7 @@ export class Sessions {
   touch(connection: Connection): boolean {
     return (
       connection.session === null ||
-      this.#expiry.touch(connection.session.id, this.#state.clock.now())
+      this.#expiry.touch(connection.session.id, this.#state.turn.time)
     );
   }
 
@@ -92,7 +94,7 @@ export class Sessions {
   applied(txn: Txn, { outcome, zxid }: TxnResult): void {
     const { clock } = this.#state;
     if (txn.kind === "write" && (outcome === "done" || outcome === "refused"))
-      this.#expiry.touch(txn.session, clock.now());
+      this.#expiry.touch(txn.session, this.#state.turn.time);
     if (txn.kind === "expire" && outcome === "refused") this.#goOn(txn.session);
     if (outcome !== "done") return;
     // The txn's callback adds the session again if the connection is here.

@@ -14,22 +14,27 @@ export class SortedList<T> {
   }
 
   get(key: string): T | undefined {
+    if (this.#chunks.length > 1 && this.#isAfterAll(key)) return undefined;
     const chunk = this.#chunks[this.#chunkFor(key)];
     if (chunk === undefined) return undefined;
-    const at = this.#lowerBound(chunk, key);
-    const item = chunk[at];
-    return item !== undefined && this.#compare(key, item) === 0 ? item : undefined;
+    for (let low = 0, high = chunk.length; low < high; ) {
+      const middle = (low + high) >> 1;
+      const order = this.#compare(key, chunk[middle]!);
+      if (order === 0) return chunk[middle];
+      if (order > 0) low = middle + 1;
+      else high = middle;
+    }
+    return undefined;
   }
 
   /** Its key must not be in the list. */
   insert(key: string, item: T): void {
     this.#size++;
+    if (this.#chunks.length === 0) return void this.#chunks.push([item]);
+    const last = this.#chunks[this.#chunks.length - 1]!;
+    if (last.length < chunkItemsMax && this.#isAfterAll(key)) return void last.push(item);
     const where = this.#chunkFor(key);
-    const chunk = this.#chunks[where];
-    if (chunk === undefined) {
-      this.#chunks.push([item]);
-      return;
-    }
+    const chunk = this.#chunks[where]!;
     const at = this.#lowerBound(chunk, key);
     if (chunk.length < chunkItemsMax) chunk.splice(at, 0, item);
     else if (at === chunk.length) this.#chunks.splice(where + 1, 0, [item]);
@@ -84,6 +89,12 @@ export class SortedList<T> {
     const at = this.#lowerBound(chunk, key);
     const item = chunk[at];
     return [where, item !== undefined && this.#compare(key, item) === 0 ? at + 1 : at];
+  }
+
+  /** True for each new sequential name. */
+  #isAfterAll(key: string): boolean {
+    const last = this.#chunks[this.#chunks.length - 1]!;
+    return this.#compare(key, last[last.length - 1]!) > 0;
   }
 
   #chunkFor(key: string): number {

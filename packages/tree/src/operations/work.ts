@@ -23,7 +23,8 @@ export class Work {
   readonly tree: Tree;
   readonly zxid: number;
   #changes: Change[] = [];
-  /** Their lists of children have changed. */
+  /** Their lists of children have changed. Most txns have only the first. */
+  #firstParent: { readonly path: string; readonly znode: Znode } | null = null;
   #parents: Map<string, Znode> | null = null;
   /** Selects the checks. */
   readonly format: number;
@@ -85,6 +86,7 @@ export class Work {
     this.#remember(path, znode);
     const parent = znode.parent!;
     this.tree.detach(znode, path, this.zxid);
+    if (this.#firstParent?.path === path) this.#firstParent = null;
     this.#parents?.delete(path);
     this.#touched(path, parent);
     this.#add({
@@ -113,6 +115,8 @@ export class Work {
   }
 
   finish(): readonly Change[] {
+    if (this.#firstParent !== null)
+      this.#note("children", this.#firstParent.path, this.#firstParent.znode);
     if (this.#parents !== null)
       for (const [path, parent] of this.#parents) this.#note("children", path, parent);
     return this.#changes;
@@ -165,9 +169,14 @@ export class Work {
     }
   }
 
-  #touched(path: string, parent: Znode): void {
-    this.#parents ??= new Map();
-    this.#parents.set(parentOf(path), parent);
+  #touched(child: string, znode: Znode): void {
+    const path = parentOf(child);
+    if (this.#firstParent?.path === path) return;
+    if (this.#firstParent === null && this.#parents === null) this.#firstParent = { path, znode };
+    else {
+      this.#parents ??= new Map();
+      this.#parents.set(path, znode);
+    }
   }
 
   #note(kind: Change["kind"], path: string, znode: Znode, before: Acl | null = null): Stat {
@@ -185,9 +194,10 @@ export class Work {
     return stat;
   }
 
-  /** Most txns have one change, and a push into an empty array reserves space for seventeen. */
+  /** Most txns have two changes at most, and a push reserves space for seventeen. */
   #add(change: Change): void {
     if (this.#changes.length === 0) this.#changes = [change];
+    else if (this.#changes.length === 1) this.#changes = [this.#changes[0]!, change];
     else this.#changes.push(change);
   }
 }
