@@ -105,12 +105,7 @@ export class Core {
 
   send(kind: MessageKind, to: MemberId, fields: Partial<Message> = {}): void {
     const isUntermed = kind === "propose" || kind === "read-index";
-    const sent = message(kind, {
-      from: this.id,
-      to,
-      ...(isUntermed ? {} : { term: this.term }),
-      ...fields,
-    });
+    const sent = message(kind, fields, this.id, to, isUntermed ? 0 : this.term);
     const waits = kind === "append-reply" || kind === "vote-reply" || kind === "pre-vote-reply";
     (waits ? this.afterStore : this.messages).push(sent);
   }

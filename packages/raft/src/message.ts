@@ -47,12 +47,18 @@ export interface Message {
 
 const none: readonly never[] = [];
 
-export function message(kind: MessageKind, given: Partial<Message> = {}): Message {
+export function message(
+  kind: MessageKind,
+  given: Partial<Message> = {},
+  from: MemberId = nobody,
+  to: MemberId = nobody,
+  term = 0,
+): Message {
   return {
     kind,
-    from: given.from ?? nobody,
-    to: given.to ?? nobody,
-    term: given.term ?? 0,
+    from: given.from ?? from,
+    to: given.to ?? to,
+    term: given.term ?? term,
     index: given.index ?? 0,
     logTerm: given.logTerm ?? 0,
     entries: given.entries ?? none,

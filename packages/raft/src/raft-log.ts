@@ -75,7 +75,7 @@ export class RaftLog {
       throw new Error(
         `entry ${first.index} would replace what is committed up to ${this.committed}`,
       );
-    this.#entries.length = first.index - this.firstIndex;
+    if (first.index <= this.lastIndex) this.#entries.length = first.index - this.firstIndex;
     for (const entry of entries) this.#entries.push(entry);
     this.#handedOut = Math.min(this.#handedOut, first.index - 1);
     return this.lastIndex;

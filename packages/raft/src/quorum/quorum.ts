@@ -20,7 +20,14 @@ export function votersOf([incoming, outgoing]: JointVoters): MemberId[] {
 
 export function committedBy(voters: Voters, acked: AckedIndexOf): number {
   if (voters.size === 0) return Number.POSITIVE_INFINITY;
-  const indexes = ascending([...voters].map((member) => acked(member) ?? 0));
+  const indexes: number[] = [];
+  // For so few, insertion is quicker than `sort`.
+  for (const member of voters) {
+    const index = acked(member) ?? 0;
+    let at = indexes.length;
+    for (; at > 0 && indexes[at - 1]! > index; at--) indexes[at] = indexes[at - 1]!;
+    indexes[at] = index;
+  }
   return indexes[voters.size - (Math.floor(voters.size / 2) + 1)]!;
 }
 

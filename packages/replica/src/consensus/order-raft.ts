@@ -24,7 +24,7 @@ import { type EnsembleFacts, nothingRelayed } from "../edges/edge-message.ts";
 import type { PeerMessage } from "../ensemble/peer-message.ts";
 import { Barriers } from "../order/barriers.ts";
 import type { Engine, OrderHost } from "../order/engine.ts";
-import { foundingPlace } from "../order/order.ts";
+import { foundingPlace, type OrderEvent } from "../order/order.ts";
 import { orderedEntry, stamped } from "../order/stamp.ts";
 import { SyncTimes } from "../order/sync-times.ts";
 import { SnapshotExchange } from "../snapshots/snapshot-exchange.ts";
@@ -52,7 +52,7 @@ export class RaftOrder implements Engine {
   readonly #configurations: Configurations;
   readonly committedAtStart: number;
   #given: number;
-  #announced = "";
+  #announced: Extract<OrderEvent, { kind: "coordinator" }> | null = null;
   readonly #leaders: LeaderCount;
   readonly #exchange: SnapshotExchange;
   readonly #earlyElection: EarlyElection;
@@ -369,13 +369,13 @@ export class RaftOrder implements Engine {
     const { lead, term } = this.#raft;
     const isHere = this.coordinates;
     const member = lead === nobody || (lead === this.#options.id && !isHere) ? null : String(lead);
-    const said = `${member} ${isHere} ${term}`;
-    if (said === this.#announced) return;
-    this.#announced = said;
+    const last = this.#announced;
+    if (last?.term === term && last.member === member && last.isHere === isHere) return;
+    this.#announced = { kind: "coordinator", member, isHere, term };
     this.#leaders.note(this.#raft);
     if (member !== null) this.#earlyElection.cancel();
     if (this.#raft.role !== "leader") this.#exchange.stopSending();
     this.#barriers.again();
-    this.#state.deliver({ kind: "coordinator", member, isHere, term });
+    this.#state.deliver(this.#announced);
   }
 }

@@ -5,6 +5,7 @@
 import { keptText } from "@copse/protocol";
 import {
   type Configuration,
+  type Entry,
   type Message,
   type MessageKind,
   message,
@@ -87,9 +88,11 @@ function encode(sent: PeerMessage): string {
   if (isOfEdges(sent)) return encodeEdgeMessage(sent);
   if ((sent.kind !== "raft" && sent.kind !== "end") || sent.message === null)
     return JSON.stringify(sent);
+  const { entries, proposals } = sent.message;
+  if (entries.length + proposals.length === 0) return JSON.stringify(sent);
   let text = JSON.stringify({ ...sent, message: withoutPayloads(sent.message) });
-  for (const { payload } of sent.message.entries) text += `\n${payloadText(payload)}`;
-  for (const { payload } of sent.message.proposals) text += `\n${payloadText(payload)}`;
+  for (const { payload } of entries) text += `\n${payloadText(payload)}`;
+  for (const { payload } of proposals) text += `\n${payloadText(payload)}`;
   return text;
 }
 
@@ -218,14 +221,15 @@ function decodeMessage(given: unknown, nextLines: (count: number) => string[]): 
     isRejected: held["isRejected"] === true,
     context: text(held["context"]),
     snapshot: held["snapshot"] === null ? null : decodeSnapshot(held["snapshot"]),
-    entries: heads.map((entry, at) => ({
-      ...decodeProposal(entry, payloads[at]!),
-      payload: keptPayload(payloads[at]!),
-      term: count(entry["term"]),
-      index: count(entry["index"]),
-    })),
+    entries: heads.map((entry, at) => decodeEntry(entry, payloads[at]!)),
     proposals: asked.map((proposal, at) => decodeProposal(proposal, payloads[heads.length + at]!)),
   });
+}
+
+function decodeEntry(head: Head, text: string): Entry {
+  const { kind, change } = decodeProposal(head, text);
+  const payload = keptPayload(text);
+  return { term: count(head["term"]), index: count(head["index"]), kind, payload, change };
 }
 
 /** Copies text that the log keeps for long. */

@@ -73,6 +73,7 @@ export class Barriers {
 
   /** Returns the tickets confirmed by entries up to `given`. */
   confirmed(given: number): number[] {
+    if (this.#answered.length === 0) return [];
     const over = this.#answered.filter(({ index }) => index <= given);
     if (over.length > 0) this.#answered = this.#answered.filter(({ index }) => index > given);
     return over.flatMap(({ tickets }) => tickets.map(({ number }) => number));

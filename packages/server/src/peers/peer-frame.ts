@@ -3,9 +3,10 @@
  * before the handshake and without a secret. After it, an HMAC over direction, number and text
  * keeps frames from being changed, dropped or repeated.
  */
-import { createHmac, timingSafeEqual } from "node:crypto";
+import { timingSafeEqual } from "node:crypto";
 import { crc32 } from "node:zlib";
 import { textOf } from "../clients/text-of.ts";
+import { FrameHmac } from "./frame-hmac.ts";
 
 const headBytes = 12;
 const tagBytes = 8;
@@ -27,14 +28,8 @@ export const checksum: Sealer = {
 /** @param direction prevents that a frame is sent back to its sender */
 export function sealer(key: Buffer, direction: "dialer" | "acceptor"): Sealer {
   let number = 0;
-  return {
-    tag: (body) =>
-      createHmac("sha256", key)
-        .update(`${direction} ${++number} `)
-        .update(body)
-        .digest()
-        .subarray(0, tagBytes),
-  };
+  const hmac = new FrameHmac(key);
+  return { tag: (body) => hmac.digest(`${direction} ${++number} `, body).subarray(0, tagBytes) };
 }
 
 export function encodePeerFrame(text: string, seal: Sealer): Buffer {
@@ -68,7 +63,7 @@ export class PeerFrameReader {
       const body = bytes.subarray(headBytes, this.#wanted);
       if (!timingSafeEqual(this.seal.tag(body), bytes.subarray(4, headBytes)))
         throw new Error("a frame's tag is wrong");
-      this.#chunks = [bytes.subarray(this.#wanted)];
+      this.#chunks = bytes.length === this.#wanted ? [] : [bytes.subarray(this.#wanted)];
       this.#bytes -= this.#wanted;
       this.#wanted = headBytes;
       receive(textOf(body));
