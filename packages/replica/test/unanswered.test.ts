@@ -2,6 +2,7 @@ import { expect, it } from "vitest";
 import { Waits } from "../src/answers/waits.ts";
 import { Budgets, openBudgets } from "../src/connections/budgets.ts";
 import { Connection } from "../src/connections/connection.ts";
+import { Account } from "../src/connections/ledger.ts";
 import { ReceivedFrame } from "../src/connections/received-frame.ts";
 import { type Run, unfinished } from "../src/connections/slot.ts";
 import { Turn } from "../src/connections/turn.ts";
@@ -9,9 +10,8 @@ import { UnansweredRequests } from "../src/connections/unanswered.ts";
 import type { Order } from "../src/order/order.ts";
 
 function begun(most = 1_000) {
-  let held = 0;
-  const budgets = { receive: (_account: unknown, bytes: number) => (held += bytes) };
-  const requests = new UnansweredRequests({} as never, budgets as never, most);
+  const total = new Account();
+  const requests = new UnansweredRequests(new Account(total), most);
   const ask = (...ids: number[]) => {
     const frame = new ReceivedFrame(JSON.stringify(ids.map((id) => ({ id, op: "ping" }))), false);
     requests.receive(frame);
@@ -20,7 +20,7 @@ function begun(most = 1_000) {
     requests.settle(frame);
     return beyond;
   };
-  return { requests, ask, held: () => held };
+  return { requests, ask, held: () => total.receivedBytes };
 }
 
 it("forgets a request when it is answered, in any order", () => {

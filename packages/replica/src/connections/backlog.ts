@@ -1,40 +1,32 @@
 /**
- * A connection's unsent bytes, which count for its address and identity.
+ * A connection's unsent bytes.
  *
  * The gateway reports them from time to time; later messages add a byte for each UTF-16 unit. Over
  * its share of a budget the connection is congested: it answers nothing until the client has
  * received data.
  */
 import { backlogBytesHigh } from "../ports.ts";
-import { type Account, type Budgets, congestedBytesMin } from "./budgets.ts";
+import { type Budgets, congestedBytesMin } from "./budgets.ts";
+import type { Holder } from "./holders.ts";
+import type { Account, AddressAccount } from "./ledger.ts";
 
-export interface HolderOfUnsent {
-  unsentBytes: number;
-  readonly isOverUnsent: boolean;
-  /** Limit that congests one of its connections. */
-  readonly congestedBytes: number;
+interface BacklogOwner {
+  readonly account: Account;
+  readonly addressAccount: AddressAccount;
+  readonly holder: Holder | null;
 }
 
 export class Backlog {
-  readonly #account: Account;
+  readonly #owner: BacklogOwner;
   readonly #budgets: Budgets;
-  readonly #holder: () => HolderOfUnsent | null;
   #bytes = 0;
-  /** Bytes that the budgets count. */
-  #counted = 0;
   #isCongested = false;
   /** At the last look; infinite if nothing has waited since. */
   #waitedBytes: number = Number.POSITIVE_INFINITY;
   #stalledAt: number;
 
-  constructor(
-    account: Account,
-    budgets: Budgets,
-    holder: () => HolderOfUnsent | null,
-    now: number,
-  ) {
-    this.#holder = holder;
-    this.#account = account;
+  constructor(owner: BacklogOwner, budgets: Budgets, now: number) {
+    this.#owner = owner;
     this.#budgets = budgets;
     this.#stalledAt = now;
   }
@@ -45,10 +37,6 @@ export class Backlog {
 
   get isCongested(): boolean {
     return this.#isCongested;
-  }
-
-  get counted(): number {
-    return this.#counted;
   }
 
   /** Returns true if it becomes congested. */
@@ -76,7 +64,8 @@ export class Backlog {
   hasRoomFor(units: number): boolean {
     return (
       units <= congestedBytesMin ||
-      (this.#budgets.overUnsent(this.#account) === null && this.#holder()?.isOverUnsent !== true)
+      (this.#budgets.overUnsent(this.#owner.addressAccount) === null &&
+        this.#owner.holder?.isOverUnsent !== true)
     );
   }
 
@@ -88,12 +77,8 @@ export class Backlog {
   }
 
   #count(): void {
-    const more = this.#bytes - this.#counted;
-    if (more === 0) return;
-    this.#counted = this.#bytes;
-    this.#budgets.unsent(this.#account, more);
-    const holder = this.#holder();
-    if (holder !== null) holder.unsentBytes += more;
+    const { account } = this.#owner;
+    if (this.#bytes !== account.unsentBytes) account.addUnsent(this.#bytes - account.unsentBytes);
   }
 
   #look(): boolean {
@@ -103,8 +88,8 @@ export class Backlog {
   }
 
   get #share(): number {
-    const ofAddress = this.#budgets.congestedBytes(this.#account, backlogBytesHigh);
-    const ofHolder = this.#holder()?.congestedBytes ?? Number.POSITIVE_INFINITY;
+    const ofAddress = this.#budgets.congestedBytes(this.#owner.addressAccount, backlogBytesHigh);
+    const ofHolder = this.#owner.holder?.congestedBytes ?? Number.POSITIVE_INFINITY;
     return Math.min(ofAddress, Math.max(congestedBytesMin, ofHolder));
   }
 }

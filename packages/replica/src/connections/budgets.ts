@@ -4,18 +4,17 @@
  */
 import { type Refusal, refuse } from "@copse/protocol";
 import type { Trace } from "../trace.ts";
+import { Account, AddressAccount } from "./ledger.ts";
 
 /** `leader`: the leader lacks one, and stores each write before the commit. */
 export type Pressure = "heap" | "disk" | "leader";
 
 /** Infinity for no limit. */
 export interface BudgetLimits {
-  /** Unanswered requests. */
   readonly receivedBytes: number;
   readonly receivedBytesPerAddress: number;
   readonly unsentBytes: number;
   readonly unsentBytesPerAddress: number;
-  /** Watches and subscriptions. */
   readonly followedBytes: number;
   readonly followedBytesPerAddress: number;
   /** Unacknowledged replies. */
@@ -52,39 +51,23 @@ export const openBudgets: BudgetLimits = {
   stallMs: 30_000,
 };
 
-export class Account {
-  readonly address: string;
-  connections = 0;
-  receivedBytes = 0;
-  unsentBytes = 0;
-  followedBytes = 0;
-  /** Sessions, including those being opened. */
-  sessions = 0;
-  replyBytes = 0;
-
-  constructor(address: string) {
-    this.address = address;
-  }
-}
-
 interface SessionsKept {
   get(session: string): { readonly replyUnits: number } | undefined;
 }
 
 interface RequestSource {
-  readonly account: Account;
+  readonly addressAccount: AddressAccount;
   readonly holder: { readonly isOverReceived: boolean } | null;
 }
 
 export class Budgets {
   readonly limits: BudgetLimits;
-  readonly #accounts: Map<string, Account> = new Map();
-  readonly #bySession: Map<string, { readonly account: Account; replyBytes: number }> = new Map();
+  readonly #accounts: Map<string, AddressAccount> = new Map();
+  readonly #bySession: Map<string, { readonly account: AddressAccount; replyBytes: number }> =
+    new Map();
   /** Rates by session, so that a client that reconnects gains nothing. */
   readonly #rates: Map<string, Rates> = new Map();
-  receivedBytes = 0;
-  unsentBytes = 0;
-  followedBytes = 0;
+  readonly total: Account = new Account();
   #connections = 0;
   readonly pressures: Set<Pressure> = new Set();
   /** Refusals by limit, for metrics. */
@@ -97,11 +80,11 @@ export class Budgets {
     this.#trace = trace;
   }
 
-  open(address: string): Account {
+  open(address: string): AddressAccount {
     const key = accountKey(address);
     let account = this.#accounts.get(key);
     if (account === undefined) {
-      account = new Account(key);
+      account = new AddressAccount(key, this.total);
       this.#accounts.set(key, account);
     }
     account.connections++;
@@ -109,32 +92,16 @@ export class Budgets {
     return account;
   }
 
-  close(account: Account): void {
+  close(account: AddressAccount): void {
     account.connections--;
     this.#connections--;
     this.#drop(account);
   }
 
-  receive(account: Account, bytes: number): void {
-    account.receivedBytes += bytes;
-    this.receivedBytes += bytes;
-  }
-
-  unsent(account: Account, bytes: number): void {
-    account.unsentBytes += bytes;
-    this.unsentBytes += bytes;
-  }
-
-  /** @param bytes negative to release */
-  follow(account: Account, bytes: number): void {
-    account.followedBytes += bytes;
-    this.followedBytes += bytes;
-  }
-
-  refusalToFollow(account: Account, bytes: number): Refusal | null {
+  refusalToFollow(account: AddressAccount, bytes: number): Refusal | null {
     const { followedBytes, followedBytesPerAddress } = this.limits;
     const isAddress = account.followedBytes + bytes > followedBytesPerAddress;
-    if (!isAddress && this.followedBytes + bytes <= followedBytes) return null;
+    if (!isAddress && this.total.followedBytes + bytes <= followedBytes) return null;
     this.refused(isAddress ? "followedBytesPerAddress" : "followedBytes");
     const [who, most] = isAddress
       ? ["an address", followedBytesPerAddress]
@@ -149,31 +116,31 @@ export class Budgets {
    * Returns the exceeded limit, or null. Few unanswered bytes are never refused because of others.
    * @param held unanswered bytes of the connection
    */
-  overReceived({ account, holder }: RequestSource, held: number): string | null {
+  overReceived({ addressAccount: account, holder }: RequestSource, held: number): string | null {
     const { receivedBytes, receivedBytesPerAddress } = this.limits;
     if (held <= heldBytesMin) return null;
-    if (this.receivedBytes > receivedBytes) return "receivedBytes";
+    if (this.total.receivedBytes > receivedBytes) return "receivedBytes";
     if (account.receivedBytes > receivedBytesPerAddress) return "receivedBytesPerAddress";
     return holder?.isOverReceived === true ? "receivedBytesPerIdentity" : null;
   }
 
-  overUnsent(account: Account): "unsentBytes" | "unsentBytesPerAddress" | null {
-    if (this.unsentBytes > this.limits.unsentBytes) return "unsentBytes";
+  overUnsent(account: AddressAccount): "unsentBytes" | "unsentBytesPerAddress" | null {
+    if (this.total.unsentBytes > this.limits.unsentBytes) return "unsentBytes";
     return account.unsentBytes > this.limits.unsentBytesPerAddress ? "unsentBytesPerAddress" : null;
   }
 
-  congestedBytes(account: Account, most: number): number {
+  congestedBytes(account: AddressAccount, most: number): number {
     const bound = this.overUnsent(account);
     if (bound === null) return most;
     const connections = bound === "unsentBytes" ? this.#connections : account.connections;
     return Math.min(most, Math.max(congestedBytesMin, this.limits[bound] / connections));
   }
 
-  hasRoomForSession(account: Account): boolean {
+  hasRoomForSession(account: AddressAccount): boolean {
     return account.sessions < this.limits.sessionsPerAddress;
   }
 
-  opening(account: Account, step: 1 | -1): void {
+  opening(account: AddressAccount, step: 1 | -1): void {
     account.sessions += step;
     this.#drop(account);
   }
@@ -184,7 +151,7 @@ export class Budgets {
   }
 
   /** @param of the account of the session's connection, even if that is closed */
-  holdSession(session: string, of: Account): void {
+  holdSession(session: string, of: AddressAccount): void {
     const account = this.#present(of);
     const before = this.#bySession.get(session);
     if (before?.account === account) return;
@@ -204,7 +171,7 @@ export class Budgets {
     held.replyBytes = bytes;
   }
 
-  keepsTooMuch(account: Account): boolean {
+  keepsTooMuch(account: AddressAccount): boolean {
     return account.replyBytes > this.limits.replyBytesPerAddress;
   }
 
@@ -249,20 +216,20 @@ export class Budgets {
     this.#trace?.tell({ kind: "over-budget", budget: bound });
   }
 
-  #endSession({ account, replyBytes }: { account: Account; replyBytes: number }): void {
+  #endSession({ account, replyBytes }: { account: AddressAccount; replyBytes: number }): void {
     account.sessions--;
     account.replyBytes -= replyBytes;
     this.#drop(account);
   }
 
   /** Returns the address's account, which replaces a dropped one. */
-  #present(account: Account): Account {
+  #present(account: AddressAccount): AddressAccount {
     const present = this.#accounts.get(account.address) ?? account;
     this.#accounts.set(account.address, present);
     return present;
   }
 
-  #drop(account: Account): void {
+  #drop(account: AddressAccount): void {
     if (account.connections > 0 || account.sessions > 0) return;
     if (this.#accounts.get(account.address) === account) this.#accounts.delete(account.address);
   }

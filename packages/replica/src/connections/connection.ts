@@ -23,10 +23,11 @@ import type { Caller, Identities } from "@copse/tree";
 import type { Input, SessionKey } from "../input.ts";
 import type { Trace, Who } from "../trace.ts";
 import { Backlog } from "./backlog.ts";
-import type { Account, Budgets, Rates } from "./budgets.ts";
+import type { Budgets, Rates } from "./budgets.ts";
 import type { Phase, SessionHeld, Terms } from "./connection-terms.ts";
 import { type Deliveries, Outbox } from "./deliveries.ts";
 import type { Holder } from "./holders.ts";
+import { Account, type AddressAccount } from "./ledger.ts";
 import { ProvedIdentities } from "./proved-identities.ts";
 import { type Answer, postponed, type Run, type Slot, unfinished } from "./slot.ts";
 import type { Turn } from "./turn.ts";
@@ -47,6 +48,7 @@ export class Connection {
   readonly number: number;
   readonly address: string;
   readonly account: Account;
+  readonly addressAccount: AddressAccount;
   readonly newSession: SessionKey | null;
   readonly wire: Wire;
   #phase: Phase;
@@ -93,12 +95,13 @@ export class Connection {
     this.address = from.address;
     this.newSession = from.newSession ?? null;
     this.wire = from.wire ?? jsonWire;
-    this.account = host.budgets.open(from.address);
+    this.addressAccount = host.budgets.open(from.address);
+    this.account = new Account(this.addressAccount);
     this.#phase = phase;
     this.openedAt = now;
     this.heardAt = now;
-    this.unanswered = new UnansweredRequests(this.account, host.budgets, host.limits.requests);
-    this.#backlog = new Backlog(this.account, host.budgets, () => this.holder, now);
+    this.unanswered = new UnansweredRequests(this.account, host.limits.requests);
+    this.#backlog = new Backlog(this, host.budgets, now);
     this.#outbox = new Outbox(number, (bytes) => this.#backlogged(bytes));
     this.identities = new ProvedIdentities(from);
     this.#host = host;
@@ -107,10 +110,6 @@ export class Connection {
   /** Bytes, estimated as UTF-16 units. */
   get unsentBytes(): number {
     return this.#backlog.bytes;
-  }
-
-  get countedBytes(): number {
-    return this.#backlog.counted;
   }
 
   get replies(): ReplyWriter {
@@ -311,7 +310,7 @@ export class Connection {
     this.#head = 0;
     this.unanswered.end();
     this.#backlog.end();
-    this.#host.budgets.close(this.account);
+    this.#host.budgets.close(this.addressAccount);
   }
 
   close(code: CloseCode, reason: string): void {

@@ -8,6 +8,7 @@ import { type Refusal, refuse } from "@copse/protocol";
 import type { CreatorBudget } from "@copse/tree";
 import type { Clock } from "../ports.ts";
 import { Allowance } from "./budgets.ts";
+import { Account } from "./ledger.ts";
 
 /** Clients without a verified identity · with a token or certificate · with admin permission. */
 export type IdentityClass = "anonymous" | "authenticated" | "admin";
@@ -71,8 +72,7 @@ type HeldCounts = "connections" | "watches" | "subscriptions";
 export interface HeldConnection {
   readonly watches: number;
   readonly subscriptions: number;
-  readonly unanswered: { readonly bytes: number };
-  readonly countedBytes: number;
+  readonly account: Account;
 }
 
 export class Holder implements HolderKey {
@@ -83,8 +83,8 @@ export class Holder implements HolderKey {
   readonly created: CreatorBudget | null;
   watches = 0;
   subscriptions = 0;
-  unsentBytes = 0;
-  readonly #connections: Set<HeldConnection> = new Set();
+  connections = 0;
+  readonly #account: Account = new Account();
   readonly #requests: Allowance;
   readonly #bytes: Allowance;
 
@@ -97,10 +97,6 @@ export class Holder implements HolderKey {
     this.#bytes = new Allowance(limits.bytesPerSecond, limits.bytesBurst, now);
   }
 
-  get connections(): number {
-    return this.#connections.size;
-  }
-
   /** Milliseconds after which its rates are full again. */
   get restMs(): number {
     const { requestsPerSecond, requestsBurst, bytesPerSecond, bytesBurst } = this.limits;
@@ -110,24 +106,18 @@ export class Holder implements HolderKey {
   }
 
   count(connection: HeldConnection, step: 1 | -1): void {
-    if (step === 1) this.#connections.add(connection);
-    else this.#connections.delete(connection);
+    this.connections += step;
     this.watches += step * connection.watches;
     this.subscriptions += step * connection.subscriptions;
-    this.unsentBytes += step * connection.countedBytes;
+    connection.account.moveTo(step === 1 ? this.#account : null);
   }
 
-  /** Sums the connections only if one has many unanswered bytes, which is rare. */
   get isOverReceived(): boolean {
-    const { receivedBytes } = this.limits;
-    if (receivedBytes === none) return false;
-    let held = 0;
-    for (const { unanswered } of this.#connections) held += unanswered.bytes;
-    return held > receivedBytes;
+    return this.#account.receivedBytes > this.limits.receivedBytes;
   }
 
   get isOverUnsent(): boolean {
-    return this.unsentBytes > this.limits.unsentBytes;
+    return this.#account.unsentBytes > this.limits.unsentBytes;
   }
 
   /** Limit that congests one of its connections. */

@@ -3,7 +3,7 @@
  * answered.
  */
 import { type CloseCode, closeCode } from "@copse/protocol";
-import type { Account, Budgets } from "./budgets.ts";
+import type { Account } from "./ledger.ts";
 import type { ReceivedFrame } from "./received-frame.ts";
 
 export interface CloseReason {
@@ -21,7 +21,6 @@ const placesMin = 64;
 
 export class UnansweredRequests {
   readonly #account: Account;
-  readonly #budgets: Budgets;
   readonly #most: number;
   /** Frames that are not completely processed. */
   readonly inbox: ReceivedFrame[] = [];
@@ -35,18 +34,16 @@ export class UnansweredRequests {
   #end = 0;
   #size = 0;
   #highest = 0;
-  #bytes = 0;
   /** Bytes of incomplete frames. */
   #arriving = 0;
 
-  constructor(account: Account, budgets: Budgets, most: number) {
+  constructor(account: Account, most: number) {
     this.#account = account;
-    this.#budgets = budgets;
     this.#most = most;
   }
 
   get bytes(): number {
-    return this.#bytes;
+    return this.#account.receivedBytes;
   }
 
   get ids(): readonly number[] {
@@ -59,8 +56,7 @@ export class UnansweredRequests {
 
   receive(frame: ReceivedFrame): void {
     this.inbox.push(frame);
-    this.#bytes += frame.bytes;
-    this.#budgets.receive(this.#account, frame.bytes);
+    this.#account.addReceived(frame.bytes);
   }
 
   arriving(bytes: number): void {
@@ -113,7 +109,7 @@ export class UnansweredRequests {
     this.#brought = [];
     this.#size = 0;
     this.#empty();
-    this.#release(this.#bytes);
+    this.#release(this.bytes);
   }
 
   #placeOf(id: number): number {
@@ -153,7 +149,6 @@ export class UnansweredRequests {
   }
 
   #release(bytes: number): void {
-    this.#bytes -= bytes;
-    this.#budgets.receive(this.#account, -bytes);
+    this.#account.addReceived(-bytes);
   }
 }

@@ -94,9 +94,9 @@ export function figuresOf(counted: FigureSources): Figures {
     snapshotTime: snapshots.newestTime,
     requests: tally.requestCounts,
     refusals: tally.refusalCounts,
-    receivedBytes: budgets.receivedBytes,
-    unsentBytes: budgets.unsentBytes,
-    followedBytes: budgets.followedBytes,
+    receivedBytes: budgets.total.receivedBytes,
+    unsentBytes: budgets.total.unsentBytes,
+    followedBytes: budgets.total.followedBytes,
     dataBytes: tree.root.subtreeBytes,
     get quotas() {
       return tree.quotas.size;

@@ -4,7 +4,6 @@
  */
 import { parentOf, type Subscribe } from "@copse/protocol";
 import { type Change, PathTrie, ShardedMap } from "@copse/tree";
-import type { Budgets } from "../connections/budgets.ts";
 import type { Connection } from "../connections/connection.ts";
 import { bytesOf, type Subscription } from "./subscription.ts";
 
@@ -17,7 +16,6 @@ interface ConnectionSubscriptions {
 }
 
 export class Followers {
-  readonly #budgets: Budgets;
   readonly #byConnection: Map<Connection, ConnectionSubscriptions> = new Map();
   readonly #byPath = {
     node: new ShardedMap<Set<Subscription>>(),
@@ -27,10 +25,6 @@ export class Followers {
   /** Subscriptions by their path's parent, whose ACL also affects their view. */
   readonly #byParent: ShardedMap<Set<Subscription>> = new ShardedMap();
   #size = 0;
-
-  constructor(budgets: Budgets) {
-    this.#budgets = budgets;
-  }
 
   get size(): number {
     return this.#size;
@@ -116,7 +110,7 @@ export class Followers {
     this.#size += step;
     connection.subscriptions += step;
     if (connection.holder !== null) connection.holder.subscriptions += step;
-    this.#budgets.follow(connection.account, step * bytesOf(path));
+    connection.account.addFollowed(step * bytesOf(path));
   }
 }
 

@@ -67,14 +67,13 @@ export interface SubscriptionsState {
 
 export class Subscriptions {
   readonly #state: SubscriptionsState;
-  readonly #followers: Followers;
+  readonly #followers: Followers = new Followers();
   readonly #formerValues: FormerValues = new FormerValues();
   /** Subscriptions that are not live. */
   readonly #unsettled: Set<Subscription> = new Set();
 
   constructor(state: SubscriptionsState) {
     this.#state = state;
-    this.#followers = new Followers(state.budgets);
   }
 
   get size(): number {
@@ -119,7 +118,7 @@ export class Subscriptions {
     const beyond = connection.holder?.refusal("subscriptions", 1) ?? null;
     if (beyond !== null) budgets.refused("subscriptionsPerIdentity");
     if (beyond !== null || connection.subscriptions < most)
-      return beyond ?? budgets.refusalToFollow(connection.account, bytesOf(path));
+      return beyond ?? budgets.refusalToFollow(connection.addressAccount, bytesOf(path));
     if (most < limits.subscriptions) budgets.refused("subscriptionsAnonymous");
     return refuse("QUOTA_EXCEEDED", `the connection has at most ${most} subscriptions`);
   }

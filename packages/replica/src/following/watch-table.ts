@@ -95,7 +95,7 @@ export class WatchTable {
       this.#budgets.refused("watchesPerIdentity");
       return beyond;
     }
-    return this.#budgets.refusalToFollow(connection.account, bytes);
+    return this.#budgets.refusalToFollow(connection.addressAccount, bytes);
   }
 
   /** Needs `refusal` to return null first. Returns false if the watch exists. */
@@ -195,7 +195,7 @@ export class WatchTable {
   }
 
   #weigh(connection: Connection, path: string, before: number, after: number): void {
-    this.#budgets.follow(connection.account, bytesOf(path, after) - bytesOf(path, before));
+    connection.account.addFollowed(bytesOf(path, after) - bytesOf(path, before));
   }
 
   #count(connection: Connection, kinds: number, step: 1 | -1): void {

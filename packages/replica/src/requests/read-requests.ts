@@ -125,12 +125,12 @@ export class ReadRequests {
     });
   }
 
-  #hasPlaceFor({ account }: Connection): boolean {
+  #hasPlaceFor({ addressAccount }: Connection): boolean {
     let own = 0;
     for (const connection of this.#reading) {
       // The transport may report a closed connection late.
       if (connection.isClosed) this.#reading.delete(connection);
-      else if (connection.account === account) own++;
+      else if (connection.addressAccount === addressAccount) own++;
     }
     return this.#reading.size < longReadsMax && own < longReadsPerAddressMax;
   }

@@ -147,9 +147,13 @@ export class WriteTxns {
     return isRepeated ? plain : (expandedFault(plain, connection.caller) ?? plain);
   }
 
-  #refusalToKeep({ account, session }: Connection, write: Write, ack: number): Refusal | null {
+  #refusalToKeep(
+    { addressAccount, session }: Connection,
+    write: Write,
+    ack: number,
+  ): Refusal | null {
     const { budgets, tree } = this.#state;
-    if (!budgets.keepsTooMuch(account)) return null;
+    if (!budgets.keepsTooMuch(addressAccount)) return null;
     return budgets.refusalToKeep(keptWith(write, ack, tree.sessions.get(session!.id)));
   }
 

@@ -101,10 +101,12 @@ export class Applicant {
 
   get holder(): Holder {
     const { holders, sight } = this.#state;
-    const { address, account } = this.#connection;
+    const { address, addressAccount } = this.#connection;
     const proved = this.#proved;
     const caller = { identities: proved.all, address };
-    return holders.of(holderKeyOf(caller, proved.subject, account.address, sight.isAdmin(caller)));
+    return holders.of(
+      holderKeyOf(caller, proved.subject, addressAccount.address, sight.isAdmin(caller)),
+    );
   }
 
   /** True if older members would not understand its credentials. */

@@ -189,9 +189,9 @@ export class Lapses {
     holders.hold(connection, holders.of(this.#holderOf(connection)));
   }
 
-  #holderOf({ caller, identities, account }: Connection): HolderKey {
+  #holderOf({ caller, identities, addressAccount }: Connection): HolderKey {
     const isAdmin = this.#state.sight.isAdmin(caller);
-    return holderKeyOf(caller, identities.held.subject, account.address, isAdmin);
+    return holderKeyOf(caller, identities.held.subject, addressAccount.address, isAdmin);
   }
 
   #told(connection: Connection, before: Connection["caller"]["identities"]): void {

@@ -59,7 +59,8 @@ export class Openings {
   }
 
   forget(connection: Connection): void {
-    if (this.#opening.delete(connection)) this.#state.budgets.opening(connection.account, -1);
+    if (this.#opening.delete(connection))
+      this.#state.budgets.opening(connection.addressAccount, -1);
   }
 
   /** `done` is not called if the connection closes. */
@@ -80,7 +81,7 @@ export class Openings {
     holders.hold(connection, applicant.holder);
     if (connect.session === null) {
       this.#opening.add(connection);
-      budgets.opening(connection.account, 1);
+      budgets.opening(connection.addressAccount, 1);
     }
     const session = connect.session ??
       connection.newSession ?? { id: random.token(), secret: random.token() };
@@ -111,7 +112,7 @@ export class Openings {
       budgets.refused("heap");
       return { refusal: noMemory, closes: closeCode.unavailable };
     }
-    if (budgets.hasRoomForSession(connection.account)) return null;
+    if (budgets.hasRoomForSession(connection.addressAccount)) return null;
     budgets.refused("sessionsPerAddress");
     const why = `an address has at most ${budgets.limits.sessionsPerAddress} sessions`;
     return { refusal: refuse("QUOTA_EXCEEDED", why), closes: closeCode.tooMuch };
@@ -128,7 +129,7 @@ export class Openings {
     const opened = tree.sessions.get(session.id);
     const isHere = opened?.connection === txn.connection;
     if (isHere) {
-      budgets.holdSession(session.id, connection.account);
+      budgets.holdSession(session.id, connection.addressAccount);
       budgets.countReplies(session.id, tree.sessions);
     }
     if (connection.phase.kind === "closed") return null;
