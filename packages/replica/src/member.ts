@@ -6,6 +6,7 @@ import { type SnapshotReading, snapshotName, type Wal } from "@copse/log";
 import type { ShownEdge } from "@copse/protocol";
 import { emptyConfiguration, type MemberId } from "@copse/raft";
 import { isRootOpen, type Tree } from "@copse/tree";
+import { Agenda } from "./agenda.ts";
 import { Completions } from "./completions.ts";
 import { Deliveries } from "./connections/deliveries.ts";
 import { RaftOrder } from "./consensus/order-raft.ts";
@@ -40,7 +41,7 @@ export class Member {
   readonly #state: MemberState;
   readonly #replica: Replica;
   readonly #tally: Tally = new Tally();
-  readonly #deliveries: Deliveries;
+  readonly #agenda: Agenda = new Agenda();
   readonly #edges: KnownEdges;
   readonly #feeder: Feeder;
   readonly #completions: Completions = new Completions();
@@ -53,7 +54,8 @@ export class Member {
     const { clock, deliveriesMax, gateway, mesh, trace, member } = options;
     const loop = new Loop(options, this.#tally.turns);
     this.#loop = loop;
-    const outbox = new PeerOutbox(mesh, trace);
+    const agenda = this.#agenda;
+    const outbox = new PeerOutbox(mesh, trace, agenda);
     this.#outbox = outbox;
     const tally = this.#tally;
     const defer = (next: () => void): void => this.#defer(next);
@@ -66,9 +68,9 @@ export class Member {
     });
     const { order, snapshots } = this.#state;
     this.#edges = new KnownEdges(member);
-    const deliveries = new Deliveries(gateway, deliveriesMax);
-    this.#deliveries = deliveries;
+    const deliveries = new Deliveries(gateway, deliveriesMax, agenda);
     this.#replica = new Replica(options, this.#state, {
+      agenda,
       edges: this.#edges,
       tally,
       downloads: new Downloads({ snapshots, clock, defer }),
@@ -81,6 +83,7 @@ export class Member {
     });
     this.#feeder = new Feeder({
       ...this.#state,
+      agenda,
       edges: this.#edges,
       replica: this.#replica,
       clock,
@@ -94,23 +97,21 @@ export class Member {
 
   #turned(): TurnSteps {
     const replica = this.#replica;
-    const deliveries = this.#deliveries;
+    const agenda = this.#agenda;
     return {
       begin: (ms) => replica.beginTurn(ms),
       receive: (input) => this.#receive(input),
       flush: () => {
-        replica.endTurn();
-        deliveries.closeEnded();
+        agenda.finish();
         this.#order.flush();
       },
       isWaiting: () => replica.isWaiting,
       work: () => replica.work(),
       send: () => {
-        this.#feeder.flush();
-        this.#outbox.send(this.tree.ensemble);
-        deliveries.send();
+        this.#outbox.linkTo(this.tree.ensemble);
+        agenda.send();
       },
-      hasWork: () => replica.hasWork || !deliveries.isEmpty,
+      hasWork: () => replica.isWaiting || agenda.needsTurn,
     };
   }
 
@@ -251,8 +252,7 @@ export class Member {
    */
   dismiss(most: number): number {
     const left = this.#replica.dismiss(most);
-    this.#replica.endTurn();
-    this.#deliveries.closeEnded();
+    this.#agenda.finish();
     return left;
   }
 

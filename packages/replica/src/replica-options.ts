@@ -1,7 +1,9 @@
 /** Options of a member's core. */
+
 import type { SnapshotReading } from "@copse/log";
 import type { MemberId } from "@copse/raft";
 import type { Tree } from "@copse/tree";
+import type { Agenda } from "./agenda.ts";
 import type { Audit, DenialSink } from "./answers/audit.ts";
 import type { Completions } from "./completions.ts";
 import type { BudgetLimits } from "./connections/budgets.ts";
@@ -59,6 +61,7 @@ export interface ReplicaState {
 }
 
 export interface ReplicaHost {
+  readonly agenda: Agenda;
   readonly downloads: Downloads;
   /** Runs a function in a turn of the loop. */
   readonly defer: (run: () => void) => void;

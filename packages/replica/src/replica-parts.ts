@@ -96,14 +96,14 @@ export function connectedParts(
     turn: new Turn(clock),
     budgets: new Budgets(options.budgets, trace),
     holders: new Holders(options.classes, clock),
-    proposals: new Proposals(order, clock, `${member}.${boot}`, {
+    proposals: new Proposals(order, clock, `${member}.${boot}`, host.agenda, {
       trace,
       commits: host.tally.commits,
       isHeld: () => tree.ensemble.migration !== undefined,
       changesIn: (txn) => changesIn(txn, tree),
     }),
     schemaChecks: new SchemaChecks({ tree, schemas: options.schemas }),
-    waits: new Waits(order),
+    waits: new Waits(order, host.agenda),
     queues: new Queues(tree),
     lost: new Set<string>(),
   };

@@ -175,24 +175,6 @@ export class Replica implements OrderHost {
     this.#parts.intake.work();
   }
 
-  endTurn(): void {
-    this.#parts.lapses.endTurn();
-    this.#parts.proposals.flush();
-    this.#parts.waits.flush();
-    if (this.#parts.subscriptions.hasWork) this.#parts.subscriptions.work();
-    if (this.#parts.watches.hasWork) this.#parts.watches.work();
-  }
-
-  /** True if work remains without a new input, such as delayed requests that now have room. */
-  get hasWork(): boolean {
-    return (
-      this.isWaiting ||
-      this.#parts.subscriptions.hasWork ||
-      this.#parts.watches.hasWork ||
-      this.#parts.proposals.hasGathered
-    );
-  }
-
   /** Closes up to `most` connections and returns how many remain. */
   dismiss(most: number): number {
     return this.#parts.connections.dismiss(most);

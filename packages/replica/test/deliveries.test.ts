@@ -2,12 +2,13 @@
 import { type Chunk, chunk, chunksOf, closeCode, LongText } from "@copse/protocol";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { Agenda } from "../src/agenda.ts";
 import { Deliveries, Outbox } from "../src/connections/deliveries.ts";
 
 type Effect = { readonly connection: number; readonly chunk?: Chunk };
 
 function opened(deliveriesMax: number): {
-  deliveries: Deliveries;
+  agenda: Agenda;
   perform: (effects: readonly Effect[]) => void;
   seen: string[];
   backlogs: number[];
@@ -20,7 +21,8 @@ function opened(deliveriesMax: number): {
   };
   const close = (connection: number): number => seen.push(`${connection}x`);
   const gateway = { deliver, close, unsent: () => 0, authenticate: () => {} };
-  const deliveries = new Deliveries(gateway, deliveriesMax);
+  const agenda = new Agenda();
+  const deliveries = new Deliveries(gateway, deliveriesMax, agenda);
   const boxes = new Map<number, Outbox>();
   const perform = (effects: readonly Effect[]): void => {
     for (const { connection, chunk } of effects) {
@@ -31,9 +33,9 @@ function opened(deliveriesMax: number): {
         boxes.delete(connection);
       } else deliveries.add(box, chunk);
     }
-    deliveries.closeEnded();
+    agenda.finish();
   };
-  return { deliveries, perform, seen, backlogs };
+  return { agenda, perform, seen, backlogs };
 }
 
 const send = (connection: number, text: string): Effect => ({
@@ -43,46 +45,46 @@ const send = (connection: number, text: string): Effect => ({
 
 describe("the deliveries", () => {
   it("send to a limited number of connections per turn: everything for each, the longest wait first", () => {
-    const { deliveries, perform, seen, backlogs } = opened(2);
+    const { agenda, perform, seen, backlogs } = opened(2);
     perform([send(1, "a"), send(2, "b"), send(3, "c"), send(1, "d")]);
-    deliveries.send();
+    agenda.send();
     expect(seen).toEqual(["1:a", "1:d", "1|", "2:b", "2|"]);
-    expect([deliveries.isEmpty, backlogs]).toEqual([false, [1, 2]]);
+    expect([agenda.needsTurn, backlogs]).toEqual([true, [1, 2]]);
     perform([send(1, "e"), send(3, "f")]);
-    deliveries.send();
+    agenda.send();
     expect(seen.slice(5)).toEqual(["3:c", "3:f", "3|", "1:e", "1|"]);
-    expect(deliveries.isEmpty).toBe(true);
+    expect(agenda.needsTurn).toBe(false);
   });
 
   it("end a turn after a large message, and send short ones before it", () => {
-    const { deliveries, perform, seen } = opened(100);
+    const { agenda, perform, seen } = opened(100);
     const large = (connection: number): Effect => send(connection, "x".repeat(5_000_000));
     perform([large(1), large(3), send(2, "b")]);
-    deliveries.send();
+    agenda.send();
     expect(seen.filter((one) => one.endsWith("|"))).toEqual(["2|", "1|"]);
     // Half a megabyte goes before five, too.
     perform([large(4), send(5, "z".repeat(500_000))]);
-    deliveries.send();
+    agenda.send();
     expect(seen.filter((one) => one.endsWith("|")).slice(2)).toEqual(["5|", "3|"]);
     // A large message has its turn, however many short ones there are.
     perform(Array.from({ length: 200 }, (_, at) => send(10 + at, "y".repeat(60_000))));
-    deliveries.send();
+    agenda.send();
     expect(seen.at(-1)).toBe("4|");
   });
 
   it("split a long message over several turns, and close after the last piece", () => {
-    const { deliveries, perform, seen, backlogs } = opened(100);
+    const { agenda, perform, seen, backlogs } = opened(100);
     const pieces = ["a", "b", "c"].map((letter) => letter.repeat(200_000));
     const long = chunksOf(new LongText(pieces, 600_000));
     const effects = long.map((piece): Effect => ({ connection: 1, chunk: piece }));
     perform([send(1, "x"), ...effects, send(1, "y"), send(2, "z")]);
     const short = (): string[] => seen.map((one) => one.slice(0, 3));
-    deliveries.send();
+    agenda.send();
     expect(short()).toEqual(["2:z", "2|", "1:x", "1|", "1:a", "1|", "1:b", "1|"]);
     expect(backlogs).toEqual([2, 200_002]);
     perform([{ connection: 1 }]);
     expect(short().slice(8)).toEqual(["1:c", "1|", "1:y", "1|", "1x"]);
-    expect(deliveries.isEmpty).toBe(true);
+    expect(agenda.needsTurn).toBe(false);
   });
 
   it("close after earlier messages, and keep the order of each connection", () => {
@@ -92,7 +94,7 @@ describe("the deliveries", () => {
         fc.array(fc.array(effect, { maxLength: 6 }), { maxLength: 8 }),
         fc.integer({ min: 1, max: 3 }),
         (turns, deliveriesMax) => {
-          const { deliveries, perform, seen } = opened(deliveriesMax);
+          const { agenda, perform, seen } = opened(deliveriesMax);
           const wanted = new Map<number, string[]>();
           let count = 0;
           for (const turn of turns) {
@@ -107,9 +109,9 @@ describe("the deliveries", () => {
                 return isClose ? { connection } : send(connection, text);
               }),
             );
-            deliveries.send();
+            agenda.send();
           }
-          while (!deliveries.isEmpty) deliveries.send();
+          while (agenda.needsTurn) agenda.send();
           for (const [connection, list] of wanted) {
             expect(
               seen.filter((one) => one.startsWith(String(connection)) && !one.endsWith("|")),

@@ -1,12 +1,13 @@
-import type { EnsembleTable } from "@copse/tree";
 import { expect, it } from "vitest";
+import { Agenda } from "../src/agenda.ts";
 import type { PeerMessage } from "../src/ensemble/peer-message.ts";
 import { PeerOutbox } from "../src/ensemble/peer-outbox.ts";
 
 it("sends the time before a vote, because a new leader without it would start its own", () => {
   const sent: PeerMessage[] = [];
   const mesh = { connect: () => {}, send: (_to: string, all: PeerMessage[]) => sent.push(...all) };
-  const outbox = new PeerOutbox(mesh as never, null);
+  const agenda = new Agenda();
+  const outbox = new PeerOutbox(mesh as never, null, agenda);
   const status = { kind: "status", time: 1_234 } as PeerMessage;
   outbox.connect({
     peers: { statusFor: () => status as never },
@@ -16,6 +17,6 @@ it("sends the time before a vote, because a new leader without it would start it
   const heartbeat = { kind: "raft", message: { kind: "heartbeat" } } as PeerMessage;
   outbox.addOrder("2", heartbeat);
   outbox.addOrder("2", vote);
-  outbox.send({ members: [] } as unknown as EnsembleTable);
+  agenda.send();
   expect(sent).toEqual([heartbeat, status, vote]);
 });

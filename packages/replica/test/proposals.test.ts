@@ -1,6 +1,7 @@
 /** Lost txns are proposed again when the oldest has waited too long. */
 import { payloadText } from "@copse/raft";
 import { expect, it } from "vitest";
+import { Agenda } from "../src/agenda.ts";
 import type { Order } from "../src/order/order.ts";
 import { Proposals } from "../src/order/proposals.ts";
 
@@ -11,6 +12,7 @@ class Proposing {
   readonly lost: string[] = [];
   readonly unwanted: Set<string> = new Set();
   isHeld = false;
+  readonly agenda = new Agenda();
   readonly proposals: Proposals;
 
   constructor() {
@@ -18,7 +20,13 @@ class Proposing {
       propose: (payload: never) => void this.sent.push(payloadText(payload)),
     } as unknown as Order;
     const isHeld = (): boolean => this.isHeld;
-    this.proposals = new Proposals(order, { now: () => this.now, wall: () => 0 }, "a", { isHeld });
+    this.proposals = new Proposals(
+      order,
+      { now: () => this.now, wall: () => 0 },
+      "a",
+      this.agenda,
+      { isHeld },
+    );
   }
 
   propose(session: string): void {
@@ -28,7 +36,7 @@ class Proposing {
       isWanted: () => !this.unwanted.has(session),
       lost: () => void this.lost.push(session),
     });
-    this.proposals.flush();
+    this.agenda.finish();
   }
 
   /** Applies the newest entry with this name. */
@@ -41,7 +49,7 @@ class Proposing {
     for (const end = this.now + ms; this.now < end; ) {
       this.now += 50;
       this.proposals.tick();
-      this.proposals.flush();
+      this.agenda.finish();
     }
   }
 }
@@ -105,15 +113,15 @@ it("keeps rejected txns during a hold, and repeats the entry that ends it", () =
 });
 
 it("applies all txns of an entry that is delivered twice, although one waits for an earlier txn", () => {
-  const { proposals, sent } = new Proposing();
+  const { agenda, proposals, sent } = new Proposing();
   for (const session of ["first", "second"])
     proposals.add({ kind: "expire", session, generation: 1 }, () => {});
-  proposals.flush();
+  agenda.finish();
   const { settle } = proposals.match(sent[0]!);
   settle!(0, { outcome: "done" } as never);
   settle!(1, { outcome: "overtaken" } as never);
   expect(proposals.match(sent[0]!).proposals).toHaveLength(2);
-  proposals.flush();
+  agenda.finish();
   expect(sent[1]).toContain('"second"');
 });
 

@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { Agenda } from "../src/agenda.ts";
 import { Waits } from "../src/answers/waits.ts";
 import { Budgets, openBudgets } from "../src/connections/budgets.ts";
 import { Connection } from "../src/connections/connection.ts";
@@ -69,7 +70,7 @@ it("counts each kind of write among those that a later turn answers", () => {
 });
 
 it("[C13] a request that waits is freed if its connection closes", () => {
-  const waits = new Waits({} as Order);
+  const waits = new Waits({} as Order, new Agenda());
   const connection = { isClosed: false };
   let looks = 0;
   const isOver = (): boolean => ++looks < 0;

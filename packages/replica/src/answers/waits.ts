@@ -1,4 +1,5 @@
 /** Requests that wait for a zxid, a barrier or room. Those of one turn share a barrier. */
+import type { Agenda } from "../agenda.ts";
 import type { Order } from "../order/order.ts";
 
 /** The connection that waits. */
@@ -26,17 +27,20 @@ export class Waits {
   readonly #barriers: Map<number, ReadBarrier> = new Map();
   #gathering: ReadBarrier | null = null;
   #ticket = 0;
+  readonly #list: () => void;
 
-  constructor(order: Order) {
+  constructor(order: Order, agenda: Agenda) {
+    this.#list = agenda.register("barriers", { run: () => this.#flush() });
     this.#order = order;
   }
 
   barrier(): ReadBarrier {
     this.#gathering ??= { isConfirmed: false, touched: new Set() };
+    this.#list();
     return this.#gathering;
   }
 
-  flush(): void {
+  #flush(): void {
     if (this.#gathering === null) return;
     const { touched } = this.#gathering;
     this.#barriers.set(++this.#ticket, this.#gathering);

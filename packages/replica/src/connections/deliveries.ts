@@ -5,7 +5,9 @@
  * Each slice serves connections with little, more and much data, the longest waiting first. A
  * connection closes at the end of the turn, after its messages.
  */
+
 import { type Chunk, unitsOfChunks } from "@copse/protocol";
+import type { Agenda } from "../agenda.ts";
 import type { Gateway } from "../ports.ts";
 
 /** One system call for each connection: 10 ms in all. */
@@ -42,15 +44,26 @@ export class Deliveries {
   /** Outboxes by kind. */
   readonly #waiting: readonly Set<Outbox>[] = [new Set(), new Set(), new Set()];
   #ended: Outbox[] = [];
+  readonly #list: () => void;
+  readonly #listCloses: () => void;
 
-  constructor(gateway: Pick<Gateway, "deliver" | "close" | "unsent">, deliveriesMax: number) {
+  constructor(
+    gateway: Pick<Gateway, "deliver" | "close" | "unsent">,
+    deliveriesMax: number,
+    agenda: Agenda,
+  ) {
+    this.#listCloses = agenda.register("closes", { run: () => this.#closeEnded() });
+    this.#list = agenda.register("deliveries", {
+      run: () => this.#send(),
+      isReady: () => this.#isWaiting,
+    });
     this.#gateway = gateway;
     this.#deliveriesMax = deliveriesMax;
   }
 
-  get isEmpty(): boolean {
-    for (const { size } of this.#waiting) if (size > 0) return false;
-    return this.#ended.length === 0;
+  get #isWaiting(): boolean {
+    for (const { size } of this.#waiting) if (size > 0) return true;
+    return false;
   }
 
   /** Null if messages wait before the gateway. */
@@ -67,32 +80,35 @@ export class Deliveries {
     if (!isFirst && kind === before) return;
     if (!isFirst) this.#waiting[before]!.delete(outbox);
     this.#waiting[kind]!.add(outbox);
+    this.#list();
   }
 
   close(outbox: Outbox, code: number, reason: string): void {
     outbox.close = { code, reason };
     this.#ended.push(outbox);
+    this.#listCloses();
   }
 
-  closeEnded(): void {
-    if (this.#ended.length === 0) return;
+  #closeEnded(): void {
     const ended = this.#ended;
     this.#ended = [];
     for (const outbox of ended) this.#deliver(outbox, unitsMax);
   }
 
-  send(): void {
+  #send(): void {
     let deliveries = 0;
     let units = 0;
     for (const waiting of this.#waiting) {
       // Messages added meanwhile wait for the next slice.
       let left = waiting.size;
+      if (left === 0) continue;
       for (const outbox of waiting) {
         if (left-- === 0) break;
         units += this.#deliver(outbox, Math.max(1, unitsMax - units));
         if (++deliveries >= this.#deliveriesMax || units >= unitsMax) break;
       }
     }
+    if (this.#isWaiting) this.#list();
   }
 
   /**

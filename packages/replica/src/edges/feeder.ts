@@ -4,8 +4,10 @@
  * It uses only the order port, so that edges can feed edges. Proposals are checked like those of
  * members.
  */
+
 import type { SnapshotReading } from "@copse/log";
 import type { MemberStats } from "@copse/protocol";
+import type { Agenda } from "../agenda.ts";
 import type { PeerFacts } from "../ensemble/peer-facts.ts";
 import type { PeerMessage } from "../ensemble/peer-message.ts";
 import type { Engine, OrderHost } from "../order/engine.ts";
@@ -27,6 +29,7 @@ const edgesToldMs = 1_000;
 const statsToldMs = 2_000;
 
 export interface FeederOptions {
+  readonly agenda: Pick<Agenda, "register">;
   readonly order: Pick<Engine, "propose" | "barrier" | "members" | "relayed">;
   readonly clock: Clock;
   readonly tree: { readonly index: number };
@@ -58,9 +61,14 @@ export class Feeder {
   #toldEdgesAt = Number.NEGATIVE_INFINITY;
   #toldStatsAt = Number.NEGATIVE_INFINITY;
   #stats: MemberStats | null = null;
+  readonly #list: () => void;
 
   constructor(options: FeederOptions) {
     this.#options = options;
+    this.#list = options.agenda.register("feeds", {
+      run: () => this.#flush(),
+      isReady: () => false,
+    });
   }
 
   get hasRoom(): boolean {
@@ -102,6 +110,7 @@ export class Feeder {
     });
     this.#feeds.set(edge, { facts, feed });
     this.#options.edges.follows({ facts, feed });
+    this.#list();
     this.#isKeeping = true;
     this.#toldStatsAt = Number.NEGATIVE_INFINITY;
     feed.tick();
@@ -191,8 +200,9 @@ export class Feeder {
     for (const { feed } of this.#feeds.values()) feed.tick();
   }
 
-  flush(): void {
+  #flush(): void {
     for (const { feed } of this.#feeds.values()) feed.flush();
+    if (this.#feeds.size > 0) this.#list();
   }
 
   /** Frees the newest entries. Edges that need them get a snapshot. */

@@ -1,5 +1,7 @@
 /** Messages to peers, sent at the end of a turn in one frame for each. */
+
 import type { EnsembleTable } from "@copse/tree";
+import type { Agenda } from "../agenda.ts";
 import type { Mesh } from "../ports.ts";
 import type { Trace } from "../trace.ts";
 import type { PeerMessage } from "./peer-message.ts";
@@ -17,16 +19,17 @@ export class PeerOutbox {
   readonly #trace: Trace | null;
   #messages: Map<string, PeerMessage[]> = new Map();
   #meshed: EnsembleTable | null = null;
+  #sources: OutboxSources | null = null;
+  readonly #list: () => void;
 
-  #said: OutboxSources | null = null;
-
-  constructor(mesh: Mesh, trace: Trace | null) {
+  constructor(mesh: Mesh, trace: Trace | null, agenda: Agenda) {
+    this.#list = agenda.register("peers", { run: () => this.#send() });
     this.#mesh = mesh;
     this.#trace = trace;
   }
 
-  connect(said: OutboxSources): void {
-    this.#said = said;
+  connect(sources: OutboxSources): void {
+    this.#sources = sources;
   }
 
   /**
@@ -34,7 +37,7 @@ export class PeerOutbox {
    */
   addOrder(to: string, sent: PeerMessage): void {
     if (sent.kind === "raft" && sent.message.kind === "vote-reply")
-      this.add(to, this.#said!.peers.statusFor(to));
+      this.add(to, this.#sources!.peers.statusFor(to));
     this.add(to, sent);
   }
 
@@ -42,17 +45,19 @@ export class PeerOutbox {
     const messages = this.#messages.get(to);
     if (messages === undefined) this.#messages.set(to, [message]);
     else messages.push(message);
+    this.#list();
   }
 
-  send(table: EnsembleTable): void {
-    if (this.#meshed !== table) {
-      traceMembers(this.#trace, this.#meshed, table);
-      this.#meshed = table;
-      const { places, ownAddress } = this.#said!.roster;
-      this.#mesh.connect(places, ownAddress);
-    }
+  linkTo(table: EnsembleTable): void {
+    if (this.#meshed === table) return;
+    traceMembers(this.#trace, this.#meshed, table);
+    this.#meshed = table;
+    const { places, ownAddress } = this.#sources!.roster;
+    this.#mesh.connect(places, ownAddress);
+  }
+
+  #send(): void {
     const messages = this.#messages;
-    if (messages.size === 0) return;
     this.#messages = new Map();
     for (const [to, sent] of messages) this.#mesh.send(to, sent);
   }

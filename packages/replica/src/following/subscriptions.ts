@@ -5,6 +5,7 @@
  * pieces), or dropped (a slow client gets the state again later). The history fills the gap between
  * streaming and live.
  */
+
 import {
   encodeNode,
   encodePiece,
@@ -18,6 +19,7 @@ import {
   unitsOfChunks,
 } from "@copse/protocol";
 import { type Change, configPath, statOf, type Tree, type Znode } from "@copse/tree";
+import type { Agenda } from "../agenda.ts";
 import type { Budgets } from "../connections/budgets.ts";
 import type { Connection } from "../connections/connection.ts";
 import type { Answer } from "../connections/slot.ts";
@@ -57,6 +59,7 @@ const asideMax = 100_000;
 const alikeMax = 1_000;
 
 export interface SubscriptionsState {
+  readonly agenda: Agenda;
   readonly tree: Tree;
   readonly history: History;
   readonly turn: Turn;
@@ -71,16 +74,24 @@ export class Subscriptions {
   readonly #formerValues: FormerValues = new FormerValues();
   /** Subscriptions that are not live. */
   readonly #unsettled: Set<Subscription> = new Set();
+  readonly #list: () => void;
 
   constructor(state: SubscriptionsState) {
     this.#state = state;
+    this.#list = state.agenda.register("subscriptions", {
+      run: () => {
+        if (this.#isReady) this.#sendPieces();
+        if (this.#unsettled.size > 0) this.#list();
+      },
+      isReady: () => this.#isReady,
+    });
   }
 
   get size(): number {
     return this.#followers.size;
   }
 
-  get hasWork(): boolean {
+  get #isReady(): boolean {
     if (this.#unsettled.size === 0) return false;
     const hasRoom = this.#hasRoom || this.#slowest() !== null;
     for (const subscription of this.#unsettled)
@@ -199,8 +210,7 @@ export class Subscriptions {
     }
   }
 
-  /** Sends the next pieces. Call it while `hasWork`, and after each turn. */
-  work(): void {
+  #sendPieces(): void {
     let pieces = 0;
     for (const subscription of [...this.#unsettled]) {
       const { connection, state } = subscription;
@@ -282,7 +292,10 @@ export class Subscriptions {
     if (subscription.state.kind === "streaming") subscription.state.reader.close();
     subscription.state = state;
     if (state.kind === "live") this.#unsettled.delete(subscription);
-    else this.#unsettled.add(subscription);
+    else {
+      this.#unsettled.add(subscription);
+      this.#list();
+    }
   }
 
   #stream(subscription: Subscription, isReset: boolean): void {

@@ -1,4 +1,5 @@
 /** The watches by path and connection. They belong to connections, never to sessions. */
+
 import {
   type Refusal,
   refuse,
@@ -7,6 +8,7 @@ import {
   watchKinds,
 } from "@copse/protocol";
 import { PathTrie, ShardedMap } from "@copse/tree";
+import type { Agenda } from "../agenda.ts";
 import type { Budgets } from "../connections/budgets.ts";
 import type { Connection } from "../connections/connection.ts";
 import { WithheldEvents } from "./withheld.ts";
@@ -32,6 +34,7 @@ const subtreeBytes = 500;
 const goneMax = 4_096;
 
 export interface WatchTableState {
+  readonly agenda: Agenda;
   readonly budgets: Budgets;
   readonly limits: { readonly watches: number };
 }
@@ -47,8 +50,10 @@ export class WatchTable {
   readonly #budgets: Budgets;
   readonly #watchesMax: number;
   #size = 0;
+  readonly #list: () => void;
 
-  constructor({ budgets, limits }: WatchTableState) {
+  constructor({ agenda, budgets, limits }: WatchTableState) {
+    this.#list = agenda.register("watches", { run: () => this.#removeSlice() });
     this.#budgets = budgets;
     this.#watchesMax = limits.watches;
   }
@@ -147,18 +152,14 @@ export class WatchTable {
   /** Removes watches in slices. Their events are not sent meanwhile. */
   forget(connection: Connection): void {
     if (this.#byConnection.has(connection)) this.#leaving.add(connection);
-    this.work();
+    this.#removeSlice();
   }
 
-  get hasWork(): boolean {
-    return this.#leaving.size > 0;
-  }
-
-  work(): void {
+  #removeSlice(): void {
     let gone = 0;
     for (const connection of this.#leaving) {
       for (const path of this.#byConnection.get(connection) ?? []) {
-        if (gone++ >= goneMax) return;
+        if (gone++ >= goneMax) return this.#list();
         this.remove(connection, path, null);
       }
       this.#leaving.delete(connection);

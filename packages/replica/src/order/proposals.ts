@@ -4,6 +4,7 @@
  * Those of one turn share an entry, with the member's name and a number. Txns that seem lost are
  * proposed again in their order, and the state ignores a second copy.
  */
+
 import { literalIn } from "@copse/protocol";
 import { Parts, type Payload, partsOf, payloadText } from "@copse/raft";
 import {
@@ -14,6 +15,7 @@ import {
   type Txn,
   type TxnResult,
 } from "@copse/tree";
+import type { Agenda } from "../agenda.ts";
 import type { Clock } from "../ports.ts";
 import type { Histogram } from "../tally.ts";
 import type { Trace } from "../trace.ts";
@@ -80,6 +82,7 @@ export class Proposals {
   readonly #commits: Pick<Histogram, "note"> | null;
   readonly #isHeld: () => boolean;
   readonly #changesIn: (txn: Txn) => number;
+  readonly #list: () => void;
   #gathered: PendingTxn[] = [];
   /** Txns in flight have no text, and are encoded again if necessary. */
   #entry: EntryWriter = new EntryWriter();
@@ -105,8 +108,13 @@ export class Proposals {
     order: Order,
     clock: Clock,
     author: string,
+    agenda: Agenda,
     { trace = null, commits = null, isHeld = never, changesIn = one }: ProposalsOptions = {},
   ) {
+    this.#list = agenda.register("proposals", {
+      run: () => this.#flush(),
+      isReady: () => this.#gathered.length > 0 || this.#isDue,
+    });
     this.#changesIn = changesIn;
     this.#isHeld = isHeld;
     this.#trace = trace;
@@ -124,10 +132,6 @@ export class Proposals {
 
   get size(): number {
     return this.#size + this.#gathered.length;
-  }
-
-  get hasGathered(): boolean {
-    return this.#gathered.length > 0 || this.#isDue;
   }
 
   get #isDue(): boolean {
@@ -159,14 +163,15 @@ export class Proposals {
       this.#changes >= entryChangesMax
     )
       this.#close();
-    this.#gathered.push(proposal);
+    if (this.#gathered.push(proposal) === 1) this.#list();
     this.#entry.add(proposal.txn, operation);
     this.#changes += this.#changesIn(proposal.txn);
   }
 
-  flush(): void {
+  #flush(): void {
     if (this.#isDue) this.#proposeAgain();
     this.#close();
+    if (this.#isAgain) this.#list();
   }
 
   match(payload: Payload): MatchedTxns {
@@ -220,6 +225,7 @@ export class Proposals {
   again(): void {
     this.#isAgain = this.#inFlight.length > 0;
     this.#isLost = this.#isAgain;
+    this.#list();
   }
 
   tick(): void {
@@ -246,6 +252,7 @@ export class Proposals {
     this.#inFlight.push({ number, proposedAt: this.#clock.now(), proposals: [proposal] });
     this.#size++;
     this.#isAgain = true;
+    this.#list();
   }
 
   #close(): void {

@@ -6,8 +6,10 @@
  * for `lapsedMsMax` at most. Without the identities that the policy requires, it closes at the end
  * of the turn.
  */
+
 import { closeCode, identityText } from "@copse/protocol";
 import type { Identities, Proof, Tree } from "@copse/tree";
+import type { Agenda } from "../agenda.ts";
 import type { Connection } from "../connections/connection.ts";
 import type { HolderKey, Holders } from "../connections/holders.ts";
 import type { Sight } from "../following/sight.ts";
@@ -19,6 +21,7 @@ import type { Clock } from "../ports.ts";
 import { holderKeyOf, type Policy } from "./policy.ts";
 
 export interface LapsesState {
+  readonly agenda: Agenda;
   readonly tree: Tree;
   readonly clock: Clock;
   readonly proposals: Proposals;
@@ -55,9 +58,11 @@ export class Lapses {
   readonly #evicted: Map<string, number> = new Map();
   /** Connections to check against the policy, or to continue. */
   readonly #concerned: Set<Connection> = new Set();
+  readonly #list: () => void;
 
   constructor(state: LapsesState) {
     this.#state = state;
+    this.#list = state.agenda.register("lapses", { run: () => this.#judge() });
   }
 
   identified(connection: Connection, held: Identities): void {
@@ -77,7 +82,7 @@ export class Lapses {
     this.#hold(connection);
     this.#watch(connection);
     this.#look(connection, this.#state.clock.wall());
-    this.#concerned.add(connection);
+    this.#concern(connection);
   }
 
   forget(connection: Connection): void {
@@ -106,12 +111,12 @@ export class Lapses {
   }
 
   judgeAll(connections: Iterable<Connection>): void {
-    for (const connection of connections)
-      if (connection.isAdmitted) this.#concerned.add(connection);
+    for (const connection of connections) if (connection.isAdmitted) this.#concern(connection);
   }
 
   /** Removes expired permissions before any data is sent. */
   beginTurn(): void {
+    if (this.#watched.size === 0) return;
     const wall = this.#state.clock.wall();
     if (wall < this.#lookAt) return;
     const [...connections] = this.#watched.keys();
@@ -143,12 +148,12 @@ export class Lapses {
     }
   }
 
-  get hasWork(): boolean {
-    return this.#concerned.size > 0;
+  #concern(connection: Connection): void {
+    this.#concerned.add(connection);
+    this.#list();
   }
 
-  endTurn(): void {
-    if (this.#concerned.size === 0) return;
+  #judge(): void {
     const { policy } = this.#state;
     const concerned = [...this.#concerned];
     this.#concerned.clear();
@@ -197,7 +202,7 @@ export class Lapses {
   #told(connection: Connection, before: Connection["caller"]["identities"]): void {
     if (connection.holder !== null) this.#hold(connection);
     this.#watch(connection);
-    this.#concerned.add(connection);
+    this.#concern(connection);
     if (areSame(before, connection.caller.identities)) return;
     this.#state.subscriptions.identitiesChanged(connection);
     this.#state.watchEvents.identitiesChanged(connection);

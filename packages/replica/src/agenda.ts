@@ -1,0 +1,66 @@
+/** The parts with work for the end of a turn. They list themselves, and run in a fixed order. */
+
+/** Before the ordering engine runs, and after it. */
+const finishing = [
+  "lapses",
+  "proposals",
+  "barriers",
+  "subscriptions",
+  "watches",
+  "closes",
+] as const;
+const sending = ["feeds", "peers", "deliveries"] as const;
+const steps = [...finishing, ...sending];
+
+export type Step = (typeof finishing | typeof sending)[number];
+
+export interface Task {
+  /** Must list the task again if work is left. */
+  readonly run: () => void;
+  /** False if it waits for an input, and so causes no turn. */
+  readonly isReady?: () => boolean;
+}
+
+const finishingBits = (1 << finishing.length) - 1;
+
+export class Agenda {
+  readonly #tasks: Task[] = [];
+  /** One bit for each step. */
+  #listed = 0;
+
+  /** Returns the function that lists the task. */
+  register(step: Step, task: Task): () => void {
+    const at = steps.indexOf(step);
+    this.#tasks[at] = task;
+    return () => {
+      this.#listed |= 1 << at;
+    };
+  }
+
+  finish(): void {
+    this.#run(finishingBits);
+  }
+
+  send(): void {
+    this.#run(~finishingBits);
+  }
+
+  get needsTurn(): boolean {
+    for (let left = this.#listed; left !== 0; left &= left - 1)
+      if (this.#tasks[lowestBit(left)]!.isReady?.() ?? true) return true;
+    return false;
+  }
+
+  #run(bits: number): void {
+    for (let ahead = bits; (this.#listed & ahead) !== 0; ) {
+      const at = lowestBit(this.#listed & ahead);
+      this.#listed &= ~(1 << at);
+      ahead &= -2 << at;
+      this.#tasks[at]!.run();
+    }
+  }
+}
+
+function lowestBit(bits: number): number {
+  return 31 - Math.clz32(bits & -bits);
+}
