@@ -42,7 +42,7 @@ describe("a long reply", () => {
     read.add(fields);
     read.addRefusal({ code: "NO_NODE", message: "no" });
     read.add(fields);
-    const reply = jsonReplies.reply(7, jsonReplies.body(9, read.end()));
+    const reply = jsonReplies.reply(7, jsonReplies.body(9, read.end())) as Text;
     const result = { children: names, stat: { version: 0 } };
     const error = { code: "NO_NODE", message: "no" };
     expect(JSON.parse(joined(reply))).toEqual({

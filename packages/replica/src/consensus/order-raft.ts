@@ -34,6 +34,7 @@ import { Configurations } from "./configurations.ts";
 import { EarlyElection } from "./early-election.ts";
 import { LeaderCount } from "./leader-count.ts";
 import { type RaftOrderOptions, type RaftOrderState, raftOptions } from "./raft-settings.ts";
+import { RepeatedAcks } from "./repeated-acks.ts";
 import { acknowledgedBy, isCaughtUp, nextLeader } from "./standing.ts";
 import { Stores } from "./stores.ts";
 
@@ -48,6 +49,7 @@ export class RaftOrder implements Engine {
   unreadable = 0;
   readonly relayed: EnsembleFacts = nothingRelayed;
   readonly #barriers: Barriers;
+  readonly #acks: RepeatedAcks = new RepeatedAcks();
   readonly #stores: Stores = new Stores();
   readonly #configurations: Configurations;
   readonly committedAtStart: number;
@@ -190,6 +192,8 @@ export class RaftOrder implements Engine {
   }
 
   tick(): void {
+    const ack = this.#acks.release();
+    if (ack !== null) this.#send(ack);
     this.#raft.tick();
     // A leader without a vote accepts no proposals, and prevents another's election.
     if (this.#raft.role === "leader" && !this.#raft.members.voters[0].has(this.#options.id))
@@ -313,7 +317,7 @@ export class RaftOrder implements Engine {
   /** This write and all before it are durable, and so are later Readys without a write. */
   #stored(number: number): void {
     for (const { number: done, messages } of this.#stores.done(number)) {
-      for (const message of messages) this.#send(message);
+      for (const message of messages) if (!this.#acks.delay(message)) this.#send(message);
       this.#raft.persisted(done);
     }
   }
