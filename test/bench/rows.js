@@ -7,7 +7,7 @@
  * `ws`, the goal is two thirds of the first, and one and a half times the others.
  */
 const set = { work: "set", connections: 100, outstanding: 10, members: 1 };
-const large = { work: "set", connections: 10, outstanding: 5, members: 1, goal: 1.2 };
+const large = { work: "set", connections: 10, outstanding: 5, members: 1, goal: 1.3 };
 const three = { members: 3, connections: 99, outstanding: 10 };
 
 export const rows = [
@@ -21,8 +21,7 @@ export const rows = [
     goal: 3,
     cpuGoal: 0.3,
   },
-  { ...set, name: "set", title: "set 100 B, 100 × 10", goal: 2, cpuGoal: 0.5 },
-  { ...set, name: "create", title: "create, sequential, 100 × 10", work: "create", goal: 2.5 },
+  { ...set, name: "set", title: "set 100 B, 100 × 10", goal: 3, cpuGoal: 0.5 },
   { ...large, name: "set-10k", title: "set 10 kB, 10 × 5", bytes: 10_000 },
   { ...large, name: "set-100k", title: "set 100 kB, 10 × 5", bytes: 100_000, without: ["etcd"] },
   {
@@ -34,6 +33,9 @@ export const rows = [
     waitGoal: 1,
   },
   { ...set, name: "open", title: "set, 5 000/s whatever happens", perSecond: 5_000 },
+  // Last, because each system keeps as many znodes as it has created.
+  { ...set, name: "create", title: "create, sequential, 100 × 10", work: "create", goal: 2.5 },
+  { ...large, name: "set-10k-full", title: "set 10 kB, beside these znodes", bytes: 10_000 },
   { ...three, name: "get-3", title: "get 100 B, 99 × 10", work: "get", goal: 3 },
   { ...three, name: "set-3", title: "set 100 B, 99 × 10", work: "set", goal: 2 },
   {
@@ -43,7 +45,7 @@ export const rows = [
     work: "set",
     connections: 3,
     isInTurn: true,
-    waitGoal: 1,
+    waitGoal: 1.2,
   },
   {
     ...three,
@@ -112,13 +114,13 @@ export function columnsOf(peers, isWs) {
           ),
         ]
       : []),
-    ...(peers.includes("etcd")
-      ? [
-          ...ofSystem("etcd", "etcd/s"),
-          ratio("etcd", "ops", "opsPerSecond", true, nothing),
-          ratio("etcd", "CPU", "serverCpuUs", false, nothing),
-        ]
-      : []),
+    ...["earlier", "etcd"]
+      .filter((peer) => peers.includes(peer))
+      .flatMap((peer) => [
+        ...ofSystem(peer, `${peer}/s`),
+        ratio(peer, "ops", "opsPerSecond", true, nothing),
+        ratio(peer, "CPU", "serverCpuUs", false, nothing),
+      ]),
   ];
 }
 

@@ -5,7 +5,7 @@
  *   pnpm bench [--transport auto|ws|uws] [--quick] [--alone] [--install] [--only get,set,…]
  *   [--size] [--history] [--subscribers] [--edges] [--order etcd] [--rules] [--wire] [--bare]
  *   [--nats] [--instructions] [--strangers] [--scaling] [--page] [--failover] [--soak [MINUTES]]
- *   [--clients]
+ *   [--clients] [--work] [--against COMMIT] [--rounds N]
  *
  * `--alone` omits the others, `--install` installs them (Debian, as root). `--only none` omits the
  * table. Machines differ, so compare only within one run. Every load has its own process, which
@@ -18,6 +18,7 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { runClients } from "./clients.js";
 import { runCores } from "./cores.js";
+import { buildEarlier } from "./earlier-build.js";
 import { runBare } from "./limits.js";
 import { hasNats, runNats } from "./nats.js";
 import { columnsOf, printLine, rows } from "./rows.js";
@@ -39,9 +40,16 @@ const seconds = isQuick ? 0.5 : 5;
 /** Seconds of load before the measurement, because a JVM must compile its code first. */
 const warmSeconds = isQuick ? 3 : 8;
 const port = 7_291;
+const rounds = Number(after("--rounds") ?? 1);
+const builds = { copse: command };
+if (given.includes("--against")) builds.earlier = buildEarlier(root, after("--against"));
+const startOf =
+  (build) =>
+  (members, folder, firstPort, more = []) =>
+    startCopse(builds[build], members, folder, firstPort, ["--transport", transport, ...more]);
 const starts = {
-  copse: (members, folder, firstPort, more = []) =>
-    startCopse(command, members, folder, firstPort, ["--transport", transport, ...more]),
+  copse: startOf("copse"),
+  earlier: startOf("earlier"),
   zookeeper: startZooKeeper,
   etcd: startEtcd,
 };
@@ -68,7 +76,8 @@ async function begin(system, members, firstPort = port, more = []) {
     rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
   };
   return {
-    run: (task) => load({ seconds, ...task, system, ports, pids }),
+    run: (task) =>
+      load({ seconds, ...task, system: system in builds ? "copse" : system, ports, pids }),
     end,
     folder,
     ports,
@@ -90,6 +99,16 @@ function load(task) {
   });
 }
 
+/** Returns each system's round with the median throughput. Rounds alternate between systems. */
+async function medians(row, systems) {
+  const loaded = [...systems].filter(([system]) => !row.without?.includes(system));
+  const results = loaded.map(() => []);
+  for (let round = 0; round < rounds; round++)
+    for (const [at, [, { run }]] of loaded.entries()) results[at].push(await run(row));
+  for (const all of results) all.sort((one, other) => one.opsPerSecond - other.opsPerSecond);
+  return Object.fromEntries(loaded.map(([system], at) => [system, results[at][rounds >> 1]]));
+}
+
 /** The systems run at the same time, and get their loads one after the other. */
 async function compare(members, columns) {
   const wanted = rows.filter(
@@ -97,7 +116,7 @@ async function compare(members, columns) {
   );
   if (wanted.length === 0) return;
   console.log(`\n${members === 1 ? "one member" : `${members} members`}`);
-  const started = ["copse", ...peers].map(async (system, at) => [
+  const started = [...Object.keys(builds), ...peers].map(async (system, at) => [
     system,
     await begin(system, members, port + at * 200),
   ]);
@@ -108,9 +127,7 @@ async function compare(members, columns) {
     );
   await Promise.all([...systems.values()].flatMap(warm));
   for (const row of wanted) {
-    const result = { ...row };
-    for (const [system, { run }] of systems)
-      if (!row.without?.includes(system)) result[system] = await run(row);
+    const result = { ...row, ...(await medians(row, systems)) };
     report.results.push(result);
     printLine(
       columns,
@@ -142,7 +159,7 @@ function measured(name, task, title = name) {
 }
 
 console.log(`clients are carried by ${carrier}\n`);
-const columns = columnsOf(peers, carrier === "ws");
+const columns = columnsOf([...Object.keys(builds), ...peers], carrier === "ws");
 if (only?.[0] !== "none") {
   printLine(
     columns,
@@ -193,7 +210,13 @@ if (given.includes("--nats") && hasNats()) {
 }
 if (given.includes("--strangers"))
   measured("strangers", { port: port + 900, rounds: isQuick ? 3 : 10 }, "the longest turn");
-if (given.includes("--instructions")) measured("instructions", { port: port + 800 });
+for (const name of ["work", "instructions"].filter((one) => given.includes(`--${one}`)))
+  for (const [build, path] of Object.entries(builds))
+    measured(
+      name,
+      { port: port + 800, transport, command: path },
+      build === "copse" ? name : `${name}, ${build}`,
+    );
 if (given.includes("--soak")) measured("soak", { port: port + 320, minutes });
 if (given.includes("--scaling"))
   report.scaling = await runScaling({

@@ -1,0 +1,16 @@
+/** `pnpm bench --against COMMIT`: an earlier build, which is removed when the benchmark ends. */
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+
+/** Returns the path of its command. */
+export function buildEarlier(root, commit) {
+  const folder = mkdtempSync(join(tmpdir(), "copse-earlier-"));
+  process.once("exit", () => rmSync(folder, { recursive: true, force: true }));
+  const archive = join(folder, "sources.tar");
+  execFileSync("git", ["-C", root, "archive", "--output", archive, "--end-of-options", commit]);
+  execFileSync("tar", ["-xf", archive, "-C", folder]);
+  execFileSync(process.execPath, [join(folder, "apps/cli/bin/build.js")]);
+  return join(folder, "apps/cli/bin/copse.js");
+}
