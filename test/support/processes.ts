@@ -16,6 +16,14 @@ export function killAll(): void {
   started.clear();
 }
 
+const machineCertificates = process.env["NODE_EXTRA_CA_CERTS"];
+
+/** Node reads them at each start, which doubles the time of a command. Only npm needs them. */
+function withoutMachineCertificates(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+  const { NODE_EXTRA_CA_CERTS: certificates, ...others } = env;
+  return certificates === machineCertificates ? others : env;
+}
+
 export class Process {
   readonly child: ChildProcess;
   out = "";
@@ -24,7 +32,9 @@ export class Process {
   #look: (() => void)[] = [];
 
   constructor(program: string, args: readonly string[], options: SpawnOptions = {}) {
-    this.child = spawn(program, args, { cwd: root, stdio: ["pipe", "pipe", "pipe"], ...options });
+    const given = options.env ?? process.env;
+    const env = args.includes(command) ? withoutMachineCertificates(given) : given;
+    this.child = spawn(program, args, { cwd: root, stdio: "pipe", ...options, env });
     started.add(this.child);
     this.child.stdout?.on("data", (chunk) => this.#take(() => (this.out += String(chunk))));
     this.child.stderr?.on("data", (chunk) => this.#take(() => (this.err += String(chunk))));
