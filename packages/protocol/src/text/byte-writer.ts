@@ -23,6 +23,11 @@ const keptBytesMax = 1_048_576;
 const integerBytesMax = 17;
 const [minus, zero] = [0x2d, 0x30];
 
+const digitPairs = Uint16Array.from(
+  { length: 100 },
+  (_, pair) => zero + Math.floor(pair / 10) + ((zero + (pair % 10)) << 8),
+);
+
 export function phrase(text: string): Phrase {
   const count = Math.ceil(text.length / wordBytes);
   const view = new DataView(utf8Encode(text.padEnd(count * wordBytes)).buffer);
@@ -112,11 +117,13 @@ export class ByteWriter {
   #digits(integer: number, count: number): this {
     const { memory, length } = this;
     let left = integer;
-    for (let at = length + count - 1; at >= length; at--) {
-      const tens = (left / 10) | 0;
-      memory[at] = zero + left - tens * 10;
-      left = tens;
+    let at = length + count - 2;
+    for (; at >= length; at -= 2) {
+      const hundreds = (left / 100) | 0;
+      this.#view.setUint16(at, digitPairs[left - hundreds * 100]!, true);
+      left = hundreds;
     }
+    if (at + 1 === length) memory[length] = zero + left;
     this.length = length + count;
     return this;
   }

@@ -6,14 +6,14 @@ import { crc32 } from "node:zlib";
 import type { Piece } from "@copse/protocol";
 import { KeptText } from "../kept-text.ts";
 
-const polynomial = 0xedb88320;
+const polynomial = 0xedb88320 | 0;
 
 function product(one: number, other: number): number {
   let sum = 0;
-  let shifted = other;
+  let shifted = other | 0;
   for (let left = one; left !== 0; left <<= 1) {
-    if (left < 0) sum ^= shifted;
-    shifted = (shifted & 1) === 0 ? shifted >>> 1 : (shifted >>> 1) ^ polynomial;
+    sum ^= shifted & (left >> 31);
+    shifted = (shifted >>> 1) ^ (polynomial & -(shifted & 1));
   }
   return sum;
 }
@@ -24,7 +24,7 @@ while (powers.length < 32) powers.push(product(powers.at(-1)!, powers.at(-1)!));
 
 /** @param second the checksum of `length` more bytes */
 export function joinedCrc32(first: number, second: number, length: number): number {
-  let shifted = first;
+  let shifted = first | 0;
   for (let bit = 0; length >>> bit !== 0; bit++)
     if (((length >>> bit) & 1) === 1) shifted = product(powers[bit]!, shifted);
   return (shifted ^ second) >>> 0;
