@@ -40,7 +40,7 @@ export const identityMutations = [
     ],
   },
   {
-    name: "M36",
+    name: "M41",
     what: "a renewal gives subscriptions their state again",
     seed: 1,
     runs: "runRenewals",

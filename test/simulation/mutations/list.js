@@ -116,8 +116,13 @@ export const mutations = [
     patches: [
       {
         file: `${raft}/raft-log.ts`,
-        from: "if (this.#isApplyingPaused || this.hasSnapshot || this.applying >= this.committed) return [];\n    return this.slice(this.applying + 1, this.committed + 1,",
-        to: "if (this.#isApplyingPaused || this.hasSnapshot || this.applying >= this.lastIndex) return [];\n    return this.slice(this.applying + 1, this.lastIndex + 1,",
+        from: "this.applying < this.committed;",
+        to: "this.applying < this.lastIndex;",
+      },
+      {
+        file: `${raft}/raft-log.ts`,
+        from: "this.applying + 1, this.committed + 1,",
+        to: "this.applying + 1, this.lastIndex + 1,",
       },
       {
         file: `${raft}/raft-log.ts`,
@@ -296,8 +301,8 @@ export const mutations = [
     patches: [
       {
         file: `${replica}/following/history.ts`,
-        from: "if (this.#txns[middle]!.zxid <= zxid)",
-        to: "if (this.#txns[middle]!.zxid <= zxid + 1)",
+        from: "this.#txns.since(zxid)",
+        to: "this.#txns.since(zxid + 1)",
       },
     ],
   },
@@ -351,8 +356,8 @@ export const mutations = [
     patches: [
       {
         file: `${tree}/tree.ts`,
-        from: "parentState.cversion = nextVersion(cversion);",
-        to: "if (step > 0) parentState.cversion = nextVersion(cversion);",
+        from: "parentState.cversion = nextVersion(parentState.cversion);",
+        to: "if (step > 0) parentState.cversion = nextVersion(parentState.cversion);",
       },
     ],
   },
@@ -475,7 +480,7 @@ export const mutations = [
     patches: [
       {
         file: `${replica}/order/proposals.ts`,
-        from: "if (own === oldest) this.#begin();",
+        from: "if (place === 0) this.#begin();",
         to: "this.#begin();",
       },
     ],

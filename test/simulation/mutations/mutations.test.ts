@@ -5,10 +5,15 @@
  */
 import { describe, expect, it } from "vitest";
 import { mutations } from "./list.js";
-import { tryMutation } from "./run.js";
+import { fitsSources, tryMutation } from "./run.js";
 
 const neighbours = 70;
 const step = process.env["COPSE_FULL"] === undefined ? 5 : 1;
+
+it("each known bug has its own name, and fits the sources", () => {
+  expect(mutations.filter((one) => !fitsSources(one)).map(({ name }) => name)).toEqual([]);
+  expect(new Set(mutations.map(({ name }) => name)).size).toBe(mutations.length);
+});
 
 describe("the simulator", () => {
   for (const [at, mutation] of mutations.entries()) {

@@ -20,8 +20,8 @@ const list = [
     patches: [
       {
         file: `${recipes}/waiting/place.ts`,
-        from: "await removeOwn(this.#copse, this.guard, this.#session);",
-        to: "",
+        from: "removeOwn(this.#copse, this.guard, this.#session)",
+        to: "Promise.resolve()",
       },
     ],
   },
@@ -91,8 +91,8 @@ const list = [
       },
       {
         file: `${recipes}/work-queue.ts`,
-        from: "await removeOwn(copse, guard, session);",
-        to: "void session;",
+        from: "removeOwn(copse, guard, session)",
+        to: "Promise.resolve()",
       },
     ],
   },

@@ -10,3 +10,5 @@ export function tryMutation(
   first: number,
   count: number,
 ): Promise<Caught | null>;
+
+export function fitsSources(mutation: Mutation): boolean;

@@ -1,7 +1,7 @@
 /** Runs each known bug in a process of its own. */
 import { spawn } from "node:child_process";
-import { rmSync } from "node:fs";
-import { bundle } from "../../support/bundle.js";
+import { readFileSync, rmSync } from "node:fs";
+import { bundle, inAnyLayout } from "../../support/bundle.js";
 import { mutations } from "./list.js";
 
 const script = `
@@ -16,6 +16,14 @@ for (let seed = first; seed < first + count; seed++) {
 }
 process.stdout.write("null");
 `;
+
+/** True if each patch finds its text exactly once. */
+export function fitsSources({ patches }) {
+  return patches.every(({ file, from }) => {
+    const source = readFileSync(new URL(`../../../${file}`, import.meta.url), "utf8");
+    return source.match(inAnyLayout(from))?.length === 1;
+  });
+}
 
 /** An error that ends the process counts, too. */
 function firstFailure(file, first, count, runs) {
