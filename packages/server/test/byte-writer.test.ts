@@ -23,7 +23,9 @@ const stat = fc
     fc.option(text),
     fc.constantFrom({}, { ttl: 60_000 }, { container: true }),
   )
-  .map(([counts, ephemeralOwner, kind]) => ({ ...counts, ephemeralOwner, ...kind }) as Stat);
+  .map(
+    ([counts, ephemeralOwner, kind]) => ({ ...counts, ephemeralOwner, ...kind }) as unknown as Stat,
+  );
 const reply = fc
   .tuple(integer, integer, fc.option(text), stat)
   .map(([id, ...parts]) => new StatMessage(id, new StatReply(...parts)));
