@@ -8,8 +8,10 @@ const root = join(import.meta.dirname, "..");
 const arrows = arrowsOf(readFileSync(join(root, "ARCHITECTURE.md"), "utf8"));
 const head = "/** A file. */\n";
 
+const product = readSources(root).filter(({ path }) => path.includes("/src/"));
+
 function faultsWith(...added: SourceFile[]): string[] {
-  return findFaults([...readSources(root), ...added], arrows);
+  return findFaults([...product, ...added], arrows);
 }
 
 describe("the sources", () => {
@@ -118,6 +120,13 @@ describe("the rules find", () => {
     expect(faultsWith(fine)).toEqual([]);
     expect(faultsWith(bad)).toEqual([
       "packages/client/src/bad.ts imports values of @copse/protocol: only its types",
+    ]);
+  });
+
+  it("two types with one name", () => {
+    const second = { path: "packages/log/src/second.ts", text: `${head}type Wal = string;\n` };
+    expect(faultsWith(second)).toEqual([
+      "Wal names several types: packages/log/src/wal.ts, packages/log/src/second.ts",
     ]);
   });
 

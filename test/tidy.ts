@@ -60,12 +60,30 @@ export function findFaults(
     ...idleArrowFaults(sources, arrows),
     ...folderFaults(sources),
     ...cycleFaults(sources),
+    ...typeNameFaults(sources),
     ...sources.flatMap(purityFaults),
     ...sources.flatMap(fileFaults),
     ...sources.flatMap(joinedJsonFaults),
     ...files.flatMap(testFaults),
     ...files.flatMap(columnFaults),
   ];
+}
+
+/** Two entry points export each of these, so they can't be renamed. */
+const publicNamesakes = [
+  ...["AclItem", "Change", "ChangeKind", "Check", "Clock", "CopseProvider", "Guard"],
+  ...["HistoryScope", "MemberWanted", "Permission", "SessionKey", "Znode"],
+];
+
+function typeNameFaults(sources: readonly SourceFile[]): string[] {
+  const declaration = /^(?:export )?(?:abstract )?(?:interface|type|class) (\w+)/gm;
+  const files = new Map<string, string[]>();
+  for (const { path, text } of sources)
+    for (const [, name = ""] of text.matchAll(declaration))
+      files.set(name, [...(files.get(name) ?? []), path]);
+  return [...files]
+    .filter(([name, paths]) => paths.length > (publicNamesakes.includes(name) ? 2 : 1))
+    .map(([name, paths]) => `${name} names several types: ${paths.join(", ")}`);
 }
 
 function partOf(path: string): string {

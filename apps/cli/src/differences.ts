@@ -3,12 +3,12 @@ import { formatJson } from "@copse/client/subtree-text";
 import { diffComm } from "node-diff3";
 import { print } from "./terminal.ts";
 
-export interface Side {
+export interface DiffSide {
   readonly title: string;
   readonly lines: readonly string[];
 }
 
-export function printDifference(was: Side, is: Side): void {
+export function printDifference(was: DiffSide, is: DiffSide): void {
   print(`--- ${was.title}`);
   print(`+++ ${is.title}`);
   for (const part of diffComm([...was.lines], [...is.lines])) {

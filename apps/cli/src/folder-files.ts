@@ -12,7 +12,7 @@ import { decodeText, formatJson, placeIn } from "@copse/client/subtree-text";
 import { UsageError } from "./exit-code.ts";
 import { decoded, jsonIn } from "./text-files.ts";
 
-type Data = CarriedZnode["data"];
+type FileData = CarriedZnode["data"];
 
 const endings: ReadonlySet<string> = new Set([".json", ".yaml", ".yml", ".env", ".txt", ".bin"]);
 /** Not every file system accepts these characters. */
@@ -20,7 +20,7 @@ const escaped = /[%\\:*?"<>|]|^\./g;
 const codes = /%(25|5C|3A|2A|3F|22|3C|3E|7C|2E)/g;
 
 /** Undefined data is not specified. */
-export type FolderZnodes = Map<string, { readonly file: string; readonly data: Data | undefined }>;
+export type FolderZnodes = Map<string, { readonly file: string; readonly data: FileData | undefined }>;
 
 /** @throws UsageError with the file and place */
 export async function readFolder(folder: string): Promise<FolderZnodes> {
@@ -70,7 +70,7 @@ function removeFormer(place: string): void {
     if (statSync(place + ending, { throwIfNoEntry: false })?.isFile()) rmSync(place + ending);
 }
 
-export function isSameText(one: Data | undefined, other: Data | undefined): boolean {
+export function isSameText(one: FileData | undefined, other: FileData | undefined): boolean {
   if (one === other) return true;
   if (typeof one !== "string" || typeof other !== "string") return false;
   if (!isDocument(one) || !isDocument(other)) return false;
@@ -113,7 +113,7 @@ function nameOf(fileName: string): string {
   return fileName.replace(codes, (code) => decodeURIComponent(code));
 }
 
-async function dataOf(file: string, ending: string): Promise<Data> {
+async function dataOf(file: string, ending: string): Promise<FileData> {
   const bytes = readFileSync(file);
   if (ending === ".bin") return bytes;
   if (ending === "") {

@@ -23,18 +23,18 @@ const { values } = parseArgs({
   },
 });
 
-interface Counter {
+interface CounterFile {
   readonly count: number;
   readonly token: number;
 }
 
-function readCounter(file: string): Counter {
+function readCounter(file: string): CounterFile {
   return existsSync(file)
-    ? (JSON.parse(readFileSync(file, "utf8")) as Counter)
+    ? (JSON.parse(readFileSync(file, "utf8")) as CounterFile)
     : { count: 0, token: 0 };
 }
 
-function writeCounter(file: string, counter: Counter): void {
+function writeCounter(file: string, counter: CounterFile): void {
   const { token } = readCounter(file);
   if (counter.token <= token) throw new Error(`token ${counter.token} is not newer than ${token}`);
   writeFileSync(`${file}.${values.name}`, JSON.stringify(counter));

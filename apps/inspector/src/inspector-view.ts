@@ -1,7 +1,7 @@
 /** The whole page. The URL contains the selected znode. */
 import { isCopseError, type ShownMember } from "@copse/client";
 import { css, html, LitElement, nothing, type TemplateResult } from "lit";
-import type { Question } from "./dialogs/dialogs.ts";
+import type { DialogKind } from "./dialogs/dialogs.ts";
 import "./dialogs/dialogs.ts";
 import "./login/account-menu.ts";
 import type { Login } from "./login/login.ts";
@@ -262,7 +262,7 @@ export class InspectorView extends LitElement {
         class=${[this.isAsking || connection === "connected" || connection === "connecting" ? "" : "stale", this.#isWhole ? "whole" : ""].join(" ")}
         @choose=${(event: CustomEvent<string>) => this.#choose(event.detail)}
         @follow=${(event: CustomEvent<string>) => this.#turnTo(event.detail)}
-        @ask=${(event: CustomEvent<Question>) => void this.#ask(event.detail)}
+        @ask=${(event: CustomEvent<DialogKind>) => void this.#ask(event.detail)}
       >
         ${this.isAsking ? html`<copse-login .login=${this.login} .provider=${this.login.provider} .why=${this.#refusal} @stay=${() => (this.isAsking = false)}></copse-login>` : this.#view()}
       </main>
@@ -378,7 +378,7 @@ export class InspectorView extends LitElement {
     else location.hash = hash;
   }
 
-  async #ask(asked: Question): Promise<void> {
+  async #ask(asked: DialogKind): Promise<void> {
     if (asked === "create" || asked === "delete") {
       this.renderRoot.querySelector("copse-dialog")?.open(asked);
       return;

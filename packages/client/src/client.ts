@@ -2,7 +2,7 @@
 /// <reference lib="esnext.disposable" preserve="true" />
 import type { Identity, Reply, ReplyOf, Scope, WatchEvent } from "@copse/protocol";
 import { bounded } from "./calls/bounded.ts";
-import type { CallOptions, Updated } from "./calls/call.ts";
+import type { CallOptions, UpdateResult } from "./calls/call.ts";
 import { Operations } from "./calls/operations.ts";
 import { updateNode } from "./calls/update.ts";
 import { CopseError, closedError, settle } from "./errors.ts";
@@ -14,7 +14,7 @@ import {
   type CachedValue,
   type ChangeItem,
   type Observer,
-  Subscriptions,
+  ClientSubscriptions,
 } from "./following/subscriptions.ts";
 import { Watches, type WatchMode } from "./following/watches.ts";
 import { type ConnectOptions, sessionOptions } from "./session/connect-options.ts";
@@ -37,7 +37,7 @@ export class Copse extends Operations {
   readonly #session: ClientSession;
   readonly #outbox: Outbox = new Outbox();
   readonly #watches: Watches;
-  readonly #subscriptions: Subscriptions;
+  readonly #subscriptions: ClientSubscriptions;
   readonly #ports: ClientPorts;
   readonly #endpoints: Endpoints;
   readonly #streams: Streams = new Streams();
@@ -53,7 +53,7 @@ export class Copse extends Operations {
     this.#ports = options.ports ?? hostPorts;
     const later = (run: () => void): void => void this.#pause(1_000).then(run);
     this.#watches = new Watches((message) => this.#call(message), later);
-    this.#subscriptions = new Subscriptions({
+    this.#subscriptions = new ClientSubscriptions({
       request: (message, onReply) => {
         this.#session.look();
         this.#outbox.add(message, "read", onReply);
@@ -264,17 +264,17 @@ export class Copse extends Operations {
     path: string,
     change: (value: string) => string | Promise<string>,
     options?: CallOptions & { initial?: string },
-  ): Promise<Updated<string>>;
+  ): Promise<UpdateResult<string>>;
   async update<T>(
     node: NodeDefinition<T>,
     change: (value: T) => T | Promise<T>,
     options?: CallOptions & { initial?: T },
-  ): Promise<Updated<T>>;
+  ): Promise<UpdateResult<T>>;
   async update<T>(
     node: string | NodeDefinition<T>,
     change: (value: T) => T | Promise<T>,
     options: CallOptions & { initial?: T } = {},
-  ): Promise<Updated<T>> {
+  ): Promise<UpdateResult<T>> {
     const definition = (typeof node === "string" ? textNode(node) : node) as NodeDefinition<T>;
     return updateNode(this, definition, change, options, (ms) => this.#pause(ms));
   }

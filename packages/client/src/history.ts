@@ -109,7 +109,7 @@ export interface RevertOptions extends WriteOptions {
   readonly dryRun?: boolean;
 }
 
-export interface Reverted {
+export interface UndoResult {
   readonly znodes: number;
   /** Newest first. Each znode gets the `was` of its oldest change. */
   readonly changes: readonly HistoryChange[];
@@ -127,7 +127,7 @@ export function undo(
   copse: Copse,
   zxid: number,
   { path = "/", ...options }: RevertOptions & { readonly path?: string | undefined } = {},
-): Promise<Reverted> {
+): Promise<UndoResult> {
   return revert(copse, path, { scope: "tree", since: zxid - 1, until: zxid }, options);
 }
 
@@ -145,7 +145,7 @@ export async function restore(
   path: string,
   when: When,
   { scope = "node", ...options }: RevertOptions & { readonly scope?: HistoryScope } = {},
-): Promise<Reverted> {
+): Promise<UndoResult> {
   const { signal, timeoutMs } = options;
   const read = { scope, data: false, signal, timeoutMs };
   const { changes, since } = await changesSince(copse, path, when, read);
@@ -159,7 +159,7 @@ async function revert(
   path: string,
   selected: { readonly scope: HistoryScope; readonly since: number; readonly until: number },
   { dryRun = false, ...options }: RevertOptions,
-): Promise<Reverted> {
+): Promise<UndoResult> {
   const { signal, timeoutMs } = options;
   const read = { ...selected, signal, timeoutMs, limit: Number.MAX_SAFE_INTEGER };
   const { changes } = await history(copse, path, read);
@@ -198,3 +198,6 @@ async function changesSince(
     throw new CopseError("NO_HISTORY", `changes of ${path} since then are not kept`);
   return { changes, since: zxid };
 }
+
+/** @deprecated Use `UndoResult`. */
+export type Reverted = UndoResult;

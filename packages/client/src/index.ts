@@ -33,6 +33,7 @@ export type {
   ReadOp,
   ReadOptions,
   Updated,
+  UpdateResult,
   WriteOptions,
   Znode,
 } from "./calls/call.ts";

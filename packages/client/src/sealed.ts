@@ -3,7 +3,7 @@
  * one.
  */
 import { decodeBase64, encodeBase64 } from "./calls/base64.ts";
-import type { Updated } from "./calls/call.ts";
+import type { UpdateResult } from "./calls/call.ts";
 import type { Copse } from "./client.ts";
 import { CopseError } from "./errors.ts";
 import { type NodeDefinition, revisionOf } from "./following/node-schema.ts";
@@ -57,12 +57,12 @@ export class Sealed {
     }
   }
 
-  async get<T>(node: NodeDefinition<T>): Promise<Updated<T>> {
+  async get<T>(node: NodeDefinition<T>): Promise<UpdateResult<T>> {
     const { data, stat } = await this.#copse.get(node.path);
     return { value: node.parse(await this.open(node.path, data)), stat };
   }
 
-  async update<T>(node: NodeDefinition<T>, change: (value?: T) => T): Promise<Updated<T>> {
+  async update<T>(node: NodeDefinition<T>, change: (value?: T) => T): Promise<UpdateResult<T>> {
     let value: T | undefined;
     const { stat } = await this.#copse.update(node.path, async (data?: string) => {
       const text = data ? await this.open(node.path, data) : null;

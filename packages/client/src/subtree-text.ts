@@ -64,10 +64,10 @@ export function parseSubtree(
   const znodes: CarriedZnode[] = [];
   const sum = new Sum();
   const ordered = new Sum();
-  let head: Line | null = null;
-  let end: Line | null = null;
+  let head: SubtreeLine | null = null;
+  let end: SubtreeLine | null = null;
   let isNewer = false;
-  let top: Line = {};
+  let top: SubtreeLine = {};
   for (const { parsed, number } of parseLines(lines)) {
     if (end !== null) throw new Error(`line ${number} comes after the end`);
     if (parsed["copse"] === "subtree" && head === null && znodes.length === 0) head = parsed;
@@ -86,7 +86,7 @@ export function parseSubtree(
   if ((head === null) !== (end === null) || (head === null && isNewer && !isUnchecked)) {
     throw new Error("the text was cut: its first or its last line is missing");
   }
-  const isAltered = (line: Line | null): boolean =>
+  const isAltered = (line: SubtreeLine | null): boolean =>
     line?.["path"] !== undefined && dataText(line) !== dataText(top);
   if (
     (end !== null &&
@@ -105,9 +105,9 @@ export function isSalted(item: AclItem): boolean {
   return JSON.stringify(item).includes('"scheme":"scrypt"');
 }
 
-type Line = Readonly<Record<string, unknown>>;
+type SubtreeLine = Readonly<Record<string, unknown>>;
 
-function dataText({ data, data64 }: Line): string {
+function dataText({ data, data64 }: SubtreeLine): string {
   return JSON.stringify([data, data64]);
 }
 
@@ -131,7 +131,7 @@ function formatZnode({ path, data, kind, defaultAcl, counter, isEphemeral }: Car
 
 function* parseLines(
   lines: Iterable<string>,
-): Generator<{ readonly parsed: Line; readonly number: number }> {
+): Generator<{ readonly parsed: SubtreeLine; readonly number: number }> {
   let number = 0;
   let first = 1;
   let text = "";
@@ -159,7 +159,7 @@ function depthOf(line: string): number {
   return depth;
 }
 
-function parseObjects(lines: string, number: number): readonly Line[] {
+function parseObjects(lines: string, number: number): readonly SubtreeLine[] {
   const text = `[${lines.replace(/,\s*$/, "")}]`;
   let parsed: unknown[];
   try {
@@ -172,11 +172,11 @@ function parseObjects(lines: string, number: number): readonly Line[] {
   }
   if (parsed.some((one) => typeof one !== "object" || one === null))
     throw new Error(`line ${number} has no path`);
-  return parsed as readonly Line[];
+  return parsed as readonly SubtreeLine[];
 }
 
 function znodeOf(
-  { path, data, data64, acl, default: defaultAcl, ttl, container, counter, ephemeral }: Line,
+  { path, data, data64, acl, default: defaultAcl, ttl, container, counter, ephemeral }: SubtreeLine,
   number: number,
 ): CarriedZnode {
   const fault = (what: string): Error => new Error(`line ${number}: ${what}`);

@@ -1,6 +1,5 @@
 /**
- * Reads subtrees as of one moment, and writes them elsewhere. Batches have parents first, so a
- * stopped transfer leaves no znode without its parent.
+ * Copies subtrees as of one moment. Parents come first, so a stopped transfer leaves no orphans.
  */
 import type { AclItem } from "./calls/acl.ts";
 import type { CreateKind, Data, MultiOp } from "./calls/call.ts";
@@ -28,7 +27,7 @@ export interface CarriedZnode {
 
 export type Conflict = "fail" | "skip" | "overwrite";
 
-export interface Carried {
+export interface SubtreeContents {
   readonly znodes: readonly CarriedZnode[];
   readonly ephemerals: readonly string[];
   /** Quotas, rules and history settings. */
@@ -98,7 +97,7 @@ export async function carrySubtree(
   copse: Copse,
   path: string,
   options: { readonly ephemerals?: boolean } = {},
-): Promise<Carried> {
+): Promise<SubtreeContents> {
   const all = await readSubtree(copse, path);
   const own = all.filter(({ path: at }) => !isSystem(at));
   const isLeftOut = ({ stat }: LiveZnode): boolean =>
@@ -420,3 +419,6 @@ function carriedOf(top: string, { path, data, bytes, isDenied, stat }: LiveZnode
     read: `${stat.czxid} ${stat.version}`,
   };
 }
+
+/** @deprecated Use `SubtreeContents`. */
+export type Carried = SubtreeContents;

@@ -1,13 +1,13 @@
 /** A cached value is used if the server omits unchanged data, and only then. */
 import type { Reply } from "@copse/protocol";
 import { expect, it } from "vitest";
-import { Subscriptions } from "../src/following/subscriptions.ts";
+import { ClientSubscriptions } from "../src/following/subscriptions.ts";
 
 const stat = { mzxid: 7, mtime: 1_000 };
 
 function shownFor(node: object): unknown {
   const shown: unknown[] = [];
-  const subscriptions = new Subscriptions({
+  const subscriptions = new ClientSubscriptions({
     request: (_message, onReply) => {
       const reply = { id: 1, zxid: 9, sub: 1, resumed: false, nodes: [node] } as unknown as Reply;
       queueMicrotask(() => onReply(reply));
@@ -37,7 +37,7 @@ it.each([
 
 it("a difference to unknown data requests the whole value once, also if the connection breaks", () => {
   const requests: ((reply: Reply) => void)[] = [];
-  const subscriptions = new Subscriptions({
+  const subscriptions = new ClientSubscriptions({
     request: (_message, onReply) => void requests.push(onReply),
     requestHere: () => {},
     later: () => {},

@@ -3,10 +3,10 @@
  * (https://etcd.io/docs/v3.4/dev-guide/api_reference_v3/).
  */
 
-type Fields = Readonly<Record<string, readonly [id: number, type: string, rule?: "repeated"]>>;
+type ProtobufFields = Readonly<Record<string, readonly [id: number, type: string, rule?: "repeated"]>>;
 
 function message(
-  fields: Fields,
+  fields: ProtobufFields,
   oneof?: { readonly name: string; readonly of: readonly string[] },
 ): object {
   const described = Object.entries(fields).map(([name, [id, type, rule]]) => [

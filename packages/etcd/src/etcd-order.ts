@@ -22,7 +22,7 @@ import type { LogPosition } from "./entry.ts";
 import { Etcd, type EtcdAccess } from "./etcd.ts";
 import { Keys } from "./keys.ts";
 import { Lease } from "./lease.ts";
-import { type Live, LogReader } from "./log-reader.ts";
+import { type RunningMembers, LogReader } from "./log-reader.ts";
 import { type SharedSnapshot, SharedSnapshots } from "./shared-snapshots.ts";
 
 export interface EtcdOrderOptions {
@@ -53,12 +53,12 @@ const failingMsMin = 1_000;
 const outdated =
   "etcd lacks writes that this member has seen: it was restored from a backup, or has lost its data";
 
-interface Answers {
+interface EtcdHealth {
   readonly lease: boolean;
   readonly reader: boolean;
 }
 
-type Feed = Extract<PeerMessage, { kind: "feed" }>;
+type EtcdFeed = Extract<PeerMessage, { kind: "feed" }>;
 
 export class EtcdOrder implements Mesh {
   readonly name = "etcd" as const;
@@ -71,7 +71,7 @@ export class EtcdOrder implements Mesh {
   readonly #snapshots: SharedSnapshots;
   #member: FedMember | null = null;
   #timer: NodeJS.Timeout | null = null;
-  #live: Live = { members: new Map(), coordinator: null };
+  #live: RunningMembers = { members: new Map(), coordinator: null };
   #members: Configuration = emptyConfiguration;
   #places: LogPosition[] = [];
   #ahead: { readonly index: number; readonly units: number }[] = [];
@@ -85,7 +85,7 @@ export class EtcdOrder implements Mesh {
   } | null = null;
   #bytes = 0;
   #isSaving = false;
-  #answers: Answers = { lease: false, reader: false };
+  #answers: EtcdHealth = { lease: false, reader: false };
   #isUp = false;
   #saidTaken = false;
   readonly #words: Map<string, PeerMessage> = new Map();
@@ -276,7 +276,7 @@ export class EtcdOrder implements Mesh {
     (this.#options.wentBack ?? this.#options.warn)(why);
   }
 
-  #answering(part: Partial<Answers>): void {
+  #answering(part: Partial<EtcdHealth>): void {
     this.#answers = { ...this.#answers, ...part };
     const isUp = this.#answers.lease && this.#answers.reader;
     if (!isUp && this.#answers.reader && part.lease === false) this.#reader.interrupt();
@@ -311,7 +311,7 @@ export class EtcdOrder implements Mesh {
     // A coordinator counts from its first entry on, and only while etcd answers.
     const isKnown =
       this.#isUp && coordinator !== null && place !== undefined && place.term >= coordinator.term;
-    const feed: Feed = {
+    const feed: EtcdFeed = {
       kind: "feed",
       entries,
       newest: place?.index ?? 0,
@@ -366,7 +366,7 @@ export class EtcdOrder implements Mesh {
     this.#questions = this.#questions.filter((question) => !isOver(question));
   }
 
-  #become(live: Live): void {
+  #become(live: RunningMembers): void {
     const { submit } = this.#member!;
     const before = this.#live;
     this.#live = live;

@@ -13,7 +13,7 @@ import type { KeyValue } from "./etcd-messages.ts";
 import type { Keys } from "./keys.ts";
 import { getLong } from "./long-values.ts";
 
-export interface Live {
+export interface RunningMembers {
   readonly members: ReadonlyMap<string, string>;
   readonly coordinator: { readonly member: string; readonly term: number } | null;
 }
@@ -24,7 +24,7 @@ export interface ReaderHost {
     entries: readonly OrderedEntry[],
     places: readonly LogPosition[],
   ) => Promise<void>;
-  readonly live: (live: Live) => void;
+  readonly live: (live: RunningMembers) => void;
   /** @param isNew false if the message may be hours old */
   readonly heard: (member: string, text: string, isNew: boolean) => void;
   readonly restore: () => Promise<LogPosition>;
@@ -56,7 +56,7 @@ export class LogReader {
   #known: KnownEntry = { name: "", revision: 0 };
   #pageEntries = pageEntriesFirst;
   readonly #members: Map<string, string> = new Map();
-  #coordinator: Live["coordinator"] = null;
+  #coordinator: RunningMembers["coordinator"] = null;
   #endWatch: () => void = () => {};
   #isOver = false;
 
@@ -251,7 +251,7 @@ export class LogReader {
     }
   }
 
-  get #live(): Live {
+  get #live(): RunningMembers {
     return { members: new Map(this.#members), coordinator: this.#coordinator };
   }
 }

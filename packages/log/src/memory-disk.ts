@@ -9,7 +9,7 @@ export interface MemoryDiskPorts {
   defer(run: () => void): void;
 }
 
-interface File {
+interface MemoryFile {
   readonly bytes: Uint8Array;
   durable: number;
   readonly room: number;
@@ -20,7 +20,7 @@ const roomBytes = 24;
 
 export class MemoryDisk implements Disk {
   readonly #ports: MemoryDiskPorts;
-  readonly #files: Map<string, File> = new Map();
+  readonly #files: Map<string, MemoryFile> = new Map();
 
   constructor(ports: MemoryDiskPorts) {
     this.#ports = ports;
@@ -129,7 +129,7 @@ export class MemoryDisk implements Disk {
     });
   }
 
-  #file(name: string): File {
+  #file(name: string): MemoryFile {
     const file = this.#files.get(name);
     if (file === undefined) throw new Error(`no file ${name}`);
     return file;

@@ -98,7 +98,7 @@ export function runCoordinator(copse: Copse, path: string): RunCoordinator {
   };
 }
 
-interface Progress {
+interface CronProgress {
   readonly ended: string;
   readonly begun: string;
   readonly attempt: number;
@@ -161,7 +161,7 @@ class Scheduler implements Schedule {
     }
   }
 
-  async #run(term: Term, last: Progress, at: Date): Promise<void> {
+  async #run(term: Term, last: CronProgress, at: Date): Promise<void> {
     const begun = at.toISOString();
     const attempt = last.ended === last.begun ? 1 : last.attempt + 1;
     await this.#write(term, { ended: last.ended, begun, attempt });
@@ -181,7 +181,7 @@ class Scheduler implements Schedule {
     if (failure !== null) this.#report(failure.error);
   }
 
-  async #due({ ended, begun }: Progress, signal: AbortSignal): Promise<Date> {
+  async #due({ ended, begun }: CronProgress, signal: AbortSignal): Promise<Date> {
     const { clock } = this.#copse;
     const isSkipping = this.#options.missed === "skip";
     const after = Date.parse(isSkipping ? begun : ended);
@@ -195,7 +195,7 @@ class Scheduler implements Schedule {
     }
   }
 
-  async #progress(term: Term): Promise<Progress> {
+  async #progress(term: Term): Promise<CronProgress> {
     const { data, stat } = await steadily(this.#copse, term.signal, () =>
       this.#copse.get(this.#path),
     );
@@ -207,7 +207,7 @@ class Scheduler implements Schedule {
     return first;
   }
 
-  async #write({ guard, signal }: Term, progress: Progress): Promise<void> {
+  async #write({ guard, signal }: Term, progress: CronProgress): Promise<void> {
     for (;;) {
       try {
         await this.#copse.set(this.#path, JSON.stringify(progress), { guard });
@@ -228,9 +228,9 @@ class Scheduler implements Schedule {
   }
 }
 
-function progressOf(data: string, path: string): Progress {
+function progressOf(data: string, path: string): CronProgress {
   try {
-    const progress = JSON.parse(data) as Progress;
+    const progress = JSON.parse(data) as CronProgress;
     if (Date.parse(progress.ended) <= Date.parse(progress.begun)) return progress;
   } catch {
     // Not JSON: reported below.
@@ -239,7 +239,7 @@ function progressOf(data: string, path: string): Progress {
 }
 
 /** A worker whose clock was years ahead must not stop the job for years. */
-function notAhead(progress: Progress, nowMs: number): Progress {
+function notAhead(progress: CronProgress, nowMs: number): CronProgress {
   const { ended, begun, attempt } = progress;
   if (Date.parse(begun) <= nowMs + aheadMsMax) return progress;
   const past = (time: string): string => new Date(Math.min(Date.parse(time), nowMs)).toISOString();

@@ -14,7 +14,7 @@ const steps = [...finishing, ...sending];
 
 export type Step = (typeof finishing | typeof sending)[number];
 
-export interface Task {
+export interface TurnTask {
   /** Must list the task again if work is left. */
   readonly run: () => void;
   /** False if it waits for an input, and so causes no turn. */
@@ -24,12 +24,12 @@ export interface Task {
 const finishingBits = (1 << finishing.length) - 1;
 
 export class Agenda {
-  readonly #tasks: Task[] = [];
+  readonly #tasks: TurnTask[] = [];
   /** One bit for each step. */
   #listed = 0;
 
   /** Returns the function that lists the task. */
-  register(step: Step, task: Task): () => void {
+  register(step: Step, task: TurnTask): () => void {
     const at = steps.indexOf(step);
     this.#tasks[at] = task;
     return () => {

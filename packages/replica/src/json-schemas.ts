@@ -16,12 +16,12 @@ const linear = Object.assign(
 );
 const options = { strict: false, validateFormats: false, code: { regExp: linear } } as const;
 
-type Draft = typeof Ajv | typeof Ajv2020;
+type SchemaDraft = typeof Ajv | typeof Ajv2020;
 
 /** Each takes 7 ms. */
-const checkers: Map<Draft, Ajv | Ajv2020> = new Map();
+const checkers: Map<SchemaDraft, Ajv | Ajv2020> = new Map();
 
-function checkerOf(Validator: Draft): Ajv | Ajv2020 {
+function checkerOf(Validator: SchemaDraft): Ajv | Ajv2020 {
   const checker = checkers.get(Validator) ?? new Validator(options);
   checkers.set(Validator, checker);
   return checker;

@@ -12,7 +12,7 @@ import { Turn } from "./connections/turn.ts";
 import { Comparison } from "./ensemble/comparison.ts";
 import { Ensemble } from "./ensemble/ensemble.ts";
 import { Founding } from "./ensemble/founding.ts";
-import { Migration } from "./ensemble/migration.ts";
+import { EngineMove } from "./ensemble/migration.ts";
 import { Peers } from "./ensemble/peers.ts";
 import { Roster } from "./ensemble/roster.ts";
 import { Upkeep } from "./ensemble/upkeep.ts";
@@ -44,15 +44,15 @@ import { Applicants } from "./sessions/applicant.ts";
 import { Availability } from "./sessions/availability.ts";
 import { Lapses } from "./sessions/lapses.ts";
 import { Openings } from "./sessions/openings.ts";
-import { Policy } from "./sessions/policy.ts";
+import { AccessPolicy } from "./sessions/policy.ts";
 import { Sessions } from "./sessions/sessions.ts";
 import { clientOf, Timing } from "./sessions/timing.ts";
 
-export interface Parts {
+export interface ReplicaParts {
   readonly turn: Turn;
   readonly budgets: Budgets;
   readonly coordinator: Coordinator;
-  readonly policy: Policy;
+  readonly policy: AccessPolicy;
   readonly proposals: Proposals;
   readonly waits: Waits;
   readonly queues: Queues;
@@ -65,7 +65,7 @@ export interface Parts {
   readonly peers: Peers;
   readonly roster: Roster;
   readonly ensemble: Ensemble;
-  readonly migration: Migration;
+  readonly migration: EngineMove;
   readonly sessions: Sessions;
   readonly availability: Availability;
   readonly admission: Admission;
@@ -82,10 +82,10 @@ export function connectedParts(
   options: ReplicaOptions,
   state: ReplicaState,
   host: ReplicaHost,
-): Parts {
+): ReplicaParts {
   const { clock, limits, trace, member, boot } = options;
   const { tree, order } = state;
-  const policy = new Policy(options.policy);
+  const policy = new AccessPolicy(options.policy);
   const base = {
     ...options,
     ...state,
@@ -127,7 +127,7 @@ export function connectedParts(
   const upkeep = new Upkeep(table, known);
   const comparison = new Comparison(table, known);
   const ensemble = new Ensemble(table, { ...known, upkeep, comparison });
-  const migration = new Migration(known);
+  const migration = new EngineMove(known);
   const members = { ...known, ensemble, migration };
   const answers = new Answers(base);
   const lapses = new Lapses(following);

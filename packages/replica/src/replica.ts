@@ -12,13 +12,13 @@ import { traceCoordinator } from "./order/coordinator.ts";
 import type { OrderHost } from "./order/engine.ts";
 import type { OrderEvent, OrderedEntry } from "./order/order.ts";
 import type { ReplicaHost, ReplicaOptions, ReplicaState } from "./replica-options.ts";
-import { connectedParts, type Parts } from "./replica-parts.ts";
+import { connectedParts, type ReplicaParts } from "./replica-parts.ts";
 
 export class Replica implements OrderHost {
   readonly #options: ReplicaOptions;
   readonly #state: ReplicaState;
   readonly #host: ReplicaHost;
-  readonly #parts: Parts;
+  readonly #parts: ReplicaParts;
   readonly #told: TxnReceivers;
 
   constructor(options: ReplicaOptions, state: ReplicaState, host: ReplicaHost) {

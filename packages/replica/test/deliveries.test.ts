@@ -3,7 +3,7 @@ import { type Chunk, chunk, chunksOf, closeCode, LongText } from "@copse/protoco
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Agenda } from "../src/agenda.ts";
-import { Deliveries, Outbox } from "../src/connections/deliveries.ts";
+import { Deliveries, SendQueue } from "../src/connections/deliveries.ts";
 
 type Effect = { readonly connection: number; readonly chunk?: Chunk };
 
@@ -23,10 +23,10 @@ function opened(deliveriesMax: number): {
   const gateway = { deliver, close, unsent: () => 0, authenticate: () => {} };
   const agenda = new Agenda();
   const deliveries = new Deliveries(gateway, deliveriesMax, agenda);
-  const boxes = new Map<number, Outbox>();
+  const boxes = new Map<number, SendQueue>();
   const perform = (effects: readonly Effect[]): void => {
     for (const { connection, chunk } of effects) {
-      const box = boxes.get(connection) ?? new Outbox(connection, (bytes) => backlogs.push(bytes));
+      const box = boxes.get(connection) ?? new SendQueue(connection, (bytes) => backlogs.push(bytes));
       boxes.set(connection, box);
       if (chunk === undefined) {
         deliveries.close(box, closeCode.sessionMoved, "");

@@ -1,7 +1,7 @@
 /** Each move to another engine uses its own copy of the data. */
-import type { Migration as Moving } from "@copse/tree";
+import type { EngineMove as Moving } from "@copse/tree";
 import { expect, it } from "vitest";
-import { Migration } from "../src/ensemble/migration.ts";
+import { EngineMove } from "../src/ensemble/migration.ts";
 
 function coordinating() {
   const tree = { ensemble: { version: 1 } as { version: number; migration?: Moving }, limits: {} };
@@ -17,7 +17,7 @@ function coordinating() {
     migrator: { to: "etcd", prepare: (_: unknown, done: never) => copies.push(done) },
     defer: (run: () => void) => run(),
   };
-  return { tree, coordinator, copies, decided, migration: new Migration(state as never) };
+  return { tree, coordinator, copies, decided, migration: new EngineMove(state as never) };
 }
 
 it("starts a copy for a move that follows another within one entry", () => {

@@ -5,7 +5,7 @@ import { Budgets, openBudgets } from "../src/connections/budgets.ts";
 import { Connection } from "../src/connections/connection.ts";
 import { Account } from "../src/connections/ledger.ts";
 import { ReceivedFrame } from "../src/connections/received-frame.ts";
-import { type Run, unfinished } from "../src/connections/slot.ts";
+import { type SlotRun, unfinished } from "../src/connections/slot.ts";
 import { Turn } from "../src/connections/turn.ts";
 import { UnansweredRequests } from "../src/connections/unanswered.ts";
 import type { Order } from "../src/order/order.ts";
@@ -97,7 +97,7 @@ it("[M5] an event is sent before the answer of a read that begins again", () => 
     intake: { later: () => {} },
     limits: { requests: 10 },
   });
-  const answers: ReturnType<Run>[] = [unfinished, null];
+  const answers: ReturnType<SlotRun>[] = [unfinished, null];
   const slot = connection.enqueue(1, () => answers.shift()!);
   const tell = (zxid: number): void =>
     connection.sendEvent((events) => events.watch("changed", "/a", zxid));

@@ -4,12 +4,12 @@
  */
 import { Buffer, isAscii } from "node:buffer";
 import { crc32 } from "node:zlib";
-import { ByteWriter, type KeptText as Kept, keepLongTexts, type Piece } from "@copse/protocol";
+import { ByteWriter, type KeptText, keepLongTexts, type Piece } from "@copse/protocol";
 
 /** Bytes of the longest character: with as many left over, nothing was cut off. */
 const longestBytes = 4;
 
-export class KeptText implements Kept {
+export class BufferText implements KeptText {
   readonly bytes: Buffer;
   #crc32: number | null = null;
 
@@ -86,10 +86,10 @@ export class BufferWriter extends ByteWriter {
 }
 
 /** A part of Node's pool would keep all of it in memory. */
-export function keptCopy(bytes: Uint8Array): KeptText {
+export function keptCopy(bytes: Uint8Array): BufferText {
   const copy = Buffer.allocUnsafeSlow(bytes.length);
   copy.set(bytes);
-  return new KeptText(copy);
+  return new BufferText(copy);
 }
 
 const spaces = 0x20202020;
@@ -101,18 +101,18 @@ export function keepTexts(): void {
   keepLongTexts({ text: keptOf, literal: literalOf, writer: () => new BufferWriter() });
 }
 
-function keptOf(text: string): KeptText | string {
+function keptOf(text: string): BufferText | string {
   const bytes = Buffer.allocUnsafeSlow(text.length + longestBytes);
   return bytes.write(text, "utf8") === text.length
-    ? new KeptText(bytes.subarray(0, text.length))
+    ? new BufferText(bytes.subarray(0, text.length))
     : text;
 }
 
-function literalOf(bytes: Uint8Array): KeptText | null {
+function literalOf(bytes: Uint8Array): BufferText | null {
   if (!isAscii(bytes) || bytes.includes(quote) || bytes.includes(backslash)) return null;
   const literal = Buffer.allocUnsafeSlow(bytes.length + 2);
   literal.set(bytes, 1);
   literal[0] = quote;
   literal[literal.length - 1] = quote;
-  return new KeptText(literal);
+  return new BufferText(literal);
 }

@@ -78,7 +78,7 @@ const newEnsemble =
 const noUrls: readonly string[] = [];
 
 /** The parts to stop if a later one can't start. */
-type Begun = { stop(): unknown }[];
+type RunningParts = { stop(): unknown }[];
 
 const drainMs = 3_000;
 const dismissedAtOnce = 200;
@@ -100,7 +100,7 @@ export async function startServer(config: ServerConfig): Promise<Server> {
     ? noStorage(isEdge)
     : await openStorage(config.dataDirectory, config.member, () => purposeOf(config));
   let audit: AuditLog | null = null;
-  const begun: Begun = [];
+  const begun: RunningParts = [];
   try {
     audit = config.auditFile === null ? null : openAuditLog(config.auditFile, config);
     const server = await serve(config, storage, audit, begun);
@@ -120,7 +120,7 @@ async function serve(
   config: ServerConfig,
   storage: Storage,
   audit: AuditLog | null,
-  begun: Begun,
+  begun: RunningParts,
 ): Promise<Server> {
   const founding = foundingOf(config, storage.identity);
   const isEdge = config.of.length > 0;

@@ -3,7 +3,7 @@ import { createHash, createHmac } from "node:crypto";
 import { crc32 } from "node:zlib";
 import type { Clock, Hash, Random } from "@copse/replica";
 import { nanoid } from "nanoid";
-import { KeptText } from "./kept-text.ts";
+import { BufferText } from "./kept-text.ts";
 
 export const systemClock: Clock = {
   now: () => performance.now(),
@@ -15,5 +15,5 @@ export const systemRandom: Random = { token: () => nanoid(22) };
 export const systemHash: Hash = {
   sha256: (text) => createHash("sha256").update(text).digest("hex"),
   hmac: (key, text) => createHmac("sha256", key).update(text).digest("hex"),
-  crc32: (text) => (text instanceof KeptText ? text.crc32 : crc32(String(text))),
+  crc32: (text) => (text instanceof BufferText ? text.crc32 : crc32(String(text))),
 };

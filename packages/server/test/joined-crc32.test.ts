@@ -2,7 +2,7 @@ import { crc32 } from "node:zlib";
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { crc32Of, joinedCrc32 } from "../src/disk/joined-crc32.ts";
-import { KeptText } from "../src/kept-text.ts";
+import { BufferText } from "../src/kept-text.ts";
 
 it("joins the checksums of two parts to that of the whole", () => {
   fc.assert(
@@ -16,7 +16,7 @@ it("joins the checksums of two parts to that of the whole", () => {
 });
 
 it("uses the checksums of kept texts, also beside other text and non-ASCII", () => {
-  const kept = new KeptText(Buffer.alloc(5_000, "k"));
+  const kept = new BufferText(Buffer.alloc(5_000, "k"));
   for (const texts of [[kept], ["a", kept, "b", kept], ["é", kept], ["ab", "c"]])
     expect(crc32Of(Buffer.from(texts.join("")), texts)).toBe(crc32(texts.join("")));
 });

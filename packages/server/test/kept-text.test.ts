@@ -1,15 +1,15 @@
 import { valueOfBytes } from "@copse/protocol";
 import { expect, it } from "vitest";
-import { KeptText, keepTexts } from "../src/kept-text.ts";
+import { BufferText, keepTexts } from "../src/kept-text.ts";
 
 it("finds every character below a space, wherever it is", () => {
   for (let length = 4_096; length < 4_113; length++) {
     const bytes = Buffer.alloc(length, " ~");
-    expect([length, new KeptText(bytes).hasControls]).toEqual([length, false]);
+    expect([length, new BufferText(bytes).hasControls]).toEqual([length, false]);
     for (let at = 0; at < length; at += at < 32 || at > length - 33 ? 1 : 97) {
       const altered = Buffer.from(bytes);
       altered[at] = (at * 7) % 32;
-      expect([length, at, new KeptText(altered).hasControls]).toEqual([length, at, true]);
+      expect([length, at, new BufferText(altered).hasControls]).toEqual([length, at, true]);
     }
   }
 });

@@ -9,7 +9,7 @@ import {
   Handshake,
   HandshakeError,
   type HandshakeOptions,
-  type Met,
+  type HandshakeResult,
 } from "../src/peers/peer-handshake.ts";
 
 const factsOf = (member: string): PeerFacts => ({
@@ -26,8 +26,8 @@ const factsOf = (member: string): PeerFacts => ({
 
 interface Meeting {
   readonly said: string[];
-  readonly dialer: Met | null;
-  readonly acceptor: Met | null;
+  readonly dialer: HandshakeResult | null;
+  readonly acceptor: HandshakeResult | null;
   readonly error: Error | null;
   readonly refused: Error | null;
 }
@@ -66,7 +66,7 @@ function meet(
     send: send("acceptor"),
     ...options.dialer,
   });
-  const met: { dialer: Met | null; acceptor: Met | null } = { dialer: null, acceptor: null };
+  const met: { dialer: HandshakeResult | null; acceptor: HandshakeResult | null } = { dialer: null, acceptor: null };
   const told = (): Error | null => {
     const last = waiting.shift();
     try {

@@ -7,7 +7,7 @@ import type { World } from "./world.ts";
 /** Of a log record. */
 const headBytes = 12;
 
-interface File {
+interface FaultFile {
   bytes: Buffer;
   /** These bytes survive a power failure. */
   durable: number;
@@ -29,8 +29,8 @@ export interface DiskFaults {
 
 export class FaultDisk implements Disk {
   readonly #world: World;
-  #files: Map<string, File> = new Map();
-  #renames: { from: string; to: string; replaced: File | undefined }[] = [];
+  #files: Map<string, FaultFile> = new Map();
+  #renames: { from: string; to: string; replaced: FaultFile | undefined }[] = [];
   /** Operations that were in progress at a power failure never call back. */
   #power = 0;
   #busyUntil = 0;
@@ -233,7 +233,7 @@ export class FaultDisk implements Disk {
     this.#world.after(this.#busyUntil - this.#world.now, () => power === this.#power && end(error));
   }
 
-  #file(name: string): File {
+  #file(name: string): FaultFile {
     const file = this.#files.get(name);
     if (file === undefined) throw new Error(`no file ${name}`);
     return file;

@@ -31,7 +31,7 @@ const placesLookedAtMax = 8;
 
 export class AsideBudget {
   readonly #bytesMax: number;
-  readonly #views: Set<TreeView> = new Set();
+  readonly #views: Set<MomentView> = new Set();
   #bytes = 0;
 
   constructor(bytesMax: number) {
@@ -42,25 +42,25 @@ export class AsideBudget {
     return this.#bytes;
   }
 
-  join(view: TreeView): void {
+  join(view: MomentView): void {
     this.#views.add(view);
   }
 
-  leave(view: TreeView): void {
+  leave(view: MomentView): void {
     if (this.#views.delete(view)) this.#bytes -= view.asideBytes;
   }
 
   add(bytes: number): void {
     this.#bytes += bytes;
     if (this.#bytes <= this.#bytesMax) return;
-    let largest: TreeView | null = null;
+    let largest: MomentView | null = null;
     for (const view of this.#views)
       if (largest === null || view.asideBytes > largest.asideBytes) largest = view;
     largest?.giveUp();
   }
 }
 
-export class TreeView {
+export class MomentView {
   readonly zxid: number;
   readonly index: number;
   readonly path: string;
@@ -151,11 +151,11 @@ export class TreeView {
 }
 
 export class TreeReader {
-  readonly #view: TreeView;
+  readonly #view: MomentView;
   readonly #onClose: () => void;
   cursor: string | null = null;
 
-  constructor(view: TreeView, onClose: () => void) {
+  constructor(view: MomentView, onClose: () => void) {
     this.#view = view;
     this.#onClose = onClose;
     view.readers.add(this);

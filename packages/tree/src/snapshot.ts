@@ -41,7 +41,7 @@ function hasLargePrints(tree: Tree): boolean {
   return false;
 }
 
-interface Head {
+interface StateHead {
   readonly format: number;
   readonly zxid: number;
   readonly index: number;
@@ -71,7 +71,7 @@ export class SnapshotWriter {
     const revocations = tree.revocations.all();
     const common = { format: snapshotFormatOf(tree), zxid, index, time, limits, ensemble };
     const { forgottenIndex } = tree.history;
-    const head: Head = {
+    const head: StateHead = {
       ...common,
       ...(revocations.length === 0 ? {} : { revocations }),
       ...(forgottenIndex === 0 ? {} : { forgottenIndex }),
@@ -225,7 +225,7 @@ export class SnapshotLoader {
   add(piece: string): void {
     for (const line of piece.split("\n")) {
       const parsed = JSON.parse(line) as unknown;
-      if (!this.#isHeadRead) this.#readHead(parsed as Head);
+      if (!this.#isHeadRead) this.#readHead(parsed as StateHead);
       else if (Array.isArray(parsed)) this.#readZnode(parsed as ZnodeLine);
       else if (HistoryLoader.isLine(parsed as object)) this.#history.add(parsed as never);
       else if ("acl" in (parsed as object)) this.#readAcl(parsed as AclLine);
@@ -245,7 +245,7 @@ export class SnapshotLoader {
     return this.#tree;
   }
 
-  #readHead(head: Head): void {
+  #readHead(head: StateHead): void {
     const [oldest, newest] = snapshotFormats;
     if (head.format < oldest || head.format > newest) {
       throw new Error(

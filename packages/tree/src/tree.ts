@@ -13,7 +13,7 @@ import { Creators } from "./creators.ts";
 import { type EnsembleTable, noEnsemble } from "./ensemble.ts";
 import { HistoryStore } from "./history/history-store.ts";
 import { QuotaTable } from "./operations/quota.ts";
-import { AsideBudget, copier, TreeReader, TreeView } from "./reader.ts";
+import { AsideBudget, copier, TreeReader, MomentView } from "./reader.ts";
 import { type Session, type SessionTable, sessionTable } from "./session-table.ts";
 import {
   addBytes,
@@ -61,7 +61,7 @@ export class Tree {
   #rules: Rules | null = null;
   #subjects: Map<string, number> = new Map();
   #journal: (() => void)[] | null = null;
-  #views: Set<TreeView> = new Set();
+  #views: Set<MomentView> = new Set();
   #asides: AsideBudget = new AsideBudget(asideBytesMax);
   readonly #sessionReaders: Set<(session: Session) => void> = new Set();
 
@@ -227,7 +227,7 @@ export class Tree {
       return isSame && !one.isOverrun;
     });
     if (view === undefined) {
-      view = new TreeView(
+      view = new MomentView(
         this,
         path,
         levels,

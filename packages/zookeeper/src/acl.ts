@@ -29,12 +29,12 @@ export function writeAcl(items: readonly AclItem[], output: JuteWriter): void {
   });
 }
 
-type Identity = { readonly scheme: string; readonly id: string };
+type ZookeeperId = { readonly scheme: string; readonly id: string };
 
-function identityOf(text: string): Identity {
+function identityOf(text: string): ZookeeperId {
   try {
     const identity: unknown = JSON.parse(text);
-    if (typeof identity === "object" && identity !== null) return identity as Identity;
+    if (typeof identity === "object" && identity !== null) return identity as ZookeeperId;
   } catch {
     // The server refuses the unknown scheme.
   }

@@ -7,7 +7,7 @@ import type { ReadFrame } from "@copse/protocol";
 import { errorNumber, errorOf, eventType, opcode, type ReplyError, reservedXid } from "./codes.ts";
 import { type ConnectRequest, connectReply, readConnect } from "./handshake.ts";
 import { JuteReader, JuteWriter } from "./jute.ts";
-import type { Message, Result, TranslatedMessage } from "./messages.ts";
+import type { HubRequest, Result, TranslatedMessage } from "./messages.ts";
 import { isPossible } from "./paths.ts";
 import { RefusedError } from "./records.ts";
 import type { ListedEnsemble } from "./requests/ensemble.ts";
@@ -33,7 +33,7 @@ export interface ConversationHost {
 
 const noReply = Buffer.alloc(0);
 
-interface Credential {
+interface AuthPacket {
   readonly scheme: string;
   readonly credential: string;
 }
@@ -52,11 +52,11 @@ type Phase =
 interface Provisional {
   readonly request: ConnectRequest;
   readonly session: SessionKey;
-  readonly credentials: readonly Credential[];
+  readonly credentials: readonly AuthPacket[];
 }
 
 /** Its reply waits for those before it. */
-interface Slot {
+interface ReplySlot {
   /** Of the message to the hub; 0 if this side answers. */
   readonly id: number;
   /** Null for a message without a reply. */
@@ -81,7 +81,7 @@ const writes: ReadonlySet<string> = new Set(["create", "set", "delete", "setAcl"
 export class Conversation {
   readonly #host: ConversationHost;
   #phase: Phase = { kind: "new" };
-  #slots: Slot[] = [];
+  #slots: ReplySlot[] = [];
   /** The client's own pings. */
   readonly #pings: Set<number> = new Set();
   #id = 1;
@@ -177,7 +177,7 @@ export class Conversation {
     });
   }
 
-  #greeted(reply: Reply, phase: Extract<Phase, { kind: "connecting" }>): void {
+  #greeted(reply: HubReply, phase: Extract<Phase, { kind: "connecting" }>): void {
     const { request, isReadOnly, provisional } = phase;
     const { error } = reply.result;
     if (error !== undefined) return this.#turnedAway(error, phase);
@@ -282,7 +282,7 @@ export class Conversation {
     this.#flush();
   }
 
-  #submit(message: Message): void {
+  #submit(message: HubRequest): void {
     const id = this.#id++;
     if (writes.has(message.op)) message.ack = id - 1;
     this.#host.submit({
@@ -303,7 +303,7 @@ export class Conversation {
     this.#flush();
   }
 
-  #answered(reply: Reply): void {
+  #answered(reply: HubReply): void {
     const phase = this.#phase;
     if (phase.kind === "connecting") return this.#greeted(reply, phase);
     if (this.#pings.delete(reply.id))
@@ -319,7 +319,7 @@ export class Conversation {
   }
 
   /** Null if the client must connect again. */
-  #replyOf({ xid, translated }: Slot, reply: Reply): Buffer | null {
+  #replyOf({ xid, translated }: ReplySlot, reply: HubReply): Buffer | null {
     const { write, writeError, isVital = false } = translated!;
     const { error } = reply.result;
     if (error !== undefined && isVital) return null;
@@ -378,7 +378,7 @@ export class Conversation {
   }
 }
 
-type Reply = Extract<HubMessage, { readonly id: number }>;
+type HubReply = Extract<HubMessage, { readonly id: number }>;
 
 interface ConnectReply {
   readonly session: {

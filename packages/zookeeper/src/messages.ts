@@ -4,7 +4,7 @@ import type { ReplyError } from "./codes.ts";
 import type { JuteWriter } from "./jute.ts";
 
 /** A write gets its `ack` when it is sent. */
-export type Message = { readonly op: string; ack?: number } & Readonly<Record<string, unknown>>;
+export type HubRequest = { readonly op: string; ack?: number } & Readonly<Record<string, unknown>>;
 
 export interface Result {
   readonly path?: string;
@@ -23,9 +23,9 @@ export interface Result {
 }
 
 export interface TranslatedMessage {
-  readonly message: Message;
+  readonly message: HubRequest;
   /** Sent before `message`, without a reply to the client. */
-  readonly before?: readonly Message[];
+  readonly before?: readonly HubRequest[];
   /** Reads `/copse/config` in place of `/zookeeper/config`: its events have that path, too. */
   readonly seesConfig?: true;
   /** Clients ignore the error, so the connection closes. */

@@ -84,7 +84,7 @@ class Names extends Items implements ChildrenWriter {
   }
 }
 
-class Read extends Items implements ReadWriter {
+class DataResults extends Items implements ReadWriter {
   add(fields: Fields): void {
     this.items.push(resultOf(fields));
     this.units += fields.length;
@@ -100,7 +100,7 @@ class Read extends Items implements ReadWriter {
   }
 }
 
-class Page extends Items implements PageWriter {
+class DataPage extends Items implements PageWriter {
   readonly #name: string;
 
   constructor(name: string) {
@@ -154,8 +154,8 @@ export const zookeeperWire: Wire = {
       ),
     exists: (stat) => new DataFields({ stat: stat as Stat | null }),
     children: () => new Names(),
-    read: () => new Read(),
-    page: (name) => new Page(name),
+    read: () => new DataResults(),
+    page: (name) => new DataPage(name),
     subscribed: () => {
       throw new Error("ZooKeeper clients have no subscriptions");
     },

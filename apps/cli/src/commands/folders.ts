@@ -4,7 +4,7 @@ import { isCopseError } from "@copse/client";
 import { relativePath } from "@copse/client/path";
 import { type CarriedZnode, carrySubtree } from "@copse/client/subtree";
 import { planRestore, type RestorePlan, restoreSubtree } from "@copse/client/subtree-restore";
-import { linesOfValue, printDifference, type Side } from "../differences.ts";
+import { linesOfValue, printDifference, type DiffSide } from "../differences.ts";
 import { isSameText, readFolder, writeFolder } from "../folder-files.ts";
 import { note, print, type SharedFlags, withClient } from "../terminal.ts";
 
@@ -89,7 +89,7 @@ function depthOf(path: string): number {
   return path === "." ? 0 : path.split("/").length;
 }
 
-function sideOf(path: string, znode: CarriedZnode | undefined): Side {
+function sideOf(path: string, znode: CarriedZnode | undefined): DiffSide {
   if (znode === undefined) return { title: "nothing", lines: [] };
   const { data } = znode;
   if (data === null) return { title: path, lines: [] };

@@ -5,7 +5,7 @@ import {
   type HistoryChange,
   history,
   type PastZnode,
-  type Reverted,
+  type UndoResult,
   restore,
   undo,
 } from "@copse/client/history";
@@ -179,7 +179,7 @@ export async function restoreZnodes(
 
 /** A znode gets the `was` of its oldest change. */
 function printReverted(
-  { changes }: Reverted,
+  { changes }: UndoResult,
   { dryRun = false }: RevertFlags,
   shared: SharedFlags,
 ): void {

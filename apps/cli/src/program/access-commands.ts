@@ -13,9 +13,9 @@ import {
 } from "../commands/access.ts";
 import { getAcl, type SetAclFlags, setAcl } from "../commands/acls.ts";
 import { collect, integer } from "../settings/flags.ts";
-import type { Shared } from "./common-options.ts";
+import type { FlagSource } from "./common-options.ts";
 
-export function addAccessCommands(program: Command, shared: Shared): void {
+export function addAccessCommands(program: Command, shared: FlagSource): void {
   program.commandsGroup("Who may do what:");
   program
     .command("whoami")

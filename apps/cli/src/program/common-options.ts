@@ -5,7 +5,7 @@ import { duration } from "../settings/flags.ts";
 import type { SharedFlags } from "../terminal.ts";
 
 /** @throws UsageError if a value is empty */
-export type Shared = () => SharedFlags;
+export type FlagSource = () => SharedFlags;
 
 interface Opts {
   readonly url: string;
@@ -17,7 +17,7 @@ interface Opts {
   readonly timeout: number;
 }
 
-export function addCommonOptions(program: Command): Shared {
+export function addCommonOptions(program: Command): FlagSource {
   program
     .addOption(
       new Option("--url <url>", "one or more members, separated by commas")

@@ -1,17 +1,17 @@
 /** Commands for snapshots and data directories. */
 import type { Command } from "commander";
-import type { Shared } from "./common-options.ts";
+import type { FlagSource } from "./common-options.ts";
 
-type Snapshots = typeof import("../commands/snapshot.ts");
+type SnapshotModule = typeof import("../commands/snapshot.ts");
 
-type RestoreFlags = Parameters<Snapshots["restoreToEtcd"]>[1] & {
+type RestoreCommandFlags = Parameters<SnapshotModule["restoreToEtcd"]>[1] & {
   readonly data?: string;
   readonly id?: string;
   readonly peers?: string;
   readonly clusterId?: string;
 };
 
-export function addDataCommands(program: Command, shared: Shared): void {
+export function addDataCommands(program: Command, shared: FlagSource): void {
   program.commandsGroup("Snapshots and data directories:");
   const snapshot = program
     .command("snapshot")
@@ -48,7 +48,7 @@ export function addDataCommands(program: Command, shared: Shared): void {
     .option("--etcd-cert <file>", "certificate that etcd asks its clients for")
     .option("--etcd-key <file>", "its key")
     .option("--etcd-user-file <file>", "holds NAME:PASSWORD of etcd's user")
-    .action(async (file: string, flags: RestoreFlags) => {
+    .action(async (file: string, flags: RestoreCommandFlags) => {
       const { restore, restoreToEtcd } = await snapshots();
       return (flags.order === undefined ? restore : restoreToEtcd)(file, flags, shared());
     });
@@ -79,4 +79,4 @@ export function addDataCommands(program: Command, shared: Shared): void {
 }
 
 /** Loading the server takes long. */
-const snapshots = (): Promise<Snapshots> => import("../commands/snapshot.ts");
+const snapshots = (): Promise<SnapshotModule> => import("../commands/snapshot.ts");

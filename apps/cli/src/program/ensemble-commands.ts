@@ -17,9 +17,9 @@ import { measure, type PerfFlags } from "../commands/perf.ts";
 import { killSession, listSessions } from "../commands/sessions.ts";
 import { showTime, stepTime } from "../commands/time.ts";
 import { integer } from "../settings/flags.ts";
-import type { Shared } from "./common-options.ts";
+import type { FlagSource } from "./common-options.ts";
 
-export function addEnsembleCommands(program: Command, shared: Shared): void {
+export function addEnsembleCommands(program: Command, shared: FlagSource): void {
   program.commandsGroup("A running ensemble:");
   const member = program
     .command("member")

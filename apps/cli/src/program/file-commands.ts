@@ -3,9 +3,9 @@ import type { Command } from "commander";
 import { applyFolder, exportFolder } from "../commands/folders.ts";
 import { type ExportFlags, exportTree, importTree } from "../commands/transfer.ts";
 import { pathOf } from "../settings/flags.ts";
-import type { Shared } from "./common-options.ts";
+import type { FlagSource } from "./common-options.ts";
 
-export function addFileCommands(program: Command, shared: Shared): void {
+export function addFileCommands(program: Command, shared: FlagSource): void {
   program.commandsGroup("Subtrees as files:");
   program
     .command("export [path]")

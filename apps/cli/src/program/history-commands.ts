@@ -2,9 +2,9 @@
 import type { Command } from "commander";
 import { diff, restoreZnodes, showHistory, undoTxn } from "../commands/history.ts";
 import { integer } from "../settings/flags.ts";
-import type { Shared } from "./common-options.ts";
+import type { FlagSource } from "./common-options.ts";
 
-export function addHistoryCommands(program: Command, shared: Shared): void {
+export function addHistoryCommands(program: Command, shared: FlagSource): void {
   program.commandsGroup("History:");
   program
     .command("history <path...>")

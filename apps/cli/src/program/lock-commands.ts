@@ -5,12 +5,12 @@ import { campaign, holdLock } from "../commands/holding.ts";
 import { listLocks, unlock } from "../commands/sessions.ts";
 import { UsageError } from "../exit-code.ts";
 import { duration, integer } from "../settings/flags.ts";
-import type { Shared } from "./common-options.ts";
+import type { FlagSource } from "./common-options.ts";
 
 /** For `--token` after `unlock`, because all commands have another one. */
 const heldToken = "--held-token";
 
-export function addLockCommands(program: Command, shared: Shared): void {
+export function addLockCommands(program: Command, shared: FlagSource): void {
   program.commandsGroup("Locks and leaders:");
   program
     .command("lock <path> [command...]")

@@ -3,9 +3,9 @@ import type { Command } from "commander";
 import { listQuotas, type QuotaFlags, removeQuota, setQuota } from "../commands/quotas.ts";
 import { create, get, list, remove, set, stat, tree, watch } from "../commands/znodes.ts";
 import { duration, integer } from "../settings/flags.ts";
-import type { Shared } from "./common-options.ts";
+import type { FlagSource } from "./common-options.ts";
 
-export function addZnodeCommands(program: Command, shared: Shared): void {
+export function addZnodeCommands(program: Command, shared: FlagSource): void {
   program.commandsGroup("Znodes:");
   program
     .command("get <path>")

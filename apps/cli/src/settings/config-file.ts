@@ -12,10 +12,10 @@ import {
 import { UsageError } from "../exit-code.ts";
 import { note } from "../terminal.ts";
 import { millisecondsOf } from "./flags.ts";
-import type { Kind, Setting } from "./setting.ts";
+import type { SettingKind, Setting } from "./setting.ts";
 import { settingOf, settings } from "./settings.ts";
 
-const said: Readonly<Record<Kind, string>> = {
+const said: Readonly<Record<SettingKind, string>> = {
   text: "text",
   texts: "an array of texts",
   flag: "true or false",
@@ -127,7 +127,7 @@ function place(file: string, text: string, offset: number): string {
   return `${file}:${before.length}:${before.at(-1)!.length + 1}`;
 }
 
-function fits(value: unknown, kind: Kind): boolean {
+function fits(value: unknown, kind: SettingKind): boolean {
   switch (kind) {
     case "text":
       return typeof value === "string";

@@ -160,10 +160,10 @@ export function toConfig(
     : completeConfig({ ...config, limits: limitsOf(config.limits, flags.limits) });
 }
 
-type Limits = ServerConfig["limits"];
+type ServerLimits = ServerConfig["limits"];
 
 /** A frame has room for the largest value in base64. */
-function limitsOf(defaults: Limits, given: Partial<Limits>): Limits {
+function limitsOf(defaults: ServerLimits, given: Partial<ServerLimits>): ServerLimits {
   const limits = { ...defaults, ...given };
   const frameBytes = given.frameBytes ?? Math.max(limits.frameBytes, 2 * limits.dataBytes);
   return { ...limits, frameBytes };

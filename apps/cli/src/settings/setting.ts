@@ -1,10 +1,10 @@
 /** The description of one setting. */
-export type Kind = "text" | "texts" | "flag" | "number" | "duration" | "numbers" | "object";
+export type SettingKind = "text" | "texts" | "flag" | "number" | "duration" | "numbers" | "object";
 
 export interface Setting {
   readonly name: string;
-  readonly group: Group;
-  readonly kind: Kind;
+  readonly group: SettingGroup;
+  readonly kind: SettingKind;
   /** Such as <host:port>; "" for flags without a value, null for settings without a flag. */
   readonly value: string | null;
   readonly words: string;
@@ -31,17 +31,17 @@ export const groups = {
   bounds: "Limits and budgets",
 } as const;
 
-export type Group = keyof typeof groups;
+export type SettingGroup = keyof typeof groups;
 
 export type Rest = Partial<Pick<Setting, "isReloaded" | "choices" | "isOf" | "members">>;
 
 export function flag(
   name: string,
-  group: Group,
+  group: SettingGroup,
   value: string,
   words: string,
   given = "",
-  rest: Rest & { readonly kind?: Kind } = {},
+  rest: Rest & { readonly kind?: SettingKind } = {},
 ): Setting {
   return {
     name,
@@ -56,8 +56,8 @@ export function flag(
 
 export function inFile(
   name: string,
-  group: Group,
-  kind: Kind,
+  group: SettingGroup,
+  kind: SettingKind,
   words: string,
   given: string,
   members?: Setting["members"],

@@ -6,9 +6,9 @@ import { note, print } from "../terminal.ts";
 
 type Settings = Record<string, unknown>;
 type Lines = ReadonlyMap<string, string>;
-type Translate = (value: string, lines: Lines) => Settings;
+type SettingTranslation = (value: string, lines: Lines) => Settings;
 
-const translations: Readonly<Record<string, Translate>> = {
+const translations: Readonly<Record<string, SettingTranslation>> = {
   clientPort: (port, lines) => ({
     zookeeperListen: `${lines.get("clientPortAddress") ?? "0.0.0.0"}:${port}`,
   }),

@@ -5,7 +5,7 @@ import type { Model } from "../model/model.ts";
 import { sentence } from "../parts/sentence.ts";
 import { controls, dialogStyle } from "../parts/shared-styles.ts";
 
-export type Question = "create" | "delete" | "export" | "import" | "copy" | "move";
+export type DialogKind = "create" | "delete" | "export" | "import" | "copy" | "move";
 
 export class ActionDialog extends LitElement {
   static override properties = {

@@ -1,9 +1,9 @@
 /** A menu with further actions for a subtree. */
 import { css, html, LitElement, type TemplateResult } from "lit";
 import { controls } from "../parts/shared-styles.ts";
-import type { Question } from "./dialogs.ts";
+import type { DialogKind } from "./dialogs.ts";
 
-const all: readonly (readonly [Question, string])[] = [
+const all: readonly (readonly [DialogKind, string])[] = [
   ["export", "Export"],
   ["import", "Import"],
   ["copy", "Copy to …"],
@@ -75,7 +75,7 @@ export class MoreMenu extends LitElement {
     this.renderRoot.querySelector("details")?.removeAttribute("open");
   }
 
-  #ask(asked: Question): void {
+  #ask(asked: DialogKind): void {
     this.#fold();
     this.dispatchEvent(new CustomEvent("ask", { detail: asked, bubbles: true, composed: true }));
   }

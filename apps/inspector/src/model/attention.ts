@@ -2,15 +2,15 @@
 import type { MemberStats, ShownMember } from "@copse/client";
 import { levelOf } from "../parts/health.ts";
 import { countOf, spanOf } from "../parts/wording.ts";
-import { clientOf, longWaitMs, type Queue } from "./queues.ts";
+import { clientOf, longWaitMs, type QueueRow } from "./queues.ts";
 import { viewHash, znodeHash } from "./route.ts";
-import type { Session } from "./sessions.ts";
+import type { SessionRow } from "./sessions.ts";
 
 /** Null for parts that the user may not see. */
 export interface AttentionFacts {
   readonly members: readonly ShownMember[];
-  readonly queues: readonly Queue[] | null;
-  readonly sessions: readonly Session[] | null;
+  readonly queues: readonly QueueRow[] | null;
+  readonly sessions: readonly SessionRow[] | null;
   readonly stats: MemberStats | null;
 }
 
@@ -45,7 +45,7 @@ export function problemsOf({
   ];
 }
 
-function slowLocks(queues: readonly Queue[]): readonly Problem[] {
+function slowLocks(queues: readonly QueueRow[]): readonly Problem[] {
   const slow = queues.filter(({ isElection, waitMs }) => !isElection && waitMs >= longWaitMs);
   const named = slow.slice(0, namedMax).map(({ path, size, holders, waitMs, places }) => {
     const waiting = countOf(size - holders, "client");
@@ -56,7 +56,7 @@ function slowLocks(queues: readonly Queue[]): readonly Problem[] {
 }
 
 /** Sessions that hold nothing end without harm. */
-function silentHolders(sessions: readonly Session[]): readonly Problem[] {
+function silentHolders(sessions: readonly SessionRow[]): readonly Problem[] {
   const silent = sessions.filter(
     ({ isGone, isSilent, holds }) => (isGone || isSilent) && holds.length > 0,
   );

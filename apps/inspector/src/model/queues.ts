@@ -10,7 +10,7 @@ export const longWaitMs = 60_000;
 const queuesMax = 100;
 const placeName = /^(lock|read|write|lease|candidate)-\d{10,}$/;
 
-export interface Queue extends ShownQueue {
+export interface QueueRow extends ShownQueue {
   /** Places that hold or lead. */
   readonly holders: number;
   /** Of its first waiting client; 0 if none waits. */
@@ -18,14 +18,14 @@ export interface Queue extends ShownQueue {
   readonly isElection: boolean;
 }
 
-export interface Queues {
-  readonly queues: readonly Queue[];
+export interface QueueRows {
+  readonly queues: readonly QueueRow[];
   readonly total: number;
   readonly more: boolean;
 }
 
 /** @throws CopseError NO_AUTH without admin on `/` */
-export async function findQueues(copse: Copse): Promise<Queues> {
+export async function findQueues(copse: Copse): Promise<QueueRows> {
   const { queues, total, more } = await copse.queues({ limit: queuesMax });
   const found = queues.filter(({ places }) => places.length > 0).map(queueOf);
   return { queues: found.sort((a, b) => b.waitMs - a.waitMs), total, more };
@@ -35,7 +35,7 @@ export async function findQueue(
   copse: Copse,
   path: string,
   [first = ""]: readonly string[],
-): Promise<Queue | null> {
+): Promise<QueueRow | null> {
   if (!placeName.test(first)) return null;
   // Only admins may see queues.
   const found = await copse.queues({ after: before(path), limit: 1 }).catch(() => null);
@@ -46,7 +46,7 @@ export async function findQueue(
 /** Clients describe themselves in the data of their places. */
 export async function describedHolders(
   copse: Copse,
-  queues: readonly Queue[],
+  queues: readonly QueueRow[],
 ): Promise<ReadonlyMap<string, string>> {
   const ops = queues.map(
     ({ path, places }) => ({ op: "get", path: joinPath(path, places[0]!.name) }) as const,
@@ -57,7 +57,7 @@ export async function describedHolders(
   );
 }
 
-function queueOf(queue: ShownQueue): Queue {
+function queueOf(queue: ShownQueue): QueueRow {
   const names = queue.places.map(({ name }) => name);
   const waiting = queue.places.findIndex((_, at) => standingOf(names, at) === "waits");
   return {

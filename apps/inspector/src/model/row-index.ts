@@ -16,17 +16,17 @@ export interface TreeRow {
   readonly siblings: number;
 }
 
-interface Level {
+interface RowLevel {
   readonly path: string;
   readonly depth: number;
   readonly list: ChildList;
   readonly children: readonly Child[];
-  readonly expanded: readonly { readonly at: number; readonly level: Level }[];
+  readonly expanded: readonly { readonly at: number; readonly level: RowLevel }[];
   readonly size: number;
 }
 
 export class RowIndex {
-  readonly #root: Level | null;
+  readonly #root: RowLevel | null;
   readonly #rootStat: Stat | null;
 
   constructor(rootStat: Stat | null, lists: ReadonlyMap<string, ChildList>, filter: string) {
@@ -37,7 +37,7 @@ export class RowIndex {
       const parent = parentOf(path);
       below.set(parent, [...(below.get(parent) ?? []), path]);
     }
-    const levelOf = (path: string, depth: number): Level | null => {
+    const levelOf = (path: string, depth: number): RowLevel | null => {
       const list = lists.get(path);
       if (list === undefined) return null;
       const children = list.shown(filter, (child) => lists.has(child));
@@ -100,7 +100,7 @@ export class RowIndex {
   }
 }
 
-function below(level: Level, index: number): TreeRow {
+function below(level: RowLevel, index: number): TreeRow {
   let left = index;
   for (const { at, level: inner } of level.expanded) {
     if (left <= at) break;
@@ -125,7 +125,7 @@ function placeOf(
   name: string,
   depth: number,
   stat: Stat,
-  inner: Level | null,
+  inner: RowLevel | null,
   position: number,
   siblings: number,
 ): TreeRow {

@@ -6,7 +6,7 @@ import { shortId } from "../parts/wording.ts";
 const sessionsMax = 1_000;
 const queuesMax = 1_000;
 
-export interface Session extends ShownSession {
+export interface SessionRow extends ShownSession {
   readonly client: string;
   /** Locks, and elections that it has won. */
   readonly holds: readonly string[];
@@ -16,14 +16,14 @@ export interface Session extends ShownSession {
   readonly isGone: boolean;
 }
 
-export interface Sessions {
-  readonly sessions: readonly Session[];
+export interface SessionRows {
+  readonly sessions: readonly SessionRow[];
   readonly total: number;
   readonly more: boolean;
 }
 
 /** @throws CopseError NO_AUTH without admin on `/` */
-export async function findSessions(copse: Copse, after: string | null): Promise<Sessions> {
+export async function findSessions(copse: Copse, after: string | null): Promise<SessionRows> {
   const [page, held] = await Promise.all([
     copse.sessions({ limit: sessionsMax, ...(after === null ? {} : { after }) }),
     heldBySession(copse),
@@ -32,7 +32,7 @@ export async function findSessions(copse: Copse, after: string | null): Promise<
   return { sessions, total: page.total, more: page.more };
 }
 
-function seen(session: ShownSession, held: ReadonlyMap<string, readonly string[]>): Session {
+function seen(session: ShownSession, held: ReadonlyMap<string, readonly string[]>): SessionRow {
   const { id, name, timeout, endsInMs, connection, lost = false } = session;
   const silentMs = connection?.silentMs ?? (endsInMs === undefined ? null : timeout - endsInMs);
   // A connected client sends something in each third of its timeout.

@@ -7,7 +7,7 @@ const valueBytesMax = 256;
 const readMax = 200;
 const keptMax = 5_000;
 
-interface Kept {
+interface CachedText {
   readonly mzxid: number;
   readonly text: string;
 }
@@ -20,7 +20,7 @@ interface WantedValue {
 export class Values {
   readonly #copse: Copse;
   readonly #changed: () => void;
-  readonly #kept: Map<string, Kept> = new Map();
+  readonly #kept: Map<string, CachedText> = new Map();
   #isReading = false;
 
   constructor(copse: Copse, changed: () => void) {

@@ -4,7 +4,7 @@ import type { Model } from "../model/model.ts";
 
 const samplesMax = 360;
 
-export class Figures {
+export class FigurePoller {
   readonly #model: Model;
   #samples: readonly MemberSample[] = [];
   #member = "";

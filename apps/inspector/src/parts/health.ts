@@ -1,26 +1,26 @@
 /** The health of an ensemble, in words. */
 import type { ShownMember } from "@copse/client";
 
-type Members = readonly Pick<ShownMember, "role" | "state">[];
+type MemberRoles = readonly Pick<ShownMember, "role" | "state">[];
 
 /** Voters that may still fail; negative without a majority. */
-function spareOf(members: Members): number {
+function spareOf(members: MemberRoles): number {
   const voters = members.filter(({ role }) => role !== "observer");
   return voters.filter(({ state }) => state === "up").length - (Math.floor(voters.length / 2) + 1);
 }
 
-function isOneDown(members: Members): boolean {
+function isOneDown(members: MemberRoles): boolean {
   return members.some(({ state }) => state === "down");
 }
 
 /** warn: the next loss is fatal. */
-export function levelOf(members: Members): "" | "warn" | "bad" {
+export function levelOf(members: MemberRoles): "" | "warn" | "bad" {
   if (!isOneDown(members)) return "";
   const spare = spareOf(members);
   return spare < 0 ? "bad" : spare === 0 ? "warn" : "";
 }
 
-export function healthOf(members: Members): string {
+export function healthOf(members: MemberRoles): string {
   const spare = spareOf(members);
   if (members.length === 1)
     return "There is one member: while it is down, nothing works. More members can be added without downtime.";

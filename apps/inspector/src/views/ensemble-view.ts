@@ -4,12 +4,12 @@ import { css, html, LitElement, nothing, type TemplateResult } from "lit";
 import type { Model } from "../model/model.ts";
 import { Poll } from "../model/poll.ts";
 import type { Chart } from "../parts/chart.ts";
-import { Figures } from "../parts/figures.ts";
+import { FigurePoller } from "../parts/figures.ts";
 import { healthOf, levelOf } from "../parts/health.ts";
 import { controls, wholeView } from "../parts/shared-styles.ts";
 import { numberOf, spanOf } from "../parts/wording.ts";
 
-interface EnsembleState {
+interface EnsembleReport {
   readonly members: readonly ShownMember[];
   readonly stats: MemberStats | null;
 }
@@ -72,10 +72,10 @@ export class EnsembleView extends LitElement {
   ];
 
   declare model: Model;
-  #figures: Figures | null = null;
+  #figures: FigurePoller | null = null;
   readonly #charts: Map<Line, Chart> = new Map();
   #isDrawing = false;
-  readonly #poll: Poll<EnsembleState> = new Poll(this, () => this.#look());
+  readonly #poll: Poll<EnsembleReport> = new Poll(this, () => this.#look());
   readonly #resized: ResizeObserver = new ResizeObserver((entries) => {
     for (const { target, contentRect } of entries)
       this.#charts.get((target as HTMLElement).dataset["line"] as Line)?.resize(contentRect.width);
@@ -102,9 +102,9 @@ export class EnsembleView extends LitElement {
     void this.#draw();
   }
 
-  async #look(): Promise<EnsembleState> {
+  async #look(): Promise<EnsembleReport> {
     const { members } = await this.model.copse.ensemble();
-    this.#figures ??= new Figures(this.model);
+    this.#figures ??= new FigurePoller(this.model);
     // Users without admin permission still see the members.
     const stats = await this.#figures.look().catch(() => null);
     return { members, stats };

@@ -7,8 +7,8 @@ import {
   describedHolders,
   findQueues,
   longWaitMs,
-  type Queue,
-  type Queues,
+  type QueueRow,
+  type QueueRows,
 } from "../model/queues.ts";
 import { znodeHash } from "../model/route.ts";
 import { controls, wholeView } from "../parts/shared-styles.ts";
@@ -17,7 +17,7 @@ import "./queue-view.ts";
 
 const dataCharactersMax = 60;
 
-interface LockPage extends Queues {
+interface LockPage extends QueueRows {
   /** By path. */
   readonly described: ReadonlyMap<string, string>;
 }
@@ -107,7 +107,7 @@ export class LocksView extends LitElement {
   #table(
     title: string,
     heads: readonly string[],
-    queues: readonly Queue[],
+    queues: readonly QueueRow[],
     { described }: LockPage,
   ): TemplateResult {
     return html`<h3>${title}</h3>
@@ -123,7 +123,7 @@ export class LocksView extends LitElement {
       </div>`;
   }
 
-  #row(queue: Queue, data: string, columns: number): TemplateResult {
+  #row(queue: QueueRow, data: string, columns: number): TemplateResult {
     const { path, size, holders, waitMs, isElection } = queue;
     const isOpen = this.#opened.has(path);
     const isLong = waitMs >= longWaitMs;
@@ -143,7 +143,7 @@ export class LocksView extends LitElement {
   }
 }
 
-function holderOf({ places, holders, heldSince }: Queue, data: string): string {
+function holderOf({ places, holders, heldSince }: QueueRow, data: string): string {
   const parts = [clientOf(places[0]!)];
   if (data !== "") parts.push(data.slice(0, dataCharactersMax));
   if (heldSince !== undefined) parts.push(`for ${spanOf(Date.now() - heldSince)}`);

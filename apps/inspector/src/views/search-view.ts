@@ -8,7 +8,7 @@ import { countOf, numberOf } from "../parts/wording.ts";
 
 const shownMax = 1_000;
 
-type State =
+type SearchState =
   | { readonly kind: "idle" }
   | { readonly kind: "running" }
   | { readonly kind: "done" }
@@ -43,7 +43,7 @@ export class SearchView extends LitElement {
   declare model: Model;
   /** A new text begins a search. */
   declare text: string;
-  declare state: State;
+  declare state: SearchState;
   declare looked: number;
   #paths: string[] = [];
   #run: AbortController | null = null;

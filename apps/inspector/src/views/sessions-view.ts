@@ -3,7 +3,7 @@ import { css, html, LitElement, nothing, type PropertyValues, type TemplateResul
 import type { Model } from "../model/model.ts";
 import { Poll } from "../model/poll.ts";
 import { znodeHash } from "../model/route.ts";
-import { findSessions, type Session, type Sessions } from "../model/sessions.ts";
+import { findSessions, type SessionRow, type SessionRows } from "../model/sessions.ts";
 import { sentence } from "../parts/sentence.ts";
 import { controls, wholeView } from "../parts/shared-styles.ts";
 import { bytesOf, numberOf, spanOf } from "../parts/wording.ts";
@@ -63,7 +63,7 @@ export class SessionsView extends LitElement {
   declare ending: string | null;
   declare said: string | null;
   #scrolledTo = "";
-  readonly #poll: Poll<Sessions> = new Poll(
+  readonly #poll: Poll<SessionRows> = new Poll(
     this,
     () => findSessions(this.model.copse, this.behind),
     pauseMs,
@@ -113,7 +113,7 @@ export class SessionsView extends LitElement {
     });
   }
 
-  #group(title: string, sessions: readonly Session[], note = ""): TemplateResult | typeof nothing {
+  #group(title: string, sessions: readonly SessionRow[], note = ""): TemplateResult | typeof nothing {
     if (sessions.length === 0) return nothing;
     const isHolding = sessions.some(({ holds }) => holds.length > 0);
     return html`<h3>${title}${note}</h3>
@@ -135,7 +135,7 @@ export class SessionsView extends LitElement {
       </div>`;
   }
 
-  #row(session: Session, isHolding: boolean): TemplateResult {
+  #row(session: SessionRow, isHolding: boolean): TemplateResult {
     const { id, client, holds, ephemerals, silentMs, isSilent, member = "" } = session;
     const isOpen = this.opened === id;
     const isOwn = id === this.model.copse.sessionId;
@@ -151,7 +151,7 @@ export class SessionsView extends LitElement {
       ${isOpen ? html`<tr><td class="details" colspan="5">${this.#details(session)}</td></tr>` : nothing}`;
   }
 
-  #details({ id, identities, timeout, connection, client }: Session): TemplateResult {
+  #details({ id, identities, timeout, connection, client }: SessionRow): TemplateResult {
     const who = identities.map(({ scheme, id: name }) => `${scheme}:${name}`).join(", ");
     const entries: [string, string][] = [
       ["session", id],
@@ -189,7 +189,7 @@ export class SessionsView extends LitElement {
   }
 }
 
-function endOf(sessions: readonly Session[]): string {
+function endOf(sessions: readonly SessionRow[]): string {
   const ends = sessions.flatMap(({ endsInMs }) => (endsInMs === undefined ? [] : [endsInMs]));
   if (ends.length === 0) return "";
   return `, ${sessions.length === 1 ? "ends" : "the first ends"} in ${spanOf(Math.min(...ends))}`;

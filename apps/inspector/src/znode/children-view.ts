@@ -6,7 +6,7 @@ import { joinPath } from "@copse/client/path";
 import { css, html, LitElement, nothing, type TemplateResult } from "lit";
 import type { Model } from "../model/model.ts";
 import { Poll } from "../model/poll.ts";
-import { findQueue, type Queue } from "../model/queues.ts";
+import { findQueue, type QueueRow } from "../model/queues.ts";
 import { sessionHash, znodeHash } from "../model/route.ts";
 import { lineOf } from "../model/values.ts";
 import { controls } from "../parts/shared-styles.ts";
@@ -18,17 +18,17 @@ const columnsMax = 8;
 const valueBytesMax = 1_024;
 const pauseMs = 2_000;
 
-interface Child {
+interface ChildRow {
   readonly name: string;
   readonly stat: Stat;
   /** Null if it is too long, binary, or may not be read. */
   readonly value: string | null;
 }
 
-interface Shown {
-  readonly children: readonly Child[];
+interface ChildRows {
+  readonly children: readonly ChildRow[];
   readonly total: number;
-  readonly queue: Queue | null;
+  readonly queue: QueueRow | null;
 }
 
 export class ChildrenView extends LitElement {
@@ -57,9 +57,9 @@ export class ChildrenView extends LitElement {
   declare model: Model;
   declare path: string;
 
-  readonly #poll: Poll<Shown> = new Poll(this, () => this.#look(), pauseMs);
+  readonly #poll: Poll<ChildRows> = new Poll(this, () => this.#look(), pauseMs);
 
-  async #look(): Promise<Shown> {
+  async #look(): Promise<ChildRows> {
     const { path, model } = this;
     const { copse } = model;
     const { children, stat } = await copse.childrenWithStats(path, { limit: childrenMax });
@@ -95,7 +95,7 @@ export class ChildrenView extends LitElement {
       ${total > children.length ? html`<p class="empty">The first ${numberOf(children.length)} of ${numberOf(total)}.</p>` : nothing}`;
   }
 
-  #plain(children: readonly Child[]): TemplateResult {
+  #plain(children: readonly ChildRow[]): TemplateResult {
     return html`<thead>
         <tr>${["Name", "Value", "Changed", "Owner"].map((head) => html`<th>${head}</th>`)}</tr>
       </thead>
@@ -112,7 +112,7 @@ export class ChildrenView extends LitElement {
       </tbody>`;
   }
 
-  #keyed(children: readonly Child[], records: readonly JsonObject[]): TemplateResult {
+  #keyed(children: readonly ChildRow[], records: readonly JsonObject[]): TemplateResult {
     const keys = Object.keys(records[0]!);
     return html`<thead>
         <tr>${["Name", ...keys].map((head) => html`<th>${head}</th>`)}</tr>
@@ -134,7 +134,7 @@ export class ChildrenView extends LitElement {
 
 type JsonObject = Readonly<Record<string, unknown>>;
 
-function recordsOf(children: readonly Child[]): readonly JsonObject[] | null {
+function recordsOf(children: readonly ChildRow[]): readonly JsonObject[] | null {
   const records: JsonObject[] = [];
   let keys = "";
   for (const { value } of children) {

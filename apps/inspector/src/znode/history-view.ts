@@ -11,7 +11,7 @@ import { spanOf, timeOf } from "../parts/wording.ts";
 const listedMax = 200;
 
 /** After a change, or before the oldest one. */
-interface State {
+interface PastState {
   /** The last one of this state. */
   readonly zxid: number;
   readonly change: HistoryChange;
@@ -22,7 +22,7 @@ type HistoryResult =
   | { readonly kind: "loading" }
   | { readonly kind: "failed"; readonly problem: string }
   | { readonly kind: "off" }
-  | { readonly kind: "on"; readonly states: readonly State[]; readonly now: number };
+  | { readonly kind: "on"; readonly states: readonly PastState[]; readonly now: number };
 
 export class HistoryView extends LitElement {
   static override properties = {
@@ -104,7 +104,7 @@ export class HistoryView extends LitElement {
       const options = { data: false, limit: listedMax };
       const { changes, policy, time } = await history(this.model.copse, this.path, options);
       if (policy === null && changes.length === 0) return { kind: "off" };
-      const states: State[] = changes.map((change) => ({ zxid: change.zxid, change, side: "is" }));
+      const states: PastState[] = changes.map((change) => ({ zxid: change.zxid, change, side: "is" }));
       const oldest = changes.at(-1);
       if (oldest !== undefined) states.push({ zxid: oldest.zxid - 1, change: oldest, side: "was" });
       return { kind: "on", states, now: time };
@@ -137,7 +137,7 @@ export class HistoryView extends LitElement {
     }
   }
 
-  #list(states: readonly State[], now: number): TemplateResult {
+  #list(states: readonly PastState[], now: number): TemplateResult {
     const hasReasons = states.some(({ change }) => change.why);
     return html`<div class="scrolls" tabindex="0" role="region" aria-label="History">
       <table>
@@ -166,7 +166,7 @@ export class HistoryView extends LitElement {
     </div>`;
   }
 
-  #comparison(states: readonly State[]): TemplateResult {
+  #comparison(states: readonly PastState[]): TemplateResult {
     const { left, right, texts } = this;
     if (texts === null) return html`<p class="empty">Waiting for the server …</p>`;
     const side = (at: number, name: string, choose: (at: number) => void): Side => ({
@@ -197,7 +197,7 @@ export class HistoryView extends LitElement {
     void this.#fetch(found.states[left]!, found.states[right]!);
   }
 
-  async #fetch(before: State, after: State): Promise<void> {
+  async #fetch(before: PastState, after: PastState): Promise<void> {
     const loaded = this.#loaded;
     const { left, right } = this;
     try {
@@ -208,13 +208,13 @@ export class HistoryView extends LitElement {
     }
   }
 
-  async #textOf({ change: { zxid }, side }: State): Promise<string> {
+  async #textOf({ change: { zxid }, side }: PastState): Promise<string> {
     const options = { since: zxid - 1, until: zxid };
     const { changes } = await history(this.model.copse, this.path, options);
     return textOf(changes[0]?.[side] ?? null);
   }
 
-  async #restore(state: State): Promise<void> {
+  async #restore(state: PastState): Promise<void> {
     await this.#do(`Restored: ${titleOf(state)}.`, () =>
       restore(this.model.copse, this.path, state.zxid, { why: `restored ${titleOf(state)}` }),
     );
@@ -244,7 +244,7 @@ function wordOf({ was, is }: HistoryChange): string {
   return is.version === was.version ? `${is.version}, access` : String(is.version);
 }
 
-function titleOf({ change, side }: State): string {
+function titleOf({ change, side }: PastState): string {
   const { [side]: znode, time } = change;
   if (znode === null) return side === "was" ? "no znode" : `deleted at ${timeOf(time)}`;
   return `version ${side === "was" ? znode.version : wordOf(change)}`;

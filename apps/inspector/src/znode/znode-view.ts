@@ -3,7 +3,7 @@ import { isCopseError, type LiveZnode, type Permission, type Stat } from "@copse
 import { css, html, LitElement, nothing, type TemplateResult } from "lit";
 import { keyed } from "lit/directives/keyed.js";
 import "./acl-view.ts";
-import type { Question } from "../dialogs/dialogs.ts";
+import type { DialogKind } from "../dialogs/dialogs.ts";
 import { type Edit, editable } from "../model/edit.ts";
 import { hexOf, pretty } from "../parts/data-forms.ts";
 import type { SavedEdit } from "./edit-view.ts";
@@ -330,7 +330,7 @@ export class ZnodeView extends LitElement {
     }
   }
 
-  #ask(what: Question): void {
+  #ask(what: DialogKind): void {
     this.dispatchEvent(new CustomEvent("ask", { detail: what, bubbles: true, composed: true }));
   }
 }

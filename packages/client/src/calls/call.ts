@@ -108,7 +108,7 @@ interface ReadResults {
 
 export type ReadResult<Op extends ReadOp> = CopseError | ReadResults[Op["op"]];
 
-export interface Updated<T> {
+export interface UpdateResult<T> {
   readonly value: T;
   readonly stat: Stat;
 }
@@ -148,3 +148,6 @@ export function resultOf<R extends object>(reply: R): Omit<R, "id" | "zxid" | "e
   const { id: _id, zxid: _zxid, error: _, ...result } = reply as R & Record<string, unknown>;
   return result as unknown as Omit<R, "id" | "zxid" | "error">;
 }
+
+/** @deprecated Use `UpdateResult`. */
+export type Updated<T> = UpdateResult<T>;

@@ -1,7 +1,7 @@
 /** Updates with compare-and-set, repeated if another write came between. */
 import { CopseError, isCopseError } from "../errors.ts";
 import { type NodeDefinition, revisionOf } from "../following/node-schema.ts";
-import type { CallOptions, Updated, Znode } from "./call.ts";
+import type { CallOptions, UpdateResult, Znode } from "./call.ts";
 import type { Operations } from "./operations.ts";
 
 const attemptsMax = 100;
@@ -14,7 +14,7 @@ export async function updateNode<T>(
   change: (value: T) => T | Promise<T>,
   { initial, ...options }: CallOptions & { initial?: T },
   pause: (ms: number) => Promise<void>,
-): Promise<Updated<T>> {
+): Promise<UpdateResult<T>> {
   const { path } = definition;
   for (let attempt = 1; ; attempt++) {
     const known = await calls.get(path, options).catch(orMissing);

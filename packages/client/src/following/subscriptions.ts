@@ -65,7 +65,7 @@ export interface CachedValue {
   readonly stat: Stat;
 }
 
-type Ask = (message: Record<string, unknown>, onReply: (reply: Reply) => void) => void;
+type SubscriptionSender = (message: Record<string, unknown>, onReply: (reply: Reply) => void) => void;
 
 export interface SubscriptionPorts {
   /** Sent again after a reconnect. */
@@ -77,7 +77,7 @@ export interface SubscriptionPorts {
   readonly later: (run: () => void) => void;
 }
 
-class Feed {
+class ServerSubscription {
   readonly wanted: SubscriptionRequest;
   readonly observers: Set<Observer> = new Set();
   znodes: Map<string, LiveZnode> = new Map();
@@ -98,11 +98,11 @@ class Feed {
   }
 }
 
-export class Subscriptions {
+export class ClientSubscriptions {
   readonly #ports: SubscriptionPorts;
-  readonly #feeds: Map<string, Feed> = new Map();
-  readonly #bySub: Map<number, Feed> = new Map();
-  readonly #unshown: Set<Feed> = new Set();
+  readonly #feeds: Map<string, ServerSubscription> = new Map();
+  readonly #bySub: Map<number, ServerSubscription> = new Map();
+  readonly #unshown: Set<ServerSubscription> = new Set();
 
   constructor(ports: SubscriptionPorts) {
     this.#ports = ports;
@@ -113,7 +113,7 @@ export class Subscriptions {
     const key = `${wanted.scope} ${wanted.data} ${wanted.path}`;
     let feed = this.#feeds.get(key);
     if (feed === undefined) {
-      feed = new Feed(wanted, known);
+      feed = new ServerSubscription(wanted, known);
       this.#subscribe(feed);
       this.#feeds.set(key, feed);
     }
@@ -154,7 +154,7 @@ export class Subscriptions {
     }
   }
 
-  restore(seenZxid: number, ask: Ask): void {
+  restore(seenZxid: number, ask: SubscriptionSender): void {
     for (const feed of this.#feeds.values()) {
       if (feed.isFirstAsked) continue;
       if (feed.isWhole) feed.since = Math.max(feed.since, seenZxid);
@@ -163,14 +163,14 @@ export class Subscriptions {
     }
   }
 
-  #unsubscribe(feed: Feed): void {
+  #unsubscribe(feed: ServerSubscription): void {
     if (feed.sub === null) return;
     this.#bySub.delete(feed.sub);
     this.#ports.requestHere({ op: "unsubscribe", sub: feed.sub });
     feed.sub = null;
   }
 
-  #subscribe(feed: Feed): void {
+  #subscribe(feed: ServerSubscription): void {
     const { wanted, known } = feed;
     feed.isFirstAsked = true;
     const has = known && { known: known.stat.mzxid, knownTime: known.stat.mtime };
@@ -181,7 +181,7 @@ export class Subscriptions {
     });
   }
 
-  #subscribed(feed: Feed, reply: Reply): void {
+  #subscribed(feed: ServerSubscription, reply: Reply): void {
     const { error } = reply;
     // Another attempt, perhaps on another connection, may succeed.
     if (error?.code === "UNAVAILABLE" || error?.code === "THROTTLED") {
@@ -200,14 +200,14 @@ export class Subscriptions {
     for (const feed of [...this.#feeds.values()]) this.#failed(feed, error);
   }
 
-  #failed(feed: Feed, error: CopseError): void {
+  #failed(feed: ServerSubscription, error: CopseError): void {
     for (const [key, known] of this.#feeds) if (known === feed) this.#feeds.delete(key);
     for (const observer of [...feed.observers]) callListener(() => observer.failed(error));
     feed.observers.clear();
   }
 
   #applyPiece(
-    feed: Feed,
+    feed: ServerSubscription,
     { nodes, zxid, more, denied }: SubscriptionPiece,
     isFirst: boolean,
   ): void {
@@ -227,7 +227,7 @@ export class Subscriptions {
       callListener(() => observer.state(feed.znodes, zxid, feed.isHidden));
   }
 
-  #applyChange(feed: Feed, message: SubscriptionChange): void {
+  #applyChange(feed: ServerSubscription, message: SubscriptionChange): void {
     if (feed.partial.length > 0 && feed.partial[0]!.zxid !== message.zxid) this.#show(feed);
     feed.partial.push(message);
     this.#unshown.add(feed);
@@ -238,7 +238,7 @@ export class Subscriptions {
       if (feed.partial[feed.partial.length - 1]?.more !== true) this.#show(feed);
   }
 
-  #show(feed: Feed): void {
+  #show(feed: ServerSubscription): void {
     const messages = feed.partial;
     feed.partial = [];
     this.#unshown.delete(feed);

@@ -16,13 +16,13 @@ export interface WatchListener {
   failed(error: CopseError): void;
 }
 
-type Ask = (message: Record<string, unknown>, onReply: (reply: Reply) => void) => void;
-type Request = (message: Record<string, unknown>) => Promise<Reply>;
+type WatchSender = (message: Record<string, unknown>, onReply: (reply: Reply) => void) => void;
+type WatchCall = (message: Record<string, unknown>) => Promise<Reply>;
 
 /** Well below the frame limit. */
 const pathsPerRestore = 200;
 
-interface Position {
+interface WatchPosition {
   readonly zxid: number;
   readonly heard: Map<string, number>;
 }
@@ -33,16 +33,16 @@ export class Watches {
     recursive: new Map(),
   };
   /** The count of each event with the newest zxid. */
-  #position: Position = { zxid: 0, heard: new Map() };
+  #position: WatchPosition = { zxid: 0, heard: new Map() };
   #restoring: {
-    readonly from: Position;
+    readonly from: WatchPosition;
     readonly repeated: Map<string, number>;
     missing: number;
   } | null = null;
-  readonly #request: Request;
+  readonly #request: WatchCall;
   readonly #later: (run: () => void) => void;
 
-  constructor(request: Request, later: (run: () => void) => void) {
+  constructor(request: WatchCall, later: (run: () => void) => void) {
     this.#request = request;
     this.#later = later;
   }
@@ -75,7 +75,7 @@ export class Watches {
     }
   }
 
-  restore(seenZxid: number, ask: Ask): void {
+  restore(seenZxid: number, ask: WatchSender): void {
     const from = this.#restoring?.from ?? this.#position;
     const since = Math.max(seenZxid, from.zxid - 1);
     const restoring = { from, repeated: new Map(since < from.zxid ? from.heard : []), missing: 0 };

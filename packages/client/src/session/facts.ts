@@ -1,16 +1,16 @@
 /** The client's knowledge of its session and cluster. */
 import type { Credential, ReplyOf } from "@copse/protocol";
 import type { WireLimits } from "./outbox.ts";
-import type { SessionKey, SessionOptions } from "./session-events.ts";
+import type { ResumeKey, SessionOptions } from "./session-events.ts";
 
 /** Milliseconds. */
 const connectMsMin = 1_000;
 const connectMsMax = 10_000;
 
 export class SessionFacts {
-  #credentials: SessionKey | null = null;
+  #credentials: ResumeKey | null = null;
   /** The previous page's, until a server answers. */
-  #kept: SessionKey | null;
+  #kept: ResumeKey | null;
   readonly #keep: SessionOptions["keep"];
   cluster: string | null = null;
   /** The watches and subscriptions belong to this cluster. */
@@ -31,11 +31,11 @@ export class SessionFacts {
     this.isReadOnly = isReadOnly;
   }
 
-  get credentials(): SessionKey | null {
+  get credentials(): ResumeKey | null {
     return this.#credentials;
   }
 
-  set credentials(session: SessionKey | null) {
+  set credentials(session: ResumeKey | null) {
     this.#credentials = session;
     this.#kept = null;
     this.#keep?.save(session);

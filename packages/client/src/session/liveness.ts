@@ -9,7 +9,7 @@
 import type { Clock } from "../transport/transport.ts";
 
 /** Milliseconds. */
-export interface Moment {
+export interface ClockReading {
   readonly steady: number;
   readonly wall: number;
 }
@@ -26,20 +26,20 @@ export class Liveness {
   readonly #clock: Clock;
   readonly #bytesInFlight: () => number;
   #timeoutMs = 0;
-  #deadline: Moment = { steady: 0, wall: 0 };
-  #ping: { readonly id: number; readonly sent: Moment } | null = null;
+  #deadline: ClockReading = { steady: 0, wall: 0 };
+  #ping: { readonly id: number; readonly sent: ClockReading } | null = null;
 
   constructor(clock: Clock, bytesInFlight: () => number = () => 0) {
     this.#clock = clock;
     this.#bytesInFlight = bytesInFlight;
   }
 
-  get now(): Moment {
+  get now(): ClockReading {
     const steady = this.#clock.now();
     return { steady, wall: this.#clock.wallNow?.() ?? steady };
   }
 
-  begin(timeoutMs: number, sent: Moment): void {
+  begin(timeoutMs: number, sent: ClockReading): void {
     this.#timeoutMs = timeoutMs;
     this.#ping = null;
     this.#deadline = this.#after(sent);
@@ -124,7 +124,7 @@ export class Liveness {
     return this.#bytesInFlight() / slowestBytesPerMs;
   }
 
-  #after({ steady, wall }: Moment): Moment {
+  #after({ steady, wall }: ClockReading): ClockReading {
     return { steady: steady + this.#lifeMs, wall: wall + this.#lifeMs };
   }
 }

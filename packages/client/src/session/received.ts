@@ -12,8 +12,8 @@ import type {
   WatchEvent,
 } from "@copse/protocol";
 
-export type Message = Record<string, unknown>;
-type Check = (value: unknown) => boolean;
+export type UncheckedMessage = Record<string, unknown>;
+type ShapeCheck = (value: unknown) => boolean;
 
 const watchEvents: ReadonlySet<unknown> = new Set([
   "created",
@@ -57,7 +57,7 @@ export const lastingRefusals: ReadonlySet<string> = new Set([
 const base64 = /^[A-Za-z0-9+/]*={0,2}$/;
 
 /** Null if the frame is not from a copse server. */
-export function messagesOf(text: string): readonly Message[] | null {
+export function messagesOf(text: string): readonly UncheckedMessage[] | null {
   let parsed: unknown;
   try {
     parsed = JSON.parse(text);
@@ -68,32 +68,32 @@ export function messagesOf(text: string): readonly Message[] | null {
   return messages.every(fits) ? messages.filter(isKnown) : null;
 }
 
-export function isReply(message: Message): message is Message & Reply {
+export function isReply(message: UncheckedMessage): message is UncheckedMessage & Reply {
   return message["id"] !== undefined;
 }
 
 export function isOfSubscription(
-  message: Message,
-): message is Message & (SubscriptionChange | SubscriptionPiece) {
+  message: UncheckedMessage,
+): message is UncheckedMessage & (SubscriptionChange | SubscriptionPiece) {
   return message["sub"] !== undefined;
 }
 
-export function isWatchEvent(message: Message): message is Message & WatchEvent {
+export function isWatchEvent(message: UncheckedMessage): message is UncheckedMessage & WatchEvent {
   return watchEvents.has(message["event"]);
 }
 
 export function isConnectReply(reply: object): reply is ReplyOf<"connect"> {
-  const { session, cluster, lastId, limits } = reply as Message;
+  const { session, cluster, lastId, limits } = reply as UncheckedMessage;
   if (!isText(cluster) || !isCount(lastId)) return false;
-  if (!isAbsentOr(limits, areLimits) || !areProved(reply as Message)) return false;
+  if (!isAbsentOr(limits, areLimits) || !areProved(reply as UncheckedMessage)) return false;
   if (session === null) return true;
   if (!isObject(session) || !isText(session["id"]) || !isText(session["secret"])) return false;
   const { timeout } = session;
   return isCount(timeout) && timeout > 0 && timeout <= timeoutMsMax;
 }
 
-function areProved({ identities, expiresAt, time }: Message): boolean {
-  const isIdentity: Check = (one) => isObject(one) && isText(one["scheme"]) && isText(one["id"]);
+function areProved({ identities, expiresAt, time }: UncheckedMessage): boolean {
+  const isIdentity: ShapeCheck = (one) => isObject(one) && isText(one["scheme"]) && isText(one["id"]);
   return (
     isAbsentOr(identities, (list) => isListOf(list, isIdentity)) &&
     isAbsentOr(expiresAt, isCount) &&
@@ -110,17 +110,17 @@ function areLimits(limits: unknown): boolean {
   );
 }
 
-type ReplyCheck = (result: Message, request: Message) => boolean;
+type ReplyCheck = (result: UncheckedMessage, request: UncheckedMessage) => boolean;
 
 const hasStat: ReplyCheck = ({ stat }) => isStat(stat);
 const hasMembers: ReplyCheck = ({ members }) =>
   isListOf(members, (member) => isObject(member) && isText(member["id"]));
 const holds =
-  (name: string, check: Check = isObject): ReplyCheck =>
+  (name: string, check: ShapeCheck = isObject): ReplyCheck =>
   (result) =>
     isListOf(result[name], check);
 const hasResults: ReplyCheck = ({ results }, { ops }) =>
-  isResults(results, ops as readonly Message[]);
+  isResults(results, ops as readonly UncheckedMessage[]);
 
 type OpWithFields = { [O in Op]: Partial<Results[O]> extends Results[O] ? never : O }[Op];
 
@@ -163,8 +163,8 @@ const checks: Readonly<
     isCount(sub) && (resumed === true || isListOf(nodes, isNode)),
 };
 
-export function isReplyTo(request: Message, reply: object): boolean {
-  return checks[request["op"] as Op]?.(reply as Message, request) ?? true;
+export function isReplyTo(request: UncheckedMessage, reply: object): boolean {
+  return checks[request["op"] as Op]?.(reply as UncheckedMessage, request) ?? true;
 }
 
 export function memberUrls({
@@ -188,7 +188,7 @@ export function isConnectRefusal(
   return isRefusal(reply.error) && (!("cluster" in reply) || isText(reply.cluster));
 }
 
-function fits(message: unknown): message is Message {
+function fits(message: unknown): message is UncheckedMessage {
   if (!isObject(message)) return false;
   const { id, zxid, error, sub, event, path, change } = message;
   if (error === null) delete message["error"];
@@ -205,13 +205,13 @@ function fits(message: unknown): message is Message {
   return isText(event);
 }
 
-function isKnown({ id, sub, nodes, change, event }: Message): boolean {
+function isKnown({ id, sub, nodes, change, event }: UncheckedMessage): boolean {
   if (id !== undefined) return true;
   if (sub !== undefined) return nodes !== undefined || changeKinds.has(change);
   return watchEvents.has(event) || sessionEvents.has(event);
 }
 
-function isResults(results: unknown, ops: readonly Message[]): boolean {
+function isResults(results: unknown, ops: readonly UncheckedMessage[]): boolean {
   if (!Array.isArray(results) || results.length !== ops.length) return false;
   return results.every(
     (result, at) =>
@@ -228,7 +228,7 @@ function isNode(node: unknown): boolean {
   return isObject(node) && isPath(node["path"]) && isStat(node["stat"]) && isValue(node);
 }
 
-function isValue({ data, data64, delta }: Message): boolean {
+function isValue({ data, data64, delta }: UncheckedMessage): boolean {
   return (
     isAbsentOr(delta, (one) => isObject(one) && isText(one["text"])) &&
     isAbsentOr(data, isText) &&
@@ -258,14 +258,14 @@ function isCount(count: unknown): count is number {
   return Number.isSafeInteger(count) && (count as number) >= 0;
 }
 
-function isListOf(list: unknown, check: Check): boolean {
+function isListOf(list: unknown, check: ShapeCheck): boolean {
   return Array.isArray(list) && list.every(check);
 }
 
-function isAbsentOr(value: unknown, check: Check): boolean {
+function isAbsentOr(value: unknown, check: ShapeCheck): boolean {
   return value === undefined || value === null || check(value);
 }
 
-function isObject(value: unknown): value is Message {
+function isObject(value: unknown): value is UncheckedMessage {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }

@@ -25,7 +25,7 @@ const refusedMsMax = 30_000;
 /** If the clocks disagree. */
 const unknownMs = 60_000;
 
-interface Question {
+interface CredentialRequest {
   readonly answer: Promise<readonly Credential[]>;
   answeredAt: number;
 }
@@ -35,7 +35,7 @@ export class Renewal {
   readonly #ports: ClientPorts;
   readonly #outbox: Outbox;
   readonly #events: RenewalEvents;
-  #question: Question | null = null;
+  #question: CredentialRequest | null = null;
   sent: readonly Credential[] = [];
   #identities: readonly Identity[] = [];
   /** On the hub's clock; null if nothing expires. */

@@ -1,18 +1,18 @@
 /** The options, phases and events of a session. */
 import type { CopseError } from "../errors.ts";
 import type { Socket } from "../transport/transport.ts";
-import type { Moment } from "./liveness.ts";
+import type { ClockReading } from "./liveness.ts";
 import type { AskCredentials } from "./renewal.ts";
 import type { SessionState } from "./status.ts";
 
-export interface SessionKey {
+export interface ResumeKey {
   readonly id: string;
   readonly secret: string;
 }
 
 export interface SessionKeeper {
-  load(): SessionKey | null;
-  save(session: SessionKey | null): void;
+  load(): ResumeKey | null;
+  save(session: ResumeKey | null): void;
 }
 
 export interface SessionOptions {
@@ -38,7 +38,7 @@ export interface SessionEvents {
   refused(error: CopseError): void;
 }
 
-export type Phase =
+export type SessionPhase =
   | { readonly kind: "waiting"; readonly cancel: () => void }
   | { readonly kind: "asking" }
   | { readonly kind: "opening"; readonly socket: Socket }
@@ -46,13 +46,13 @@ export type Phase =
       readonly kind: "greeting";
       readonly socket: Socket;
       readonly connectId: number;
-      readonly sent: Moment;
+      readonly sent: ClockReading;
       readonly hasToken: boolean;
     }
   | { readonly kind: "open"; readonly socket: Socket }
   | { readonly kind: "closed" };
 
-export const awaited: Readonly<Partial<Record<Phase["kind"], string>>> = {
+export const awaited: Readonly<Partial<Record<SessionPhase["kind"], string>>> = {
   opening: "no connection",
   asking: "nothing from `auth`",
   greeting: "no answer to the connect",

@@ -23,7 +23,7 @@ import {
   messagesOf,
 } from "./received.ts";
 import { isProof, Renewal } from "./renewal.ts";
-import { awaited, type Phase, type SessionEvents, type SessionOptions } from "./session-events.ts";
+import { awaited, type SessionPhase, type SessionEvents, type SessionOptions } from "./session-events.ts";
 import type { ClientStatus, SessionState } from "./status.ts";
 
 const abandonedCode = 1006;
@@ -39,7 +39,7 @@ export class ClientSession {
   readonly #endpoints: Endpoints;
   readonly #outbox: Outbox;
   readonly #events: SessionEvents;
-  #phase: Phase = { kind: "waiting", cancel: () => {} };
+  #phase: SessionPhase = { kind: "waiting", cancel: () => {} };
   #state: SessionState = "connecting";
   readonly facts: SessionFacts;
   readonly #liveness: Liveness;
@@ -122,7 +122,7 @@ export class ClientSession {
     const answer = this.renewal.forConnect();
     if (answer === null) this.#dial([]);
     else {
-      const asking: Phase = { kind: "asking" };
+      const asking: SessionPhase = { kind: "asking" };
       this.#phase = asking;
       this.#limit((why) => {
         if (this.#phase !== asking) return;

@@ -6,7 +6,7 @@
  */
 import type { Socket, Transport } from "../transport/transport.ts";
 
-type TabMessage = Readonly<Record<string, unknown>>;
+type RelayMessage = Readonly<Record<string, unknown>>;
 
 export interface Seat {
   readonly id: string;
@@ -36,7 +36,7 @@ interface Branch {
  * Every client may read this znode. The reply has the current zxid and arrives after all earlier
  * events.
  */
-const mark: TabMessage = { op: "exists", path: "/copse/config" };
+const mark: RelayMessage = { op: "exists", path: "/copse/config" };
 /** A watch's event does not contain its tab. */
 const watching: ReadonlySet<unknown> = new Set(["addWatch", "removeWatch", "restoreWatches"]);
 const noWatches = {
@@ -51,10 +51,10 @@ export class Relay {
   #socket: Socket | null = null;
   #greeting: (() => void) | null = null;
   #isOpen = false;
-  #welcome: TabMessage | null = null;
+  #welcome: RelayMessage | null = null;
   #arriving: (() => void)[] = [];
   #count = 0;
-  readonly #asked: Map<number, (reply: TabMessage) => void> = new Map();
+  readonly #asked: Map<number, (reply: RelayMessage) => void> = new Map();
   readonly #feeds: Map<string, TabFeed> = new Map();
   readonly #bySub: Map<unknown, TabFeed | Branch> = new Map();
   readonly #frames: Map<Seat, string[]> = new Map();
@@ -86,11 +86,11 @@ export class Relay {
   }
 
   receive(seat: Seat, text: string): void {
-    const messages = [JSON.parse(text)].flat() as TabMessage[];
+    const messages = [JSON.parse(text)].flat() as RelayMessage[];
     for (const message of messages) this.#answer(seat, message);
   }
 
-  #answer(seat: Seat, message: TabMessage): void {
+  #answer(seat: Seat, message: RelayMessage): void {
     const { id, op, sub } = message;
     if (op === "connect") return this.#connect(seat, message);
     if (op === "subscribe") return this.#subscribe(seat, message);
@@ -107,7 +107,7 @@ export class Relay {
     });
   }
 
-  #connect(seat: Seat, message: TabMessage): void {
+  #connect(seat: Seat, message: RelayMessage): void {
     const { id, lastZxid = 0 } = message;
     const welcome = (): void => {
       // The tab may have seen a newer zxid than this member.
@@ -129,7 +129,7 @@ export class Relay {
     if (this.#isOpen) this.#greeting();
   }
 
-  #subscribe(seat: Seat, message: TabMessage): void {
+  #subscribe(seat: Seat, message: RelayMessage): void {
     const { id, path, scope, data } = message;
     const key = JSON.stringify([path, scope, data]);
     const feed = this.#feeds.get(key) ?? {
@@ -208,7 +208,7 @@ export class Relay {
   }
 
   #receive(text: string): void {
-    for (const message of [JSON.parse(text)].flat() as TabMessage[]) {
+    for (const message of [JSON.parse(text)].flat() as RelayMessage[]) {
       const { id, sub, event } = message;
       if (id !== undefined) {
         const receive = this.#asked.get(id as number);
@@ -234,7 +234,7 @@ export class Relay {
     for (const [text, ids] of frames) this.#send(ids, text);
   }
 
-  #publish(message: TabMessage): void {
+  #publish(message: RelayMessage): void {
     const { sub, nodes, more } = message;
     const found = this.#bySub.get(sub);
     if (found === undefined) return;
@@ -246,16 +246,16 @@ export class Relay {
     if ("seat" in found && !found.isPartial) this.#merge(sub as number, found);
   }
 
-  #confirm(seat: Seat, id: unknown, more: TabMessage = {}): void {
+  #confirm(seat: Seat, id: unknown, more: RelayMessage = {}): void {
     this.#ask(mark, ({ zxid }) => this.#tell([seat], { id, zxid, ...more }));
   }
 
-  #ask(message: TabMessage, receive: (reply: TabMessage) => void): void {
+  #ask(message: RelayMessage, receive: (reply: RelayMessage) => void): void {
     this.#asked.set(++this.#count, receive);
     this.#socket?.send(JSON.stringify({ ...message, id: this.#count }));
   }
 
-  #tell(seats: Iterable<Seat>, message: TabMessage): void {
+  #tell(seats: Iterable<Seat>, message: RelayMessage): void {
     const text = JSON.stringify(message);
     for (const seat of seats) {
       const messages = this.#frames.get(seat);

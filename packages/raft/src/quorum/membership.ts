@@ -58,7 +58,7 @@ export function jointWay({
     : { autoLeave: transition !== "explicit" };
 }
 
-class Draft {
+class MembersDraft {
   readonly incoming: Set<MemberId>;
   outgoing: Set<MemberId>;
   readonly learners: Set<MemberId>;
@@ -204,8 +204,8 @@ export class Changer {
     return draft.finish();
   }
 
-  #draft(): Draft {
-    return new Draft(this.#members, this.#lastIndex, this.#window);
+  #draft(): MembersDraft {
+    return new MembersDraft(this.#members, this.#lastIndex, this.#window);
   }
 }
 

@@ -1,7 +1,7 @@
 /** Complete lists of children. */
 import { type Copse, CopseError, type ReadOptions, type Stat } from "@copse/client";
 
-interface ChildList {
+interface WholeList {
   readonly children: readonly string[];
   readonly stat: Stat;
 }
@@ -19,7 +19,7 @@ export async function wholeList(
  * @throws CopseError NO_AUTH if rules hide some: a waiter that can't see the places before it would
  * believe that it is first
  */
-export function checkedList(path: string, { children, stat }: ChildList): readonly string[] {
+export function checkedList(path: string, { children, stat }: WholeList): readonly string[] {
   if (children.length === stat.numChildren) return children;
   throw new CopseError(
     "NO_AUTH",

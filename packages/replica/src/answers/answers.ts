@@ -10,7 +10,7 @@ import {
   crowded,
   type Later,
   postponed,
-  type Run,
+  type SlotRun,
   type Slot,
   unfinished,
 } from "../connections/slot.ts";
@@ -88,7 +88,7 @@ export class Answers {
     const hasRoom = (): boolean => connection.hasRoomFor(Number.POSITIVE_INFINITY);
     const holdsWrites = isCrowded || atLeast > 0 || barrier !== null || !isQuick(op);
     let deadline: number | null = null;
-    const run = (slot: Slot): ReturnType<Run> => {
+    const run = (slot: Slot): ReturnType<SlotRun> => {
       const answer = isOver(tree.zxid) ? give(holdsWrites) : null;
       if (answer !== null && typeof answer !== "symbol") {
         this.answered(op, { heardAt, traceparent });

@@ -51,7 +51,7 @@ export const openBudgets: BudgetLimits = {
   stallMs: 30_000,
 };
 
-interface SessionsKept {
+interface ReplySizes {
   get(session: string): { readonly replyUnits: number } | undefined;
 }
 
@@ -162,7 +162,7 @@ export class Budgets {
     if (before !== undefined) this.#endSession(before);
   }
 
-  countReplies(session: string, sessions: SessionsKept): void {
+  countReplies(session: string, sessions: ReplySizes): void {
     if (this.limits.replyBytesPerAddress === none) return;
     const held = this.#bySession.get(session);
     if (held === undefined) return;

@@ -1,5 +1,5 @@
 /** The phases of a connection, and what its connect has granted. */
-export type Phase =
+export type ConnectionPhase =
   | { readonly kind: "awaiting-connect"; readonly deadline: number }
   /** Frames wait for the answer to a connect or auth. */
   | { readonly kind: "holding"; readonly next: "connect" | "auth" }
@@ -8,7 +8,7 @@ export type Phase =
   | { readonly kind: "closing" }
   | { readonly kind: "closed" };
 
-export interface SessionHeld {
+export interface SessionClaim {
   readonly id: string;
   readonly generation: number;
 }

@@ -24,12 +24,12 @@ import type { Input, SessionKey } from "../input.ts";
 import type { Trace, Who } from "../trace.ts";
 import { Backlog } from "./backlog.ts";
 import type { Budgets, Rates } from "./budgets.ts";
-import type { Phase, SessionHeld, Terms } from "./connection-terms.ts";
-import { type Deliveries, Outbox } from "./deliveries.ts";
+import type { ConnectionPhase, SessionClaim, Terms } from "./connection-terms.ts";
+import { type Deliveries, SendQueue } from "./deliveries.ts";
 import type { Holder } from "./holders.ts";
 import { Account, type AddressAccount } from "./ledger.ts";
 import { ProvedIdentities } from "./proved-identities.ts";
-import { type Answer, postponed, type Run, type Slot, unfinished } from "./slot.ts";
+import { type Answer, postponed, type SlotRun, type Slot, unfinished } from "./slot.ts";
 import type { Turn } from "./turn.ts";
 import { UnansweredRequests } from "./unanswered.ts";
 
@@ -51,9 +51,9 @@ export class Connection {
   readonly addressAccount: AddressAccount;
   readonly newSession: SessionKey | null;
   readonly wire: Wire;
-  #phase: Phase;
+  #phase: ConnectionPhase;
   #terms: Terms = { isReadOnly: false, takesDeltas: false, timeoutMs: 30_000, name: "" };
-  #session: SessionHeld | null = null;
+  #session: SessionClaim | null = null;
   /** The client reads without a quorum, and knows it. */
   isStale = false;
   readonly identities: ProvedIdentities;
@@ -75,7 +75,7 @@ export class Connection {
   #slots: Slot[] = [];
   #head = 0;
   readonly #backlog: Backlog;
-  readonly #outbox: Outbox;
+  readonly #outbox: SendQueue;
   #isPumping = false;
   /** Messages that wait for an unfinished answer. */
   #aside: Chunk[] | null = null;
@@ -87,7 +87,7 @@ export class Connection {
       Extract<Input, { kind: "opened" }>,
       "address" | "certificate" | "newSession" | "wire"
     >,
-    phase: Phase,
+    phase: ConnectionPhase,
     now: number,
     host: ConnectionHost,
   ) {
@@ -102,7 +102,7 @@ export class Connection {
     this.heardAt = now;
     this.unanswered = new UnansweredRequests(this.account, host.limits.requests);
     this.#backlog = new Backlog(this, host.budgets, now);
-    this.#outbox = new Outbox(number, (bytes) => this.#backlogged(bytes));
+    this.#outbox = new SendQueue(number, (bytes) => this.#backlogged(bytes));
     this.identities = new ProvedIdentities(from);
     this.#host = host;
   }
@@ -124,12 +124,12 @@ export class Connection {
     return this.#backlog.hasRoomFor(units);
   }
 
-  get phase(): Phase {
+  get phase(): ConnectionPhase {
     return this.#phase;
   }
 
   /** Null before the connect, and for readOnly. */
-  get session(): SessionHeld | null {
+  get session(): SessionClaim | null {
     return this.#session;
   }
 
@@ -204,7 +204,7 @@ export class Connection {
   admit(
     held: Identities,
     allowance: Rates | null,
-    session: (SessionHeld & { readonly secret: string; readonly lastId: number }) | null,
+    session: (SessionClaim & { readonly secret: string; readonly lastId: number }) | null,
   ): void {
     this.identities.become(held);
     this.#allowance = allowance;
@@ -242,7 +242,7 @@ export class Connection {
     return this.#holding > 0;
   }
 
-  enqueue(id: number, run: Run | null = null, holdsWrites = false): Slot {
+  enqueue(id: number, run: SlotRun | null = null, holdsWrites = false): Slot {
     const slot: Slot = { id, holdsWrites, run, answer: null };
     this.#slots.push(slot);
     if (holdsWrites) this.#holding++;
@@ -250,7 +250,7 @@ export class Connection {
     return slot;
   }
 
-  resume(slot: Slot, run: Run): void {
+  resume(slot: Slot, run: SlotRun): void {
     slot.run = run;
     this.pump();
   }

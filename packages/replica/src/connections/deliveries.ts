@@ -24,7 +24,7 @@ function kindOf(units: number): 0 | 1 | 2 {
 
 type OnDelivered = (bytes: number) => void;
 
-export class Outbox {
+export class SendQueue {
   readonly connection: number;
   readonly onDelivered: OnDelivered;
   chunks: Chunk[] = [];
@@ -42,8 +42,8 @@ export class Deliveries {
   readonly #gateway: Pick<Gateway, "deliver" | "close" | "unsent">;
   readonly #deliveriesMax: number;
   /** Outboxes by kind. */
-  readonly #waiting: readonly Set<Outbox>[] = [new Set(), new Set(), new Set()];
-  #ended: Outbox[] = [];
+  readonly #waiting: readonly Set<SendQueue>[] = [new Set(), new Set(), new Set()];
+  #ended: SendQueue[] = [];
   readonly #list: () => void;
   readonly #listCloses: () => void;
 
@@ -67,11 +67,11 @@ export class Deliveries {
   }
 
   /** Null if messages wait before the gateway. */
-  unsent({ connection, units }: Outbox): number | null {
+  unsent({ connection, units }: SendQueue): number | null {
     return units === 0 ? this.#gateway.unsent(connection) : null;
   }
 
-  add(outbox: Outbox, chunk: Chunk): void {
+  add(outbox: SendQueue, chunk: Chunk): void {
     const isFirst = outbox.chunks.length === 0;
     const before = kindOf(outbox.units);
     outbox.chunks.push(chunk);
@@ -83,7 +83,7 @@ export class Deliveries {
     this.#list();
   }
 
-  close(outbox: Outbox, code: number, reason: string): void {
+  close(outbox: SendQueue, code: number, reason: string): void {
     outbox.close = { code, reason };
     this.#ended.push(outbox);
     this.#listCloses();
@@ -115,7 +115,7 @@ export class Deliveries {
    * @param most UTF-16 units after which the rest waits
    * @returns the units sent
    */
-  #deliver(outbox: Outbox, most: number): number {
+  #deliver(outbox: SendQueue, most: number): number {
     const { connection, chunks, units: all } = outbox;
     this.#waiting[kindOf(all)]!.delete(outbox);
     let units = 0;

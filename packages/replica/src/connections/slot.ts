@@ -17,7 +17,7 @@ export interface Slot {
    * Null once started, or if the outcome comes separately. No union with `answer`: that would be
    * one more object for each of a thousand slots.
    */
-  run: Run | null;
+  run: SlotRun | null;
   answer: Answer | null;
 }
 
@@ -32,4 +32,4 @@ export const crowded: unique symbol = Symbol("crowded");
 export type Later = typeof unfinished | typeof postponed;
 
 /** Null if the answer comes later. */
-export type Run = (slot: Slot) => Answer | null | Later;
+export type SlotRun = (slot: Slot) => Answer | null | Later;

@@ -4,16 +4,16 @@
  */
 import type { Message, Ready } from "@copse/raft";
 
-interface Store {
+interface LogWrite {
   readonly number: number;
   readonly isWritten: boolean;
   readonly messages: readonly Message[];
 }
 
 export class Stores {
-  #underWay: Store[] = [];
+  #underWay: LogWrite[] = [];
 
-  begin({ number, mustStore, snapshot, messagesAfterStore: messages }: Ready): Store {
+  begin({ number, mustStore, snapshot, messagesAfterStore: messages }: Ready): LogWrite {
     const store = { number, isWritten: mustStore || snapshot !== null, messages };
     this.#underWay.push(store);
     return store;
@@ -27,7 +27,7 @@ export class Stores {
    * Removes the writes that are complete when this one is durable: all before it, and later ones
    * without data.
    */
-  *done(number: number): Generator<Store> {
+  *done(number: number): Generator<LogWrite> {
     for (let first = this.#underWay[0]; first !== undefined; first = this.#underWay[0]) {
       if (first.number > number && first.isWritten) return;
       this.#underWay.shift();

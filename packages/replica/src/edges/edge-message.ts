@@ -7,7 +7,7 @@ import { type Configuration, type Payload, payloadText } from "@copse/raft";
 import {
   count,
   decodeConfiguration,
-  type Head,
+  type MessageHead,
   list,
   record,
   text,
@@ -94,7 +94,7 @@ export function encodeEdgeMessage(sent: EdgeMessage): string {
  * @param nextLines returns that many of the following lines
  * @throws Error if the text is not from `encodeEdgeMessage`
  */
-export function decodeEdgeMessage(head: Head, nextLines: (count: number) => string[]): EdgeMessage {
+export function decodeEdgeMessage(head: MessageHead, nextLines: (count: number) => string[]): EdgeMessage {
   switch (head["kind"]) {
     case "follow":
       return { kind: "follow", index: count(head["index"]), zxid: count(head["zxid"]) };
@@ -148,7 +148,7 @@ function word(given: unknown): string {
   return said;
 }
 
-function decodeRelayed(head: Head): EnsembleFacts {
+function decodeRelayed(head: MessageHead): EnsembleFacts {
   const { up, waitsFor, stats = null, stalledMs = 0 } = head;
   const zxids = Object.entries(record(up)).map(([id, zxid]) => [id, count(zxid)]);
   return {

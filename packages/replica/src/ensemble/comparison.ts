@@ -55,7 +55,7 @@ interface ComparisonProgress {
     | { readonly kind: "told" };
 }
 
-type Done = (result: PositionHashes | Refusal) => void;
+type ComparisonCallback = (result: PositionHashes | Refusal) => void;
 
 export class Comparison {
   readonly #options: ComparisonOptions;
@@ -64,7 +64,7 @@ export class Comparison {
   #hashes: Map<string, string> = new Map();
   /** Hashes for positions that this member has not reached. */
   readonly #early: Map<string, Extract<PeerMessage, { kind: "hash" }>> = new Map();
-  #waiting: { readonly index: number; readonly since: number; readonly done: Done }[] = [];
+  #waiting: { readonly index: number; readonly since: number; readonly done: ComparisonCallback }[] = [];
   #askedAt: number;
 
   constructor(options: ComparisonOptions, state: ComparisonState) {
@@ -74,7 +74,7 @@ export class Comparison {
   }
 
   /** @param done receives the hashes that arrive within half a minute, or an error */
-  compare(done: Done): void {
+  compare(done: ComparisonCallback): void {
     const { roster, tree, clock } = this.#state;
     if (!roster.canUse(comparedFormat))
       return done(

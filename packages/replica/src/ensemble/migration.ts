@@ -34,7 +34,7 @@ interface Copy {
   readonly version: number;
 }
 
-export class Migration {
+export class EngineMove {
   readonly #state: MigrationState;
   #seen: Moving | undefined;
   #copy: Copy | null = null;

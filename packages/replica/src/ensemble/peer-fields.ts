@@ -3,7 +3,7 @@
  */
 import type { Configuration } from "@copse/raft";
 
-export type Head = Readonly<Record<string, unknown>>;
+export type MessageHead = Readonly<Record<string, unknown>>;
 
 export function decodeConfiguration(given: unknown): Configuration {
   const { voters, outgoing, learners, learnersNext, autoLeave } = record(given);
@@ -40,8 +40,8 @@ export function list(value: unknown): readonly unknown[] {
   return value;
 }
 
-export function record(value: unknown): Head {
+export function record(value: unknown): MessageHead {
   if (typeof value !== "object" || value === null)
     throw new Error("a peer's message holds a value that is not an object");
-  return value as Head;
+  return value as MessageHead;
 }

@@ -23,7 +23,7 @@ import {
 import {
   count,
   decodeConfiguration,
-  type Head,
+  type MessageHead,
   isCount,
   list,
   record,
@@ -115,7 +115,7 @@ export function decodePeerMessages(text: string): PeerMessage[] {
   const lines = text.split("\n");
   const messages: PeerMessage[] = [];
   for (let at = 0; at < lines.length; ) {
-    const head = JSON.parse(lines[at++]!) as Head;
+    const head = JSON.parse(lines[at++]!) as MessageHead;
     const nextLines = (count: number): string[] => {
       if (!isCount(count) || at + count > lines.length)
         throw new Error("a peer's message is cut short");
@@ -127,7 +127,7 @@ export function decodePeerMessages(text: string): PeerMessage[] {
   return messages;
 }
 
-function decode(head: Head, nextLines: (count: number) => string[]): PeerMessage {
+function decode(head: MessageHead, nextLines: (count: number) => string[]): PeerMessage {
   switch (head["kind"]) {
     case "raft":
       return {
@@ -226,7 +226,7 @@ function decodeMessage(given: unknown, nextLines: (count: number) => string[]): 
   });
 }
 
-function decodeEntry(head: Head, text: string): Entry {
+function decodeEntry(head: MessageHead, text: string): Entry {
   const { kind, change } = decodeProposal(head, text);
   const payload = keptPayload(text);
   return { term: count(head["term"]), index: count(head["index"]), kind, payload, change };
@@ -238,7 +238,7 @@ function keptPayload(payload: string): Payload {
   return typeof text === "string" ? text : new Parts([text]);
 }
 
-function decodeProposal({ kind, change }: Head, payload: string): Proposal {
+function decodeProposal({ kind, change }: MessageHead, payload: string): Proposal {
   if (kind === "normal") return { kind, payload, change: null };
   if (kind !== "change") throw new Error("a peer's entry is of an unknown kind");
   const { transition, changes } = record(change);

@@ -6,7 +6,7 @@ import type { Figures } from "./figures.ts";
 export const sampleEveryMs = 10_000;
 const samplesMax = 360;
 
-interface Before {
+interface FormerCounts {
   readonly at: number;
   readonly requests: number;
   readonly requestMs: number;
@@ -18,7 +18,7 @@ interface Before {
 export class FigureHistory {
   readonly #samples: MemberSample[] = [];
   readonly #tally: Tally;
-  #before: Before | null = null;
+  #before: FormerCounts | null = null;
 
   constructor(tally: Tally) {
     this.#tally = tally;

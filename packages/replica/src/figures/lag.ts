@@ -1,7 +1,7 @@
 /** The age of this member's state. Five hundred missing txns may be an instant or half a minute. */
 import type { Clock } from "../ports.ts";
 
-export interface Position {
+export interface LagPosition {
   readonly index: number;
   readonly zxid: number;
 }
@@ -9,7 +9,7 @@ export interface Position {
 export class Lag {
   readonly #clock: Pick<Clock, "now">;
   /** The ensemble's position at some time; null until this member has caught up once. */
-  #mark: (Position & { readonly at: number }) | null = null;
+  #mark: (LagPosition & { readonly at: number }) | null = null;
 
   constructor(clock: Pick<Clock, "now">) {
     this.#clock = clock;
@@ -19,7 +19,7 @@ export class Lag {
    * Milliseconds for which this member has been behind; infinite until it has caught up once.
    * @param ensemble null while unknown
    */
-  behindMs(own: Position, ensemble: Position | null): number {
+  behindMs(own: LagPosition, ensemble: LagPosition | null): number {
     const now = this.#clock.now();
     if (ensemble !== null) {
       const { index, zxid } = this.#mark ?? ensemble;

@@ -160,7 +160,7 @@ function weigh(changes: readonly Change[]): { readonly count: number; readonly b
 /** 0 for the open one, or the number of an earlier line; before format 3, the items. */
 type HeldAcl = number | readonly AclItem[];
 type HeldValue = Pick<Value, "json" | "bytes"> & { readonly isBase64?: boolean };
-type HeldChange = Omit<Change, "acl" | "before" | "parentAcl" | "value" | "isEphemeral"> & {
+type SnapshotChange = Omit<Change, "acl" | "before" | "parentAcl" | "value" | "isEphemeral"> & {
   readonly acl: HeldAcl;
   readonly before: HeldAcl | null;
   readonly parentAcl: HeldAcl | null;
@@ -169,7 +169,7 @@ type HeldChange = Omit<Change, "acl" | "before" | "parentAcl" | "value" | "isEph
 
 interface HeldChanges {
   readonly zxid: number;
-  readonly changes: readonly HeldChange[];
+  readonly changes: readonly SnapshotChange[];
   /** True if more lines of this zxid follow. */
   readonly more?: boolean;
 }
@@ -259,7 +259,7 @@ class RestoredAcls {
   }
 }
 
-function decodeChange(held: HeldChange, acls: RestoredAcls, tree: Pick<Tree, "find">): Change {
+function decodeChange(held: SnapshotChange, acls: RestoredAcls, tree: Pick<Tree, "find">): Change {
   const { acl, before, parentAcl, value, path } = held;
   const orNull = (one: HeldAcl | null): Acl | null => (one === null ? null : acls.of(one));
   return {

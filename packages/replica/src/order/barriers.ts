@@ -7,12 +7,12 @@
  */
 import type { Clock } from "../ports.ts";
 
-export interface Question {
+export interface BarrierRequest {
   readonly context: string;
   readonly touched: readonly string[];
 }
 
-interface OpenBarriers extends Question {
+interface OpenBarriers extends BarrierRequest {
   readonly tickets: readonly Ticket[];
   readonly at: number;
 }
@@ -47,7 +47,7 @@ export class Barriers {
   }
 
   /** Returns the next request, which then counts as sent. */
-  next(): Question | null {
+  next(): BarrierRequest | null {
     if (this.#asked !== null || this.#waiting.length === 0) return null;
     const tickets = this.#waiting;
     this.#waiting = [];

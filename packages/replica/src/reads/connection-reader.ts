@@ -5,16 +5,16 @@ import type { Connection } from "../connections/connection.ts";
 import type { Ensemble } from "../ensemble/ensemble.ts";
 import type { Sight } from "../following/sight.ts";
 import type { WatchTable } from "../following/watch-table.ts";
-import type { Policy } from "../sessions/policy.ts";
+import type { AccessPolicy } from "../sessions/policy.ts";
 import type { InspectionSources } from "./inspection.ts";
-import type { Reader, WatchWanted } from "./reader.ts";
+import type { Reader, WatchRequest } from "./reader.ts";
 import type { StatTexts } from "./stat-texts.ts";
 
 export interface ReadsState {
   readonly tree: Tree;
   readonly watches: WatchTable;
   readonly inspected: InspectionSources;
-  readonly policy: Policy;
+  readonly policy: AccessPolicy;
   readonly sight: Sight;
   readonly ensemble: Pick<Ensemble, "shown" | "edgeUrls">;
 }
@@ -23,7 +23,7 @@ export class ConnectionReader implements Reader {
   readonly stats: StatTexts;
   readonly #connection: Connection;
   readonly #state: ReadsState;
-  #left: readonly WatchWanted[] = [];
+  #left: readonly WatchRequest[] = [];
 
   constructor(connection: Connection, stats: StatTexts, state: ReadsState) {
     this.stats = stats;
@@ -64,7 +64,7 @@ export class ConnectionReader implements Reader {
     return endsAt === Number.POSITIVE_INFINITY ? null : endsAt;
   }
 
-  watch(wanted: readonly WatchWanted[]): Refusal | null {
+  watch(wanted: readonly WatchRequest[]): Refusal | null {
     const { watches } = this.#state;
     const refusal = watches.refusal(this.#connection, wanted);
     if (refusal === null)

@@ -116,7 +116,7 @@ function shownSessions(
   tree: Tree,
   paged: PageRequest,
   { connections, clock, sessions }: InspectionSources,
-): Page<ShownSession> {
+): ItemPage<ShownSession> {
   const here = new Map<string, Connection>();
   for (const connection of connections)
     if (connection.session !== null) here.set(connection.session.id, connection);
@@ -218,7 +218,7 @@ function shownQueues(
   { after, limit }: PageRequest,
   tree: Tree,
   isShown: (path: string) => boolean,
-): Page<ShownQueue> {
+): ItemPage<ShownQueue> {
   const size = Math.min(limit ?? pageItemsMax, pageItemsMax);
   const items: ShownQueue[] = [];
   let room = placesMax;
@@ -251,7 +251,7 @@ function shownQueues(
   return { items };
 }
 
-interface Page<T> {
+interface ItemPage<T> {
   readonly items: readonly T[];
   readonly more?: true;
 }
@@ -261,7 +261,7 @@ function selected<T>(
   all: Iterable<T>,
   keyOf: (item: T) => string,
   { after, limit }: PageRequest,
-): Page<T> {
+): ItemPage<T> {
   const size = Math.min(limit ?? pageItemsMax, pageItemsMax);
   let kept: T[] = [];
   let hasMore = false;

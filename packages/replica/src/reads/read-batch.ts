@@ -17,7 +17,7 @@ import { ChildrenList } from "./children-list.ts";
 import type { Reader } from "./reader.ts";
 import { type SlicedWriter, tooLarge } from "./sliced-read.ts";
 
-export type ReadResult =
+export type BatchResult =
   | { readonly op: "get"; readonly value: Value | null; readonly stat: Stat }
   | { readonly op: "exists"; readonly stat: Stat }
   | ChildrenList
@@ -29,7 +29,7 @@ const opsPerLook = 128;
 const unitsPerLook = 262_144;
 
 export class ReadBatch implements SlicedWriter {
-  readonly #found: readonly ReadResult[];
+  readonly #found: readonly BatchResult[];
   readonly #results: ReadWriter;
   readonly #replies: Reader["replies"];
   #next = 0;
@@ -37,7 +37,7 @@ export class ReadBatch implements SlicedWriter {
   constructor(
     ops: readonly SingleRead[],
     { replies }: Pick<Reader, "replies">,
-    find: (op: SingleRead) => ReadResult,
+    find: (op: SingleRead) => BatchResult,
   ) {
     this.#replies = replies;
     this.#results = replies.read();
@@ -64,7 +64,7 @@ export class ReadBatch implements SlicedWriter {
     return this.#results.end();
   }
 
-  #fieldsOf(found: Extract<ReadResult, { readonly op: string }>): Fields {
+  #fieldsOf(found: Extract<BatchResult, { readonly op: string }>): Fields {
     const stat = this.#replies.stat(found.stat);
     return found.op === "get" ? this.#replies.get(found.value, stat) : this.#replies.exists(stat);
   }

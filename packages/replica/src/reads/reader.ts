@@ -17,7 +17,7 @@ export interface Reader {
   /** True if the server is exposed, and everyone may change znodes below the root. */
   readonly isRootExposed: boolean;
   /** Sets all of these one-shot watches, or none. */
-  watch(wanted: readonly WatchWanted[]): Refusal | null;
+  watch(wanted: readonly WatchRequest[]): Refusal | null;
   /** Removes the new watches of this reader. */
   unwatch(): void;
   ensemble(): Results["ensemble"];
@@ -25,7 +25,7 @@ export interface Reader {
   readonly inspected: InspectionSources;
 }
 
-export type WatchWanted = readonly [path: string, kind: "data" | "child"];
+export type WatchRequest = readonly [path: string, kind: "data" | "child"];
 
 export function mayReadAcl(
   tree: Tree,

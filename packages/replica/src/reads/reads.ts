@@ -32,15 +32,15 @@ import { ChildrenList, ListBudget, listedMax } from "./children-list.ts";
 import { explain } from "./explain.ts";
 import { historyPage } from "./history-page.ts";
 import { answerInspection } from "./inspection.ts";
-import { ReadBatch, type ReadResult } from "./read-batch.ts";
-import { mayReadAcl, type Reader, type WatchWanted } from "./reader.ts";
+import { ReadBatch, type BatchResult } from "./read-batch.ts";
+import { mayReadAcl, type Reader, type WatchRequest } from "./reader.ts";
 import { endless, isLargerThanAFrame, SlicedRead, tooLarge } from "./sliced-read.ts";
 
 /** Reads that need only the state. */
 type AnsweredRead = Exclude<Read, { readonly op: "snapshot" | "read" }>;
 
 export function answerRead(tree: Tree, read: AnsweredRead, reader: Reader): Fields | Refusal {
-  const wanted: WatchWanted[] = [];
+  const wanted: WatchRequest[] = [];
   const fields = answer(tree, read, reader, wanted);
   if (isRefusal(fields)) return fields;
   if (isLargerThanAFrame(fields)) return tooLarge("path" in read ? read.path : undefined);
@@ -53,7 +53,7 @@ export function beginBatch(
   { ops }: Extract<Read, { readonly op: "read" }>,
   reader: Reader,
 ): SlicedRead | Refusal {
-  const wanted: WatchWanted[] = [];
+  const wanted: WatchRequest[] = [];
   const budget = new ListBudget();
   const batch = new ReadBatch(ops, reader, (op) => find(tree, op, reader, wanted, budget));
   const refusal = wanted.length === 0 ? null : reader.watch(wanted);
@@ -68,7 +68,7 @@ export function isLongList(tree: Tree, { op, path }: { op: string; path: string 
 }
 
 export function beginList(tree: Tree, read: Children, reader: Reader): SlicedRead | Refusal {
-  const wanted: WatchWanted[] = [];
+  const wanted: WatchRequest[] = [];
   const znode = tree.find(read.path);
   const hidden = readRefusal(znode, read, reader);
   if (hidden !== null || znode === undefined) return hidden ?? noNode(read.path);
@@ -83,7 +83,7 @@ function answer(
   tree: Tree,
   read: AnsweredRead,
   reader: Reader,
-  wanted: WatchWanted[],
+  wanted: WatchRequest[],
 ): Fields | Refusal {
   const { replies } = reader;
   switch (read.op) {
@@ -155,7 +155,7 @@ function answerSingle(
   tree: Tree,
   read: SingleRead,
   reader: Reader,
-  wanted: WatchWanted[],
+  wanted: WatchRequest[],
 ): Fields | Refusal {
   const { path } = read;
   const { replies } = reader;
@@ -176,9 +176,9 @@ function find(
   tree: Tree,
   read: SingleRead,
   reader: Reader,
-  wanted: WatchWanted[],
+  wanted: WatchRequest[],
   budget: ListBudget,
-): ReadResult {
+): BatchResult {
   const znode = tree.find(read.path);
   const refusal = readRefusal(znode, read, reader);
   if (refusal !== null) return refusal;
@@ -201,7 +201,7 @@ function readRefusal(
   return mayDo(znode.acl, "read", caller) ? null : noAuth(path);
 }
 
-function noteWatch({ op, path }: SingleRead, wanted: WatchWanted[]): void {
+function noteWatch({ op, path }: SingleRead, wanted: WatchRequest[]): void {
   wanted.push([path, op === "children" ? "child" : "data"]);
 }
 

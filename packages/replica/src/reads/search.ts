@@ -12,7 +12,7 @@ export interface Search {
   readonly limit: number | null;
 }
 
-export interface SearchPage {
+export interface SearchResult {
   readonly paths: readonly string[];
   readonly looked: number;
   /** The position for the next request; null at the end. */
@@ -25,7 +25,7 @@ const looksMax = 10_000;
 const unitsMax = 1_000_000;
 const pathsMax = 1_000;
 
-interface Level {
+interface SearchLevel {
   readonly path: string;
   readonly children: Iterator<Znode, undefined>;
 }
@@ -36,7 +36,7 @@ export function search(
   tree: Tree,
   { path, contains, after, limit }: Search,
   isShown: (path: string) => boolean,
-): SearchPage {
+): SearchResult {
   const wanted = contains.toLowerCase();
   const size = Math.min(limit ?? pathsMax, pathsMax);
   const paths: string[] = [];
@@ -62,12 +62,12 @@ export function search(
 }
 
 /** Returns the levels after a position, innermost last. */
-function levelsBehind(tree: Tree, top: string, after: string | null): Level[] {
+function levelsBehind(tree: Tree, top: string, after: string | null): SearchLevel[] {
   let znode = tree.find(top);
   if (znode === undefined) return [];
   if (after === null)
     return znode.children === null ? [] : [{ path: top, children: znode.children.after(null) }];
-  const levels: Level[] = [];
+  const levels: SearchLevel[] = [];
   let path = top;
   for (const name of after.slice(top === "/" ? 1 : top.length + 1).split("/")) {
     if (znode?.children == null) return levels;

@@ -5,7 +5,7 @@
 import { flat, jsonReplies, type ReplyWriter, type WrittenStat } from "@copse/protocol";
 import { statOf, type Znode } from "@copse/tree";
 
-interface StatText {
+interface CachedStat {
   readonly czxid: number;
   readonly mzxid: number;
   readonly pzxid: number;
@@ -18,7 +18,7 @@ interface StatText {
 export const statTextsMax = 2_048;
 
 export class StatTexts {
-  readonly #texts: Map<string, StatText> = new Map();
+  readonly #texts: Map<string, CachedStat> = new Map();
 
   get size(): number {
     return this.#texts.size;

@@ -15,7 +15,7 @@ const lists = ["allOf", "anyOf", "items", "oneOf", "prefixItems"];
 const named = ["dependencies", "dependentSchemas", "patternProperties", "properties"];
 const refused = ["$anchor", "$dynamicRef", "$id", "$recursiveRef", "uniqueItems"];
 
-type Members = Readonly<Record<string, unknown>>;
+type SchemaObject = Readonly<Record<string, unknown>>;
 
 /** Returns why a policy can't have it, or null. */
 export function schemaFault(root: object | boolean): string | null {
@@ -45,7 +45,7 @@ export function schemaFault(root: object | boolean): string | null {
   }
 }
 
-function partsOf(schema: Members): unknown[] {
+function partsOf(schema: SchemaObject): unknown[] {
   const listed = lists.flatMap((keyword) =>
     Array.isArray(schema[keyword]) ? schema[keyword] : [],
   );
@@ -64,7 +64,7 @@ function targetOf(root: unknown, reference: string): unknown {
     const name = decoded(part).replaceAll("~1", "/").replaceAll("~0", "~");
     if (typeof place !== "object" || place === null || !Object.hasOwn(place, name))
       return undefined;
-    place = (place as Members)[name];
+    place = (place as SchemaObject)[name];
   }
   return place;
 }
@@ -78,6 +78,6 @@ function decoded(part: string): string {
   }
 }
 
-function isObject(value: unknown): value is Members {
+function isObject(value: unknown): value is SchemaObject {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }

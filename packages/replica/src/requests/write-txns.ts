@@ -29,7 +29,7 @@ import type { Budgets } from "../connections/budgets.ts";
 import type { Connection } from "../connections/connection.ts";
 import type { Roster } from "../ensemble/roster.ts";
 import type { Clock, Hash } from "../ports.ts";
-import type { Policy } from "../sessions/policy.ts";
+import type { AccessPolicy } from "../sessions/policy.ts";
 import { olderPrints } from "./older-prints.ts";
 import type { SchemaChecks } from "./schema-checks.ts";
 import { createdWithin, keptWith, strangersQuota, tooManyChanges } from "./write-bounds.ts";
@@ -38,7 +38,7 @@ export interface WriteTxnsState {
   readonly tree: Tree;
   readonly clock: Clock;
   readonly hash: Hash;
-  readonly policy: Policy;
+  readonly policy: AccessPolicy;
   readonly roster: Pick<Roster, "canUse">;
   readonly budgets: Pick<Budgets, "keepsTooMuch" | "refusalToKeep">;
   readonly schemaChecks: SchemaChecks;

@@ -11,7 +11,7 @@ import type { Authenticate } from "@copse/tree";
 import type { Answers } from "../answers/answers.ts";
 import type { Connection } from "../connections/connection.ts";
 import type { Slot } from "../connections/slot.ts";
-import type { Migration } from "../ensemble/migration.ts";
+import type { EngineMove } from "../ensemble/migration.ts";
 import { findsItsChanges } from "../order/changes.ts";
 import type { Proposals } from "../order/proposals.ts";
 import type { Sessions } from "../sessions/sessions.ts";
@@ -22,7 +22,7 @@ export interface WritesState {
   readonly txns: WriteTxns;
   readonly proposals: Proposals;
   readonly sessions: Sessions;
-  readonly migration: Pick<Migration, "refusal">;
+  readonly migration: Pick<EngineMove, "refusal">;
   readonly answers: Answers;
   readonly isReadOnly: boolean;
   readonly host: WriteHost;

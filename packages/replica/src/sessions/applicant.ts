@@ -17,7 +17,7 @@ import { identitiesOf, needsFormat5, notLetIn, split } from "../connections/proo
 import type { Roster } from "../ensemble/roster.ts";
 import type { Sight } from "../following/sight.ts";
 import type { Clock, Hash, Random } from "../ports.ts";
-import { holderKeyOf, type Policy } from "./policy.ts";
+import { holderKeyOf, type AccessPolicy } from "./policy.ts";
 import { connectionName } from "./timing.ts";
 
 export interface ApplicantState {
@@ -27,7 +27,7 @@ export interface ApplicantState {
   readonly hash: Hash;
   readonly holders: Holders;
   readonly sight: Sight;
-  readonly policy: Policy;
+  readonly policy: AccessPolicy;
   readonly roster: Pick<Roster, "canUse">;
   readonly member: string;
 }

@@ -6,7 +6,7 @@ import { closeCode, type Refusal, refuse } from "@copse/protocol";
 import type { Tree } from "@copse/tree";
 import type { Connection } from "../connections/connection.ts";
 import type { Ensemble } from "../ensemble/ensemble.ts";
-import type { Migration } from "../ensemble/migration.ts";
+import type { EngineMove } from "../ensemble/migration.ts";
 import type { Coordinator } from "../order/coordinator.ts";
 import type { Proposals } from "../order/proposals.ts";
 import type { Clock } from "../ports.ts";
@@ -25,7 +25,7 @@ export interface AvailabilityState {
   readonly proposals: Pick<Proposals, "forget">;
   readonly connections: Iterable<Connection>;
   readonly ensemble: Pick<Ensemble, "isRemoved" | "isDrained" | "waitsFor">;
-  readonly migration: Pick<Migration, "hasLeft">;
+  readonly migration: Pick<EngineMove, "hasLeft">;
 }
 
 /** Milliseconds of an election, after which clients with sessions are refused (SPEC.md, part S). */

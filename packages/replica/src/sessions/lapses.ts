@@ -18,7 +18,7 @@ import type { WatchEvents } from "../following/watch-events.ts";
 import type { Coordinator } from "../order/coordinator.ts";
 import type { Proposals } from "../order/proposals.ts";
 import type { Clock } from "../ports.ts";
-import { holderKeyOf, type Policy } from "./policy.ts";
+import { holderKeyOf, type AccessPolicy } from "./policy.ts";
 
 export interface LapsesState {
   readonly agenda: Agenda;
@@ -26,7 +26,7 @@ export interface LapsesState {
   readonly clock: Clock;
   readonly proposals: Proposals;
   readonly coordinator: Coordinator;
-  readonly policy: Policy;
+  readonly policy: AccessPolicy;
   readonly holders: Holders;
   readonly sight: Sight;
   readonly subscriptions: Pick<Subscriptions, "identitiesChanged">;

@@ -33,7 +33,7 @@ export const openPolicy: PolicySettings = {
 /** Schemes with verified identities; any client can choose a password. */
 const vouched: ReadonlySet<string> = new Set(["token", "x509", "super", "admin"]);
 
-export class Policy {
+export class AccessPolicy {
   #settings: PolicySettings;
 
   constructor(settings: PolicySettings) {

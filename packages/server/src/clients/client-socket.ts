@@ -20,7 +20,7 @@ const reasonBytesMax = 120;
 export type Carrier = "websocket" | "http" | "zookeeper";
 
 /** Not called after the close. */
-interface Transport {
+interface SocketControl {
   readonly carrier: Carrier;
   readonly unsentBytes: number;
   ping(): void;
@@ -28,12 +28,12 @@ interface Transport {
   terminate(): void;
 }
 
-export interface FrameSocket extends Transport {
+export interface FrameSocket extends SocketControl {
   send(frame: string | Buffer): number;
   sendPiece(text: string | Buffer, isLast: boolean): number;
 }
 
-export interface MessageSocket extends Transport {
+export interface MessageSocket extends SocketControl {
   deliver(chunks: readonly Chunk[]): number;
 }
 

@@ -1,11 +1,11 @@
 /** Prepares frames for a transport. */
 import { hasBytes, type Piece } from "@copse/protocol";
-import { BufferWriter, KeptText } from "../kept-text.ts";
+import { BufferWriter, BufferText } from "../kept-text.ts";
 
 const writer = new BufferWriter();
 
 export function sendable(piece: Piece): string | Buffer {
-  if (piece instanceof KeptText) return piece.bytes;
+  if (piece instanceof BufferText) return piece.bytes;
   return hasBytes(piece) ? writer.piece(piece).endAsBuffer() : String(piece);
 }
 

@@ -11,7 +11,7 @@ import { crc32 } from "node:zlib";
 import type { Disk, Done } from "@copse/log";
 import type { Piece } from "@copse/protocol";
 import { textOf } from "../clients/text-of.ts";
-import { KeptText } from "../kept-text.ts";
+import { BufferText } from "../kept-text.ts";
 import { finishRewrites, rewriteEnd } from "./file-end.ts";
 import { crc32Of } from "./joined-crc32.ts";
 import { removeFile } from "./removal.ts";
@@ -92,7 +92,7 @@ export class FileDisk implements Disk {
   }
 
   keep(bytes: Uint8Array): Piece {
-    return isAscii(bytes) ? new KeptText(Buffer.from(bytes)) : this.decode(bytes);
+    return isAscii(bytes) ? new BufferText(Buffer.from(bytes)) : this.decode(bytes);
   }
 
   crc32(bytes: Uint8Array, texts?: readonly Piece[]): number {
@@ -289,7 +289,7 @@ export class FileDisk implements Disk {
 }
 
 function writeText(text: Piece, to: Buffer, at: number): number {
-  return text instanceof KeptText ? text.bytes.copy(to, at) : to.write(String(text), at, "utf8");
+  return text instanceof BufferText ? text.bytes.copy(to, at) : to.write(String(text), at, "utf8");
 }
 
 function encodeMeasured(texts: readonly Piece[], headBytes: number): Uint8Array {

@@ -4,7 +4,7 @@
  */
 import { crc32 } from "node:zlib";
 import type { Piece } from "@copse/protocol";
-import { KeptText } from "../kept-text.ts";
+import { BufferText } from "../kept-text.ts";
 
 const polynomial = 0xedb88320 | 0;
 
@@ -39,7 +39,7 @@ export function crc32Of(bytes: Uint8Array, texts: readonly Piece[]): number {
   for (const text of texts) {
     const next = from + text.length;
     sum =
-      text instanceof KeptText
+      text instanceof BufferText
         ? joinedCrc32(sum, text.crc32, text.length)
         : crc32(bytes.subarray(from, next), sum);
     from = next;

@@ -28,14 +28,14 @@ export interface HttpSocketEvents {
   sent(): void;
 }
 
-interface Reader {
+interface OpenResponse {
   readonly stream: HttpStream;
   readonly isPoll: boolean;
   readonly timers: readonly NodeJS.Timeout[];
   units: number;
 }
 
-interface Line {
+interface FrameLine {
   readonly pieces: readonly string[];
   readonly units: number;
 }
@@ -44,13 +44,13 @@ export class HttpSocket implements FrameSocket {
   readonly carrier = "http";
   readonly #events: HttpSocketEvents;
   /** Unconfirmed lines, oldest first, and the number of the first. */
-  #lines: Line[] = [];
+  #lines: FrameLine[] = [];
   #first = 1;
   #given = 0;
   #bytes = 0;
   #begun: string[] = [];
   #next = 1;
-  #reader: Reader | null = null;
+  #reader: OpenResponse | null = null;
   #ended: HttpStream | null = null;
   #closing: HttpClose | null = null;
   #silence: NodeJS.Timeout | null = null;

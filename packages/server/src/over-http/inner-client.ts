@@ -9,9 +9,9 @@ import type { HttpExchange } from "../http/http-exchange.ts";
 
 /** A reply or an event of the protocol. */
 // biome-ignore lint/suspicious/noExplicitAny: messages of the protocol are JSON
-export type Message = Readonly<Record<string, any>>;
+export type InnerMessage = Readonly<Record<string, any>>;
 
-const unavailable: Message = {
+const unavailable: InnerMessage = {
   error: { code: "UNAVAILABLE", message: "the member closed the connection" },
 };
 
@@ -20,13 +20,13 @@ export class InnerClient implements FrameSocket {
   readonly #exchange: HttpExchange;
   readonly #client: ClientSocket;
   readonly #closed: () => void;
-  readonly #waiting: Map<number, (reply: Message) => void> = new Map();
+  readonly #waiting: Map<number, (reply: InnerMessage) => void> = new Map();
   #pieces: string[] = [];
   #id = 0;
   #replyBytes = 0;
   /** Events that came before `follow`, often in one frame with a reply. */
-  readonly #early: (Message | null)[] = [];
-  #receive: ((event: Message | null) => void) | null = null;
+  readonly #early: (InnerMessage | null)[] = [];
+  #receive: ((event: InnerMessage | null) => void) | null = null;
 
   constructor(sockets: ClientSockets, exchange: HttpExchange, certificate: Proof | null) {
     this.#exchange = exchange;
@@ -46,7 +46,7 @@ export class InnerClient implements FrameSocket {
   }
 
   /** An error is part of the reply. */
-  ask(message: Message): Promise<Message> {
+  ask(message: InnerMessage): Promise<InnerMessage> {
     this.used();
     const id = ++this.#id;
     return new Promise((resolve) => {
@@ -56,18 +56,18 @@ export class InnerClient implements FrameSocket {
   }
 
   /** Receives all events in order, and null when the connection ends. */
-  follow(receive: (event: Message | null) => void): void {
+  follow(receive: (event: InnerMessage | null) => void): void {
     this.#receive = receive;
     for (const event of this.#early.splice(0)) receive(event);
   }
 
-  #tell(event: Message | null): void {
+  #tell(event: InnerMessage | null): void {
     if (this.#receive === null) this.#early.push(event);
     else this.#receive(event);
   }
 
   send(frame: string | Buffer): number {
-    for (const message of [JSON.parse(String(frame))].flat() as Message[]) {
+    for (const message of [JSON.parse(String(frame))].flat() as InnerMessage[]) {
       const answered = this.#waiting.get(message["id"]);
       this.#waiting.delete(message["id"]);
       if (answered === undefined) this.#tell(message);

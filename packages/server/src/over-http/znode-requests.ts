@@ -9,7 +9,7 @@ import type { ClientSockets } from "../clients/client-sockets.ts";
 import type { HttpAnswer } from "../http/http.ts";
 import type { HttpExchange } from "../http/http-exchange.ts";
 import { type HttpConnections, httpEndpoint } from "./http-connections.ts";
-import { InnerClient, type Message } from "./inner-client.ts";
+import { InnerClient, type InnerMessage } from "./inner-client.ts";
 import { ZnodeStream } from "./znode-stream.ts";
 
 export const znodesEndpoint = "/v1/znodes";
@@ -37,7 +37,7 @@ const statuses: Readonly<Record<string, number>> = {
   ...{ UNAVAILABLE: 503, OUTCOME_UNKNOWN: 503, SESSION_EXPIRED: 503, SESSION_MOVED: 503 },
 };
 
-interface Call {
+interface ZnodeCall {
   readonly exchange: HttpExchange;
   readonly client: InnerClient;
   readonly path: string;
@@ -93,7 +93,7 @@ export class ZnodeRequests {
     return refusalOf(upgrade, this.#options)?.status ?? null;
   }
 
-  async #read(call: Call): Promise<void> {
+  async #read(call: ZnodeCall): Promise<void> {
     const { exchange, client, path, query } = call;
     if (query.has("stream") && exchange.method === "GET")
       return new ZnodeStream(exchange, client).run(path, allowed(exchange));
@@ -119,17 +119,17 @@ export class ZnodeRequests {
     this.#reply(call, 200, { ...headers, "Content-Type": type }, body);
   }
 
-  async #put(call: Call, body: Buffer | "too long" | "broken off"): Promise<void> {
+  async #put(call: ZnodeCall, body: Buffer | "too long" | "broken off"): Promise<void> {
     const { exchange, client, path } = call;
     if (body === "broken off") return client.close();
     if (body === "too long") return this.#end(call, plain(exchange, 413));
     const write = { path, ...dataOf(body), ...whyOf(call) };
-    const create = (): Promise<Message> => client.ask({ op: "create", parents: true, ...write });
+    const create = (): Promise<InnerMessage> => client.ask({ op: "create", parents: true, ...write });
     if (tagOf(exchange, "if-none-match") === anyTag)
       return this.#written(call, await create(), 201);
     const condition = await this.#condition(call);
     if (condition === "differs") return this.#end(call, plain(exchange, 412));
-    const set = (): Promise<Message> => client.ask({ op: "set", ...write, ...condition });
+    const set = (): Promise<InnerMessage> => client.ask({ op: "set", ...write, ...condition });
     if (condition !== null) return this.#written(call, await set(), 200);
     // Another client may create or delete the znode between the two.
     for (let attempt = 0; attempt < attemptsMax; attempt++) {
@@ -141,7 +141,7 @@ export class ZnodeRequests {
     this.#end(call, plain(exchange, 503));
   }
 
-  async #delete(call: Call): Promise<void> {
+  async #delete(call: ZnodeCall): Promise<void> {
     const { exchange, client, path, query } = call;
     const condition = await this.#condition(call);
     if (condition === "differs") return this.#end(call, plain(exchange, 412));
@@ -150,7 +150,7 @@ export class ZnodeRequests {
     this.#written(call, await client.ask({ op: "delete", path, ...more }), 204);
   }
 
-  async #condition({ exchange, client, path }: Call): Promise<Message | "differs" | null> {
+  async #condition({ exchange, client, path }: ZnodeCall): Promise<InnerMessage | "differs" | null> {
     const wanted = tagOf(exchange, "if-match");
     if (wanted === null) return null;
     const { stat } = await client.ask({ op: "exists", path });
@@ -161,24 +161,24 @@ export class ZnodeRequests {
     };
   }
 
-  #written(call: Call, reply: Message, status: number): void {
+  #written(call: ZnodeCall, reply: InnerMessage, status: number): void {
     if (reply["error"] !== undefined) return this.#fail(call, reply);
     this.#reply(call, status, reply["stat"] === undefined ? {} : tagged(reply), "");
   }
 
-  #fail(call: Call, { error }: Message): void {
+  #fail(call: ZnodeCall, { error }: InnerMessage): void {
     const status = statuses[error.code] ?? 500;
     const asks = status === 401 ? { "WWW-Authenticate": 'Bearer, Basic realm="copse"' } : {};
     this.#reply(call, status, asks, JSON.stringify({ error }));
   }
 
-  #reply(call: Call, status: number, headers: HttpAnswer["headers"], body: string | Buffer): void {
+  #reply(call: ZnodeCall, status: number, headers: HttpAnswer["headers"], body: string | Buffer): void {
     const type = { "Content-Type": "application/json" };
     const common = { ...allowed(call.exchange), ...type, "Cache-Control": "private, no-cache" };
     this.#end(call, { status, headers: { ...common, ...headers }, body });
   }
 
-  #end({ exchange, client }: Call, answer: HttpAnswer): void {
+  #end({ exchange, client }: ZnodeCall, answer: HttpAnswer): void {
     const isRead = exchange.method === "GET" || exchange.method === "HEAD";
     // A reader has no session, and its connection counts what has not left.
     const left = (): void => (isRead ? client.close() : undefined);
@@ -198,7 +198,7 @@ function pathOf(url: string): string | null {
 }
 
 /** @returns null for a header that is neither a token nor a name and password */
-function credentialsOf(exchange: HttpExchange): readonly Message[] | null {
+function credentialsOf(exchange: HttpExchange): readonly InnerMessage[] | null {
   const header = exchange.header("authorization");
   if (header === undefined) return [];
   const [, kind = "", credential = ""] = /^(bearer|basic) +(\S+)$/i.exec(header) ?? [];
@@ -213,7 +213,7 @@ function tagOf(exchange: HttpExchange, name: "if-match" | "if-none-match"): stri
   return exchange.header(name)?.replace(/^W\/|"/g, "") ?? null;
 }
 
-function tagged({ stat }: Message): HttpAnswer["headers"] {
+function tagged({ stat }: InnerMessage): HttpAnswer["headers"] {
   return { ETag: `"${stat.mzxid}"`, "Last-Modified": new Date(stat.mtime).toUTCString() };
 }
 
@@ -236,17 +236,17 @@ function changed(client: InnerClient, waitMs: number): Promise<boolean> {
   });
 }
 
-function dataOf(body: Buffer): Message {
+function dataOf(body: Buffer): InnerMessage {
   const text = body.toString("utf8");
   return Buffer.from(text).equals(body) ? { data: text } : { data64: body.toString("base64") };
 }
 
-function whyOf({ query }: Call): Message {
+function whyOf({ query }: ZnodeCall): InnerMessage {
   const why = query.get("why");
   return why === null ? {} : { why };
 }
 
-function contentOf({ data, data64 }: Message): readonly [type: string, body: string | Buffer] {
+function contentOf({ data, data64 }: InnerMessage): readonly [type: string, body: string | Buffer] {
   if (data64 !== undefined) return ["application/octet-stream", Buffer.from(data64, "base64")];
   const text: string = data ?? "";
   try {

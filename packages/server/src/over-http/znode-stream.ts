@@ -3,7 +3,7 @@
  * again misses nothing.
  */
 import type { HttpExchange, HttpStream } from "../http/http-exchange.ts";
-import type { InnerClient, Message } from "./inner-client.ts";
+import type { InnerClient, InnerMessage } from "./inner-client.ts";
 
 /** Proxies close a connection on which nothing is sent. */
 const beatMs = 15_000;
@@ -46,7 +46,7 @@ export class ZnodeStream {
     });
   }
 
-  #show({ nodes, change, zxid, resumed, ...rest }: Message): void {
+  #show({ nodes, change, zxid, resumed, ...rest }: InnerMessage): void {
     if (change === "deleted" || (nodes?.length === 0 && resumed !== true))
       return this.#write(`id: ${zxid}\nevent: deleted\ndata:\n\n`);
     for (const { data, data64 } of nodes ?? (change === undefined ? [] : [rest])) {

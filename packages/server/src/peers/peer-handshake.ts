@@ -25,10 +25,10 @@ export const formats: {
   txn: txnFormats,
 };
 
-type Role = "dialer" | "acceptor";
+type HandshakeRole = "dialer" | "acceptor";
 
 export interface HandshakeOptions {
-  readonly role: Role;
+  readonly role: HandshakeRole;
   readonly member: string;
   /** Null for any member, which edges use. */
   readonly to: string | null;
@@ -45,7 +45,7 @@ export interface HandshakeOptions {
 
 const wrongSecret = "its secret does not match";
 
-export interface Met {
+export interface HandshakeResult {
   readonly facts: PeerFacts;
   /** False for a build of format 1 without a secret. */
   readonly isProved: boolean;
@@ -98,7 +98,7 @@ export class Handshake {
    * Returns null before the last frame.
    * @throws HandshakeError
    */
-  receive(text: string): Met | null {
+  receive(text: string): HandshakeResult | null {
     const said = parse(text);
     if (typeof said["refused"] === "string") {
       throw new HandshakeError(
@@ -110,7 +110,7 @@ export class Handshake {
     return this.#options.role === "acceptor" ? this.#accept(said) : this.#dial(said);
   }
 
-  #accept(said: Greeting): Met | null {
+  #accept(said: Greeting): HandshakeResult | null {
     const { member } = this.#options;
     if (this.#step++ === 0) {
       if (said["copse"] !== "peer")
@@ -140,7 +140,7 @@ export class Handshake {
     return null;
   }
 
-  #dial(said: Greeting): Met | null {
+  #dial(said: Greeting): HandshakeResult | null {
     if (this.#step++ === 0) {
       if (this.#options.to === null) this.#peer = this.#text(said, "member");
       this.#checkFormats(said);
@@ -165,7 +165,7 @@ export class Handshake {
     return isProved ? (version as number) : null;
   }
 
-  #met(facts: PeerFacts): Met {
+  #met(facts: PeerFacts): HandshakeResult {
     const { role } = this.#options;
     const reads = this.#reads;
     if (this.#secret === null)
@@ -207,14 +207,14 @@ export class Handshake {
     if (isImplicit === true) this.#secret = null;
   }
 
-  #checkProof(said: Greeting, role: Role): void {
+  #checkProof(said: Greeting, role: HandshakeRole): void {
     const { certified } = this.#options;
     if (certified !== null && certified !== this.#peer)
       this.#refuse(`its certificate is that of member ${certified}`);
     if (!this.#proves(said, role)) this.#refuse(wrongSecret);
   }
 
-  #proves(said: Greeting, role: Role): boolean {
+  #proves(said: Greeting, role: HandshakeRole): boolean {
     const { otherSecret } = this.#options;
     if (this.#secret === null) return true;
     const proof = Buffer.from(this.#text(said, "proof"), "base64");
@@ -281,7 +281,7 @@ export class Handshake {
     return this.#refuse(refusalText(refusal), removal);
   }
 
-  #proof(role: Role): string {
+  #proof(role: HandshakeRole): string {
     return this.#secret === null
       ? ""
       : this.#hmac(`proof ${role}`, this.#secret).toString("base64");

@@ -11,12 +11,12 @@ import {
 } from "@copse/protocol";
 import { isIdOf } from "./acl.ts";
 
-export type Segment =
+export type PatternSegment =
   | { readonly kind: "literal"; readonly name: string }
   | { readonly kind: "any"; readonly variable: string | null };
 
 /** A variable in an id is replaced by the matching segment of the path. */
-export interface Grant {
+export interface RuleGrant {
   readonly item: AclItem;
   /** Indexes of the segments for the variables of the identities. */
   readonly variables: readonly (number | null)[];
@@ -24,10 +24,10 @@ export interface Grant {
 
 export interface Rule {
   readonly index: number;
-  readonly segments: readonly Segment[];
+  readonly segments: readonly PatternSegment[];
   /** The pattern ends with `**`. */
   readonly isDeep: boolean;
-  readonly grants: readonly Grant[];
+  readonly grants: readonly RuleGrant[];
   readonly hasVariables: boolean;
   /** Grants the creation of ephemerals only. */
   readonly isEphemeral: boolean;
@@ -80,7 +80,7 @@ function ruleOf(said: unknown, index: number): Rule | string {
     return "dataBytes: must be an integer from 0 on";
   const items = decodeAcl(said["allow"], "allow");
   if (!Array.isArray(items)) return `allow: ${items.message.replace(/^allow:? ?/, "")}`;
-  const grants: Grant[] = [];
+  const grants: RuleGrant[] = [];
   for (const [at, item] of items.entries()) {
     const grant = grantOf(item, pattern.segments);
     if (typeof grant === "string") return `allow[${at}].${grant}`;
@@ -104,7 +104,7 @@ function patternOf(said: unknown): Pick<Rule, "segments" | "isDeep"> | string {
   const texts = said === "/" ? [] : said.slice(1).split("/");
   const isDeep = texts.at(-1) === "**";
   if (isDeep) texts.pop();
-  const segments: Segment[] = [];
+  const segments: PatternSegment[] = [];
   const names = new Set<string>();
   for (const text of texts) {
     if (text === "*") segments.push({ kind: "any", variable: null });
@@ -123,7 +123,7 @@ function patternOf(said: unknown): Pick<Rule, "segments" | "isDeep"> | string {
   return { segments, isDeep };
 }
 
-function grantOf(item: AclItem, segments: readonly Segment[]): Grant | string {
+function grantOf(item: AclItem, segments: readonly PatternSegment[]): RuleGrant | string {
   if (
     item.perms.length === 0 ||
     !item.perms.every((perm) => (permissions as readonly string[]).includes(perm))
@@ -143,7 +143,7 @@ function grantOf(item: AclItem, segments: readonly Segment[]): Grant | string {
 /** Returns the index of the segment, null without a variable, or the error. */
 function variableOf(
   { scheme, id }: Identity,
-  segments: readonly Segment[],
+  segments: readonly PatternSegment[],
 ): number | null | string {
   const names = [...id.matchAll(/\{([A-Za-z_][A-Za-z0-9_]{0,31})\}/g)].map(([, name]) => name!);
   if (names.length === 0 || (scheme !== "token" && scheme !== "claim")) return null;
@@ -160,7 +160,7 @@ function variableOf(
   return at < 0 ? `id: {${whole[1]}} is not in the path` : at;
 }
 
-export function grantedTo({ item, variables }: Grant, segments: readonly string[]): AclItem {
+export function grantedTo({ item, variables }: RuleGrant, segments: readonly string[]): AclItem {
   if (variables.every((variable) => variable === null)) return item;
   const identities = demanded(item).map(({ scheme, id }, at): Identity => {
     const segment = variables[at];

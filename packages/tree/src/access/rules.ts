@@ -6,7 +6,7 @@ import { isReserved, type Permission } from "@copse/protocol";
 import { governedBy, isQuotaPath } from "../operations/quota.ts";
 import { Acl, type Caller, mayDo, mayDoByName, passesAll } from "./acl.ts";
 import { ResultCache } from "./result-cache.ts";
-import { type Grant, grantedTo, type Rule, type RulesDocument } from "./rules-document.ts";
+import { type RuleGrant, grantedTo, type Rule, type RulesDocument } from "./rules-document.ts";
 
 interface RuleNode {
   readonly literal: Map<string, RuleNode>;
@@ -206,7 +206,7 @@ function judgedPath(path: string): string | null {
 
 function aclOf(rules: readonly Rule[], segments: readonly string[], isUnconditional: boolean): Acl {
   const items = rules.flatMap(({ grants, isEphemeral }) => {
-    const withoutCreate = ({ item, variables }: Grant): Grant => ({
+    const withoutCreate = ({ item, variables }: RuleGrant): RuleGrant => ({
       item: { ...item, perms: item.perms.filter((perm) => perm !== "create") },
       variables,
     });

@@ -32,7 +32,7 @@ export interface ZnodeTransition {
 }
 
 /** `since` < zxid ≤ `until`. */
-export interface Selection {
+export interface HistorySelection {
   readonly path: string;
   readonly isTree: boolean;
   readonly since: number;
@@ -308,7 +308,7 @@ export class HistoryStore {
    * kept one.
    */
   visit(
-    { path, isTree, since, until }: Selection,
+    { path, isTree, since, until }: HistorySelection,
     look: (change: ZnodeChange, txn: HistoryTxn) => boolean,
   ): void {
     if (!isTree) {

@@ -21,7 +21,7 @@ import {
   type ZnodeHistory,
   type ZnodeState,
 } from "../history/change.ts";
-import type { Selection } from "../history/history-store.ts";
+import type { HistorySelection } from "../history/history-store.ts";
 import { couldRead, mayFollow } from "../history/sight.ts";
 import type { Tree } from "../tree.ts";
 import { operate } from "./operation.ts";
@@ -78,7 +78,7 @@ export function undoneData(
 
 function select(
   tree: Tree,
-  selection: Selection,
+  selection: HistorySelection,
   caller: Caller,
 ): ReadonlyMap<ZnodeHistory, ZnodeRevert> | Refusal {
   const { path, isTree, since, until } = selection;

@@ -11,7 +11,7 @@ import { type Kind, persistent, statOf, Znode } from "../znode.ts";
 import type { Change } from "./change.ts";
 
 /** `state` is null if there was no persistent znode. */
-interface Before {
+interface FormerZnode {
   readonly path: string;
   readonly state: ZnodeState | null;
   readonly czxid: number;
@@ -35,8 +35,8 @@ export class Work {
   readonly isWorldAdmin: boolean;
   readonly #hasHistory: boolean;
   /** The first changed znode, and the others by path, for the history. */
-  #first: Before | null = null;
-  #others: Map<string, Before> | null = null;
+  #first: FormerZnode | null = null;
+  #others: Map<string, FormerZnode> | null = null;
   schemas: CheckedSchemas | null = null;
   /** The index of the current op in a multi. */
   op = 0;
@@ -135,7 +135,7 @@ export class Work {
     return found.sort((a, b) => (a.path < b.path ? -1 : 1));
   }
 
-  #touchedAt({ path, state: was, czxid }: Before): ZnodeTransition | null {
+  #touchedAt({ path, state: was, czxid }: FormerZnode): ZnodeTransition | null {
     const znode = this.tree.find(path);
     const is = znode !== undefined && znode.kind === persistent ? stateOf(znode) : null;
     const isSame = isSameState(was, is) && (was === null || czxid === znode?.czxid);

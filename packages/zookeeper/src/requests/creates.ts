@@ -2,7 +2,7 @@
 import { readAcl } from "../acl.ts";
 import { errorNumber } from "../codes.ts";
 import type { JuteReader } from "../jute.ts";
-import type { Message } from "../messages.ts";
+import type { HubRequest } from "../messages.ts";
 import { RefusedError, readData, readPath } from "../records.ts";
 
 /** In the order of ZooKeeper's flags. */
@@ -17,7 +17,7 @@ const kinds: readonly object[] = [
 ];
 const ttlKinds: ReadonlySet<number> = new Set([5, 6]);
 
-export function readCreate(input: JuteReader, hasTtl: boolean): Message {
+export function readCreate(input: JuteReader, hasTtl: boolean): HubRequest {
   const [to, data, acl, flags] = [readPath(input), readData(input), readAcl(input), input.int()];
   const ttl = hasTtl ? Number(input.long()) : null;
   const kind = kinds[flags];

@@ -1,7 +1,7 @@
 /** `/zookeeper/config`, and its changes. */
 import { errorNumber } from "../codes.ts";
 import type { JuteReader } from "../jute.ts";
-import type { Message, TranslatedMessage } from "../messages.ts";
+import type { HubRequest, TranslatedMessage } from "../messages.ts";
 import { fixedStat, RefusedError, writeData, writeStat } from "../records.ts";
 
 /** Addresses are HOST:PORT, or "" if unknown. */
@@ -37,7 +37,7 @@ function partsOf(address: string): readonly [host: string, port: string] {
 const server =
   /^server\.(\d{1,9})=(\[[\da-fA-F:.]+\]|[^:;[\]]+):(\d+):\d+(?::(participant|observer))?(?:;.*)?$/;
 
-function readServer(text: string): Message & { readonly id: string } {
+function readServer(text: string): HubRequest & { readonly id: string } {
   const [, id, host, port, role] = server.exec(text.trim()) ?? [];
   if (id === undefined) throw new RefusedError(errorNumber.badArguments);
   return { op: "", id, peer: `${host}:${port}`, role: role === "observer" ? role : "voter" };

@@ -1,20 +1,20 @@
 /** Heads have a type, the end of the list, and an error. */
 import { errorNumber, errorOf, opcode, type ReplyError } from "../codes.ts";
 import type { JuteReader, JuteWriter } from "../jute.ts";
-import type { Message, Result, TranslatedMessage } from "../messages.ts";
+import type { HubRequest, Result, TranslatedMessage } from "../messages.ts";
 import { RefusedError, readData, readPath, writeData, writeNames, writeStat } from "../records.ts";
 import { readCreate } from "./creates.ts";
 import { isOwn } from "./own-znodes.ts";
 
 const none = -1;
 
-interface Part {
+interface MultiPart {
   readonly type: number;
-  readonly message: Message;
+  readonly message: HubRequest;
 }
 
-function readParts(input: JuteReader, read: (type: number) => Message): readonly Part[] {
-  const parts: Part[] = [];
+function readParts(input: JuteReader, read: (type: number) => HubRequest): readonly MultiPart[] {
+  const parts: MultiPart[] = [];
   for (;;) {
     const [type, isEnd] = [input.int(), input.boolean()];
     input.int();

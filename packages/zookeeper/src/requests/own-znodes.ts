@@ -1,6 +1,6 @@
 /** These znodes exist on this wire only: clients read them at start. */
 import { errorNumber } from "../codes.ts";
-import type { Message, Result, TranslatedMessage } from "../messages.ts";
+import type { HubRequest, Result, TranslatedMessage } from "../messages.ts";
 import { fixedStat } from "../records.ts";
 import { configText, type ListedEnsemble } from "./ensemble.ts";
 import { isQuotaPath, withQuotas } from "./quota-znodes.ts";
@@ -61,7 +61,7 @@ function withTop(result: Result): Result {
   };
 }
 
-function knownOf({ op }: Message, path: string): Result | number {
+function knownOf({ op }: HubRequest, path: string): Result | number {
   if (!reads.has(op)) return errorNumber.badArguments;
   const names = children[path];
   if (names === undefined) return op === "exists" ? { stat: null } : errorNumber.noNode;

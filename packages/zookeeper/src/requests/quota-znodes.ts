@@ -5,7 +5,7 @@
  */
 import { type ShownQuota, type Stat, textOf } from "@copse/protocol";
 import { errorNumber, errorOf, type ReplyError } from "../codes.ts";
-import type { Message, Result, TranslatedMessage } from "../messages.ts";
+import type { HubRequest, Result, TranslatedMessage } from "../messages.ts";
 import { fixedStat } from "../records.ts";
 
 const root = "/zookeeper/quota";
@@ -13,8 +13,8 @@ const ownRoot = "/copse/quota";
 const [limitsName, usageName] = ["zookeeper_limits", "zookeeper_stats"];
 
 interface Detour {
-  readonly before?: readonly Message[];
-  readonly message: Message;
+  readonly before?: readonly HubRequest[];
+  readonly message: HubRequest;
   readonly read: (result: Result) => Result | number;
   /** Null if this wire reports the failure. */
   readonly forgive?: (error: ReplyError) => Result | null;
@@ -50,7 +50,7 @@ export function withQuotas(translated: TranslatedMessage, path: string): Transla
   };
 }
 
-function limits(message: Message, path: string, own: string): Detour | number {
+function limits(message: HubRequest, path: string, own: string): Detour | number {
   const { op, version } = message;
   const get = { op: "get", path: own };
   switch (op) {
@@ -88,7 +88,7 @@ function limits(message: Message, path: string, own: string): Detour | number {
 }
 
 /** Writes change nothing. */
-function usage({ op }: Message, path: string, limited: string): Detour | Result {
+function usage({ op }: HubRequest, path: string, limited: string): Detour | Result {
   if (op === "create" || op === "set" || op === "delete") return { path, stat: fixedStat };
   return {
     message: { op: "quotas", after: justBefore(limited), limit: 1 },
@@ -102,7 +102,7 @@ function usage({ op }: Message, path: string, limited: string): Detour | Result 
 }
 
 /** Tools create and delete znodes above quotas, which changes nothing. */
-function folder({ op }: Message, path: string): Detour | Result | number {
+function folder({ op }: HubRequest, path: string): Detour | Result | number {
   const own = ownRoot + path.slice(root.length);
   const none = { data: "", stat: fixedStat, children: [], count: 0 };
   const forgive = ({ code }: ReplyError): Result | null =>
@@ -140,14 +140,14 @@ function sized(stat: Stat, text: string): Stat {
   return { ...stat, dataLength: text.length, numChildren: 0 };
 }
 
-type Quota = Pick<ShownQuota, "count" | "bytes" | "softCount" | "softBytes">;
+type QuotaLimits = Pick<ShownQuota, "count" | "bytes" | "softCount" | "softBytes">;
 
 function limitsText(data: string): string {
-  const { count = -1, bytes = -1, softCount = -1, softBytes = -1 } = JSON.parse(data) as Quota;
+  const { count = -1, bytes = -1, softCount = -1, softBytes = -1 } = JSON.parse(data) as QuotaLimits;
   return `count=${softCount},bytes=${softBytes}=;byteHardLimit=${bytes};countHardLimit=${count}`;
 }
 
-const names: ReadonlyMap<string, keyof Quota> = new Map([
+const names: ReadonlyMap<string, keyof QuotaLimits> = new Map([
   ["count", "softCount"],
   ["bytes", "softBytes"],
   ["countHardLimit", "count"],
@@ -155,7 +155,7 @@ const names: ReadonlyMap<string, keyof Quota> = new Map([
 ]);
 
 function quotaIn(text: string): string | null {
-  const quota: Partial<Record<keyof Quota, number>> = {};
+  const quota: Partial<Record<keyof QuotaLimits, number>> = {};
   for (const part of text.split(/[,;]/)) {
     const [name = "", value = ""] = part.split("=");
     const own = names.get(name);

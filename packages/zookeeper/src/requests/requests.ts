@@ -5,7 +5,7 @@
 import { readAcl, writeAcl } from "../acl.ts";
 import { errorNumber, opcode } from "../codes.ts";
 import type { JuteReader, JuteWriter } from "../jute.ts";
-import type { Message, Result, TranslatedMessage } from "../messages.ts";
+import type { HubRequest, Result, TranslatedMessage } from "../messages.ts";
 import { RefusedError, readData, readPath, writeData, writeNames, writeStat } from "../records.ts";
 import { readCreate } from "./creates.ts";
 import { type ListedEnsemble, readReconfig } from "./ensemble.ts";
@@ -34,7 +34,7 @@ const watchTypes: Readonly<Record<number, string | null>> = {
   5: "recursive",
 };
 
-function readWatch(input: JuteReader, isCheck: boolean): Message {
+function readWatch(input: JuteReader, isCheck: boolean): HubRequest {
   const [at, type] = [readPath(input), input.int()];
   const mode = watchTypes[type];
   if (mode === undefined) throw new RefusedError(errorNumber.badArguments);
@@ -48,7 +48,7 @@ const pathsMax = 5_000;
 function restoring(input: JuteReader, kinds: readonly string[]): TranslatedMessage {
   // Zero and less are older than everything.
   const since = Math.max(0, Number(input.long()));
-  const messages: Message[] = [{ op: "restoreWatches", since }];
+  const messages: HubRequest[] = [{ op: "restoreWatches", since }];
   let seesConfig = false;
   for (const kind of kinds) {
     const missed = oneShot.includes(kind) ? { since } : {};

@@ -15,7 +15,7 @@ const atOnce = 200;
 const recursive = 1;
 const packetBytesMax = 67_108_864;
 
-interface Answer {
+interface SourceReply {
   readonly error: number;
   readonly body: JuteReader;
 }
@@ -23,7 +23,7 @@ interface Answer {
 export class ZookeeperSource {
   readonly #socket: Socket;
   readonly #packets: Packets = new Packets(packetBytesMax);
-  readonly #waiting: ((answer: Answer | Error) => void)[] = [];
+  readonly #waiting: ((answer: SourceReply | Error) => void)[] = [];
   #isConnected = false;
   #changed: (path: string) => void = () => {};
   #pinging: NodeJS.Timeout | undefined;
@@ -165,7 +165,7 @@ export class ZookeeperSource {
     return body;
   }
 
-  #send(request: JuteWriter): Promise<Answer> {
+  #send(request: JuteWriter): Promise<SourceReply> {
     return new Promise((resolve, reject) => {
       if (this.#failure !== null) return reject(this.#failure);
       if (this.#waiting.length === 0) this.#silence.refresh();
