@@ -20,7 +20,10 @@ const escaped = /[%\\:*?"<>|]|^\./g;
 const codes = /%(25|5C|3A|2A|3F|22|3C|3E|7C|2E)/g;
 
 /** Undefined data is not specified. */
-export type FolderZnodes = Map<string, { readonly file: string; readonly data: FileData | undefined }>;
+export type FolderZnodes = Map<
+  string,
+  { readonly file: string; readonly data: FileData | undefined }
+>;
 
 /** @throws UsageError with the file and place */
 export async function readFolder(folder: string): Promise<FolderZnodes> {

@@ -18,7 +18,7 @@ const { values } = parseArgs({
     url: { type: "string", default: "ws://127.0.0.1:7181" },
     turns: { type: "string", default: "50" },
     "pause-ms": { type: "string", default: "0" },
-    /** The worker keeps the lock at this turn until it is killed. */
+    /** The turn at which it hangs. */
     "hold-at": { type: "string" },
   },
 });

@@ -257,7 +257,7 @@ export class InspectorView extends LitElement {
           <span class="zxid" title="The newest change this page has seen">zxid ${model.copse.zxid}</span>
         </div>
       </header>
-      <copse-alerts .model=${model} .members=${this.#judged}></copse-alerts>
+      <copse-alerts .model=${model} .members=${this.#membersForAlerts}></copse-alerts>
       <main
         class=${[this.isAsking || connection === "connected" || connection === "connecting" ? "" : "stale", this.#isWhole ? "whole" : ""].join(" ")}
         @choose=${(event: CustomEvent<string>) => this.#choose(event.detail)}
@@ -276,8 +276,8 @@ export class InspectorView extends LitElement {
     return this.route.view !== "tree" || this.isAsking;
   }
 
-  /** Two views have the same sentence already. */
-  get #judged(): readonly ShownMember[] {
+  /** Overview and Ensemble show the health themselves. */
+  get #membersForAlerts(): readonly ShownMember[] {
     const { view } = this.route;
     return view === "overview" || view === "ensemble" ? [] : (this.#members.value ?? []);
   }

@@ -13,8 +13,8 @@ import { Stream, Streams } from "./following/stream.ts";
 import {
   type CachedValue,
   type ChangeItem,
-  type Observer,
   ClientSubscriptions,
+  type Observer,
 } from "./following/subscriptions.ts";
 import { Watches, type WatchMode } from "./following/watches.ts";
 import { type ConnectOptions, sessionOptions } from "./session/connect-options.ts";

@@ -1,6 +1,6 @@
 /**
- * The keys of the shared log's entries, read page by page: etcd reads a whole range for each
- * request that sorts or filters by revision. An author's keys sort like their revisions.
+ * Reads the log's keys in pages, because etcd scans a whole range to sort or filter by revision. An
+ * author's keys sort like their revisions.
  */
 import { type Etcd, endOf } from "./etcd.ts";
 import type { Keys } from "./keys.ts";

@@ -3,7 +3,9 @@
  * (https://etcd.io/docs/v3.4/dev-guide/api_reference_v3/).
  */
 
-type ProtobufFields = Readonly<Record<string, readonly [id: number, type: string, rule?: "repeated"]>>;
+type ProtobufFields = Readonly<
+  Record<string, readonly [id: number, type: string, rule?: "repeated"]>
+>;
 
 function message(
   fields: ProtobufFields,

@@ -22,7 +22,7 @@ import type { LogPosition } from "./entry.ts";
 import { Etcd, type EtcdAccess } from "./etcd.ts";
 import { Keys } from "./keys.ts";
 import { Lease } from "./lease.ts";
-import { type RunningMembers, LogReader } from "./log-reader.ts";
+import { LogReader, type RunningMembers } from "./log-reader.ts";
 import { type SharedSnapshot, SharedSnapshots } from "./shared-snapshots.ts";
 
 export interface EtcdOrderOptions {

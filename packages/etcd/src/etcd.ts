@@ -35,10 +35,7 @@ const callMsMax = 2_000;
 const answerBytesMax = 33_554_432;
 const warnEveryMs = 60_000;
 const ordinary: ReadonlySet<status> = new Set([status.OUT_OF_RANGE, status.NOT_FOUND]);
-/**
- * Errors that a new token may solve. Their codes differ between etcd's releases, so their texts are
- * compared.
- */
+/** Errors that a new token may solve. Codes differ between releases, so texts are compared. */
 const staleToken = /revision of auth store is old|invalid auth token|user name is empty/;
 const authDisabled = /authentication is not enabled/;
 

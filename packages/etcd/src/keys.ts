@@ -1,7 +1,4 @@
-/**
- * The keys of one cluster, below `/copse/NAME/`. One range has all that members follow, so one
- * watch delivers it.
- */
+/** The keys of one cluster, below `/copse/NAME/`. One watch covers all that members follow. */
 export class Keys {
   readonly all: string;
   /** Exists once the log is closed for good. */

@@ -123,11 +123,11 @@ export function isMasked({ scheme, id }: Identity): boolean {
  */
 export function uniqueItems(items: readonly AclItem[]): readonly AclItem[] {
   if (new Set(items.map(whomOf)).size === items.length) return items;
-  const said = new Set<string>();
+  const seen = new Set<string>();
   const unique = items.filter((item) => {
     const whose = demanded(item).flatMap(({ scheme, id }) => [scheme, scheme === "auth" ? "" : id]);
     const text = JSON.stringify([[...new Set(item.perms)].sort(), ...whose]);
-    return !said.has(text) && said.add(text);
+    return !seen.has(text) && seen.add(text);
   });
   return unique.length === items.length ? items : unique;
 }

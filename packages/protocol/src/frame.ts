@@ -1,7 +1,4 @@
-/**
- * Frames: one message or an array of them, as JSON. Faults found here close the connection;
- * request.ts finds those that get an error reply.
- */
+/** Frames: one JSON message or an array of them. Faults found here close the connection. */
 import { commasMax, containersMax, namesMax, nestingMax } from "./limits.ts";
 import { isWireInteger } from "./requests/field-reader.ts";
 import { isMessage } from "./requests/write.ts";

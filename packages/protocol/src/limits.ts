@@ -9,6 +9,7 @@ export interface Limits {
   readonly receivedBytes: number;
   readonly unsentBytes: number;
   readonly multiOps: number;
+  /** Znodes that one may remove. */
   readonly recursiveDeletes: number;
   readonly ephemerals: number;
   readonly identities: number;
@@ -45,10 +46,7 @@ export const serverFrameBytesMax = 16_777_216;
 /** For one zxid's changes of a subscription in one frame. */
 export const changeFrameBytesMax = 1_048_576;
 export const nestingMax = 64;
-/**
- * Arrays, objects, commas and distinct names in a frame, above those of any valid message. A frame
- * full of them would take a tenth of a second to parse.
- */
+/** Limits of a frame, above those of any valid message. They keep parsing quick. */
 export const containersMax = 131_072;
 export const commasMax = 196_608;
 export const namesMax = 1_024;
@@ -60,5 +58,5 @@ export const versionMax = 2_147_483_647;
 export const sequenceDigits = 10;
 export const subprotocol = "copse.v1";
 
-/** Many numbers are left after it. */
+/** The largest counter that a create may set. */
 export const counterMax: number = 2 ** 48;

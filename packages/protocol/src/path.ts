@@ -96,7 +96,6 @@ export function isReserved(path: string): boolean {
   return isWithin(path, reservedRoot);
 }
 
-/** Returns a negative number if `a` is first. */
 export function comparePaths(a: string, b: string): number {
   const length = Math.min(a.length, b.length);
   for (let at = 0; at < length; at++) {

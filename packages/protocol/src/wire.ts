@@ -1,7 +1,4 @@
-/**
- * A protocol for clients. Each connection has one, and the code above it does not know which.
- * Subscriptions exist in the JSON protocol only.
- */
+/** The protocol of a connection. Only JSON has subscriptions. */
 import { type Chunk, chunk, type DecodedFrame } from "./frame.ts";
 import {
   encodeAuthEvent,
@@ -14,10 +11,7 @@ import {
 import { jsonReplies, type ReplyWriter } from "./replies/reply-writer.ts";
 import type { CutFrame } from "./text/cut-frame.ts";
 
-/**
- * JSON, without its large values if the host has read them as bytes, or a frame that its listener
- * has already read.
- */
+/** JSON, JSON without its large values, or decoded messages. */
 export type Frame = string | CutFrame | ReadFrame;
 
 export interface ReadFrame extends DecodedFrame {

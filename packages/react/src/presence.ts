@@ -19,7 +19,7 @@ export function usePresence<User>(
   options: PresenceOptions<User>,
 ): StoreState<readonly Participant<User>[]> {
   const copse = useCopse();
-  // In strict mode a component is mounted twice.
+  // Strict mode mounts components twice.
   const [ownId] = useState(() => nanoid(12));
   const id = options.id ?? ownId;
   const [room, setRoom] = useState<Room<User> | null>(null);

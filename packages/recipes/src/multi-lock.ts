@@ -19,7 +19,7 @@ export interface MultiLock extends Handle {
   tokenOf(path: string): number;
 }
 
-/** As many as guards in a write. */
+/** Equals `guardsMax`: each lock adds a guard. */
 const pathsMax = 16;
 
 /**

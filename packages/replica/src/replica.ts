@@ -19,7 +19,7 @@ export class Replica implements OrderHost {
   readonly #state: ReplicaState;
   readonly #host: ReplicaHost;
   readonly #parts: ReplicaParts;
-  readonly #told: TxnReceivers;
+  readonly #receivers: TxnReceivers;
 
   constructor(options: ReplicaOptions, state: ReplicaState, host: ReplicaHost) {
     this.#options = options;
@@ -32,7 +32,7 @@ export class Replica implements OrderHost {
       parts.sessions.applied(txn, applied);
       parts.ensemble.applied(txn);
     };
-    this.#told = { ...parts, onApplied };
+    this.#receivers = { ...parts, onApplied };
   }
 
   get peers(): Peers {
@@ -222,7 +222,7 @@ export class Replica implements OrderHost {
       case "entries":
         for (const entry of event.entries) {
           const from = this.#options.clock.now();
-          applier.apply(entry, this.#parts.proposals, this.#told);
+          applier.apply(entry, this.#parts.proposals, this.#receivers);
           this.#host.tally.applies.note(this.#options.clock.now() - from);
           snapshots.note(entry);
           this.#parts.migration.look();

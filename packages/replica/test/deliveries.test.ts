@@ -26,7 +26,8 @@ function opened(deliveriesMax: number): {
   const boxes = new Map<number, SendQueue>();
   const perform = (effects: readonly Effect[]): void => {
     for (const { connection, chunk } of effects) {
-      const box = boxes.get(connection) ?? new SendQueue(connection, (bytes) => backlogs.push(bytes));
+      const box =
+        boxes.get(connection) ?? new SendQueue(connection, (bytes) => backlogs.push(bytes));
       boxes.set(connection, box);
       if (chunk === undefined) {
         deliveries.close(box, closeCode.sessionMoved, "");

@@ -1,7 +1,4 @@
-/**
- * Long texts outside of the JavaScript heap, because the garbage collector would copy them. They
- * are ASCII, so bytes and UTF-16 units are equally many.
- */
+/** Long ASCII texts outside of the heap, so that the garbage collector does not copy them. */
 import { Buffer, isAscii } from "node:buffer";
 import { crc32 } from "node:zlib";
 import { ByteWriter, type KeptText, keepLongTexts, type Piece } from "@copse/protocol";

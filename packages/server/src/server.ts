@@ -158,10 +158,10 @@ async function serve(
   });
   begun.push(identity);
   const heap = new HeapWatch((isPressed, { used, limit }) => {
-    const said = { usedBytes: used, limitBytes: limit };
+    const fields = { usedBytes: used, limitBytes: limit };
     if (isPressed)
-      logger.error(said, "the heap is nearly full: requests that need more are refused");
-    else logger.info(said, "the heap has room again");
+      logger.error(fields, "the heap is nearly full: requests that need more are refused");
+    else logger.info(fields, "the heap has room again");
     submit({ kind: "pressure", of: "heap", isPressed });
   });
   begun.push(heap);

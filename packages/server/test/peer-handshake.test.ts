@@ -66,7 +66,10 @@ function meet(
     send: send("acceptor"),
     ...options.dialer,
   });
-  const met: { dialer: HandshakeResult | null; acceptor: HandshakeResult | null } = { dialer: null, acceptor: null };
+  const met: { dialer: HandshakeResult | null; acceptor: HandshakeResult | null } = {
+    dialer: null,
+    acceptor: null,
+  };
   const told = (): Error | null => {
     const last = waiting.shift();
     try {

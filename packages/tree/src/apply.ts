@@ -68,7 +68,7 @@ export interface TxnResult {
 /** @param time ms since the epoch */
 export function apply(tree: Tree, txn: Txn, time: number, term: number): TxnResult {
   tree.time = Math.max(tree.time, time);
-  if (tree.ensemble.migration !== undefined && !isStep(tree.ensemble, txn)) return held(tree);
+  if (tree.ensemble.migration !== undefined && !isStep(tree.ensemble, txn)) return overtaken(tree);
   const session = "session" in txn ? tree.sessions.get(txn.session) : undefined;
   const applied = applyTo(tree, session, txn, time, term);
   applied.author = session ?? null;
@@ -135,7 +135,7 @@ function refused(tree: Tree, refusal: Refusal): TxnResult {
   };
 }
 
-function held({ zxid }: Tree): TxnResult {
+function overtaken({ zxid }: Tree): TxnResult {
   return { outcome: "overtaken", code: null, zxid, reply: null, changes: none, author: null };
 }
 
@@ -187,7 +187,7 @@ function applyWrite(
       ),
     );
   }
-  if (txn.after !== session.lastId) return held(tree);
+  if (txn.after !== session.lastId) return overtaken(tree);
   tree.keepSession(session);
   session.acknowledge(txn.ack);
   const applied = execute(tree, txn, session, judgedAt(txn, time));
@@ -214,7 +214,7 @@ function execute(tree: Tree, txn: WriteTxn, session: Session, at: number): TxnRe
     write.op === "auth"
       ? authenticate(work, write, session, at)
       : change(work, txn, write, caller, session, at);
-  if (isRefusal(result)) return work.isUnchecked ? held(tree) : refused(tree, result);
+  if (isRefusal(result)) return work.isUnchecked ? overtaken(tree) : refused(tree, result);
   const applied = done(work, result);
   recordHistory(work, txn, caller);
   return applied;
@@ -262,7 +262,7 @@ function change(
   }
 }
 
-/** The first copy of the txn seemed lost. */
+/** Success without a new zxid. */
 function repeated(tree: Tree): TxnResult {
   return {
     outcome: "repeated",

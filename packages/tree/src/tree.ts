@@ -13,7 +13,7 @@ import { Creators } from "./creators.ts";
 import { type EnsembleTable, noEnsemble } from "./ensemble.ts";
 import { HistoryStore } from "./history/history-store.ts";
 import { QuotaTable } from "./operations/quota.ts";
-import { AsideBudget, copier, TreeReader, MomentView } from "./reader.ts";
+import { AsideBudget, copier, MomentView, TreeReader } from "./reader.ts";
 import { type Session, type SessionTable, sessionTable } from "./session-table.ts";
 import {
   addBytes,

@@ -16,10 +16,10 @@ import { isQuotaPath } from "./operations/quota.ts";
 import type { Authenticate, Txn } from "./txn.ts";
 
 export function formatOf(txn: Txn): number {
-  const said = "format" in txn ? (txn.format ?? 1) : 1;
-  if (txn.kind === "write" && txn.print < 0) return Math.max(8, said);
-  if (txn.kind === "write" && txn.write.op === "stepTime") return Math.max(4, said);
-  if (said > 1) return said;
+  const declared = "format" in txn ? (txn.format ?? 1) : 1;
+  if (txn.kind === "write" && txn.print < 0) return Math.max(8, declared);
+  if (txn.kind === "write" && txn.write.op === "stepTime") return Math.max(4, declared);
+  if (declared > 1) return declared;
   return txn.kind === "write" && touchesQuota(txn.write) ? 2 : 1;
 }
 
@@ -49,7 +49,7 @@ export function isJudgedAnew(write: Write | Authenticate | SingleWrite): boolean
   }
 }
 
-/** The format of a txn whose write needs one. */
+/** The format that a txn declares, by the one that its write needs. */
 export const writtenFormats = { 1: 5, 3: 5, 4: 5, 5: 5, 6: 6, 7: 7, 9: 5, 10: 10, 11: 11 } as const;
 
 type NeededFormat = keyof typeof writtenFormats;

@@ -1,6 +1,6 @@
 /**
- * Items that only copse can express get the scheme `copse`, with their JSON as id, so that setACL
- * accepts what getACL returned.
+ * Translates ACLs. Items that ZooKeeper can't express get the scheme `copse`, with their JSON as
+ * id.
  */
 import type { AclItem } from "@copse/protocol";
 import type { JuteReader, JuteWriter } from "./jute.ts";

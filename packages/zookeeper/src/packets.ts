@@ -51,7 +51,7 @@ export class Packets {
     return first.subarray(from, from + length);
   }
 
-  /** Joins chunks until the first one has so many more bytes. */
+  /** Joins chunks until the first is long enough. */
   #first(length: number): Buffer {
     const first = this.#chunks[0]!;
     if (first.length - this.#from >= length) return first;

@@ -1,7 +1,4 @@
-/**
- * Java clients stop working when they receive such characters, so these znodes are hidden on this
- * wire.
- */
+/** Hides paths with characters that break Java clients. */
 
 const forbidden = /[\p{Cc}\u{d800}-\u{f8ff}\u{fff0}-\u{10ffff}]/u;
 

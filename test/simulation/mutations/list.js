@@ -289,8 +289,8 @@ export const mutations = [
       },
       {
         file: `${replica}/order/applier.ts`,
-        from: "told.onApplied(txn, applied);\n      }\n      settle?.(at, applied);",
-        to: "told.onApplied(txn, applied);\n      }",
+        from: "receivers.onApplied(txn, applied);\n      }\n      settle?.(at, applied);",
+        to: "receivers.onApplied(txn, applied);\n      }",
       },
     ],
   },

@@ -4,7 +4,7 @@ import { isCopseError } from "@copse/client";
 import { relativePath } from "@copse/client/path";
 import { type CarriedZnode, carrySubtree } from "@copse/client/subtree";
 import { planRestore, type RestorePlan, restoreSubtree } from "@copse/client/subtree-restore";
-import { linesOfValue, printDifference, type DiffSide } from "../differences.ts";
+import { type DiffSide, linesOfValue, printDifference } from "../differences.ts";
 import { isSameText, readFolder, writeFolder } from "../folder-files.ts";
 import { note, print, type SharedFlags, withClient } from "../terminal.ts";
 

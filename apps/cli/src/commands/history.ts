@@ -5,8 +5,8 @@ import {
   type HistoryChange,
   history,
   type PastZnode,
-  type UndoResult,
   restore,
+  type UndoResult,
   undo,
 } from "@copse/client/history";
 import { linesOfValue, printDifference } from "../differences.ts";

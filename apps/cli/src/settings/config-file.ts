@@ -12,7 +12,7 @@ import {
 import { UsageError } from "../exit-code.ts";
 import { note } from "../terminal.ts";
 import { millisecondsOf } from "./flags.ts";
-import type { SettingKind, Setting } from "./setting.ts";
+import type { Setting, SettingKind } from "./setting.ts";
 import { settingOf, settings } from "./settings.ts";
 
 const said: Readonly<Record<SettingKind, string>> = {

@@ -36,10 +36,10 @@ export class Poll<T> implements ReactiveController {
     clearTimeout(this.#timer);
   }
 
-  /** @param needed the text without an answer */
-  frame(title: string, needed: string, show: (value: T) => TemplateResult): TemplateResult {
+  /** @param failureText the text without an answer */
+  frame(title: string, failureText: string, show: (value: T) => TemplateResult): TemplateResult {
     const { value, problem } = this;
-    const empty = problem === null ? "Waiting for the server …" : needed;
+    const empty = problem === null ? "Waiting for the server …" : failureText;
     return html`<div class="view">
       <h2>${title}</h2>
       ${problem === null ? nothing : html`<p class="notice bad" role="alert">${problem}</p>`}

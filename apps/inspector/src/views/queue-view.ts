@@ -2,7 +2,7 @@
 import { joinPath, standingOf } from "@copse/client/path";
 import { css, html, LitElement, nothing, type TemplateResult } from "lit";
 import type { Model } from "../model/model.ts";
-import { clientOf, type QueueRow, type QueuePlace } from "../model/queues.ts";
+import { clientOf, type QueuePlace, type QueueRow } from "../model/queues.ts";
 import { znodeHash } from "../model/route.ts";
 import { sentence } from "../parts/sentence.ts";
 import { controls } from "../parts/shared-styles.ts";

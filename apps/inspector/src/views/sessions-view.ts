@@ -113,7 +113,11 @@ export class SessionsView extends LitElement {
     });
   }
 
-  #group(title: string, sessions: readonly SessionRow[], note = ""): TemplateResult | typeof nothing {
+  #group(
+    title: string,
+    sessions: readonly SessionRow[],
+    note = "",
+  ): TemplateResult | typeof nothing {
     if (sessions.length === 0) return nothing;
     const isHolding = sessions.some(({ holds }) => holds.length > 0);
     return html`<h3>${title}${note}</h3>

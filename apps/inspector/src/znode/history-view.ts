@@ -104,7 +104,11 @@ export class HistoryView extends LitElement {
       const options = { data: false, limit: listedMax };
       const { changes, policy, time } = await history(this.model.copse, this.path, options);
       if (policy === null && changes.length === 0) return { kind: "off" };
-      const states: PastState[] = changes.map((change) => ({ zxid: change.zxid, change, side: "is" }));
+      const states: PastState[] = changes.map((change) => ({
+        zxid: change.zxid,
+        change,
+        side: "is",
+      }));
       const oldest = changes.at(-1);
       if (oldest !== undefined) states.push({ zxid: oldest.zxid - 1, change: oldest, side: "was" });
       return { kind: "on", states, now: time };

@@ -1,6 +1,6 @@
 /**
- * Live values for rendering. `get` returns the same frozen value until it changes. A store is
- * subscribed only while it has a listener or a pending `ready`.
+ * Live values for rendering, frozen and identical until they change. A store subscribes only for a
+ * listener or a pending `ready`.
  */
 import type { Stat } from "@copse/protocol";
 import { CopseError } from "../errors.ts";

@@ -65,7 +65,10 @@ export interface CachedValue {
   readonly stat: Stat;
 }
 
-type SubscriptionSender = (message: Record<string, unknown>, onReply: (reply: Reply) => void) => void;
+type SubscriptionSender = (
+  message: Record<string, unknown>,
+  onReply: (reply: Reply) => void,
+) => void;
 
 export interface SubscriptionPorts {
   /** Sent again after a reconnect. */

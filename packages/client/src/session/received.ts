@@ -45,7 +45,7 @@ const statCounts = [
 const frameBytesMin = 1_024;
 /** The longest of a host's timer. */
 const timeoutMsMax = 2 ** 31 - 1;
-/** They would occur at every attempt. */
+/** Refusals that a retry can't fix. */
 export const lastingRefusals: ReadonlySet<string> = new Set([
   "AUTH_FAILED",
   "BAD_ARGUMENTS",
@@ -93,7 +93,8 @@ export function isConnectReply(reply: object): reply is ReplyOf<"connect"> {
 }
 
 function areProved({ identities, expiresAt, time }: UncheckedMessage): boolean {
-  const isIdentity: ShapeCheck = (one) => isObject(one) && isText(one["scheme"]) && isText(one["id"]);
+  const isIdentity: ShapeCheck = (one) =>
+    isObject(one) && isText(one["scheme"]) && isText(one["id"]);
   return (
     isAbsentOr(identities, (list) => isListOf(list, isIdentity)) &&
     isAbsentOr(expiresAt, isCount) &&

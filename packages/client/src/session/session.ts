@@ -23,7 +23,12 @@ import {
   messagesOf,
 } from "./received.ts";
 import { isProof, Renewal } from "./renewal.ts";
-import { awaited, type SessionPhase, type SessionEvents, type SessionOptions } from "./session-events.ts";
+import {
+  awaited,
+  type SessionEvents,
+  type SessionOptions,
+  type SessionPhase,
+} from "./session-events.ts";
 import type { ClientStatus, SessionState } from "./status.ts";
 
 const abandonedCode = 1006;

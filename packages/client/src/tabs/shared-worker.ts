@@ -1,7 +1,4 @@
-/**
- * Serves tabs from a SharedWorker. A tab sends the name under which it shares, and receives it back
- * when this worker serves.
- */
+/** Serves tabs from a SharedWorker, which echoes a tab's name once it serves. */
 import { httpTransport } from "../transport/http-transport.ts";
 import { transportBy } from "../transport/web-socket-transport.ts";
 import { serveTabs } from "./serving.ts";

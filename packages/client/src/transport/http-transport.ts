@@ -17,8 +17,7 @@ const badGateway = 502;
 /** The connection has ended, or an earlier frame is missing. */
 const [gone, gap] = [410, 409];
 /**
- * Browsers open six HTTP/1.1 connections to a host for all tabs. So a response stays open only for
- * this time, and the next request waits as long.
+ * The time for an open response, and the pause after it: all tabs share six HTTP/1.1 connections.
  */
 const shareMs = 500;
 

@@ -1,7 +1,4 @@
-/**
- * A wire format for replies. Frequent ops are written directly from the tree's JSON literals and
- * stats (`WrittenStat`), others from data (`Results`).
- */
+/** A wire format for replies. Frequent ops are written from stored literals and stats. */
 import { literal } from "../text/literal.ts";
 import {
   enclose,
@@ -48,7 +45,6 @@ export interface ReplyWriter {
   result<O extends Op>(op: O, result: Results[O]): Fields;
   /** @param edges URLs, for the znode of the configuration */
   get(value: Value | null, stat: WrittenStat, edges?: readonly string[]): Fields;
-  /** @param stat null if the znode does not exist */
   exists(stat: WrittenStat | null): Fields;
   children(): ChildrenWriter;
   read(): ReadWriter;

@@ -1,7 +1,4 @@
-/**
- * A reply's body, without the id, can be kept and sent again. Fields begin with a comma, which
- * saves a thirtieth of a read's time.
- */
+/** Bodies of replies, which lack the id and can be sent again. Fields begin with a comma. */
 import type { Refusal } from "./error-code.ts";
 import { encodeStat } from "./stat.ts";
 

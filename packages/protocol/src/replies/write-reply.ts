@@ -1,7 +1,4 @@
-/**
- * Every member keeps the replies of writes, but only the client's member sends one. So most are
- * kept as the stat, which the history has anyway, and encoded on demand.
- */
+/** Replies to writes, encoded on demand: every member keeps them, but only one sends them. */
 import { type ByteWriter, type Piece, phrase } from "../text/byte-writer.ts";
 import { integerUnits, isPlain, literal, literalUnits } from "../text/literal.ts";
 import { flat } from "../text/text.ts";

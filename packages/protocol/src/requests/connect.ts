@@ -77,7 +77,6 @@ export function decodeConnect(message: Record<string, unknown>, limits: Limits):
   return reader.fault ?? { timeoutMs, session, lastZxid, cluster, auth, ...flags, name };
 }
 
-/** Returns null if scheme or credential is missing, too long or not text. */
 export function decodeCredential(message: Record<string, unknown>): Credential | null {
   const { scheme, credential } = message;
   if (typeof scheme !== "string" || typeof credential !== "string") return null;

@@ -1,7 +1,4 @@
-/**
- * Keeps the first fault, so a decoder reads all members and checks once. An optional member that is
- * null counts as absent. Unknown members are ignored.
- */
+/** Reads members and keeps the first fault. Null counts as absent; unknown members are ignored. */
 import type { Limits } from "../limits.ts";
 import { versionMax } from "../limits.ts";
 import { pathFault } from "../path.ts";
@@ -103,7 +100,6 @@ export class FieldReader {
   }
 }
 
-/** True for integers up to 2^53 - 1 in size, except -0. */
 export function isWireInteger(value: unknown): value is number {
   return Number.isSafeInteger(value) && !Object.is(value, -0);
 }

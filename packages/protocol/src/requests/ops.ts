@@ -64,7 +64,7 @@ export const opNames: readonly Op[] = Object.keys(ops) as Op[];
 
 const factsOf: ReadonlyMap<unknown, OpFacts> = new Map(Object.entries(ops));
 
-/** @param op any member of a message */
+/** @param op an unchecked field */
 export function kindOf(op: unknown): OpKind | undefined {
   return factsOf.get(op)?.kind;
 }

@@ -302,9 +302,7 @@ function closed(members: string): string {
   return [members, "}"].join("");
 }
 
-/**
- * Returns the same object if its ACLs have no repeated items, so that its cached text stays valid.
- */
+/** Returns the same object if nothing is repeated: its cached text stays valid. */
 export function withUniqueAcls<W extends SingleWrite | Write>(write: W): W {
   if (write.op === "multi") {
     const ops = write.ops.map(withUniqueAcls);

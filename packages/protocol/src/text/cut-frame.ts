@@ -1,4 +1,4 @@
-/** A frame without its large values: they are removed before parsing, and restored after it. */
+/** A frame with placeholders for its large values. */
 import type { Value } from "./value.ts";
 
 /** The first character of placeholders. */

@@ -1,6 +1,6 @@
 /**
- * Text that is kept as base64, because its escapes would make a literal up to six times as long.
- * Clients get the literal, which is written in parts when it is sent.
+ * Text that is kept as base64, because escapes could make it six times as long. Clients get the
+ * literal.
  */
 import { base64Decode } from "./base64.ts";
 import { LongText, type Piece, type Text } from "./long-text.ts";

@@ -1,4 +1,4 @@
-/** JSON from parts that are JSON already, so that each value and txn is encoded once. */
+/** Joins parts that are JSON already. */
 import type { Piece } from "./long-text.ts";
 
 export function jsonArray(items: readonly (Piece | number)[]): string {

@@ -1,7 +1,5 @@
 /**
- * Removes large values from a frame before parsing. The parser would copy each text, and it would
- * have to be escaped again. Most are already the literal that is to be kept; otherwise the parser
- * gets the whole frame.
+ * Removes large literals from a frame before parsing, so that they need no copy and no new escapes.
  */
 import { bytesIn, isBase64 } from "./base64.ts";
 import { type CutFrame, FrameCutter } from "./cut-frame.ts";

@@ -1,7 +1,4 @@
-/**
- * Text that stays in pieces until it is sent: flattening 12 MB takes a whole turn of the loop, and
- * encoding it another.
- */
+/** Text that stays in pieces until it is sent: flattening 12 MB takes a whole turn. */
 import type { ByteWriter, Piece } from "./byte-writer.ts";
 import { utf8Length } from "./utf8.ts";
 
@@ -86,10 +83,7 @@ export function grouped(pieces: readonly Piece[]): readonly Piece[] {
   return groups;
 }
 
-/**
- * Items that are joined at once, and their UTF-16 units: joining all of them at the end would take
- * a whole turn.
- */
+/** Limits of one join, which keep turns short. */
 const joinedItems = 2_048;
 const joinedUnits = 32_768;
 

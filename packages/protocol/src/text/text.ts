@@ -1,7 +1,4 @@
-/**
- * Limits the depth, the arrays and objects, and the commas of JSON text, so that parsing is quick.
- * Does not check whether it is JSON.
- */
+/** Limits the depth, containers and commas of JSON text, without validating it. */
 export function nestsWithin(
   text: string,
   depthMax: number,
@@ -42,10 +39,7 @@ function countUpTo(text: string, part: string, most: number): number {
 /** Shorter JSON text can't have too many names. */
 const fewNamesUnits = 32_768;
 
-/**
- * Limits distinct names, and those that are numbers: a parser takes as long for a new name as for
- * ten values, and makes an array for each object with a numeric name.
- */
+/** Limits distinct and numeric names, which are ten times as slow to parse as values. */
 export function namesWithin(text: string, countMax: number): boolean {
   if (text.length < fewNamesUnits) return true;
   const names = new Set<string>();
@@ -76,10 +70,7 @@ function endOfString(text: string, start: number): number {
   return -1;
 }
 
-/**
- * From the first length on, copying a text before reading it is quicker; the second is that of one
- * copy.
- */
+/** Long texts are read from copies, of `copiedUnits` each. */
 const longUnits = 1_024;
 const copiedUnits = 16_384;
 

@@ -30,7 +30,6 @@ export interface KeptText extends Piece {
 }
 
 export interface TextKeeper {
-  /** Returns another object with the same text, or the text itself. */
   text(text: string): KeptText | string;
   /** Returns null if the text has escapes or is not ASCII. */
   literal(bytes: Uint8Array): KeptText | null;
@@ -43,10 +42,7 @@ let keeper: TextKeeper = {
   writer: () => new ByteWriter(),
 };
 
-/**
- * Sets how the host keeps long texts. The garbage collector copies strings, which for 10 kB takes
- * longer than all other work of a write.
- */
+/** Sets how the host keeps long texts, which the garbage collector would otherwise copy. */
 export function keepLongTexts(by: TextKeeper): void {
   keeper = by;
 }
@@ -113,10 +109,7 @@ class EscapedTextValue extends BytesValue {
   }
 }
 
-/**
- * A value as a tree keeps it. Without an object for each plain text, a small znode takes a seventh
- * less memory.
- */
+/** A value in a tree. Plain text needs no object, which saves memory. */
 export type KeptValue = Value | string | null;
 
 export function toKept(value: Value | null): KeptValue {

@@ -10,8 +10,8 @@ import {
   crowded,
   type Later,
   postponed,
-  type SlotRun,
   type Slot,
+  type SlotRun,
   unfinished,
 } from "../connections/slot.ts";
 import type { Clock } from "../ports.ts";

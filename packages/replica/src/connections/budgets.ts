@@ -1,7 +1,4 @@
-/**
- * Resources in use, with limits for the process and for each address. A client over its budget is
- * refused or waits; others don't notice.
- */
+/** Limits of the process and of each address. Only a client over its budget is refused or waits. */
 import { type Refusal, refuse } from "@copse/protocol";
 import type { Trace } from "../trace.ts";
 import { Account, AddressAccount } from "./ledger.ts";

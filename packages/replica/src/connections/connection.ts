@@ -29,7 +29,7 @@ import { type Deliveries, SendQueue } from "./deliveries.ts";
 import type { Holder } from "./holders.ts";
 import { Account, type AddressAccount } from "./ledger.ts";
 import { ProvedIdentities } from "./proved-identities.ts";
-import { type Answer, postponed, type SlotRun, type Slot, unfinished } from "./slot.ts";
+import { type Answer, postponed, type Slot, type SlotRun, unfinished } from "./slot.ts";
 import type { Turn } from "./turn.ts";
 import { UnansweredRequests } from "./unanswered.ts";
 

@@ -1,8 +1,6 @@
 /**
- * A client's frame, until all its requests are answered.
- *
- * One that waits for a connect or an auth is kept as text: parsed objects need ten times as much
- * memory.
+ * A frame with unanswered requests. During a connect or auth it stays text, which needs a tenth of
+ * the memory.
  */
 import {
   CutFrame,

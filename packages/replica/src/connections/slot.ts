@@ -13,10 +13,7 @@ export interface Slot {
   readonly id: number;
   /** Blocks later writes, because this read would see them. */
   readonly holdsWrites: boolean;
-  /**
-   * Null once started, or if the outcome comes separately. No union with `answer`: that would be
-   * one more object for each of a thousand slots.
-   */
+  /** Null once started, or if the outcome comes separately. A union would cost an object. */
   run: SlotRun | null;
   answer: Answer | null;
 }

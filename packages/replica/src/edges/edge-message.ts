@@ -7,8 +7,8 @@ import { type Configuration, type Payload, payloadText } from "@copse/raft";
 import {
   count,
   decodeConfiguration,
-  type MessageHead,
   list,
+  type MessageHead,
   record,
   text,
 } from "../ensemble/peer-fields.ts";
@@ -94,7 +94,10 @@ export function encodeEdgeMessage(sent: EdgeMessage): string {
  * @param nextLines returns that many of the following lines
  * @throws Error if the text is not from `encodeEdgeMessage`
  */
-export function decodeEdgeMessage(head: MessageHead, nextLines: (count: number) => string[]): EdgeMessage {
+export function decodeEdgeMessage(
+  head: MessageHead,
+  nextLines: (count: number) => string[],
+): EdgeMessage {
   switch (head["kind"]) {
     case "follow":
       return { kind: "follow", index: count(head["index"]), zxid: count(head["zxid"]) };

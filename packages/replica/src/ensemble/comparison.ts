@@ -1,8 +1,6 @@
 /**
- * Compares the trees of all members.
- *
- * Each hashes its tree at the same position of the log, in small steps, so that members that lag
- * and later writes cause no false alarm.
+ * Compares members' trees. Each hashes its own at the same log position, so lag causes no false
+ * alarm.
  */
 import { type Refusal, refuse } from "@copse/protocol";
 import { DigestReader, type Tree } from "@copse/tree";
@@ -64,7 +62,11 @@ export class Comparison {
   #hashes: Map<string, string> = new Map();
   /** Hashes for positions that this member has not reached. */
   readonly #early: Map<string, Extract<PeerMessage, { kind: "hash" }>> = new Map();
-  #waiting: { readonly index: number; readonly since: number; readonly done: ComparisonCallback }[] = [];
+  #waiting: {
+    readonly index: number;
+    readonly since: number;
+    readonly done: ComparisonCallback;
+  }[] = [];
   #askedAt: number;
 
   constructor(options: ComparisonOptions, state: ComparisonState) {

@@ -23,9 +23,9 @@ import {
 import {
   count,
   decodeConfiguration,
-  type MessageHead,
   isCount,
   list,
+  type MessageHead,
   record,
   text,
 } from "./peer-fields.ts";

@@ -1,9 +1,4 @@
-/**
- * Changes of long texts as differences, for clients that want them.
- *
- * A difference replaces one range, between the common beginning and end. It names the mzxid of the
- * data before.
- */
+/** Changes of long texts as one replaced range, with the mzxid of the former data. */
 import type { Delta, Value } from "@copse/protocol";
 import { textOf } from "@copse/protocol";
 import type { Change } from "@copse/tree";

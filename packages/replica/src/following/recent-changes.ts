@@ -1,6 +1,6 @@
 /**
- * The newest changes with their authors, in memory only. Ephemerals change often, so they have a
- * list of their own and don't displace configuration.
+ * The newest changes with their authors, in memory. Ephemerals are kept apart, or they would
+ * displace configuration.
  */
 import type { Identity, ShownChange } from "@copse/protocol";
 import type { Session, Txn, TxnResult } from "@copse/tree";

@@ -1,6 +1,5 @@
 /**
- * A queue of txns. Most have one or two changes, which are stored field by field in rings: objects
- * would survive the garbage collector, which copies them twice.
+ * A queue of txns. Small ones are stored field by field in rings, which saves garbage collection.
  */
 import { fromKept, type KeptValue, type Stat, toKept } from "@copse/protocol";
 import { type Acl, type Change, open } from "@copse/tree";

@@ -33,8 +33,12 @@ export class Applier {
     this.term = term;
   }
 
-  /** @param told null during the replay of the log */
-  apply(entry: OrderedEntry, proposals: Pick<Proposals, "match">, told: TxnReceivers | null): void {
+  /** @param receivers null during the replay of the log */
+  apply(
+    entry: OrderedEntry,
+    proposals: Pick<Proposals, "match">,
+    receivers: TxnReceivers | null,
+  ): void {
     const { proposals: ordered, settle } =
       entry.payload === "" ? nothing : proposals.match(entry.payload);
     for (let at = 0; at < ordered.length; at++) {
@@ -54,11 +58,11 @@ export class Applier {
           outcome: applied.code ?? applied.outcome,
         });
       }
-      if (told !== null) {
-        told.queues.note(applied.changes);
-        told.watchEvents.fire(applied.changes, applied.zxid);
-        told.subscriptions.publish(applied.changes, applied.zxid);
-        told.onApplied(txn, applied);
+      if (receivers !== null) {
+        receivers.queues.note(applied.changes);
+        receivers.watchEvents.fire(applied.changes, applied.zxid);
+        receivers.subscriptions.publish(applied.changes, applied.zxid);
+        receivers.onApplied(txn, applied);
       }
       settle?.(at, applied);
     }

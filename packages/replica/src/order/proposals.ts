@@ -44,10 +44,7 @@ export interface MatchedTxns {
   readonly settle: ((at: number, applied: TxnResult) => void) | null;
 }
 
-/**
- * Txns of an entry, and the text after which it is closed. Strings over 128 KiB take a hundred
- * times as long to create as two halves.
- */
+/** Limits of an entry. Strings over 128 KiB are slow to create. */
 const entryTxnsMax = 4_096;
 const entryUnitsMax = 65_536;
 const joinedUnitsMax = 4_096;

@@ -1,7 +1,4 @@
-/**
- * A znode's children for one reply, read at once in one state. Encoding takes several times as
- * long, and is divided into turns.
- */
+/** A znode's children, read in one state and encoded over several turns. */
 import {
   type Children,
   type ChildrenWriter,

@@ -1,7 +1,4 @@
-/**
- * explain: whether a caller has a permission at a path, and why. It reveals no more than a read: a
- * hidden path has the same answer as a missing one.
- */
+/** Explains a caller's permission at a path. A hidden path looks like a missing one. */
 import {
   type Explain,
   type Explanation,

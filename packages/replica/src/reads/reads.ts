@@ -32,7 +32,7 @@ import { ChildrenList, ListBudget, listedMax } from "./children-list.ts";
 import { explain } from "./explain.ts";
 import { historyPage } from "./history-page.ts";
 import { answerInspection } from "./inspection.ts";
-import { ReadBatch, type BatchResult } from "./read-batch.ts";
+import { type BatchResult, ReadBatch } from "./read-batch.ts";
 import { mayReadAcl, type Reader, type WatchRequest } from "./reader.ts";
 import { endless, isLargerThanAFrame, SlicedRead, tooLarge } from "./sliced-read.ts";
 

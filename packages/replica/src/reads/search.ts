@@ -1,7 +1,4 @@
-/**
- * Finds names with a text below a path, in any case. A request checks a limited number of znodes,
- * and the next continues after the last path.
- */
+/** Finds names below a path, ignoring case. Each request checks a limited number of znodes. */
 import { joinPath } from "@copse/protocol";
 import type { Tree, Znode } from "@copse/tree";
 

@@ -11,7 +11,7 @@ import {
 import type { Caller } from "@copse/tree";
 import type { Reader } from "./reader.ts";
 
-/** The turn of answers that are short enough. */
+/** A turn without a deadline, for short answers. */
 export const endless: TurnLeft = { isOver: false };
 
 export interface SlicedWriter {

@@ -1,7 +1,4 @@
-/**
- * Encoded stats of the last znodes read, because a stat takes a fifth of a read. Every change of
- * one changes czxid, mzxid, pzxid or aversion.
- */
+/** A cache of encoded stats, valid while czxid, mzxid, pzxid and aversion stay the same. */
 import { flat, jsonReplies, type ReplyWriter, type WrittenStat } from "@copse/protocol";
 import { statOf, type Znode } from "@copse/tree";
 

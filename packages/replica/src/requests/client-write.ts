@@ -1,7 +1,4 @@
-/**
- * A client's proposed write. One object without closures, because a thousand may wait for a sync
- * and the garbage collector copies them all.
- */
+/** A client's proposed write. It has no closures, because thousands may wait for a sync. */
 import { closeCode, type ErrorCode, MultiReply } from "@copse/protocol";
 import { permissionOf, type Tree, type TxnResult, type WriteTxn } from "@copse/tree";
 import { type Audit, auditOf, type DenialSink, denialOf } from "../answers/audit.ts";

@@ -91,7 +91,7 @@ export class ReadRequests {
     });
   }
 
-  /** @param isShort needs little room, and no place among the long ones */
+  /** @param isShort does not count for `longReadsMax` */
   #readInSlices(
     connection: Connection,
     { id, op, atLeast, isLinearizable }: LongReadRequest,

@@ -1,6 +1,6 @@
 /**
- * Passes each request after the connect to its part. Reads, watches and subscriptions run at the
- * head of their connection's queue, after all earlier writes.
+ * Dispatches requests after the connect. Reads, watches and subscriptions run after their
+ * connection's earlier writes.
  */
 import {
   closeCode,

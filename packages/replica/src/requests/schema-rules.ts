@@ -1,7 +1,6 @@
 /**
- * The JSON Schemas that policies may have: their check takes time in proportion to the data.
- * Refused are `uniqueItems`, recursive references, and schemas that grow very large when references
- * are expanded.
+ * Refuses JSON Schemas that need more than linear time: `uniqueItems`, recursive references, and
+ * very large expansions.
  */
 
 /** Subschemas after all references are expanded. */

@@ -1,7 +1,4 @@
-/**
- * Requests that keep a session alive or end it. A ping is answered only after the coordinator has
- * marked the session as active.
- */
+/** Pings and closes. A ping is answered after the coordinator has marked the session as active. */
 import { closeCode, refuse } from "@copse/protocol";
 import type { Tree } from "@copse/tree";
 import type { Answers } from "../answers/answers.ts";

@@ -1,6 +1,6 @@
 /**
- * Turns a client's write into a txn, with all that depends on this member's clock and
- * configuration, so that every member gets the same result.
+ * Turns a write into a txn that includes this member's time and settings, so that all members
+ * agree.
  */
 import {
   isRefusal,

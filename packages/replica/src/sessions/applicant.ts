@@ -17,7 +17,7 @@ import { identitiesOf, needsFormat5, notLetIn, split } from "../connections/proo
 import type { Roster } from "../ensemble/roster.ts";
 import type { Sight } from "../following/sight.ts";
 import type { Clock, Hash, Random } from "../ports.ts";
-import { holderKeyOf, type AccessPolicy } from "./policy.ts";
+import { type AccessPolicy, holderKeyOf } from "./policy.ts";
 import { connectionName } from "./timing.ts";
 
 export interface ApplicantState {

@@ -18,7 +18,7 @@ import type { WatchEvents } from "../following/watch-events.ts";
 import type { Coordinator } from "../order/coordinator.ts";
 import type { Proposals } from "../order/proposals.ts";
 import type { Clock } from "../ports.ts";
-import { holderKeyOf, type AccessPolicy } from "./policy.ts";
+import { type AccessPolicy, holderKeyOf } from "./policy.ts";
 
 export interface LapsesState {
   readonly agenda: Agenda;
@@ -68,7 +68,7 @@ export class Lapses {
   identified(connection: Connection, held: Identities): void {
     const before = connection.caller.identities;
     this.#apply(connection, held, this.#state.clock.wall());
-    this.#told(connection, before);
+    this.#identitiesChanged(connection, before);
   }
 
   /** Leaves a session's expired identities in the state until the coordinator removes them. */
@@ -182,11 +182,11 @@ export class Lapses {
     connection.identities.lookAtCertificate(wall);
     const left = held.at(wall);
     if (left === held) {
-      if (connection.caller.identities !== before) this.#told(connection, before);
+      if (connection.caller.identities !== before) this.#identitiesChanged(connection, before);
       return;
     }
     this.#apply(connection, held, wall);
-    this.#told(connection, before);
+    this.#identitiesChanged(connection, before);
   }
 
   #hold(connection: Connection): void {
@@ -199,7 +199,7 @@ export class Lapses {
     return holderKeyOf(caller, identities.held.subject, addressAccount.address, isAdmin);
   }
 
-  #told(connection: Connection, before: Connection["caller"]["identities"]): void {
+  #identitiesChanged(connection: Connection, before: Connection["caller"]["identities"]): void {
     if (connection.holder !== null) this.#hold(connection);
     this.#watch(connection);
     this.#concern(connection);

@@ -1,7 +1,5 @@
 /**
- * Writes snapshots, so that the log can be trimmed.
- *
- * One begins when the log has grown by `logBytesMin` and by the size of the last snapshot, so that
+ * Writes a snapshot when the log has grown by `logBytesMin` and by the last snapshot's size. So
  * snapshots never cost more than the log.
  */
 import type { SnapshotReading, SnapshotStore } from "@copse/log";

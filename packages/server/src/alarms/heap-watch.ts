@@ -1,7 +1,4 @@
-/**
- * Near the heap's limit, the member refuses requests that need more memory. Used memory includes
- * garbage, which Node collects too late, so this file requests collections.
- */
+/** Reports a nearly full heap. It requests collections, because Node frees garbage too late. */
 import { PerformanceObserver } from "node:perf_hooks";
 import { getHeapSpaceStatistics, getHeapStatistics, setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";

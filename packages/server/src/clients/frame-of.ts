@@ -1,7 +1,4 @@
-/**
- * Decodes a client's message. A long text in it never becomes a string, which would cost a third of
- * the time of a write.
- */
+/** Decodes a client's message. Long ASCII values stay bytes. */
 import { Buffer, isAscii } from "node:buffer";
 import { type CutFrame, type Frame, FrameCutter, type Value, valueOfKept } from "@copse/protocol";
 import { keptCopy, longBytes } from "../kept-text.ts";

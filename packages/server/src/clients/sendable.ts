@@ -1,6 +1,6 @@
 /** Prepares frames for a transport. */
 import { hasBytes, type Piece } from "@copse/protocol";
-import { BufferWriter, BufferText } from "../kept-text.ts";
+import { BufferText, BufferWriter } from "../kept-text.ts";
 
 const writer = new BufferWriter();
 

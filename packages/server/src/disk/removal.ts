@@ -1,7 +1,4 @@
-/**
- * Shortens large files step by step, because a file system frees one in a single transaction, which
- * all syncs wait for: 30 ms for 64 MiB on ext4.
- */
+/** Shortens large files in steps, because freeing 64 MiB at once blocks all syncs for 30 ms. */
 import * as fs from "node:fs/promises";
 import { dirname } from "node:path";
 

@@ -124,7 +124,8 @@ export class ZnodeRequests {
     if (body === "broken off") return client.close();
     if (body === "too long") return this.#end(call, plain(exchange, 413));
     const write = { path, ...dataOf(body), ...whyOf(call) };
-    const create = (): Promise<InnerMessage> => client.ask({ op: "create", parents: true, ...write });
+    const create = (): Promise<InnerMessage> =>
+      client.ask({ op: "create", parents: true, ...write });
     if (tagOf(exchange, "if-none-match") === anyTag)
       return this.#written(call, await create(), 201);
     const condition = await this.#condition(call);
@@ -150,7 +151,11 @@ export class ZnodeRequests {
     this.#written(call, await client.ask({ op: "delete", path, ...more }), 204);
   }
 
-  async #condition({ exchange, client, path }: ZnodeCall): Promise<InnerMessage | "differs" | null> {
+  async #condition({
+    exchange,
+    client,
+    path,
+  }: ZnodeCall): Promise<InnerMessage | "differs" | null> {
     const wanted = tagOf(exchange, "if-match");
     if (wanted === null) return null;
     const { stat } = await client.ask({ op: "exists", path });
@@ -172,7 +177,12 @@ export class ZnodeRequests {
     this.#reply(call, status, asks, JSON.stringify({ error }));
   }
 
-  #reply(call: ZnodeCall, status: number, headers: HttpAnswer["headers"], body: string | Buffer): void {
+  #reply(
+    call: ZnodeCall,
+    status: number,
+    headers: HttpAnswer["headers"],
+    body: string | Buffer,
+  ): void {
     const type = { "Content-Type": "application/json" };
     const common = { ...allowed(call.exchange), ...type, "Cache-Control": "private, no-cache" };
     this.#end(call, { status, headers: { ...common, ...headers }, body });

@@ -46,16 +46,16 @@ export const rulesMax = 1_000;
 export function documentOf(value: Value | null): RulesDocument | null | string {
   if (value === null || value.bytes === 0) return null;
   if (value.bytes > rulesBytesMax) return `rules: at most ${rulesBytesMax} bytes`;
-  const said = documentIn(value);
-  if (said === undefined) return "rules: must be JSON";
-  if (!isObject(said)) return "rules: must be an object";
-  const fault = unknownField(said, ["version", "otherwise", "rules"]);
+  const given = documentIn(value);
+  if (given === undefined) return "rules: must be JSON";
+  if (!isObject(given)) return "rules: must be an object";
+  const fault = unknownField(given, ["version", "otherwise", "rules"]);
   if (fault !== null) return `rules: ${fault}`;
-  if (said["version"] !== 1) return "rules: version must be 1";
-  const otherwise = said["otherwise"];
+  if (given["version"] !== 1) return "rules: version must be 1";
+  const otherwise = given["otherwise"];
   if (otherwise !== "allow" && otherwise !== "deny")
     return "rules: otherwise must be allow or deny";
-  const list = said["rules"];
+  const list = given["rules"];
   if (!Array.isArray(list)) return "rules: rules must be an array";
   if (list.length > rulesMax) return `rules: at most ${rulesMax} rules`;
   const rules: Rule[] = [];
@@ -67,18 +67,18 @@ export function documentOf(value: Value | null): RulesDocument | null | string {
   return { rules, otherwise };
 }
 
-function ruleOf(said: unknown, index: number): Rule | string {
-  if (!isObject(said)) return "path: must be an object with path and allow";
-  const fault = unknownField(said, ["path", "allow", "ephemeral", "dataBytes"]);
+function ruleOf(given: unknown, index: number): Rule | string {
+  if (!isObject(given)) return "path: must be an object with path and allow";
+  const fault = unknownField(given, ["path", "allow", "ephemeral", "dataBytes"]);
   if (fault !== null) return fault;
-  const pattern = patternOf(said["path"]);
+  const pattern = patternOf(given["path"]);
   if (typeof pattern === "string") return `path: ${pattern}`;
-  const { ephemeral = null, dataBytes = null } = said;
+  const { ephemeral = null, dataBytes = null } = given;
   if (ephemeral !== null && typeof ephemeral !== "boolean")
     return "ephemeral: must be true or false";
   if (dataBytes !== null && !(Number.isSafeInteger(dataBytes) && (dataBytes as number) >= 0))
     return "dataBytes: must be an integer from 0 on";
-  const items = decodeAcl(said["allow"], "allow");
+  const items = decodeAcl(given["allow"], "allow");
   if (!Array.isArray(items)) return `allow: ${items.message.replace(/^allow:? ?/, "")}`;
   const grants: RuleGrant[] = [];
   for (const [at, item] of items.entries()) {
@@ -98,10 +98,10 @@ function ruleOf(said: unknown, index: number): Rule | string {
 
 const variableName = /^[A-Za-z_][A-Za-z0-9_]{0,31}$/;
 
-function patternOf(said: unknown): Pick<Rule, "segments" | "isDeep"> | string {
-  if (typeof said !== "string" || !said.startsWith("/"))
+function patternOf(given: unknown): Pick<Rule, "segments" | "isDeep"> | string {
+  if (typeof given !== "string" || !given.startsWith("/"))
     return "must be a pattern that begins with /";
-  const texts = said === "/" ? [] : said.slice(1).split("/");
+  const texts = given === "/" ? [] : given.slice(1).split("/");
   const isDeep = texts.at(-1) === "**";
   if (isDeep) texts.pop();
   const segments: PatternSegment[] = [];
@@ -173,11 +173,11 @@ export function grantedTo({ item, variables }: RuleGrant, segments: readonly str
     : { perms: item.perms, all: identities };
 }
 
-function unknownField(said: Record<string, unknown>, known: readonly string[]): string | null {
-  const other = Object.keys(said).find((name) => !known.includes(name));
+function unknownField(given: Record<string, unknown>, known: readonly string[]): string | null {
+  const other = Object.keys(given).find((name) => !known.includes(name));
   return other === undefined ? null : `${other.slice(0, 40)}: there is no such field`;
 }
 
-function isObject(said: unknown): said is Record<string, unknown> {
-  return typeof said === "object" && said !== null && !Array.isArray(said);
+function isObject(given: unknown): given is Record<string, unknown> {
+  return typeof given === "object" && given !== null && !Array.isArray(given);
 }

@@ -6,7 +6,7 @@ import { isReserved, type Permission } from "@copse/protocol";
 import { governedBy, isQuotaPath } from "../operations/quota.ts";
 import { Acl, type Caller, mayDo, mayDoByName, passesAll } from "./acl.ts";
 import { ResultCache } from "./result-cache.ts";
-import { type RuleGrant, grantedTo, type Rule, type RulesDocument } from "./rules-document.ts";
+import { grantedTo, type Rule, type RuleGrant, type RulesDocument } from "./rules-document.ts";
 
 interface RuleNode {
   readonly literal: Map<string, RuleNode>;

@@ -146,12 +146,12 @@ function set(work: Work, write: SetValue, caller: Caller): WriteResult | Refusal
   const { path, version, value } = write;
   const isPolicy = isWritablePolicy(work, path);
   if (isReserved(path) && !isQuotaPath(path) && !isPolicy) return reserved(path);
-  const said = isQuotaPath(path)
+  const setting = isQuotaPath(path)
     ? quotaOf(value)
     : isPolicy
       ? policyOf(value, work.format >= 11)
       : null;
-  if (typeof said === "string") return refuse("BAD_ARGUMENTS", said, path);
+  if (typeof setting === "string") return refuse("BAD_ARGUMENTS", setting, path);
   const znode = work.tree.find(path);
   if (znode === undefined) return noNode(path);
   if (!mayDo(znode.acl, "write", caller)) return noAuth("write", path);

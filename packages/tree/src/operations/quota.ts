@@ -34,16 +34,21 @@ export function quotaOf(value: Value | null): Quota | null | string {
   if (value === null) return null;
   const wrong = `a quota is JSON with integers from 0 on: ${names.join(", ")}`;
   if (value.json.length > textUnitsMax) return wrong;
-  const said = documentIn(value);
-  if (typeof said !== "object" || said === null || Array.isArray(said)) return wrong;
-  const read = Object.entries(said);
+  const given = documentIn(value);
+  if (typeof given !== "object" || given === null || Array.isArray(given)) return wrong;
+  const read = Object.entries(given);
   for (const [name, bound] of read) {
     if (!(names as readonly string[]).includes(name))
       return `${wrong}; ${JSON.stringify(name).slice(0, 40)} is none of them`;
     if (bound !== null && (!Number.isSafeInteger(bound) || bound < 0 || Object.is(bound, -0)))
       return wrong;
   }
-  const { count = null, bytes = null, softCount = null, softBytes = null } = said as Partial<Quota>;
+  const {
+    count = null,
+    bytes = null,
+    softCount = null,
+    softBytes = null,
+  } = given as Partial<Quota>;
   return { count, bytes, softCount, softBytes };
 }
 

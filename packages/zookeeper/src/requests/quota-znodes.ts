@@ -143,7 +143,12 @@ function sized(stat: Stat, text: string): Stat {
 type QuotaLimits = Pick<ShownQuota, "count" | "bytes" | "softCount" | "softBytes">;
 
 function limitsText(data: string): string {
-  const { count = -1, bytes = -1, softCount = -1, softBytes = -1 } = JSON.parse(data) as QuotaLimits;
+  const {
+    count = -1,
+    bytes = -1,
+    softCount = -1,
+    softBytes = -1,
+  } = JSON.parse(data) as QuotaLimits;
   return `count=${softCount},bytes=${softBytes}=;byteHardLimit=${bytes};countHardLimit=${count}`;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Translates ZooKeeper's operations. A request that can't be translated is refused alone; only a
- * message that is no jute ends the connection.
+ * Translates ZooKeeper's operations. Only invalid jute ends the connection; other faults refuse one
+ * request.
  */
 import { readAcl, writeAcl } from "../acl.ts";
 import { errorNumber, opcode } from "../codes.ts";

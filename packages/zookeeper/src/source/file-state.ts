@@ -1,7 +1,4 @@
-/**
- * The state in a server's files. A txn may be applied twice, because a snapshot has some of the
- * changes that were made while it was written.
- */
+/** The state in a server's files. Snapshots are fuzzy, so a txn may be applied twice. */
 import type { AclItem } from "@copse/protocol";
 import { readAcl } from "../acl.ts";
 import { JuteReader } from "../jute.ts";
@@ -20,7 +17,7 @@ const everyone: readonly AclItem[] = [
   { perms: ["read", "write", "create", "delete", "admin"], scheme: "world", id: "anyone" },
 ];
 const containerOwner = -(2n ** 63n);
-/** The owner of a znode with a TTL begins with this byte and ends with the time. */
+/** The first byte of an owner that encodes a TTL. */
 const ttlByte = 0xffn;
 const ttlBits = 40;
 

@@ -1,7 +1,4 @@
-/**
- * Reads the tree of a ZooKeeper server. Containers and TTLs look like persistent znodes, because
- * ZooKeeper does not show them to clients.
- */
+/** Reads a ZooKeeper server's tree. Containers and TTLs look persistent to its clients. */
 import { createConnection, type Socket } from "node:net";
 import { readAcl } from "../acl.ts";
 import { errorNumber, opcode, reservedXid } from "../codes.ts";
