@@ -1,7 +1,9 @@
 import { type Copse, connect } from "@copse/client";
 import { expect, it } from "vitest";
-import { type Hub, startHub } from "../support/hub.ts";
+import { type Hub, nativeUws, startHub } from "../support/hub.ts";
 import { until } from "../support/processes.ts";
+import { type Message, RawClient } from "../support/raw-client.ts";
+import { transports } from "../support/transports.ts";
 
 const document = JSON.stringify(Array.from({ length: 400 }, (_, at) => ({ at, name: "a\tb" })));
 const values: Readonly<Record<string, string | Uint8Array>> = {
@@ -49,3 +51,37 @@ it("long values stay the same in memory, log and snapshot", async () => {
   await copse.close();
   await hub.destroy();
 });
+
+it.each(transports)(
+  "long values share entries and frames with others, by %s",
+  async (transport) => {
+    const uws = transport === "uws" ? await nativeUws() : null;
+    let hub = await startHub({ uws });
+    let client = await RawClient.connect(hub.url);
+    const texts = [
+      ...Object.values(values).filter((one) => typeof one === "string"),
+      "é",
+      "z".repeat(300_000),
+      "a",
+    ];
+    const askAll = (messages: Message[]) =>
+      Promise.all(client.sendAll(messages).map((id) => client.reply(id)));
+    const gets = texts.map((_, at) => ({ op: "get", path: `/é"${at}` }));
+    const created = await askAll(
+      gets.map(({ path }, at) => ({ op: "create", path, data: texts[at] })),
+    );
+    expect(created.map(({ path }) => path)).toEqual(gets.map(({ path }) => path));
+    const wanted = texts.map((data, at) => ({ data, stat: created[at]!["stat"] }));
+    const expectValues = async () =>
+      expect(await askAll([...gets, { op: "read", ops: gets }])).toMatchObject([
+        ...wanted,
+        { results: wanted },
+      ]);
+    await expectValues();
+    await hub.stop();
+    hub = await startHub({ uws }, hub.data);
+    client = await RawClient.connect(hub.url);
+    await expectValues();
+    await hub.destroy();
+  },
+);

@@ -1,5 +1,5 @@
 /** Each move to another engine uses its own copy of the data. */
-import type { EngineMove as Moving } from "@copse/tree";
+import type { Migration as Moving } from "@copse/tree";
 import { expect, it } from "vitest";
 import { EngineMove } from "../src/ensemble/migration.ts";
 

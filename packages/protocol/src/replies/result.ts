@@ -67,8 +67,8 @@ export interface Results {
     readonly readOnly?: true;
     /** The member has no quorum, so its state may be old. */
     readonly stale?: true;
-    /** The end of the first identity, and the member's time. */
     readonly identities?: readonly Identity[];
+    /** The earliest expiry of an identity, and the member's time. */
     readonly expiresAt?: number;
     readonly time?: number;
   };
