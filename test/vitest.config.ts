@@ -5,12 +5,10 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { EarlyErrors } from "./support/early-errors.ts";
 
 const root = join(import.meta.dirname, "..");
-/**
- * Tests use the sources, so that errors have the right lines. Processes and pages use the build.
- */
+/** Node loads built packages itself, which is quicker. Errors have the lines of the sources. */
 const alias = [
-  { find: /^@copse\/([a-z]+)$/, replacement: join(root, "packages/$1/src/index.ts") },
-  { find: /^@copse\/([a-z]+)\/([a-z-]+)$/, replacement: join(root, "packages/$1/src/$2.ts") },
+  { find: /^@copse\/([a-z]+)$/, replacement: join(root, "packages/$1/dist/index.js") },
+  { find: /^@copse\/([a-z]+)\/([a-z-]+)$/, replacement: join(root, "packages/$1/dist/$2.js") },
   { find: /^#web-socket$/, replacement: join(root, "packages/client/src/web-socket-node.ts") },
 ];
 
@@ -116,8 +114,8 @@ class LongestFirst extends BaseSequencer {
 }
 
 /**
- * Each project transforms all sources, and each of its workers loads them once. So only tests with
- * other variables or their own worker have a project.
+ * Each project has its own workers, which load all packages again. So only tests with other
+ * variables or their own worker have one.
  */
 function project(name: string, include: string[], others: object = {}): object {
   return {
@@ -135,7 +133,7 @@ function project(name: string, include: string[], others: object = {}): object {
       // For a page on a busy machine.
       expect: { poll: { timeout: 120_000 } },
       execArgv,
-      server: { deps: { inline: [/@copse/] } },
+      server: { deps: { external: [/\/packages\/[a-z]+\/dist\//] } },
       ...others,
     },
   };

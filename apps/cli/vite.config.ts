@@ -17,7 +17,8 @@ export default defineConfig({
     rolldownOptions: {
       // The guide's page of settings is generated from their table.
       input: ["src/main.ts", "src/settings/settings.ts"],
-      output: { chunkFileNames: "[name].js", topLevelVar: false },
+      // Node parses doc comments at each start, and optimizes constants better than variables.
+      output: { comments: { jsdoc: false }, chunkFileNames: "[name].js", topLevelVar: false },
     },
   },
 });

@@ -444,14 +444,13 @@ describe("npm start", () => {
       .filter((line) => !line.startsWith("watch"));
     expect(tries.length).toBeGreaterThan(1);
     for (const line of tries) {
-      const tried = new Process(
-        "npx",
-        ["copse", ...line.match(/"[^"]*"|\S+/g)!.map((word) => word.replaceAll('"', ""))],
-        {
-          cwd: root,
-          env: { ...process.env, COPSE_URL: `ws://127.0.0.1:${port}` },
-        },
-      );
+      const words = line.match(/"[^"]*"|\S+/g)!.map((word) => word.replaceAll('"', ""));
+      const env = { ...process.env, COPSE_URL: `ws://127.0.0.1:${port}` };
+      // npx takes seconds.
+      const tried =
+        line === tries[0]
+          ? new Process("npx", ["copse", ...words], { env })
+          : new Process(process.execPath, [command, ...words], { env });
       expect([line, await tried.exited]).toEqual([line, 0]);
     }
     start.child.kill("SIGTERM");

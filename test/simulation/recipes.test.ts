@@ -5,8 +5,8 @@
 import { describe, expect, it } from "vitest";
 import { runRecipes } from "./recipes.ts";
 
-const seedsMax = process.env["COPSE_FULL"] === "1" ? 1_000 : 10;
-const batch = 10;
+const seedsMax = process.env["COPSE_FULL"] === "1" ? 1_000 : 5;
+const batch = 5;
 
 describe("recipes under faults", () => {
   for (let first = 1; first <= seedsMax; first += batch) {

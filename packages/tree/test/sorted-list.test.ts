@@ -43,14 +43,8 @@ describe("a sorted list", () => {
     ]) {
       const list = sortedStrings();
       for (const key of order) list.insert(key, key);
-      let before = "";
-      let seen = 0;
-      for (const key of list.after(null)) {
-        expect(key > before).toBe(true);
-        before = key;
-        seen++;
-      }
-      expect(seen).toBe(count);
+      expect([...list.after(null)].join() === keys.join()).toBe(true);
+      expect(keys.filter((key) => list.get(key) !== key)).toEqual([]);
     }
   });
 });

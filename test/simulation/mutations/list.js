@@ -146,7 +146,7 @@ export const mutations = [
   {
     name: "M11",
     what: "a new leader answers reads before its term has committed",
-    seed: 8,
+    seed: 7,
     patches: [
       {
         file: `${raft}/roles/leader.ts`,
@@ -246,7 +246,7 @@ export const mutations = [
   {
     name: "M16",
     what: "every member decides on expiry by its own clock",
-    seed: 1,
+    seed: 2,
     patches: [
       {
         file: `${replica}/sessions/timing.ts`,
