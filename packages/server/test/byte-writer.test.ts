@@ -30,7 +30,7 @@ const reply = fc
   .tuple(integer, integer, fc.option(text), stat)
   .map(([id, ...parts]) => new StatMessage(id, new StatReply(...parts)));
 
-describe.each([ByteWriter, BufferWriter])("$name", (Writer) => {
+describe.each(Object.entries({ ByteWriter, BufferWriter }))("%s", (_name, Writer) => {
   const writer = new Writer();
 
   it("writes integers of every length", () => {
