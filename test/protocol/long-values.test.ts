@@ -85,3 +85,22 @@ it.each(transports)(
     await hub.destroy();
   },
 );
+
+it.each(transports)(
+  "frames that wait for a slow reader stay the same, by %s",
+  async (transport) => {
+    const hub = await startHub({ uws: transport === "uws" ? await nativeUws() : null });
+    const [slow, other] = [await RawClient.connect(hub.url), await RawClient.connect(hub.url)];
+    const data = "s".repeat(30_000);
+    await other.ask({ op: "create", path: "/slow", data });
+    await other.ask({ op: "create", path: "/other", data: "o".repeat(30_000) });
+    slow.socket.pause();
+    const ids = slow.sendAll(Array.from({ length: 600 }, () => ({ op: "get", path: "/slow" })));
+    for (let turn = 0; turn < 100; turn++) await other.ask({ op: "get", path: "/other" });
+    expect(hub.member.figures.unsentBytes).toBeGreaterThan(0);
+    slow.socket.resume();
+    await slow.reply(ids.at(-1)!);
+    expect(slow.received.filter((one) => one["data"] === data).map(({ id }) => id)).toEqual(ids);
+    await hub.destroy();
+  },
+);

@@ -69,12 +69,12 @@ export class BufferWriter extends ByteWriter {
   }
 
   override end(): Piece {
-    const bytes = this.release() as Buffer;
+    const bytes = this.release();
     return bytes.length >= longBytes && isAscii(bytes) ? keptCopy(bytes) : bytes.toString();
   }
 
-  endAsBuffer(): Buffer {
-    return Buffer.from(this.release());
+  override release(): Buffer {
+    return super.release() as Buffer;
   }
 
   protected override allocate(bytes: number): Uint8Array {

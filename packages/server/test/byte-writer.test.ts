@@ -2,7 +2,7 @@
 import { ByteWriter, chunk, framesOf, type Stat, StatMessage, StatReply } from "@copse/protocol";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { bytesOf } from "../src/clients/sendable.ts";
+import { sendable } from "../src/clients/sendable.ts";
 import { BufferWriter } from "../src/kept-text.ts";
 
 const powers = Array.from({ length: 16 }, (_, digits) => 10 ** digits);
@@ -60,7 +60,7 @@ it("frames with replies and other messages have all of them, in order", () => {
   const other = text.map((data) => JSON.stringify({ data }));
   fc.assert(
     fc.property(fc.array(fc.oneof(other, reply)), (messages) => {
-      const frames = framesOf(messages.map(chunk), 2_000).map(bytesOf);
+      const frames = framesOf(messages.map(chunk), 2_000).map((one) => sendable(one, true));
       const parse = (one: unknown) => JSON.parse(String(one));
       expect(frames.flatMap(parse)).toEqual(messages.map(parse));
     }),

@@ -64,12 +64,15 @@ export function joinTexts(before: string, texts: readonly Text[], after: string)
 /** A longer item has its own piece. */
 const pieceUnits = 262_144;
 
+/** From this length on, a copy costs more than a system call. */
+export const uncopiedUnits = 65_536;
+
 /** Saves a system call for each piece. */
 export function grouped(pieces: readonly Piece[]): readonly Piece[] {
   const groups: Piece[] = [];
   let group: JoinedPieces | null = null;
   for (const piece of pieces) {
-    if (piece.length >= pieceUnits) {
+    if (piece.length >= uncopiedUnits) {
       groups.push(piece);
       group = null;
       continue;

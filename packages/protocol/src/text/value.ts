@@ -7,7 +7,7 @@ import { base64Encode, bytesIn, isBase64 } from "./base64.ts";
 import { ByteWriter } from "./byte-writer.ts";
 import { isBetterAsBase64, literalOf, unitsIn } from "./escaped-text.ts";
 import { escapesIn, isPlain } from "./literal.ts";
-import { enclose, LongText, type Piece, type Text } from "./long-text.ts";
+import { enclose, LongText, type Piece, type Text, uncopiedUnits } from "./long-text.ts";
 import { flat } from "./text.ts";
 import { textOfUnits, unitsOf } from "./units.ts";
 import { utf8Encode, utf8Length } from "./utf8.ts";
@@ -240,8 +240,6 @@ export function shownData(value: Value | null): Text {
     ? enclose(',"data":', literalOf(value.json, value.literalBytes), "")
     : encodeData(value);
 }
-
-const uncopiedUnits = 65_536;
 
 /** `shownData` for one reader; several share a copy in one piece. */
 export function readData(value: Value | null): Text {

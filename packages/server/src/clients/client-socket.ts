@@ -2,7 +2,14 @@
  * `drained` is sent once when the backlog has fallen below the low-water mark. A silent client is
  * pinged, then closed.
  */
-import { type Chunk, changeFrameBytesMax, closeCode, type Frame, framesOf } from "@copse/protocol";
+import {
+  type Chunk,
+  changeFrameBytesMax,
+  closeCode,
+  type Frame,
+  framesOf,
+  hasBytes,
+} from "@copse/protocol";
 import { backlogBytesLow, type Input } from "@copse/replica";
 import { TokenBucket, TurnCount } from "./rates.ts";
 import { sendable } from "./sendable.ts";
@@ -29,6 +36,8 @@ interface SocketControl {
 }
 
 export interface FrameSocket extends SocketControl {
+  /** True if it uses the bytes after the call. */
+  readonly keepsFrames?: boolean;
   send(frame: string | Buffer): number;
   sendPiece(text: string | Buffer, isLast: boolean): number;
 }
@@ -85,12 +94,13 @@ export class ClientSocket {
   ): number {
     const only = chunks[0];
     if (only !== undefined && only.piece !== null)
-      return socket.sendPiece(sendable(only.text), only.piece === "last");
-    if (chunks.length === 1 && only !== undefined) return socket.send(encodeOnce(only));
+      return socket.sendPiece(sendable(only.text, socket.keepsFrames), only.piece === "last");
+    if (chunks.length === 1 && only !== undefined && !hasBytes(only.text))
+      return socket.send(encodeOnce(only));
     let backlog = 0;
     for (const frame of framesOf(chunks, frameUnitsMax)) {
       // The frame before may have ended the connection.
-      if (this.#isOpen) backlog = socket.send(sendable(frame));
+      if (this.#isOpen) backlog = socket.send(sendable(frame, socket.keepsFrames));
     }
     return backlog;
   }

@@ -1,5 +1,5 @@
 /** The sockets of all clients, by number. */
-import { type Chunk, framesOf, type Wire } from "@copse/protocol";
+import { type Chunk, encodeFrames, type Wire } from "@copse/protocol";
 import type { Gateway, Proof, SessionKey } from "@copse/replica";
 import type { ListenerOptions } from "./client-listener.ts";
 import {
@@ -8,7 +8,6 @@ import {
   type FrameSocket,
   type MessageSocket,
 } from "./client-socket.ts";
-import { bytesOf } from "./sendable.ts";
 
 export type SocketsOptions = Pick<
   ListenerOptions,
@@ -25,7 +24,7 @@ export class ClientSockets implements Gateway {
   #encoded: { readonly chunk: Chunk; readonly bytes: Buffer } | null = null;
   readonly #encodeOnce = (chunk: Chunk): Buffer => {
     if (this.#encoded?.chunk !== chunk)
-      this.#encoded = { chunk, bytes: bytesOf(framesOf([chunk], 0)[0]!) };
+      this.#encoded = { chunk, bytes: Buffer.from(encodeFrames([chunk], 0)[0] ?? "", "utf8") };
     return this.#encoded.bytes;
   };
 

@@ -1,15 +1,16 @@
 /** Prepares frames for a transport. */
 import { hasBytes, type Piece } from "@copse/protocol";
-import { BufferText, BufferWriter } from "../kept-text.ts";
+import { BufferText, BufferWriter, longBytes } from "../kept-text.ts";
+import { textOf } from "./text-of.ts";
 
 const writer = new BufferWriter();
 
-export function sendable(piece: Piece): string | Buffer {
+/** Without `isKept`, the bytes are valid only until the next call. */
+export function sendable(piece: Piece, isKept = false): string | Buffer {
+  if (!hasBytes(piece)) return String(piece);
   if (piece instanceof BufferText) return piece.bytes;
-  return hasBytes(piece) ? writer.piece(piece).endAsBuffer() : String(piece);
-}
-
-export function bytesOf(piece: Piece): Buffer {
-  const frame = sendable(piece);
-  return typeof frame === "string" ? Buffer.from(frame) : frame;
+  const bytes = writer.piece(piece).release();
+  if (!isKept) return bytes;
+  // A buffer outside of Node's pool costs more than a string.
+  return bytes.length < longBytes ? Buffer.from(bytes) : textOf(bytes);
 }

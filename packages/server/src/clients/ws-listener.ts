@@ -301,6 +301,7 @@ function exchangeOf(
 
 class WsSocket implements FrameSocket {
   readonly carrier = "websocket";
+  readonly keepsFrames = true;
   readonly #socket: WebSocket;
   readonly #onSent: () => void;
 
