@@ -4,7 +4,7 @@
  *
  * One run writes gigabytes, which would fill a disk within weeks.
  */
-import { mkdirSync, readdirSync, rmSync } from "node:fs";
+import { mkdirSync, readdirSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll } from "vitest";
@@ -23,6 +23,9 @@ if (!tmpdir().endsWith(name)) {
 }
 const folder = tmpdir();
 mkdirSync(folder, { recursive: true });
+// If its last `stat` was that of a socket, such as a hub's lock, Node 20 does not resolve the links
+// of the next import, and loads a package twice.
+statSync(folder);
 const variables = { ...process.env };
 
 afterAll(async () => {
