@@ -19,7 +19,6 @@ import {
   StateTime,
 } from "@copse/replica";
 import { afterAll, beforeAll, describe, expect, onTestFinished } from "vitest";
-import { Agenda } from "../../packages/replica/src/agenda.ts";
 import { EtcdProcesses, hasEtcd } from "../support/etcd.ts";
 import { memoryDisk } from "../support/memory-disk.ts";
 import { killAll, until } from "../support/processes.ts";
@@ -106,9 +105,7 @@ async function edge(): Promise<OrderUnderTest> {
   const events: OrderEvent[] = [];
   const travelled = (message: PeerMessage): readonly PeerMessage[] =>
     decodePeerMessages(encodePeerMessages([message]));
-  const agenda = new Agenda();
   const feeder = new Feeder({
-    agenda,
     order: member.order,
     edges: new KnownEdges("1"),
     clock,
@@ -162,7 +159,7 @@ async function edge(): Promise<OrderUnderTest> {
     for (let turn = 0; turn < 3; turn++) {
       order.flush();
       await member.settle();
-      agenda.send();
+      feeder.flush();
       order.flush();
     }
   };

@@ -57,6 +57,7 @@ export { undoneData } from "./operations/undo.ts";
 export { type ProvedBySession, proofRefusal } from "./operations/write-identities.ts";
 export { isRulesWrite } from "./operations/write-rules.ts";
 export type { TreeReader, ZnodeAtPath } from "./reader.ts";
+export * from "./released-encoders.ts";
 export type { Session } from "./session-table.ts";
 export {
   type AclLine,

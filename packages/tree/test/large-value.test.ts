@@ -4,6 +4,13 @@ import { decodeWrite, isRefusal, noLimits, type SingleWrite } from "@copse/proto
 import { describe, expect, it } from "vitest";
 import { apply } from "../src/apply.ts";
 import { isLarge, largePrintOf } from "../src/large-value.ts";
+import {
+  encodeEntry,
+  encodeLargeEntry,
+  encodeLargeTxn,
+  encodeTxn,
+  type LargeTxn,
+} from "../src/released-encoders.ts";
 import { SnapshotLoader, SnapshotWriter, snapshotFormatOf } from "../src/snapshot.ts";
 import { Tree } from "../src/tree.ts";
 import { decodeTxns, type WriteTxn } from "../src/txn.ts";
@@ -22,7 +29,7 @@ function largeTxn(
   tree: Tree,
   message: Record<string, unknown>,
   guards: WriteTxn["guards"] = [],
-): WriteTxn {
+): LargeTxn {
   const txn = writeTxn(tree, "s", decoded(message) as WriteTxn["write"]);
   if (!isLarge(txn.write)) throw new Error("the value is not large");
   return {
@@ -82,6 +89,8 @@ describe("large values", () => {
         expect(decodeTxns(entryOf(txns))).toEqual(txns);
         expect(JSON.parse(entryOf(txns)).format).toBe(8);
       }
+      expect(encodeEntry([encodeTxn(txn)], 8)).toBe(entryOf([txn]));
+      expect(encodeLargeEntry(encodeLargeTxn(txn), 8).join("")).toBe(entryOf([txn]));
       expect(formatOf(txn)).toBe(8);
     }
   });

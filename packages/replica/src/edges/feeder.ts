@@ -29,7 +29,8 @@ const edgesToldMs = 1_000;
 const statsToldMs = 2_000;
 
 export interface FeederOptions {
-  readonly agenda: Pick<Agenda, "register">;
+  /** Without it, the owner calls `flush`. */
+  readonly agenda?: Pick<Agenda, "register">;
   readonly order: Pick<Engine, "propose" | "barrier" | "members" | "relayed">;
   readonly clock: Clock;
   readonly tree: { readonly index: number };
@@ -61,12 +62,12 @@ export class Feeder {
   #toldEdgesAt = Number.NEGATIVE_INFINITY;
   #toldStatsAt = Number.NEGATIVE_INFINITY;
   #stats: MemberStats | null = null;
-  readonly #list: () => void;
+  readonly #list: (() => void) | undefined;
 
   constructor(options: FeederOptions) {
     this.#options = options;
-    this.#list = options.agenda.register("feeds", {
-      run: () => this.#flush(),
+    this.#list = options.agenda?.register("feeds", {
+      run: () => this.flush(),
       isReady: () => false,
     });
   }
@@ -110,7 +111,7 @@ export class Feeder {
     });
     this.#feeds.set(edge, { facts, feed });
     this.#options.edges.follows({ facts, feed });
-    this.#list();
+    this.#list?.();
     this.#isKeeping = true;
     this.#toldStatsAt = Number.NEGATIVE_INFINITY;
     feed.tick();
@@ -200,9 +201,9 @@ export class Feeder {
     for (const { feed } of this.#feeds.values()) feed.tick();
   }
 
-  #flush(): void {
+  flush(): void {
     for (const { feed } of this.#feeds.values()) feed.flush();
-    if (this.#feeds.size > 0) this.#list();
+    if (this.#feeds.size > 0) this.#list?.();
   }
 
   /** Frees the newest entries. Edges that need them get a snapshot. */
