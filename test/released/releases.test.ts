@@ -88,17 +88,14 @@ describe.each(Object.keys(differences))("release %s", { timeout: 900_000 }, (com
       ([name]) => !name.startsWith("VITEST") && name !== "COPSE_FULL",
     );
     const options = ["--config", "test/vitest.config.ts", "--project", "of a release", ignored];
-    spawnSync(
-      join(root, "node_modules/.bin/vitest"),
-      ["run", ...options, "--reporter=json", `--outputFile.json=${report}`],
-      {
-        cwd: root,
-        env: {
-          ...Object.fromEntries(env),
-          COPSE_RELEASED_TESTS: `test/.artifacts/released/${commit}/test`,
-        },
+    spawnSync(join(root, "node_modules/.bin/vitest"), ["run", ...options, "--reporter=json"], {
+      cwd: root,
+      env: {
+        ...Object.fromEntries(env),
+        COPSE_TEST_REPORT: report,
+        COPSE_RELEASED_TESTS: `test/.artifacts/released/${commit}/test`,
       },
-    );
+    });
     const { testResults } = JSON.parse(readFileSync(report, "utf8")) as {
       testResults: { assertionResults: { title: string; status: string }[] }[];
     };

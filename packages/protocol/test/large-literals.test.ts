@@ -1,10 +1,8 @@
 /** Frames with large values are decoded as by `JSON.parse`. */
+
+import { cutLargeValues, decodeFrame, decodeWrite, noLimits } from "@copse/protocol";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { decodeFrame } from "../src/frame.ts";
-import { noLimits } from "../src/limits.ts";
-import { decodeWrite } from "../src/requests/write.ts";
-import { cutLargeValues } from "../src/text/large-literals.ts";
 import { large, oddFrames, parsed, shown } from "./odd-frames.ts";
 
 function decoded(frame: string): unknown {
