@@ -30,7 +30,7 @@ export const identityMutations = [
   {
     name: "M33",
     what: "a member shows what an identity gave after that has ended by its clock",
-    seed: 7,
+    seed: 39,
     patches: [
       {
         file: `${replica}/sessions/lapses.ts`,

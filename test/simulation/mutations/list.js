@@ -64,7 +64,7 @@ export const mutations = [
   {
     name: "M5",
     what: "the entry before is not checked",
-    seed: 3,
+    seed: 12,
     patches: [
       {
         file: `${raft}/raft-log.ts`,
@@ -88,7 +88,7 @@ export const mutations = [
   {
     name: "M7",
     what: "a vote does not look at how new the candidate's log is",
-    seed: 11,
+    seed: 3,
     patches: [
       {
         file: `${raft}/raft.ts`,
@@ -100,7 +100,7 @@ export const mutations = [
   {
     name: "M8",
     what: "a higher term in a reply is ignored",
-    seed: 23,
+    seed: 37,
     patches: [
       {
         file: `${raft}/raft.ts`,
@@ -200,7 +200,7 @@ export const mutations = [
   {
     name: "M13",
     what: "taking a snapshot keeps a tail that conflicts with it",
-    seed: 11,
+    seed: 165,
     patches: [
       {
         file: `${raft}/raft-log.ts`,
@@ -376,7 +376,7 @@ export const mutations = [
   {
     name: "M25",
     what: "a session keeps the replies that its client has",
-    seed: 5,
+    seed: 1,
     patches: [
       {
         file: `${tree}/session-table.ts`,
@@ -525,7 +525,7 @@ export const mutations = [
   {
     name: "M40",
     what: "data is not checked again after a schema has changed",
-    seed: 9,
+    seed: 41,
     patches: [
       {
         file: `${tree}/operations/schema-check.ts`,
