@@ -23,7 +23,7 @@ export const edgeMutations = [
   {
     name: "E3",
     what: "an edge confirms a barrier before it has the entries that go with it",
-    seed: 130,
+    seed: 2,
     patches: [
       { file: `${edges}/feeder.ts`, from: "index: this.#options.tree.index", to: "index: 0" },
     ],
@@ -31,7 +31,7 @@ export const edgeMutations = [
   {
     name: "E4",
     what: "the sessions that live on an edge are not counted",
-    seed: 34,
+    seed: 82,
     patches: [
       {
         file: `${edges}/order-edge.ts`,

@@ -158,7 +158,7 @@ export const mutations = [
   {
     name: "M12",
     what: "two membership changes are under way at once",
-    seed: 79,
+    seed: 16,
     patches: [
       {
         file: `${raft}/roles/leader.ts`,
@@ -217,7 +217,7 @@ export const mutations = [
   {
     name: "M14",
     what: "damage in the middle of the log is taken for a torn tail",
-    seed: 42,
+    seed: 25,
     patches: [
       {
         file: "packages/log/src/recovery.ts",
@@ -388,7 +388,7 @@ export const mutations = [
   {
     name: "M26",
     what: "a signal says what it was told last, and does not look",
-    seed: 334,
+    seed: 110,
     patches: [
       {
         file: `${client}/session/looking-signal.ts`,
@@ -412,7 +412,7 @@ export const mutations = [
   {
     name: "M28",
     what: "what a peer sends is believed",
-    seed: 54,
+    seed: 174,
     patches: [
       {
         file: `${client}/session/received.ts`,
@@ -436,7 +436,7 @@ export const mutations = [
   {
     name: "M30",
     what: "a new leader begins at its own clock, whatever the time was",
-    seed: 175,
+    seed: 81,
     patches: [
       {
         file: `${replica}/order/state-time.ts`,
@@ -501,7 +501,7 @@ export const mutations = [
   {
     name: "M38",
     what: "the last write that is found counts, durable or not",
-    seed: 281,
+    seed: 569,
     patches: [
       {
         file: "packages/log/src/recovery.ts",
@@ -536,5 +536,5 @@ export const mutations = [
   },
   ...identityMutations,
   ...edgeMutations,
-  ...recipeMutations({ R1: 39, R2: 2, R3: 27, R4: 8, R5: 41, R6: 13, R7: 1, R8: 26 }),
+  ...recipeMutations({ R1: 39, R2: 2, R3: 4, R4: 8, R5: 63, R6: 13, R7: 1, R8: 183 }),
 ];
