@@ -9,6 +9,7 @@ import {
   type WatchEventKind,
 } from "./replies/event.ts";
 import { jsonReplies, type ReplyWriter } from "./replies/reply-writer.ts";
+import { StatReply } from "./replies/write-reply.ts";
 import type { CutFrame } from "./text/cut-frame.ts";
 
 /** JSON, JSON without its large values, or decoded messages. */
@@ -35,7 +36,10 @@ export interface Wire {
 }
 
 export const jsonWire: Wire = {
-  replies: jsonReplies,
+  replies: {
+    ...jsonReplies,
+    written: (reply) => (reply instanceof StatReply ? reply : reply.text),
+  },
   events: {
     watch: (kind, path, zxid) => chunk(encodeWatchEvent(kind, path, zxid)),
     ping: () => chunk(pingEvent),

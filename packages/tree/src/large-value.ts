@@ -2,7 +2,7 @@
  * Fingerprints one large value by a CRC that the host computes natively. Only these fingerprints
  * are negative.
  */
-import { encodeWrite, type Guard, literalIn, type Piece, type Value } from "@copse/protocol";
+import { encodeWriteWith, type Guard, literalIn, type Piece, type Value } from "@copse/protocol";
 import { type Authenticate, encodeOperation, printOf, type WriteTxn } from "./txn.ts";
 
 /** UTF-16 units. */
@@ -28,8 +28,13 @@ export function largePrintOf(
   crc32: (text: Piece) => number,
 ): number {
   const { value } = write;
-  const operation = encodeWrite(write, `${gap}${crc32(literalIn(value))}`);
+  const operation = encodeWithLiteral(write, `${gap}${crc32(literalIn(value))}`);
   return -1 - printOf(`${value.bytes} ${operation}`, guards);
+}
+
+function encodeWithLiteral(write: LargeWrite, json: string): string {
+  const { isBase64, bytes } = write.value;
+  return encodeWriteWith(write, { json, isBase64, bytes });
 }
 
 /** No JSON begins with it. */
@@ -37,7 +42,7 @@ const gap = "#";
 
 /** Returns the operation's text before and after the literal. */
 export function textAround(write: LargeWrite): readonly [string, string] {
-  const text = encodeWrite(write, gap);
+  const text = encodeWithLiteral(write, gap);
   // The first quote would be escaped inside a literal.
   const name = write.value.isBase64 ? ',"data64":' : ',"data":';
   const at = text.indexOf(name + gap) + name.length;

@@ -214,7 +214,7 @@ export const jsonReplies: ReplyWriter = {
       ? encodeBody(zxid, fields)
       : encloseLong(encodeBody(zxid, ""), fields, ""),
   refused: encodeRefused,
-  written: (reply) => (reply instanceof StatReply ? reply : reply.text),
+  written: ({ text }) => text,
   results: (reply) => new JsonResults(reply),
   reply: (id, body) => {
     if (typeof body === "string") return encodeReply(id, body);

@@ -269,16 +269,19 @@ function decodeStepTime(message: Record<string, unknown>, limits: Limits): StepT
   return reader.fault ?? { op: "stepTime", time };
 }
 
-/** @param standIn replaces the literal of the value */
-export function encodeWrite(write: Write | SingleWrite, standIn?: string): string {
-  if (write.op === "multi")
-    return `{"op":"multi","ops":[${write.ops.map((op) => encodeWrite(op)).join(",")}]}`;
+export function encodeWrite(write: Write | SingleWrite): string {
+  return encodeWriteWith(write, null);
+}
+
+/** @param standIn replaces the value */
+export function encodeWriteWith(write: Write | SingleWrite, standIn: Value | null): string {
+  if (write.op === "multi") return `{"op":"multi","ops":[${write.ops.map(encodeWrite).join(",")}]}`;
   if (write.op === "reconfig") return encodeReconfig(write);
   if (write.op === "stepTime" || write.op === "undo" || write.op === "forget")
     return JSON.stringify(write);
   if (isIdentityWrite(write)) return encodeIdentityWrite(write);
   let text = `{"op":"${write.op}","path":${literal(write.path)}`;
-  if (write.op === "create" || write.op === "set") text += encodeData(write.value, standIn);
+  if (write.op === "create" || write.op === "set") text += encodeData(standIn ?? write.value);
   if (write.op === "create") {
     if (write.isEphemeral) text += ',"ephemeral":true';
     if (write.isSequential) text += ',"sequential":true';

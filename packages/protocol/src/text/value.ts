@@ -228,9 +228,9 @@ export function textValue(text: string, dataBytesMax: number): Value | Refusal {
 }
 
 /** The member has a comma before it. Decoding it returns the same value. */
-export function encodeData(value: Value | null, standIn?: string): string {
+export function encodeData(value: Value | null): string {
   if (value === null) return "";
-  const json = standIn ?? value.json;
+  const { json } = value;
   return value.isBase64 ? `,"data64":${json}` : `,"data":${json}`;
 }
 
