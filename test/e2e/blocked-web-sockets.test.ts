@@ -50,6 +50,18 @@ it.each<[string, Partial<HttpProxy>]>([
   proxy.close();
 });
 
+it("a new client does not wait for WebSockets that an earlier one had", async () => {
+  const { proxy, url } = await behind({});
+  await (await connect(url)).close();
+  proxy.upgrades = "refuse";
+  // A client that has lost a WebSocket tries nothing else for 30 s.
+  const copse = await connect(url, { connectTimeoutMs: 25_000 });
+  expect(await copse.exists("/")).not.toBeNull();
+  expect(proxy.passed).toBe(1);
+  await copse.close();
+  proxy.close();
+});
+
 it("a short proxy error costs no connection, and during a long one the client waits between requests", async () => {
   const { proxy, url } = await behind({ upgrades: "refuse" });
   const copse = await connect(url, { sessionTimeoutMs: 60_000 });

@@ -29,7 +29,7 @@ import {
   SessionEvent,
   type SessionState,
 } from "./session/status.ts";
-import { hostPorts } from "./transport/host-ports.ts";
+import { hostPorts, hostTransport } from "./transport/host-ports.ts";
 import type { ClientPorts, Clock } from "./transport/transport.ts";
 
 const configWatch = { op: "get", path: "/copse/config", watch: true } as const;
@@ -50,7 +50,7 @@ export class Copse extends Operations {
       options.acl,
     );
     this.#place = { url: String(urls), hasAuth: options.auth !== undefined };
-    this.#ports = options.ports ?? hostPorts;
+    this.#ports = options.ports ?? { ...hostPorts, transport: hostTransport() };
     const later = (run: () => void): void => void this.#pause(1_000).then(run);
     this.#watches = new Watches((message) => this.#call(message), later);
     this.#subscriptions = new ClientSubscriptions({

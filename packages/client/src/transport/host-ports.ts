@@ -1,7 +1,7 @@
 /** The host's functions. */
 import { hostName, WebSocket } from "#web-socket";
 import { version } from "../session/version.ts";
-import type { ClientPorts } from "./transport.ts";
+import type { ClientPorts, Transport } from "./transport.ts";
 import { transportBy } from "./web-socket-transport.ts";
 
 /** Timers may be suspended in hidden tabs, these events are not. */
@@ -29,8 +29,12 @@ function onWake(look: () => void, leave: (mayReturn: boolean) => void): () => vo
 /** A longer timer would fire immediately. */
 const timerMsMax = 2 ** 31 - 1;
 
+/** Each client learns by itself whether WebSockets work. */
+export const hostTransport = (): Transport =>
+  transportBy(WebSocket, () => import("./http-transport.ts"));
+
 export const hostPorts: ClientPorts = {
-  transport: transportBy(WebSocket, () => import("./http-transport.ts")),
+  transport: hostTransport(),
   now: () => performance.now(),
   wallNow: () => Date.now(),
   after: (ms, run) => {

@@ -11,7 +11,6 @@ interface Way {
   isSilent: boolean;
   failure: string;
 }
-const ways: Map<string, Way> = new Map();
 /** `patienceMs` after a WebSocket has opened: the server may only be restarting. */
 const awayMs = 30_000;
 const silentMs = 1_000;
@@ -20,6 +19,7 @@ type Host = typeof globalThis.WebSocket;
 type LoadHttp = () => Promise<Pick<typeof import("./http-transport.ts"), "httpTransport">>;
 
 export function transportBy(host: Host, loadHttp: LoadHttp): Transport {
+  const ways = new Map<string, Way>();
   const overHttp = httpBy(host, loadHttp);
   return (url, events) => {
     const place = url.split("?")[0]!;
