@@ -82,7 +82,8 @@ export class JuteWriter {
   hidden = 0;
 
   boolean(value: boolean): void {
-    this.#bytes[this.#room(1)] = value ? 1 : 0;
+    const at = this.#room(1);
+    this.#bytes[at] = value ? 1 : 0;
   }
 
   int(value: number): void {
@@ -107,6 +108,13 @@ export class JuteWriter {
     this.#bytes.set(value, at);
   }
 
+  /** Fill it before the next call. */
+  emptyBuffer(length: number): Buffer {
+    this.int(length);
+    const at = this.#room(length);
+    return this.#bytes.subarray(at, at + length);
+  }
+
   text(value: string, length: number = Buffer.byteLength(value)): void {
     this.int(length);
     const at = this.#room(length);
@@ -128,7 +136,9 @@ export class JuteWriter {
     const from = this.#length;
     this.#length += length;
     if (this.#length > this.#bytes.length) {
-      const larger = Buffer.allocUnsafe(Math.max(this.#length, 2 * this.#bytes.length));
+      const larger = Buffer.allocUnsafe(
+        Math.max(this.#length + bytesAtFirst, 2 * this.#bytes.length),
+      );
       this.#bytes.copy(larger, 0, 0, from);
       this.#bytes = larger;
     }
