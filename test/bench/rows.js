@@ -39,6 +39,14 @@ export const rows = [
   { ...three, name: "get-3", title: "get 100 B, 99 × 10", work: "get", goal: 3 },
   { ...three, name: "set-3", title: "set 100 B, 99 × 10", work: "set", goal: 2 },
   {
+    ...large,
+    name: "set-10k-3",
+    title: "set 10 kB, 9 × 5",
+    members: 3,
+    connections: 9,
+    bytes: 10_000,
+  },
+  {
     ...three,
     name: "lone-3",
     title: "set, one outstanding",

@@ -1,9 +1,14 @@
+import { readdirSync, statSync } from "node:fs";
+import { join } from "node:path";
 import { type Copse, connect } from "@copse/client";
-import { expect, it } from "vitest";
+import { afterEach, expect, it } from "vitest";
+import { EnsembleProcesses } from "../support/ensemble.ts";
 import { type Hub, nativeUws, startHub } from "../support/hub.ts";
-import { until } from "../support/processes.ts";
+import { copse as command, killAll, until } from "../support/processes.ts";
 import { type Message, RawClient } from "../support/raw-client.ts";
 import { transports } from "../support/transports.ts";
+
+afterEach(killAll);
 
 const document = JSON.stringify(Array.from({ length: 400 }, (_, at) => ({ at, name: "a\tb" })));
 const values: Readonly<Record<string, string | Uint8Array>> = {
@@ -11,6 +16,8 @@ const values: Readonly<Record<string, string | Uint8Array>> = {
   limit: "x".repeat(4_094),
   plain: "x".repeat(10_000),
   document,
+  mixed: `${document}ü€😀\n`,
+  colors: `${document}"#0"\u0001`,
   latin: "é".repeat(5_000),
   late: `${"x".repeat(9_999)}é`,
   emoji: "😀".repeat(3_000),
@@ -104,3 +111,56 @@ it.each(transports)(
     await hub.destroy();
   },
 );
+
+it("long values are the same on all members, for subscribers and after a restart", async () => {
+  const flags = EnsembleProcesses.config({ snapshotLogBytes: 900_000 });
+  const ensemble = await EnsembleProcesses.start(3, { flags });
+  const follower = await ensemble.follower();
+  const writer = await connect(follower.url);
+  await writer.create("/copse/history/kept", "{}", { parents: true });
+  await writer.create("/kept", "");
+  const subscribe = { op: "subscribe", path: "/kept", scope: "children" };
+  const open = (url: string) => RawClient.connect(`${url}/v1`);
+  const readers = await Promise.all([...ensemble.urls, ...ensemble.urls].map(open));
+  for (const reader of readers) await reader.ask(subscribe);
+  const entries = Object.entries(values).sort();
+  await writer.multi(
+    entries.map(([name, data]) => ({ op: "create", path: `/kept/${name}`, data })),
+  );
+  const { czxid: since } = (await writer.get("/kept/plain")).stat;
+  await Promise.all(entries.map(([name, data]) => writer.set(`/kept/${name}`, data)));
+  const shown = entries.map(([name, data]) => ({
+    path: `/kept/${name}`,
+    ...(typeof data === "string" ? { data } : { data64: Buffer.from(data).toString("base64") }),
+  }));
+  const expectChanges = async ({ received }: RawClient, kind: string) => {
+    const changes = () => received.filter(({ change }) => change === kind);
+    await until(async () => changes().length >= shown.length);
+    expect(changes()).toMatchObject(shown);
+  };
+  for (const reader of readers)
+    for (const kind of ["created", "changed"]) await expectChanges(reader, kind);
+
+  // The first values are in a snapshot after these, and the last ones in the log.
+  await writer.create("/filler", "f".repeat(500_000));
+  await until(async () =>
+    readdirSync(follower.data).some(
+      (name) => name.endsWith(".snap") && statSync(join(follower.data, name)).size > 500_000,
+    ),
+  );
+  await Promise.all(entries.map(([name, data]) => writer.create(`/${name}`, data)));
+  await writer.close();
+  await follower.process.kill9();
+  await ensemble.restart(follower);
+  const back = await connect(follower.url);
+  expect(await read(back)).toEqual(values);
+  await back.close();
+  const [resumed, fresh] = [await open(follower.url), await open(follower.url)];
+  await resumed.ask({ ...subscribe, since });
+  await expectChanges(resumed, "changed");
+  await fresh.ask(subscribe);
+  const nodes = () => fresh.received.flatMap((one) => one["nodes"] ?? []).slice(1);
+  await until(async () => nodes().length >= shown.length);
+  expect(nodes()).toMatchObject(shown);
+  expect(await command(ensemble.urls.join(","), "hash")).toMatchObject({ code: 0 });
+});

@@ -101,3 +101,34 @@ it("[Z26] node-zookeeper-client has locks, transactions, and its watches after a
   expect(await changed.event).toBe("NODE_DATA_CHANGED /a");
   await copse.close();
 });
+
+it("long data are the same on both wires", async () => {
+  const port = await freePort();
+  const hub = await serve(
+    temporaryFolder("long"),
+    await freePort(),
+    "--zookeeper-listen",
+    `127.0.0.1:${port}`,
+  );
+  const [zookeeper, copse] = [await open(port), await connect(hub.url)];
+  const texts = ["plain", "é€😀", '{"a":"\\é"}\r\n\t', "a rare \u0001 in text", "\0"];
+  const values = [
+    ...texts.map((text) => Buffer.from(text.repeat(5_000))),
+    Buffer.alloc(5_000, 0xfe),
+  ];
+  for (const [at, data] of values.entries()) {
+    await result((done) => zookeeper.create(`/z${at}`, data, CreateMode.PERSISTENT, done));
+    await copse.create(`/c${at}`, data);
+    for (const path of [`/z${at}`, `/c${at}`]) {
+      const read = (await result((done) => zookeeper.getData(path, () => {}, done))) as Buffer;
+      const { bytes, data: text, stat } = await copse.get(path);
+      expect([
+        path,
+        data.equals(read),
+        data.equals(bytes ?? Buffer.from(text!)),
+        stat.dataLength,
+      ]).toEqual([path, true, true, data.length]);
+    }
+  }
+  await copse.close();
+});

@@ -15,7 +15,7 @@ export interface Disk {
   encode(texts: readonly Part[], headBytes?: number): Uint8Array;
   decode(bytes: Uint8Array): string;
   /** `decode` for a long text that is kept and seldom read. */
-  keep?(bytes: Uint8Array): Part;
+  keep?(bytes: Uint8Array): readonly Part[];
   /** @param texts parts whose checksums may be known */
   crc32(bytes: Uint8Array, texts?: readonly Part[]): number;
   base64(bytes: Uint8Array): string;

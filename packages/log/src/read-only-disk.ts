@@ -10,7 +10,7 @@ export function readOnly(disk: Disk): Disk {
     encode: (texts, headBytes) => disk.encode(texts, headBytes),
     decode: (bytes) => disk.decode(bytes),
     crc32: (bytes, texts) => disk.crc32(bytes, texts),
-    keep: (bytes) => disk.keep?.(bytes) ?? disk.decode(bytes),
+    keep: (bytes) => disk.keep?.(bytes) ?? [disk.decode(bytes)],
     base64: (bytes) => disk.base64(bytes),
     list: () => disk.list(),
     size: (name) => disk.size(name),

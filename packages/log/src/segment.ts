@@ -93,8 +93,8 @@ function decodeLongEntry(disk: Pick<Disk, "decode" | "keep">, line: Uint8Array):
   const [kind, index = "", term = ""] = disk.decode(line.subarray(0, headBytesMax)).split(" ", 3);
   if (kind !== "E") return null;
   const bytes = line.subarray(4 + index.length + term.length);
-  const text = disk.keep?.(bytes) ?? disk.decode(bytes);
-  const payload = { parts: [text], length: text.length };
+  const parts = disk.keep?.(bytes) ?? [disk.decode(bytes)];
+  const payload = { parts, length: parts.reduce((sum, { length }) => sum + length, 0) };
   return { index: Number(index), term: Number(term), kind: "normal", payload, change: null };
 }
 

@@ -4,7 +4,7 @@
  * `NNNN.snap` holds the state after entry NNNN: a head, the pieces, and an end that counts them.
  * The newest two files stay, in case one is damaged, and older ones until their readers finish.
  */
-import type { Configuration } from "@copse/raft";
+import type { Configuration, Part } from "@copse/raft";
 import type { Disk } from "./disk.ts";
 import { encodeRecord, headBytes, payloadBytesMax, readRecord, recordFormat } from "./record.ts";
 import type { EntryPlace } from "./segment.ts";
@@ -84,7 +84,7 @@ export class SnapshotStore {
   }
 
   /** @param done receives the size once the snapshot is durable */
-  write(place: SnapshotPlace, nextPiece: () => string | null, done: (bytes: number) => void): void {
+  write(place: SnapshotPlace, nextPiece: () => Part | null, done: (bytes: number) => void): void {
     if (this.#isWriting) throw new Error("a snapshot is being written already");
     this.#isWriting = true;
     const file = this.create(place);
@@ -181,25 +181,25 @@ export class SnapshotFile {
     this.#place = place;
   }
 
-  add(piece: string, done: () => void): void {
+  add(piece: Part, done: () => void): void {
     this.#pieces++;
     const isSynced = this.#bytes - this.#syncedBytes >= syncedBytes;
     if (isSynced) this.#syncedBytes = this.#bytes;
-    this.#append(`P${piece}`, isSynced, done);
+    this.#append(["P", piece], isSynced, done);
   }
 
   finish(done: (bytes: number) => void): void {
-    this.#append(`Z${this.#pieces}`, true, () => this.#place(this.#bytes, done));
+    this.#append([`Z${this.#pieces}`], true, () => this.#place(this.#bytes, done));
   }
 
   abandon(): void {
     this.#disk.remove(this.#name, () => {}); // Nothing depends on it, and the next start removes what is left.
   }
 
-  #append(payload: string, isSynced: boolean, next: () => void): void {
+  #append(payload: readonly Part[], isSynced: boolean, next: () => void): void {
     let bytes: Uint8Array;
     try {
-      const record = encodeRecord(this.#disk, [payload]);
+      const record = encodeRecord(this.#disk, payload);
       bytes = this.#head === null ? record : joined(encodeRecord(this.#disk, [this.#head]), record);
     } catch (error) {
       return this.#onError(error as Error);

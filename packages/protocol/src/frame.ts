@@ -3,16 +3,9 @@ import { commasMax, containersMax, namesMax, nestingMax } from "./limits.ts";
 import { isWireInteger } from "./requests/field-reader.ts";
 import { isMessage } from "./requests/write.ts";
 import { CutFrame } from "./text/cut-frame.ts";
-import { jsonArray } from "./text/json.ts";
+import { arrayOf } from "./text/json.ts";
 import { cutLargeValues } from "./text/large-literals.ts";
-import {
-  encloseLong,
-  grouped,
-  hasBytes,
-  JoinedPieces,
-  type Piece,
-  type Text,
-} from "./text/long-text.ts";
+import { encloseLong, grouped, hasBytes, type Piece, type Text } from "./text/long-text.ts";
 import { namesWithin, nestsWithin } from "./text/text.ts";
 
 export interface RawMessage {
@@ -129,15 +122,4 @@ export function framesOf(chunks: readonly Chunk[], unitsMax: number): Piece[] {
 
 export function encodeFrames(chunks: readonly Chunk[], unitsMax: number): string[] {
   return framesOf(chunks, unitsMax).map(String);
-}
-
-function arrayOf(items: readonly Piece[]): Piece {
-  if (!items.some(hasBytes)) return jsonArray(items);
-  const array = new JoinedPieces();
-  for (const item of items) {
-    array.add(array.length === 0 ? "[" : ",");
-    array.add(item);
-  }
-  array.add("]");
-  return array;
 }

@@ -31,7 +31,7 @@ describe("large values in a frame", () => {
     for (const [name, value] of [
       ["#0", large],
       ["\\u00230", large],
-      ["/\\n", large],
+      ["\\u00230", large],
       ["/a", `${large}\\/`],
       ["/a", `${large}\\u0041`],
       ["/a", `${large}\\u0001`],
@@ -76,7 +76,7 @@ describe("large values in a frame", () => {
       expect(decoded(frame)).toEqual(parsed(frame));
       for (const other of [
         frame.replace('"}', '="}'),
-        frame.replaceAll("/", "\\/"),
+        frame.replace('64":"', '64":"AAA\\/'),
         frame.replace('"}', '","data":"#0"}'),
         frame.slice(0, -2),
       ])

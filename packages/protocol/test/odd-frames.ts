@@ -29,13 +29,14 @@ export function shown(message: Record<string, unknown>): unknown {
 
 const texts = fc.oneof(
   fc.constant(large),
+  fc.constant("/+9z".repeat(1_500)),
   fc.constant("AAAA".repeat(1_500)),
   fc.constant(`${large}\\u0041`),
   fc.constant(`é\\n${large}\\"`),
   fc.constantFrom("", "#0", "#1", "\\u00230", "a\\\\", 'q\\"data\\":'),
 );
 const member = fc
-  .tuple(fc.constantFrom("data", "data", "path", "more", "data64"), texts)
+  .tuple(fc.constantFrom("data", "data", "path", "more", "data64", 'x\\"data'), texts)
   .map(([name, text]) => `"${name}":"${text}"`);
 const message = fc
   .array(member, { maxLength: 4 })

@@ -26,7 +26,9 @@ export { EdgeOrder } from "./edges/order-edge.ts";
 export type { EnsembleOptions, FoundingRule } from "./ensemble/ensemble-options.ts";
 export type { PeerFacts, PeerRefusal } from "./ensemble/peer-facts.ts";
 export {
+  decodePeerLines,
   decodePeerMessages,
+  encodePeerLines,
   encodePeerMessages,
   type PeerMessage,
 } from "./ensemble/peer-message.ts";

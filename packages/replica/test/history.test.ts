@@ -110,7 +110,9 @@ describe("the history in a snapshot", () => {
   });
 
   it("tells text from bytes if an older build did not mark them", () => {
-    const older = [...history.lines(5)].map((line) => line.replace(/,"isBase64":(true|false)/, ""));
+    const older = [...history.lines(5)].map((line) =>
+      String(line).replace(/,"isBase64":(true|false)/, ""),
+    );
     expect(older.join()).not.toContain("isBase64");
     expect(seen(historyOf(older))).toEqual(seen(history));
   });

@@ -1,21 +1,23 @@
-/** Long ASCII texts outside of the heap, so that the garbage collector does not copy them. */
+/** Long texts outside of the heap, so that the garbage collector does not copy them. */
 import { Buffer, isAscii } from "node:buffer";
 import { crc32 } from "node:zlib";
-import { ByteWriter, type KeptText, keepLongTexts, type Piece } from "@copse/protocol";
+import { ByteWriter, type KeptText, type Piece } from "@copse/protocol";
 
-/** Bytes of the longest character: with as many left over, nothing was cut off. */
-const longestBytes = 4;
+const spaces = 0x20202020;
+const highest = 0x80808080;
 
 export class BufferText implements KeptText {
   readonly bytes: Buffer;
+  /** UTF-16 units, as for a string: fingerprints and digests depend on them. */
+  readonly length: number;
+  readonly data: KeptText["data"];
   #crc32: number | null = null;
 
-  constructor(bytes: Buffer) {
+  /** @param bytes valid UTF-8, aligned to four */
+  constructor(bytes: Buffer, data: KeptText["data"] = null) {
     this.bytes = bytes;
-  }
-
-  get length(): number {
-    return this.bytes.length;
+    this.length = isAscii(bytes) ? bytes.length : unitsIn(bytes);
+    this.data = data;
   }
 
   get crc32(): number {
@@ -23,31 +25,34 @@ export class BufferText implements KeptText {
     return this.#crc32;
   }
 
-  /** 32 bytes at a time take a sixth of the time of a regular expression. */
+  /** Words take a sixth of the time of a regular expression. */
   get hasControls(): boolean {
     const { buffer, byteOffset, length } = this.bytes;
     const words = new Int32Array(buffer, byteOffset, length >> 2);
     const end = words.length & ~7;
-    // A byte below a space borrows, which sets its highest bit.
-    let borrows = 0;
+    let found = 0;
     for (let at = 0; at < end; at += 8) {
-      borrows |=
-        (words[at]! - spaces) |
-        (words[at + 1]! - spaces) |
-        (words[at + 2]! - spaces) |
-        (words[at + 3]! - spaces) |
-        (words[at + 4]! - spaces) |
-        (words[at + 5]! - spaces) |
-        (words[at + 6]! - spaces) |
-        (words[at + 7]! - spaces);
+      found |=
+        borrows(words[at]!) |
+        borrows(words[at + 1]!) |
+        borrows(words[at + 2]!) |
+        borrows(words[at + 3]!) |
+        borrows(words[at + 4]!) |
+        borrows(words[at + 5]!) |
+        borrows(words[at + 6]!) |
+        borrows(words[at + 7]!);
     }
-    if ((borrows & highest) !== 0) return true;
+    if ((found & highest) !== 0) return true;
     for (let byte = end * 4; byte < length; byte++) if (this.bytes[byte]! < 0x20) return true;
     return false;
   }
 
+  equals(other: KeptText): boolean {
+    return this.bytes.equals(other.bytes);
+  }
+
   toString(): string {
-    return this.bytes.toString("latin1");
+    return this.bytes.toString(this.length === this.bytes.length ? "latin1" : "utf8");
   }
 
   writeTo(writer: ByteWriter): void {
@@ -55,10 +60,32 @@ export class BufferText implements KeptText {
   }
 }
 
+/** A byte below a space borrows, which sets its highest bit. */
+const borrows = (word: number): number => (word - spaces) & ~word;
+
+function unitsIn(bytes: Buffer): number {
+  const words = new Int32Array(bytes.buffer, bytes.byteOffset, bytes.length >> 2);
+  let units = bytes.length;
+  for (let at = 0; at < words.length; at++)
+    if ((words[at]! & highest) !== 0) units += extraUnits(words[at]!);
+  for (let at = words.length * 4; at < bytes.length; at++) units += extraUnits(bytes[at]!);
+  return units;
+}
+
+/** A byte 11110… begins two units, and 10… none. */
+function extraUnits(word: number): number {
+  return highBits(word & (word << 1) & (word << 2) & (word << 3)) - highBits(word & ~(word << 1));
+}
+
+function highBits(word: number): number {
+  return Math.imul((word & highest) >>> 7, 0x01010101) >>> 24;
+}
+
 /** UTF-16 units from which a native call is quicker than a loop. */
 const nativeUnits = 48;
 const unitBytesMax = 3;
 export const longBytes = 4_096;
+const escapedBytes: Buffer = Buffer.from('"\n\\\t\r\b\f');
 
 export class BufferWriter extends ByteWriter {
   override text(text: string): this {
@@ -68,9 +95,15 @@ export class BufferWriter extends ByteWriter {
     return this;
   }
 
+  override escaped(bytes: Uint8Array): this {
+    return escapedBytes.some((byte) => bytes.includes(byte))
+      ? super.escaped(bytes)
+      : this.bytes(bytes);
+  }
+
   override end(): Piece {
     const bytes = this.release();
-    return bytes.length >= longBytes && isAscii(bytes) ? keptCopy(bytes) : bytes.toString();
+    return bytes.length >= longBytes ? keptCopy(bytes) : bytes.toString();
   }
 
   override release(): Buffer {
@@ -83,33 +116,12 @@ export class BufferWriter extends ByteWriter {
 }
 
 /** A part of Node's pool would keep all of it in memory. */
-export function keptCopy(bytes: Uint8Array): BufferText {
+export function keptCopy(bytes: Uint8Array, data: KeptText["data"] = null): BufferText {
   const copy = Buffer.allocUnsafeSlow(bytes.length);
   copy.set(bytes);
-  return new BufferText(copy);
+  return new BufferText(copy, data);
 }
 
-const spaces = 0x20202020;
-const highest = 0x80808080;
-
-const [quote, backslash] = [0x22, 0x5c];
-
-export function keepTexts(): void {
-  keepLongTexts({ text: keptOf, literal: literalOf, writer: () => new BufferWriter() });
-}
-
-function keptOf(text: string): BufferText | string {
-  const bytes = Buffer.allocUnsafeSlow(text.length + longestBytes);
-  return bytes.write(text, "utf8") === text.length
-    ? new BufferText(bytes.subarray(0, text.length))
-    : text;
-}
-
-function literalOf(bytes: Uint8Array): BufferText | null {
-  if (!isAscii(bytes) || bytes.includes(quote) || bytes.includes(backslash)) return null;
-  const literal = Buffer.allocUnsafeSlow(bytes.length + 2);
-  literal.set(bytes, 1);
-  literal[0] = quote;
-  literal[literal.length - 1] = quote;
-  return new BufferText(literal);
+export function byteLengthOf(piece: Piece): number {
+  return piece instanceof BufferText ? piece.bytes.length : Buffer.byteLength(String(piece));
 }

@@ -33,7 +33,6 @@ import {
   type ServerMetrics,
   summedMetrics,
 } from "./http/summed-metrics.ts";
-import { keepTexts } from "./kept-text.ts";
 import { EdgeChannel } from "./peers/edge-channel.ts";
 import { PeerMesh } from "./peers/peer-mesh.ts";
 import { ownSecret, type PeerSecrets, secretsOf } from "./peers/peer-secret.ts";
@@ -50,6 +49,7 @@ import {
 import { doubtsOf } from "./settings/config-doubts.ts";
 import { ConfigError } from "./settings/config-error.ts";
 import { memberSettings } from "./settings/member-settings.ts";
+import { keepTexts } from "./text-keeper.ts";
 import { traceLog } from "./trace-log.ts";
 import { bothGateways } from "./zookeeper/both-gateways.ts";
 import { ZookeeperListener } from "./zookeeper/zookeeper-listener.ts";

@@ -50,8 +50,8 @@ describe.each(Object.entries({ ByteWriter, BufferWriter }))("%s", (_name, Writer
   });
 
   it("works after a text that is longer than the memory it keeps", () => {
-    const long = "€".repeat(500_000);
-    expect(writer.integer(1).text(long).end() === `1${long}`).toBe(true);
+    const long = "€".repeat(1_500_000);
+    expect(String(writer.integer(1).text(long).end()) === `1${long}`).toBe(true);
     expect(writer.integer(25).end()).toBe("25");
   });
 });

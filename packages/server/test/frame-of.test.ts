@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { beforeAll, describe, expect, it } from "vitest";
 import { large, oddFrames, parsed, shown } from "../../protocol/test/odd-frames.ts";
 import { frameOf } from "../src/clients/frame-of.ts";
-import { keepTexts } from "../src/kept-text.ts";
+import { keepTexts } from "../src/text-keeper.ts";
 
 beforeAll(keepTexts);
 
@@ -18,7 +18,7 @@ const set = (data: string): string => `{"id":1,"op":"set","path":"/a","data":"${
 
 describe("a frame from bytes", () => {
   it("keeps long texts as they arrived, with their escapes", () => {
-    for (const data of [large, `${large}\\n`, `\\"a\\"${large}\\\\`]) {
+    for (const data of [large, `${large}é😀`, `${large}\\n`, `\\"a\\"${large}\\\\`]) {
       const frame = frameOf(Buffer.from(set(data)));
       expect(frame).toBeInstanceOf(CutFrame);
       expect((frame as CutFrame).text).toBe(set("#0"));
@@ -26,10 +26,34 @@ describe("a frame from bytes", () => {
     }
   });
 
-  it("is a string if a text is short, not ASCII, or escaped in an unusual way", () => {
-    for (const data of ["short", `${large}é`, `${large}\\/`, `${large}\\u0041`, `${large}\t`])
+  it("is a string if a text is short, or escaped in an unusual way", () => {
+    for (const data of ["short", `${large}é\t`, `${large}\\/`, `${large}\\u0041`, `${large}\t`])
       expect(frameOf(Buffer.from(set(data)))).toBe(set(data));
     expect(frameOf(Buffer.from(`{"data":"${large}`))).toBe(`{"data":"${large}`);
+  });
+
+  it("keeps a long value beside short ones with escapes", () => {
+    const text = `[${set('\\"short\\"')},${set(large)}]`;
+    expect(frameOf(Buffer.from(text))).toMatchObject({ text: text.replace(large, "#0") });
+    expect(decoded(text)).toEqual(parsed(text));
+  });
+
+  it("keeps base64 only if it is valid and no text", () => {
+    const bytes = "/+9z".repeat(1_500);
+    const text = Buffer.from(`a${"😀".repeat(1_500)}`).toString("base64");
+    const kept = [bytes, `${bytes}AA==`, `${bytes}AAA=`];
+    for (const data of [
+      ...kept,
+      text,
+      `${bytes}AB==`,
+      `${bytes}A`,
+      `${bytes}AA==AAAA`,
+      `-${bytes}AAA`,
+    ]) {
+      const frame = set(data).replace("data", "data64");
+      expect(frameOf(Buffer.from(frame)) instanceof CutFrame).toBe(kept.includes(data));
+      expect(decoded(frame)).toEqual(parsed(frame));
+    }
   });
 
   it("means the same as its text", () => {

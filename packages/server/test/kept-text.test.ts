@@ -1,6 +1,8 @@
 import { valueOfBytes } from "@copse/protocol";
+import fc from "fast-check";
 import { expect, it } from "vitest";
-import { BufferText, keepTexts } from "../src/kept-text.ts";
+import { BufferText } from "../src/kept-text.ts";
+import { keepTexts } from "../src/text-keeper.ts";
 
 it("finds every character below a space, wherever it is", () => {
   for (let length = 4_096; length < 4_113; length++) {
@@ -14,10 +16,46 @@ it("finds every character below a space, wherever it is", () => {
   }
 });
 
-it("makes values from the bytes of long texts that need no escapes, and only of those", () => {
+const anyText = fc.string({
+  unit: fc.oneof(
+    fc.string({ unit: "binary", maxLength: 1 }),
+    fc.constantFrom(...'a é€"\\\n\t\u001f\u0080\ufeff'),
+  ),
+  maxLength: 60,
+  size: "max",
+});
+
+it("has the length and the characters of its string", () => {
+  fc.assert(
+    fc.property(anyText, fc.boolean(), (any, isFiltered) => {
+      const text = [...any].filter((one) => !isFiltered || one >= " ").join("");
+      const kept = new BufferText(Buffer.from(text));
+      const hasControls = [...text].some((one) => one < " ");
+      expect([kept.length, String(kept), kept.hasControls]).toEqual([
+        text.length,
+        text,
+        hasControls,
+      ]);
+    }),
+    { numRuns: 1_000 },
+  );
+});
+
+it("makes the literal of JSON.stringify from long data, unless it needs \\u", () => {
   keepTexts();
-  const long = "text ".repeat(1_000);
-  expect(valueOfBytes(Buffer.from(long))).toMatchObject({ json: `"${long}"`, bytes: 5_000 });
-  for (const other of ["short", `${long}"`, `${long}\\`, `${long}\n`, `${long}é`])
-    expect([other, valueOfBytes(Buffer.from(other))]).toEqual([other, null]);
+  fc.assert(
+    fc.property(anyText, (end) => {
+      const text = "text ".repeat(1_000) + end;
+      const [json, bytes] = [JSON.stringify(text), Buffer.from(text)];
+      const value = valueOfBytes(bytes);
+      if (json.includes("\\u00")) expect(value).toBeNull();
+      else expect(value).toMatchObject({ json, bytes: bytes.length, isBase64: false });
+    }),
+  );
+  const bytes = Buffer.alloc(5_000, 0xff);
+  expect(valueOfBytes(bytes)).toMatchObject({
+    json: `"${bytes.toString("base64")}"`,
+    isBase64: true,
+  });
+  expect(valueOfBytes(Buffer.from("short"))).toBeNull();
 });

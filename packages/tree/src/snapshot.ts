@@ -3,10 +3,13 @@
  */
 import {
   type AclItem,
+  type ByteWriter,
+  hostWriter,
   type Identity,
   keptReply,
   madeValue,
   nameOf,
+  type Piece,
   quotaRoot,
 } from "@copse/protocol";
 import { type Acl, open } from "./access/acl.ts";
@@ -59,7 +62,8 @@ export class SnapshotWriter {
   readonly #aside: Map<string, string> = new Map();
   readonly #stopWatching: () => void;
   readonly #acls: AclLines;
-  readonly #znodes: ZnodeLines = new ZnodeLines();
+  readonly #writer: ByteWriter = hostWriter();
+  readonly #znodes: ZnodeLines = new ZnodeLines(this.#writer);
   readonly #creators: Map<Creator, number> = new Map();
   readonly #history: HistoryWriter | null;
   readonly #historyAcls: string[] = [];
@@ -90,37 +94,40 @@ export class SnapshotWriter {
     });
   }
 
-  /** Returns about `unitsMax` UTF-16 units, or null at the end. */
-  piece(unitsMax: number): string | null {
-    const lines: string[] = [];
-    let units = 0;
-    const add = (line: string): void => {
-      lines.push(line);
-      units += line.length;
-    };
+  piece(bytesMax: number): string | null {
+    return this.keptPiece(bytesMax)?.toString() ?? null;
+  }
+
+  /** Returns about `bytesMax` after `head`, or null at the end. */
+  keptPiece(bytesMax: number, head = ""): Piece | null {
+    const writer = this.#writer;
+    const begin = (): ByteWriter => writer.text(writer.length === 0 ? head : "\n");
+    const add = (line: Piece): void => void begin().piece(line);
     if (!this.#isHeadWritten) {
       this.#isHeadWritten = true;
       add(this.#head);
     }
-    while (units < unitsMax && this.#sessions.length > 0) {
+    while (writer.length < bytesMax && this.#sessions.length > 0) {
       const session = this.#sessions.pop()!;
       add(this.#aside.get(session.id) ?? encodeSession(session));
       this.#aside.delete(session.id);
     }
-    if (units < unitsMax) {
+    if (writer.length < bytesMax) {
       for (const { path, znode } of this.#reader.rest()) {
         const acl = this.#acls.refer(znode.acl, add);
-        add(this.#znodes.encode(path, znode, acl, this.#creatorOf(znode, add)));
-        if (units >= unitsMax) break;
+        const creator = this.#creatorOf(znode, add);
+        begin();
+        this.#znodes.write(path, znode, acl, creator);
+        if (writer.length >= bytesMax) break;
       }
     }
-    while (units < unitsMax && this.#history !== null) {
+    while (writer.length < bytesMax && this.#history !== null) {
       const next = this.#history.next();
       for (const line of this.#historyAcls.splice(0)) add(line);
       if (next === null) break;
       add(next);
     }
-    return lines.length === 0 ? null : lines.join("\n");
+    return writer.length === 0 ? null : writer.end();
   }
 
   #creatorOf({ creator }: Znode, add: (line: string) => void): number {

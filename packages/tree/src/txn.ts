@@ -1,6 +1,7 @@
 /** The requests that the ordering engine replicates. A txn has the same result on every member. */
 import {
   type AclItem,
+  type CutFrame,
   cutLargeValues,
   decodeGuards,
   decodeWrite,
@@ -146,10 +147,9 @@ export function encodeOperation(write: Write | Authenticate): string {
 }
 
 /** @throws Error if the payload is invalid or has an unknown format */
-export function decodeTxns(payload: string): Txn[] {
-  // A large value shares its text with the log, which keeps the entry until a snapshot contains it.
-  const cut = cutLargeValues(payload);
-  const { format, txns } = JSON.parse(cut?.text ?? payload) as {
+export function decodeTxns(payload: string | CutFrame): Txn[] {
+  const cut = typeof payload === "string" ? cutLargeValues(payload) : payload;
+  const { format, txns } = JSON.parse(cut?.text ?? (payload as string)) as {
     format: number;
     txns: Record<string, unknown>[];
   };

@@ -1,5 +1,13 @@
 /** A znode in a snapshot. Lines must cost little, because clients write meanwhile. */
-import { type AclItem, isPlain, literal } from "@copse/protocol";
+import {
+  type AclItem,
+  type ByteWriter,
+  isPlain,
+  literal,
+  literalIn,
+  phrase,
+  utf8Encode,
+} from "@copse/protocol";
 import type { Znode } from "./znode.ts";
 
 export type ZnodeLine = [
@@ -25,64 +33,57 @@ export type ZnodeLine = [
 ];
 
 /** From `version` to `acl` of most znodes. */
-const usual = "0,0,0,0,0,0,0,0,";
-const milliseconds = Array.from(
-  { length: 1_000 },
-  (_, count) => `${String(count).padStart(3, "0")},`,
-);
+const usual = phrase("0,0,0,0,0,0,0,0,");
+const [comma, nameEnd, end] = [phrase(","), phrase('",'), phrase("]")];
 
 export class ZnodeLines {
+  readonly #writer: ByteWriter;
   #parent: Znode | null = null;
   /** The start of a sibling's line. */
-  #above = "";
-  #second = 0;
-  #secondText = "";
+  #above: Uint8Array = new Uint8Array(0);
 
-  encode(path: string, znode: Znode, acl: string | number, creator: number): string {
-    const { czxid, mzxid, pzxid, ctime, mtime, value } = znode;
-    const born = String(czxid);
-    let line = this.#start(path, znode);
-    line +=
-      mzxid === czxid && pzxid === czxid
-        ? `${born},${born},${born},`
-        : `${born},${mzxid},${pzxid},`;
-    line += this.#time(ctime);
-    line += this.#time(mtime);
-    line += others(znode, acl);
-    if (value !== null) line += `${value.json},${value.bytes},${value.isBase64 ? "1" : "0"}`;
-    else line += creator > 0 ? "null,0,0" : "null";
-    return creator > 0 ? `${line},${creator}]` : `${line}]`;
+  constructor(writer: ByteWriter) {
+    this.#writer = writer;
   }
 
-  #start(path: string, { name, parent }: Znode): string {
-    if (parent === null || !isPlain(name)) return `[${literal(path)},`;
+  write(path: string, znode: Znode, acl: string | number, creator: number): void {
+    const writer = this.#writer;
+    const { czxid, mzxid, pzxid, ctime, mtime, value } = znode;
+    this.#start(path, znode);
+    this.#number(czxid).#number(mzxid).#number(pzxid).#number(ctime).#number(mtime);
+    this.#others(znode, acl);
+    if (value === null) writer.text(creator > 0 ? "null,0,0" : "null");
+    else {
+      writer.piece(literalIn(value)).phrase(comma);
+      writer.integer(value.bytes).text(value.isBase64 ? ",1" : ",0");
+    }
+    if (creator > 0) writer.phrase(comma).integer(creator);
+    writer.phrase(end);
+  }
+
+  #start(path: string, { name, parent }: Znode): void {
+    if (parent === null || !isPlain(name)) return void this.#writer.text(`[${literal(path)},`);
     if (parent !== this.#parent) {
       this.#parent = parent;
-      this.#above = `[${literal(path.slice(0, path.length - name.length)).slice(0, -1)}`;
+      this.#above = utf8Encode(`[${literal(path.slice(0, -name.length)).slice(0, -1)}`);
     }
-    return `${this.#above}${name}",`;
+    this.#writer.bytes(this.#above).text(name).phrase(nameEnd);
   }
 
-  /** Numbers beyond 31 bits take ten times as long to write. */
-  #time(time: number): string {
-    const second = Math.floor(time / 1_000);
-    const rest = milliseconds[time - second * 1_000];
-    if (second <= 0 || rest === undefined) return `${time},`;
-    if (second !== this.#second) {
-      this.#second = second;
-      this.#secondText = String(second);
-    }
-    return this.#secondText + rest;
+  #number(number: number): this {
+    if (Number.isSafeInteger(number)) this.#writer.integer(number).phrase(comma);
+    else this.#writer.text(`${number},`);
+    return this;
   }
-}
 
-function others(
-  { version, cversion, aversion, creations, kind }: Znode,
-  acl: string | number,
-): string {
-  const { owner, ttl, isContainer } = kind;
-  const isUnchanged = version === 0 && cversion === 0 && aversion === 0 && creations === 0;
-  if (isUnchanged && owner === null && ttl === 0 && !isContainer && acl === 0) return usual;
-  const ownerText = owner === null ? 0 : literal(owner);
-  return `${version},${cversion},${aversion},${creations},${ownerText},${ttl},${isContainer ? 1 : 0},${acl},`;
+  #others({ version, cversion, aversion, creations, kind }: Znode, acl: string | number): void {
+    const { owner, ttl, isContainer } = kind;
+    const isUnchanged = version === 0 && cversion === 0 && aversion === 0 && creations === 0;
+    if (isUnchanged && owner === null && ttl === 0 && !isContainer && acl === 0)
+      return void this.#writer.phrase(usual);
+    this.#number(version).#number(cversion).#number(aversion).#number(creations);
+    this.#writer.text(owner === null ? "0" : literal(owner)).phrase(comma);
+    this.#number(ttl).#number(isContainer ? 1 : 0);
+    this.#writer.text(String(acl)).phrase(comma);
+  }
 }

@@ -1,4 +1,4 @@
-import { madeValue } from "@copse/protocol";
+import { ByteWriter, madeValue } from "@copse/protocol";
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { open } from "../src/access/acl.ts";
@@ -23,7 +23,8 @@ const fields = fc.record({
 it("the text of a znode is the JSON of its fields, in this order", () => {
   fc.assert(
     fc.property(fc.array(fields, { minLength: 1, maxLength: 8 }), (all) => {
-      const lines = new ZnodeLines();
+      const writer = new ByteWriter();
+      const lines = new ZnodeLines(writer);
       const born = { value: null, acl: open, zxid: 1, time: 0, kind: kindOf(null, 0, false) };
       const parents = new Map(
         ["/a", '/"', "/é"].map((path) => [
@@ -45,10 +46,8 @@ it("the text of a znode is the JSON of its fields, in this order", () => {
         const counts = [version, 0, aversion, 0, owner ?? 0, 0, 0, acl];
         const value = data !== null ? [data, bytes, 0] : creator > 0 ? [null, 0, 0] : [null];
         const after = creator > 0 ? [creator] : [];
-        expect(JSON.parse(lines.encode(`${parent}/${name}`, znode, acl, creator))).toEqual([
-          ...[...head, ...counts],
-          ...[...value, ...after],
-        ]);
+        lines.write(`${parent}/${name}`, znode, acl, creator);
+        expect(writer.end()).toBe(JSON.stringify([...head, ...counts, ...value, ...after]));
       }
     }),
   );

@@ -1,6 +1,13 @@
 /** Parts that many requests and replies share. */
 import { isAscii, isUtf8 } from "node:buffer";
-import { literalIn, type Stat, textOf, type Value, valueOfBytes } from "@copse/protocol";
+import {
+  literalIn,
+  type Stat,
+  textOf,
+  unescapeInto,
+  type Value,
+  valueOfBytes,
+} from "@copse/protocol";
 import type { JuteReader, JuteWriter } from "./jute.ts";
 import type { Result } from "./messages.ts";
 import { isPossible } from "./paths.ts";
@@ -47,8 +54,13 @@ export function writeData({ value = null, data }: Result, output: JuteWriter): v
   if (data !== undefined) return output.text(data);
   if (value === null) return output.buffer(null);
   const literal = literalIn(value);
-  if (typeof literal !== "string" && literal.length === value.bytes + 2)
-    return output.buffer(literal.bytes.subarray(1, -1));
+  if (typeof literal !== "string" && !value.isBase64) {
+    const text = literal.bytes.subarray(1, -1);
+    const data = output.emptyBuffer(value.bytes);
+    if (text.length === data.length) data.set(text);
+    else if (!unescapeInto(text, data)) data.write(textOf(value)!);
+    return;
+  }
   const { json, isBase64, bytes } = value;
   if (isBase64) output.buffer(Buffer.from(json.slice(1, -1), "base64"));
   else if (json.includes("\\")) output.text(textOf(value)!);

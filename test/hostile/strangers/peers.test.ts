@@ -58,7 +58,7 @@ async function meet(
   socket.on("data", (chunk: Buffer) => {
     try {
       reader.push(chunk, (text) => {
-        said.push(JSON.parse(text) as Said);
+        said.push(JSON.parse(String(text)) as Said);
         reader.bytesMax = peerFrameBytesMax;
         heard();
       });
@@ -164,7 +164,7 @@ describe("a secret", () => {
     const reader = new PeerFrameReader();
     const answer = new Promise<Said>((resolve) =>
       socket.on("data", (chunk: Buffer) =>
-        reader.push(chunk, (text) => resolve(JSON.parse(text) as Said)),
+        reader.push(chunk, (text) => resolve(JSON.parse(String(text)) as Said)),
       ),
     );
     socket.write(

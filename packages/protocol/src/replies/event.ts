@@ -1,7 +1,7 @@
 /** Messages from the server that are no replies. */
 import { type Chunk, chunksOf } from "../frame.ts";
-import { enclose, joinTexts, type Text } from "../text/long-text.ts";
-import { shownData, type Value } from "../text/value.ts";
+import { enclose, hasBytes, JoinedPieces, joinTexts, type Text } from "../text/long-text.ts";
+import { literalIn, readData, shownData, type Value } from "../text/value.ts";
 import { encodeStat, type Stat } from "./stat.ts";
 
 export type WatchEventKind = "created" | "deleted" | "changed" | "childrenChanged";
@@ -129,6 +129,15 @@ export function encodeChanges(
     const messages = changes.map((change) => enclose(before, change, after));
     return joinTexts("", messages, "");
   };
+  if (changes.some((change) => typeof change !== "string") && changes.every(isWritten)) {
+    const text = new JoinedPieces();
+    for (const change of changes) {
+      text.add(text.length === 0 ? before : `,${before}`);
+      for (const piece of typeof change === "string" ? [change] : change.pieces) text.add(piece);
+      text.add(after);
+    }
+    return [{ text, messages: changes.length, piece: null }];
+  }
   let length = -1;
   for (const change of changes) length += before.length + change.length + after.length + 1;
   if (length < lateUnits || changes.some((change) => typeof change !== "string"))
@@ -137,8 +146,14 @@ export function encodeChanges(
   return [{ text, messages: changes.length, piece: null }];
 }
 
+function isWritten(change: ChangeText): boolean {
+  return typeof change === "string" || change.pieces.some(hasBytes);
+}
+
 function dataMembers(data: SeenData | Delta): Text {
   if (typeof data === "object" && data !== null && "of" in data)
     return `,"delta":${JSON.stringify(data)}`;
-  return data === "unasked" ? "" : data === "denied" ? ',"denied":true' : shownData(data);
+  if (data === "unasked" || data === null) return "";
+  if (data === "denied") return ',"denied":true';
+  return hasBytes(literalIn(data)) ? readData(data) : shownData(data);
 }

@@ -1,4 +1,5 @@
 /** Writes UTF-8 into reused memory. Joined strings cause twenty times their size in garbage. */
+import { escapeInto } from "./byte-escapes.ts";
 import { integerUnits } from "./literal.ts";
 import { textOfUnits } from "./units.ts";
 import { utf8Decode, utf8Encode } from "./utf8.ts";
@@ -19,7 +20,7 @@ export interface Phrase {
 
 const wordBytes = 8;
 const firstBytes = 1_024;
-const keptBytesMax = 1_048_576;
+const keptBytesMax = 4_194_304;
 const integerBytesMax = 17;
 const [minus, zero] = [0x2d, 0x30];
 
@@ -75,6 +76,12 @@ export class ByteWriter {
     const from = this.reserve(bytes.length);
     this.memory.set(bytes, from);
     this.length = from + bytes.length;
+    return this;
+  }
+
+  escaped(bytes: Uint8Array): this {
+    const from = this.reserve(2 * bytes.length);
+    this.length = escapeInto(bytes, this.memory, from);
     return this;
   }
 

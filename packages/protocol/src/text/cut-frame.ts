@@ -1,8 +1,9 @@
 /** A frame with placeholders for its large values. */
-import type { Value } from "./value.ts";
+import type { Piece } from "./byte-writer.ts";
+import { type Value, valueIn } from "./value.ts";
 
 /** The first character of placeholders. */
-const mark = "#";
+const [mark, escapedMark] = ["#", "\\u0023"];
 
 export class CutFrame {
   readonly text: string;
@@ -48,9 +49,21 @@ export class FrameCutter {
   end(after: string, length: number): CutFrame | null {
     if (this.#values.size === 0) return null;
     const text = this.#text + after;
-    const isClear = !text.includes("\\") && countOf(text, `"${mark}`) === this.#values.size;
+    const isClear = !text.includes(escapedMark) && countOf(text, `"${mark}`) === this.#values.size;
     return isClear ? new CutFrame(text, length, this.#values) : null;
   }
+}
+
+/** Returns null if the pieces must be joined and parsed. */
+export function cutPieces(pieces: readonly Piece[], length: number): CutFrame | null {
+  const cutter = new FrameCutter();
+  let text = "";
+  for (const piece of pieces) {
+    const value = valueIn(piece);
+    if (value !== null) cutter.cut(text, value);
+    text = value === null ? text + piece : "";
+  }
+  return cutter.end(text, length);
 }
 
 function restoreOne(message: unknown, values: ReadonlyMap<string, Value>): void {

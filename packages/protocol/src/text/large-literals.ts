@@ -2,6 +2,7 @@
  * Removes large literals from a frame before parsing, so that they need no copy and no new escapes.
  */
 import { bytesIn, isBase64 } from "./base64.ts";
+import { isShortEscape } from "./byte-escapes.ts";
 import { type CutFrame, FrameCutter } from "./cut-frame.ts";
 import { isPlain } from "./literal.ts";
 import { copied } from "./text.ts";
@@ -13,10 +14,7 @@ const spareUnits = 256;
 /** The second quote ends the name. */
 const member = '"data';
 const [textMember, base64Member] = ['"data":', '"data64":'];
-/** The characters after a backslash in the host's literals, except `u`. */
-const shortEscapes: ReadonlySet<number> = new Set(
-  Array.from('"\\bfnrt', (character) => character.charCodeAt(0)),
-);
+
 /** Returns null if there are no large values, or the parser must read them. */
 export function cutLargeValues(frame: string): CutFrame | null {
   if (frame.length < largeUnits) return null;
@@ -26,6 +24,8 @@ export function cutLargeValues(frame: string): CutFrame | null {
     const isBase64 = frame.startsWith(base64Member, at);
     if (!isBase64 && !frame.startsWith(textMember, at)) continue;
     const start = at + (isBase64 ? base64Member : textMember).length;
+    // An escaped quote is inside of another name.
+    if (frame.charCodeAt(at - 1) === 0x5c) continue;
     if (start < from || frame.charCodeAt(start) !== 0x22) continue;
     if (isShortAt(frame, start)) continue;
     const found = isBase64
@@ -34,7 +34,7 @@ export function cutLargeValues(frame: string): CutFrame | null {
     if (found === null) return null;
     const { end, value } = found;
     if (end - start < largeUnits) continue;
-    cutter.cut(frame.slice(from, start), value ?? valueIn(frame, start, found, isBase64));
+    cutter.cut(frame.slice(from, start), value ?? valueAt(frame, start, found, isBase64));
     from = end;
     at = end;
   }
@@ -53,7 +53,7 @@ interface LiteralEnd {
   readonly value?: Value;
 }
 
-function valueIn(
+function valueAt(
   frame: string,
   start: number,
   { end, bytes }: LiteralEnd,
@@ -70,7 +70,7 @@ function plainAt(frame: string, start: number): LiteralEnd | null {
   if (quote < 0) return null;
   const found = { end: quote + 1, bytes: quote - start - 1 };
   const value = keptLiteral(frame.slice(start, found.end));
-  if (value !== null) return { ...found, value };
+  if (value !== null) return { end: found.end, bytes: value.bytes, value };
   return isPlain(frame.slice(start + 1, quote)) ? found : null;
 }
 
@@ -86,7 +86,7 @@ function canonicalAt(frame: string, start: number): LiteralEnd | null {
   for (let at = start + 1; at < frame.length; at++) {
     const unit = frame.charCodeAt(at);
     if (unit === 0x22) return frame.slice(start, at).isWellFormed() ? { end: at + 1, bytes } : null;
-    if (unit === 0x5c && !shortEscapes.has(frame.charCodeAt(++at))) return null;
+    if (unit === 0x5c && !isShortEscape(frame.charCodeAt(++at))) return null;
     if (unit < 0x20) return null;
     if (unit < 0x80) bytes += 1;
     // Each half of a surrogate pair counts two of four bytes.

@@ -22,23 +22,26 @@ export interface Value {
 
 const longUnits = 4_096;
 
-/** ASCII outside of the strings of the host. */
+/** UTF-8 outside of the strings of the host. */
 export interface KeptText extends Piece {
   readonly bytes: Uint8Array;
-  /** True if a character is below U+0020. */
-  readonly hasControls: boolean;
+  /** Set if the text is the checked literal of a value. */
+  readonly data: Omit<Value, "json"> | null;
+  equals(other: KeptText): boolean;
 }
 
 export interface TextKeeper {
   text(text: string): KeptText | string;
-  /** Returns null if the text has escapes or is not ASCII. */
-  literal(bytes: Uint8Array): KeptText | null;
+  /** Both return null for a literal that the parser must read. */
+  literalOfData(bytes: Uint8Array): KeptText | null;
+  plainLiteral(json: string): KeptText | null;
   writer(): ByteWriter;
 }
 
 let keeper: TextKeeper = {
   text: (text) => text,
-  literal: () => null,
+  literalOfData: () => null,
+  plainLiteral: () => null,
   writer: () => new ByteWriter(),
 };
 
@@ -49,10 +52,6 @@ export function keepLongTexts(by: TextKeeper): void {
 
 export function hostWriter(): ByteWriter {
   return keeper.writer();
-}
-
-export function keptText(text: string): KeptText | string {
-  return text.length < longUnits ? text : keeper.text(text);
 }
 
 /** Parsed JSON never has values of this class. */
@@ -136,7 +135,7 @@ export function literalIn(value: Value): KeptText | string {
 }
 
 function knownValue(json: string, bytes: number, isBase64: boolean): Value {
-  const literal = keptText(json);
+  const literal = json.length < longUnits ? json : keeper.text(json);
   if (typeof literal !== "string") return new LongValue(literal, bytes, isBase64);
   return isBase64 ? new BytesValue(json, bytes) : new TextValue(json, bytes);
 }
@@ -157,19 +156,25 @@ export function madeValue(text: string, bytes: number, isBase64: boolean): Value
 
 /** Returns null if the host does not keep the literal, or it has escapes. */
 export function keptLiteral(json: string): Value | null {
-  const literal = json.length < longUnits || json.includes("\\") ? json : keeper.text(json);
-  return typeof literal === "string" ? null : valueOfKept(literal, 0);
+  if (json.length < longUnits || json.includes("\\") || !json.isWellFormed()) return null;
+  return valueIn(keeper.plainLiteral(json));
 }
 
-/** @param escapes the number of backslashes that are no characters of the text */
-export function valueOfKept(literal: KeptText, escapes: number): Value | null {
-  return literal.hasControls ? null : new LongValue(literal, literal.length - 2 - escapes, false);
+export function valueIn(piece: Piece | null): Value | null {
+  const data = (piece as Partial<KeptText> | null)?.data ?? null;
+  return data === null ? null : new LongValue(piece as KeptText, data.bytes, data.isBase64);
 }
 
-/** @param bytes UTF-8 */
 export function valueOfBytes(bytes: Uint8Array): Value | null {
-  const literal = bytes.length < longUnits ? null : keeper.literal(bytes);
-  return literal === null ? null : valueOfKept(literal, 0);
+  return bytes.length < longUnits ? null : valueIn(keeper.literalOfData(bytes));
+}
+
+export function isSameValue(one: Value | null, other: Value | null): boolean {
+  if (one === other || one === null || other === null) return one === other;
+  if (one.isBase64 !== other.isBase64 || one.bytes !== other.bytes) return false;
+  return one instanceof LongValue && other instanceof LongValue
+    ? one.literal.equals(other.literal)
+    : one.json === other.json;
 }
 
 export function keptValue(json: string, bytes: number, isBase64: boolean): Value {
@@ -241,13 +246,13 @@ export function shownData(value: Value | null): Text {
     : encodeData(value);
 }
 
-/** `shownData` for one reader; several share a copy in one piece. */
+/** `shownData` without a copy of long literals. */
 export function readData(value: Value | null): Text {
   if (value === null || value instanceof EscapedTextValue) return shownData(value);
   const literal = literalIn(value);
   if (typeof literal === "string" && literal.length < uncopiedUnits) return shownData(value);
   const name = value.isBase64 ? ',"data64":' : ',"data":';
-  const bytes = typeof literal === "string" ? utf8Length(literal) : literal.length;
+  const bytes = typeof literal === "string" ? utf8Length(literal) : literal.bytes.length;
   return new LongText([name, literal, ""], name.length + bytes);
 }
 

@@ -3,12 +3,14 @@
  * be lost, repeated or late.
  */
 import type { MemberStats, ShownEdge } from "@copse/protocol";
-import { type Configuration, type Payload, payloadText } from "@copse/raft";
+import type { Configuration, Payload } from "@copse/raft";
 import {
   count,
   decodeConfiguration,
   list,
   type MessageHead,
+  type NextLines,
+  plainPayload,
   record,
   text,
 } from "../ensemble/peer-fields.ts";
@@ -78,26 +80,19 @@ export function isOfEdges(message: { readonly kind: string }): message is EdgeMe
   return kinds.includes(message.kind);
 }
 
-export function encodeEdgeMessage(sent: EdgeMessage): string {
+export function encodeEdgeMessage(sent: EdgeMessage): Payload[] {
   if (sent.kind === "proposed") {
     const { payload, ...head } = sent;
-    return `${JSON.stringify(head)}\n${payloadText(payload)}`;
+    return [JSON.stringify(head), payload];
   }
-  if (sent.kind !== "feed") return JSON.stringify(sent);
+  if (sent.kind !== "feed") return [JSON.stringify(sent)];
   const places = sent.entries.map(({ index, term, time }) => [index, term, time]);
-  let encoded = JSON.stringify({ ...sent, entries: places });
-  for (const { payload } of sent.entries) encoded += `\n${payloadText(payload)}`;
-  return encoded;
+  const head = JSON.stringify({ ...sent, entries: places });
+  return [head, ...sent.entries.map(({ payload }) => payload)];
 }
 
-/**
- * @param nextLines returns that many of the following lines
- * @throws Error if the text is not from `encodeEdgeMessage`
- */
-export function decodeEdgeMessage(
-  head: MessageHead,
-  nextLines: (count: number) => string[],
-): EdgeMessage {
+/** @throws Error if the lines are not from `encodeEdgeMessage` */
+export function decodeEdgeMessage(head: MessageHead, nextLines: NextLines): EdgeMessage {
   switch (head["kind"]) {
     case "follow":
       return { kind: "follow", index: count(head["index"]), zxid: count(head["zxid"]) };
@@ -110,7 +105,7 @@ export function decodeEdgeMessage(
           index: count(index),
           term: count(term),
           time: count(time),
-          payload: payloads[at]!,
+          payload: plainPayload(payloads[at]!),
         })),
         newest: count(head["newest"]),
         coordinator: head["coordinator"] === null ? null : text(head["coordinator"]),
@@ -121,7 +116,7 @@ export function decodeEdgeMessage(
       };
     }
     case "proposed":
-      return { kind: "proposed", payload: nextLines(1)[0]! };
+      return { kind: "proposed", payload: plainPayload(nextLines(1)[0]!) };
     case "question":
       return {
         kind: "question",

@@ -35,7 +35,7 @@ export class LiveSnapshots implements Snapshots {
       codec,
       directory,
       place,
-      nextPiece: pieces.next,
+      nextPiece: () => pieces.next()?.toString() ?? null,
       release: pieces.close,
     });
   }

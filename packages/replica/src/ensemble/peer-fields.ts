@@ -1,7 +1,7 @@
 /**
  * Checks the fields of peers' messages: their build may have errors. All functions throw an Error.
  */
-import type { Configuration } from "@copse/raft";
+import { type Configuration, type Payload, partsOf, payloadText } from "@copse/raft";
 
 export type MessageHead = Readonly<Record<string, unknown>>;
 
@@ -44,4 +44,11 @@ export function record(value: unknown): MessageHead {
   if (typeof value !== "object" || value === null)
     throw new Error("a peer's message holds a value that is not an object");
   return value as MessageHead;
+}
+
+export type NextLines = (count: number) => Payload[];
+
+/** Parts are of use only if some are values. */
+export function plainPayload(line: Payload): Payload {
+  return partsOf(line).length === 1 ? payloadText(line) : line;
 }

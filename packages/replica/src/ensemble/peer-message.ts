@@ -2,14 +2,12 @@
  * Messages between members: a line of JSON, then lines with payloads or a piece of a snapshot,
  * which need no quoting.
  */
-import { keptText } from "@copse/protocol";
 import {
   type Configuration,
   type Entry,
   type Message,
   type MessageKind,
   message,
-  Parts,
   type Payload,
   type Proposal,
   payloadText,
@@ -26,6 +24,8 @@ import {
   isCount,
   list,
   type MessageHead,
+  type NextLines,
+  plainPayload,
   record,
   text,
 } from "./peer-fields.ts";
@@ -76,24 +76,27 @@ export type PeerMessage =
     };
 
 export function encodePeerMessages(messages: readonly PeerMessage[]): string {
-  return messages.map(encode).join("\n");
+  return encodePeerLines(messages).map(payloadText).join("\n");
 }
 
-function encode(sent: PeerMessage): string {
+export function encodePeerLines(messages: readonly PeerMessage[]): Payload[] {
+  return messages.length === 1 ? encode(messages[0]!) : messages.flatMap(encode);
+}
+
+function encode(sent: PeerMessage): Payload[] {
   if (sent.kind === "piece") {
     const { text, ...head } = sent;
-    const lines = text.split("\n").length;
-    return `${JSON.stringify({ ...head, lines })}\n${text}`;
+    return [JSON.stringify({ ...head, lines: text.split("\n").length }), text];
   }
   if (isOfEdges(sent)) return encodeEdgeMessage(sent);
   if ((sent.kind !== "raft" && sent.kind !== "end") || sent.message === null)
-    return JSON.stringify(sent);
+    return [JSON.stringify(sent)];
   const { entries, proposals } = sent.message;
-  if (entries.length + proposals.length === 0) return JSON.stringify(sent);
-  let text = JSON.stringify({ ...sent, message: withoutPayloads(sent.message) });
-  for (const { payload } of entries) text += `\n${payloadText(payload)}`;
-  for (const { payload } of proposals) text += `\n${payloadText(payload)}`;
-  return text;
+  if (entries.length + proposals.length === 0) return [JSON.stringify(sent)];
+  const lines: Payload[] = [JSON.stringify({ ...sent, message: withoutPayloads(sent.message) })];
+  for (const { payload } of entries) lines.push(payload);
+  for (const { payload } of proposals) lines.push(payload);
+  return lines;
 }
 
 /** Payloads follow, each on its own line. */
@@ -112,11 +115,14 @@ function withoutPayloads(message: Message): object {
 
 /** @throws Error if the text is not from `encodePeerMessages` */
 export function decodePeerMessages(text: string): PeerMessage[] {
-  const lines = text.split("\n");
+  return decodePeerLines(text.split("\n"));
+}
+
+export function decodePeerLines(lines: readonly Payload[]): PeerMessage[] {
   const messages: PeerMessage[] = [];
   for (let at = 0; at < lines.length; ) {
-    const head = JSON.parse(lines[at++]!) as MessageHead;
-    const nextLines = (count: number): string[] => {
+    const head = JSON.parse(payloadText(lines[at++]!)) as MessageHead;
+    const nextLines: NextLines = (count) => {
       if (!isCount(count) || at + count > lines.length)
         throw new Error("a peer's message is cut short");
       at += count;
@@ -127,7 +133,7 @@ export function decodePeerMessages(text: string): PeerMessage[] {
   return messages;
 }
 
-function decode(head: MessageHead, nextLines: (count: number) => string[]): PeerMessage {
+function decode(head: MessageHead, nextLines: NextLines): PeerMessage {
   switch (head["kind"]) {
     case "raft":
       return {
@@ -153,7 +159,7 @@ function decode(head: MessageHead, nextLines: (count: number) => string[]): Peer
         kind: "piece",
         index: count(head["index"]),
         number: count(head["number"]),
-        text: nextLines(count(head["lines"])).join("\n"),
+        text: nextLines(count(head["lines"])).map(payloadText).join("\n"),
       };
     case "end":
       return {
@@ -203,7 +209,7 @@ const kinds: readonly MessageKind[] = [
   "read-index-reply",
 ];
 
-function decodeMessage(given: unknown, nextLines: (count: number) => string[]): Message {
+function decodeMessage(given: unknown, nextLines: NextLines): Message {
   const held = record(given);
   const kind = held["kind"] as MessageKind;
   if (!kinds.includes(kind)) throw new Error("a peer's message is of an unknown kind");
@@ -222,23 +228,18 @@ function decodeMessage(given: unknown, nextLines: (count: number) => string[]): 
     context: text(held["context"]),
     snapshot: held["snapshot"] === null ? null : decodeSnapshot(held["snapshot"]),
     entries: heads.map((entry, at) => decodeEntry(entry, payloads[at]!)),
-    proposals: asked.map((proposal, at) => decodeProposal(proposal, payloads[heads.length + at]!)),
+    proposals: asked.map((proposal, at) =>
+      decodeProposal(proposal, plainPayload(payloads[heads.length + at]!)),
+    ),
   });
 }
 
-function decodeEntry(head: MessageHead, text: string): Entry {
-  const { kind, change } = decodeProposal(head, text);
-  const payload = keptPayload(text);
+function decodeEntry(head: MessageHead, line: Payload): Entry {
+  const { kind, payload, change } = decodeProposal(head, line);
   return { term: count(head["term"]), index: count(head["index"]), kind, payload, change };
 }
 
-/** Copies text that the log keeps for long. */
-function keptPayload(payload: string): Payload {
-  const text = keptText(payload);
-  return typeof text === "string" ? text : new Parts([text]);
-}
-
-function decodeProposal({ kind, change }: MessageHead, payload: string): Proposal {
+function decodeProposal({ kind, change }: MessageHead, payload: Payload): Proposal {
   if (kind === "normal") return { kind, payload, change: null };
   if (kind !== "change") throw new Error("a peer's entry is of an unknown kind");
   const { transition, changes } = record(change);
@@ -256,7 +257,7 @@ function decodeProposal({ kind, change }: MessageHead, payload: string): Proposa
     }
     return { kind: step1, member: count(member) } as const;
   });
-  return { kind, payload, change: { transition, changes: steps } };
+  return { kind, payload: payloadText(payload), change: { transition, changes: steps } };
 }
 
 function decodeSnapshot(given: unknown): NonNullable<Message["snapshot"]> {

@@ -7,12 +7,14 @@
  */
 import {
   type AclItem,
+  arrayOf,
   encodeStat,
-  jsonArray,
-  jsonOfTexts,
+  isSameValue,
   keptValue,
   literal,
-  nestedLiteral,
+  nestedLiteralIn,
+  objectOf,
+  type Piece,
   type Value,
 } from "@copse/protocol";
 import {
@@ -33,7 +35,7 @@ import { StoredTxns, type TxnChanges, type TxnReader } from "./stored-txns.ts";
 const storedBytesMax = 8_388_608;
 
 /** Must be closed if not all lines are read. */
-export type HistoryLines = Generator<string, undefined> & { readonly close: () => void };
+export type HistoryLines = Generator<Piece, undefined> & { readonly close: () => void };
 
 export class History {
   readonly #changesMax: number;
@@ -89,8 +91,8 @@ export class History {
   }
 
   /** @param tree the state after the newest change, which shares its values */
-  restore(line: string, tree: Pick<Tree, "find">): void {
-    const held = JSON.parse(line) as { floor: number } | AclLine | HeldChanges;
+  restore(line: Piece, tree: Pick<Tree, "find">): void {
+    const held = JSON.parse(String(line)) as { floor: number } | AclLine | HeldChanges;
     if ("floor" in held) this.#floor = held.floor;
     else if ("acl" in held) this.#restoredAcls.readAcl(held);
     else {
@@ -177,29 +179,25 @@ interface HeldChanges {
 /** UTF-16 units of a line. A txn may need several. */
 const lineUnits = 1_048_576;
 
-function* encodeLines(
-  floor: number,
-  txns: TxnReader,
-  acls: AclLines,
-): Generator<string, undefined> {
+function* encodeLines(floor: number, txns: TxnReader, acls: AclLines): Generator<Piece, undefined> {
   yield JSON.stringify({ floor });
   const aclLines: string[] = [];
   for (let txn = txns.next(); txn !== null; txn = txns.next()) {
     const { zxid, changes } = txn;
-    let texts: string[] = [];
+    let texts: Piece[] = [];
     let units = 0;
     for (const change of changes) {
       const text = encodeChange(change, acls, aclLines);
       for (const line of aclLines.splice(0)) yield line;
       if (units + text.length > lineUnits && units > 0) {
-        yield jsonOfTexts({ zxid, more: true, changes: jsonArray(texts) });
+        yield objectOf({ zxid, more: true, changes: arrayOf(texts) });
         texts = [];
         units = 0;
       }
       texts.push(text);
       units += text.length;
     }
-    yield jsonOfTexts({ zxid, changes: jsonArray(texts) });
+    yield objectOf({ zxid, changes: arrayOf(texts) });
   }
 }
 
@@ -207,10 +205,10 @@ function encodeChange(
   { acl, before, parentAcl, value, kind, path, stat }: Change,
   acls: AclLines,
   lines: string[],
-): string {
+): Piece {
   const refer = (one: Acl | null): string =>
     one === null ? "null" : String(acls.refer(one, (line) => lines.push(line)));
-  return jsonOfTexts({
+  return objectOf({
     kind: literal(kind),
     path: literal(path),
     stat: stat === null ? "null" : encodeStat(stat),
@@ -221,8 +219,8 @@ function encodeChange(
   });
 }
 
-function encodeValue({ json, bytes, isBase64 }: Value): string {
-  return jsonOfTexts({ bytes, isBase64, json: nestedLiteral(json) });
+function encodeValue(value: Value): Piece {
+  return objectOf({ bytes: value.bytes, isBase64: value.isBase64, json: nestedLiteralIn(value) });
 }
 
 /**
@@ -274,5 +272,5 @@ function decodeChange(held: SnapshotChange, acls: RestoredAcls, tree: Pick<Tree,
 
 /** Returns the znode's own object if the value is equal. */
 function shared(value: Value, present: Value | null): Value {
-  return present?.json === value.json && present.isBase64 === value.isBase64 ? present : value;
+  return isSameValue(present, value) ? present! : value;
 }

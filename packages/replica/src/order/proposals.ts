@@ -5,7 +5,7 @@
  * proposed again in their order, and the state ignores a second copy.
  */
 
-import { literalIn } from "@copse/protocol";
+import { cutPieces, literalIn } from "@copse/protocol";
 import { Parts, type Payload, partsOf, payloadText } from "@copse/raft";
 import {
   decodeTxns,
@@ -178,7 +178,7 @@ export class Proposals {
       : 0;
     const place = own === 0 ? -1 : this.#inFlight.findIndex(({ number }) => number === own);
     if (place < 0) {
-      const txns = this.#readAhead.get(payload) ?? decodeTxns(txnsOf(payload));
+      const txns = this.#readAhead.get(payload) ?? decodePayload(payload);
       if (this.#readAhead.delete(payload)) this.#readAheadUnits -= payload.length;
       return { proposals: txns.map((txn) => ({ txn })), settle: null };
     }
@@ -197,7 +197,8 @@ export class Proposals {
    */
   isReadable(payload: Payload): boolean {
     try {
-      const txns = decodeTxns(txnsOf(payload));
+      const txns = decodePayload(payload);
+      if (typeof payload !== "string") return true;
       const units = this.#readAheadUnits + payload.length;
       if (this.#readAhead.size >= readAheadMax || units > readAheadUnitsMax)
         this.#forgetReadAhead();
@@ -309,6 +310,13 @@ export class Proposals {
 /** The proposer's name comes first. */
 function txnsStart(payload: string): number {
   return payload.startsWith("#") ? payload.indexOf(" ") + 1 : 0;
+}
+
+function decodePayload(payload: Payload): Txn[] {
+  const parts = partsOf(payload);
+  const cut =
+    parts.length < 2 ? null : cutPieces(parts.with(0, txnsOf(String(parts[0]))), payload.length);
+  return decodeTxns(cut ?? txnsOf(payload));
 }
 
 export function txnsOf(payload: Payload): string {

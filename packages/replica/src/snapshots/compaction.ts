@@ -3,7 +3,7 @@
  * snapshots never cost more than the log.
  */
 import type { SnapshotReading, SnapshotStore } from "@copse/log";
-import type { Configuration } from "@copse/raft";
+import type { Configuration, Part } from "@copse/raft";
 import type { Tree } from "@copse/tree";
 import type { History } from "../following/history.ts";
 import type { Applier } from "../order/applier.ts";
@@ -120,7 +120,7 @@ export class Compaction implements Snapshots {
     const { term } = applier;
     const configuration = given ?? order.configuration(index);
     const from = clock.now();
-    const measuredPiece = (): string | null => measure(pieces.next);
+    const measuredPiece = (): Part | null => measure(pieces.next);
     store.write({ index, term, configuration }, measuredPiece, (bytes) => {
       pieces.close();
       this.#snapshotBytes = bytes;

@@ -1,25 +1,21 @@
 /** The pieces of a snapshot, created on request: the tree, then the history, both of one moment. */
+import { type ByteWriter, hostWriter, type Piece } from "@copse/protocol";
 import { SnapshotWriter, snapshotFormatOf, type Tree } from "@copse/tree";
 import type { History } from "../following/history.ts";
 
-/**
- * UTF-16 units: half a ms, and below the size from which the garbage collector stores a string
- * apart.
- */
+/** Half a ms of work. Strings over 128 KiB are slow to create. */
 export const pieceUnits = 114_688;
 
 export interface Pieces {
-  readonly next: () => string | null;
+  readonly next: () => Piece | null;
   readonly close: () => void;
 }
 
 export function piecesOf(tree: Tree, history: History): Pieces {
   const writer = new SnapshotWriter(tree);
   const lines = history.lines(snapshotFormatOf(tree));
-  const next = (): string | null => {
-    const piece = writer.piece(pieceUnits);
-    return piece === null ? historyPiece(lines) : `T${piece}`;
-  };
+  const bytes = hostWriter();
+  const next = (): Piece | null => writer.keptPiece(pieceUnits, "T") ?? historyPiece(lines, bytes);
   const close = (): void => {
     writer.close();
     lines.close();
@@ -27,13 +23,11 @@ export function piecesOf(tree: Tree, history: History): Pieces {
   return { next, close };
 }
 
-function historyPiece(lines: Iterator<string, undefined>): string | null {
-  const piece: string[] = [];
-  for (let units = 0; units < pieceUnits; ) {
+function historyPiece(lines: Iterator<Piece, undefined>, writer: ByteWriter): Piece | null {
+  while (writer.length < pieceUnits) {
     const next = lines.next();
     if (next.done) break;
-    piece.push(next.value);
-    units += next.value.length;
+    writer.text(writer.length === 0 ? "H" : "\n").piece(next.value);
   }
-  return piece.length === 0 ? null : `H${piece.join("\n")}`;
+  return writer.length === 0 ? null : writer.end();
 }

@@ -2,14 +2,7 @@
  * `drained` is sent once when the backlog has fallen below the low-water mark. A silent client is
  * pinged, then closed.
  */
-import {
-  type Chunk,
-  changeFrameBytesMax,
-  closeCode,
-  type Frame,
-  framesOf,
-  hasBytes,
-} from "@copse/protocol";
+import { type Chunk, changeFrameBytesMax, closeCode, type Frame, framesOf } from "@copse/protocol";
 import { backlogBytesLow, type Input } from "@copse/replica";
 import { TokenBucket, TurnCount } from "./rates.ts";
 import { sendable } from "./sendable.ts";
@@ -77,7 +70,7 @@ export class ClientSocket {
     submit({ kind: "opened", connection: number, ...from });
   }
 
-  deliver(chunks: readonly Chunk[], encodeOnce: (chunk: Chunk) => Buffer): number {
+  deliver(chunks: readonly Chunk[], encodeOnce: (chunk: Chunk) => Buffer | null): number {
     if (this.#phase !== "open") return 0;
     const socket = this.#socket;
     const backlog =
@@ -90,13 +83,13 @@ export class ClientSocket {
   #send(
     socket: FrameSocket,
     chunks: readonly Chunk[],
-    encodeOnce: (chunk: Chunk) => Buffer,
+    encodeOnce: (chunk: Chunk) => Buffer | null,
   ): number {
     const only = chunks[0];
     if (only !== undefined && only.piece !== null)
       return socket.sendPiece(sendable(only.text, socket.keepsFrames), only.piece === "last");
-    if (chunks.length === 1 && only !== undefined && !hasBytes(only.text))
-      return socket.send(encodeOnce(only));
+    const shared = chunks.length === 1 ? encodeOnce(only!) : null;
+    if (shared !== null) return socket.send(shared);
     let backlog = 0;
     for (const frame of framesOf(chunks, frameUnitsMax)) {
       // The frame before may have ended the connection.

@@ -1,5 +1,5 @@
 /** The sockets of all clients, by number. */
-import { type Chunk, encodeFrames, type Wire } from "@copse/protocol";
+import { type Chunk, framesOf, type Wire } from "@copse/protocol";
 import type { Gateway, Proof, SessionKey } from "@copse/replica";
 import type { ListenerOptions } from "./client-listener.ts";
 import {
@@ -8,6 +8,7 @@ import {
   type FrameSocket,
   type MessageSocket,
 } from "./client-socket.ts";
+import { sendable } from "./sendable.ts";
 
 export type SocketsOptions = Pick<
   ListenerOptions,
@@ -20,12 +21,14 @@ export class ClientSockets implements Gateway {
   readonly #addresses: Map<number, string> = new Map();
   #lastNumber: number;
   readonly #looking: NodeJS.Timeout;
-  /** A fan-out encodes each chunk once. */
-  #encoded: { readonly chunk: Chunk; readonly bytes: Buffer } | null = null;
-  readonly #encodeOnce = (chunk: Chunk): Buffer => {
-    if (this.#encoded?.chunk !== chunk)
-      this.#encoded = { chunk, bytes: Buffer.from(encodeFrames([chunk], 0)[0] ?? "", "utf8") };
-    return this.#encoded.bytes;
+  #lastChunk: Chunk | null = null;
+  #encoded: Buffer | null = null;
+  /** A chunk gets a buffer when it goes to a second socket. */
+  readonly #encodeOnce = (chunk: Chunk): Buffer | null => {
+    if (chunk !== this.#lastChunk) this.#encoded = null;
+    else this.#encoded ??= Buffer.from(sendable(framesOf([chunk], 0)[0]!));
+    this.#lastChunk = chunk;
+    return this.#encoded;
   };
 
   /** @param firstNumber listeners of one member must not share numbers */

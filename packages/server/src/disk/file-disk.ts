@@ -4,14 +4,14 @@
  *
  * After `close` no operation begins or calls back; it resolves when all have ended.
  */
-import { isAscii } from "node:buffer";
 import * as fs from "node:fs";
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import type { Disk, Done } from "@copse/log";
 import type { Piece } from "@copse/protocol";
 import { textOf } from "../clients/text-of.ts";
-import { BufferText } from "../kept-text.ts";
+import { BufferText, byteLengthOf } from "../kept-text.ts";
+import { keptPieces } from "../long-literals.ts";
 import { finishRewrites, rewriteEnd } from "./file-end.ts";
 import { crc32Of } from "./joined-crc32.ts";
 import { removeFile } from "./removal.ts";
@@ -27,8 +27,6 @@ interface OpenFile {
 
 /** Larger commits add no zeros, because the disk and not the journal limits them. */
 const smallBytesMax = 8_192;
-/** Bytes of the longest character: with as many left over, nothing was cut off. */
-const longestBytes = 4;
 const room: Uint8Array = new Uint8Array(65_536);
 const memoryBytesMax = 8_388_608;
 /** Each start removes files with this end. */
@@ -57,16 +55,11 @@ export class FileDisk implements Disk {
     this.#spare = new SpareFiles(directory);
   }
 
-  /** Assumes ASCII, and measures only texts that need more room. */
   encode(texts: readonly Piece[], headBytes = 0): Uint8Array {
-    const units = texts.reduce((sum, { length }) => sum + length, headBytes);
-    const bytes = this.#acquireMemory(units + longestBytes);
+    const length = texts.reduce((sum: number, text) => sum + byteLengthOf(text), headBytes);
+    const bytes = this.#acquireMemory(length);
     let at = headBytes;
-    for (const text of texts) {
-      const written = writeText(text, bytes, at);
-      at += written;
-      if (written !== text.length) return encodeMeasured(texts, headBytes);
-    }
+    for (const text of texts) at += writeText(text, bytes, at);
     return bytes.subarray(0, at);
   }
 
@@ -91,8 +84,8 @@ export class FileDisk implements Disk {
     return textOf(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength));
   }
 
-  keep(bytes: Uint8Array): Piece {
-    return isAscii(bytes) ? new BufferText(Buffer.from(bytes)) : this.decode(bytes);
+  keep(bytes: Uint8Array): readonly Piece[] {
+    return keptPieces(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength));
   }
 
   crc32(bytes: Uint8Array, texts?: readonly Piece[]): number {
@@ -290,18 +283,6 @@ export class FileDisk implements Disk {
 
 function writeText(text: Piece, to: Buffer, at: number): number {
   return text instanceof BufferText ? text.bytes.copy(to, at) : to.write(String(text), at, "utf8");
-}
-
-function encodeMeasured(texts: readonly Piece[], headBytes: number): Uint8Array {
-  const bytes = Buffer.allocUnsafeSlow(
-    texts.reduce(
-      (sum, text) => sum + (typeof text === "string" ? Buffer.byteLength(text) : text.length),
-      headBytes,
-    ),
-  );
-  let at = headBytes;
-  for (const text of texts) at += writeText(text, bytes, at);
-  return bytes;
 }
 
 function syncDirectory(directory: string, spare: SpareFiles, done: Done): void {

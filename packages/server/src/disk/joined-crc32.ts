@@ -4,7 +4,7 @@
  */
 import { crc32 } from "node:zlib";
 import type { Piece } from "@copse/protocol";
-import { BufferText } from "../kept-text.ts";
+import { BufferText, byteLengthOf } from "../kept-text.ts";
 
 const polynomial = 0xedb88320 | 0;
 
@@ -31,16 +31,14 @@ export function joinedCrc32(first: number, second: number, length: number): numb
 }
 
 export function crc32Of(bytes: Uint8Array, texts: readonly Piece[]): number {
-  // Otherwise a text takes more bytes than it has units.
-  const isAscii = texts.reduce((sum, { length }) => sum + length, 0) === bytes.length;
-  if (!isAscii || texts.length === 1) return crc32(bytes);
+  if (texts.length === 1) return crc32(bytes);
   let sum = 0;
   let from = 0;
   for (const text of texts) {
-    const next = from + text.length;
+    const next = from + byteLengthOf(text);
     sum =
       text instanceof BufferText
-        ? joinedCrc32(sum, text.crc32, text.length)
+        ? joinedCrc32(sum, text.crc32, next - from)
         : crc32(bytes.subarray(from, next), sum);
     from = next;
   }

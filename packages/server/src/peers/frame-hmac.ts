@@ -17,9 +17,12 @@ export class FrameHmac {
   }
 
   /** @param head ASCII before the body */
-  digest(head: string, body: Buffer): Buffer {
-    if (head.length + body.length > shortBytes)
-      return createHmac("sha256", this.#key).update(head).update(body).digest();
+  digest(head: string, body: Buffer | Buffer[]): Buffer {
+    if (Array.isArray(body) || head.length + body.length > shortBytes) {
+      const hmac = createHmac("sha256", this.#key).update(head);
+      for (const part of [body].flat()) hmac.update(part);
+      return hmac.digest();
+    }
     const from = blockBytes + this.#inner.write(head, blockBytes, "latin1");
     this.#inner.set(body, from);
     const inner = hash("sha256", this.#inner.subarray(0, from + body.length), "binary");

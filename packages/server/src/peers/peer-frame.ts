@@ -5,7 +5,6 @@
  */
 import { timingSafeEqual } from "node:crypto";
 import { crc32 } from "node:zlib";
-import { textOf } from "../clients/text-of.ts";
 import { FrameHmac } from "./frame-hmac.ts";
 
 const headBytes = 12;
@@ -14,13 +13,17 @@ export const peerFrameBytesMax = 134_217_728;
 export const helloBytesMax = 16_384;
 
 export interface Sealer {
-  tag(body: Buffer): Buffer;
+  tag(body: Buffer | Buffer[]): Buffer;
 }
 
 export const checksum: Sealer = {
   tag(body) {
     const tag = Buffer.alloc(tagBytes);
-    tag.writeUInt32BE(crc32(body));
+    tag.writeUInt32BE(
+      Array.isArray(body)
+        ? body.reduce((sum, part) => (part.length === 0 ? sum : crc32(part, sum)), 0)
+        : crc32(body),
+    );
     return tag;
   },
 };
@@ -41,6 +44,13 @@ export function encodePeerFrame(text: string, seal: Sealer): Buffer {
   return frame;
 }
 
+export function peerFrameHead(body: Buffer[], seal: Sealer): Buffer {
+  const head = Buffer.allocUnsafe(headBytes);
+  head.writeUInt32BE(body.reduce((sum, { length }) => sum + length, 0));
+  seal.tag(body).copy(head, 4);
+  return head;
+}
+
 /** @throws Error if a frame is too large or its tag is wrong */
 export class PeerFrameReader {
   #chunks: Buffer[] = [];
@@ -49,7 +59,7 @@ export class PeerFrameReader {
   seal: Sealer = checksum;
   bytesMax: number = helloBytesMax;
 
-  push(chunk: Buffer, receive: (text: string) => void): void {
+  push(chunk: Buffer, receive: (body: Buffer) => void): void {
     this.#chunks.push(chunk);
     this.#bytes += chunk.length;
     while (this.#bytes >= this.#wanted) {
@@ -66,7 +76,7 @@ export class PeerFrameReader {
       this.#chunks = bytes.length === this.#wanted ? [] : [bytes.subarray(this.#wanted)];
       this.#bytes -= this.#wanted;
       this.#wanted = headBytes;
-      receive(textOf(body));
+      receive(body);
     }
   }
 }

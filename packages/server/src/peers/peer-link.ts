@@ -3,17 +3,14 @@
  * the last call. Consensus repeats lost messages.
  */
 import type { Socket } from "node:net";
-import {
-  decodePeerMessages,
-  encodePeerMessages,
-  type PeerFacts,
-  type PeerMessage,
-} from "@copse/replica";
+import type { PeerFacts, PeerMessage } from "@copse/replica";
+import { decodePeerBody, encodePeerBody } from "./peer-body.ts";
 import {
   checksum,
   encodePeerFrame,
   PeerFrameReader,
   peerFrameBytesMax,
+  peerFrameHead,
   type Sealer,
 } from "./peer-frame.ts";
 import { Handshake, HandshakeError, type HandshakeOptions } from "./peer-handshake.ts";
@@ -72,7 +69,13 @@ export class PeerLink {
 
   send(messages: readonly PeerMessage[]): void {
     if (!this.#isUp || this.#socket.destroyed) return;
-    this.#socket.write(encodePeerFrame(encodePeerMessages(messages), this.#seal));
+    const body = encodePeerBody(messages);
+    if (typeof body === "string") this.#socket.write(encodePeerFrame(body, this.#seal));
+    else {
+      this.#socket.cork();
+      for (const part of [peerFrameHead(body, this.#seal), ...body]) this.#socket.write(part);
+      this.#socket.uncork();
+    }
     if (this.#socket.writableLength > backlogBytesMax) this.cut("it does not take what is sent");
   }
 
@@ -90,10 +93,10 @@ export class PeerLink {
   #receive(chunk: Buffer): void {
     this.#silentLooks = 0;
     try {
-      this.#reader.push(chunk, (text) => {
+      this.#reader.push(chunk, (body) => {
         if (this.#socket.destroyed) return;
-        if (this.#isUp) this.#events.onMessages(this, decodePeerMessages(text));
-        else this.#meet(text);
+        if (this.#isUp) this.#events.onMessages(this, decodePeerBody(body));
+        else this.#meet(body.toString());
       });
     } catch (error) {
       this.#why = (error as Error).message;

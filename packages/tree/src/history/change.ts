@@ -1,5 +1,5 @@
 /** Changes are immutable. A znode drops its oldest change first. */
-import { utf8Length, type Value } from "@copse/protocol";
+import { isSameValue, utf8Length, type Value } from "@copse/protocol";
 import type { Acl } from "../access/acl.ts";
 import type { Znode } from "../znode.ts";
 import type { Coverage } from "./coverage.ts";
@@ -179,13 +179,6 @@ export function isEqualState(one: ZnodeState | null, other: ZnodeState | null): 
     one.isForgotten === other.isForgotten &&
     isSameAcl(one.acl, other.acl) &&
     isSameValue(one.value, other.value)
-  );
-}
-
-export function isSameValue(one: Value | null, other: Value | null): boolean {
-  return (
-    one === other ||
-    (one !== null && other !== null && one.json === other.json && one.isBase64 === other.isBase64)
   );
 }
 

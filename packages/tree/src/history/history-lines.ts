@@ -1,5 +1,14 @@
 /** The history in snapshots. */
-import { jsonArray, jsonObject, literal, madeValue } from "@copse/protocol";
+import {
+  arrayOf,
+  isSameValue,
+  type JsonPiece,
+  literal,
+  literalIn,
+  madeValue,
+  objectOf,
+  type Piece,
+} from "@copse/protocol";
 import type { Acl } from "../access/acl.ts";
 import { ShardedMap } from "../collections/sharded-map.ts";
 import type { Tree } from "../tree.ts";
@@ -9,7 +18,6 @@ import {
   type HistoryAuthor,
   isEqualState,
   isSameAuthor,
-  isSameValue,
   ZnodeChange,
   ZnodeHistory,
   type ZnodeState,
@@ -35,7 +43,7 @@ interface WrittenZnode {
 export class HistoryWriter {
   readonly #history: HistoryStore;
   readonly #reader: HistoryReader;
-  readonly #lines: Iterator<string, undefined>;
+  readonly #lines: Iterator<Piece, undefined>;
   readonly #refer: Refer;
   /** Written once, before the first reference to their number. */
   readonly #authors: Map<string, number> = new Map();
@@ -54,7 +62,7 @@ export class HistoryWriter {
     this.#lines = this.#write(policies);
   }
 
-  next(): string | null {
+  next(): Piece | null {
     return this.#lines.next().value ?? null;
   }
 
@@ -62,9 +70,9 @@ export class HistoryWriter {
     this.#history.close(this.#reader);
   }
 
-  *#write(policies: readonly string[]): Generator<string, undefined> {
+  *#write(policies: readonly string[]): Generator<Piece, undefined> {
     yield* policies;
-    let txns: string[] = [];
+    let txns: Piece[] = [];
     let units = 0;
     for (const txn of this.#reader.txns()) {
       let parts = this.#headOf(txn);
@@ -73,17 +81,17 @@ export class HistoryWriter {
         parts.push(text);
         units += text.length;
         if (units < lineUnits) continue;
-        yield jsonObject({}, { txns: jsonArray([...txns, jsonArray(parts)]) });
+        yield objectOf({ txns: arrayOf([...txns, arrayOf(parts)]) });
         txns = [];
         units = 0;
         parts = this.#headOf(txn);
       }
-      if (parts.length > headLength) txns.push(jsonArray(parts));
+      if (parts.length > headLength) txns.push(arrayOf(parts));
     }
-    if (txns.length > 0) yield jsonObject({}, { txns: jsonArray(txns) });
+    if (txns.length > 0) yield objectOf({ txns: arrayOf(txns) });
   }
 
-  #headOf({ zxid, time, op, by, why, isPartial }: HistoryTxn): (string | number)[] {
+  #headOf({ zxid, time, op, by, why, isPartial }: HistoryTxn): JsonPiece[] {
     const reason = why === null ? none : literal(why);
     return [zxid, time, literal(op), this.#authorOf(by), reason, isPartial ? 1 : 0];
   }
@@ -99,19 +107,19 @@ export class HistoryWriter {
     return text;
   }
 
-  #encode({ path, previous, bytes, was, is }: ZnodeChange): string {
+  #encode({ path, previous, bytes, was, is }: ZnodeChange): Piece {
     const known = this.#znodes.get(path);
     const isLeft = was !== null && isEqualState(known?.state ?? null, was);
-    const before = isLeft ? unchanged : was === null ? none : jsonArray(this.#partsOf(was));
+    const before = isLeft ? unchanged : was === null ? none : arrayOf(this.#partsOf(was));
     if (known === undefined) this.#znodes.set(path, { number: this.#znodes.size, state: is });
     else known.state = is;
-    const parts = [known?.number ?? literal(path), previous, bytes, before];
-    return jsonArray(is === null ? parts : parts.concat(this.#partsOf(is)));
+    const parts: JsonPiece[] = [known?.number ?? literal(path), previous, bytes, before];
+    return arrayOf(is === null ? parts : parts.concat(this.#partsOf(is)));
   }
 
-  #partsOf({ version, value, acl, creations, isForgotten }: ZnodeState): (string | number)[] {
-    const state = [version, creations, isForgotten ? 1 : 0, this.#refer(acl)];
-    if (value !== null) state.push(value.json, value.bytes, value.isBase64 ? 1 : 0);
+  #partsOf({ version, value, acl, creations, isForgotten }: ZnodeState): JsonPiece[] {
+    const state: JsonPiece[] = [version, creations, isForgotten ? 1 : 0, this.#refer(acl)];
+    if (value !== null) state.push(literalIn(value), value.bytes, value.isBase64 ? 1 : 0);
     return state;
   }
 }

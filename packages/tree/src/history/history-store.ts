@@ -2,7 +2,7 @@
  * The changes of persistent znodes, within the limits of the policies. All members drop the same
  * changes, but free their memory at different times (`tidy`).
  */
-import { isWithin, utf8Length } from "@copse/protocol";
+import { isSameValue, isWithin, utf8Length } from "@copse/protocol";
 import { PathTrie } from "../collections/path-trie.ts";
 import { ShardedMap } from "../collections/sharded-map.ts";
 import type { Znode } from "../znode.ts";
@@ -13,7 +13,6 @@ import {
   isDropped,
   isEqualState,
   isKept,
-  isSameValue,
   ZnodeChange,
   ZnodeHistory,
   type ZnodeState,

@@ -3,6 +3,7 @@ import {
   comparePaths,
   type Forget,
   isRefusal,
+  isSameValue,
   isWithin,
   type Refusal,
   refuse,
@@ -15,7 +16,6 @@ import type { Caller } from "../access/acl.ts";
 import { permits } from "../access/permission.ts";
 import {
   isSameState,
-  isSameValue,
   stateOf,
   type ZnodeChange,
   type ZnodeHistory,

@@ -1,0 +1,94 @@
+/** Finds the long values in JSON from clients, peers and the log, and copies each one once. */
+import { Buffer, isUtf8 } from "node:buffer";
+import { bytesIn, isBase64, isShortEscape, type Piece } from "@copse/protocol";
+import { textOf } from "./clients/text-of.ts";
+import { type BufferText, keptCopy, longBytes } from "./kept-text.ts";
+
+const member: Buffer = Buffer.from('"data');
+const [textMember, base64Member] = ['"data":"', '"data64":"'];
+const [quote, backslash] = [0x22, 0x5c];
+/** After so many other values, the parser reads the rest. */
+const missesMax = 16;
+
+/** @param bytes valid UTF-8 */
+export function splitAtLiterals(bytes: Buffer, between: (bytes: Buffer) => Piece): Piece[] {
+  const pieces: Piece[] = [];
+  let [from, misses] = [0, 0];
+  for (let at = bytes.indexOf(member); at >= 0 && misses < missesMax; ) {
+    const name = memberAt(bytes, at);
+    const start = at + (name ?? member).length - 1;
+    const literal = name === null ? null : (name === textMember ? textAt : base64At)(bytes, start);
+    if (literal === null) misses++;
+    else {
+      pieces.push(between(bytes.subarray(from, start)), literal);
+      from = start + literal.bytes.length;
+    }
+    at = bytes.indexOf(member, Math.max(from, start + 1));
+  }
+  pieces.push(between(bytes.subarray(from)));
+  return pieces;
+}
+
+/** The log and the tree share these values. */
+export function keptPieces(bytes: Buffer): Piece[] {
+  if (!isUtf8(bytes)) return [textOf(bytes)];
+  return splitAtLiterals(bytes, (text) =>
+    text.length < longBytes ? text.toString() : keptCopy(text),
+  );
+}
+
+function memberAt(bytes: Buffer, at: number): string | null {
+  if (bytes[at - 1] === backslash) return null;
+  const name = bytes[at + member.length] === quote ? textMember : base64Member;
+  for (let next = member.length; next < name.length; next++)
+    if (bytes[at + next] !== name.charCodeAt(next)) return null;
+  return name;
+}
+
+function textAt(bytes: Buffer, start: number): BufferText | null {
+  const literal = bytes.subarray(start, bytes.indexOf(quote, start + 1) + 1);
+  if (literal.includes(backslash)) return escapedAt(bytes, start);
+  return literal.length < longBytes ? null : textLiteral(literal, literal.length - 2);
+}
+
+/** For texts with escapes like those of the host. */
+function escapedAt(bytes: Buffer, start: number): BufferText | null {
+  let [at, escapes] = [start + 1, 0];
+  for (; at < bytes.length; at++) {
+    const byte = bytes[at]!;
+    if (byte === quote) break;
+    if (byte !== backslash) continue;
+    if (!isShortEscape(bytes[++at]!)) return null;
+    escapes++;
+  }
+  if (at >= bytes.length || at + 1 - start < longBytes) return null;
+  return textLiteral(bytes.subarray(start, at + 1), at - start - 1 - escapes);
+}
+
+export function textLiteral(literal: Buffer, bytes: number): BufferText | null {
+  const kept = keptCopy(literal, { bytes, isBase64: false });
+  return kept.hasControls ? null : kept;
+}
+
+const notDigit: Uint8Array = Uint8Array.from({ length: 256 }, (_, byte) =>
+  Number(!isBase64(`${String.fromCharCode(byte)}AAA`)),
+);
+const probedDigits = 1_024;
+
+function base64At(bytes: Buffer, start: number): BufferText | null {
+  const end = bytes.indexOf(quote, start + 1);
+  const digits = end - start - 1;
+  if (digits < longBytes || digits % 4 !== 0 || mayBeText(bytes, start + 1)) return null;
+  let faults = 0;
+  for (let at = start + 1; at < end - 4; at++) faults |= notDigit[bytes[at]!]!;
+  const last = bytes.toString("latin1", end - 4, end);
+  if (faults !== 0 || !isBase64(last)) return null;
+  const data = { bytes: (digits / 4 - 1) * 3 + bytesIn(last), isBase64: true };
+  return keptCopy(bytes.subarray(start, end + 1), data);
+}
+
+/** Text is not stored as base64. The probe may end inside of a character. */
+function mayBeText(bytes: Buffer, from: number): boolean {
+  const probe = Buffer.from(bytes.toString("latin1", from, from + probedDigits), "base64");
+  return [0, 1, 2, 3].some((cut) => isUtf8(probe.subarray(0, probe.length - cut)));
+}
