@@ -1,6 +1,5 @@
 /** serve, edge. */
 import { resolve } from "node:path";
-import { setFlagsFromString } from "node:v8";
 import {
   ConfigError,
   CorruptLogError,
@@ -13,6 +12,7 @@ import {
   type ServerConfig,
 } from "@copse/server";
 import { type Logger, pino } from "pino";
+import { tuneCollector } from "../collector.ts";
 import { exitCode, UsageError } from "../exit-code.ts";
 import { beginHistory, isNewDirectory } from "../first-history.ts";
 import { edgeCount, givenUp, LocalEdges, localEdge, tellServing } from "../local-edges.ts";
@@ -110,9 +110,7 @@ export async function serve(given: ServeFlags, rest: Partial<ServerConfig> = {})
     process.exit(error instanceof ConfigError ? exitCode.usage : exitCode.failed);
   }
   const serving = server;
-  // Few objects survive a turn, so several threads of the garbage collector only help while a long
-  // log is read.
-  setFlagsFromString("--no-parallel-scavenge");
+  tuneCollector();
   reload = () => {
     serving.reload();
     relevel(logger, given);
