@@ -21,7 +21,11 @@ const isFull = process.env["COPSE_FULL"] !== undefined;
 const execArgv = isFull ? ["--max-old-space-size=16384"] : [];
 
 /** Only `pnpm test:full` runs these. */
-const largeTrees = ["test/browser/scale.test.ts", "test/e2e/size.test.ts"];
+const largeTrees = [
+  "test/browser/scale.test.ts",
+  "test/e2e/size.test.ts",
+  "test/hostile/strangers/turns.test.ts",
+];
 /**
  * These change the machine's network, which aborts page loads in browsers (ERR_NETWORK_CHANGED). So
  * they run after the pages, beside tests without a network.
@@ -32,18 +36,19 @@ const withoutNetwork = ["test/simulation/**/*.test.ts"];
 const measuring = [
   "test/browser/bars.test.ts",
   "test/hostile/fuzz.test.ts",
-  "test/hostile/strangers/turns.test.ts",
   ...(isFull ? largeTrees : []),
 ];
 
 /**
- * These build copse again, install large programs, move an ensemble to another engine, or start
+ * These build copse again, install large programs, repeat or move an ensemble on etcd, or start
  * thousands of clients. Only `pnpm test:full` runs them.
  */
 const large = isFull
   ? []
   : [
       ...largeTrees,
+      "test/e2e/etcd/bounded.test.ts",
+      "test/e2e/etcd/ensemble.test.ts",
       "test/e2e/etcd/move.test.ts",
       "test/e2e/upgrade.test.ts",
       "test/released/releases.test.ts",
@@ -81,7 +86,6 @@ const waiting = [
   "/operations/packaging",
   "/contracts/listener",
   "/e2e/cron",
-  "/guide/worker",
   "/operations/alerts",
   "/protocol/znodes",
 ];
@@ -141,8 +145,8 @@ function project(name: string, include: string[], others: object = {}): object {
 
 export default defineConfig({
   test: {
-    // Twice the number of cores, because many tests wait for a real process.
-    maxWorkers: 4,
+    // More than there are cores, because many tests wait for a real process.
+    maxWorkers: 5,
     reporters: ["default", new EarlyErrors(), ...json],
     sequence: { sequencer: LongestFirst },
     projects: [

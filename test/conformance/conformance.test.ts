@@ -13,7 +13,7 @@ import type { Store } from "./store.ts";
 import { hasZooKeeper, startZooKeeper } from "./zookeeper-server.ts";
 import { ZooKeeperStore } from "./zookeeper-store.ts";
 
-const operationsMin = process.env["COPSE_FULL"] === "1" ? 200_000 : 2_500;
+const operationsMin = process.env["COPSE_FULL"] === "1" ? 200_000 : 1_200;
 const stepsMin = 150;
 /** After this time, the script is shown as it is. */
 const shrinkMs = 60_000;

@@ -12,7 +12,7 @@ import type { Store } from "./store.ts";
 import { hasZooKeeper, startZooKeeper } from "./zookeeper-server.ts";
 import { ZooKeeperStore } from "./zookeeper-store.ts";
 
-const operationsMin = process.env["COPSE_FULL"] === "1" ? 200_000 : 1_500;
+const operationsMin = process.env["COPSE_FULL"] === "1" ? 200_000 : 900;
 const stepsMin = 150;
 const reapMs = 3_600_000;
 const isHere = hasZooKeeper();

@@ -43,7 +43,7 @@ export async function startZooKeeper(reapMs: number): Promise<ZooKeeperServer> {
     "-Dzookeeper.forceSync=no",
     "-Dzookeeper.snapCount=1000",
     `-Dznode.container.checkIntervalMs=${reapMs}`,
-    "-Xmx512m",
+    ...["-Xmx512m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"],
     "-cp",
     jars.join(":"),
     "org.apache.zookeeper.server.quorum.QuorumPeerMain",

@@ -1,4 +1,5 @@
 /** Regression tests for waits, found in a review. */
+
 import { CopseError } from "@copse/client";
 import { barrier } from "@copse/recipes/barrier";
 import { doubleBarrier } from "@copse/recipes/double-barrier";
@@ -8,6 +9,7 @@ import { workQueue } from "@copse/recipes/work-queue";
 import { TestEnsemble, testEnsemble } from "@copse/testing";
 import { describe, expect, it } from "vitest";
 import { clientsOf, ghosts, peek, quiet } from "../support/recipe-clients.ts";
+import { long } from "../support/sizes.ts";
 
 describe("a call that is aborted", () => {
   it("before it was sent is never executed, and reports so", async () => {
@@ -32,7 +34,7 @@ describe("a call that is aborted", () => {
     expect(await copse.exists("/aborted")).toBeNull();
   });
 
-  it("frees its place, and a reconnect still restores subscriptions", async () => {
+  long("frees its place, and a reconnect still restores subscriptions", async () => {
     const hub = new TestEnsemble();
     const copse = await hub.connect({ sessionTimeoutMs: 4_000 });
     await copse.create("/a", "1");

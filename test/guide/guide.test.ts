@@ -2,6 +2,7 @@
  * The guide builds, its links work, its code and commands run, and it covers every error and
  * recipe.
  */
+
 import { spawnSync } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -11,6 +12,7 @@ import { errorCodes } from "@copse/protocol";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { startHub, temporaryFolder } from "../support/hub.ts";
 import { copse, copseWith, freePort, killAll, Process, root, serve } from "../support/processes.ts";
+import { long } from "../support/sizes.ts";
 
 const docs = join(root, "apps/docs");
 const pages = readdirSync(docs, { recursive: true, encoding: "utf8" })
@@ -105,7 +107,7 @@ describe("the guide", () => {
     rmSync(out, { recursive: true, force: true });
   });
 
-  it("has a reference of every public name, made from the types", async () => {
+  long("has a reference of every public name, made from the types", async () => {
     const out = temporaryFolder("reference");
     const { status, stderr } = spawnSync(
       join(docs, "node_modules/.bin/typedoc"),

@@ -1,4 +1,5 @@
 /** The worker of the guide survives a stop, a kill, and a missing hub. */
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { transformWithOxc } from "vite";
@@ -13,6 +14,7 @@ import {
   serve,
   until,
 } from "../support/processes.ts";
+import { long } from "../support/sizes.ts";
 
 const docs = join(root, "apps/docs");
 const leading = /leading with token (\d+)\n/;
@@ -50,7 +52,7 @@ it("hands over at SIGTERM, and is replaced after kill -9", async () => {
   expect(tokens).toEqual([...new Set(tokens)].sort((a, b) => a - b));
 });
 
-it("leads again after the hub was away for longer than its session", async () => {
+long("leads again after the hub was away for longer than its session", async () => {
   const worker = await startWorker();
   await worker.printed(leading);
   await hub.process.kill9();

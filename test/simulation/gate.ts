@@ -6,7 +6,7 @@ const seedsMax = process.env["COPSE_FULL"] === "1" ? 2_000 : 10;
 const batch = 5;
 const firstSeed = 10_000;
 /** New seeds every day find rare failures earlier. */
-const seedsOfDay = 10;
+const seedsOfDay = 5;
 
 export async function expectNoFailure(seeds: readonly number[]): Promise<void> {
   for (const seed of seeds) {

@@ -1,4 +1,4 @@
-/** Seeds that failed once pass, a seventh of them each day. Other seeds are in gate-*.test.ts. */
+/** Seeds that failed once pass, two of them each day. Other seeds are in gate-*.test.ts. */
 import { describe, expect, it } from "vitest";
 import { expectNoFailure } from "./gate.ts";
 import { runSeed } from "./run.ts";
@@ -9,7 +9,7 @@ const failedOnce = [
 ];
 
 const day = Math.floor(Date.now() / 86_400_000);
-const isDue = (at: number): boolean => process.env["COPSE_FULL"] === "1" || (at + day) % 7 === 0;
+const isDue = (at: number): boolean => process.env["COPSE_FULL"] === "1" || (at + day) % 14 === 0;
 
 describe("simulated ensembles", () => {
   it("pass the seeds that failed once", () =>

@@ -3,6 +3,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { afterFile } from "./after-file.ts";
 import { temporaryFolder } from "./hub.ts";
+import { isFull } from "./sizes.ts";
 
 /** @throws Error with the output if the program fails */
 export function run(program: string, ...args: string[]): string {
@@ -16,9 +17,9 @@ function has(program: string): boolean {
 }
 
 function install(debianPackage: string): void {
-  spawnSync("apt-get", ["-o", "DPkg::Lock::Timeout=300", "install", "-y", "-q", debianPackage], {
-    stdio: "ignore",
-  });
+  const flags = ["-o", "DPkg::Lock::Timeout=300", "-y", "-q"];
+  if (!isFull) flags.push("--no-install-recommends");
+  spawnSync("apt-get", ["install", ...flags, debianPackage], { stdio: "ignore" });
 }
 
 /** Installs the Debian package if a file is missing and it may. Returns true if the files exist. */

@@ -37,7 +37,13 @@ const hasCurator =
 const runPython = (script: string, ...args: string[]): Process =>
   new Process("/usr/bin/python3", [`${import.meta.dirname}/${script}`, ...args]);
 const runJava = (...args: string[]): Process =>
-  new Process("java", ["-cp", jars.join(":"), ...args]);
+  new Process("java", [
+    "-XX:TieredStopAtLevel=1",
+    "-XX:+UseSerialGC",
+    "-cp",
+    jars.join(":"),
+    ...args,
+  ]);
 
 declare const turnsTaken: [token: number, turn: number][];
 

@@ -3,7 +3,7 @@ import { startHub, zookeeperOn } from "../support/hub.ts";
 import { freePort } from "../support/processes.ts";
 import { RawZookeeper, reading } from "./raw.ts";
 
-const packetsMin = process.env["COPSE_FULL"] === "1" ? 100_000 : 10_000;
+const packetsMin = process.env["COPSE_FULL"] === "1" ? 100_000 : 4_000;
 /** Few, because malformed bytes end a connection. */
 const perConnection = 10;
 const operations = [

@@ -2,7 +2,8 @@
  * Finds a Chromium for the browser tests, or installs one: Debian's packages if root is on Debian,
  * else Playwright's.
  */
-import { spawnSync } from "node:child_process";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
@@ -18,14 +19,27 @@ const known = [
 /** The same browser without windows: a page takes 40 % less time. */
 const shell = "/usr/bin/chromium-headless-shell";
 
+/** Needs no dependencies, so it can run beside the build. */
+export async function installDebianChromium() {
+  if (process.env.COPSE_CHROMIUM !== undefined || !isRootOnDebian()) return;
+  const missing = [
+    ...(known.some((path) => existsSync(path)) ? [] : ["chromium"]),
+    ...(existsSync(shell) ? [] : ["chromium-headless-shell"]),
+  ];
+  if (missing.length === 0) return;
+  console.error("copse: installing Chromium for the browser tests …");
+  // One by one, because older versions of Debian do not have the shell.
+  const installs = missing.map((name) => `apt-get install -y -qq --no-install-recommends ${name}`);
+  const apt = spawn("sh", ["-c", ["apt-get update -qq", ...installs].join("; ")], {
+    stdio: ["ignore", "ignore", "inherit"],
+    env: { ...process.env, DEBIAN_FRONTEND: "noninteractive" },
+  });
+  await once(apt, "close");
+}
+
 /** Returns the path of the headless shell, or else of Chromium. */
 export function findHeadlessChromium() {
   if (process.env.COPSE_CHROMIUM !== undefined) return findChromium();
-  // Older versions of Debian do not have it.
-  if (!existsSync(shell) && isRootOnDebian()) {
-    updateLists();
-    spawnSync("apt-get", ["install", "-y", "-qq", "chromium-headless-shell"], quiet);
-  }
   return existsSync(shell) ? shell : findChromium();
 }
 
@@ -38,26 +52,12 @@ export function findChromium() {
   const found = [...known, own].find((path) => existsSync(path));
   if (found !== undefined) return found;
   console.error("copse: installing Chromium for the browser tests …");
-  if (isRootOnDebian()) {
-    updateLists();
-    run("apt-get", ["install", "-y", "-qq", "chromium"], { quiet: true, env: unattended });
-    return known[0];
-  }
   run(process.execPath, [
     join(require.resolve("playwright/package.json"), "../cli.js"),
     "install",
     "chromium",
   ]);
   return own;
-}
-
-const unattended = { DEBIAN_FRONTEND: "noninteractive" };
-const quiet = { stdio: "ignore", env: { ...process.env, ...unattended } };
-let isUpdated = false;
-
-function updateLists() {
-  if (!isUpdated) spawnSync("apt-get", ["update", "-qq"], quiet);
-  isUpdated = true;
 }
 
 function isRootOnDebian() {

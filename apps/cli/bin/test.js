@@ -9,8 +9,9 @@ import { spawn } from "node:child_process";
 import { mkdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { prepare, root } from "./bootstrap.js";
-import { findChromium, findHeadlessChromium } from "./chromium.js";
+import { findChromium, findHeadlessChromium, installDebianChromium } from "./chromium.js";
 
+const chromium = installDebianChromium();
 prepare();
 const given = process.argv.slice(2).filter((argument) => argument !== "--full");
 const isFull = process.argv.includes("--full");
@@ -45,12 +46,13 @@ const checks = isPart
     ];
 if (!isPart && !isFull)
   console.log(
-    "copse: `pnpm test:full` has the large sizes, an upgrade, Firefox, Bun, Deno, workerd and Next.js too",
+    "copse: `pnpm test:full` has the large sizes, the length of turns, an upgrade, Firefox, Bun, Deno, workerd and Next.js too",
   );
 const artifacts = join(root, "test/.artifacts");
 const report = join(artifacts, "report.json");
 mkdirSync(artifacts, { recursive: true });
 rmSync(report, { force: true });
+await chromium;
 const tests = spawn(
   join(root, "node_modules/.bin/vitest"),
   ["run", "--config", "test/vitest.config.ts", ...given],

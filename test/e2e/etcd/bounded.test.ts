@@ -1,8 +1,4 @@
-/**
- * A hub under load keeps etcd's size constant.
- *
- * `COPSE_FULL` makes it ten minutes.
- */
+/** A hub under load keeps etcd's size constant for ten minutes. */
 import { connect } from "@copse/client";
 import { afterEach, describe, expect, it } from "vitest";
 import { EnsembleProcesses } from "../../support/ensemble.ts";
@@ -12,7 +8,7 @@ import { killAll } from "../../support/processes.ts";
 process.env["COPSE_ORDER"] = "etcd";
 const isHere = hasEtcd("a bounded etcd");
 /** The shortest duration, and the fewest rounds of writes. Each round causes several snapshots. */
-const secondsMin = process.env["COPSE_FULL"] === undefined ? 0 : 600;
+const secondsMin = 600;
 const roundsMin = 3;
 const roundWrites = 4_000;
 const znodes = 200;

@@ -1,24 +1,20 @@
 /**
  * Members on an etcd survive a week without writes, a restored backup, and changed users of etcd.
  */
+
 import { execFileSync } from "node:child_process";
 import { cpSync, rmSync, writeFileSync } from "node:fs";
 import { connect } from "@copse/client";
 import { afterEach, describe, expect, it } from "vitest";
-import { EnsembleProcesses, metric } from "../../support/ensemble.ts";
+import { metric } from "../../support/ensemble.ts";
 import { EtcdProcesses, hasEtcd } from "../../support/etcd.ts";
 import { temporaryFolder } from "../../support/hub.ts";
 import { run } from "../../support/machine.ts";
 import { copse, freePort, killAll, type ServedHub, serve, until } from "../../support/processes.ts";
+import { long } from "../../support/sizes.ts";
 
 const isHere = hasEtcd("members on etcd over time");
-const isFull = process.env["COPSE_FULL"] !== undefined;
-/**
- * Seconds without a write in a log of an older build, which added an entry for each. A week, or two
- * hours, which cause a snapshot if the limit is low.
- */
-const idleSeconds = isFull ? 604_800 : 7_200;
-const early = isFull ? [] : EnsembleProcesses.config({ snapshotLogBytes: 4_000_000 });
+const idleSeconds = 604_800;
 
 afterEach(killAll);
 
@@ -47,7 +43,7 @@ async function hubOn(etcd: EtcdProcesses, id: string, ...flags: string[]): Promi
 }
 
 describe.runIf(isHere)("an etcd", () => {
-  it("gets no write while nothing happens, and the next write has the right time", async () => {
+  long("gets no write while nothing happens, and the next write has the right time", async () => {
     const etcd = await EtcdProcesses.start(1);
     const [first, second] = [await hubOn(etcd, "1"), await hubOn(etcd, "2")];
     const [one, two] = [await connect(first.url), await connect(second.url)];
@@ -72,7 +68,7 @@ describe.runIf(isHere)("an etcd", () => {
     for (const client of [one, two]) await client.close();
   });
 
-  it("with the entries of idle days is read in seconds, and trimmed", async () => {
+  long("with the entries of idle days is read in seconds, and trimmed", async () => {
     const etcd = await EtcdProcesses.start(1);
     const before = await hubOn(etcd, "1");
     expect(await copse(before.url, "create", "/a", "kept")).toMatchObject({ code: 0 });
@@ -96,7 +92,7 @@ describe.runIf(isHere)("an etcd", () => {
       expect(ok).toBe(true);
     }
     const startedAt = performance.now();
-    const after = await hubOn(etcd, "1", "--log-level", "warn", ...early);
+    const after = await hubOn(etcd, "1", "--log-level", "warn");
     const startMs = performance.now() - startedAt;
     console.log(`${idleSeconds} idle entries: ready after ${Math.round(startMs)} ms, aim 10000`);
     expect(startMs).toBeLessThan(30_000);
@@ -202,7 +198,7 @@ describe.runIf(isHere)("an etcd", () => {
 });
 
 describe.runIf(isHere)("the reason of an error", () => {
-  it("is shown if etcd is full", async () => {
+  long("is shown if etcd is full", async () => {
     const etcd = await EtcdProcesses.start(1, "http", "--quota-backend-bytes", "1000000");
     const hub = await hubOn(etcd, "1", "--log-level", "error");
     const client = await connect(hub.url);

@@ -4,6 +4,7 @@
  *
  * The hub has a small heap, which uncounted memory would exhaust.
  */
+
 import { once } from "node:events";
 import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
@@ -12,6 +13,7 @@ import { EnsembleProcesses, metric } from "../../support/ensemble.ts";
 import { killAll, serve } from "../../support/processes.ts";
 import { type Message, RawClient } from "../../support/raw-client.ts";
 import { frame, upgraded } from "../../support/raw-socket.ts";
+import { isFull } from "../../support/sizes.ts";
 import { transports } from "../../support/transports.ts";
 import { expectServed, heapMiB, MiB, small } from "../small-hub.ts";
 
@@ -126,7 +128,7 @@ describe("a reply", () => {
     for (const socket of readers) socket.destroy();
   });
 
-  it.each([
+  const requests = [
     {
       name: "values",
       names: 0,
@@ -139,7 +141,8 @@ describe("a reply", () => {
       names: 0,
       asked: { op: "subscribe", path: "/large/value", scope: "node", data: true },
     },
-  ])(
+  ];
+  it.each(isFull ? requests : requests.slice(-1))(
     "[C13] of $name is not sent to many clients that don't read, however small their requests are",
     async ({ names, asked }) => {
       const world = await small({ budgets: { unsentBytes: 32 * MiB, stallMs: 6_000 } });

@@ -1,7 +1,7 @@
 /**
  * The simulator finds each known bug, with the seed that found it before or one of the next. If the
  * product's timing has changed, `pnpm mutations` finds new seeds for the list. `pnpm test:full`
- * tries all bugs, `npm test` every fifth, except those that need many seeds.
+ * tries all bugs, `npm test` every 25th, except those that need many seeds.
  */
 import { describe, expect, it } from "vitest";
 import { mutations } from "./list.js";
@@ -18,7 +18,7 @@ it("each known bug has its own name, and fits the sources", () => {
 describe("the simulator", () => {
   for (const [at, mutation] of mutations.entries()) {
     const { name, what, seed } = mutation;
-    if (seed === null || (!isFull && (at % 5 !== 0 || seed > neighbours))) continue;
+    if (seed === null || (!isFull && (at % 25 !== 0 || seed > neighbours))) continue;
     it(`finds ${name}: ${what}`, async () => {
       const caught =
         (await tryMutation(mutation, seed, 1)) ?? (await tryMutation(mutation, 1, neighbours));
