@@ -1,4 +1,5 @@
 /** The newest changes are the same after a snapshot. */
+import type { Piece } from "@copse/protocol";
 import { decodeValue, isValue, type Stat, type Value } from "@copse/protocol";
 import { AclTable, type Change, open, Tree } from "@copse/tree";
 import { describe, expect, it } from "vitest";
@@ -40,7 +41,7 @@ function changeOf(members: Partial<Change>): Change {
   return { ...plain, before: null, parentAcl: null, isEphemeral: false, ...members };
 }
 
-function historyOf(lines: Iterable<string>): History {
+function historyOf(lines: Iterable<Piece>): History {
   const history = new History(1_000, 1_000_000);
   for (const line of lines) history.restore(line, new Tree());
   return history;
