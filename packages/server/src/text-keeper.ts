@@ -7,16 +7,16 @@ import { textLiteral } from "./long-literals.ts";
 const writer = new BufferWriter();
 
 export function keepTexts(): void {
-  keepLongTexts({ text, literalOfData, plainLiteral, writer: () => new BufferWriter() });
+  keepLongTexts({ literal, literalOfData, plainLiteral, writer: () => new BufferWriter() });
 }
 
-function text(long: string): BufferText {
-  return keptCopy(writer.text(long).release());
+function literal(json: string, data: BufferText["data"]): BufferText {
+  return keptCopy(writer.text(json).release(), data);
 }
 
 function plainLiteral(json: string): BufferText | null {
-  const literal = writer.text(json).release();
-  return textLiteral(literal, literal.length - 2);
+  const bytes = writer.text(json).release();
+  return textLiteral(bytes, bytes.length - 2);
 }
 
 function literalOfData(bytes: Uint8Array): BufferText | null {

@@ -31,7 +31,7 @@ export interface KeptText extends Piece {
 }
 
 export interface TextKeeper {
-  text(text: string): KeptText | string;
+  literal(json: string, data: KeptText["data"]): KeptText | string;
   /** Both return null for a literal that the parser must read. */
   literalOfData(bytes: Uint8Array): KeptText | null;
   plainLiteral(json: string): KeptText | null;
@@ -39,7 +39,7 @@ export interface TextKeeper {
 }
 
 let keeper: TextKeeper = {
-  text: (text) => text,
+  literal: (json) => json,
   literalOfData: () => null,
   plainLiteral: () => null,
   writer: () => new ByteWriter(),
@@ -135,7 +135,7 @@ export function literalIn(value: Value): KeptText | string {
 }
 
 function knownValue(json: string, bytes: number, isBase64: boolean): Value {
-  const literal = json.length < longUnits ? json : keeper.text(json);
+  const literal = json.length < longUnits ? json : keeper.literal(json, { bytes, isBase64 });
   if (typeof literal !== "string") return new LongValue(literal, bytes, isBase64);
   return isBase64 ? new BytesValue(json, bytes) : new TextValue(json, bytes);
 }
