@@ -1,4 +1,4 @@
-/** Settings of the garbage collector for a hub that has started. */
+/** Tunes the garbage collector. */
 import { getHeapStatistics, setFlagsFromString } from "node:v8";
 
 const lookMs = 1_000;
@@ -8,7 +8,7 @@ const roomBytes = 128 * mebibyte;
 const smallHeapBytes = 512 * mebibyte;
 
 export function tuneCollector(): void {
-  // Few objects survive a turn, so more threads don't help.
+  // Few objects survive a turn, so threads don't help.
   setFlagsFromString("--no-parallel-scavenge");
   let percent = 0;
   setInterval(() => {
@@ -18,7 +18,7 @@ export function tuneCollector(): void {
   }, lookMs).unref();
 }
 
-/** Long values count as growth, so a small heap would be collected each 15 MB. 0 lets V8 decide. */
+/** Long values count as growth, so a small heap would be collected each 15 MB. 0 is automatic. */
 function growthPercent(): number {
   const { used_heap_size: used, external_memory: external } = getHeapStatistics();
   if (external < externalBytesMin || used > smallHeapBytes) return 0;

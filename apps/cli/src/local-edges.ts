@@ -41,10 +41,10 @@ const ofMember: readonly string[] = [
 ];
 
 /** 0 if the member serves clients itself. @throws ConfigError */
-export function edgeCount(said: string | undefined): number {
-  if (said === undefined) return 0;
-  if (said === "auto") return Math.max(1, availableParallelism() - 1);
-  const count = Number(said);
+export function edgeCount(setting: string | undefined): number {
+  if (setting === undefined) return 0;
+  if (setting === "auto") return Math.max(1, availableParallelism() - 1);
+  const count = Number(setting);
   if (!(Number.isInteger(count) && count >= 0 && count <= edgesMax))
     throw new ConfigError(`edges: must be auto, or 0 to ${edgesMax}`);
   return count;

@@ -31,12 +31,12 @@ export class ServiceManager {
     this.#tell("STOPPING=1", "--status=stopping");
   }
 
-  #tell(...said: readonly string[]): void {
+  #tell(...states: readonly string[]): void {
     if (!this.#isThere) return;
     this.#isTelling = true;
     const done = (): void => {
       this.#isTelling = false;
     };
-    spawn("systemd-notify", said, { stdio: "ignore" }).once("error", done).once("close", done);
+    spawn("systemd-notify", states, { stdio: "ignore" }).once("error", done).once("close", done);
   }
 }

@@ -43,8 +43,8 @@ export function next(
 ): { readonly entry: OrderedEntry; readonly place: LogPosition } {
   const isTold = head.term > 0 && head.term >= place.term;
   const term = Math.max(place.term, head.term);
-  const said = isTold ? head.time : Math.min(head.time, place.toldTime + aheadMsMax);
-  const time = Math.max(place.time, said);
+  const claimed = isTold ? head.time : Math.min(head.time, place.toldTime + aheadMsMax);
+  const time = Math.max(place.time, claimed);
   const index = place.index + 1;
   const toldTime = isTold ? time : place.toldTime;
   return {

@@ -90,7 +90,7 @@ export class EtcdOrder implements Mesh {
   #saidTaken = false;
   readonly #words: Map<string, PeerMessage> = new Map();
   #toldAt = Number.NEGATIVE_INFINITY;
-  #told = "";
+  #sentNews = "";
   #timeHeardAt = Number.NEGATIVE_INFINITY;
   #timePatience: NodeJS.Timeout | null = null;
   /** False if older builds are present, which expect the time each second. */
@@ -122,7 +122,7 @@ export class EtcdOrder implements Mesh {
       wentBack: () => this.#endFor(outdated),
     });
     this.#lease = new Lease(this.#etcd, keys, member, {
-      said: () => JSON.stringify({ ...this.#member!.facts(), asksForTime: true }),
+      factsText: () => JSON.stringify({ ...this.#member!.facts(), asksForTime: true }),
       isTaken: () => this.#sayTaken(),
       answers: (isAnswering) => this.#answering({ lease: isAnswering }),
     });
@@ -185,7 +185,7 @@ export class EtcdOrder implements Mesh {
 
   #tellOthers(): void {
     this.#toldAt = performance.now();
-    this.#told = this.#news;
+    this.#sentNews = this.#news;
     const text = encodePeerMessages([...this.#words.values()]);
     void this.#lease.say(text).catch(() => {}); // The next message repeats it.
   }
@@ -246,7 +246,7 @@ export class EtcdOrder implements Mesh {
 
   #tick(): void {
     if (!this.#isUp) return;
-    const hasNews = !this.#areAsking || this.#news !== this.#told;
+    const hasNews = !this.#areAsking || this.#news !== this.#sentNews;
     if (hasNews && performance.now() - this.#toldAt >= statusMs) this.#tellOthers();
     // Other members recognise a coordinator by its first entry.
     const isUnknown = this.#term !== (this.#places.at(-1)?.term ?? 0);
@@ -261,9 +261,11 @@ export class EtcdOrder implements Mesh {
     const isLong = this.#failingSince !== null && now - this.#failingSince > failingMsMin;
     // gRPC's status for a server that can't be reached.
     const isAway = why?.startsWith("14 ") === true;
-    const said = isLong ? `etcd ${isAway ? "does not answer" : "refuses writes"} (${why})` : null;
-    if (this.#why === said || this.#why === outdated) return;
-    this.#why = said;
+    const factsText = isLong
+      ? `etcd ${isAway ? "does not answer" : "refuses writes"} (${why})`
+      : null;
+    if (this.#why === factsText || this.#why === outdated) return;
+    this.#why = factsText;
     this.#feed([]);
   }
 
@@ -282,7 +284,7 @@ export class EtcdOrder implements Mesh {
     if (!isUp && this.#answers.reader && part.lease === false) this.#reader.interrupt();
     if (isUp === this.#isUp) return;
     this.#isUp = isUp;
-    this.#told = "";
+    this.#sentNews = "";
     if (isUp) this.#failure = null;
     if (!isUp) this.#questions = [];
     else if (this.#live.coordinator === null) void this.#lease.campaign().catch(() => {});
@@ -370,14 +372,14 @@ export class EtcdOrder implements Mesh {
     const { submit } = this.#member!;
     const before = this.#live;
     this.#live = live;
-    for (const [id, said] of live.members)
-      if (id !== this.#options.member && before.members.get(id) !== said)
-        submit({ kind: "peer-up", facts: { ...(JSON.parse(said) as PeerFacts), time: 0 } });
+    for (const [id, factsText] of live.members)
+      if (id !== this.#options.member && before.members.get(id) !== factsText)
+        submit({ kind: "peer-up", facts: { ...(JSON.parse(factsText) as PeerFacts), time: 0 } });
     for (const id of before.members.keys())
       if (id !== this.#options.member && !live.members.has(id))
         submit({ kind: "peer-down", member: id, why: "its lease has ended" });
     this.#areAsking = [...live.members.values()].every(
-      (said) => (JSON.parse(said) as { asksForTime?: boolean }).asksForTime === true,
+      (factsText) => (JSON.parse(factsText) as { asksForTime?: boolean }).asksForTime === true,
     );
     const voters = [...live.members.keys()].map(Number).sort((a, b) => a - b);
     this.#members = { ...emptyConfiguration, voters };

@@ -13,7 +13,7 @@ const silenceMsMax = 2_000;
 const retryMs = 300;
 
 export interface LeaseHost {
-  readonly said: () => string;
+  readonly factsText: () => string;
   /** Called while another process has this member's id. */
   readonly isTaken: () => void;
   readonly answers: (isAnswering: boolean) => void;
@@ -83,7 +83,7 @@ export class Lease {
     const id = randomInt(1, 2 ** 48 - 1);
     await this.#etcd.grant(id, leaseSeconds);
     const key = this.#keys.members + this.#member;
-    const request_put = { key, value: this.#host.said(), lease: id };
+    const request_put = { key, value: this.#host.factsText(), lease: id };
     const { succeeded } = await this.#etcd.txn({
       compare: [{ key, create_revision: 0 }],
       success: [{ request_put }],

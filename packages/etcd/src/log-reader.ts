@@ -105,7 +105,7 @@ export class LogReader {
         { request_range: { key: entries + this.#known.name, keys_only: true } },
       ],
     });
-    const [gone, there, leading, said, saved, newest, known] = responses.map(
+    const [gone, there, leading, reports, saved, newest, known] = responses.map(
       ({ response_range }) => response_range!.kvs,
     );
     const trimmedTo = Number(gone![0]?.value ?? 0);
@@ -130,7 +130,7 @@ export class LogReader {
     if ((newest![0]?.mod_revision ?? 0) > this.#place.revision)
       await this.#readEntries(header.revision);
     this.#host.live(this.#live);
-    for (const { key, value } of said!)
+    for (const { key, value } of reports!)
       this.#host.heard(key.toString().slice(words.length), value.toString(), false);
     this.#host.reached(header.revision);
     return header.revision;

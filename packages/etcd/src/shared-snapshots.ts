@@ -31,8 +31,8 @@ export class SharedSnapshots {
 
   async newest(): Promise<SharedSnapshot | null> {
     const { kvs } = await this.#etcd.range({ key: this.#keys.snapshot });
-    const said = kvs[0]?.value.toString();
-    return said === undefined ? null : (JSON.parse(said) as SharedSnapshot);
+    const stored = kvs[0]?.value.toString();
+    return stored === undefined ? null : (JSON.parse(stored) as SharedSnapshot);
   }
 
   async piece({ place, folder }: SharedSnapshot, number: number): Promise<string> {

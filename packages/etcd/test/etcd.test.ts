@@ -25,7 +25,7 @@ it.runIf(hasEtcd("a lease"))(
     const { endpoints } = await EtcdProcesses.start(1);
     const etcd = new Etcd({ endpoints: [endpoints], tls: null, user: null });
     const keys = new Keys("tested");
-    const host = { said: () => "{}", isTaken: () => {}, answers: () => {} };
+    const host = { factsText: () => "{}", isTaken: () => {}, answers: () => {} };
     const lease = new Lease(etcd, keys, "1", host);
     const running = lease.run();
     await lease.end();

@@ -25,11 +25,11 @@ export function usePresence<User>(
   const [room, setRoom] = useState<Room<User> | null>(null);
   const [error, setError] = useState<CopseError | null>(null);
   const text = JSON.stringify(options.user);
-  const said = useRef(text);
+  const published = useRef(text);
   // biome-ignore lint/correctness/useExhaustiveDependencies: enters again only for another room
   useEffect(() => {
     if (copse === null) return;
-    said.current = text;
+    published.current = text;
     let isHere = true;
     const entering = presence(copse, path, { ...options, id });
     entering.then(
@@ -45,8 +45,8 @@ export function usePresence<User>(
   }, [copse, path, id]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the text is the user
   useEffect(() => {
-    if (room === null || said.current === text) return;
-    said.current = text;
+    if (room === null || published.current === text) return;
+    published.current = text;
     room.update(options.user).then(
       () => setError(null),
       (reason) => isCopseError(reason) && setError(reason),

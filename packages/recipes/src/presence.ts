@@ -63,19 +63,24 @@ export async function presence<User>(
   const { id = tab, goneMs = 3_000, attention = pageAttention, signal, acl } = options;
   let { user } = options;
   let state = attention.state();
-  const said = (): string => JSON.stringify({ id, user, state });
+  const encoded = (): string => JSON.stringify({ id, user, state });
   // Scripts and older clients expect the participant's id as a name.
-  const kept = await persistentEphemeral(copse, `${path}/${id.includes("/") ? tab : id}`, said(), {
-    signal,
-    acl,
-    otherPath: `${path}/${tab}`,
-  });
+  const kept = await persistentEphemeral(
+    copse,
+    `${path}/${id.includes("/") ? tab : id}`,
+    encoded(),
+    {
+      signal,
+      acl,
+      otherPath: `${path}/${tab}`,
+    },
+  );
   const look = (): void => {
     const now = attention.state();
     if (now === state) return;
     state = now;
     // Without a connection, the next session writes it.
-    kept.set(said()).catch(() => {});
+    kept.set(encoded()).catch(() => {});
   };
   const stopLooking = attention.onChange(look);
   look();
@@ -97,7 +102,7 @@ export async function presence<User>(
     signal: kept.signal,
     update: async (changed) => {
       user = changed;
-      await kept.set(said());
+      await kept.set(encoded());
     },
     close,
     [Symbol.asyncDispose]: close,

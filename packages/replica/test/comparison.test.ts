@@ -43,7 +43,7 @@ it("keeps a peer's hash of an index that this member reaches next", () => {
   comparison.compare((result) => results.push(result));
   // The peers have applied the next entry, which starts the comparison.
   for (const member of ["1", "2"])
-    comparison.said(member, { kind: "hash", index: 7, hash: "same" });
+    comparison.receive(member, { kind: "hash", index: 7, hash: "same" });
   comparison.begin();
   comparison.look();
   expect(results).toMatchObject([{ zxid: 0 }]);

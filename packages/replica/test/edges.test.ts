@@ -110,7 +110,7 @@ function feeding(sizes: readonly number[]) {
     send: (message) => {
       if (message.kind === "feed") sent.push(...message.entries.map(({ index }) => index));
     },
-    told: () => ({ newest: sizes.length, coordinator: "1", term: 1, time: 1 }),
+    currentHead: () => ({ newest: sizes.length, coordinator: "1", term: 1, time: 1 }),
     detail: () => ({ members: emptyConfiguration, relayed: nothingRelayed }),
     open: () => expect.fail("the edge lacks entries alone"),
     defer: (run) => run(),

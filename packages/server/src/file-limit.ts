@@ -7,10 +7,10 @@ export function openFilesMax(): number {
   const { report } = process;
   if (report === undefined) return Number.POSITIVE_INFINITY;
   // Otherwise it looks up the names of all peers, which may take seconds.
-  const said = Object.assign(report, { excludeNetwork: true }).getReport() as {
+  const facts = Object.assign(report, { excludeNetwork: true }).getReport() as {
     userLimits?: { open_files?: { soft?: number | string } };
   };
-  const soft = Number(said.userLimits?.open_files?.soft);
+  const soft = Number(facts.userLimits?.open_files?.soft);
   return Number.isFinite(soft) && soft > 0 ? soft : Number.POSITIVE_INFINITY;
 }
 

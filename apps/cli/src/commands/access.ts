@@ -87,14 +87,14 @@ export async function explain(
   shared: SharedFlags,
 ): Promise<void> {
   await withClient(shared, { readOnly: true }, async (copse) => {
-    const said = await copse.explain(
+    const explanation = await copse.explain(
       path,
       perm as Permission,
       flags.as === undefined ? {} : { as: flags.as },
     );
-    if (shared.output === "json") return print(JSON.stringify(said));
-    print(`${said.allowed ? "allowed" : "refused"}: ${said.because}`);
-    for (const { index, granted } of said.rules ?? [])
+    if (shared.output === "json") return print(JSON.stringify(explanation));
+    print(`${explanation.allowed ? "allowed" : "refused"}: ${explanation.because}`);
+    for (const { index, granted } of explanation.rules ?? [])
       print(`rule ${index} matches, and ${granted ? "grants" : "does not grant"} it`);
   });
 }
@@ -151,9 +151,9 @@ function identitiesOf({ identity }: Pick<Case, "identity">): readonly string[] {
 }
 
 function casesOf(text: string, file: string): readonly Case[] {
-  const said = jsonIn(text, file);
-  if (!Array.isArray(said)) throw new UsageError(`${file}: must be an array of cases`);
-  for (const [at, one] of (said as Partial<Case>[]).entries()) {
+  const explanation = jsonIn(text, file);
+  if (!Array.isArray(explanation)) throw new UsageError(`${file}: must be an array of cases`);
+  for (const [at, one] of (explanation as Partial<Case>[]).entries()) {
     const { identity, perm, path, expected } = one ?? {};
     const isIdentity =
       typeof identity === "string" ||
@@ -169,5 +169,5 @@ function casesOf(text: string, file: string): readonly Case[] {
       );
     }
   }
-  return said as readonly Case[];
+  return explanation as readonly Case[];
 }

@@ -58,11 +58,11 @@ function textOf(item: AclItem): string {
 
 function itemOf(text: string): AclItem {
   const [first, last] = [text.indexOf(":"), text.lastIndexOf(":")];
-  const said = text.slice(last + 1);
-  const words = said.split(",");
+  const permissionText = text.slice(last + 1);
+  const words = permissionText.split(",");
   const perms = words.every((word) => permissions.includes(word))
     ? words
-    : [...said].map((letter) => letters[letter] ?? "");
+    : [...permissionText].map((letter) => letters[letter] ?? "");
   if (first < 1 || last === first || perms.length === 0 || perms.includes("")) {
     throw new UsageError(
       `${text} is not scheme:id:permissions, with ${permissions.join(", ")} or their letters rwcda`,

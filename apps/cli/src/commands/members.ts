@@ -103,11 +103,11 @@ export async function changeRole(
   await withClient(shared, {}, async (client) => {
     await known(client, id);
     await reconfigure(client, { add: [{ id, role }] });
-    const said =
+    const summary =
       role === "voter"
         ? `member ${id} votes once it has caught up`
         : `member ${id} observes: it votes no more`;
-    print(shared.output === "json" ? JSON.stringify(await client.ensemble()) : said);
+    print(shared.output === "json" ? JSON.stringify(await client.ensemble()) : summary);
   });
 }
 
@@ -215,10 +215,10 @@ export async function compareMembers(shared: SharedFlags): Promise<void> {
     if (shared.output === "json") return print(JSON.stringify(ensemble));
     if (!isCompared) throw new Error("nothing was compared: the hub's version can't do that");
     printTable([["id", "hash"], ...members.map(({ id, hash }) => [id, hash ?? "did not answer"])]);
-    const said = areSame
+    const summary = areSame
       ? "all members hold the same tree"
       : "the members differ, or one did not answer";
-    print(`at zxid ${comparedAt}: ${said}`);
+    print(`at zxid ${comparedAt}: ${summary}`);
   });
 }
 

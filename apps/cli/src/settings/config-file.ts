@@ -15,7 +15,7 @@ import { millisecondsOf } from "./flags.ts";
 import type { Setting, SettingKind } from "./setting.ts";
 import { settingOf, settings } from "./settings.ts";
 
-const said: Readonly<Record<SettingKind, string>> = {
+const kindNames: Readonly<Record<SettingKind, string>> = {
   text: "text",
   texts: "an array of texts",
   flag: "true or false",
@@ -118,7 +118,7 @@ function decoded(bytes: Buffer): Pick<ConfigText, "text" | "isDecoded"> {
 function faultOf(name: string, value: unknown): string | null {
   const setting = settingOf(name);
   if (setting === null) return `there is no such setting${meant(name)}`;
-  if (!fits(value, setting.kind)) return `must be ${said[setting.kind]}`;
+  if (!fits(value, setting.kind)) return `must be ${kindNames[setting.kind]}`;
   return isChosen(value, setting) ? null : `must be one of ${setting.choices!.join(", ")}`;
 }
 

@@ -214,10 +214,10 @@ export function scheduleOf({
   return { everyMs, keep: snapshotKeep, folder: resolve(snapshotTo) };
 }
 
-export function onError(said: string): "stop" | "drop" {
-  if (said !== "stop" && said !== "drop")
+export function onError(choice: string): "stop" | "drop" {
+  if (choice !== "stop" && choice !== "drop")
     throw new ConfigError("audit-on-error: must be stop or drop");
-  return said;
+  return choice;
 }
 
 export function clientTls({ tlsCert, tlsKey, tlsClientCa }: ConfigFile): ServerConfig["tls"] {

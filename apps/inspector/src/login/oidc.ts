@@ -95,12 +95,12 @@ async function redeem(
     headers: { "Content-Type": "application/x-www-form-urlencoded" },
     body: new URLSearchParams({ ...grant, client_id: provider.clientId }),
   });
-  const said = (await answer.json()) as Record<string, unknown>;
+  const tokenReply = (await answer.json()) as Record<string, unknown>;
   if (!answer.ok)
     throw new Error(
-      `The identity provider answered: ${String(said["error_description"] ?? said["error"] ?? answer.status)}`,
+      `The identity provider answered: ${String(tokenReply["error_description"] ?? tokenReply["error"] ?? answer.status)}`,
     );
-  const { id_token: idToken, access_token: accessToken, refresh_token: refreshToken } = said;
+  const { id_token: idToken, access_token: accessToken, refresh_token: refreshToken } = tokenReply;
   if (nonce !== null && payloadOf(idToken)?.["nonce"] !== nonce)
     throw new Error("The identity provider's answer is to another login.");
   const token = [accessToken, idToken].find((one) => isFor(payloadOf(one), provider.audience));

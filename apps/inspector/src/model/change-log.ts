@@ -120,7 +120,7 @@ export class ChangeLog {
         idleMs,
       );
     };
-    const told = (changes: readonly ShownChange[], since: number | undefined): void => {
+    const addEarlier = (changes: readonly ShownChange[], since: number | undefined): void => {
       if (after === 0 && since !== undefined) this.#since.all = since;
       const [first, last] = [changes[0], changes[changes.length - 1]];
       if (first === undefined || last === undefined) return;
@@ -136,7 +136,7 @@ export class ChangeLog {
     };
     copse
       .recent({ changes: after })
-      .then(({ changes = [], changesSince }) => told(changes, changesSince))
+      .then(({ changes = [], changesSince }) => addEarlier(changes, changesSince))
       .catch((error: unknown) => {
         // Only admins get reports.
         if (isCopseError(error, "NO_AUTH") || isCopseError(error, "CLOSED")) this.#toldZxid = null;

@@ -31,16 +31,16 @@ export class Permissions {
 
   async #ask(path: string, isHidden: boolean, of: string): Promise<void> {
     try {
-      const said = await Promise.all(
+      const explanations = await Promise.all(
         (isHidden ? (["read"] as const) : asked).map((permission) =>
           this.#copse.explain(path, permission),
         ),
       );
       if (of !== this.#of) return;
-      if (isHidden) this.whyHidden = said[0]!.because;
+      if (isHidden) this.whyHidden = explanations[0]!.because;
       else
         this.#refusals = new Map(
-          said.flatMap(({ allowed, because }, at) =>
+          explanations.flatMap(({ allowed, because }, at) =>
             allowed ? [] : [[asked[at]!, because] as const],
           ),
         );

@@ -15,7 +15,7 @@ export class QueueView extends LitElement {
     model: { attribute: false },
     queue: { attribute: false },
     breaking: { state: true },
-    said: { state: true },
+    feedback: { state: true },
   };
   static override styles = [
     controls,
@@ -34,18 +34,18 @@ export class QueueView extends LitElement {
   declare model: Model;
   declare queue: QueueRow;
   declare breaking: string | null;
-  declare said: { readonly path: string; readonly text: string } | null;
+  declare feedback: { readonly path: string; readonly text: string } | null;
 
   constructor() {
     super();
     this.breaking = null;
-    this.said = null;
+    this.feedback = null;
   }
 
   override render(): TemplateResult {
     const { path, size, places, isElection } = this.queue;
     const names = places.map(({ name }) => name);
-    return html`${this.said?.path === path ? html`<p class="notice" role="status">${this.said.text}</p>` : nothing}
+    return html`${this.feedback?.path === path ? html`<p class="notice" role="status">${this.feedback.text}</p>` : nothing}
       <div class="scrolls" tabindex="0" role="region" aria-label=${`Queue at ${path}`}>
         <table>
           <thead>
@@ -93,9 +93,9 @@ export class QueueView extends LitElement {
     this.breaking = null;
     try {
       await this.model.copse.delete(at, { guard: { path: at, czxid: place.czxid } });
-      this.said = { path, text: `${clientOf(place)} has lost ${at}, and is told.` };
+      this.feedback = { path, text: `${clientOf(place)} has lost ${at}, and is told.` };
     } catch (error) {
-      this.said = { path, text: sentence(error) };
+      this.feedback = { path, text: sentence(error) };
     }
   }
 }

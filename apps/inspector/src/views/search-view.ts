@@ -67,7 +67,7 @@ export class SearchView extends LitElement {
   override render(): TemplateResult {
     return html`<div class="view">
       <h2>Search</h2>
-      ${this.#said()}
+      ${this.#summary()}
       ${this.#button()}
       ${this.#paths.length === 0 ? nothing : html`<ul aria-label="Found">${this.#paths.map((path) => html`<li>${this.#link(path)}</li>`)}</ul>`}
     </div>`;
@@ -80,7 +80,7 @@ export class SearchView extends LitElement {
       : html`<div class="row"><button @click=${() => this.#begin()}>Search again</button></div>`;
   }
 
-  #said(): TemplateResult {
+  #summary(): TemplateResult {
     const { state, looked } = this;
     const found = `${countOf(this.#paths.length, "path")} found in ${countOf(looked, "znode")}`;
     switch (state.kind) {

@@ -18,7 +18,7 @@ export class SessionsView extends LitElement {
     behind: { state: true },
     opened: { state: true },
     ending: { state: true },
-    said: { state: true },
+    feedback: { state: true },
   };
   static override styles = [
     controls,
@@ -61,7 +61,7 @@ export class SessionsView extends LitElement {
   declare behind: string | null;
   declare opened: string | null;
   declare ending: string | null;
-  declare said: string | null;
+  declare feedback: string | null;
   #scrolledTo = "";
   readonly #poll: Poll<SessionRows> = new Poll(
     this,
@@ -75,7 +75,7 @@ export class SessionsView extends LitElement {
     this.behind = null;
     this.opened = null;
     this.ending = null;
-    this.said = null;
+    this.feedback = null;
   }
 
   override willUpdate(changed: PropertyValues): void {
@@ -95,7 +95,7 @@ export class SessionsView extends LitElement {
       const { sessions, total, more } = found;
       const gone = sessions.filter(({ isGone }) => isGone);
       const here = sessions.filter(({ isGone }) => !isGone);
-      return html`${this.said === null ? nothing : html`<p class="notice" role="status">${this.said}</p>`}
+      return html`${this.feedback === null ? nothing : html`<p class="notice" role="status">${this.feedback}</p>`}
         <p class="empty">${numberOf(total)} in the ensemble.</p>
         ${this.#group("Not connected anywhere", gone, endOf(gone))}
         ${this.#group(
@@ -186,9 +186,9 @@ export class SessionsView extends LitElement {
     this.ending = null;
     try {
       await this.model.copse.endSession(id);
-      this.said = `The session of ${client} has ended.`;
+      this.feedback = `The session of ${client} has ended.`;
     } catch (error) {
-      this.said = sentence(error);
+      this.feedback = sentence(error);
     }
   }
 }

@@ -19,7 +19,7 @@ export class TxnsView extends LitElement {
   static override properties = {
     model: { attribute: false },
     text: { attribute: false },
-    said: { state: true },
+    feedback: { state: true },
     found: { state: true },
   };
   static override styles = [
@@ -39,7 +39,7 @@ export class TxnsView extends LitElement {
   declare model: Model;
   /** In lower case. */
   declare text: string;
-  declare said: string | null;
+  declare feedback: string | null;
   /** Null if there was no search for this text. */
   declare found: TxnsResult | null;
   readonly #poll: Poll<Txns> = new Poll(this, async () => {
@@ -52,7 +52,7 @@ export class TxnsView extends LitElement {
   constructor() {
     super();
     this.text = "";
-    this.said = null;
+    this.feedback = null;
     this.found = null;
   }
 
@@ -75,7 +75,7 @@ export class TxnsView extends LitElement {
       this.found === null || this.found === "searching"
         ? value.filter((txn) => txn.some((change) => this.#isWanted(change)))
         : this.found;
-    return html`${this.said === null ? nothing : html`<p class="notice" role="status">${this.said}</p>`}
+    return html`${this.feedback === null ? nothing : html`<p class="notice" role="status">${this.feedback}</p>`}
       ${
         wanted.length === 0
           ? html`<p class="empty">${value.length === 0 ? "No history is kept yet. Turn it on in the tab History of a znode." : "No change fits the filter."}</p>`
@@ -106,7 +106,7 @@ export class TxnsView extends LitElement {
     } catch (error) {
       if (run.signal.aborted) return;
       this.found = null;
-      this.said = sentence(error);
+      this.feedback = sentence(error);
     }
   }
 
@@ -151,9 +151,9 @@ export class TxnsView extends LitElement {
   async #undo(zxid: number): Promise<void> {
     try {
       const { znodes } = await undo(this.model.copse, zxid, { why: `undid ${zxid}` });
-      this.said = `Undone: ${znodes} ${znodes === 1 ? "znode has" : "znodes have"} the state from before.`;
+      this.feedback = `Undone: ${znodes} ${znodes === 1 ? "znode has" : "znodes have"} the state from before.`;
     } catch (error) {
-      this.said = isCopseError(error, "BAD_VERSION")
+      this.feedback = isCopseError(error, "BAD_VERSION")
         ? `Not undone: ${error.path} has changed since. Restore it in its history.`
         : sentence(error);
     }

@@ -33,7 +33,7 @@ export class HistoryView extends LitElement {
     left: { state: true },
     right: { state: true },
     texts: { state: true },
-    said: { state: true },
+    feedback: { state: true },
   };
   static override styles = [
     controls,
@@ -68,7 +68,7 @@ export class HistoryView extends LitElement {
   declare left: number;
   declare right: number;
   declare texts: readonly [string, string] | null;
-  declare said: { readonly text: string; readonly isBad: boolean } | null;
+  declare feedback: { readonly text: string; readonly isBad: boolean } | null;
   #loaded = "";
 
   constructor() {
@@ -77,7 +77,7 @@ export class HistoryView extends LitElement {
     this.left = 1;
     this.right = 0;
     this.texts = null;
-    this.said = null;
+    this.feedback = null;
   }
 
   override willUpdate(): void {
@@ -86,7 +86,7 @@ export class HistoryView extends LitElement {
     if (wanted === this.#loaded) return;
     if (!this.#loaded.startsWith(`${path} `)) {
       this.found = { kind: "loading" };
-      this.said = null;
+      this.feedback = null;
     }
     this.#loaded = wanted;
     void this.#load(wanted);
@@ -118,11 +118,11 @@ export class HistoryView extends LitElement {
   }
 
   override render(): TemplateResult {
-    const { found, said } = this;
+    const { found, feedback } = this;
     const notice =
-      said === null
+      feedback === null
         ? nothing
-        : html`<p class="notice ${said.isBad ? "bad" : ""}" role=${said.isBad ? "alert" : "status"}>${said.text}</p>`;
+        : html`<p class="notice ${feedback.isBad ? "bad" : ""}" role=${feedback.isBad ? "alert" : "status"}>${feedback.text}</p>`;
     switch (found.kind) {
       case "loading":
         return html`<p class="empty">Waiting for the server …</p>`;
@@ -208,7 +208,7 @@ export class HistoryView extends LitElement {
       const texts = [await this.#textOf(before), await this.#textOf(after)] as const;
       if (loaded === this.#loaded && left === this.left && right === this.right) this.texts = texts;
     } catch (error) {
-      this.said = { text: sentence(error), isBad: true };
+      this.feedback = { text: sentence(error), isBad: true };
     }
   }
 
@@ -235,9 +235,9 @@ export class HistoryView extends LitElement {
   async #do(done: string, change: () => Promise<unknown>): Promise<void> {
     try {
       await change();
-      this.said = { text: done, isBad: false };
+      this.feedback = { text: done, isBad: false };
     } catch (error) {
-      this.said = { text: sentence(error), isBad: true };
+      this.feedback = { text: sentence(error), isBad: true };
     }
   }
 }

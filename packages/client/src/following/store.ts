@@ -143,7 +143,7 @@ class LiveStore<T> implements Store<T> {
   readonly #listeners: Set<(value: T) => void> = new Set();
   readonly #answered: Set<(error: CopseError | null) => void> = new Set();
   #value: T;
-  #told: ShownStatus = "waiting";
+  #reported: ShownStatus = "waiting";
   #stop: (() => void) | null = null;
   status: ShownStatus = "waiting";
   error: CopseError | null = null;
@@ -228,14 +228,14 @@ class LiveStore<T> implements Store<T> {
     stat: Stat | null = null,
   ): void {
     const isKnown =
-      this.#told === status &&
+      this.#reported === status &&
       this.#value === value &&
       (status === "denied" || (this.error === null && error === null));
     this.status = status;
     this.error = error;
     this.stat = stat;
     this.#value = value;
-    this.#told = status;
+    this.#reported = status;
     if (!isKnown) this.#tell();
     if (status !== "cached") this.#answer(status === "denied" ? error : null);
   }

@@ -34,7 +34,7 @@ export function serveTabs(name: string, transport: Transport, begun: () => void 
 
 function serve(name: string, transport: Transport): void {
   const channel = new BroadcastChannel(name);
-  const tell = (told: HolderMessage): void => channel.postMessage(told);
+  const tell = (outgoing: HolderMessage): void => channel.postMessage(outgoing);
   const seats = new Map<string, Seat>();
   const older = new Set<string>();
   const relay = new Relay(transport, (ids, text) => {

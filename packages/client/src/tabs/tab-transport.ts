@@ -18,8 +18,8 @@ export function tabTransport(name: string, own: Transport): Transport {
       end();
       alone = own(url, events);
     }, answerMsMax);
-    const say = (said: TabMessage): void => {
-      if (!isOver) channel.postMessage(said);
+    const say = (outgoing: TabMessage): void => {
+      if (!isOver) channel.postMessage(outgoing);
     };
     const open = (): void => say({ from: tab, url, shares: true });
     const end = (): void => {

@@ -141,9 +141,9 @@ function decodeEdge(given: unknown): ShownEdge {
 const wordMax = 1_024;
 
 function word(given: unknown): string {
-  const said = text(given);
-  if (said.length > wordMax) throw new Error("a peer's message holds a name that is too long");
-  return said;
+  const checked = text(given);
+  if (checked.length > wordMax) throw new Error("a peer's message holds a name that is too long");
+  return checked;
 }
 
 function decodeRelayed(head: MessageHead): EnsembleFacts {

@@ -25,7 +25,7 @@ export interface FeedOptions {
   readonly entries: RecentEntries;
   readonly clock: Clock;
   readonly send: (message: PeerMessage) => void;
-  readonly told: () => FeedHead;
+  readonly currentHead: () => FeedHead;
   readonly detail: () => FeedDetail;
   readonly open: () => SnapshotReading;
   /** Runs a function in a turn of the loop. */
@@ -65,7 +65,7 @@ export class Feed {
 
   /** Sends the newest index, so that the edge notices a lost message. */
   tick(): void {
-    const { clock, send, told, detail } = this.#options;
+    const { clock, send, currentHead, detail } = this.#options;
     this.#sending?.tick();
     const patienceMs = repeatMs + this.#units / slowestUnitsPerMs;
     if (this.#inFlight.length > 0 && clock.now() - this.#progressAt >= patienceMs) {
@@ -73,13 +73,13 @@ export class Feed {
       this.#units = 0;
       this.#sent = this.#match!;
     }
-    send({ kind: "feed", entries: [], ...told(), ...detail() });
+    send({ kind: "feed", entries: [], ...currentHead(), ...detail() });
   }
 
   flush(): void {
-    const { entries, clock, send, told } = this.#options;
+    const { entries, clock, send, currentHead } = this.#options;
     if (this.#match === null || this.#sending !== null) return;
-    const head = told();
+    const head = currentHead();
     while (this.#sent < head.newest && this.#units < windowUnits) {
       if (!entries.follows(this.#sent)) return this.#sendSnapshot();
       const next = entries.after(this.#sent, messageUnits);

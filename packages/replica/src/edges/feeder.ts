@@ -91,7 +91,11 @@ export class Feeder {
     const { clock, send, live, defer, tree, time, order, replica } = this.#options;
     const { member: edge } = facts;
     this.down(edge);
-    const told = (): FeedHead => ({ newest: tree.index, ...this.#coordinator, time: time.told });
+    const currentHead = (): FeedHead => ({
+      newest: tree.index,
+      ...this.#coordinator,
+      time: time.told,
+    });
     const detail = (): FeedDetail => ({
       members: order.members,
       relayed: {
@@ -104,7 +108,7 @@ export class Feeder {
       entries: this.#entries,
       clock,
       send: (message) => send(edge, message),
-      told,
+      currentHead,
       detail,
       open: () => live.open(),
       defer,

@@ -21,9 +21,9 @@ export class KnownEdges {
   readonly #own: string;
   readonly #fed: Map<string, FedEdge> = new Map();
   /** Edges by reporting peer. */
-  readonly #said: Map<string, readonly ShownEdge[]> = new Map();
+  readonly #received: Map<string, readonly ShownEdge[]> = new Map();
   /** Reports by receiver. */
-  readonly #told: Map<string, { readonly who: string; readonly at: number }> = new Map();
+  readonly #lastSent: Map<string, { readonly who: string; readonly at: number }> = new Map();
   #all: readonly ShownEdge[] | null = null;
   #urls: readonly string[] = [];
   #urlsOf: readonly ShownEdge[] | null = null;
@@ -43,14 +43,14 @@ export class KnownEdges {
   }
 
   said(by: string, edges: readonly ShownEdge[]): void {
-    this.#said.set(by, edges);
+    this.#received.set(by, edges);
     this.#all = null;
   }
 
   relinked(peer: string): void {
     this.#fed.delete(peer);
-    this.#said.delete(peer);
-    this.#told.delete(peer);
+    this.#received.delete(peer);
+    this.#lastSent.delete(peer);
     this.#all = null;
   }
 
@@ -64,18 +64,18 @@ export class KnownEdges {
    */
   news(peer: string, follows: boolean, now: number): readonly ShownEdge[] | null {
     const edges = follows ? this.all : this.below;
-    const told = this.#told.get(peer) ?? { who: "", at: now };
+    const lastSent = this.#lastSent.get(peer) ?? { who: "", at: now };
     const who = edges.map(({ id, url, of }) => `${id} ${of} ${url}`).join("\n");
-    const canWait = who === "" || now - told.at < zxidsMs;
-    if (who === told.who && canWait) return null;
-    this.#told.set(peer, { who, at: now });
+    const canWait = who === "" || now - lastSent.at < zxidsMs;
+    if (who === lastSent.who && canWait) return null;
+    this.#lastSent.set(peer, { who, at: now });
     return edges;
   }
 
   get below(): readonly ShownEdge[] {
     return [...this.#fed.values()].flatMap(({ facts: { member: id, url }, feed }) => [
       { id, url, of: this.#own, zxid: feed.zxid },
-      ...(this.#said.get(id) ?? []),
+      ...(this.#received.get(id) ?? []),
     ]);
   }
 
@@ -107,7 +107,7 @@ export class KnownEdges {
 
   #gathered(): readonly ShownEdge[] {
     const all = new Map<string, ShownEdge>();
-    for (const edge of [...this.below, ...[...this.#said.values()].flat()])
+    for (const edge of [...this.below, ...[...this.#received.values()].flat()])
       if (!all.has(edge.id)) all.set(edge.id, edge);
     return [...all.values()].slice(0, edgesKnownMax);
   }

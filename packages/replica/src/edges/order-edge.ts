@@ -57,7 +57,7 @@ export class EdgeOrder implements Engine {
   #host: OrderHost | null = null;
   #given = 0;
   #newest = 0;
-  #told: { readonly coordinator: string | null; readonly term: number } = {
+  #reported: { readonly coordinator: string | null; readonly term: number } = {
     coordinator: null,
     term: 0,
   };
@@ -99,7 +99,7 @@ export class EdgeOrder implements Engine {
   }
 
   get term(): number {
-    return this.#told.term;
+    return this.#reported.term;
   }
 
   get committed(): number {
@@ -125,7 +125,7 @@ export class EdgeOrder implements Engine {
     this.#feeder = null;
     this.#receiving?.abandon();
     this.#receiving = null;
-    this.#told = { coordinator: null, term: this.#told.term };
+    this.#reported = { coordinator: null, term: this.#reported.term };
     this.relayed = nothingRelayed;
   }
 
@@ -155,7 +155,7 @@ export class EdgeOrder implements Engine {
   #lookForBetter(): void {
     const { clock, outside, leaveFeeder } = this.#options;
     if (this.#feeder === null || outside !== null) return;
-    if (this.#told.coordinator !== null) {
+    if (this.#reported.coordinator !== null) {
       this.#orphanedAt = null;
       this.#orphanMs = orphanMsMin;
       return;
@@ -221,7 +221,7 @@ export class EdgeOrder implements Engine {
     if (members !== null) this.#members = members;
     if (relayed !== null) this.relayed = { ...relayed, stats: relayed.stats ?? this.relayed.stats };
     // A late message may name an old coordinator.
-    if (term >= this.#told.term) this.#told = { coordinator, term };
+    if (term >= this.#reported.term) this.#reported = { coordinator, term };
     for (const entry of entries) {
       if (entry.index !== this.#given + 1) continue;
       this.#given = entry.index;
@@ -286,11 +286,11 @@ export class EdgeOrder implements Engine {
 
   /** Null without a state or a link. */
   get #coordinator(): string | null {
-    return this.#feeder === null || this.#given === 0 ? null : this.#told.coordinator;
+    return this.#feeder === null || this.#given === 0 ? null : this.#reported.coordinator;
   }
 
   #announce(): void {
-    const { term } = this.#told;
+    const { term } = this.#reported;
     const member = this.#coordinator;
     const said = `${member} ${term}`;
     if (said === this.#announced) return;

@@ -50,7 +50,7 @@ interface ComparisonProgress {
   phase:
     | { readonly kind: "hashing"; readonly reader: DigestReader }
     | { readonly kind: "hashed"; readonly at: number }
-    | { readonly kind: "told" };
+    | { readonly kind: "reported" };
 }
 
 type ComparisonCallback = (result: PositionHashes | Refusal) => void;
@@ -95,9 +95,9 @@ export class Comparison {
     this.#leave();
     this.#askedAt = clock.now();
     this.#place = { index, zxid, phase: { kind: "hashing", reader: new DigestReader(tree) } };
-    for (const [member, said] of this.#early) {
-      if (said.index === index) this.#note(member, said.hash);
-      if (said.index <= index) this.#early.delete(member);
+    for (const [member, received] of this.#early) {
+      if (received.index === index) this.#note(member, received.hash);
+      if (received.index <= index) this.#early.delete(member);
     }
   }
 
@@ -117,9 +117,10 @@ export class Comparison {
     if (this.#waiting.length > 0 && this.#state.coordinator.member !== null) this.#mark();
   }
 
-  said(member: string, said: Extract<PeerMessage, { kind: "hash" }>): void {
-    if (this.#place !== null && said.index === this.#place.index) this.#note(member, said.hash);
-    else if (said.index >= this.#state.tree.index) this.#early.set(member, said);
+  receive(member: string, received: Extract<PeerMessage, { kind: "hash" }>): void {
+    if (this.#place !== null && received.index === this.#place.index)
+      this.#note(member, received.hash);
+    else if (received.index >= this.#state.tree.index) this.#early.set(member, received);
   }
 
   look(): void {
@@ -174,11 +175,11 @@ export class Comparison {
   }
 
   #tell(place: ComparisonProgress): void {
-    if (place.phase.kind === "told") return;
-    place.phase = { kind: "told" };
-    const told = this.#waiting.filter(({ index }) => index <= place.index);
+    if (place.phase.kind === "reported") return;
+    place.phase = { kind: "reported" };
+    const reported = this.#waiting.filter(({ index }) => index <= place.index);
     this.#waiting = this.#waiting.filter(({ index }) => index > place.index);
-    for (const { done } of told) done({ zxid: place.zxid, hashes: this.#hashes });
+    for (const { done } of reported) done({ zxid: place.zxid, hashes: this.#hashes });
     if (this.#waiting.length > 0) this.#mark();
   }
 }

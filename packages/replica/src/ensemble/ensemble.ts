@@ -90,8 +90,8 @@ export class Ensemble {
 
   heard(member: string, messages: readonly PeerMessage[]): void {
     for (const message of messages) {
-      if (message.kind === "status") this.#state.peers.said(member, message);
-      if (message.kind === "hash") this.#state.comparison.said(message.of ?? member, message);
+      if (message.kind === "status") this.#state.peers.receive(member, message);
+      if (message.kind === "hash") this.#state.comparison.receive(message.of ?? member, message);
     }
   }
 
@@ -125,10 +125,10 @@ export class Ensemble {
     const { ensemble } = this.#state.tree;
     const { urls } = this.#state.edges;
     if (this.#urls?.ensemble !== ensemble || this.#urls.edges !== urls) {
-      const said = ensemble.members.filter(
+      const advertised = ensemble.members.filter(
         ({ directory, url }) => directory !== null && url !== "",
       );
-      this.#urls = { ensemble, edges: urls, all: [...said.map(({ url }) => url), ...urls] };
+      this.#urls = { ensemble, edges: urls, all: [...advertised.map(({ url }) => url), ...urls] };
     }
     return this.#urls.all;
   }

@@ -54,7 +54,7 @@ export class Peers {
     this.#linked.delete(member);
   }
 
-  said(member: string, { zxid, time, sent, echo, heldUs, isPressed, lost }: Status): void {
+  receive(member: string, { zxid, time, sent, echo, heldUs, isPressed, lost }: Status): void {
     if (member === this.#state.coordinator.member) this.#state.time.follow(time);
     else this.#state.time.learn(time);
     const peer = this.#linked.get(member);

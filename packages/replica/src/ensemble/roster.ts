@@ -87,8 +87,11 @@ export class Roster {
     const { members } = this.#state.tree.ensemble;
     const known = members.length > 0 ? members : founders.map(({ id }) => ({ id, peer: "" }));
     const placed = known.map(({ id, peer }) => {
-      const told = founders.find((founder) => founder.id === id)?.address ?? "";
-      return { id, addresses: [...new Set([peer, told])].filter((address) => address !== "") };
+      const configured = founders.find((founder) => founder.id === id)?.address ?? "";
+      return {
+        id,
+        addresses: [...new Set([peer, configured])].filter((address) => address !== ""),
+      };
     });
     return placed.filter(({ id, addresses }) => id !== member && addresses.length > 0);
   }

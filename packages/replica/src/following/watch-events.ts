@@ -83,15 +83,15 @@ export class WatchEvents {
         : !this.#sight.mayRead(path, znode.acl, caller)
     )
       return;
-    const told = new Set<string>();
+    const notified = new Set<string>();
     for (const kind of [...entry.kinds]) {
       const found = eventSince(kind, entry, znode, this.#tree.zxid);
       this.#watches.withheld.remove(connection, path, [kind]);
       if (found === null) continue;
       if (kind === "data" || kind === "child") this.#watches.drop(connection, path, bit[kind]);
       const { event, zxid } = found;
-      if (!told.has(`${event} ${zxid}`)) tell([connection], event, path, zxid);
-      told.add(`${event} ${zxid}`);
+      if (!notified.has(`${event} ${zxid}`)) tell([connection], event, path, zxid);
+      notified.add(`${event} ${zxid}`);
     }
   }
 
@@ -150,17 +150,17 @@ export class WatchEvents {
   }
 
   #fireOneShot(path: string, fired: number, acl: Acl, event: WatchEventKind, zxid: number): void {
-    const told = new Set<Connection>();
+    const notified = new Set<Connection>();
     for (const [connection, kinds] of this.#watches.at(path)!) {
       if (
         (kinds & fired) === 0 ||
         this.#withholds(connection, path, path, kinds & fired, acl, event, zxid)
       )
         continue;
-      told.add(connection);
+      notified.add(connection);
       this.#watches.drop(connection, path, kinds & fired);
     }
-    tell(told, event, path, zxid);
+    tell(notified, event, path, zxid);
   }
 
   /** True if the connection may not read the changed znode. */
@@ -184,7 +184,7 @@ export class WatchEvents {
     recursive: ReadonlySet<Acl> | undefined,
     zxid: number,
   ): void {
-    const told: Connection[] = [];
+    const notified: Connection[] = [];
     for (const [connection, kinds] of this.#watches.at(path) ?? []) {
       const acls = [
         ...(((kinds & bit.persistent) !== 0 && persistent) || []),
@@ -192,7 +192,7 @@ export class WatchEvents {
       ];
       const isReadable =
         acls.length >= aclsMax || acls.some((acl) => mayDo(acl, "read", connection.caller));
-      if (isReadable && this.#sight.isShown(path, connection.caller)) told.push(connection);
+      if (isReadable && this.#sight.isShown(path, connection.caller)) notified.push(connection);
       else
         this.#watches.withheld.add(
           connection,
@@ -202,37 +202,37 @@ export class WatchEvents {
           zxid,
         );
     }
-    tell(told, "resync", path, zxid);
+    tell(notified, "resync", path, zxid);
   }
 
   #fireOwn(change: Change, event: WatchEventKind, zxid: number): void {
     const { path, acl } = change;
     const watchers = this.#watches.at(path);
-    const told = new Set<Connection>();
+    const notified = new Set<Connection>();
     const fired = event === "deleted" ? bit.data | bit.child : bit.data;
     for (const [connection, kinds] of watchers ?? []) {
       const concerned = kinds & (fired | bit.persistent | bit.recursive);
       if (concerned === 0 || this.#withholds(connection, path, path, concerned, acl, event, zxid))
         continue;
-      told.add(connection);
+      notified.add(connection);
       if ((kinds & fired) !== 0) this.#watches.drop(connection, path, kinds & fired);
     }
     if (this.#watches.recursive.size > 0) {
       this.#watches.recursive.visitWay(path, ({ path: top, connections }) => {
         for (const connection of connections) {
           if (
-            !told.has(connection) &&
+            !notified.has(connection) &&
             !this.#withholds(connection, top, path, bit.recursive, acl, event, zxid)
           )
-            told.add(connection);
+            notified.add(connection);
         }
       });
     }
-    tell(told, event, path, zxid);
+    tell(notified, event, path, zxid);
   }
 
   #fireChildren(parent: string, acl: Acl, zxid: number): void {
-    const told = new Set<Connection>();
+    const notified = new Set<Connection>();
     for (const [connection, kinds] of this.#watches.at(parent) ?? []) {
       const concerned = kinds & (bit.child | bit.persistent);
       if (
@@ -240,10 +240,10 @@ export class WatchEvents {
         this.#withholds(connection, parent, parent, concerned, acl, "childrenChanged", zxid)
       )
         continue;
-      told.add(connection);
+      notified.add(connection);
       if ((kinds & bit.child) !== 0) this.#watches.drop(connection, parent, bit.child);
     }
-    tell(told, "childrenChanged", parent, zxid);
+    tell(notified, "childrenChanged", parent, zxid);
   }
 }
 

@@ -31,12 +31,12 @@ function explanation(
     return { allowed: true, because: "super and the configured admins may do everything" };
   const { rules } = tree;
   const matched = rules?.explain(path, perm, caller) ?? [];
-  const told = rules === null ? {} : { rules: matched };
+  const ofRules = rules === null ? {} : { rules: matched };
   if (rules !== null && !rules.grants(path, perm, caller)) {
     const onCondition = matched.some(({ granted }) => granted);
     return {
       allowed: false,
-      ...told,
+      ...ofRules,
       because: onCondition
         ? "a rule grants it to ephemerals alone"
         : whyNot(rules.otherwise, matched.length),
@@ -54,7 +54,7 @@ function explanation(
     const because = isAllowed
       ? "the znode's ACL grants it"
       : "there is no znode at this path, or its ACL does not grant it";
-    return { allowed: isAllowed, ...told, because };
+    return { allowed: isAllowed, ...ofRules, because };
   }
   const acl = judged?.acl ?? tree.acls.inherited(tree.findNearest(path).znode.acl);
   const isAllowed = mayDo(acl, perm, caller);
@@ -65,7 +65,7 @@ function explanation(
         ? "the znode's ACL"
         : "the ACL of a znode that was created here";
   const because = `${whose} ${isAllowed ? "grants" : "does not grant"} it${rules === null ? "" : isAllowed ? ", and so do the rules" : ", though the rules do"}`;
-  return { allowed: isAllowed, ...told, acl: shownAcl(acl, reader.caller).items, because };
+  return { allowed: isAllowed, ...ofRules, acl: shownAcl(acl, reader.caller).items, because };
 }
 
 function whyNot(otherwise: "allow" | "deny", matching: number): string {

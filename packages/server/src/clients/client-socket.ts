@@ -123,11 +123,11 @@ export class ClientSocket {
   }
 
   arriving(bytes: number): void {
-    const told = bytes - (bytes % arrivingStep);
-    if (told === this.#arriving || this.#phase !== "open") return;
+    const rounded = bytes - (bytes % arrivingStep);
+    if (rounded === this.#arriving || this.#phase !== "open") return;
     this.heard();
-    this.#arriving = told;
-    this.#submit({ kind: "arriving", connection: this.#number, bytes: told });
+    this.#arriving = rounded;
+    this.#submit({ kind: "arriving", connection: this.#number, bytes: rounded });
   }
 
   receive(text: Frame | null): void {

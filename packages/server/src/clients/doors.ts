@@ -80,9 +80,9 @@ export class Doors {
   report(now: number): Readonly<Record<string, number>> | null {
     if (this.#unsaid.size === 0 || now - this.#reportedAt < reportMs) return null;
     this.#reportedAt = now;
-    const said = Object.fromEntries(this.#unsaid);
+    const counted = Object.fromEntries(this.#unsaid);
     this.#unsaid.clear();
-    return said;
+    return counted;
   }
 
   entered(address: string): boolean {

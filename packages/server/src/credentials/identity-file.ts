@@ -65,13 +65,13 @@ const signatureAlgorithms = [
 
 /** @throws ConfigError with the field */
 export function parseIdentityFile(text: string): IdentitySettings {
-  let said: unknown;
+  let input: unknown;
   try {
-    said = JSON.parse(text);
+    input = JSON.parse(text);
   } catch (error) {
     throw new ConfigError(`identity: the file is not JSON: ${(error as Error).message}`);
   }
-  const top = objectOf(said, "identity", ["issuers", "anonymous", "admins", "page"]);
+  const top = objectOf(input, "identity", ["issuers", "anonymous", "admins", "page"]);
   const issuers = listOf(top["issuers"] ?? [], "issuers").map((one, at) =>
     issuerOf(one, `issuers[${at}]`),
   );
@@ -99,8 +99,8 @@ export function parseIdentityFile(text: string): IdentitySettings {
   return { issuers, anonymous, admins: new Set(admins), page };
 }
 
-function issuerOf(said: unknown, where: string): IssuerSettings {
-  const one = objectOf(said, where, [
+function issuerOf(input: unknown, where: string): IssuerSettings {
+  const one = objectOf(input, where, [
     "name",
     "issuer",
     "audience",
@@ -147,8 +147,8 @@ function issuerOf(said: unknown, where: string): IssuerSettings {
   };
 }
 
-function keysOf(said: unknown, issuer: string, where: string): KeySource {
-  const one = objectOf(said, where, ["jwksUri", "jwksFile", "discover", "secretFiles"]);
+function keysOf(input: unknown, issuer: string, where: string): KeySource {
+  const one = objectOf(input, where, ["jwksUri", "jwksFile", "discover", "secretFiles"]);
   if (Object.keys(one).length !== 1)
     throw new ConfigError(
       `identity: ${where}: must have one of jwksUri, jwksFile, discover, secretFiles`,
@@ -174,11 +174,11 @@ function keysOf(said: unknown, issuer: string, where: string): KeySource {
   return { jwksUri };
 }
 
-function claimOf(name: string, said: unknown, where: string): ClaimMapping {
+function claimOf(name: string, input: unknown, where: string): ClaimMapping {
   if (!namePattern.test(name))
     throw new ConfigError(`identity: ${where}: a claim's name is 1 to 32 of a-z 0-9 _ -`);
   const one =
-    typeof said === "string" ? { pointer: said } : objectOf(said, where, ["pointer", "values"]);
+    typeof input === "string" ? { pointer: input } : objectOf(input, where, ["pointer", "values"]);
   const pointer = textOf(one["pointer"], `${where}.pointer`);
   if (!pointer.startsWith("/"))
     throw new ConfigError(
@@ -195,8 +195,8 @@ function claimOf(name: string, said: unknown, where: string): ClaimMapping {
   return { name, pointer: steps, values };
 }
 
-function pageOf(said: unknown, issuers: readonly string[]): PageLogin {
-  const one = objectOf(said, "page", ["issuer", "clientId", "scopes"]);
+function pageOf(input: unknown, issuers: readonly string[]): PageLogin {
+  const one = objectOf(input, "page", ["issuer", "clientId", "scopes"]);
   const issuer = textOf(one["issuer"], "page.issuer");
   if (!issuers.includes(issuer))
     throw new ConfigError("identity: page.issuer: must be the name of an issuer");
@@ -208,30 +208,30 @@ function pageOf(said: unknown, issuers: readonly string[]): PageLogin {
 }
 
 function objectOf(
-  said: unknown,
+  input: unknown,
   where: string,
   known?: readonly string[],
 ): Record<string, unknown> {
-  if (typeof said !== "object" || said === null || Array.isArray(said))
+  if (typeof input !== "object" || input === null || Array.isArray(input))
     throw new ConfigError(`identity: ${where}: must be an object`);
   const other =
-    known === undefined ? undefined : Object.keys(said).find((name) => !known.includes(name));
+    known === undefined ? undefined : Object.keys(input).find((name) => !known.includes(name));
   if (other !== undefined)
     throw new ConfigError(`identity: ${where}.${other}: there is no such field`);
-  return said as Record<string, unknown>;
+  return input as Record<string, unknown>;
 }
 
-function listOf(said: unknown, where: string): readonly unknown[] {
-  if (!Array.isArray(said)) throw new ConfigError(`identity: ${where}: must be an array`);
-  return said;
+function listOf(input: unknown, where: string): readonly unknown[] {
+  if (!Array.isArray(input)) throw new ConfigError(`identity: ${where}: must be an array`);
+  return input;
 }
 
-function textsOf(said: unknown, where: string): readonly string[] {
-  return listOf(said, where).map((one, at) => textOf(one, `${where}[${at}]`));
+function textsOf(input: unknown, where: string): readonly string[] {
+  return listOf(input, where).map((one, at) => textOf(one, `${where}[${at}]`));
 }
 
-function textOf(said: unknown, where: string): string {
-  if (typeof said !== "string" || said === "")
+function textOf(input: unknown, where: string): string {
+  if (typeof input !== "string" || input === "")
     throw new ConfigError(`identity: ${where}: must be text`);
-  return said;
+  return input;
 }

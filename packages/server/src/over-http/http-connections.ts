@@ -89,8 +89,8 @@ export class HttpConnections {
     client.heard();
     // Without a length, the body may be as long as a frame.
     const { frameBytes } = this.#options.limits;
-    const said = Number(exchange.header("content-length"));
-    const bytes = said > 0 && said < frameBytes ? said : frameBytes;
+    const declared = Number(exchange.header("content-length"));
+    const bytes = declared > 0 && declared < frameBytes ? declared : frameBytes;
     if (open.expectedBytes + bytes > 2 * frameBytes) return this.#say(exchange, 429);
     open.expectedBytes += bytes;
     open.arriving.add(exchange);

@@ -99,28 +99,28 @@ export class Handshake {
    * @throws HandshakeError
    */
   receive(text: string): HandshakeResult | null {
-    const said = parse(text);
-    if (typeof said["refused"] === "string") {
+    const received = parse(text);
+    if (typeof received["refused"] === "string") {
       throw new HandshakeError(
-        `refused by member ${this.#peer}: ${said["refused"].slice(0, 500)}`,
-        this.#removal(said),
-        said["refused"] === wrongSecret ? this.#peer : null,
+        `refused by member ${this.#peer}: ${received["refused"].slice(0, 500)}`,
+        this.#removal(received),
+        received["refused"] === wrongSecret ? this.#peer : null,
       );
     }
-    return this.#options.role === "acceptor" ? this.#accept(said) : this.#dial(said);
+    return this.#options.role === "acceptor" ? this.#accept(received) : this.#dial(received);
   }
 
-  #accept(said: Greeting): HandshakeResult | null {
+  #accept(received: Greeting): HandshakeResult | null {
     const { member } = this.#options;
     if (this.#step++ === 0) {
-      if (said["copse"] !== "peer")
+      if (received["copse"] !== "peer")
         throw new HandshakeError("a stranger that does not speak this protocol");
-      this.#peer = this.#text(said, "from");
-      const { to } = said;
+      this.#peer = this.#text(received, "from");
+      const { to } = received;
       if (to !== null && to !== member)
         return this.#refuse(`this is member ${member}, not ${String(to).slice(0, 20)}`);
-      this.#checkFormats(said);
-      this.#nonces = `${this.#text(said, "nonce")} ${this.#nonce}`;
+      this.#checkFormats(received);
+      this.#nonces = `${this.#text(received, "nonce")} ${this.#nonce}`;
       const named = to === null ? { member } : {};
       this.#say({
         nonce: this.#nonce,
@@ -131,8 +131,8 @@ export class Handshake {
       return null;
     }
     if (this.#facts !== null) return this.#met(this.#facts);
-    this.#checkProof(said, "dialer");
-    this.#facts = this.#checkFacts(said);
+    this.#checkProof(received, "dialer");
+    this.#facts = this.#checkFacts(received);
     this.#say({
       facts: this.#options.facts(),
       ...(this.#format === 1 ? {} : { proof: this.#proof("acceptor") }),
@@ -140,28 +140,29 @@ export class Handshake {
     return null;
   }
 
-  #dial(said: Greeting): HandshakeResult | null {
+  #dial(received: Greeting): HandshakeResult | null {
     if (this.#step++ === 0) {
-      if (this.#options.to === null) this.#peer = this.#text(said, "member");
-      this.#checkFormats(said);
-      this.#nonces = `${this.#nonce} ${this.#text(said, "nonce")}`;
-      if (this.#format === 1) this.#checkProof(said, "acceptor");
+      if (this.#options.to === null) this.#peer = this.#text(received, "member");
+      this.#checkFormats(received);
+      this.#nonces = `${this.#nonce} ${this.#text(received, "nonce")}`;
+      if (this.#format === 1) this.#checkProof(received, "acceptor");
       this.#say({ proof: this.#proof("dialer"), facts: this.#options.facts() });
       return null;
     }
-    if (this.#format > 1) this.#checkProof(said, "acceptor");
-    const facts = this.#checkFacts(said);
+    if (this.#format > 1) this.#checkProof(received, "acceptor");
+    const facts = this.#checkFacts(received);
     this.#say({ welcome: true });
     return this.#met(facts);
   }
 
   /** Only a proved peer may report a removal. */
-  #removal(said: Greeting): number | null {
+  #removal(received: Greeting): number | null {
     const { role, certified } = this.#options;
-    const version = said["removedIn"];
+    const version = received["removedIn"];
     if (!Number.isSafeInteger(version) || (this.#secret === null && certified === null))
       return null;
-    const isProved = role === "acceptor" ? this.#facts !== null : this.#proves(said, "acceptor");
+    const isProved =
+      role === "acceptor" ? this.#facts !== null : this.#proves(received, "acceptor");
     return isProved ? (version as number) : null;
   }
 
@@ -180,8 +181,10 @@ export class Handshake {
     };
   }
 
-  #checkFormats(said: Greeting): void {
-    const theirs = said["formats"] as Partial<Record<keyof typeof formats, unknown>> | undefined;
+  #checkFormats(received: Greeting): void {
+    const theirs = received["formats"] as
+      | Partial<Record<keyof typeof formats, unknown>>
+      | undefined;
     for (const [name, [oldest, newest]] of Object.entries(formats)) {
       const range = theirs?.[name as keyof typeof formats];
       const [from = 0, to = 0] = Array.isArray(range) ? range.map(Number) : [];
@@ -207,17 +210,17 @@ export class Handshake {
     if (isImplicit === true) this.#secret = null;
   }
 
-  #checkProof(said: Greeting, role: HandshakeRole): void {
+  #checkProof(received: Greeting, role: HandshakeRole): void {
     const { certified } = this.#options;
     if (certified !== null && certified !== this.#peer)
       this.#refuse(`its certificate is that of member ${certified}`);
-    if (!this.#proves(said, role)) this.#refuse(wrongSecret);
+    if (!this.#proves(received, role)) this.#refuse(wrongSecret);
   }
 
-  #proves(said: Greeting, role: HandshakeRole): boolean {
+  #proves(received: Greeting, role: HandshakeRole): boolean {
     const { otherSecret } = this.#options;
     if (this.#secret === null) return true;
-    const proof = Buffer.from(this.#text(said, "proof"), "base64");
+    const proof = Buffer.from(this.#text(received, "proof"), "base64");
     // The acceptor uses the secret that the dialer has proved.
     const accepted =
       this.#options.role === "acceptor" ? [this.#secret, otherSecret ?? null] : [this.#secret];
@@ -235,8 +238,8 @@ export class Handshake {
     return false;
   }
 
-  #checkFacts(said: Greeting): PeerFacts {
-    const given = said["facts"] as PeerFacts | undefined;
+  #checkFacts(received: Greeting): PeerFacts {
+    const given = received["facts"] as PeerFacts | undefined;
     const texts = [given?.member, given?.url, given?.peer, given?.directory, given?.cluster];
     if (
       given === undefined ||
@@ -295,8 +298,8 @@ export class Handshake {
       .digest();
   }
 
-  #text(said: Greeting, member: string): string {
-    const text = said[member];
+  #text(received: Greeting, member: string): string {
+    const text = received[member];
     if (typeof text !== "string" || text.length > factLengthMax)
       throw new HandshakeError("a stranger that does not speak this protocol");
     return text;
@@ -323,8 +326,8 @@ type Greeting = Record<string, unknown>;
 
 function parse(text: string): Greeting {
   try {
-    const said = JSON.parse(text) as unknown;
-    if (typeof said === "object" && said !== null) return said as Greeting;
+    const received = JSON.parse(text) as unknown;
+    if (typeof received === "object" && received !== null) return received as Greeting;
   } catch {
     // Invalid JSON is handled like a wrong frame.
   }

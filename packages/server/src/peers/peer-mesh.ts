@@ -50,7 +50,7 @@ interface PeerDial {
   timer: NodeJS.Timeout | null;
   retryMs: number;
   link: PeerLink | null;
-  said: string;
+  loggedFault: string;
 }
 
 export class PeerMesh implements Mesh {
@@ -183,7 +183,7 @@ export class PeerMesh implements Mesh {
       timer: null,
       retryMs: retryMsMin,
       link: null,
-      said: "",
+      loggedFault: "",
     };
     this.#dialling.set(id, dialling);
     return dialling;
@@ -270,9 +270,9 @@ export class PeerMesh implements Mesh {
   #broken(id: string, dialling: PeerDial, why: string): void {
     dialling.link = null;
     if (this.#dialling.get(id) !== dialling || this.#isStopping) return;
-    if (dialling.said !== why)
+    if (dialling.loggedFault !== why)
       this.#options.logger.warn({ peer: id === feeder ? dialling.at : id, why }, "no link");
-    dialling.said = why;
+    dialling.loggedFault = why;
     if (this.#isDialledBy(id)) return this.#dialOnceAlone(id, dialling);
     dialling.timer = setTimeout(
       () => this.#dial(id, dialling),
@@ -333,7 +333,8 @@ export class PeerMesh implements Mesh {
           const dialling = this.#dialling.get(
             meeting.to === null && meeting.role === "dialer" ? feeder : met.member,
           );
-          if (dialling !== undefined) Object.assign(dialling, { retryMs: retryMsMin, said: "" });
+          if (dialling !== undefined)
+            Object.assign(dialling, { retryMs: retryMsMin, loggedFault: "" });
           if (older !== undefined) {
             older.cut("a newer link is open");
             submit({ kind: "peer-down", member: met.member, why: "a newer link is open" });
