@@ -181,3 +181,31 @@ describe.each(transports)("over %s", (transport) => {
     expect(lines.at(-1)).toMatchObject({ close: 1009 });
   });
 });
+
+describe("[C15] is not closed as too slow", () => {
+  const stallMs = 4_500;
+  let hub: Hub;
+  beforeAll(async () => {
+    hub = await startHub({ budgets: { stallMs } });
+  });
+  afterAll(() => hub.destroy());
+
+  it("[H3] a client that reads its stream", async () => {
+    const url = `${hub.page}/v1/http`;
+    const { connection } = (await (await fetch(url, { method: "POST" })).json()) as Headers;
+    const headers = { "Copse-Connection": connection! };
+    const stream = await fetch(`${url}?stream=1&after=0`, { headers });
+    await fetch(`${url}?n=1`, { method: "POST", headers, body: '{"id":1,"op":"connect"}' });
+    // The answer ends in time for the request that confirms it.
+    expect(await stream.text()).not.toContain('"close"');
+    await fetch(url, { method: "DELETE", headers });
+  });
+
+  it("[N2] a request that waits for a change", async () => {
+    const url = `${hub.page}/v1/znodes/awaited`;
+    await fetch(url, { method: "PUT", body: "same" });
+    const begun = performance.now();
+    expect(await (await fetch(`${url}?wait=${stallMs + 1_500}ms`)).text()).toBe("same");
+    expect(performance.now() - begun).toBeGreaterThan(stallMs + 1_000);
+  });
+});

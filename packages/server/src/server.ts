@@ -193,6 +193,7 @@ async function serve(
     doors,
     proxies: new TrustedProxies(config.trustProxy, config.proxyHeader),
     silenceMs: config.silenceMs,
+    stallMs: budgets.stallMs,
     http: createHttp(httpOptions, {
       hasHealth: !hasAdminPort && config.shared?.hasHealth !== false,
       hasPage: config.inspector === "public",

@@ -25,6 +25,7 @@ export interface ListenerOptions {
   readonly proxies: TrustedProxies;
   /** A connection that is silent this long is pinged, and closed after the same time again. */
   readonly silenceMs: number;
+  readonly stallMs?: number;
   readonly http: Http;
   readonly sharesPort?: boolean;
   readonly tls: ClientTls | null;

@@ -65,11 +65,14 @@ export class HttpConnections {
     if (certificate === "wrong")
       return this.#say(exchange, this.#options.doors.refused("certificate", 403));
     const token = systemRandom.token();
-    const socket = new HttpSocket({
-      closed: () => closed(),
-      over: () => this.#open.delete(token),
-      sent: () => client.sent(),
-    });
+    const socket = new HttpSocket(
+      {
+        closed: () => closed(),
+        over: () => this.#open.delete(token),
+        sent: () => client.sent(),
+      },
+      this.#options.stallMs,
+    );
     const { client, closed: over } = this.#sockets.add(socket, address, certificate);
     const arriving = new Set<HttpExchange>();
     const closed = (): void => {

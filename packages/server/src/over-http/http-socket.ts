@@ -8,8 +8,8 @@ import type { HttpStream } from "../http/http-exchange.ts";
 
 const silentMsMax = 40_000;
 /**
- * Frames count as unsent until the next request confirms them, so answers are short. Each `beatMs`
- * something is written, so that proxies keep the answer open.
+ * Frames count as unsent until the next request confirms them, so answers end well before
+ * `stallMs`. Each `beatMs` something is written, so that proxies keep the answer open.
  */
 const streamMsMax = 30_000;
 const streamUnitsMax = 262_144;
@@ -42,6 +42,7 @@ interface FrameLine {
 
 export class HttpSocket implements FrameSocket {
   readonly carrier = "http";
+  readonly #streamMs: number;
   readonly #events: HttpSocketEvents;
   /** Unconfirmed lines, oldest first, and the number of the first. */
   #lines: FrameLine[] = [];
@@ -56,7 +57,8 @@ export class HttpSocket implements FrameSocket {
   #silence: NodeJS.Timeout | null = null;
   #isOver = false;
 
-  constructor(events: HttpSocketEvents) {
+  constructor(events: HttpSocketEvents, stallMs: number = streamMsMax) {
+    this.#streamMs = Math.min(streamMsMax, stallMs / 3);
     this.#events = events;
     this.#await();
   }
@@ -132,7 +134,7 @@ export class HttpSocket implements FrameSocket {
     this.#confirm(after);
     const end = (): void => this.#endReader();
     const timers = [
-      setTimeout(end, isPoll ? Math.min(waitMs, pollMsMax) : streamMsMax),
+      setTimeout(end, isPoll ? Math.min(waitMs, pollMsMax) : this.#streamMs),
       ...(isPoll ? [] : [setInterval(() => stream.write("\n"), beatMs)]),
     ];
     // The first byte shows that no proxy delays the answer.

@@ -22,6 +22,7 @@ export class InnerClient implements FrameSocket {
   readonly #closed: () => void;
   readonly #waiting: Map<number, (reply: InnerMessage) => void> = new Map();
   #pieces: string[] = [];
+  #isClosed = false;
   #id = 0;
   #replyBytes = 0;
   /** Events that came before `follow`, often in one frame with a reply. */
@@ -47,6 +48,7 @@ export class InnerClient implements FrameSocket {
 
   /** An error is part of the reply. */
   ask(message: InnerMessage): Promise<InnerMessage> {
+    if (this.#isClosed) return Promise.resolve(unavailable);
     this.used();
     const id = ++this.#id;
     return new Promise((resolve) => {
@@ -89,6 +91,7 @@ export class InnerClient implements FrameSocket {
   }
 
   close(): void {
+    this.#isClosed = true;
     this.#closed();
     for (const answered of this.#waiting.values()) answered(unavailable);
     this.#waiting.clear();

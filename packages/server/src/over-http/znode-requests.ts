@@ -106,12 +106,16 @@ export class ZnodeRequests {
     const waitMs = query.has("wait") ? durationOf(query.get("wait")!) : 0;
     if (waitMs === null) return this.#end(call, plain(exchange, 400));
     exchange.delay(waitMs);
-    client.used();
     let reply = await client.ask({ op: "get", path, watch: waitMs > 0 });
     const isKnown = (): boolean =>
       reply["error"] === undefined && (known === null || known === String(reply["stat"].mzxid));
-    if (waitMs > 0 && isKnown() && (await changed(client, waitMs)))
-      reply = await client.ask({ op: "get", path });
+    if (waitMs > 0 && isKnown()) {
+      // Kept data would count as unsent, and stall the connection.
+      reply = { stat: reply["stat"] };
+      client.used();
+      if ((await changed(client, waitMs)) || known === null)
+        reply = await client.ask({ op: "get", path });
+    }
     if (reply["error"] !== undefined) return this.#fail(call, reply);
     const headers = tagged(reply);
     if (known !== null && isKnown()) return this.#reply(call, 304, headers, "");
