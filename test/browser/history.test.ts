@@ -115,7 +115,7 @@ it("undoes a whole txn, unless one of its znodes has changed since", async () =>
   await page.getByText("Not undone: /pair/b has changed since").waitFor();
   await ann.set("/pair/b", "1");
   await txn.getByRole("button", { name: "Undo" }).click();
-  await page.getByText("Undone: 2 znodes have the state from before.").waitFor();
+  await page.getByText("Undone: 2 znodes have been reverted.").waitFor();
   expect((await ann.children("/pair")).children).toEqual([]);
   await ann.create("/pair/secret", "a former Word");
   await ann.set("/pair/secret", "now");

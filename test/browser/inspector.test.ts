@@ -156,7 +156,7 @@ describe("editing", () => {
     await page.keyboard.press("End");
     await rewrite(page, "plain");
     await page.getByRole("button", { name: "Save", exact: true }).click();
-    await page.getByRole("button", { name: "Save it all the same" }).click();
+    await page.getByRole("button", { name: "Save anyway" }).click();
     await page.getByText("Saved as version 2.").waitFor();
     expect((await copse(hub.url, "get", "/json")).out).toBe("plain\n");
     await row(page, "/large").click();

@@ -144,8 +144,8 @@ describe("sessions and locks", () => {
     const last = lock(copse, "/locks/billing");
     await billing.getByRole("button", { name: "Queue" }).click();
     await page.getByRole("button", { name: "Break lock …" }).click();
-    await page.getByRole("button", { name: /^Take it from/ }).click();
-    await page.getByText("and is told.").waitFor();
+    await page.getByRole("button", { name: /^Take the lock from/ }).click();
+    await page.getByText("and is notified.").waitFor();
     expect((await last).token).toBeGreaterThan(next.token);
     await expect.poll(() => next.signal.aborted).toBe(true);
     await (await last).close();

@@ -25,7 +25,7 @@ it("lists changes with their reasons, shows them, and restores old data", async 
   expect(shown.out).toContain('-   "theme": "dark"\n');
   expect(shown.out).toContain("+ oops\n");
   const [zxid = ""] = lines[0]!.split(" ");
-  expect((await run("undo", zxid, "--dry-run")).out).toContain("would put back 1 znode");
+  expect((await run("undo", zxid, "--dry-run")).out).toContain("would revert 1 znode");
   expect((await run("get", "/config")).out).toBe("oops\n");
   expect(await run("undo", zxid, "--why", "it broke the page")).toMatchObject({ code: 0 });
   expect((await run("get", "/config")).out).toBe('{"theme":"dark"}\n');

@@ -39,7 +39,7 @@ it("the commands work, line by line", async () => {
     ]);
     printed.push(typed.out);
   }
-  expect(printed.join("")).toContain("put back 1 znode\n");
+  expect(printed.join("")).toContain("reverted 1 znode\n");
   expect(printed.join("")).toContain("/jobs/job-0000000000\n");
   expect(printed.join("")).toContain("only one of us at a time\n");
 });

@@ -100,7 +100,7 @@ describe("a time", () => {
     expect(await ttl("--ttl", "1.5h", "--timeout", "5s")).toBe(5_400_000);
     expect(await copse(hub.url, "--timeout", "soon", "ls")).toMatchObject({
       code: 2,
-      err: expect.stringContaining("nor a time such as 5s"),
+      err: expect.stringContaining("or a time such as 5s"),
     });
     const file = join(folder, "config.json");
     const config = {
@@ -160,7 +160,7 @@ describe("a missing or wrong value", () => {
     [[], "an empty list"],
   ])("is named if connect is given %j", async (urls, named) => {
     await expect(connect(urls as string)).rejects.toThrow(
-      `connect takes URLs such as "ws://127.0.0.1:7181", and was given ${named}`,
+      `connect needs URLs such as "ws://127.0.0.1:7181", but got ${named}`,
     );
   });
 

@@ -97,7 +97,7 @@ describe.runIf(isHere)("a program that used ZooKeeper", () => {
     const from = `zookeeper://127.0.0.1:${zookeeper.port}/app`;
     const follow = ["import", "/new/app", "--from", from, "--follow", "--url", hub.url];
     const copying = new Process("node", [command, ...follow]);
-    await copying.printed(/follows the changes/);
+    await copying.printed(/following the changes/);
     const client = await connect(hub.url);
     for (let at = 0; at < 300; at++) {
       await raw.ask(1, creating("/app/n-", Buffer.from(`${at}`), 2));
@@ -125,7 +125,7 @@ describe.runIf(isHere)("a program that used ZooKeeper", () => {
     const from = `zookeeper://127.0.0.1:${zookeeper.port}/`;
     const follow = ["import", "/new", "--from", from, "--follow", "--url", hub.url];
     const copying = new Process("node", [command, ...follow]);
-    await copying.printed(/follows the changes/);
+    await copying.printed(/following the changes/);
     await zookeeper.stop();
     expect(await copying.exited).toBe(2);
     expect(copying.err).toContain("ZooKeeper can't be followed: the server closed the connection");
@@ -204,7 +204,7 @@ describe.runIf(isHere)("a program that used ZooKeeper", () => {
         `zookeeper://127.0.0.1:${(web.address() as AddressInfo).port}`,
         "does not speak ZooKeeper's",
       ],
-      ["127.0.0.1:2181", "--from is zookeeper://HOST:PORT/PATH"],
+      ["127.0.0.1:2181", "--from must be zookeeper://HOST:PORT/PATH"],
       [temporaryFolder("empty"), "there is no intact snapshot"],
     ] as const)
       expect(await copse(hub.url, "import", "/a", "--from", from)).toMatchObject({

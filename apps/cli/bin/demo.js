@@ -41,7 +41,7 @@ function stop(code) {
 function firstLine(child) {
   return new Promise((resolve, reject) => {
     child.stdout.once("data", resolve);
-    child.once("exit", (code) => reject(new Error(`a part of the demo ended with ${code}`)));
+    child.once("exit", (code) => reject(new Error(`a process of the demo exited with ${code}`)));
   });
 }
 
@@ -109,6 +109,6 @@ for (const name of ["ash", "birch", "cedar"]) {
     "exit",
     (_code, signal) =>
       signal !== null &&
-      console.log(`${name} was ended by ${signal}; its lock goes on once its session has expired`),
+      console.log(`${name} was ended by ${signal}; its lock is released when its session expires`),
   );
 }

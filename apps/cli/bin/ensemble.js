@@ -54,7 +54,7 @@ function start(id) {
     members.delete(id);
     if (isStopping) return;
     console.log(
-      `member ${id} was ended by ${signal ?? `code ${code}`}. The others go on. To start it again:`,
+      `member ${id} was ended by ${signal ?? `code ${code}`}. The others keep running. To start it again:`,
     );
     console.log(`\n    npx copse ${flagsOf(id).slice(0, -2).join(" ")}\n`);
   });
@@ -93,5 +93,5 @@ ${lines.join("\n")}
     kill -9 ${members.get(1).pid}
     npx copse --url ${urls} get /hello
 
-  Any one may die. Ctrl-C ends them all; nothing stays behind.
+  Any one member may fail. Ctrl-C stops them all and deletes their data.
 `);

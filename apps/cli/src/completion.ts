@@ -18,7 +18,7 @@ export function printCompletion(program: Command, shell: string): void {
     case "fish":
       return print(fish(choices));
     default:
-      throw new UsageError("completion: the shell is bash, zsh or fish");
+      throw new UsageError("completion: the shell must be bash, zsh or fish");
   }
 }
 

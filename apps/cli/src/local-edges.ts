@@ -153,7 +153,10 @@ export class LocalEdges {
         this.#serving.add(worker);
         if (this.#level !== null && this.#reloads > reloads) this.#reload(worker, this.#level);
         looking = this.#watch(worker, server, given);
-        this.#logger.info({ edge: given.flags["id"], pid: worker.process.pid }, "an edge serves");
+        this.#logger.info(
+          { edge: given.flags["id"], pid: worker.process.pid },
+          "an edge is serving",
+        );
         resolve();
       });
       worker.on("exit", (code, signal) => {
@@ -183,7 +186,7 @@ export class LocalEdges {
       if (missed < missedMax || this.#isStopping) return;
       this.#logger.error(
         { edge: id, pid: worker.process.pid },
-        "an edge lost its member; it is ended",
+        "an edge lost the link to its member; killing it",
       );
       worker.process.kill("SIGKILL");
     }, watchMs).unref();

@@ -122,12 +122,12 @@ class MovingServer implements Server {
       if (before === "raft") {
         if (!isFirst || standing === "unknown") return false;
         throw new ConfigError(
-          `order: ${dataDirectory} holds a hub that orders for itself; to move it, start it with \`raft,etcd://…\` first`,
+          `order: ${dataDirectory} belongs to a hub that uses raft; to move it to etcd, start it with \`raft,etcd://…\` first`,
         );
       }
       if (isFirst || standing === "none") return isFirst;
       if (attempt === 0)
-        logger.warn("etcd does not answer: the hub may have moved there, so it waits");
+        logger.warn("etcd does not answer: waiting for it, because the hub may have moved there");
     }
   }
 
@@ -169,12 +169,12 @@ class MovingServer implements Server {
       const file = await keepState(dataDirectory, member, piecesOf(this.member.readState()));
       logger.error(
         { file },
-        `${why}. It serves no clients: ${restart}. The file has what it held; copse snapshot restore makes a new cluster of it`,
+        `${why}. It serves no clients: ${restart}. Its state was saved to a file; copse snapshot restore creates a new cluster from that file`,
       );
     } catch (error) {
       logger.error(
         { error: (error as Error).message },
-        `${why}. It serves no clients: ${restart}. What it held can't be saved`,
+        `${why}. It serves no clients: ${restart}. Its state can't be saved`,
       );
     }
   }
@@ -191,7 +191,7 @@ class MovingServer implements Server {
       members: null,
       prepare: (state, done) => {
         prepare(state).then(done, ({ message: why }: Error) => {
-          this.#config.logger.warn({ why }, "etcd did not take the state");
+          this.#config.logger.warn({ why }, "the state could not be copied to etcd");
           done(null);
         });
       },
@@ -236,7 +236,7 @@ class MovingServer implements Server {
     const moved = async (): Promise<void> => {
       await Promise.all([stop(), enter()]);
       if (this.#isOver) return;
-      logger.info({ engine: isToEtcd ? "etcd" : "raft" }, "continues with the other engine");
+      logger.info({ engine: isToEtcd ? "etcd" : "raft" }, "continuing with the other engine");
       this.#server = await startServer({ ...this.#config, port, ...(await this.#engine()) });
     };
     this.#moving = moved().catch(onFatal);

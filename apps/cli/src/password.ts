@@ -10,6 +10,6 @@ export async function printPasswordHash(): Promise<void> {
   if (process.stdin.isTTY) note("Type the password, then Enter and Ctrl-D; or pipe it in:");
   const password = (await text(process.stdin)).replace(/\r?\n$/, "");
   if (password.length < passwordUnitsMin)
-    throw new UsageError(`the password has to have at least ${passwordUnitsMin} characters`);
+    throw new UsageError(`the password must have at least ${passwordUnitsMin} characters`);
   print(await hashPassword(password));
 }

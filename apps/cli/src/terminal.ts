@@ -79,7 +79,7 @@ async function readinessOf(urls: string): Promise<string> {
     const [line = ""] = (await answer.text()).split("\n");
     return /^(not )?ready\b/.test(line)
       ? `The hub at ${url} is ${line}`
-      : `A server answers at ${url}: is that the port for clients of a hub?`;
+      : `A server answers at ${url}: is that the client port of a hub?`;
   });
   return Promise.any(asked).catch(() => `Is a hub running at ${urls}? Start one with: copse serve`);
 }

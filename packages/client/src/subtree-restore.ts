@@ -129,7 +129,7 @@ function checkKind(path: string, { kind = {} }: CarriedZnode, { stat }: LiveZnod
   if (!isSame || stat.ephemeralOwner !== null)
     throw new CopseError(
       "BAD_ARGUMENTS",
-      "a znode of another kind has its place now: delete it first",
+      "a znode of another kind is at this path: delete it first",
       { path },
     );
 }

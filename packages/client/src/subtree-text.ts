@@ -84,7 +84,7 @@ export function parseSubtree(
   if (head !== null && head["format"] !== format)
     throw new Error(`the text has format ${String(head["format"])}; this build reads ${format}`);
   if ((head === null) !== (end === null) || (head === null && isNewer && !isUnchecked)) {
-    throw new Error("the text was cut: its first or its last line is missing");
+    throw new Error("the text was cut: its first or last line is missing");
   }
   const isAltered = (line: SubtreeLine | null): boolean =>
     line?.["path"] !== undefined && dataText(line) !== dataText(top);
@@ -93,7 +93,7 @@ export function parseSubtree(
       (end["end"] !== znodes.length || ![sum.text, ordered.text].includes(String(end["sum"])))) ||
     [head, end].some(isAltered)
   )
-    throw new Error("the text was cut or altered: its sum differs");
+    throw new Error("the text was cut or altered: its checksum differs");
   return { znodes, salt: typeof head?.["salt"] === "string" ? head["salt"] : null };
 }
 

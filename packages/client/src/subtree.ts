@@ -145,7 +145,7 @@ export async function withAcls(
       const znode = batch[index]!;
       // A masked ACL would match no client.
       if ([...acl, ...(defaultAcl ?? [])].some(isMasked))
-        throw new CopseError("NO_AUTH", "its ACL may not be read whole", {
+        throw new CopseError("NO_AUTH", "no permission to read all of its ACL", {
           path: absolutePath(top, znode.path),
         });
       const handedOn = defaultAcl === undefined ? {} : { defaultAcl };
@@ -311,7 +311,7 @@ async function rehearse(
   if (first === undefined) return;
   if (first.op === "create") ops[0] = { ...first, parents: true };
   const failing = { op: "check", path: "/", version: versionMax } as const;
-  const why = "a rehearsal, which changes nothing";
+  const why = "a dry run, which changes nothing";
   await copse.multi([...ops, failing], { why }).catch((error: unknown) => {
     if (!isCopseError(error)) throw error;
     if (refusals.has(error.code) && error.index !== ops.length) throw error;

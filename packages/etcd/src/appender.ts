@@ -114,7 +114,7 @@ export class Appender {
     });
     if (!succeeded && (responses[0]!.response_range!.kvs[0]?.mod_revision ?? 0) < since) {
       this.#host.lacksNewest();
-      throw new Error("the log lacks what was read before");
+      throw new Error("the log in etcd lacks entries that were read earlier");
     }
   }
 

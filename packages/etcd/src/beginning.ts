@@ -67,7 +67,8 @@ export async function beginCluster(
       failure: [{ request_range: { key: origin } }],
     });
     const begun = succeeded ? folder : responses[0]?.response_range?.kvs[0]?.value.toString();
-    if (begun !== folder) throw new Error(`${cluster} has begun in etcd with another state`);
+    if (begun !== folder)
+      throw new Error(`${cluster} already exists in etcd with a different state`);
   } finally {
     etcd.close();
   }

@@ -390,7 +390,8 @@ export class EtcdOrder implements Mesh {
 
   async #restore(): Promise<LogPosition> {
     const snapshot = await this.#snapshots.newest();
-    if (snapshot === null) throw new Error("entries are gone, and there is no snapshot");
+    if (snapshot === null)
+      throw new Error("log entries were trimmed from etcd, and it has no snapshot");
     const { place } = snapshot;
     const isTaken = await new Promise<boolean>((done) => {
       const patience = setTimeout(() => done(false), silenceMsMax);
@@ -400,7 +401,7 @@ export class EtcdOrder implements Mesh {
     });
     clearTimeout(this.#restoring!.patience);
     this.#restoring = null;
-    if (!isTaken) throw new Error("the snapshot was not taken");
+    if (!isTaken) throw new Error("the snapshot from etcd was not installed");
     this.#places = [place];
     this.#ahead = [];
     return place;
@@ -440,7 +441,7 @@ export class EtcdOrder implements Mesh {
       if (compacts && covered > 0) await this.#etcd.compact(covered);
     };
     saved().catch((error: Error) =>
-      this.#options.warn(`a snapshot could not be shared: ${error.message}`),
+      this.#options.warn(`a snapshot could not be saved to etcd: ${error.message}`),
     );
   }
 
@@ -449,7 +450,7 @@ export class EtcdOrder implements Mesh {
     this.#saidTaken = true;
     const { member, cluster } = this.#options;
     this.#options.warn(
-      `${cluster} has a member ${member}: this process waits until that one has gone, which takes five seconds after a crash`,
+      `${cluster} already has a member ${member}: waiting for its lease to end, which takes five seconds after a crash`,
     );
   }
 }

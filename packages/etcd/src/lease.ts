@@ -94,7 +94,7 @@ export class Lease {
     }
     this.#host.isTaken();
     await this.#etcd.revoke(id);
-    throw new Error("the id is taken");
+    throw new Error("another process uses this member id");
   }
 
   async #keep(): Promise<void> {

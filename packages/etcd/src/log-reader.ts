@@ -116,7 +116,7 @@ export class LogReader {
     if (header.revision < this.#known.revision || !isKnown) {
       this.end();
       this.#host.wentBack();
-      throw new Error("etcd went back in time");
+      throw new Error("etcd has lost revisions that were read earlier");
     }
     const isFirst = this.#place.revision === 0 && saved!.length > 0;
     if (isFirst || trimmedTo > this.#place.revision) {
@@ -227,7 +227,7 @@ export class LogReader {
       if (head.isApart) {
         const name = key.toString().slice(this.#keys.entries.length);
         const text = await getLong(this.#etcd, `${this.#keys.parts}${name}/`);
-        if (text === null) throw new Error("the text of an entry is gone");
+        if (text === null) throw new Error("the payload of a log entry is missing in etcd");
         ({ head, payload } = decodeEntry(text));
       }
       const { entry, place } = next(places.at(-1) ?? this.#place, mod_revision, head, payload);

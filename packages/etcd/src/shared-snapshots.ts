@@ -37,7 +37,7 @@ export class SharedSnapshots {
 
   async piece({ place, folder }: SharedSnapshot, number: number): Promise<string> {
     const text = await getLong(this.#etcd, this.#pieceOf(folder ?? sortable(place.index), number));
-    if (text === null) throw new Error("a newer snapshot has taken its place");
+    if (text === null) throw new Error("the snapshot was replaced by a newer one");
     return text;
   }
 

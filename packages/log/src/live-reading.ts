@@ -43,7 +43,7 @@ export class LiveReading implements SnapshotReading {
     done: (error: Error | null, base64: string, count: number) => void,
   ): void {
     if (this.#isClosed || offset !== this.#offset)
-      return done(new Error("the snapshot is read once, from its beginning"), "", 0);
+      return done(new Error("the snapshot can only be read once, in order from offset 0"), "", 0);
     while (this.#length < length && !this.#isWhole) this.#make();
     const bytes = this.#read(Math.min(length, this.#length));
     done(null, this.#options.codec.base64(bytes), bytes.length);

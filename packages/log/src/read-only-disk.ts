@@ -4,7 +4,7 @@ import type { Disk } from "./disk.ts";
 /** @example const { entries, tornBytes } = recover(readOnly(disk), directory, () => {}); */
 export function readOnly(disk: Disk): Disk {
   const refuse = (): never => {
-    throw new Error("this disk is only read");
+    throw new Error("this disk is read-only");
   };
   return {
     encode: (texts, headBytes) => disk.encode(texts, headBytes),

@@ -23,7 +23,7 @@ export function encodeRecord(
 ): Uint8Array {
   const bytes = disk.encode(payload, headBytes);
   const length = bytes.length - headBytes;
-  if (length === 0) throw new Error("a record is never empty");
+  if (length === 0) throw new Error("a record must not be empty");
   if (length > payloadBytesMax)
     throw new Error(`a record of ${length} bytes exceeds the limit of ${payloadBytesMax} bytes`);
   bytes.set(mark);

@@ -84,7 +84,7 @@ export function recover(
   if (lost !== undefined && snapshot.index + reading.entries.length < snapshotIndex(lost)!) {
     throw corrupt(
       lost,
-      "it is damaged, and the log does not lead from the snapshot before it to where it was",
+      "it is damaged, and the log does not lead from the previous snapshot up to this one",
     );
   }
   for (const name of damaged) disk.remove(name, ignoreLeftover);

@@ -131,9 +131,6 @@ export function decodeGroup(
         commit: Number(line.slice(line.lastIndexOf(" ") + 1)),
       });
     } else if (kind === "R") receivers.restart({ index: Number(first), term: Number(second) });
-    else
-      throw new Error(
-        "a record of the log holds a line that this build does not know: a newer one wrote it",
-      );
+    else throw new Error("a log record has a line of an unknown kind: a newer build wrote it");
   }
 }

@@ -261,7 +261,7 @@ class StoredReading implements SnapshotReading {
     this.#disk.readLater(this.#name, this.#offset, headBytes, (failure, head) => {
       if (this.#isClosed) return;
       if (failure !== null || head.length < headBytes)
-        return done(failure ?? new Error(`${this.#name} ends too soon`), null);
+        return done(failure ?? new Error(`${this.#name} is truncated`), null);
       const length = new DataView(head.buffer, head.byteOffset, headBytes).getUint32(4);
       if (length > payloadBytesMax) return done(new Error(`${this.#name} is damaged`), null);
       this.#disk.readLater(this.#name, this.#offset, headBytes + length, (error, bytes) => {

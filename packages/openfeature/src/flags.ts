@@ -91,7 +91,10 @@ export abstract class Flags<Events extends ProviderEventEmitter<AnyProviderEvent
   #late(): { readonly promise: Promise<never>; readonly cancel: () => void } {
     let cancel = (): void => {};
     const promise = new Promise<never>((_, reject) => {
-      const late = new CopseError("TIMEOUT", `no flags in ${this.#startMs} ms`);
+      const late = new CopseError(
+        "TIMEOUT",
+        `the flags were not loaded within ${this.#startMs} ms`,
+      );
       cancel = this.#copse.clock.after(this.#startMs, () => reject(late));
     });
     return { promise, cancel };
@@ -157,10 +160,10 @@ function flagSet(path: string): NodeDefinition<FlagSet> {
         throw new CopseError("SCHEMA", "the flags are not JSON", { path });
       }
       if (!isObject(flags))
-        throw new CopseError("SCHEMA", "flags are an object of names and values", { path });
+        throw new CopseError("SCHEMA", "flags must be an object of names and values", { path });
       for (const [name, flag] of Object.entries(flags)) {
         if (isShare(flag) && !(flag.share >= 0 && flag.share <= 100))
-          throw new CopseError("SCHEMA", `flag ${name} has a share beyond 0 to 100`, { path });
+          throw new CopseError("SCHEMA", `flag ${name} must have a share from 0 to 100`, { path });
         if (hasVariants(flag) && !Object.hasOwn(flag.variants, flag.defaultVariant))
           throw new CopseError("SCHEMA", `flag ${name} has no variant ${flag.defaultVariant}`, {
             path,

@@ -15,7 +15,7 @@ export interface Counter {
 export function counter(copse: Copse, path: string): Counter {
   const checked = (value: unknown): number => {
     if (Number.isSafeInteger(value)) return value as number;
-    throw new CopseError("SCHEMA", "a counter holds a safe integer", { path });
+    throw new CopseError("SCHEMA", "a counter must be a safe integer", { path });
   };
   const plain = defineNode<unknown>(path);
   const node = {

@@ -235,7 +235,7 @@ function progressOf(data: string, path: string): CronProgress {
   } catch {
     // Not JSON: reported below.
   }
-  throw new CopseError("SCHEMA", "the znode has data that is not of a schedule", { path });
+  throw new CopseError("SCHEMA", "the znode's data is not the state of a schedule", { path });
 }
 
 /** A worker whose clock was years ahead must not stop the job for years. */

@@ -49,7 +49,7 @@ export async function doubleBarrier(
 ): Promise<Inside> {
   const { count } = options;
   if (!Number.isSafeInteger(count) || count < 1)
-    throw new RangeError("count is a positive integer");
+    throw new RangeError("count must be a positive integer");
   const round = new Round(copse, path, options.acl);
   return withinTime(copse, path, options, async (signal) => {
     for (;;) {

@@ -37,7 +37,7 @@ export function multiLock(
 ): Promise<MultiLock> {
   const sorted = [...new Set(paths)].sort();
   if (sorted.length === 0 || sorted.length > pathsMax)
-    throw new RangeError(`a multi-lock takes 1 to ${pathsMax} paths`);
+    throw new RangeError(`a multi-lock needs 1 to ${pathsMax} paths`);
   return withinTime(copse, sorted.join(", "), options, async (signal) => {
     const held: HeldPlace[] = [];
     const close = async (): Promise<void> => {

@@ -35,7 +35,7 @@ export async function semaphore(
 ): Promise<HeldPlace> {
   const { acl, permits } = options;
   if (!Number.isSafeInteger(permits) || permits < 1)
-    throw new RangeError("permits is a positive integer");
+    throw new RangeError("permits must be a positive integer");
   return withinTime(copse, path, options, async (signal) => {
     const turn = await lock(copse, `${path}/queue`, { acl, signal });
     try {

@@ -148,7 +148,7 @@ function byWeight(instances: readonly ServiceInstance[], chance: number): Servic
 function checked(offer: ServiceOffer, path: string): ServiceOffer {
   const { url, weight = 1 } = offer;
   if (typeof url !== "string" || url === "")
-    throw new CopseError("SCHEMA", "an instance has a url", { path });
+    throw new CopseError("SCHEMA", "an instance must have a url", { path });
   if (!Number.isFinite(weight) || weight < 0)
     throw new CopseError("SCHEMA", "weight must be a non-negative number", { path });
   return offer;

@@ -78,7 +78,11 @@ export function workQueue(
     size,
     put: async (data, options = {}) => {
       if ((await size(options)) >= jobsMax)
-        throw new CopseError("QUOTA_EXCEEDED", `${jobsMax} jobs wait or run`, { path });
+        throw new CopseError(
+          "QUOTA_EXCEEDED",
+          `the queue is full: ${jobsMax} jobs are waiting or running`,
+          { path },
+        );
       return (await createOwned(copse, `${jobs}/job-`, data, { ...options, acl, sequential: true }))
         .path;
     },
@@ -165,7 +169,7 @@ function hold(
   let released: Promise<void> | undefined;
   const release = (): Promise<void> => (released ??= removeOwn(copse, guard, session));
   const late = (): void => {
-    end("TIMEOUT", `the job was held for ${leaseMs} ms`);
+    end("TIMEOUT", `the job's lease ended after ${leaseMs} ms`);
     release().catch(ignoreFailure);
   };
   if (Number.isFinite(leaseMs)) cancel = copse.clock.after(leaseMs, late);
@@ -179,7 +183,7 @@ function hold(
     () => signal.aborted && cancel(),
   );
   const close = (): Promise<void> => {
-    end("CLOSED", "the job was given back");
+    end("CLOSED", "the job was released");
     return release();
   };
   return {

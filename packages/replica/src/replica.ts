@@ -229,7 +229,8 @@ export class Replica implements OrderHost {
           if (this.#parts.migration.hasLeft) break;
         }
         // Others may have switched engines: reads here would be old.
-        if (this.#parts.migration.hasLeft) this.#closeAll("the ensemble moves: connect again");
+        if (this.#parts.migration.hasLeft)
+          this.#closeAll("the ensemble is moving to another engine: connect again");
         return this.#parts.waits.look(tree.zxid);
       case "confirmed":
         return this.#parts.waits.confirmed(event.ticket, tree.zxid);

@@ -124,9 +124,7 @@ export function openAuditLog(
 ): AuditLog {
   const onError = (error: Error): void => {
     if (auditOnError === "stop")
-      onFatal(
-        new Error(`the audit log can't be written, and the hub stops for that: ${error.message}`),
-      );
+      onFatal(new Error(`the audit log can't be written, so the hub stops: ${error.message}`));
     else
       logger.error({ why: error.message }, "lines of the audit log are lost: it can't be written");
   };

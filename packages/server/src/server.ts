@@ -73,7 +73,7 @@ export interface Server {
 }
 
 const newEnsemble =
-  "no cluster yet: it begins once all members that `peers` names are linked and empty, or, with `found`, a majority of them";
+  "no cluster yet: it is founded once all members in `peers` (with `found`, a majority) are linked and have no data";
 
 const noUrls: readonly string[] = [];
 
@@ -160,7 +160,7 @@ async function serve(
   const heap = new HeapWatch((isPressed, { used, limit }) => {
     const fields = { usedBytes: used, limitBytes: limit };
     if (isPressed)
-      logger.error(fields, "the heap is nearly full: requests that need more are refused");
+      logger.error(fields, "the heap is nearly full: requests that need memory are refused");
     else logger.info(fields, "the heap has room again");
     submit({ kind: "pressure", of: "heap", isPressed });
   });
@@ -275,7 +275,7 @@ async function serve(
   if (config.adminListen !== null)
     await admin.listen(config.adminListen.host, config.adminListen.port);
   for (const port of (await zookeeper?.listen()) ?? [])
-    logger.info({ port }, "accepts ZooKeeper clients");
+    logger.info({ port }, "accepting ZooKeeper clients");
   spanRequests(running.tally, config.member);
   running.start();
   if (isEdge) mesh.follow(config.of);
@@ -307,7 +307,7 @@ async function serve(
   if (scheduled !== null) begun.push(scheduled);
   health.scheduled = scheduled;
   const space = new SpaceWatch(storage.use, config.diskReserveBytes, (isPressed, left) => {
-    if (isPressed) logger.error(left, "the disk is nearly full: writes that grow are refused");
+    if (isPressed) logger.error(left, "the disk is nearly full: writes that add data are refused");
     else logger.info(left, "the disk has room again");
     submit({ kind: "pressure", of: "disk", isPressed });
   });
@@ -334,7 +334,7 @@ async function serve(
   if (damaged.length > 0)
     logger.warn(
       { damaged },
-      "a snapshot is damaged: the one before it and the log were used instead. Look at the disk",
+      "a snapshot is damaged: the one before it and the log were used instead. Check the disk",
     );
   logger.info(
     {

@@ -22,7 +22,7 @@ const lines: Readonly<Record<EventKind, readonly [LogLevel, string]>> = {
   "peer-up": ["info", "linked"],
   "peer-down": ["info", "link lost"],
   founded: ["info", "founded the ensemble"],
-  moving: ["info", "the ensemble moves to another engine: writes wait"],
+  moving: ["info", "the ensemble is moving to another engine: writes wait"],
   "move-failed": ["warn", "the ensemble stays on this engine: writes continue"],
   moved: ["info", "the ensemble has moved: this member continues with the other engine"],
   "member-added": ["info", "a member was added to the ensemble"],
@@ -41,7 +41,7 @@ const lines: Readonly<Record<EventKind, readonly [LogLevel, string]>> = {
   "snapshot-installed": ["info", "installed a snapshot from another member"],
   "snapshot-sent": ["info", "sent a snapshot to a member that was far behind"],
   "snapshot-lost": ["warn", "could not send a snapshot to a member that was far behind"],
-  "over-budget": ["warn", "clients exceed a budget: they were refused or cut"],
+  "over-budget": ["warn", "clients exceed a budget: they were refused or disconnected"],
   "members-differ": [
     "error",
     "another member's tree differs from this one at the same zxid: keep all data directories; runbook CopseMembersDiffer",

@@ -92,6 +92,6 @@ it("tokens are verified with secrets in files beside the identity file", async (
   const prover = new TokenIssuer(issuers[0]!);
   expect(wordOf(await prover.prove(await signed(secret), Date.now()))).toBe("own:ada own");
   expect(await prover.prove(await signed(`${secret}\n`), Date.now())).toMatchObject({
-    why: expect.stringContaining("line end"),
+    why: expect.stringContaining("trailing newline"),
   });
 });

@@ -116,7 +116,7 @@ export class TestEnsemble {
     const end = this.#world.now + untilMsMax;
     while (!isOver) {
       if (this.#world.now >= end)
-        throw new Error(`it was not settled within ${untilMsMax} simulated milliseconds`);
+        throw new Error(`the promise was not settled within ${untilMsMax} simulated milliseconds`);
       await this.advance(50);
     }
     return over;
@@ -175,7 +175,7 @@ export class TestEnsemble {
   member(id: string | null = this.leader): Member {
     const { nodes } = this.#ensemble;
     const member = (id === null ? nodes.find(({ isUp }) => isUp) : this.#node(id))?.member ?? null;
-    if (member === null) throw new Error(`member ${id ?? "of this ensemble"} does not run`);
+    if (member === null) throw new Error(`member ${id ?? "of this ensemble"} is not running`);
     return member;
   }
 

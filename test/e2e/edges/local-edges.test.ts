@@ -93,7 +93,9 @@ describe.each(transports)("edges of one port over %s", (transport) => {
     const sessions = clients.map(({ sessionId }) => sessionId);
     const stopped = pids(edged).get("m1-2")!;
     process.kill(stopped, "SIGSTOP");
-    await edged.hub.printed(/"edge":"m1-2","pid":\d+,"msg":"an edge lost its member; it is ended"/);
+    await edged.hub.printed(
+      /"edge":"m1-2","pid":\d+,"msg":"an edge lost the link to its member; killing it"/,
+    );
     await until(async () => pids(edged).get("m1-2") !== stopped);
     for (const client of clients) await client.create("/after-", null, { sequential: true });
     expect(clients.map(({ sessionId }) => sessionId)).toEqual(sessions);

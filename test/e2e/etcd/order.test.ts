@@ -81,9 +81,11 @@ describe.runIf(isHere)("etcd", () => {
       ...[command, "serve", "--listen", `127.0.0.1:${port}`],
       ...flags,
     ]);
-    await hub.printed(/can't be read: entries are gone, and there is no snapshot/);
+    await hub.printed(/can't be read: log entries were trimmed from etcd, and it has no snapshot/);
     const checks = await fetch(`http://127.0.0.1:${port}/readyz`);
-    expect(await checks.text()).toContain("entries are gone, and there is no snapshot");
+    expect(await checks.text()).toContain(
+      "log entries were trimmed from etcd, and it has no snapshot",
+    );
   });
 
   it("that does not answer affects everyone except readers", async () => {

@@ -40,14 +40,14 @@ describe("settings", () => {
     for (const settings of [tls, { ...tls, tlsClientCa: ca }, peerTls, etcd])
       expect(faultOf(settings)).toBe("");
     for (const [settings, fault] of [
-      [{ ...tls, tlsKey: other.key }, `tls-key: ${other.key} does not fit the certificate`],
+      [{ ...tls, tlsKey: other.key }, `tls-key: ${other.key} does not match the certificate`],
       [{ tlsCert: key, tlsKey: cert }, `tls-cert: ${key} holds a private key`],
       [{ ...tls, tlsKey: at("locked.key") }, `tls-key: ${at("locked.key")} is locked`],
       [{ ...tls, tlsCert: at("cert.der") }, `tls-cert: ${at("cert.der")} is in DER`],
       [{ ...tls, tlsKey: at("key.der") }, `tls-key: ${at("key.der")} is in DER`],
       [{ ...tls, tlsClientCa: key }, `tls-client-ca: ${key} holds a private key`],
-      [{ ...peerTls, peerTlsKey: other.key }, `peer-tls-key: ${other.key} does not fit`],
-      [{ ...etcd, etcdKey: other.key }, `etcd-key: ${other.key} does not fit`],
+      [{ ...peerTls, peerTlsKey: other.key }, `peer-tls-key: ${other.key} does not match`],
+      [{ ...etcd, etcdKey: other.key }, `etcd-key: ${other.key} does not match`],
       [{ listen: "127.0.0.1:99999" }, "listen: 99999 is not a port"],
       [{ listen: "::1:7181" }, "an IPv6 host needs brackets, as in [::1]:7181"],
       [{ adminListen: "127.0.0.1:99999" }, "admin-listen: 99999 is not a port"],

@@ -288,7 +288,7 @@ it("that is restored on three machines makes one ensemble, and never three", asy
   const others = ["--peers", peers, "--cluster-id", cluster];
   expect(await restore("2", later, `${folder}/2`, ...others)).toMatchObject({
     code: 1,
-    err: expect.stringContaining("began with another snapshot"),
+    err: expect.stringContaining("was not restored from"),
   });
   for (const id of ["2", "3"])
     expect(await restore(id, file, `${folder}/${id}`, ...others)).toMatchObject({ code: 0 });

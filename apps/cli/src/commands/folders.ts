@@ -53,7 +53,7 @@ export async function applyFolder(
       const before = sideOf(path, present.get(relative));
       printDifference(before, sideOf(path, wanted.get(relative)));
     }
-    if (lines.length === 0) note(`${to} is what ${folder} says`);
+    if (lines.length === 0) note(`${to} already matches ${folder}`);
     else if (dryRun) note(`would change ${lines.length} znodes`);
   });
 }
@@ -72,7 +72,7 @@ export async function exportFolder(
     note(`exported ${kept.length} znodes from ${path} to ${folder}`);
     if (kept.length < znodes.length)
       note(`left out ${znodes.length - kept.length} containers and znodes with a TTL`);
-    for (const [, { file }] of others) note(`${file} is no znode of ${path}`);
+    for (const [, { file }] of others) note(`${file} has no matching znode in ${path}`);
   });
 }
 

@@ -39,7 +39,7 @@ export async function followZookeeper(
     await copyAll();
     const signal = interrupted();
     signal.addEventListener("abort", () => wake());
-    note("follows the changes; stop it when no client writes to ZooKeeper");
+    note("following the changes; press Ctrl-C once no client writes to ZooKeeper");
     await withClient(shared, {}, async (copse) => {
       let copied = 0;
       const touched = new Set<string>();

@@ -74,7 +74,8 @@ async function list(
     if (shared.output === "json") for (const change of found.changes) print(JSON.stringify(change));
     else for (const change of found.changes) print(lineOf(change));
     if (found.changes.length > 0 || shared.output === "json") return;
-    if (found.policy === null) note(`no history is kept here: copse history on ${path}`);
+    if (found.policy === null)
+      note(`no history is kept here; to keep one: copse history on ${path}`);
     else if (contains !== undefined) note("no change contains this text");
     else note("nothing has changed since the history was turned on");
   });
@@ -106,7 +107,8 @@ export async function diff(path: string, flags: DiffFlags, shared: SharedFlags):
   await withClient(shared, { readOnly: true }, async (copse) => {
     const scope = flags.tree === true ? "tree" : "node";
     const [last] = (await history(copse, path, { scope, limit: 1, data: false })).changes;
-    if (last === undefined) throw new CopseError("NO_HISTORY", `${path} has no kept change`);
+    if (last === undefined)
+      throw new CopseError("NO_HISTORY", `the history has no change of ${path}`);
     const from = flags.from === undefined ? last.zxid - 1 : await momentOf(copse, path, flags.from);
     const to = flags.to === undefined ? copse.zxid : await momentOf(copse, path, flags.to);
     const [before, after] = [
@@ -159,7 +161,7 @@ export async function undoTxn(
   shared: SharedFlags,
 ): Promise<void> {
   if (!/^\d+$/.test(zxid))
-    throw new UsageError(`${zxid} is no zxid: copse history PATH lists them`);
+    throw new UsageError(`${zxid} is not a zxid: copse history PATH lists them`);
   await withClient(shared, {}, async (copse) =>
     printReverted(await undo(copse, Number(zxid), { path, ...flags }), flags, shared),
   );
@@ -192,5 +194,5 @@ function printReverted(
   for (const [path, { was }] of [...oldest].sort(([one], [other]) => (one < other ? -1 : 1)))
     printDiff(path, newest.get(path)!.is, was, shared);
   const count = `${oldest.size} znode${oldest.size === 1 ? "" : "s"}`;
-  print(dryRun ? `would put back ${count}` : `put back ${count}`);
+  print(dryRun ? `would revert ${count}` : `reverted ${count}`);
 }

@@ -122,7 +122,7 @@ async function whileHeld(
     });
   });
   await endProcesses(below);
-  if (lost.aborted) note(`lost while ${program} ran: it was stopped`);
+  if (lost.aborted) note(`stopped ${program}, because the lock or leadership was lost`);
 }
 
 function signalCode(signal: NodeJS.Signals | null): number {

@@ -106,7 +106,7 @@ export async function changeRole(
     const summary =
       role === "voter"
         ? `member ${id} votes once it has caught up`
-        : `member ${id} observes: it votes no more`;
+        : `member ${id} is an observer and does not vote`;
     print(shared.output === "json" ? JSON.stringify(await client.ensemble()) : summary);
   });
 }
@@ -119,7 +119,7 @@ export async function handOver(wanted: string | undefined, shared: SharedFlags):
         role === "follower" && state === "up" && drained !== true && id !== leader,
     );
     const lead = wanted ?? others.sort((a, b) => b.zxid - a.zxid)[0]?.id;
-    if (lead === undefined) throw new Error("no other voter is up that takes clients");
+    if (lead === undefined) throw new Error("no other voter can lead: all are down or drained");
     await reconfigure(client, { lead });
     const now = await settled(client, ({ leader: found }) => found === lead);
     print(shared.output === "json" ? JSON.stringify(now) : `member ${lead} leads`);
@@ -153,7 +153,7 @@ export async function drain(id: string, isOff: boolean, shared: SharedFlags): Pr
     if (shared.output === "json") return print(JSON.stringify(now));
     print(
       isOff
-        ? `member ${id} takes clients again`
+        ? `member ${id} accepts clients again`
         : `member ${id} is drained: its clients go elsewhere, and it can be stopped`,
     );
   });
@@ -213,7 +213,8 @@ export async function compareMembers(shared: SharedFlags): Promise<void> {
     const areSame = isCompared && hashes.size === 1 && !hashes.has(null);
     if (!areSame) process.exitCode = 1;
     if (shared.output === "json") return print(JSON.stringify(ensemble));
-    if (!isCompared) throw new Error("nothing was compared: the hub's version can't do that");
+    if (!isCompared)
+      throw new Error("nothing was compared: this version of the hub does not support it");
     printTable([["id", "hash"], ...members.map(({ id, hash }) => [id, hash ?? "did not answer"])]);
     const summary = areSame
       ? "all members hold the same tree"

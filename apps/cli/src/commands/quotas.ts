@@ -13,7 +13,7 @@ export interface QuotaFlags {
 const root = "/copse/quota";
 
 function quotaPath(path: string): string {
-  if (!path.startsWith("/")) throw new UsageError(`${path} is not a path: it begins with /`);
+  if (!path.startsWith("/")) throw new UsageError(`${path} is not a path: it must begin with /`);
   return path === "/" ? root : root + path;
 }
 

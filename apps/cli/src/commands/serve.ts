@@ -29,7 +29,7 @@ export async function serveEdge(given: ServeFlags): Promise<void> {
   const local = localEdge();
   if (local !== null) return serve(local.flags, local.config);
   if ((given.of ?? "") === "" && given.config === undefined)
-    throw new UsageError("edge: --of HOST:PORT names the member or edge that it follows");
+    throw new UsageError("edge: needs --of HOST:PORT, the member or edge to follow");
   return serve(given);
 }
 
@@ -160,7 +160,7 @@ function relevel(logger: Logger, { config, logLevel }: ServeFlags): void {
   } catch (error) {
     logger.error(
       { why: (error as Error).message },
-      "the file of --config can't be read again: the level of the log stays",
+      "the --config file can't be read again: the level of the log stays unchanged",
     );
   }
 }

@@ -74,7 +74,7 @@ export async function unlock(path: string, token: number, shared: SharedFlags): 
     if (place === undefined) {
       const first = queue?.places[0];
       const now =
-        first === undefined ? "nobody holds it" : `its first place has token ${first.czxid}`;
+        first === undefined ? "nobody holds it" : `the first in the queue has token ${first.czxid}`;
       throw new CopseError("GUARD_FAILED", `nobody has token ${token} there: ${now}`, { path });
     }
     const at = joinPath(path, place.name);
@@ -83,7 +83,7 @@ export async function unlock(path: string, token: number, shared: SharedFlags): 
     print(
       shared.output === "json"
         ? JSON.stringify({ path: at, token })
-        : `broke ${at}: session ${place.session} is told`,
+        : `broke ${at}: session ${place.session} is notified`,
     );
   });
 }

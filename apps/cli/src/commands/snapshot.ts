@@ -67,7 +67,7 @@ export async function restore(
   shared: SharedFlags,
 ): Promise<void> {
   if (data === undefined) throw new ConfigError("data: needs --data DIR, or --order etcd://…");
-  if (!/^[1-9]\d{0,8}$/.test(id)) throw new ConfigError("id: a member's id is a positive integer");
+  if (!/^[1-9]\d{0,8}$/.test(id)) throw new ConfigError("id: must be a positive integer");
   if (peers === undefined) {
     if (clusterId !== undefined) throw new ConfigError("cluster-id: needs --peers");
     const begun = await restoreSnapshot(file, data, id);
@@ -120,11 +120,11 @@ export async function recover(
   const { uncommitted } = begun;
   const lost =
     "Writes that a majority of the other members had acknowledged, and that this member had not received, are lost. " +
-    `${uncommitted} ${uncommitted === 1 ? "entry" : "entries"} at the end of its log may never have been acknowledged, and count now.`;
+    `${uncommitted} ${uncommitted === 1 ? "entry" : "entries"} at the end of its log may never have been acknowledged, but will be applied.`;
   show(
     { ...begun, warning: lost },
     shared,
-    `recovered ${data}: ${anew(begun)}\n${lost}\nWhat was there before is in ${begun.before}.\n\n${next(begun, data)}`,
+    `recovered ${data}: ${anew(begun)}\n${lost}\nThe previous data is in ${begun.before}.\n\n${next(begun, data)}`,
   );
 }
 

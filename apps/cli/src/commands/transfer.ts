@@ -35,7 +35,7 @@ export async function exportTree(
   { file, ephemerals = false, acls = true, format = "2" }: ExportFlags,
   shared: SharedFlags,
 ): Promise<void> {
-  if (format !== "1" && format !== "2") throw new UsageError("--format is 1 or 2");
+  if (format !== "1" && format !== "2") throw new UsageError("--format must be 1 or 2");
   const isPlain = format === "1";
   await withClient(shared, { readOnly: true }, async (copse) => {
     const carried = await carrySubtree(copse, path, { ephemerals });
@@ -97,7 +97,7 @@ export async function importTree(
   if (!follow) return importOnce(path, flags, shared);
   if (from === undefined || flags.dryRun === true || flags.replace === true)
     throw new UsageError(
-      "--follow belongs to --from zookeeper://…, without --dry-run or --replace",
+      "--follow needs --from zookeeper://…, and can't be combined with --dry-run or --replace",
     );
   const following = { from, path, counters: flags.counters !== false };
   await followZookeeper(following, shared, () => importOnce(path, { ...once, from }, shared));
@@ -115,16 +115,16 @@ async function importOnce(path: string, flags: ImportFlags, shared: SharedFlags)
     dryRun = false,
   } = flags;
   if (dryRun && !replace && flags.from === undefined)
-    throw new UsageError("--dry-run belongs to --replace, or to --from");
+    throw new UsageError("--dry-run needs --replace or --from");
   if (conflict !== "fail" && conflict !== "skip" && conflict !== "overwrite")
-    throw new UsageError("--conflict is fail, skip or overwrite");
+    throw new UsageError("--conflict must be fail, skip or overwrite");
   const text =
     flags.from === undefined
       ? await readText(file, unchecked)
       : { znodes: await foreignTree(flags.from), salt: null };
   if (text.znodes.length === 0 && !allowEmpty)
     throw new UsageError(
-      `${inWords(file ?? "-")} has no znodes; pass --allow-empty if that is meant`,
+      `${inWords(file ?? "-")} has no znodes; pass --allow-empty if that is intended`,
     );
   const left = text.znodes.filter(({ isEphemeral }) => isEphemeral === true).length;
   const znodes = acls ? text.znodes : text.znodes.map(withoutAcls);

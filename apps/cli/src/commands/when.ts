@@ -24,7 +24,7 @@ export async function momentOf(copse: Copse, path: string, text: string): Promis
   if (version !== undefined) return zxidOfVersion(copse, path, Number(version));
   const time = new Date(text);
   if (Number.isNaN(time.getTime()))
-    throw new UsageError(`${text} is no moment: expected ${wanted}`);
+    throw new UsageError(`${text} is not a point in history: expected ${wanted}`);
   return time;
 }
 

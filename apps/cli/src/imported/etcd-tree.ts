@@ -36,14 +36,14 @@ export async function etcdTree(from: string): Promise<readonly CarriedZnode[]> {
     throw new UsageError(`${from} can't be read: ${(error as Error).message}`);
   }
   if (refused.length > 0)
-    note(`left out ${refused.length} keys that are no paths, such as ${refused[0]}`);
+    note(`left out ${refused.length} keys that are not valid paths, such as ${refused[0]}`);
   return withParents(found, top);
 }
 
 function placeOf(from: string): { readonly access: EtcdAccess; readonly top: string } {
   const url = URL.canParse(from) ? new URL(from) : null;
   if (url === null || url.port === "")
-    throw new UsageError(`--from is etcd://HOST:PORT/PATH, not ${from}`);
+    throw new UsageError(`--from must be etcd://HOST:PORT/PATH, not ${from}`);
   const [name = "", ...password] = (process.env["ETCDCTL_USER"] ?? "").split(":");
   const user = name === "" ? null : { name, password: password.join(":") };
   const top = decodeURIComponent(url.pathname).replace(/\/$/, "") || "/";

@@ -66,7 +66,9 @@ export function topOf(from: string): string {
 function placeOf(from: string): { hostname: string; port: number; pathname: string } {
   const url = URL.canParse(from) ? new URL(from) : null;
   if (url?.protocol !== "zookeeper:" || url.hostname === "")
-    throw new UsageError(`--from is zookeeper://HOST:PORT/PATH or a data directory, not ${from}`);
+    throw new UsageError(
+      `--from must be zookeeper://HOST:PORT/PATH or a data directory, not ${from}`,
+    );
   const pathname = decodeURIComponent(url.pathname).replace(/\/$/, "");
   return { hostname: url.hostname, port: Number(url.port || defaultPort), pathname };
 }

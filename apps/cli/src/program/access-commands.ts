@@ -19,7 +19,7 @@ export function addAccessCommands(program: Command, shared: FlagSource): void {
   program.commandsGroup("Who may do what:");
   program
     .command("whoami")
-    .description("print the identities that the hub sees, and whether they make an admin")
+    .description("print the identities that the hub sees, and whether the caller is an admin")
     .action(() => whoAmI(shared()));
   program
     .command("explain <perm> <path>")
@@ -94,10 +94,10 @@ export function addAccessCommands(program: Command, shared: FlagSource): void {
   program
     .command("revoke <identity>")
     .description(
-      'take an identity, such as "token acme:ada", from everyone who has it, and end their sessions (admins)',
+      'revoke an identity, such as "token acme:ada", and end the sessions that have it (admins)',
     )
     .option("--before <time>", "only credentials issued before this time")
-    .option("--keep-sessions", "their sessions continue without it")
+    .option("--keep-sessions", "keep those sessions open, without the identity")
     .option("--lift", "accept such credentials again")
     .action((identity: string, flags: RevokeFlags) => revoke(identity, flags, shared()));
   program

@@ -28,12 +28,19 @@ export function addCommonOptions(program: Command): FlagSource {
       new Option("-o, --output <form>", "text or json").choices(["text", "json"]).default("text"),
     )
     // Not as defaults, because help would print them.
-    .addOption(new Option("--auth <user:password>", "prove a digest credential").env("COPSE_AUTH"))
-    .addOption(new Option("--super <password>", "prove the super password").env("COPSE_SUPER"))
     .addOption(
-      new Option("--token <jwt>", "prove a token of an issuer that the hub knows").env(
-        "COPSE_TOKEN",
+      new Option("--auth <user:password>", "authenticate with a user and a password (digest)").env(
+        "COPSE_AUTH",
       ),
+    )
+    .addOption(
+      new Option("--super <password>", "authenticate with the super password").env("COPSE_SUPER"),
+    )
+    .addOption(
+      new Option(
+        "--token <jwt>",
+        "authenticate with a token from an issuer that the hub trusts",
+      ).env("COPSE_TOKEN"),
     )
     .addOption(
       new Option("--token-file <file>", "read the token from a file, again at each connect").env(

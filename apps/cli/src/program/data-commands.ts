@@ -15,11 +15,11 @@ export function addDataCommands(program: Command, shared: FlagSource): void {
   program.commandsGroup("Snapshots and data directories:");
   const snapshot = program
     .command("snapshot")
-    .description("save the whole state to a file, and make a data directory of such a file");
+    .description("save the whole state to a file, or create a data directory from such a file");
   snapshot
     .command("save <file>")
     .description(
-      "save a snapshot of the whole state from the member that answers (admins); replaces the file once it is whole",
+      "save a snapshot of the whole state from the member that answers (admins); replaces the file once the download is complete",
     )
     .action(async (file: string) => (await snapshots()).saveSnapshot(file, shared()));
   snapshot
@@ -28,12 +28,12 @@ export function addDataCommands(program: Command, shared: FlagSource): void {
     .action(async (file: string) => (await snapshots()).showSnapshot(file, shared()));
   snapshot
     .command("verify <file>")
-    .description("read a whole snapshot; exit code 1 if it was cut or altered")
+    .description("read a whole snapshot; exit code 1 if it is truncated or altered")
     .action(async (file: string) => (await snapshots()).showSnapshot(file, shared()));
   snapshot
     .command("restore <file>")
     .description(
-      "make a data directory of a snapshot: a new cluster with one member, or those of --peers; sessions and ephemerals are left out",
+      "create a data directory from a snapshot: a new cluster with one member, or with the members in --peers; sessions and ephemerals are left out",
     )
     .option("--data <dir>", "the data directory, missing or empty")
     .option("--id <n>", "the member's id (default 1)")
@@ -42,12 +42,15 @@ export function addDataCommands(program: Command, shared: FlagSource): void {
       "all members of the new ensemble, as for serve: the same file is restored for each",
     )
     .option("--cluster-id <id>", "with --peers: the id that the first restore has printed")
-    .option("--order <engine>", "instead of --data: etcd://HOST:PORT,… begins the cluster there")
+    .option(
+      "--order <engine>",
+      "instead of --data: etcd://HOST:PORT,… creates the cluster in that etcd",
+    )
     .option("--cluster <name>", "the cluster's name in that etcd")
     .option("--etcd-ca <file>", "the CA of etcd's certificates")
-    .option("--etcd-cert <file>", "certificate that etcd asks its clients for")
+    .option("--etcd-cert <file>", "client certificate for etcd")
     .option("--etcd-key <file>", "its key")
-    .option("--etcd-user-file <file>", "holds NAME:PASSWORD of etcd's user")
+    .option("--etcd-user-file <file>", "file with NAME:PASSWORD of the etcd user")
     .action(async (file: string, flags: RestoreCommandFlags) => {
       const { restore, restoreToEtcd } = await snapshots();
       return (flags.order === undefined ? restore : restoreToEtcd)(file, flags, shared());
@@ -57,8 +60,8 @@ export function addDataCommands(program: Command, shared: FlagSource): void {
     .description(
       "after the loss of a majority: start a new cluster from one member's data directory",
     )
-    .requiredOption("--data <dir>", "its data directory; no hub runs on it")
-    .requiredOption("--alone", "the other members are lost")
+    .requiredOption("--data <dir>", "the member's data directory; the member must be stopped")
+    .requiredOption("--alone", "confirm that the other members are lost")
     .option(
       "--keep-cluster",
       "keep the cluster's id, so that running clients continue; no other member may ever return",
@@ -74,7 +77,7 @@ export function addDataCommands(program: Command, shared: FlagSource): void {
     .action(async (directory: string) => (await snapshots()).verify(directory, shared()));
   program
     .command("log <dir>")
-    .description("print the entries of a data directory's log as JSON, one a line")
+    .description("print the entries of a data directory's log as JSON, one per line")
     .action(async (directory: string) => (await snapshots()).printLog(directory));
 }
 

@@ -70,7 +70,7 @@ export function addEnsembleCommands(program: Command, shared: FlagSource): void 
     .description(
       "take a member out of traffic: it does not lead, its clients connect elsewhere, and it still votes (admins)",
     )
-    .option("--off", "let it take clients again")
+    .option("--off", "let it accept clients again")
     .action((id: string, flags: { off?: boolean }) => drain(id, flags.off === true, shared()));
   program
     .command("move")
@@ -78,7 +78,10 @@ export function addEnsembleCommands(program: Command, shared: FlagSource): void 
       "switch to etcd, or back to raft, while clients are connected; members need the settings of both (admins)",
     )
     .addOption(
-      new Option("--to <engine>", "raft: the members order for themselves")
+      new Option(
+        "--to <engine>",
+        "the engine that orders the writes; raft is built into the members",
+      )
         .choices(["etcd", "raft"])
         .makeOptionMandatory(),
     )
@@ -119,8 +122,8 @@ export function addEnsembleCommands(program: Command, shared: FlagSource): void 
     .description(
       "load the hub for a few seconds and measure how fast it answers this machine; creates two znodes at /",
     )
-    .option("--seconds <n>", "how long", integer, 6)
-    .option("--outstanding <n>", "requests at once", integer, 100)
-    .option("--bytes <n>", "data of each znode", integer, 100)
+    .option("--seconds <n>", "duration of the test", integer, 6)
+    .option("--outstanding <n>", "concurrent requests", integer, 100)
+    .option("--bytes <n>", "data size of each znode", integer, 100)
     .action((flags: PerfFlags) => measure(flags, shared()));
 }

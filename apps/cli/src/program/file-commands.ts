@@ -13,8 +13,8 @@ export function addFileCommands(program: Command, shared: FlagSource): void {
     .option("--file <file>", "write to a file")
     .option("--ephemerals", "ephemerals too; an import leaves them out")
     .option("--no-acls", "without ACLs and sequence counters")
-    .option("--format <n>", "1: paths and data alone, a line for each znode", "2")
-    .option("--dir <dir>", "write a folder of files that apply reads: data alone")
+    .option("--format <n>", "1: paths and data only, one line per znode", "2")
+    .option("--dir <dir>", "write a folder of files for copse apply: data only")
     .action((path: string | undefined, flags: ExportFlags & { readonly dir?: string }) =>
       flags.dir === undefined
         ? exportTree(path ?? "/", flags, shared())
@@ -23,31 +23,29 @@ export function addFileCommands(program: Command, shared: FlagSource): void {
   program
     .command("import <path>")
     .description("create a subtree from what export printed")
-    .option("--file <file>", "read from a file; else from standard input")
+    .option("--file <file>", "read from a file instead of standard input")
     .option(
       "--from <source>",
       "copy from zookeeper://HOST:PORT/PATH, from the dataDir of a ZooKeeper that no longer starts, or from etcd://HOST:PORT/PATH",
     )
     .option("--follow", "with --from zookeeper://…: then copy each change, until Ctrl-C")
     .option("--conflict <policy>", "fail, skip or overwrite if a znode exists", "fail")
-    .option("--no-acls", "without the ACLs that the file has")
-    .option("--no-counters", "restart sequence numbers; keeping them takes an admin")
+    .option("--no-acls", "ignore the ACLs in the file")
+    .option("--no-counters", "restart sequence numbers; keeping them requires an admin")
     .option(
       "--replace",
       "make the subtree equal to the file, in one txn or not at all; znodes that are not in the file are deleted",
     )
     .option(
       "--dry-run",
-      "with --replace: print what would be created (+), changed (~) and deleted (-); with --from: count",
+      "with --replace: print what would be created (+), changed (~) and deleted (-); with --from: only count the znodes",
     )
     .option("--unchecked", "accept a file without the first and last line that export writes")
     .option("--allow-empty", "accept a file without znodes: with --replace it deletes the subtree")
     .action((path: string, flags) => importTree(path, flags, shared()));
   program
     .command("apply <dir>")
-    .description(
-      "give a subtree the values of a folder of YAML, JSON, .env and text files, in one txn",
-    )
+    .description("update a subtree from a folder of YAML, JSON, .env and text files, in one txn")
     .requiredOption("--to <path>", "the znode that the folder represents", pathOf)
     .option("--prune", "delete znodes that are not in the folder")
     .option("--dry-run", "print the differences and write nothing")

@@ -11,30 +11,37 @@ export function addHistoryCommands(program: Command, shared: FlagSource): void {
     .description(
       "list the changes of a znode, newest first; `history on PATH` and `history off PATH` choose the subtrees with a history",
     )
-    .option("--tree", "of everything below it too")
-    .option("--contains <text>", "only with this text in path, author, reason or data")
-    .option("--versions <n>", "with on: changes kept of each znode (100)", integer)
-    .option("--bytes <n>", "with on: bytes kept of all changes (16777216)", integer)
+    .option("--tree", "include all descendants")
+    .option(
+      "--contains <text>",
+      "only changes with this text in their path, author, reason or data",
+    )
+    .option("--versions <n>", "with `history on`: changes to keep per znode (default 100)", integer)
+    .option(
+      "--bytes <n>",
+      "with `history on`: total bytes of changes to keep (default 16777216)",
+      integer,
+    )
     .action((words: string[], flags) => showHistory(words, flags, shared()));
   program
     .command("diff <path>")
     .description("print what a change did, by default the last one")
-    .option("--tree", "of everything below it too")
+    .option("--tree", "include all descendants")
     .option("--from <when>", "a zxid, a time, 10m (ago), or v3")
-    .option("--to <when>", "the same; now by default")
+    .option("--to <when>", "same forms as --from (default: now)")
     .action((path: string, flags) => diff(path, flags, shared()));
   program
     .command("undo <zxid> [path]")
-    .description("put back what a txn changed, or the part of it at and below a path")
+    .description("revert a txn, or only its changes at and below a path")
     .option("--dry-run", "print the changes and write nothing")
     .action((zxid: string, path: string | undefined, flags) =>
       undoTxn(zxid, path, flags, shared()),
     );
   program
     .command("restore <path>")
-    .description("give a znode the state that it had")
+    .description("restore a znode to an earlier state")
     .requiredOption("--at <when>", "a zxid, a time, 10m (ago), or v3")
-    .option("--tree", "everything below it too")
+    .option("--tree", "include all descendants")
     .option("--dry-run", "print the changes and write nothing")
     .action((path: string, flags) => restoreZnodes(path, flags, shared()));
 }

@@ -38,11 +38,11 @@ export function addLockCommands(program: Command, shared: FlagSource): void {
     .addOption(new Option(`${heldToken} <n>`).argParser(integer).hideHelp())
     .addHelpText(
       "after",
-      "\n--token is the holder's token, as copse locks shows it: another holder keeps the lock. COPSE_TOKEN and --token-file prove a token.",
+      "\n--token is the holder's token, as copse locks shows it: another holder keeps the lock. To authenticate with a JWT, use COPSE_TOKEN or --token-file.",
     )
     .action((path: string, { heldToken: token }: { heldToken?: number }) => {
       if (token === undefined)
-        throw new UsageError("--token is missing: copse locks shows the holder's");
+        throw new UsageError("--token is missing: copse locks shows the holder's token");
       return unlock(path, token, shared());
     });
 }

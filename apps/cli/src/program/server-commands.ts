@@ -12,7 +12,7 @@ export function addServerCommands(program: Command): () => Promise<void> {
   program.commandsGroup("Serving:");
   const member = program
     .command("serve")
-    .description("serve one member")
+    .description("run one member")
     .addOption(new Option("--welcome").hideHelp())
     .action(async (flags: ServeFlags) => (await serving()).serve(flags));
   const edge = program

@@ -9,7 +9,7 @@ export function addZnodeCommands(program: Command, shared: FlagSource): void {
   program.commandsGroup("Znodes:");
   program
     .command("get <path>")
-    .description("print a znode's data, and an end of line")
+    .description("print a znode's data, followed by a newline")
     .option("--file <file>", "write the exact bytes to a file")
     .action((path: string, flags) => get(path, flags, shared()));
   program
@@ -52,7 +52,7 @@ export function addZnodeCommands(program: Command, shared: FlagSource): void {
     .command("tree [path]")
     .description("print a subtree")
     .option("-d, --depth <n>", "levels to show", integer)
-    .option("--data", "with the head of each znode's data")
+    .option("--data", "show the beginning of each znode's data")
     .action((path: string | undefined, flags) => tree(path ?? "/", flags, shared()));
   program
     .command("watch [path]")

@@ -17,7 +17,7 @@ import { settingOf, settings } from "./settings.ts";
 
 const kindNames: Readonly<Record<SettingKind, string>> = {
   text: "text",
-  texts: "an array of texts",
+  texts: "an array of strings",
   flag: "true or false",
   number: "a positive integer",
   duration: "milliseconds, or a time such as 5s or 10m",
@@ -37,7 +37,7 @@ export function readConfigFile(file: string): Record<string, unknown> {
     const name = String(children[0]?.value);
     if (remarks.includes(name)) continue;
     const value = inMilliseconds(name, getNodeValue(children[1]!));
-    const fault = seen.has(name) ? "is there twice" : faultOf(name, value);
+    const fault = seen.has(name) ? "is set twice" : faultOf(name, value);
     seen.add(name);
     if (fault !== null) faults.push(`${place(file, text, offset)}: ${name}: ${fault}`);
     else if (!isDecoded && JSON.stringify(getNodeValue(children[1]!)).includes("\ufffd"))
@@ -160,7 +160,7 @@ function meant(name: string): string {
     .sort((a, b) => a.slips - b.slips);
   return nearest === undefined || nearest.slips > slipsMax(wanted)
     ? ""
-    : `; it is ${nearest.known}`;
+    : `; did you mean ${nearest.known}?`;
 }
 
 function slipsMax({ length }: string): number {

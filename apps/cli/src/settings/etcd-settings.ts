@@ -73,6 +73,6 @@ export function etcdOf(flags: ConfigFile): EtcdSettings | null {
 function userIn(file: string): { readonly name: string; readonly password: string } {
   const text = readText("etcd-user-file", file).trim();
   const colon = text.indexOf(":");
-  if (colon < 1) throw new ConfigError(`etcd-user-file: ${file} must hold NAME:PASSWORD`);
+  if (colon < 1) throw new ConfigError(`etcd-user-file: ${file} must contain NAME:PASSWORD`);
   return { name: text.slice(0, colon), password: text.slice(colon + 1) };
 }

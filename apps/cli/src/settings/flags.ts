@@ -25,7 +25,7 @@ export function millisecondsOf(text: string): number | null {
 export function duration(text: string): number {
   const value = millisecondsOf(text);
   if (value === null)
-    throw new InvalidArgumentError("not an integer of milliseconds, nor a time such as 5s or 10m");
+    throw new InvalidArgumentError("expected whole milliseconds, or a time such as 5s or 10m");
   return value;
 }
 

@@ -8,7 +8,7 @@ export function addSettings(command: Command, kind: "member" | "edge"): void {
   for (const setting of settings)
     if (setting.value !== null && (setting.isOf ?? kind) === kind)
       command.addOption(optionOf(setting));
-  command.option("--config <file>", "settings as JSON, by the names of these flags");
+  command.option("--config <file>", "JSON file of settings, with the names of these flags as keys");
 }
 
 function optionOf(setting: Setting): Option {

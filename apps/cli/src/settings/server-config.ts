@@ -236,7 +236,7 @@ function superDigestIn(file: string): string {
   const digest = readText("zookeeper-super-file", file).trim();
   if (/^super:[A-Za-z0-9+/]{27}=$/.test(digest)) return digest;
   throw new ConfigError(
-    `zookeeper-super-file: ${file} does not hold super:base64(sha1(super:PASSWORD))`,
+    `zookeeper-super-file: ${file} does not contain super:base64(sha1(super:PASSWORD))`,
   );
 }
 

@@ -22,7 +22,7 @@ export const groups = {
   place: "The member and its addresses",
   ensemble: "The ensemble",
   zookeeper: "ZooKeeper clients",
-  etcd: "Order by an etcd that runs already",
+  etcd: "Ordering writes with an existing etcd",
   access: "Access",
   tls: "Certificates",
   audit: "The log and the audit log",

@@ -16,7 +16,7 @@ const ofMember = { isOf: "member" } as const;
 
 const [heap, heapPerAddress] = [
   "an eighth of the heap, at least 64 MiB",
-  "a quarter of the member's",
+  "a quarter of the member's budget",
 ];
 const sharesOfHeap: Partial<Record<keyof typeof defaultBudgets, string>> = {
   receivedBytes: heap,
@@ -38,12 +38,12 @@ export const settings: readonly Setting[] = [
   ),
   flag("listen", "place", "<host:port>", "address for clients and the page", "127.0.0.1:7181"),
   flag("data", "place", "<dir>", "data directory", ".copse", ofMember),
-  flag("advertise", "place", "<url>", "the URL advertised to clients", "made from --listen"),
+  flag("advertise", "place", "<url>", "the URL advertised to clients", "derived from --listen"),
   flag(
     "origin",
     "place",
     "<origin>",
-    "a further origin whose pages may connect; may be repeated",
+    "an additional origin whose pages may connect; may be repeated",
     "",
     { kind: "texts" },
   ),
@@ -61,15 +61,15 @@ export const settings: readonly Setting[] = [
     "proxyHeader",
     "place",
     "<name>",
-    "the one header of trusted proxies that names a client's address; Forwarded is read as RFC 7239 has it, any other as a list of addresses",
+    "the one header of trusted proxies that names a client's address; Forwarded is parsed according to RFC 7239, any other as a list of addresses",
     "X-Forwarded-For",
   ),
   flag(
     "adminListen",
     "place",
     "<host:port>",
-    "address for /metrics, /healthz and /readyz, apart from the clients' port",
-    "that of --listen",
+    "address for /metrics, /healthz and /readyz, separate from the clients' port",
+    "same as --listen",
   ),
   flag(
     "inspector",
@@ -83,7 +83,7 @@ export const settings: readonly Setting[] = [
     "transport",
     "place",
     "<name>",
-    "the WebSocket library; auto is ws if strangers may connect, else uWebSockets.js if it is installed",
+    "the WebSocket library; auto is ws if untrusted clients may connect, else uWebSockets.js if it is installed",
     "auto",
     {
       choices: ["auto", "ws", "uws"],
@@ -100,7 +100,7 @@ export const settings: readonly Setting[] = [
     "zookeeperTlsListen",
     "zookeeper",
     "<host:port>",
-    "the same with TLS, and the certificate of --tls-cert",
+    "address for ZooKeeper clients over TLS, with the certificate of --tls-cert",
   ),
   flag(
     "zookeeperAdvertise",
@@ -177,15 +177,15 @@ export const settings: readonly Setting[] = [
     "order",
     "etcd",
     "<engine>",
-    "what orders the writes: the members themselves (raft), etcd://HOST:PORT,…, or both (raft,etcd://…) for a hub that is to move",
+    "what orders the writes: the members themselves (raft), etcd://HOST:PORT,…, or both (raft,etcd://…) to move a hub between them",
     "raft",
     ofMember,
   ),
   flag("cluster", "etcd", "<name>", "the cluster's name in that etcd", "", ofMember),
   flag("etcdCa", "etcd", "<file>", "the CA of etcd's certificates", "", ofMember),
-  flag("etcdCert", "etcd", "<file>", "certificate that etcd asks its clients for", "", ofMember),
+  flag("etcdCert", "etcd", "<file>", "client certificate for etcd", "", ofMember),
   flag("etcdKey", "etcd", "<file>", "its key", "", ofMember),
-  flag("etcdUserFile", "etcd", "<file>", "holds NAME:PASSWORD of etcd's user", "", ofMember),
+  flag("etcdUserFile", "etcd", "<file>", "file with NAME:PASSWORD of the etcd user", "", ofMember),
   flag(
     "etcdCompact",
     "etcd",
@@ -271,7 +271,7 @@ export const settings: readonly Setting[] = [
     "snapshotTo",
     "snapshots",
     "<dir>",
-    "the folder for them; members may share it",
+    "the folder for scheduled snapshots; members may share it",
     "",
     ofMember,
   ),
@@ -305,14 +305,14 @@ export const settings: readonly Setting[] = [
     "silenceMs",
     "times",
     "duration",
-    "ping a connection that has been silent this long, in milliseconds; close it after as long again",
+    "ping a connection that has been silent this long, in milliseconds; close it after twice this time",
     "12000",
   ),
   inFile(
     "reapMs",
     "times",
     "duration",
-    "how often containers and TTL znodes that are due are looked for, in milliseconds",
+    "how often to check for empty containers and expired TTL znodes, in milliseconds",
     "60000",
   ),
   inFile(
@@ -326,7 +326,7 @@ export const settings: readonly Setting[] = [
     "historyBytes",
     "times",
     "number",
-    "bytes of changes kept for clients that come back",
+    "bytes of changes kept for clients that reconnect",
     "67108864",
   ),
   inFile(
@@ -341,7 +341,7 @@ export const settings: readonly Setting[] = [
     "diskReserveBytes",
     "times",
     "number",
-    "bytes of the disk below which writes that grow are refused",
+    "free disk space, in bytes, below which writes that add data are refused",
     "the smaller of 256 MiB and 5 % of the disk",
   ),
 
@@ -360,7 +360,7 @@ export const settings: readonly Setting[] = [
     "budgets",
     "bounds",
     "numbers",
-    "what one member, and one address, may hold and ask for; on loopback most have no bound",
+    "resource and rate limits per member and per client address; on loopback, most are unlimited",
     "",
     {
       ...defaultBudgets,

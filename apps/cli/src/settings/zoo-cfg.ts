@@ -41,7 +41,8 @@ export function printSettings(file: string): void {
   print(JSON.stringify(settings, null, 2));
   for (const line of rest) note(`no equivalent: ${line}`);
   const data = lines.get("dataDir");
-  if (data !== undefined) note(`its data: copse import / --from ${data} --conflict overwrite`);
+  if (data !== undefined)
+    note(`to copy its data: copse import / --from ${data} --conflict overwrite`);
 }
 
 function linesOf(file: string): Lines {
@@ -52,7 +53,7 @@ function linesOf(file: string): Lines {
     throw new UsageError(`${file} can't be read: ${(error as Error).message}`);
   }
   const lines = text.split(/\r?\n/).filter((line) => /^\s*[^#\s][^=]*=/.test(line));
-  if (lines.length === 0) throw new UsageError(`${file} has no lines NAME=VALUE`);
+  if (lines.length === 0) throw new UsageError(`${file} has no NAME=VALUE lines`);
   return new Map(
     lines.map((line) => {
       const at = line.indexOf("=");

@@ -57,7 +57,7 @@ export class ActionDialog extends LitElement {
   #create(): TemplateResult {
     return html`<form method="dialog" @submit=${(event: SubmitEvent) => this.#submit(event)}>
       <h2 id="title">New child of ${this.#path}</h2>
-      <label>Name<input name="name" autocomplete="off" autofocus pattern="[^\\/]*" title="A name has no /: create one level at a time" /></label>
+      <label>Name<input name="name" autocomplete="off" autofocus pattern="[^\\/]*" title="A name must not contain /: create one level at a time" /></label>
       <label>
         Kind
         <select name="kind" @change=${(event: Event) => (this.kind = (event.target as HTMLSelectElement).value)}>
@@ -115,7 +115,7 @@ export class ActionDialog extends LitElement {
     const data = String(fields.get("data"));
     const name = String(fields.get("name"));
     const isSequential = kind === "sequential" || kind === "ephemeral-sequential";
-    if (name === "" && !isSequential) throw "Give it a name.";
+    if (name === "" && !isSequential) throw "Enter a name.";
     const path = joinPath(this.#path, name);
     const created = await this.model.copse.create(path, data === "" ? null : data, {
       sequential: isSequential,

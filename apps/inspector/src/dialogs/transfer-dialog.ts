@@ -147,9 +147,9 @@ export class TransferDialog extends LitElement {
   #plan(what: Transfer, { znodes, ephemerals, plan, top }: TransferPlan): TemplateResult {
     return html`<p>
         ${countOf(znodes.length, "znode")} to <code>${top}</code>: ${numberOf(plan.created)} to create, ${numberOf(plan.presentCount)} exist already.
-        ${what === "move" ? "Then the old ones are deleted, unless they are changed meanwhile." : ""}
+        ${what === "move" ? "Then the old ones are deleted, unless they have changed in the meantime." : ""}
       </p>
-      ${ephemerals.length === 0 ? nothing : html`<p>Left out, because sessions own them, ${countOf(ephemerals.length, "ephemeral")}:</p><ul>${ephemerals.slice(0, 5).map((path) => html`<li>${path}</li>`)}</ul>`}
+      ${ephemerals.length === 0 ? nothing : html`<p>${countOf(ephemerals.length, "ephemeral")} left out, because ephemerals belong to sessions:</p><ul>${ephemerals.slice(0, 5).map((path) => html`<li>${path}</li>`)}</ul>`}
       ${
         plan.presentCount === 0
           ? nothing
@@ -230,7 +230,7 @@ export class TransferDialog extends LitElement {
     const { znodes, ephemerals } = await carrySubtree(copse, path);
     if (what === "move" && ephemerals.length > 0) {
       throw new Error(
-        `Sessions own ${countOf(ephemerals.length, "ephemeral")} here, ${ephemerals[0]} for one: it can be copied, not moved.`,
+        `Sessions own ${countOf(ephemerals.length, "ephemeral")} here, such as ${ephemerals[0]}: the subtree can be copied, but not moved.`,
       );
     }
     const whole = await withAcls(copse, path, znodes);
@@ -295,7 +295,9 @@ async function deleteUnchanged(
 }
 
 function changedMeanwhile(): Error {
-  return new Error("The source was changed after it was copied: what is there now stays.");
+  return new Error(
+    "The source was changed after it was copied, so its remaining znodes were not deleted.",
+  );
 }
 
 function znodesOf(text: string): readonly CarriedZnode[] {

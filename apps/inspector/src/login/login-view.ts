@@ -92,7 +92,7 @@ export class LoginView extends LitElement {
 
   #password(): TemplateResult {
     return html`<form @submit=${(event: SubmitEvent) => this.#withPassword(event)}>
-      <label>User<input name="user" required autocomplete="username" spellcheck="false" pattern="[^:]+" title="A user has no colon" /></label>
+      <label>User<input name="user" required autocomplete="username" spellcheck="false" pattern="[^:]+" title="A user name must not contain a colon" /></label>
       <label>Password<input name="password" type="password" required autocomplete="current-password" /></label>
       <p class="hint">The user “super” has the password of <code>--super-file</code>.</p>
       <button class=${this.provider === null ? "primary" : ""}>Log in</button>

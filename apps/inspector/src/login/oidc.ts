@@ -67,7 +67,7 @@ export async function finish(provider: Provider, page: string, address: URL): Pr
   history.replaceState(null, "", page + (asked?.hash ?? ""));
   const { searchParams } = address;
   if (asked === null || searchParams.get("state") !== asked.state)
-    throw new Error("This answer is not to a login that this tab began.");
+    throw new Error("This response does not belong to a login that was started in this tab.");
   const refused = searchParams.get("error");
   if (refused !== null)
     throw new Error(
@@ -102,7 +102,7 @@ async function redeem(
     );
   const { id_token: idToken, access_token: accessToken, refresh_token: refreshToken } = tokenReply;
   if (nonce !== null && payloadOf(idToken)?.["nonce"] !== nonce)
-    throw new Error("The identity provider's answer is to another login.");
+    throw new Error("The identity provider's response belongs to another login.");
   const token = [accessToken, idToken].find((one) => isFor(payloadOf(one), provider.audience));
   if (token === undefined)
     throw new Error(`The identity provider gave no token for ${provider.audience.join(" or ")}.`);

@@ -27,6 +27,6 @@ export function rawOf({ path, data, bytes, stat, isDenied }: LiveZnode): Templat
   )}
     <section>
       <h3>Bytes${stat.dataLength > rawBytes ? `, the first ${rawBytes.toLocaleString("en")} of ${stat.dataLength.toLocaleString("en")}` : ""}</h3>
-      ${isDenied || head.length === 0 ? html`<p class="empty">${isDenied ? "They may not be read." : "None."}</p>` : html`<pre tabindex="0" aria-label="Bytes">${hexOf(head)}</pre>`}
+      ${isDenied || head.length === 0 ? html`<p class="empty">${isDenied ? "Your identity may not read them." : "None."}</p>` : html`<pre tabindex="0" aria-label="Bytes">${hexOf(head)}</pre>`}
     </section>`;
 }

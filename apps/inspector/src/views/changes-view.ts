@@ -121,7 +121,7 @@ export class ChangesView extends LitElement {
   #covered(): string {
     const { persistent, all } = this.model.changes.since;
     const [long, short] = [periodOf(persistent), periodOf(all)];
-    const rest = long === short ? "" : `; those of locks and presence ${short}`;
+    const rest = long === short ? "" : `; changes of locks and presence only ${short}`;
     return `Shows all changes ${long}${rest}.`;
   }
 

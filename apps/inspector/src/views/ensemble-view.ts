@@ -21,9 +21,9 @@ const lines: readonly {
   readonly head: string;
   readonly unit: string;
 }[] = [
-  { name: "requests", title: "Requests a second, of this member", head: "Requests/s", unit: "" },
+  { name: "requests", title: "Requests per second on this member", head: "Requests/s", unit: "" },
   { name: "answerMs", title: "Time to answer, mean", head: "Answer, ms", unit: " ms" },
-  { name: "txns", title: "Txns a second, of the ensemble", head: "Txns/s", unit: "" },
+  { name: "txns", title: "Txns per second in the ensemble", head: "Txns/s", unit: "" },
   { name: "syncMs", title: "Disk: one write of the log, mean", head: "Disk, ms", unit: " ms" },
   { name: "connections", title: "Connections of this member", head: "Connections", unit: "" },
   { name: "sessions", title: "Sessions of the ensemble", head: "Sessions", unit: "" },
@@ -239,9 +239,9 @@ export class EnsembleView extends LitElement {
 }
 
 const pressed: Readonly<Record<string, string>> = {
-  disk: "The disk of this member is nearly full: writes that grow are refused. Delete znodes, or enlarge the disk.",
+  disk: "The disk of this member is nearly full: writes that add data are refused. Delete znodes, or enlarge the disk.",
   leader:
-    "The member that leads has little disk or memory left: writes that grow are refused. Hand over to another, or make room there.",
+    "The leader is low on disk space or memory: writes that add data are refused. Hand over to another member, or free space on the leader.",
   heap: "The heap of this member is nearly full: requests that need memory are refused.",
 };
 

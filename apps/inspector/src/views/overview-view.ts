@@ -147,7 +147,7 @@ export class OverviewView extends LitElement {
           html`<li><a href=${znodeHash(path)}>${path}</a><span class="note">${[countOf(count, "change"), by, `${ageOf(at)} ago`].filter((part) => part !== "").join(" · ")}</span></li>`,
       )}
     </ul>
-    <p class="empty"><a href=${viewHash("changes", "/")}>All changes</a>, also those of locks and presence</p>`;
+    <p class="empty"><a href=${viewHash("changes", "/")}>All changes</a>, including locks and presence</p>`;
   }
 
   /** Ephemerals change all the time, so they are omitted. */

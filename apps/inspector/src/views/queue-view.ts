@@ -82,7 +82,7 @@ export class QueueView extends LitElement {
     if (this.breaking !== at)
       return html`<button class="danger" ?disabled=${isOff} @click=${() => (this.breaking = at)}>Break lock …</button>`;
     return html`<div class="row">
-      <button class="danger" ?disabled=${isOff} @click=${() => this.#break(at, place)}>Take it from ${clientOf(place)}</button>
+      <button class="danger" ?disabled=${isOff} @click=${() => this.#break(at, place)}>Take the lock from ${clientOf(place)}</button>
       <button @click=${() => (this.breaking = null)}>Cancel</button>
     </div>`;
   }
@@ -93,7 +93,7 @@ export class QueueView extends LitElement {
     this.breaking = null;
     try {
       await this.model.copse.delete(at, { guard: { path: at, czxid: place.czxid } });
-      this.feedback = { path, text: `${clientOf(place)} has lost ${at}, and is told.` };
+      this.feedback = { path, text: `${clientOf(place)} has lost ${at}, and is notified.` };
     } catch (error) {
       this.feedback = { path, text: sentence(error) };
     }

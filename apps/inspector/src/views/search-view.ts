@@ -85,11 +85,11 @@ export class SearchView extends LitElement {
     const found = `${countOf(this.#paths.length, "path")} found in ${countOf(looked, "znode")}`;
     switch (state.kind) {
       case "idle":
-        return html`<p class="empty">Type a part of a name in the box above. It is looked for in the whole tree. Case is ignored.</p>`;
+        return html`<p class="empty">Type part of a name in the box above to search the whole tree. Case is ignored.</p>`;
       case "running":
         return html`<p class="empty" role="status">${found} so far …</p>`;
       case "stopped":
-        return html`<p class="notice" role="status">${found}. ${this.#paths.length >= shownMax ? `The first ${numberOf(shownMax)} are shown: a longer text finds fewer.` : "Stopped before the end."}</p>`;
+        return html`<p class="notice" role="status">${found}. ${this.#paths.length >= shownMax ? `The first ${numberOf(shownMax)} are shown: type more to narrow the search.` : "Stopped before the end."}</p>`;
       case "done":
         return html`<p class="empty" role="status">${found}${this.#paths.length === 0 ? ": no name contains that text" : ""}.</p>`;
       case "failed":

@@ -78,7 +78,7 @@ export class TxnsView extends LitElement {
     return html`${this.feedback === null ? nothing : html`<p class="notice" role="status">${this.feedback}</p>`}
       ${
         wanted.length === 0
-          ? html`<p class="empty">${value.length === 0 ? "No history is kept yet. Turn it on in the tab History of a znode." : "No change fits the filter."}</p>`
+          ? html`<p class="empty">${value.length === 0 ? "No history is kept yet. Turn it on in the History tab of a znode." : "No change fits the filter."}</p>`
           : this.#table(wanted)
       }
       ${this.text === "" ? nothing : this.#more()}`;
@@ -151,7 +151,7 @@ export class TxnsView extends LitElement {
   async #undo(zxid: number): Promise<void> {
     try {
       const { znodes } = await undo(this.model.copse, zxid, { why: `undid ${zxid}` });
-      this.feedback = `Undone: ${znodes} ${znodes === 1 ? "znode has" : "znodes have"} the state from before.`;
+      this.feedback = `Undone: ${znodes} ${znodes === 1 ? "znode has" : "znodes have"} been reverted.`;
     } catch (error) {
       this.feedback = isCopseError(error, "BAD_VERSION")
         ? `Not undone: ${error.path} has changed since. Restore it in its history.`

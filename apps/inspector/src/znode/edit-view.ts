@@ -115,7 +115,7 @@ export class EditView extends LitElement {
       <div class="row">
         ${
           changed === null
-            ? html`<button class="primary" ?disabled=${off || znode === null} @click=${() => this.#save()}>${this.#asked === edit.text ? "Save it all the same" : "Save"}</button>`
+            ? html`<button class="primary" ?disabled=${off || znode === null} @click=${() => this.#save()}>${this.#asked === edit.text ? "Save anyway" : "Save"}</button>`
             : html`<button ?disabled=${off} @click=${() => this.#rebase(changed)}>Save mine over theirs</button>
                 <button @click=${() => this.#applyTheirs(changed)}>Use theirs</button>
                 <button class="primary" @click=${() => void this.#merge(changed)}>Merge both</button>`

@@ -132,7 +132,7 @@ export class HistoryView extends LitElement {
         return this.stat === null
           ? html``
           : html`${notice}
-              <p class="empty">This znode has no history. With a history you see who changed it and can restore what it was.</p>
+              <p class="empty">This znode has no history. With a history you see who changed it and can restore earlier versions.</p>
               <div class="row"><button class="primary" ?disabled=${this.#isOff} @click=${() => this.#turnOn()}>Keep the history of this znode and all below it</button></div>`;
       case "on":
         return found.states.length === 0

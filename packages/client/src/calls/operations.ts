@@ -367,6 +367,6 @@ function encodeData(data: Data): { data?: string; data64?: string } {
   if (data === null) return {};
   if (typeof data === "string") return { data };
   // An object would be stored as no data.
-  if (data?.BYTES_PER_ELEMENT !== 1) throw new TypeError("data is text, a Uint8Array or null");
+  if (data?.BYTES_PER_ELEMENT !== 1) throw new TypeError("data must be text, Uint8Array or null");
   return { data64: encodeBase64(data) };
 }

@@ -63,7 +63,7 @@ export function defineNode<T = unknown>(
   };
   const written = (text: string, value: unknown): string => {
     if (schema === undefined || isSame(check(JSON.parse(text)), value)) return text;
-    throw new CopseError("SCHEMA", "the schema would read another value", {
+    throw new CopseError("SCHEMA", "the schema would alter the value", {
       path,
     });
   };

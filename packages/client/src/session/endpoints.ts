@@ -212,7 +212,7 @@ function givenUrl(url: unknown): string {
 
 function misfit(given: unknown, inWords: (value: unknown) => string = shown): TypeError {
   return new TypeError(
-    `connect takes URLs such as "ws://127.0.0.1:7181", and was given ${inWords(given)}`,
+    `connect needs URLs such as "ws://127.0.0.1:7181", but got ${inWords(given)}`,
   );
 }
 

@@ -67,7 +67,7 @@ export class Outbox {
     settle: PendingRequest["settle"],
   ): PendingRequest {
     if (kind !== "restoring" && this.#pending.size >= pendingMax)
-      throw new CopseError("OVERLOADED", `${pendingMax} requests wait for an answer`);
+      throw new CopseError("OVERLOADED", `${pendingMax} requests are pending`);
     const pending: PendingRequest = {
       id: ++this.#lastId,
       kind,

@@ -310,7 +310,7 @@ export class ClientSession {
   }
 
   #misfit(): void {
-    this.#lost("the answer is not copse's protocol");
+    this.#lost("the reply is not copse's protocol");
   }
 
   #lost(reason: string, code: number = abandonedCode): void {
@@ -352,7 +352,7 @@ export class ClientSession {
    */
   #sleep(): void {
     if (this.#outbox.hasEphemerals) return;
-    this.#lost("the page sleeps");
+    this.#lost("the page is frozen");
     if (this.#phase.kind === "waiting") this.#phase.cancel();
   }
 

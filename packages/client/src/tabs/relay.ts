@@ -113,7 +113,7 @@ export class Relay {
       // The tab may have seen a newer zxid than this member.
       this.#ask({ ...mark, atLeast: lastZxid }, ({ zxid, error }) => {
         if (error === undefined) this.#tell([seat], { ...this.#welcome, id, zxid });
-        else seat.close(4503, "the server has not caught up with what this tab has seen");
+        else seat.close(4503, "the server is behind this tab's zxid");
       });
     };
     if (this.#welcome !== null) return welcome();

@@ -201,7 +201,7 @@ class HttpClientSocket {
     this.#endProbe();
     this.#endProbe = this.#probe(() => {
       this.close();
-      this.#events.closed(1001, "a WebSocket opens after all");
+      this.#events.closed(1001, "switching to a WebSocket");
     });
     this.#nextProbe = setTimeout(() => this.#look(), laterMs);
   }

@@ -68,7 +68,7 @@ export function decodeConnect(message: Record<string, unknown>, limits: Limits):
       for (const item of list as unknown[]) {
         const credential = isMessage(item) ? decodeCredential(item) : null;
         if (credential === null)
-          reader.blame("auth", "must hold objects with a scheme and a credential");
+          reader.blame("auth", "must contain objects with a scheme and a credential");
         else auth.push(credential);
       }
     }

@@ -66,7 +66,7 @@ export function decodeFollow(reader: FieldReader): Follow {
       if (asked.reduce((sum, count) => sum + count, 0) > reader.limits.multiOps) {
         reader.fault ??= refuse(
           "TOO_LARGE",
-          `restoreWatches takes at most ${reader.limits.multiOps} paths; send several`,
+          `restoreWatches accepts at most ${reader.limits.multiOps} paths; send several requests`,
         );
       }
       return {

@@ -204,7 +204,8 @@ function decodeReadBatch(reader: FieldReader): Read | Refusal {
     return refuse("TOO_LARGE", `ops holds over ${limits.multiOps} operations`);
   const ops: SingleRead[] = [];
   for (const [index, member] of (members as unknown[]).entries()) {
-    if (!isMessage(member)) return { ...refuse("BAD_ARGUMENTS", "ops must hold objects"), index };
+    if (!isMessage(member))
+      return { ...refuse("BAD_ARGUMENTS", "ops must contain objects"), index };
     const op = member["op"];
     if (op !== "get" && op !== "exists" && op !== "children") {
       return { ...refuse("BAD_ARGUMENTS", "ops may hold only get, exists and children"), index };

@@ -80,10 +80,10 @@ export function decodeReconfig(
   if (changes === 0 && order === null)
     return refuse(
       "BAD_ARGUMENTS",
-      "nothing is to change: add, remove, drain, undrain, lead and order are all empty",
+      "nothing to change: add, remove, drain, undrain, lead and order are all empty",
     );
   if (changes > 0 && order !== null)
-    return refuse("BAD_ARGUMENTS", "order changes alone: leave out everything else");
+    return refuse("BAD_ARGUMENTS", "order can't be combined with other changes");
   const isTwice = (ids: readonly string[]): boolean => new Set(ids).size < ids.length;
   if (isTwice([...add.map(({ id }) => id), ...removed]))
     return refuse("BAD_ARGUMENTS", "add and remove name a member twice");
@@ -103,18 +103,19 @@ export function decodeReconfig(
 }
 
 function decodeMember(item: unknown, limits: Limits): MemberWanted | string {
-  if (typeof item !== "object" || item === null || Array.isArray(item)) return "must hold objects";
+  if (typeof item !== "object" || item === null || Array.isArray(item))
+    return "must contain objects";
   const reader = new FieldReader(item as Record<string, unknown>, limits);
   const id = reader.text("id");
   const peer = reader.optionalText("peer");
   const url = reader.optionalText("url");
   const role = reader.optionalText("role") ?? "voter";
   if (reader.fault !== null) return reader.fault.message;
-  if (!isMemberId(id)) return "a member's id is a positive integer as text";
+  if (!isMemberId(id)) return "a member's id must be a positive integer, as a string";
   if (peer !== null && !isPeerAddress(peer)) return "peer must be HOST:PORT";
   if (url !== null && (url.length > addressLengthMax || !/^wss?:\/\/[^\s]+$/.test(url)))
     return "url must begin with ws:// or wss://";
-  if (role !== "voter" && role !== "observer") return "role is voter or observer";
+  if (role !== "voter" && role !== "observer") return "role must be voter or observer";
   return { id, peer, url, role };
 }
 

@@ -123,7 +123,7 @@ export class Place {
     );
     const own = this.path.slice(this.#queue.length + 1);
     if (!children.includes(own))
-      throw new CopseError("SESSION_EXPIRED", "the place in the queue is gone", {
+      throw new CopseError("SESSION_EXPIRED", "this client's znode in the queue is gone", {
         path: this.path,
       });
     const isBefore = (name: string): boolean =>
@@ -145,7 +145,9 @@ export class Place {
 
   hold(): HeldPlace {
     vanished(this.#copse, this.path, this.#lost).then(() => {
-      const why = new CopseError("SESSION_EXPIRED", "the place was deleted", { path: this.path });
+      const why = new CopseError("SESSION_EXPIRED", "this client's znode was deleted", {
+        path: this.path,
+      });
       this.#closed.abort(why);
     }, ignoreFailure);
     return heldBy(
@@ -156,7 +158,7 @@ export class Place {
 
   /** Also resolves when the session ends. */
   leave(): Promise<void> {
-    this.#closed.abort(new CopseError("CLOSED", "the place was given up", { path: this.path }));
+    this.#closed.abort(new CopseError("CLOSED", "this client left the queue", { path: this.path }));
     this.#removed ??= removeOwn(this.#copse, this.guard, this.#session);
     return this.#removed;
   }
@@ -176,7 +178,7 @@ export class Place {
       { op: "create", path, data, ephemeral: true, ...(acl && { acl }) },
     ] as const;
     this.#closed.abort(
-      new CopseError("CLOSED", "the place was exchanged for another", { path: this.path }),
+      new CopseError("CLOSED", "this client's znode was replaced", { path: this.path }),
     );
     try {
       const [, created] = await steadily(this.#copse, this.#session, () =>

@@ -23,7 +23,7 @@ export function checkedList(path: string, { children, stat }: WholeList): readon
   if (children.length === stat.numChildren) return children;
   throw new CopseError(
     "NO_AUTH",
-    "rules hide some of the children, so that nothing can be decided by them",
+    "rules hide some of the children, and the recipe must see all of them",
     { path },
   );
 }

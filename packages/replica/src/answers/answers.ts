@@ -118,4 +118,7 @@ export class Answers {
   }
 }
 
-const tooLong: Refusal = refuse("UNAVAILABLE", "the wait took too long; nothing was done");
+const tooLong: Refusal = refuse(
+  "UNAVAILABLE",
+  "the request timed out while it waited; nothing was done",
+);

@@ -132,7 +132,7 @@ export class Comparison {
     const late = this.#waiting.filter(({ since }) => now - since >= waitMsMax);
     this.#waiting = this.#waiting.filter((one) => !late.includes(one));
     for (const { done } of late)
-      done(refuse("UNAVAILABLE", "the members could not be asked in time"));
+      done(refuse("UNAVAILABLE", "the comparison of the members timed out"));
     if (!coordinator.isHere || now - this.#askedAt < this.#options.compareMs) return;
     this.#askedAt = now;
     if (roster.canUse(comparedFormat)) this.#mark();

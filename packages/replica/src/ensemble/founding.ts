@@ -43,7 +43,7 @@ export class Founding {
     if (isEdge === true)
       return (
         this.#state.consensus.relayed.waitsFor ??
-        "has no state yet: waits for the one that it follows"
+        "has no state yet: waits for the member or edge that it follows"
       );
     if (founding === "never" || this.#isFoundedElsewhere)
       return "waits to be added to its ensemble";

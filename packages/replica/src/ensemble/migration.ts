@@ -61,7 +61,7 @@ export class EngineMove {
 
   #moveRefusal(to: EngineName): Refusal | null {
     const { tree, roster, migrator, outside = "raft" } = this.#state;
-    if (to === outside) return refuse("BAD_ARGUMENTS", `order: ${to} orders already`);
+    if (to === outside) return refuse("BAD_ARGUMENTS", `order: the ensemble already uses ${to}`);
     const ids = tree.ensemble.members.filter(isStaying).map(({ id }) => id);
     const known = migrator?.members ?? ids;
     // An external engine lists only running members; the setting `peers` has all that must move.
@@ -132,5 +132,5 @@ export class EngineMove {
 
 const asTheyRun = refuse(
   "UNIMPLEMENTED",
-  "the members of this cluster are those that run: start one, or stop it",
+  "with etcd, the members are the running processes: start or stop one instead",
 );

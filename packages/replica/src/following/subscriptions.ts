@@ -121,7 +121,11 @@ export class Subscriptions {
     const { budgets, limits } = this.#state;
     const { path } = subscribed;
     if (this.#followers.alike(connection, subscribed) >= alikeMax)
-      return refuse("QUOTA_EXCEEDED", `at most ${alikeMax} to trees, or to the same`, path);
+      return refuse(
+        "QUOTA_EXCEEDED",
+        `a connection may have at most ${alikeMax} subscriptions to trees, or with the same path and scope`,
+        path,
+      );
     const most =
       connection.holder?.kind === "anonymous"
         ? Math.min(limits.subscriptions, budgets.limits.subscriptionsAnonymous)
@@ -131,7 +135,7 @@ export class Subscriptions {
     if (beyond !== null || connection.subscriptions < most)
       return beyond ?? budgets.refusalToFollow(connection.addressAccount, bytesOf(path));
     if (most < limits.subscriptions) budgets.refused("subscriptionsAnonymous");
-    return refuse("QUOTA_EXCEEDED", `the connection has at most ${most} subscriptions`);
+    return refuse("QUOTA_EXCEEDED", `the connection may have at most ${most} subscriptions`);
   }
 
   /**

@@ -93,7 +93,7 @@ export class WatchTable {
     }
     if (count === 0) return null;
     if (connection.watches + count > this.#watchesMax) {
-      return refuse("QUOTA_EXCEEDED", `a connection has at most ${this.#watchesMax} watches`);
+      return refuse("QUOTA_EXCEEDED", `a connection may have at most ${this.#watchesMax} watches`);
     }
     const beyond = connection.holder?.refusal("watches", count) ?? null;
     if (beyond !== null) {

@@ -38,7 +38,7 @@ function explanation(
       allowed: false,
       ...ofRules,
       because: onCondition
-        ? "a rule grants it to ephemerals alone"
+        ? "a rule grants it only for ephemerals"
         : whyNot(rules.otherwise, matched.length),
     };
   }
@@ -63,7 +63,7 @@ function explanation(
       ? "the parent's ACL"
       : znode !== undefined
         ? "the znode's ACL"
-        : "the ACL of a znode that was created here";
+        : "the ACL that a new znode here would get";
   const because = `${whose} ${isAllowed ? "grants" : "does not grant"} it${rules === null ? "" : isAllowed ? ", and so do the rules" : ", though the rules do"}`;
   return { allowed: isAllowed, ...ofRules, acl: shownAcl(acl, reader.caller).items, because };
 }
@@ -71,7 +71,7 @@ function explanation(
 function whyNot(otherwise: "allow" | "deny", matching: number): string {
   return matching > 0
     ? "no rule of those that match grants it"
-    : `no rule matches, and otherwise they ${otherwise}`;
+    : `no rule matches, and the default is ${otherwise}`;
 }
 
 function pathOfJudged(path: string, judged: Znode, asked: Znode | null): string {

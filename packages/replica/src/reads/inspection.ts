@@ -85,7 +85,7 @@ export function answerInspection(
     case "search": {
       if (!isShown(op.path)) return refuse("NO_AUTH", "needs the permission to read", op.path);
       if (tree.find(op.path) === undefined)
-        return refuse("NO_NODE", "there is nothing to search", op.path);
+        return refuse("NO_NODE", "the znode to search does not exist", op.path);
       const { paths, looked, after } = search(tree, op, isShown);
       return replies.result(
         "search",

@@ -137,7 +137,7 @@ export class Authentication {
     if (held.all.length > limits.identities) {
       return this.#state.answers.refusal(
         connection,
-        refuse("QUOTA_EXCEEDED", `a connection has at most ${limits.identities} identities`),
+        refuse("QUOTA_EXCEEDED", `a connection may have at most ${limits.identities} identities`),
       );
     }
     lapses.identified(connection, held);

@@ -103,7 +103,7 @@ export class Follows {
           ? answers.done(connection)
           : answers.refusal(
               connection,
-              refuse("BAD_ARGUMENTS", "the connection has no subscription of this number"),
+              refuse("BAD_ARGUMENTS", "the connection has no subscription with this number"),
             );
     }
   }

@@ -88,4 +88,4 @@ export class SessionRequests {
 
 const notAdmin = refuse("NO_AUTH", "needs the permission to administer the root", "/");
 const noReader = refuse("BAD_ARGUMENTS", "this member has no such connection");
-const uncounted = refuse("UNAVAILABLE", "no coordinator has counted the ping");
+const uncounted = refuse("UNAVAILABLE", "no coordinator has confirmed the ping");

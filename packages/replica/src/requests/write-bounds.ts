@@ -26,7 +26,7 @@ export function strangersQuota(
   const isStranger =
     holder?.kind === "anonymous" && holder.limits.changesPerTxn < Number.POSITIVE_INFINITY;
   return isStranger && touchesQuota(write)
-    ? refuse("NO_AUTH", "quotas are made by clients with an identity")
+    ? refuse("NO_AUTH", "anonymous clients may not change quotas")
     : null;
 }
 
@@ -35,7 +35,7 @@ export function createdWithin(root: string, write: Write | Authenticate): Refusa
   const created = ops.find((op) => op.op === "create" && isWithin(op.path, root));
   return created === undefined
     ? null
-    : refuse("BAD_ARGUMENTS", `${root} belongs to ZooKeeper's clients here`, root);
+    : refuse("BAD_ARGUMENTS", `${root} is reserved for ZooKeeper clients on this hub`, root);
 }
 
 /** UTF-16 units of a change in a reply, besides the path. */

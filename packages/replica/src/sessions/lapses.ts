@@ -130,7 +130,7 @@ export class Lapses {
     const now = clock.now();
     for (const [connection, { lapsedAt }] of this.#watched) {
       if (lapsedAt === null || now - lapsedAt < lapsedMsMax) continue;
-      connection.close(closeCode.authenticationFailed, "what the client had proved has expired");
+      connection.close(closeCode.authenticationFailed, "the client's credentials have expired");
     }
     if (!coordinator.isHere) return;
     const { term } = coordinator;
@@ -163,7 +163,7 @@ export class Lapses {
       else
         connection.close(
           closeCode.authenticationFailed,
-          "the client has proved nothing that lets it in",
+          "the client has no credential that allows this connection",
         );
     }
   }

@@ -114,7 +114,7 @@ export class Openings {
     }
     if (budgets.hasRoomForSession(connection.addressAccount)) return null;
     budgets.refused("sessionsPerAddress");
-    const why = `an address has at most ${budgets.limits.sessionsPerAddress} sessions`;
+    const why = `an address may have at most ${budgets.limits.sessionsPerAddress} sessions`;
     return { refusal: refuse("QUOTA_EXCEEDED", why), closes: closeCode.tooMuch };
   }
 

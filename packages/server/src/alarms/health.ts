@@ -54,10 +54,13 @@ export class Health {
     const isFull = this.space?.isPressed === true;
     const hasFailed = this.scheduled?.hasFailed === true;
     return [
-      { name: "heap", why: heap.isPressed ? "nearly full, growing requests are refused" : null },
+      {
+        name: "heap",
+        why: heap.isPressed ? "nearly full, requests that need memory are refused" : null,
+      },
       {
         name: "space",
-        why: isFull ? "the disk is nearly full, writes that grow are refused" : null,
+        why: isFull ? "the disk is nearly full, writes that add data are refused" : null,
       },
       { name: "loop", why: loop.why },
       { name: "clock", why: clock.why },

@@ -146,7 +146,7 @@ function clusterOf(file: string, { cluster }: RestoredEnsemble): string {
   const own = random + hash.digest("base64url").slice(0, checkLetters);
   if (cluster !== null && cluster !== own)
     throw new ConfigError(
-      `cluster-id: ${cluster} began with another snapshot than ${file}: copy the same file to all members`,
+      `cluster-id: ${cluster} was not restored from ${file}: copy the same file to all members`,
     );
   return own;
 }

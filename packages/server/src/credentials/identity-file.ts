@@ -77,7 +77,7 @@ export function parseIdentityFile(text: string): IdentitySettings {
   );
   const names = issuers.map(({ name }) => name);
   if (new Set(names).size < names.length)
-    throw new ConfigError("identity: issuers: two have one name");
+    throw new ConfigError("identity: issuers: two have the same name");
   if (new Set(issuers.map(({ issuer }) => issuer)).size < issuers.length)
     throw new ConfigError("identity: issuers: one issuer is listed twice");
   const anonymous = top["anonymous"] ?? null;
@@ -111,7 +111,7 @@ function issuerOf(input: unknown, where: string): IssuerSettings {
   ]);
   const name = textOf(one["name"], `${where}.name`);
   if (!namePattern.test(name))
-    throw new ConfigError(`identity: ${where}.name: 1 to 32 of a-z 0-9 _ -`);
+    throw new ConfigError(`identity: ${where}.name: must be 1 to 32 characters of a-z 0-9 _ -`);
   const issuer = textOf(one["issuer"], `${where}.issuer`);
   const audience =
     typeof one["audience"] === "string"
@@ -176,7 +176,9 @@ function keysOf(input: unknown, issuer: string, where: string): KeySource {
 
 function claimOf(name: string, input: unknown, where: string): ClaimMapping {
   if (!namePattern.test(name))
-    throw new ConfigError(`identity: ${where}: a claim's name is 1 to 32 of a-z 0-9 _ -`);
+    throw new ConfigError(
+      `identity: ${where}: a claim's name must be 1 to 32 characters of a-z 0-9 _ -`,
+    );
   const one =
     typeof input === "string" ? { pointer: input } : objectOf(input, where, ["pointer", "values"]);
   const pointer = textOf(one["pointer"], `${where}.pointer`);

@@ -68,7 +68,10 @@ export class RemoteKeySet {
   }
 
   get fault(): string {
-    return this.#fault ?? `one is new, and the issuer is asked once in ${cooldownMs / 1_000} s`;
+    return (
+      this.#fault ??
+      `the token's key is unknown, and keys are fetched at most every ${cooldownMs / 1_000} s`
+    );
   }
 
   #ask(): Promise<void> {
@@ -110,7 +113,7 @@ class PublishedKeys {
 
   /** An empty set would refuse every token. */
   constructor(keys: JSONWebKeySet) {
-    if (keys.keys.length === 0) throw new Error("there are no keys in it");
+    if (keys.keys.length === 0) throw new Error("the key set is empty");
     this.#local = createLocalJWKSet(keys);
     this.#ids = new Set(keys.keys.flatMap(({ kid }) => kid ?? []));
   }
@@ -135,13 +138,13 @@ export async function discover(issuer: string): Promise<Record<string, unknown>>
   const metadata = await fetchJson(`${issuer.replace(/\/$/, "")}/.well-known/openid-configuration`);
   if (metadata["issuer"] !== issuer)
     throw new Error(
-      `the metadata are of the issuer ${String(metadata["issuer"]).slice(0, shownMax)}, not ${issuer}`,
+      `the metadata names the issuer ${String(metadata["issuer"]).slice(0, shownMax)}, not ${issuer}`,
     );
   return metadata;
 }
 
 async function fetchJson(url: string): Promise<Record<string, unknown>> {
-  if (!isTrustedUrl(url)) throw new Error("an issuer is asked over https");
+  if (!isTrustedUrl(url)) throw new Error("an issuer's URL must use https");
   const answer = await fetch(url, {
     signal: AbortSignal.timeout(fetchMsMax),
     redirect: "error",

@@ -97,7 +97,10 @@ export class PageLogins {
       // The next request tries again.
       const fault = faultOf(error);
       if (fault !== this.#fault)
-        this.#logger.warn({ issuer: issuer.issuer, why: fault }, "the page can't offer its login");
+        this.#logger.warn(
+          { issuer: issuer.issuer, why: fault },
+          "the page can't offer login with this issuer",
+        );
       this.#fault = fault;
     }
   }

@@ -76,15 +76,15 @@ export class TokenIssuer {
   async prove(token: string, now: number): Promise<TokenOutcome> {
     const header = decodeProtectedHeader(token) as CompactJWSHeaderParameters;
     if (typeof header.alg !== "string" || !this.settings.algorithms.includes(header.alg))
-      return refused(`the algorithm ${String(header.alg)}`);
+      return refused(`the algorithm ${String(header.alg)} is not allowed`);
     const payload = await this.#verified(token, header);
     if (payload === "unavailable")
       return { unavailable: `the keys of ${this.settings.name}: ${this.#published!.fault}` };
     if (payload === null)
       return refused(
         this.#secrets === null
-          ? "the signature, the key that it names, or how deep its claims are nested"
-          : `the signature, or how deep its claims are nested. ${secretRule}`,
+          ? "the signature is wrong, its key is unknown, or the claims are nested too deep"
+          : `the signature is wrong, or the claims are nested too deep. ${secretRule}`,
       );
     return this.#judge(payload, now);
   }
@@ -124,23 +124,24 @@ export class TokenIssuer {
   #judge(payload: Record<string, unknown>, now: number): TokenOutcome {
     const { name, issuer, audience, claims, lifetimeMsMax } = this.settings;
     const { iss, aud, sub, exp, iat, nbf } = payload;
-    if (iss !== issuer) return refused("iss");
+    if (iss !== issuer) return refused("iss: it does not match the issuer");
     const audiences: readonly unknown[] = Array.isArray(aud) ? aud : [aud];
     if (!audiences.some((one) => typeof one === "string" && audience.includes(one)))
-      return refused("aud: this hub is not among those it is for");
-    if (typeof sub !== "string" || sub === "") return refused("sub");
+      return refused("aud: it names none of the configured audiences");
+    if (typeof sub !== "string" || sub === "")
+      return refused("sub: it is missing, or not a string");
     const issuedAt = millisecondsOf(iat);
     const expires = millisecondsOf(exp);
-    if (issuedAt === null) return refused("iat");
-    if (expires === null) return refused("exp");
+    if (issuedAt === null) return refused("iat: it is missing, or not a valid time");
+    if (expires === null) return refused("exp: it is missing, or not a valid time");
     if (issuedAt > now + leewayMs) return refused("iat: it is in the future");
     if (nbf != null) {
       const notBefore = millisecondsOf(nbf);
       if (notBefore === null || notBefore > now + leewayMs)
-        return refused("nbf: it does not count yet");
+        return refused("nbf: the token is not valid yet");
     }
     const expiresAt = Math.min(expires, issuedAt + lifetimeMsMax);
-    if (expiresAt <= now) return { wrong: "expired", why: "exp: it has ended" };
+    if (expiresAt <= now) return { wrong: "expired", why: "exp: the token has expired" };
     const subject = `${name}:${sub}`;
     const identities = [
       { scheme: "token", id: subject },
@@ -159,7 +160,8 @@ export class TokenIssuer {
       return refused(`it maps to more than ${identitiesMax} identities`);
     const isUsable = ({ id }: { id: string }): boolean =>
       Buffer.byteLength(id) <= idBytesMax && !loneSurrogate.test(id);
-    if (!identities.every(isUsable)) return refused(`an id of over ${idBytesMax} bytes`);
+    if (!identities.every(isUsable))
+      return refused(`an id is over ${idBytesMax} bytes, or has a lone surrogate`);
     return { proof: { identities, subject, issuedAt, expiresAt } };
   }
 }
@@ -185,7 +187,7 @@ export class TokenProver {
       const { iss } = decodeJwt(token);
       const issuer = typeof iss === "string" ? this.#byIssuer.get(iss) : undefined;
       return issuer === undefined
-        ? refused("iss: no issuer of the identity file")
+        ? refused("iss: the identity file does not list this issuer")
         : await issuer.prove(token, now);
     } catch {
       return refused("it is not a token");
@@ -198,11 +200,11 @@ async function keysUrl(keys: IssuerSettings["keys"], issuer: string): Promise<st
   return String((await discover(issuer))["jwks_uri"]);
 }
 
-const secretRule = "A line end at the end of a secret's file is not part of the secret";
+const secretRule = "A trailing newline in the file is not part of the secret";
 
 function secretOf(text: Buffer): Uint8Array {
   const secret = text.toString("latin1").replace(/\r?\n$/, "");
-  if (secret.length < 32) throw new Error(`a secret has at least 32 bytes. ${secretRule}`);
+  if (secret.length < 32) throw new Error(`a secret must have at least 32 bytes. ${secretRule}`);
   return Buffer.from(secret, "latin1");
 }
 

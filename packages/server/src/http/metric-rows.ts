@@ -84,13 +84,13 @@ export const numberRows: readonly NumberRow[] = [
   [
     "counter",
     "derivations",
-    "Passwords derived since start",
+    "Password hashes computed since start",
     ({ prover }) => prover.passwords.derived,
   ],
   [
     "gauge",
     "derivations_waiting",
-    "Passwords that wait to be derived",
+    "Passwords waiting to be hashed",
     ({ prover }) => prover.passwords.waiting,
   ],
   [
@@ -114,7 +114,7 @@ export const numberRows: readonly NumberRow[] = [
   // The tree.
   ["gauge", "znodes", "Znodes in the tree, including the root", (from) => from.figures.znodes],
   ["gauge", "data_bytes", "Bytes of data of all znodes", (from) => from.figures.dataBytes],
-  ["gauge", "acl_bytes", "Bytes of the different ACLs", (from) => from.figures.aclBytes],
+  ["gauge", "acl_bytes", "Bytes of all distinct ACLs", (from) => from.figures.aclBytes],
   ["gauge", "sessions", "Live sessions", (from) => from.figures.sessions],
   ["gauge", "quotas", "Quotas", (from) => from.figures.quotas],
   [
@@ -198,7 +198,7 @@ export const numberRows: readonly NumberRow[] = [
   [
     "counter",
     "zookeeper_names_hidden",
-    "Names that ZooKeeper clients did not get, because they can't process them",
+    "Znode names hidden from ZooKeeper clients, which can't process them",
     (from) => from.namesHidden,
   ],
   // The disk.
@@ -222,7 +222,7 @@ export const numberRows: readonly NumberRow[] = [
   [
     "gauge",
     "disk_pressed",
-    "1 if the disk is nearly full and writes that grow are refused",
+    "1 if the disk is nearly full and writes that add data are refused",
     ({ space }) => flag(space.isPressed),
   ],
   [
@@ -262,7 +262,7 @@ export const numberRows: readonly NumberRow[] = [
   [
     "gauge",
     "heap_pressed",
-    "1 if the heap is nearly full and requests that grow are refused",
+    "1 if the heap is nearly full and requests that need memory are refused",
     ({ heap }) => flag(heap.isPressed),
   ],
   [
@@ -358,11 +358,11 @@ export const labelledRows: readonly LabelledRow[] = [
   [
     "gauge",
     "certificate_expires_seconds",
-    "End of a certificate, in seconds since the epoch",
+    "Expiry of a certificate, in seconds since the epoch",
     "use",
     (from) => [...from.certificates].map(([use, at]) => [use, at / 1_000]),
   ],
-  ["gauge", "limit", "Announced limits", "limit", (from) => Object.entries(from.limits)],
+  ["gauge", "limit", "Limits announced to clients", "limit", (from) => Object.entries(from.limits)],
   [
     "gauge",
     "budget",
@@ -387,12 +387,12 @@ export const histogramRows: readonly HistogramRow[] = [
   ],
   [
     "sync_seconds",
-    "One write of the log, with its sync",
+    "Duration of one log write, including its sync",
     ({ member }) => [[{}, member.tally.syncs]],
   ],
   [
     "apply_seconds",
-    "Applying one entry and notifying its followers",
+    "Time to apply one entry and notify its watches and subscriptions",
     ({ member }) => [[{}, member.tally.applies]],
   ],
   [
@@ -402,10 +402,14 @@ export const histogramRows: readonly HistogramRow[] = [
   ],
   [
     "snapshot_seconds",
-    "Writing one snapshot",
+    "Time to write one snapshot",
     ({ member }) => [[{}, member.tally.writtenSnapshots]],
   ],
-  ["turn_seconds", "One turn of the event loop", ({ member }) => [[{}, member.tally.turns]]],
+  [
+    "turn_seconds",
+    "Duration of one turn of the event loop",
+    ({ member }) => [[{}, member.tally.turns]],
+  ],
 ];
 
 /** With zeros, a rate includes the first event. */

@@ -114,7 +114,7 @@ export class Handshake {
     const { member } = this.#options;
     if (this.#step++ === 0) {
       if (received["copse"] !== "peer")
-        throw new HandshakeError("a stranger that does not speak this protocol");
+        throw new HandshakeError("the other side does not speak copse's peer protocol");
       this.#peer = this.#text(received, "from");
       const { to } = received;
       if (to !== null && to !== member)
@@ -256,7 +256,8 @@ export class Handshake {
     const isFounded = given.isFounded === true;
     const { startPeer, zookeeper, lastIndex, canMoveTo } = given;
     const isEdge = given.isEdge === true;
-    if (isEdge !== isEdgeId(member)) return this.#refuse("its id is not of its kind");
+    if (isEdge !== isEdgeId(member))
+      return this.#refuse("its id does not match its kind (member or edge)");
     const facts = {
       ...{
         member,
@@ -301,7 +302,7 @@ export class Handshake {
   #text(received: Greeting, member: string): string {
     const text = received[member];
     if (typeof text !== "string" || text.length > factLengthMax)
-      throw new HandshakeError("a stranger that does not speak this protocol");
+      throw new HandshakeError("the other side does not speak copse's peer protocol");
     return text;
   }
 
@@ -331,5 +332,5 @@ function parse(text: string): Greeting {
   } catch {
     // Invalid JSON is handled like a wrong frame.
   }
-  throw new HandshakeError("a stranger that does not speak this protocol");
+  throw new HandshakeError("the other side does not speak copse's peer protocol");
 }

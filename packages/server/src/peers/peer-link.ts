@@ -76,7 +76,8 @@ export class PeerLink {
       for (const part of [peerFrameHead(body, this.#seal), ...body]) this.#socket.write(part);
       this.#socket.uncork();
     }
-    if (this.#socket.writableLength > backlogBytesMax) this.cut("it does not take what is sent");
+    if (this.#socket.writableLength > backlogBytesMax)
+      this.cut("it reads too slowly: the send buffer is full");
   }
 
   cut(why: string): void {

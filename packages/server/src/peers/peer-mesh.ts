@@ -171,7 +171,7 @@ export class PeerMesh implements Mesh {
   }
 
   get #linked(): LinkedMember {
-    if (this.#member === null) throw new Error("links before start");
+    if (this.#member === null) throw new Error("a link was opened before the member started");
     return this.#member;
   }
 
@@ -217,7 +217,7 @@ export class PeerMesh implements Mesh {
       ...[...this.#up.values()].map((held) => held.link),
       ...this.#strangers.keys(),
     ])
-      link.cut("this member stops");
+      link.cut("this member is stopping");
     const server = this.#server;
     if (server === null) return;
     const closed = new Promise((resolve) => server.close(resolve));
@@ -365,7 +365,7 @@ export class PeerMesh implements Mesh {
     if (member.facts.version === 0 || version <= this.#removedIn) return;
     this.#removedIn = version;
     this.#options.logger.error(
-      "this member was removed from the ensemble, and serves no clients: stop it, or take it back with copse member add ID --peer HOST:PORT",
+      "this member was removed from the ensemble, and serves no clients: stop it, or add it again with copse member add ID --peer HOST:PORT",
     );
   }
 

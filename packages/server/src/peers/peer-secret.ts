@@ -32,7 +32,7 @@ export function secretsOf(text: string): PeerSecrets {
   for (const one of [secret, otherSecret]) {
     if (one !== null && Buffer.byteLength(one) < secretBytesMin) {
       throw new ConfigError(
-        `peer-secret-file: a secret has at least ${secretBytesMin} bytes; openssl rand -base64 32 makes one`,
+        `peer-secret-file: a secret must have at least ${secretBytesMin} bytes; openssl rand -base64 32 makes one`,
       );
     }
   }

@@ -9,7 +9,7 @@ export function refusalText(refusal: PeerRefusal): string {
     case "replaying":
       return "the log is still being read after a start";
     case "other-cluster":
-      return `member ${member} is of another cluster (${refusal.cluster}; this one is ${refusal.own})`;
+      return `member ${member} belongs to another cluster (${refusal.cluster}; this one is ${refusal.own})`;
     case "not-a-founder":
       return `member ${member} is not among the peers that this member was started with`;
     case "other-founders":
@@ -17,17 +17,17 @@ export function refusalText(refusal: PeerRefusal): string {
     case "not-a-member":
       return `member ${member} is not of this ensemble; to add it: copse member add ${member} --peer HOST:PORT`;
     case "too-many-edges":
-      return `edge ${member} is one too many: let it follow another edge`;
+      return `edge ${member} exceeds the limit of edges here: let it follow another edge`;
     case "same-edge-id":
       return `another edge with the id ${member} is linked already: give each edge an --id of its own`;
     case "older-edge":
-      return `edge ${member} is of an older build than this one, and could not read what it is fed: upgrade edges first`;
+      return `edge ${member} runs an older build than this one, and can't read its data: upgrade edges first`;
     case "other-directory":
     case "empty-directory":
       return `member ${member} has ${kind === "empty-directory" ? "an empty" : "another"} data directory, and may not vote with it. ${again(member)}`;
     case "older-copy":
       return (
-        `member ${member} has an older copy of its data directory, and may not vote with it: it has held entry ${refusal.acknowledged}, ` +
+        `member ${member} has an older copy of its data directory, and may not vote with it: it had acknowledged entry ${refusal.acknowledged}, ` +
         `and this copy ends at entry ${refusal.lastIndex}. ${again(member)}`
       );
   }

@@ -12,7 +12,7 @@ export function* doubtsOf(config: ServerConfig): Generator<string> {
   const { member, origins, advertise, peers, tls, peerTls, identityFile } = config;
   for (const origin of origins) {
     const why = faultOfOrigin(origin);
-    if (why !== null) yield `origin: ${JSON.stringify(origin)} ${why}, so it lets no page in`;
+    if (why !== null) yield `origin: ${JSON.stringify(origin)} ${why}, so it matches no page`;
   }
   if (advertise !== null && !/^wss?:\/\/[^/]/i.test(advertise))
     yield `advertise: ${advertise} does not begin with ws:// or wss://, so no client can use it`;
@@ -31,7 +31,7 @@ export function* doubtsOf(config: ServerConfig): Generator<string> {
   ] as const) {
     const endedAt = pair === null ? null : endOf(pair.cert);
     if (endedAt !== null && Date.parse(endedAt) < Date.now())
-      yield `${setting}: the certificate has ended at ${endedAt}`;
+      yield `${setting}: the certificate expired at ${endedAt}`;
   }
 }
 

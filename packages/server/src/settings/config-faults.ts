@@ -12,8 +12,8 @@ import { ConfigError } from "./config-error.ts";
 export function* faultsOf(config: ServerConfig): Generator<string> {
   const { member, port, timeoutMsMin, timeoutMsMax, superHash } = config;
   if (config.of.length > 0) yield* faultsOfEdge(config);
-  else if (!isMemberId(member)) yield "id: a member's id is a positive integer";
-  if (!isPort(port)) yield `listen: ${port} is not a port: it is 0 to 65535`;
+  else if (!isMemberId(member)) yield "id: must be a positive integer";
+  if (!isPort(port)) yield `listen: ${port} is not a port: it must be 0 to 65535`;
   if (timeoutMsMin > timeoutMsMax) yield "timeouts: the minimum exceeds the maximum";
   if (superHash !== null && !isPasswordHash(superHash)) yield notHashed;
   yield* faultsOfDoors(config);
@@ -55,7 +55,7 @@ function* faultsOfDoors(config: ServerConfig): Generator<string> {
   if (uws !== null && tls !== null)
     yield "transport: uWebSockets.js does not support TLS here; use ws";
   if (adminListen !== null && !isPort(adminListen.port))
-    yield `admin-listen: ${adminListen.port} is not a port: it is 0 to 65535`;
+    yield `admin-listen: ${adminListen.port} is not a port: it must be 0 to 65535`;
   if (!(silenceMs >= 100)) yield "silenceMs: must be 100 or more";
   try {
     new TrustedProxies(trustProxy);
@@ -94,12 +94,12 @@ function* faultsOfPeers(config: ServerConfig): Generator<string> {
     else if (why !== null) yield `peers: ${id}=${address} ${why.replace("HOST", "ID=HOST")}`;
   }
   if (new Set(peers.map(({ id }) => id)).size < peers.length) yield "peers: an id is listed twice";
-  if (isJoining && isFounding) yield "found: a member that joins an ensemble does not found it";
+  if (isJoining && isFounding) yield "found: can't be combined with `join`";
   if (isJoining && peers.every(({ id }) => id === member))
     yield "join: `peers` must name a running member";
   // No member would count the sessions of such edges, and members do their work.
   if (config.outside !== null && (peerListen !== null || config.edges !== null))
-    yield "order: no edges follow a member where an engine outside orders; start more members";
+    yield "order: edges are not supported with an external engine such as etcd; start more members instead";
   const ofListen = peerListen === null ? null : faultOfAddress(peerListen);
   if (ofListen !== null) yield `peer-listen: ${peerListen} ${ofListen}`;
   try {

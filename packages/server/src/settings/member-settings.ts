@@ -6,9 +6,9 @@ import { systemClock, systemHash, systemRandom } from "../system-clock.ts";
 import type { ServerConfig } from "./config.ts";
 
 const advice = {
-  drained: ": it takes no clients until copse drain ID --off",
+  drained: ": it accepts no clients until you run copse drain ID --off",
   removed:
-    " from the ensemble: stop it, or take it back with copse member add ID --peer HOST:PORT, asked of another member",
+    " from the ensemble: stop it, or add it again: run copse member add ID --peer HOST:PORT against another member",
 } as const;
 
 export function memberSettings(

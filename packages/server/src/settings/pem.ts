@@ -24,7 +24,7 @@ export function faultOfPair(
   } catch (error) {
     const ofCert = faultOfCertificate(cert);
     if (ofCert !== null) return { of: "cert", why: ofCert };
-    const why = faultOfKey(key) ?? `does not fit the certificate (${(error as Error).message})`;
+    const why = faultOfKey(key) ?? `does not match the certificate (${(error as Error).message})`;
     return { of: "key", why };
   }
 }
@@ -35,7 +35,7 @@ function faultOfCertificate(pem: Buffer): string | null {
   if (!certificateLabel.test(text)) {
     if (keyLabel.test(text)) return "holds a private key, and no certificate";
     return pem[0] === derByte
-      ? "is in DER; openssl x509 -inform der -in FILE -out FILE.pem makes PEM of it"
+      ? "is in DER; openssl x509 -inform der -in FILE -out FILE.pem converts it to PEM"
       : "holds no certificate in PEM";
   }
   try {
@@ -54,7 +54,7 @@ function faultOfKey(pem: Buffer): string | null {
   if (!keyLabel.test(text)) {
     if (certificateLabel.test(text)) return "holds a certificate, and no private key";
     return pem[0] === derByte
-      ? "is in DER; openssl pkey -inform der -in FILE -out FILE.key makes PEM of it"
+      ? "is in DER; openssl pkey -inform der -in FILE -out FILE.key converts it to PEM"
       : "holds no private key in PEM";
   }
   try {
