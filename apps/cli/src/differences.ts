@@ -22,10 +22,10 @@ export function printDifference(was: DiffSide, is: DiffSide): void {
 
 /** JSON on one line is formatted. */
 export function linesOfValue(text: string): string[] {
-  return formatted(text).split("\n");
+  return indentIfJson(text).split("\n");
 }
 
-function formatted(text: string): string {
+function indentIfJson(text: string): string {
   if (!/^\s*[[{]/.test(text) || text.trim().includes("\n")) return text;
   try {
     JSON.parse(text);

@@ -10,7 +10,7 @@ import { parseEnv } from "node:util";
 import type { CarriedZnode } from "@copse/client/subtree";
 import { decodeText, formatJson, placeIn } from "@copse/client/subtree-text";
 import { UsageError } from "./exit-code.ts";
-import { decoded, jsonIn } from "./text-files.ts";
+import { decodeFile, jsonIn } from "./text-files.ts";
 
 type FileData = CarriedZnode["data"];
 
@@ -30,7 +30,7 @@ export async function readFolder(folder: string): Promise<FolderZnodes> {
   const found: FolderZnodes = new Map();
   const read = async (path: string, at: string): Promise<void> => {
     if (!found.has(path)) found.set(path, { file: at, data: undefined });
-    for (const name of listed(at)) {
+    for (const name of listFolder(at)) {
       const file = join(at, name);
       const [stem, ending] = partsOf(name);
       if (name.startsWith(".") && ending === "") continue;
@@ -95,7 +95,7 @@ function isDocument(text: string): boolean {
   }
 }
 
-function listed(folder: string): string[] {
+function listFolder(folder: string): string[] {
   try {
     return readdirSync(folder).sort();
   } catch {
@@ -126,7 +126,7 @@ async function dataOf(file: string, ending: string): Promise<FileData> {
       return bytes;
     }
   }
-  const text = decoded(bytes, file);
+  const text = decodeFile(bytes, file);
   if (ending === ".yaml" || ending === ".yml") return yamlIn(text, file);
   if (ending === ".env") return JSON.stringify(parseEnv(text));
   if (ending === ".json") jsonIn(text, file);

@@ -94,7 +94,7 @@ export class LocalEdges {
   }
 
   async metrics(): Promise<readonly MetricList[]> {
-    const asked = [...this.#workers.values()].map((worker) => {
+    const requests = [...this.#workers.values()].map((worker) => {
       return new Promise<MetricList>((resolve) => {
         const done = (list: MetricList): void => {
           worker.off("message", receive);
@@ -109,7 +109,7 @@ export class LocalEdges {
         if (worker.isConnected()) worker.send("added");
       });
     });
-    return Promise.all(asked);
+    return Promise.all(requests);
   }
 
   reload(level: string): void {
@@ -223,7 +223,7 @@ export function localEdge(): {
 const lookMs = 10;
 const looksMax = 100;
 
-export function tellServing(server: Server, logger: Logger): void {
+export function reportServing(server: Server, logger: Logger): void {
   process.on("message", (message) => {
     if (typeof message === "object" && message !== null && "level" in message)
       logger.level = String(message.level);

@@ -73,7 +73,7 @@ export async function main(argv: readonly string[]): Promise<void> {
     const { code, message } = explain(error);
     note(
       program.opts<{ output: string }>().output === "json"
-        ? JSON.stringify({ error: { ...named(error), message: withoutCode(error, message) } })
+        ? JSON.stringify({ error: { ...errorFields(error), message: withoutCode(error, message) } })
         : `copse: ${message}`,
     );
     process.exitCode = code;
@@ -98,7 +98,7 @@ function withoutCode(error: unknown, message: string): string {
   return isCopseError(error) ? message.replace(`${error.code}: `, "") : message;
 }
 
-function named(error: unknown): { readonly code?: string; readonly path?: string } {
+function errorFields(error: unknown): { readonly code?: string; readonly path?: string } {
   if (!isCopseError(error)) return {};
   return error.path === undefined ? { code: error.code } : { code: error.code, path: error.path };
 }

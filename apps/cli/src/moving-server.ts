@@ -17,7 +17,7 @@ import {
 } from "@copse/server";
 import type { EtcdSettings } from "./settings/etcd-settings.ts";
 
-const askMsMax = 2_000;
+const queryMsMax = 2_000;
 const retryMs = 200;
 /** Between checks whether the others have moved. */
 const lookMs = 5_000;
@@ -55,7 +55,8 @@ class MovingServer implements Server {
   async start(): Promise<void> {
     if (this.#etcd.hasDirectory) this.#isOnEtcd = await this.#isInEtcd();
     this.#server = await startServer({ ...this.#config, ...(await this.#engine()) });
-    if (this.#etcd.hasDirectory) this.#looking = setInterval(() => void this.#look(), lookMs);
+    if (this.#etcd.hasDirectory)
+      this.#looking = setInterval(() => void this.#checkForMove(), lookMs);
   }
 
   get url(): string {
@@ -116,31 +117,31 @@ class MovingServer implements Server {
     const before = engineOf(dataDirectory);
     if (before === "etcd") return true;
     for (let attempt = 0; ; attempt++) {
-      const standing = await this.#standing();
-      if (standing === "there") return true;
-      if (standing === "moved") return false;
+      const status = await this.#statusInEtcd();
+      if (status === "there") return true;
+      if (status === "moved") return false;
       if (before === "raft") {
-        if (!isFirst || standing === "unknown") return false;
+        if (!isFirst || status === "unknown") return false;
         throw new ConfigError(
           `order: ${dataDirectory} belongs to a hub that uses raft; to move it to etcd, start it with \`raft,etcd://…\` first`,
         );
       }
-      if (isFirst || standing === "none") return isFirst;
+      if (isFirst || status === "none") return isFirst;
       if (attempt === 0)
         logger.warn("etcd does not answer: waiting for it, because the hub may have moved there");
     }
   }
 
-  async #standing(): Promise<"there" | "moved" | "none" | "unknown"> {
+  async #statusInEtcd(): Promise<"there" | "moved" | "none" | "unknown"> {
     const { access, cluster } = this.#etcd;
     const { standingOf } = await import("@copse/etcd");
-    const asked = standingOf(access, cluster).catch(() => after(retryMs, "unknown" as const));
-    return Promise.race([asked, after(askMsMax, "unknown" as const, { ref: false })]);
+    const query = standingOf(access, cluster).catch(() => after(retryMs, "unknown" as const));
+    return Promise.race([query, after(queryMsMax, "unknown" as const, { ref: false })]);
   }
 
-  async #look(): Promise<void> {
+  async #checkForMove(): Promise<void> {
     if (this.#isOnEtcd || this.#server === null || this.member.isServing) return;
-    if ((await this.#standing()) === "there") this.#move(true, async () => {});
+    if ((await this.#statusInEtcd()) === "there") this.#move(true, async () => {});
   }
 
   async #engine(): Promise<EngineSettings> {
@@ -233,13 +234,13 @@ class MovingServer implements Server {
     const { logger, onFatal } = this.#config;
     const { port, stop } = this.#server!;
     this.#isOnEtcd = isToEtcd;
-    const moved = async (): Promise<void> => {
+    const switchEngine = async (): Promise<void> => {
       await Promise.all([stop(), enter()]);
       if (this.#isOver) return;
       logger.info({ engine: isToEtcd ? "etcd" : "raft" }, "continuing with the other engine");
       this.#server = await startServer({ ...this.#config, port, ...(await this.#engine()) });
     };
-    this.#moving = moved().catch(onFatal);
+    this.#moving = switchEngine().catch(onFatal);
   }
 
   async #untilDone(run: () => Promise<unknown>): Promise<void> {

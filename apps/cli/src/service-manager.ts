@@ -8,7 +8,7 @@ export class ServiceManager {
   readonly #isThere: boolean;
   readonly #watchdogMs: number;
   #timer: NodeJS.Timeout | null = null;
-  #isTelling = false;
+  #isNotifying = false;
 
   /** @param env systemd sets NOTIFY_SOCKET, and WATCHDOG_USEC in microseconds */
   constructor(env: NodeJS.ProcessEnv = process.env) {
@@ -17,10 +17,10 @@ export class ServiceManager {
   }
 
   ready(): void {
-    this.#tell("--ready", "--status=serving");
+    this.#notify("--ready", "--status=serving");
     if (!this.#isThere || !(this.#watchdogMs > 0)) return;
     this.#timer = setInterval(
-      () => this.#isTelling || this.#tell("WATCHDOG=1"),
+      () => this.#isNotifying || this.#notify("WATCHDOG=1"),
       this.#watchdogMs / 3,
     );
     this.#timer.unref();
@@ -28,14 +28,14 @@ export class ServiceManager {
 
   stopping(): void {
     if (this.#timer !== null) clearInterval(this.#timer);
-    this.#tell("STOPPING=1", "--status=stopping");
+    this.#notify("STOPPING=1", "--status=stopping");
   }
 
-  #tell(...states: readonly string[]): void {
+  #notify(...states: readonly string[]): void {
     if (!this.#isThere) return;
-    this.#isTelling = true;
+    this.#isNotifying = true;
     const done = (): void => {
-      this.#isTelling = false;
+      this.#isNotifying = false;
     };
     spawn("systemd-notify", states, { stdio: "ignore" }).once("error", done).once("close", done);
   }

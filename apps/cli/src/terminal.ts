@@ -62,7 +62,7 @@ export async function withClient(
     throw new CopseError("UNAVAILABLE", `${why}. ${await readinessOf(url)}`);
   });
   const { write } = copse.calls;
-  copse.calls.write = (message, asked) => write(message, { why, ...asked });
+  copse.calls.write = (message, writeOptions) => write(message, { why, ...writeOptions });
   try {
     await work(copse);
   } finally {
@@ -73,7 +73,7 @@ export async function withClient(
 const readinessMsMax = 1_000;
 
 async function readinessOf(urls: string): Promise<string> {
-  const asked = urls.split(",").map(async (url) => {
+  const probes = urls.split(",").map(async (url) => {
     const page = url.replace(/^ws/, "http").replace(/\/(v1)?$/, "");
     const answer = await fetch(`${page}/readyz`, { signal: AbortSignal.timeout(readinessMsMax) });
     const [line = ""] = (await answer.text()).split("\n");
@@ -81,7 +81,9 @@ async function readinessOf(urls: string): Promise<string> {
       ? `The hub at ${url} is ${line}`
       : `A server answers at ${url}: is that the client port of a hub?`;
   });
-  return Promise.any(asked).catch(() => `Is a hub running at ${urls}? Start one with: copse serve`);
+  return Promise.any(probes).catch(
+    () => `Is a hub running at ${urls}? Start one with: copse serve`,
+  );
 }
 
 function tokenIn(file: string): string {
@@ -93,7 +95,7 @@ function tokenIn(file: string): string {
 }
 
 /** A second signal ends the command, unless `isProtecting`. */
-export function interrupted(isProtecting: () => boolean = () => false): AbortSignal {
+export function interruptSignal(isProtecting: () => boolean = () => false): AbortSignal {
   const controller = new AbortController();
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const)
     process.on(signal, () => {

@@ -11,11 +11,11 @@ export function textOf(file: string): string {
   } catch {
     throw new UsageError(`${file} can't be read`);
   }
-  return decoded(bytes, file);
+  return decodeFile(bytes, file);
 }
 
 /** @throws UsageError with the line and column */
-export function decoded(bytes: Uint8Array, file: string): string {
+export function decodeFile(bytes: Uint8Array, file: string): string {
   try {
     return decodeText(bytes);
   } catch (error) {

@@ -230,7 +230,7 @@ export class InspectorView extends LitElement {
     this.model.listen(() => this.requestUpdate());
     const { copse } = this.model;
     // A login may be refused immediately, or expire later.
-    copse.status.subscribe(() => this.#refused(copse.refusal));
+    copse.status.subscribe(() => this.#onLoginError(copse.refusal));
     this.#follow();
   }
 
@@ -262,7 +262,7 @@ export class InspectorView extends LitElement {
         class=${[this.isAsking || connection === "connected" || connection === "connecting" ? "" : "stale", this.#isWhole ? "whole" : ""].join(" ")}
         @choose=${(event: CustomEvent<string>) => this.#choose(event.detail)}
         @follow=${(event: CustomEvent<string>) => this.#turnTo(event.detail)}
-        @ask=${(event: CustomEvent<DialogKind>) => void this.#ask(event.detail)}
+        @ask=${(event: CustomEvent<DialogKind>) => void this.#openDialog(event.detail)}
       >
         ${this.isAsking ? html`<copse-login .login=${this.login} .provider=${this.login.provider} .why=${this.#refusal} @stay=${() => (this.isAsking = false)}></copse-login>` : this.#view()}
       </main>
@@ -282,7 +282,7 @@ export class InspectorView extends LitElement {
     return view === "overview" || view === "ensemble" ? [] : (this.#members.value ?? []);
   }
 
-  #refused(error: unknown): void {
+  #onLoginError(error: unknown): void {
     if (!isCopseError(error, "AUTH_FAILED")) return;
     this.#refusal =
       error.reason === "expired" ? "Your login has expired." : "The server does not accept this.";
@@ -378,22 +378,22 @@ export class InspectorView extends LitElement {
     else location.hash = hash;
   }
 
-  async #ask(asked: DialogKind): Promise<void> {
-    if (asked === "create" || asked === "delete") {
-      this.renderRoot.querySelector("copse-dialog")?.open(asked);
+  async #openDialog(dialogKind: DialogKind): Promise<void> {
+    if (dialogKind === "create" || dialogKind === "delete") {
+      this.renderRoot.querySelector("copse-dialog")?.open(dialogKind);
       return;
     }
     try {
       await import("./dialogs/transfer-dialog.ts");
       const transfer = this.renderRoot.querySelector("copse-transfer")!;
-      if (asked !== "export") return transfer.open(asked);
-      this.#say(await transfer.export());
+      if (dialogKind !== "export") return transfer.open(dialogKind);
+      this.#showFeedback(await transfer.export());
     } catch (error) {
-      this.#say(sentence(error));
+      this.#showFeedback(sentence(error));
     }
   }
 
-  #say(text: string): void {
+  #showFeedback(text: string): void {
     this.renderRoot.querySelector("copse-znode")?.say(text);
   }
 

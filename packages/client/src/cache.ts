@@ -44,7 +44,7 @@ export function localCache({
     read: (key) =>
       withStorage((kept) => {
         const text = kept.getItem(own + key);
-        const value = checked(text);
+        const value = parseCached(text);
         if (text !== null && value === null) kept.removeItem(own + key);
         return value;
       }, null),
@@ -106,7 +106,7 @@ export function idbCache(idb: KeyValueStore, { user }: { readonly user?: string 
   };
 }
 
-function checked(text: string | null): CachedValue | null {
+function parseCached(text: string | null): CachedValue | null {
   try {
     const value: unknown = JSON.parse(text ?? "null");
     return isCached(value) ? value : null;

@@ -70,7 +70,7 @@ export class Copse extends Operations {
     this.#endpoints = new Endpoints(urls, this.#ports.random);
     this.#endpoints.mayMove = () => this.#outbox.isEmpty && !this.#outbox.hasEphemerals;
     this.#session = new ClientSession(session, this.#ports, this.#endpoints, this.#outbox, {
-      state: (state) => this.#entered(state),
+      state: (state) => this.#onStateChange(state),
       status: () => this.dispatchEvent(new SessionEvent("status", this.#session.status)),
       identities: () => this.dispatchEvent(new Event("identities")),
       restore: (isNewCluster) => this.#restore(isNewCluster),
@@ -310,7 +310,7 @@ export class Copse extends Operations {
     this.#subscriptions.end(error);
   }
 
-  #entered(state: SessionState): void {
+  #onStateChange(state: SessionState): void {
     if (state !== "connected") this.#subscriptions.lost();
     this.dispatchEvent(new SessionEvent("state", this.#session.status));
     this.dispatchEvent(new SessionEvent("status", this.#session.status));
@@ -318,14 +318,17 @@ export class Copse extends Operations {
 
   #restore(isNewCluster: boolean): void {
     const { seenZxid } = this.#session.facts;
-    const ask = (message: Record<string, unknown>, onReply: (reply: Reply) => void): void => {
+    const sendRestore = (
+      message: Record<string, unknown>,
+      onReply: (reply: Reply) => void,
+    ): void => {
       this.#outbox.add(message, "restoring", (reply) => {
         if (!(reply instanceof CopseError)) onReply(reply);
       });
     };
-    if (!isNewCluster && seenZxid > 0) this.#watches.restore(seenZxid, ask);
-    this.#subscriptions.restore(seenZxid, ask);
-    ask(configWatch, this.#learn);
+    if (!isNewCluster && seenZxid > 0) this.#watches.restore(seenZxid, sendRestore);
+    this.#subscriptions.restore(seenZxid, sendRestore);
+    sendRestore(configWatch, this.#learn);
     if (isNewCluster) this.#watches.begin();
   }
 

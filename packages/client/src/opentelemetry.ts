@@ -24,7 +24,7 @@ export function traced(copse: Copse, tracer: Tracer = trace.getTracer("@copse/cl
       const place = calls.findIndex((names) => names.includes(name));
       if (place < 0) return value.bind(target) as unknown;
       return (...args: readonly unknown[]) =>
-        spanned(tracer, String(name), args, (traceparent) => {
+        runInSpan(tracer, String(name), args, (traceparent) => {
           const all = [...args];
           all[place] = { ...(args[place] as object | undefined), traceparent };
           return value.apply(target, all) as Promise<unknown>;
@@ -33,7 +33,7 @@ export function traced(copse: Copse, tracer: Tracer = trace.getTracer("@copse/cl
   });
 }
 
-async function spanned(
+async function runInSpan(
   tracer: Tracer,
   op: string,
   [first]: readonly unknown[],

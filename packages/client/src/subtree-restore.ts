@@ -42,7 +42,7 @@ export async function planRestore(
       .filter(({ isEphemeral }) => isEphemeral !== true)
       .map((znode) => [absolutePath(top, znode.path), znode]),
   );
-  const begun = counters ? beginnings(znodes) : new Map<string, number>();
+  const counterStarts = counters ? beginnings(znodes) : new Map<string, number>();
   const created: string[] = [];
   const changed: string[] = [];
   const ops: MultiOp[] = [];
@@ -51,7 +51,7 @@ export async function planRestore(
     if (now === undefined) {
       created.push(path);
       const { kind, data, defaultAcl } = znode;
-      const counter = begun.get(znode.path) ?? 0;
+      const counter = counterStarts.get(znode.path) ?? 0;
       ops.push({ op: "create", path, data, ...kind, ...(counter === 0 ? {} : { counter }) });
       if (defaultAcl !== undefined) ops.push({ op: "setAcl", path, default: defaultAcl });
       continue;

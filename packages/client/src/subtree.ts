@@ -217,29 +217,29 @@ export async function writeSubtree(
     onProgress,
   }: WriteSubtreeOptions = {},
 ): Promise<Written> {
-  let sofar: Written = { written: 0, skipped: 0 };
+  let progress: Written = { written: 0, skipped: 0 };
   const all: CarriedZnode[] = [];
   for await (const znode of znodes) if (znode.isEphemeral !== true) all.push(znode);
-  const begun = counters ? beginnings(all) : new Map<string, number>();
-  await rehearse(copse, top, all, { conflict, overwritesAcls }, begun);
+  const counterStarts = counters ? beginnings(all) : new Map<string, number>();
+  await rehearse(copse, top, all, { conflict, overwritesAcls }, counterStarts);
   for (const batch of batchesOf(all)) {
     signal?.throwIfAborted();
-    const changes = await changesOf(copse, top, batch, { conflict, overwritesAcls }, begun);
+    const changes = await changesOf(copse, top, batch, { conflict, overwritesAcls }, counterStarts);
     const first = changes[0]?.[0];
     if (first?.op === "create") await createAncestors(copse, first.path);
     if (changes.length > 0) await copse.multi(changes.flat());
-    sofar = {
-      written: sofar.written + changes.length,
-      skipped: sofar.skipped + batch.length - changes.length,
+    progress = {
+      written: progress.written + changes.length,
+      skipped: progress.skipped + batch.length - changes.length,
     };
-    onProgress?.(sofar);
+    onProgress?.(progress);
   }
   if (counters && conflict === "overwrite")
     for (const { path, counter = 0 } of all) {
       signal?.throwIfAborted();
       if (counter > 0) await raiseCounter(copse, absolutePath(top, path), counter);
     }
-  return sofar;
+  return progress;
 }
 
 /**
@@ -296,13 +296,13 @@ async function rehearse(
   top: string,
   all: readonly CarriedZnode[],
   options: Required<Pick<WriteSubtreeOptions, "conflict" | "overwritesAcls">>,
-  begun: ReadonlyMap<string, number>,
+  counterStarts: ReadonlyMap<string, number>,
 ): Promise<void> {
   const ops: MultiOp[] = [];
   let units = 0;
   const some = all.length * 2 > rehearsedOps ? withoutLikeLeaves(all) : all;
   for (const batch of batchesOf(some.map((znode) => ({ ...znode, data: null })))) {
-    const changes = (await changesOf(copse, top, batch, options, begun)).flat();
+    const changes = (await changesOf(copse, top, batch, options, counterStarts)).flat();
     units += JSON.stringify(changes).length;
     if (ops.length + changes.length > rehearsedOps || units > batchUnits) break;
     ops.push(...changes);
@@ -343,14 +343,14 @@ async function changesOf(
   top: string,
   batch: readonly CarriedZnode[],
   { conflict, overwritesAcls }: Required<Pick<WriteSubtreeOptions, "conflict" | "overwritesAcls">>,
-  begun: ReadonlyMap<string, number>,
+  counterStarts: ReadonlyMap<string, number>,
 ): Promise<readonly (readonly MultiOp[])[]> {
   const paths = batch.map(({ path }) => absolutePath(top, path));
   const present = await presentOf(copse, paths);
   const changes: (readonly MultiOp[])[] = [];
   for (const [at, { path: own, data, kind, defaultAcl }] of batch.entries()) {
     const path = paths[at]!;
-    const counter = begun.get(own);
+    const counter = counterStarts.get(own);
     const handedOn: MultiOp[] =
       defaultAcl === undefined ? [] : [{ op: "setAcl", path, default: defaultAcl }];
     if (!present.has(path))
@@ -394,11 +394,11 @@ async function createAncestors(copse: Copse, path: string): Promise<void> {
 async function presentOf(copse: Copse, paths: readonly string[]): Promise<Set<string>> {
   const present = new Set<string>();
   for (let at = 0; at < paths.length; at += batchOps) {
-    const asked = paths.slice(at, at + batchOps);
-    const seen = await copse.read(asked.map((path) => ({ op: "exists", path }) as const));
+    const batchPaths = paths.slice(at, at + batchOps);
+    const seen = await copse.read(batchPaths.map((path) => ({ op: "exists", path }) as const));
     for (const [index, one] of seen.entries()) {
       if (isCopseError(one)) throw one;
-      if (one.stat !== null) present.add(asked[index]!);
+      if (one.stat !== null) present.add(batchPaths[index]!);
     }
   }
   return present;

@@ -66,8 +66,10 @@ export async function beginCluster(
       ],
       failure: [{ request_range: { key: origin } }],
     });
-    const begun = succeeded ? folder : responses[0]?.response_range?.kvs[0]?.value.toString();
-    if (begun !== folder)
+    const originFolder = succeeded
+      ? folder
+      : responses[0]?.response_range?.kvs[0]?.value.toString();
+    if (originFolder !== folder)
       throw new Error(`${cluster} already exists in etcd with a different state`);
   } finally {
     etcd.close();

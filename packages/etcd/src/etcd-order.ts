@@ -42,7 +42,7 @@ const entryBytes = 1_024;
 const retryMs = 50;
 const silenceMsMax = 10_000;
 /** Milliseconds between ticks, and the greatest age of the coordinator's time for an append. */
-const tellMs = 1_000;
+const tickMs = 1_000;
 const timeMsMax = 500;
 const statusMs = 5_000;
 
@@ -80,18 +80,18 @@ export class EtcdOrder implements Mesh {
   #questions: { readonly context: string; readonly revision: number }[] = [];
   #restoring: {
     readonly snapshot: SharedSnapshot;
-    readonly done: (isTaken: boolean) => void;
+    readonly done: (isInstalled: boolean) => void;
     readonly patience: NodeJS.Timeout;
   } | null = null;
   #bytes = 0;
   #isSaving = false;
   #answers: EtcdHealth = { lease: false, reader: false };
   #isUp = false;
-  #saidTaken = false;
+  #hasWarnedOfId = false;
   readonly #words: Map<string, PeerMessage> = new Map();
-  #toldAt = Number.NEGATIVE_INFINITY;
+  #publishedAt = Number.NEGATIVE_INFINITY;
   #sentNews = "";
-  #timeHeardAt = Number.NEGATIVE_INFINITY;
+  #timeReceivedAt = Number.NEGATIVE_INFINITY;
   #timePatience: NodeJS.Timeout | null = null;
   /** False if older builds are present, which expect the time each second. */
   #areAsking = true;
@@ -114,7 +114,7 @@ export class EtcdOrder implements Mesh {
     this.#reader = new LogReader(this.#etcd, keys, {
       accept: (entries, places) => this.#accept(entries, places),
       live: (live) => this.#become(live),
-      heard: (from, text, isNew) => this.#heard(from, text, isNew),
+      heard: (from, text, isNew) => this.#receiveFromPeer(from, text, isNew),
       restore: () => this.#restore(),
       reached: (revision) => this.#reach(revision),
       follows: (isFollowing) => this.#answering({ reader: isFollowing }),
@@ -123,7 +123,7 @@ export class EtcdOrder implements Mesh {
     });
     this.#lease = new Lease(this.#etcd, keys, member, {
       factsText: () => JSON.stringify({ ...this.#member!.facts(), asksForTime: true }),
-      isTaken: () => this.#sayTaken(),
+      isTaken: () => this.#warnOfDuplicateId(),
       answers: (isAnswering) => this.#answering({ lease: isAnswering }),
     });
   }
@@ -146,7 +146,7 @@ export class EtcdOrder implements Mesh {
     member.submit({ kind: "peer-up", facts });
     void this.#lease.run();
     void this.#reader.run();
-    this.#timer = setInterval(() => this.#tick(), tellMs);
+    this.#timer = setInterval(() => this.#tick(), tickMs);
   }
 
   async stop(): Promise<void> {
@@ -169,22 +169,22 @@ export class EtcdOrder implements Mesh {
       case "proposed":
         return this.#append(payloadText(message.payload));
       case "question":
-        return void this.#ask(message);
+        return void this.#answerQuestion(message);
       case "follow":
-        return this.#followed(message.index);
+        return this.#dropUpTo(message.index);
       case "wanted":
-        return void this.#wanted(message.index, message.number);
+        return void this.#sendPiece(message.index, message.number);
       case "status":
         this.#words.set("status", message);
         return;
       case "hash":
         this.#words.set("hash", message);
-        return this.#tellOthers();
+        return this.#publishToPeers();
     }
   }
 
-  #tellOthers(): void {
-    this.#toldAt = performance.now();
+  #publishToPeers(): void {
+    this.#publishedAt = performance.now();
     this.#sentNews = this.#news;
     const text = encodePeerMessages([...this.#words.values()]);
     void this.#lease.say(text).catch(() => {}); // The next message repeats it.
@@ -197,7 +197,7 @@ export class EtcdOrder implements Mesh {
     return JSON.stringify(news);
   }
 
-  #heard(from: string, text: string, isNew: boolean): void {
+  #receiveFromPeer(from: string, text: string, isNew: boolean): void {
     if (from === this.#options.member) return;
     if (isNew && this.#term > 0) this.#append("");
     let messages: readonly PeerMessage[];
@@ -223,31 +223,31 @@ export class EtcdOrder implements Mesh {
     const needsTime =
       this.#term === 0 &&
       this.#live.coordinator !== null &&
-      performance.now() - this.#timeHeardAt > tellMs;
+      performance.now() - this.#timeReceivedAt > tickMs;
     if (needsTime && this.#timePatience === null) {
       this.#appender.hold();
-      this.#timePatience = setTimeout(() => this.#hearTime(), timeMsMax);
-      this.#tellOthers();
+      this.#timePatience = setTimeout(() => this.#noteTimeReceived(), timeMsMax);
+      this.#publishToPeers();
     }
     this.#appender.append({ time: this.#member!.time(), term: this.#term }, payload);
   }
 
-  #hearTime(): void {
-    this.#timeHeardAt = performance.now();
+  #noteTimeReceived(): void {
+    this.#timeReceivedAt = performance.now();
     if (this.#timePatience === null) return;
     clearTimeout(this.#timePatience);
     this.#timePatience = null;
     this.#appender.release();
   }
 
-  #say(message: PeerMessage): void {
+  #submitToMember(message: PeerMessage): void {
     this.#member!.submit({ kind: "peer", member: this.name, messages: [message] });
   }
 
   #tick(): void {
     if (!this.#isUp) return;
     const hasNews = !this.#areAsking || this.#news !== this.#sentNews;
-    if (hasNews && performance.now() - this.#toldAt >= statusMs) this.#tellOthers();
+    if (hasNews && performance.now() - this.#publishedAt >= statusMs) this.#publishToPeers();
     // Other members recognise a coordinator by its first entry.
     const isUnknown = this.#term !== (this.#places.at(-1)?.term ?? 0);
     if (this.#term > 0 && (isUnknown || !this.#areAsking)) this.#append("");
@@ -300,7 +300,7 @@ export class EtcdOrder implements Mesh {
     const { toldTime } = places.at(-1)!;
     const isNews = this.#answers.reader && this.#term === 0 && toldTime > before;
     this.#feed(entries, isNews ? toldTime : 0);
-    if (isNews) this.#hearTime();
+    if (isNews) this.#noteTimeReceived();
     while (this.#ahead.reduce((sum, batch) => sum + batch.units, 0) > aheadUnitsMax)
       await new Promise<void>((resolve) => {
         this.#hasRoom = resolve;
@@ -327,15 +327,15 @@ export class EtcdOrder implements Mesh {
         isRemoved: this.#why === outdated,
       },
     };
-    this.#say(feed);
+    this.#submitToMember(feed);
   }
 
-  #followed(index: number): void {
+  #dropUpTo(index: number): void {
     this.#ahead = this.#ahead.filter((batch) => batch.index > index);
     const first = this.#places.findIndex((place) => place.index >= index);
     if (first > 0) this.#places = this.#places.slice(first);
     this.#hasRoom();
-    this.#look();
+    this.#saveSnapshotIfDue();
   }
 
   #reach(revision: number): void {
@@ -343,7 +343,10 @@ export class EtcdOrder implements Mesh {
     this.#answer();
   }
 
-  async #ask({ context, touched }: Extract<PeerMessage, { kind: "question" }>): Promise<void> {
+  async #answerQuestion({
+    context,
+    touched,
+  }: Extract<PeerMessage, { kind: "question" }>): Promise<void> {
     while (this.#isUp) {
       try {
         const [newest, isAlive] = await Promise.all([
@@ -364,7 +367,7 @@ export class EtcdOrder implements Mesh {
     const isOver = ({ revision }: { readonly revision: number }): boolean =>
       revision <= this.#reached;
     for (const { context } of this.#questions.filter(isOver))
-      this.#say({ kind: "answer", context, index });
+      this.#submitToMember({ kind: "answer", context, index });
     this.#questions = this.#questions.filter((question) => !isOver(question));
   }
 
@@ -393,36 +396,36 @@ export class EtcdOrder implements Mesh {
     if (snapshot === null)
       throw new Error("log entries were trimmed from etcd, and it has no snapshot");
     const { place } = snapshot;
-    const isTaken = await new Promise<boolean>((done) => {
+    const isInstalled = await new Promise<boolean>((done) => {
       const patience = setTimeout(() => done(false), silenceMsMax);
       this.#restoring = { snapshot, done, patience };
       const { index, term } = place;
-      this.#say({ kind: "offer", index, term, configuration: this.#members });
+      this.#submitToMember({ kind: "offer", index, term, configuration: this.#members });
     });
     clearTimeout(this.#restoring!.patience);
     this.#restoring = null;
-    if (!isTaken) throw new Error("the snapshot from etcd was not installed");
+    if (!isInstalled) throw new Error("the snapshot from etcd was not installed");
     this.#places = [place];
     this.#ahead = [];
     return place;
   }
 
-  async #wanted(index: number, number: number): Promise<void> {
+  async #sendPiece(index: number, number: number): Promise<void> {
     if (this.#restoring?.snapshot.place.index !== index) return;
     const { snapshot, done, patience } = this.#restoring;
     patience.refresh();
     if (number === -1) return done(true);
     if (number >= snapshot.pieces)
-      return this.#say({ kind: "end", index, number: snapshot.pieces, message: null });
+      return this.#submitToMember({ kind: "end", index, number: snapshot.pieces, message: null });
     try {
       const text = await this.#snapshots.piece(snapshot, number);
-      this.#say({ kind: "piece", index, number, text });
+      this.#submitToMember({ kind: "piece", index, number, text });
     } catch {
       done(false);
     }
   }
 
-  #look(): void {
+  #saveSnapshotIfDue(): void {
     const { snapshotBytes, compacts } = this.#options;
     if (this.#term === 0 || this.#isSaving || this.#bytes < snapshotBytes) return;
     const reading = this.#member!.readState();
@@ -430,7 +433,7 @@ export class EtcdOrder implements Mesh {
     if (place === undefined) return reading.close();
     this.#isSaving = true;
     this.#bytes = 0;
-    const saved = async (): Promise<void> => {
+    const saveAndTrim = async (): Promise<void> => {
       const until = await this.#snapshots.save(reading, place).finally(() => {
         this.#isSaving = false;
       });
@@ -440,14 +443,14 @@ export class EtcdOrder implements Mesh {
       const covered = this.#isUp ? await this.#snapshots.trimCovered(place) : 0;
       if (compacts && covered > 0) await this.#etcd.compact(covered);
     };
-    saved().catch((error: Error) =>
+    saveAndTrim().catch((error: Error) =>
       this.#options.warn(`a snapshot could not be saved to etcd: ${error.message}`),
     );
   }
 
-  #sayTaken(): void {
-    if (this.#saidTaken) return;
-    this.#saidTaken = true;
+  #warnOfDuplicateId(): void {
+    if (this.#hasWarnedOfId) return;
+    this.#hasWarnedOfId = true;
     const { member, cluster } = this.#options;
     this.#options.warn(
       `${cluster} already has a member ${member}: waiting for its lease to end, which takes five seconds after a crash`,

@@ -102,16 +102,16 @@ export class Etcd {
   }
 
   /**
-   * @param heard receives the lease's remaining seconds, or 0 if it has ended
+   * @param onRenewal receives the lease's remaining seconds, or 0 if it has ended
    * @param ended may be called twice
    */
   async keepAlive(
     id: number,
-    heard: (seconds: number) => void,
+    onRenewal: (seconds: number) => void,
     ended: () => void,
   ): Promise<{ readonly say: () => void; readonly end: () => void }> {
     const stream = await this.#stream("Lease", "LeaseKeepAlive");
-    stream.on("data", ({ TTL }: { TTL: number }) => heard(TTL));
+    stream.on("data", ({ TTL }: { TTL: number }) => onRenewal(TTL));
     stream.on("error", ended);
     stream.on("end", ended);
     return { say: () => void stream.write({ ID: id }), end: () => stream.cancel() };
@@ -169,7 +169,7 @@ export class Etcd {
       const isStale = code === status.UNAUTHENTICATED || staleToken.test(message);
       if (!isStale || name === "Auth" || this.#access.user === null || isAgain) {
         if (name !== "Auth" || !authDisabled.test(message))
-          this.#tell(error as ServiceError, endpoint);
+          this.#reportFailure(error as ServiceError, endpoint);
         throw error;
       }
       if (this.#token === token) this.#token = null;
@@ -177,7 +177,7 @@ export class Etcd {
     }
   }
 
-  #tell({ code, message }: ServiceError, endpoint: string): void {
+  #reportFailure({ code, message }: ServiceError, endpoint: string): void {
     const now = performance.now();
     const isOrdinary = ordinary.has(code) || isTooLarge({ message });
     if (isOrdinary || now - (this.#warnedAt.get(code) ?? -warnEveryMs) < warnEveryMs) return;

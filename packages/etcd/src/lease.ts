@@ -25,8 +25,8 @@ export class Lease {
   readonly #member: string;
   readonly #host: LeaseHost;
   #id = 0;
-  #asked: { readonly at: number; readonly done: (isAlive: boolean) => void }[] = [];
-  #say: (() => void) | null = null;
+  #pendingRenewals: { readonly at: number; readonly done: (isAlive: boolean) => void }[] = [];
+  #sendRenewal: (() => void) | null = null;
   #isOver = false;
 
   constructor(etcd: Etcd, keys: Keys, member: string, host: LeaseHost) {
@@ -51,9 +51,9 @@ export class Lease {
 
   confirm(): Promise<boolean> {
     return new Promise((done) => {
-      if (this.#say === null) return done(false);
-      this.#asked.push({ at: performance.now(), done });
-      this.#say();
+      if (this.#sendRenewal === null) return done(false);
+      this.#pendingRenewals.push({ at: performance.now(), done });
+      this.#sendRenewal();
     });
   }
 
@@ -98,19 +98,23 @@ export class Lease {
   }
 
   async #keep(): Promise<void> {
-    let ended = (): void => {};
+    let resolveEnd = (): void => {};
     const end = new Promise<void>((resolve) => {
-      ended = resolve;
+      resolveEnd = resolve;
     });
-    const stream = await this.#etcd.keepAlive(this.#id, (seconds) => this.#heard(seconds), ended);
-    this.#say = stream.say;
+    const stream = await this.#etcd.keepAlive(
+      this.#id,
+      (seconds) => this.#onRenewal(seconds),
+      resolveEnd,
+    );
+    this.#sendRenewal = stream.say;
     const beat = async (): Promise<void> => {
       const isAlive = await this.confirm();
       if (isAlive) this.#host.answers(true);
     };
     void beat();
     const timer = setInterval(() => {
-      const [oldest] = this.#asked;
+      const [oldest] = this.#pendingRenewals;
       const isSilent = oldest !== undefined && performance.now() - oldest.at > silenceMsMax;
       if (isSilent || this.#id === 0) stream.end();
       else void beat();
@@ -121,13 +125,13 @@ export class Lease {
     if (!this.#isOver) this.#etcd.turn();
   }
 
-  #heard(seconds: number): void {
+  #onRenewal(seconds: number): void {
     if (seconds <= 0) this.#id = 0;
-    this.#asked.shift()?.done(seconds > 0);
+    this.#pendingRenewals.shift()?.done(seconds > 0);
   }
 
   #forget(): void {
-    this.#say = null;
-    for (const { done } of this.#asked.splice(0)) done(false);
+    this.#sendRenewal = null;
+    for (const { done } of this.#pendingRenewals.splice(0)) done(false);
   }
 }

@@ -189,11 +189,11 @@ export class LogReader {
     for await (const { canceled, created, events } of responses) {
       if (canceled) return end();
       if (created) this.#host.follows(true);
-      await this.#changed(events);
+      await this.#onWatchEvents(events);
     }
   }
 
-  async #changed(
+  async #onWatchEvents(
     events: readonly { readonly type: number; readonly kv: KeyValue }[],
   ): Promise<void> {
     const { entries, head, words } = this.#keys;

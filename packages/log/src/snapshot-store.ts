@@ -146,7 +146,7 @@ export class SnapshotStore {
       .slice(-1);
     const isKept = (name: string): boolean =>
       snapshotIndex(name)! >= newest || name === fallback || this.#readings.has(name);
-    for (const name of this.#names.filter((held) => !isKept(held))) {
+    for (const name of this.#names.filter((stored) => !isKept(stored))) {
       this.#disk.remove(name, (failure) => failure !== null && this.#onError(failure));
     }
     this.#names = this.#names.filter(isKept);
@@ -200,7 +200,7 @@ export class SnapshotFile {
     let bytes: Uint8Array;
     try {
       const record = encodeRecord(this.#disk, payload);
-      bytes = this.#head === null ? record : joined(encodeRecord(this.#disk, [this.#head]), record);
+      bytes = this.#head === null ? record : concat(encodeRecord(this.#disk, [this.#head]), record);
     } catch (error) {
       return this.#onError(error as Error);
     }
@@ -212,7 +212,7 @@ export class SnapshotFile {
   }
 }
 
-function joined(first: Uint8Array, second: Uint8Array): Uint8Array {
+function concat(first: Uint8Array, second: Uint8Array): Uint8Array {
   const bytes = new Uint8Array(first.length + second.length);
   bytes.set(first);
   bytes.set(second, first.length);

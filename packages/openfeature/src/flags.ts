@@ -115,14 +115,14 @@ export abstract class Flags<Events extends ProviderEventEmitter<AnyProviderEvent
     const flags = this.#store.get();
     const flag = Object.hasOwn(flags, name) ? flags[name] : undefined;
     if (flag === undefined) throw new FlagNotFoundError(`there is no flag ${name}`);
-    const { value, ...details } = resolved(name, flag, targetingKey);
+    const { value, ...details } = resolveFlag(name, flag, targetingKey);
     if (typeof value !== typeof like)
       throw new TypeMismatchError(`flag ${name} is a ${typeof value}, not a ${typeof like}`);
     return { value: value as T, ...details };
   }
 }
 
-function resolved(
+function resolveFlag(
   name: string,
   flag: FlagSet[string],
   targetingKey: string | undefined,

@@ -264,10 +264,10 @@ export class Raft {
     if (applied === undefined) return;
     const bytes = committed.reduce((sum, { payload }) => sum + payload.length, 0);
     this.#core.uncommittedBytes = Math.max(0, this.#core.uncommittedBytes - bytes);
-    this.#applied(applied.index, sizeOfAll(committed));
+    this.#markApplied(applied.index, sizeOfAll(committed));
   }
 
-  #applied(index: number, bytes: number): void {
+  #markApplied(index: number, bytes: number): void {
     const core = this.#changing;
     core.log.appliedTo(index, bytes);
     if (core.members.autoLeave && index >= core.pendingChangeIndex && core.role === "leader") {
@@ -333,7 +333,7 @@ export class Raft {
    * A former voter sends its commit index: the candidate may lack the change that removed this
    * vote, and could never win.
    */
-  #toldByLeft(): { readonly commit: number; readonly logTerm: number } | undefined {
+  #commitIfNotVoter(): { readonly commit: number; readonly logTerm: number } | undefined {
     const { id, log, members } = this.#core;
     if (members.voters[0].has(id) || members.voters[1].has(id)) return undefined;
     return { commit: log.committed, logTerm: log.term(log.committed) ?? 0 };
@@ -347,7 +347,7 @@ export class Raft {
       (core.vote === nobody && core.lead === nobody) ||
       (kind === "pre-vote" && term > core.term);
     if (!isFree || !core.log.isUpToDate(logTerm, index))
-      return core.send(reply, from, { isRejected: true, ...this.#toldByLeft() });
+      return core.send(reply, from, { isRejected: true, ...this.#commitIfNotVoter() });
     core.send(reply, from, { term });
     if (kind !== "vote") return;
     core.electionElapsed = 0;

@@ -11,7 +11,7 @@ import { useEffect, useRef, useState } from "react";
 import { useCopse } from "./provider.ts";
 import { type StoreState, useStore } from "./store.ts";
 
-const nobody = liveStore<readonly Participant<never>[]>([], () => () => {});
+const noParticipants = liveStore<readonly Participant<never>[]>([], () => () => {});
 
 /** Enters the room at `path`, and returns the other participants. */
 export function usePresence<User>(
@@ -52,6 +52,6 @@ export function usePresence<User>(
       (reason) => isCopseError(reason) && setError(reason),
     );
   }, [room, text]);
-  const shown = useStore(room?.others ?? nobody);
+  const shown = useStore(room?.others ?? noParticipants);
   return error === null ? shown : { ...shown, status: "failed", error };
 }

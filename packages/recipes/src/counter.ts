@@ -13,15 +13,15 @@ export interface Counter {
  * @example const visits = await counter(copse, "/counters/visits").add(1);
  */
 export function counter(copse: Copse, path: string): Counter {
-  const checked = (value: unknown): number => {
+  const checkInteger = (value: unknown): number => {
     if (Number.isSafeInteger(value)) return value as number;
     throw new CopseError("SCHEMA", "a counter must be a safe integer", { path });
   };
   const plain = defineNode<unknown>(path);
   const node = {
     ...plain,
-    parse: (data: string | null) => checked(plain.parse(data)),
-    format: (value: number) => plain.format(checked(value)),
+    parse: (data: string | null) => checkInteger(plain.parse(data)),
+    format: (value: number) => plain.format(checkInteger(value)),
   };
   return {
     get: async (options = {}) => {

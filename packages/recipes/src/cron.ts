@@ -191,7 +191,7 @@ class Scheduler implements Schedule {
       const isLate = isSkipping && now - Number(latest) > lateMsMax;
       if (latest !== undefined && latest.getTime() > after && !isLate) return latest;
       const next = this.#times.nextRun(new Date(now))?.getTime() ?? Number.POSITIVE_INFINITY;
-      await elapsed(clock, Math.min(next - now, lookMsMax), signal);
+      await sleep(clock, Math.min(next - now, lookMsMax), signal);
     }
   }
 
@@ -250,7 +250,7 @@ function wallNow({ wallNow: now, now: steady }: Clock): number {
   return (now ?? steady)();
 }
 
-function elapsed(clock: Clock, ms: number, signal: AbortSignal): Promise<void> {
+function sleep(clock: Clock, ms: number, signal: AbortSignal): Promise<void> {
   signal.throwIfAborted();
   return new Promise((resolve, reject) => {
     const abort = (): void => {

@@ -63,27 +63,27 @@ export async function presence<User>(
   const { id = tab, goneMs = 3_000, attention = pageAttention, signal, acl } = options;
   let { user } = options;
   let state = attention.state();
-  const encoded = (): string => JSON.stringify({ id, user, state });
+  const encode = (): string => JSON.stringify({ id, user, state });
   // Scripts and older clients expect the participant's id as a name.
   const kept = await persistentEphemeral(
     copse,
     `${path}/${id.includes("/") ? tab : id}`,
-    encoded(),
+    encode(),
     {
       signal,
       acl,
       otherPath: `${path}/${tab}`,
     },
   );
-  const look = (): void => {
+  const publishState = (): void => {
     const now = attention.state();
     if (now === state) return;
     state = now;
     // Without a connection, the next session writes it.
-    kept.set(encoded()).catch(() => {});
+    kept.set(encode()).catch(() => {});
   };
-  const stopLooking = attention.onChange(look);
-  look();
+  const stopLooking = attention.onChange(publishState);
+  publishState();
   const close = (): Promise<void> => {
     stopLooking();
     return kept.close();
@@ -102,7 +102,7 @@ export async function presence<User>(
     signal: kept.signal,
     update: async (changed) => {
       user = changed;
-      await kept.set(encoded());
+      await kept.set(encode());
     },
     close,
     [Symbol.asyncDispose]: close,

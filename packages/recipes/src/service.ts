@@ -88,10 +88,10 @@ function createServices(copse: Copse, root: string): Services {
   return {
     register: async (name, offer, { id = nanoid(), ...options } = {}) => {
       const path = `${root}/${name}/${id}`;
-      let present = checked(offer, path);
+      let present = checkOffer(offer, path);
       const kept = await persistentEphemeral(copse, path, JSON.stringify(present), options);
       const update = async (change: Partial<ServiceOffer>): Promise<void> => {
-        present = checked({ ...present, ...change }, path);
+        present = checkOffer({ ...present, ...change }, path);
         await kept.set(JSON.stringify(present));
       };
       return Object.assign(kept, { id, update, drain: () => update({ isDraining: true }) });
@@ -110,7 +110,7 @@ function createServices(copse: Copse, root: string): Services {
 
 function discover(copse: Copse, path: string, closed: () => void): Discovery {
   const instances = liveChildren(copse, path, (znode): ServiceInstance => {
-    const offer = checked(JSON.parse(znode.data ?? "") as ServiceOffer, znode.path);
+    const offer = checkOffer(JSON.parse(znode.data ?? "") as ServiceOffer, znode.path);
     return {
       ...offer,
       id: nameOf(znode.path),
@@ -145,7 +145,7 @@ function byWeight(instances: readonly ServiceInstance[], chance: number): Servic
   return instances[instances.length - 1] ?? null;
 }
 
-function checked(offer: ServiceOffer, path: string): ServiceOffer {
+function checkOffer(offer: ServiceOffer, path: string): ServiceOffer {
   const { url, weight = 1 } = offer;
   if (typeof url !== "string" || url === "")
     throw new CopseError("SCHEMA", "an instance must have a url", { path });

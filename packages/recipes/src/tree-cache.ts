@@ -61,7 +61,7 @@ export function treeCache(
           show(built(znodes, path, known, isKept));
         },
         changes: (changes) =>
-          show(changes.reduce((root, change) => changed(root, change, path), known)),
+          show(changes.reduce((root, change) => applyChange(root, change, path), known)),
         failed: (error) => sink.failed(error),
       },
     );
@@ -107,14 +107,14 @@ function built(
       [...inOrder].every(([name, child]) => known.children.get(name) === child);
     const next = isSame
       ? known
-      : freeze({ ...cached(znode, isKept ? known : undefined), children: freeze(inOrder) });
+      : freeze({ ...toCachedZnode(znode, isKept ? known : undefined), children: freeze(inOrder) });
     if (above === null) root = next;
     else above.children.set(nameOf(znode.path), next);
   }
   return root;
 }
 
-function changed(
+function applyChange(
   root: CachedZnode | null,
   { path: at, kind, znode }: Change,
   path: string,
@@ -122,7 +122,7 @@ function changed(
   if (at === path) {
     if (kind === "deleted" || znode === null) return null;
     return freeze(
-      { ...cached(znode, root ?? undefined), children: root?.children ?? new Map() },
+      { ...toCachedZnode(znode, root ?? undefined), children: root?.children ?? new Map() },
       true,
     );
   }
@@ -137,12 +137,12 @@ function changed(
     if (kind === "deleted") parent.children.delete(name);
     else if (znode === null) return;
     else if (present === undefined)
-      parent.children.set(name, { ...cached(znode), children: new Map() });
-    else Object.assign(present, cached(znode, present as CachedZnode));
+      parent.children.set(name, { ...toCachedZnode(znode), children: new Map() });
+    else Object.assign(present, toCachedZnode(znode, present as CachedZnode));
   });
 }
 
-function cached(znode: LiveZnode, known?: CachedZnode): Omit<CachedZnode, "children"> {
+function toCachedZnode(znode: LiveZnode, known?: CachedZnode): Omit<CachedZnode, "children"> {
   const { path, isDenied, stat } = znode;
   const { data, bytes } = isDenied && known !== undefined ? known : znode;
   return { path, data, bytes, isDenied, stat };

@@ -94,10 +94,10 @@ export function workQueue(
           );
         const turn = await lock(copse, `${path}/takers`, { acl, signal });
         try {
-          const look = (ended: AbortSignal) => (): Promise<Job | null> =>
+          const tryLease = (ended: AbortSignal) => (): Promise<Job | null> =>
             leaseFirst(copse, path, { leaseMs, acl }, turn.guard, ended);
           return await whileNone([signal, turn.signal], (ended) =>
-            untilSeen(copse, [jobs, `${path}/leases`], ended, look(ended)),
+            untilSeen(copse, [jobs, `${path}/leases`], ended, tryLease(ended)),
           );
         } finally {
           turn.close().catch(ignoreFailure);
@@ -173,10 +173,10 @@ function hold(
     release().catch(ignoreFailure);
   };
   if (Number.isFinite(leaseMs)) cancel = copse.clock.after(leaseMs, late);
-  const look = (): void => {
+  const checkDeadline = (): void => {
     if (!isEnded && copse.clock.now() >= until) late();
   };
-  const { signal } = joined(session, lookingSignal(ended, look));
+  const { signal } = joined(session, lookingSignal(ended, checkDeadline));
   vanished(copse, guard.path, signal).then(
     () => end("SESSION_EXPIRED", "the lease was deleted"),
     // If the client is closed, the timer would keep its process running.

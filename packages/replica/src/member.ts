@@ -60,7 +60,7 @@ export class Member {
     const tally = this.#tally;
     const defer = (next: () => void): void => this.#defer(next);
     this.#state = openState(options, {
-      deliver: (event) => loop.submit({ kind: "ordered", event: this.#named(event) }),
+      deliver: (event) => loop.submit({ kind: "ordered", event: this.#withCallbackNumber(event) }),
       send: (to, message) => outbox.addOrder(to, message),
       defer,
       measure: (work) => loop.measure(work),
@@ -92,10 +92,10 @@ export class Member {
     });
     outbox.connect(this.#replica);
     order.connect(this.#replica);
-    loop.connect(this.#turned());
+    loop.connect(this.#turnSteps());
   }
 
-  #turned(): TurnSteps {
+  #turnSteps(): TurnSteps {
     const replica = this.#replica;
     const agenda = this.#agenda;
     return {
@@ -219,7 +219,7 @@ export class Member {
   }
 
   /** Replaces a callback with its number, so that the event is data. */
-  #named(event: OrderEvent): OrderEvent<number> {
+  #withCallbackNumber(event: OrderEvent): OrderEvent<number> {
     return event.kind === "restored"
       ? { ...event, install: this.#completions.note(event.install) }
       : event;
@@ -313,7 +313,7 @@ export class Member {
   #receive(input: Input): void {
     switch (input.kind) {
       case "peer":
-        return this.#heard(input.member, input.messages);
+        return this.#receiveFromPeer(input.member, input.messages);
       case "edge-up":
         this.#options.trace?.tell({ kind: "peer-up", peer: input.facts.member });
         return this.#feeder.up(input.facts);
@@ -321,7 +321,7 @@ export class Member {
         this.#options.trace?.tell({ kind: "peer-up", peer: input.facts.member });
         this.#feeder.relinked(input.facts.member);
         this.#order.linked(input.facts);
-        this.#sayStatus(input.facts.member);
+        this.#sendStatus(input.facts.member);
         break;
       case "peer-down":
         this.#options.trace?.tell({ kind: "peer-down", peer: input.member, why: input.why });
@@ -348,7 +348,7 @@ export class Member {
     this.#replica.receive(input);
   }
 
-  #heard(peer: string, messages: readonly PeerMessage[]): void {
+  #receiveFromPeer(peer: string, messages: readonly PeerMessage[]): void {
     this.#feeder.heard(peer, messages);
     if (this.#feeder.has(peer)) {
       for (const message of messages) this.#feeder.receive(peer, message);
@@ -366,11 +366,11 @@ export class Member {
     this.#lookedAt = now;
     this.#replica.receive({ kind: "tick" });
     this.#feeder.tick();
-    for (const { id } of this.#replica.roster.places) this.#sayStatus(id);
+    for (const { id } of this.#replica.roster.places) this.#sendStatus(id);
     this.#feeder.tellEdges(this.#replica.roster.hearsOfEdges);
   }
 
-  #sayStatus(member: string): void {
+  #sendStatus(member: string): void {
     this.#outbox.add(member, this.#replica.peers.statusFor(member));
   }
 }

@@ -68,7 +68,7 @@ export class Replica implements OrderHost {
           : this.#parts.intake.arriving(connection, input.bytes);
       }
       case "closed":
-        return this.#closed(input.connection);
+        return this.#onConnectionClose(input.connection);
       case "drained":
         return this.#parts.connections.get(input.connection)?.drained();
       case "authenticated": {
@@ -200,11 +200,11 @@ export class Replica implements OrderHost {
   #closeAll(why: string): void {
     for (const connection of [...this.#parts.connections]) {
       connection.close(closeCode.unavailable, why);
-      this.#closed(connection.number);
+      this.#onConnectionClose(connection.number);
     }
   }
 
-  #closed(number: number): void {
+  #onConnectionClose(number: number): void {
     const connection = this.#parts.connections.closed(number);
     if (connection === undefined) return;
     this.#parts.intake.forget(connection);
@@ -247,12 +247,16 @@ export class Replica implements OrderHost {
         return;
       }
       case "restored":
-        return this.#restored(event);
+        return this.#installSnapshot(event);
     }
   }
 
   /** All connections close. Clients that resume get missed changes from the history. */
-  #restored({ index, term, install }: Extract<OrderEvent<number>, { kind: "restored" }>): void {
+  #installSnapshot({
+    index,
+    term,
+    install,
+  }: Extract<OrderEvent<number>, { kind: "restored" }>): void {
     const { tree, applier } = this.#state;
     const { completions } = this.#host;
     if (index <= tree.index) return completions.forget(install);

@@ -12,7 +12,7 @@ export class ReloadedFiles {
   readonly #files: readonly string[];
   readonly #read: () => void;
   readonly #logger: Logger;
-  readonly #look = (): void => this.reload();
+  readonly #onFileChange = (): void => this.reload();
 
   /**
    * @param what a name for the log
@@ -23,7 +23,8 @@ export class ReloadedFiles {
     this.#files = files;
     this.#read = read;
     this.#logger = logger;
-    for (const file of files) watchFile(file, { interval: lookMs, persistent: false }, this.#look);
+    for (const file of files)
+      watchFile(file, { interval: lookMs, persistent: false }, this.#onFileChange);
   }
 
   reload(): void {
@@ -46,6 +47,6 @@ export class ReloadedFiles {
   }
 
   stop(): void {
-    for (const file of this.#files) unwatchFile(file, this.#look);
+    for (const file of this.#files) unwatchFile(file, this.#onFileChange);
   }
 }

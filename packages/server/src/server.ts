@@ -100,15 +100,15 @@ export async function startServer(config: ServerConfig): Promise<Server> {
     ? noStorage(isEdge)
     : await openStorage(config.dataDirectory, config.member, () => purposeOf(config));
   let audit: AuditLog | null = null;
-  const begun: RunningParts = [];
+  const startedParts: RunningParts = [];
   try {
     audit = config.auditFile === null ? null : openAuditLog(config.auditFile, config);
-    const server = await serve(config, storage, audit, begun);
+    const server = await serve(config, storage, audit, startedParts);
     if (!hasNoDisk) forgetLoneCopy(dataDirectory);
     return server;
   } catch (error) {
     if (!(error instanceof ConfigError)) logger.error({ err: error }, "start failed");
-    await Promise.allSettled(begun.map(async (part) => part.stop()));
+    await Promise.allSettled(startedParts.map(async (part) => part.stop()));
     await storage.close();
     await audit?.close();
     await storage.release();
@@ -120,7 +120,7 @@ async function serve(
   config: ServerConfig,
   storage: Storage,
   audit: AuditLog | null,
-  begun: RunningParts,
+  startedParts: RunningParts,
 ): Promise<Server> {
   const founding = foundingOf(config, storage.identity);
   const isEdge = config.of.length > 0;
@@ -156,7 +156,7 @@ async function serve(
     logger,
     changed: (settings) => submit({ kind: "policy", settings }),
   });
-  begun.push(identity);
+  startedParts.push(identity);
   const heap = new HeapWatch((isPressed, { used, limit }) => {
     const fields = { usedBytes: used, limitBytes: limit };
     if (isPressed)
@@ -164,7 +164,7 @@ async function serve(
     else logger.info(fields, "the heap has room again");
     submit({ kind: "pressure", of: "heap", isPressed });
   });
-  begun.push(heap);
+  startedParts.push(heap);
   const diskStalledMs = storage.stalledMs;
   const secrets = (): PeerSecrets | null => {
     if (config.peerSecret !== null) return secretsOf(config.peerSecret);
@@ -172,7 +172,7 @@ async function serve(
   };
   const linking = { member: config.member, logger };
   const mesh = new PeerMesh({ ...linking, secrets, tls: config.peerTls });
-  begun.push(mesh);
+  startedParts.push(mesh);
   const unsharedSecret = (): string | null => mesh.unsharedSecret;
   const health = new Health({ heap, clock: clockAlarm, loop, diskStalledMs, unsharedSecret });
   const hasAdminPort = config.adminListen !== null;
@@ -202,7 +202,7 @@ async function serve(
     tls,
   };
   const listener = listenerOf(config, listening);
-  begun.push({ stop: () => listener.stop(0) });
+  startedParts.push({ stop: () => listener.stop(0) });
   const hasAdminPage = config.inspector === "admin";
   const admin = new AdminListener(
     createHttp(httpOptions, { hasHealth: true, hasPage: hasAdminPage }),
@@ -210,7 +210,7 @@ async function serve(
       ? (request, socket, head) => listener.upgrade(request, socket, head, true)
       : null,
   );
-  begun.push(admin);
+  startedParts.push(admin);
   const port = await listener.listen(host, config.port);
   const shown =
     config.advertise ?? `${scheme}://${host.includes(":") ? `[${host}]` : host}:${port}`;
@@ -240,9 +240,9 @@ async function serve(
 
   const zookeeper =
     config.zookeeper === null ? null : new ZookeeperListener(listening, config, () => member!);
-  if (zookeeper !== null) begun.push(zookeeper);
+  if (zookeeper !== null) startedParts.push(zookeeper);
   const channel = config.edges === null ? null : new EdgeChannel(linking, config.edges.secret);
-  if (channel !== null) begun.push(channel);
+  if (channel !== null) startedParts.push(channel);
   const startedAt = performance.now();
   member = new Member({
     ...memberSettings(config, storage),
@@ -279,7 +279,7 @@ async function serve(
   spanRequests(running.tally, config.member);
   running.start();
   if (isEdge) mesh.follow(config.of);
-  if (config.outside !== null) begun.push(config.outside);
+  if (config.outside !== null) startedParts.push(config.outside);
   config.outside?.start({
     submit,
     facts: () => running.facts,
@@ -290,7 +290,7 @@ async function serve(
   if (waitsFor !== null && config.peers.length > 1) logger.info({ why: waitsFor }, newEnsemble);
   const ends = new CertificateEnds({ clients: config.tls, peers: config.peerTls });
   const reloads = new Reloads(config, { identity, listener, zookeeper, mesh, ends, prover, audit });
-  begun.push(reloads);
+  startedParts.push(reloads);
   const openRoot = new OpenRoot();
   const timer = setInterval(() => {
     running.submit({ kind: "tick" });
@@ -301,17 +301,17 @@ async function serve(
     if (refused !== null) logger.warn({ refused }, "refused new connections, by reason");
     openRoot.look(running, trusts, identity.policy.anonymous, logger);
   }, config.times.tickMs);
-  begun.push({ stop: () => clearInterval(timer) });
+  startedParts.push({ stop: () => clearInterval(timer) });
   const { snapshots } = config;
   const scheduled = snapshots === null ? null : new ScheduledSnapshots(snapshots, running, config);
-  if (scheduled !== null) begun.push(scheduled);
+  if (scheduled !== null) startedParts.push(scheduled);
   health.scheduled = scheduled;
   const space = new SpaceWatch(storage.use, config.diskReserveBytes, (isPressed, left) => {
     if (isPressed) logger.error(left, "the disk is nearly full: writes that add data are refused");
     else logger.info(left, "the disk has room again");
     submit({ kind: "pressure", of: "disk", isPressed });
   });
-  begun.push(space);
+  startedParts.push(space);
   health.space = space;
   const transport = config.uws === null ? "ws" : "uws";
   const announced = { ...limits };

@@ -65,8 +65,8 @@ const repeatMs: Partial<Record<EventKind, number>> = {
 };
 
 export function traceLog(logger: Logger): Trace {
-  const toldAt = new Map<EventKind, number>();
-  const untold = new Map<EventKind, number>();
+  const loggedAt = new Map<EventKind, number>();
+  const suppressedCounts = new Map<EventKind, number>();
   return {
     get follows() {
       return logger.isLevelEnabled("debug");
@@ -76,12 +76,12 @@ export function traceLog(logger: Logger): Trace {
       const quietMs = repeatMs[kind];
       if (quietMs !== undefined) {
         const now = performance.now();
-        if (now - (toldAt.get(kind) ?? Number.NEGATIVE_INFINITY) < quietMs)
-          return void untold.set(kind, (untold.get(kind) ?? 0) + 1);
-        toldAt.set(kind, now);
+        if (now - (loggedAt.get(kind) ?? Number.NEGATIVE_INFINITY) < quietMs)
+          return void suppressedCounts.set(kind, (suppressedCounts.get(kind) ?? 0) + 1);
+        loggedAt.set(kind, now);
       }
-      const others = untold.get(kind) ?? 0;
-      untold.delete(kind);
+      const others = suppressedCounts.get(kind) ?? 0;
+      suppressedCounts.delete(kind);
       logger[level]({ event: kind, ...fields, ...(others === 0 ? {} : { others }) }, words);
     },
   };

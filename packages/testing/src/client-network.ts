@@ -115,13 +115,13 @@ export class ClientNetwork {
       close: () => {
         connection.isOpen = false;
         this.#travel(connection, Math.max(0, connection.toServerAt - world.now), () =>
-          this.#closed(connection),
+          this.#onClose(connection),
         );
       },
     };
   }
 
-  #closed(connection: ClientConnection): void {
+  #onClose(connection: ClientConnection): void {
     if (!this.#connections.delete(connection.number)) return;
     const { node, life, number } = connection;
     node.within(life, () => node.member?.submit({ kind: "closed", connection: number }));
@@ -156,7 +156,7 @@ export class ClientNetwork {
   closeFromServer(number: number, code: number): void {
     const connection = this.#connections.get(number);
     if (connection === undefined) return;
-    this.#closed(connection);
+    this.#onClose(connection);
     this.#inOrder(connection, () => {
       connection.isOpen = false;
       connection.events.closed(code, "");
@@ -164,7 +164,7 @@ export class ClientNetwork {
   }
 
   break(connection: ClientConnection): void {
-    this.#closed(connection);
+    this.#onClose(connection);
     this.#travel(connection, this.#world.random.between(...this.#delays.breakMs), () => {
       if (!connection.isOpen) return;
       connection.isOpen = false;

@@ -227,8 +227,8 @@ export class FaultDisk implements Disk {
     const { random } = this.#world;
     const { latencyMsMax, stalls, errors } = this.faults;
     const power = this.#power;
-    const takes = random.chance(stalls) ? 1_000 : random.next() * latencyMsMax;
-    this.#busyUntil = Math.max(this.#busyUntil, this.#world.now) + takes;
+    const latencyMs = random.chance(stalls) ? 1_000 : random.next() * latencyMsMax;
+    this.#busyUntil = Math.max(this.#busyUntil, this.#world.now) + latencyMs;
     const error = random.chance(errors) ? new Error("EIO: simulated") : null;
     this.#world.after(this.#busyUntil - this.#world.now, () => power === this.#power && end(error));
   }

@@ -201,9 +201,9 @@ export class SimulatedEnsemble {
   /** Links break immediately or, without `isNoticed`, after a silence. */
   cut(from: string, to: string, isNoticed: boolean): void {
     this.#cut.add(`${from}>${to}`);
-    const look = (): void => this.lookAtLinks();
-    if (isNoticed) look();
-    else this.#world.after(silenceMs, look);
+    const checkLinks = (): void => this.lookAtLinks();
+    if (isNoticed) checkLinks();
+    else this.#world.after(silenceMs, checkLinks);
   }
 
   heal(): void {

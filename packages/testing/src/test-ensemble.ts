@@ -40,7 +40,7 @@ const noDelays = {
   linkMs: [0, 0],
   noticeMsMax: 0,
 } as const;
-const nobody: EnsembleWatcher = {
+const noWatcher: EnsembleWatcher = {
   turned: () => {},
   sent: () => {},
   toServer: () => {},
@@ -63,7 +63,7 @@ export class TestEnsemble {
 
   /** Several members need time for an election: see `testEnsemble`. */
   constructor(options: TestEnsembleOptions = {}) {
-    const { members = 1, seed = 1, limits = {}, reapMs = 60_000, watcher = nobody } = options;
+    const { members = 1, seed = 1, limits = {}, reapMs = 60_000, watcher = noWatcher } = options;
     this.#world = new World(seed, hostSettled);
     this.#world.now = 1_000;
     this.#world.onSchedule = () => this.#pump();
@@ -80,12 +80,12 @@ export class TestEnsemble {
         }),
     });
     for (const node of this.#ensemble.nodes) this.#ensemble.start(node);
-    const look = (): void => {
+    const checkLinks = (): void => {
       if (this.#isClosed) return;
       this.#ensemble.lookAtLinks();
-      this.#world.after(linkLookMs, look);
+      this.#world.after(linkLookMs, checkLinks);
     };
-    look();
+    checkLinks();
   }
 
   now = (): number => this.#world.now;

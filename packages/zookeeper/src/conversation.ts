@@ -131,7 +131,7 @@ export class Conversation {
       return this.#refuse(xid, errorNumber.noAuth);
     }
     try {
-      this.#ask(xid, translate(operation, input, this.#host.ensemble));
+      this.#sendToHub(xid, translate(operation, input, this.#host.ensemble));
     } catch (error) {
       if (!(error instanceof RefusedError)) throw error;
       this.#refuse(xid, error.number);
@@ -141,7 +141,7 @@ export class Conversation {
   hear(message: HubMessage): void {
     if (this.#phase.kind === "closed") return;
     if ("event" in message) this.#event(message);
-    else this.#answered(message);
+    else this.#onReply(message);
   }
 
   closed(): void {
@@ -157,7 +157,7 @@ export class Conversation {
   #greet(request: ConnectRequest): void {
     const { session, lastZxid } = request;
     if (session !== null && lastZxid > this.#host.zxid() + foreignZxids)
-      return this.#expired(request);
+      return this.#replyExpired(request);
     this.#connect(request, false, null);
   }
 
@@ -177,10 +177,10 @@ export class Conversation {
     });
   }
 
-  #greeted(reply: HubReply, phase: Extract<Phase, { kind: "connecting" }>): void {
+  #onConnectReply(reply: HubReply, phase: Extract<Phase, { kind: "connecting" }>): void {
     const { request, isReadOnly, provisional } = phase;
     const { error } = reply.result;
-    if (error !== undefined) return this.#turnedAway(error, phase);
+    if (error !== undefined) return this.#onConnectRefusal(error, phase);
     const { session, lastId } = reply.result as unknown as ConnectReply;
     this.#phase = { kind: "ready" };
     this.#id = Math.max(this.#id, lastId + 1);
@@ -188,17 +188,17 @@ export class Conversation {
     const key = session ?? newSession();
     const timeoutMs = session?.timeout ?? request.timeoutMs;
     this.#session = { id: key.id, timeoutMs };
-    if (provisional !== null) return this.#proved();
+    if (provisional !== null) return this.#acknowledgeAuth();
     this.#host.write(connectReply(request, key, timeoutMs, isReadOnly));
   }
 
-  #turnedAway({ code }: ReplyError, phase: Extract<Phase, { kind: "connecting" }>): void {
+  #onConnectRefusal({ code }: ReplyError, phase: Extract<Phase, { kind: "connecting" }>): void {
     const { request, isReadOnly, provisional } = phase;
-    if (code === "SESSION_EXPIRED") return this.#expired(request);
+    if (code === "SESSION_EXPIRED") return this.#replyExpired(request);
     if (code === "AUTH_FAILED" && request.session === null) {
       const waiting = provisional ?? { request, session: newSession(), credentials: [] };
       this.#phase = { kind: "provisional", provisional: waiting };
-      if (provisional !== null) return this.#proved();
+      if (provisional !== null) return this.#acknowledgeAuth();
       const { timeoutMs } = request;
       return this.#host.write(connectReply(request, waiting.session, timeoutMs, false));
     }
@@ -207,13 +207,13 @@ export class Conversation {
     this.#end();
   }
 
-  #expired(request: ConnectRequest): void {
+  #replyExpired(request: ConnectRequest): void {
     this.#host.write(connectReply(request, null, 0, false));
     this.#end();
   }
 
   /** Answers the auth for which a provisional client connected again. */
-  #proved(): void {
+  #acknowledgeAuth(): void {
     const slot = this.#slots[0]!;
     slot.packet = this.#packet(reservedXid.auth, errorNumber.ok);
     this.#flush();
@@ -224,7 +224,7 @@ export class Conversation {
     const [scheme, credential] = [input.text() ?? "", input.text() ?? ""];
     const phase = this.#phase;
     if (phase.kind !== "provisional")
-      return this.#ask(xid, {
+      return this.#sendToHub(xid, {
         message: { op: "auth", scheme, credential },
         write: () => undefined,
       });
@@ -254,7 +254,7 @@ export class Conversation {
     this.#submit({ op: "ping" });
   }
 
-  #ask(xid: number, translated: TranslatedMessage): void {
+  #sendToHub(xid: number, translated: TranslatedMessage): void {
     if (translated.known !== undefined) return this.#answer(xid, translated, translated.known);
     const at = this.#host.now();
     // The hub counts the bytes of the packet once.
@@ -303,9 +303,9 @@ export class Conversation {
     this.#flush();
   }
 
-  #answered(reply: HubReply): void {
+  #onReply(reply: HubReply): void {
     const phase = this.#phase;
-    if (phase.kind === "connecting") return this.#greeted(reply, phase);
+    if (phase.kind === "connecting") return this.#onConnectReply(reply, phase);
     if (this.#pings.delete(reply.id))
       return this.#host.write(this.#packet(reservedXid.ping, errorNumber.ok));
     const slot = this.#slots.find(({ id }) => id === reply.id);
@@ -365,11 +365,11 @@ export class Conversation {
     if (event === "resync") return this.#end();
     const type = eventType[event];
     if (type === undefined || !isPossible(path)) return;
-    if (this.#seesConfig && path === copseConfigPath) this.#tell(type, configPath, zxid);
-    this.#tell(type, path, zxid);
+    if (this.#seesConfig && path === copseConfigPath) this.#sendEvent(type, configPath, zxid);
+    this.#sendEvent(type, path, zxid);
   }
 
-  #tell(type: number, path: string, zxid: number): void {
+  #sendEvent(type: number, path: string, zxid: number): void {
     const output = this.#head(reservedXid.event, errorNumber.ok, this.#restoring > 0 ? -1 : zxid);
     output.int(type);
     output.int(connected);

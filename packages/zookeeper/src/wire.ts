@@ -132,7 +132,7 @@ function writtenResult(result: WriteResult): Result {
   return JSON.parse(`{${encodeResult(result).slice(1)}}`) as Result;
 }
 
-function written(reply: WriteReply): Body {
+function writeReplyBody(reply: WriteReply): Body {
   if (reply instanceof StatReply) return body(reply.zxid, new DataFields(writtenResult(reply)));
   if (reply instanceof MultiReply) {
     const results = reply.results.map(writtenResult);
@@ -161,8 +161,8 @@ export const zookeeperWire: Wire = {
     },
     body,
     refused: (zxid, error) => body(zxid, new DataFields({ error })),
-    written,
-    results: (reply) => ({ write: () => written(reply) }),
+    written: writeReplyBody,
+    results: (reply) => ({ write: () => writeReplyBody(reply) }),
     reply: (id, answer) => {
       const { zxid, result, length } = answer as DataFields;
       return new MessageText({ id, zxid, result }, length);

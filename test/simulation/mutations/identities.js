@@ -34,7 +34,7 @@ export const identityMutations = [
     patches: [
       {
         file: `${replica}/sessions/lapses.ts`,
-        from: "if (wall < this.#lookAt) return;",
+        from: "if (wall < this.#nextCheckAt) return;",
         to: "if (wall >= 0) return;",
       },
     ],

@@ -331,8 +331,8 @@ export const mutations = [
     patches: [
       {
         file: `${replica}/requests/session-requests.ts`,
-        from: "if (!sessions.touch(connection)) return;\n    const heard",
-        to: "if (!sessions.touch(connection)) return;\n    if (connection.number > 0) return connection.reply(id, answers.done(connection));\n    const heard",
+        from: "if (!sessions.touch(connection)) return;\n    const arrival",
+        to: "if (!sessions.touch(connection)) return;\n    if (connection.number > 0) return connection.reply(id, answers.done(connection));\n    const arrival",
       },
     ],
   },
@@ -392,7 +392,7 @@ export const mutations = [
     patches: [
       {
         file: `${client}/session/looking-signal.ts`,
-        from: "      look();\n      return Reflect",
+        from: "      check();\n      return Reflect",
         to: "      return Reflect",
       },
     ],

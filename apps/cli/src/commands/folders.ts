@@ -99,9 +99,9 @@ function sideOf(path: string, znode: CarriedZnode | undefined): DiffSide {
 
 /** The subject of the folder's newest commit. */
 function commitOf(folder: string): string | undefined {
-  const asked = spawnSync("git", ["-C", folder, "log", "-1", "--format=%s", "--", "."], {
+  const gitLog = spawnSync("git", ["-C", folder, "log", "-1", "--format=%s", "--", "."], {
     encoding: "utf8",
   });
-  const subject = asked.status === 0 ? asked.stdout.trim().slice(0, 1_000) : "";
+  const subject = gitLog.status === 0 ? gitLog.stdout.trim().slice(0, 1_000) : "";
   return subject === "" ? undefined : subject;
 }

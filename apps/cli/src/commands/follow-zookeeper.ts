@@ -7,8 +7,15 @@ import { absolutePath, parentOf, relativePath } from "@copse/client/path";
 import { raiseCounter, writeSubtree } from "@copse/client/subtree";
 import type { ZookeeperSource } from "@copse/zookeeper";
 import { UsageError } from "../exit-code.ts";
-import { carried, openZookeeper, topOf } from "../imported/zookeeper-tree.ts";
-import { interrupted, note, print, progress, type SharedFlags, withClient } from "../terminal.ts";
+import { openZookeeper, toCarriedZnode, topOf } from "../imported/zookeeper-tree.ts";
+import {
+  interruptSignal,
+  note,
+  print,
+  progress,
+  type SharedFlags,
+  withClient,
+} from "../terminal.ts";
 
 export interface Following {
   /** zookeeper://HOST:PORT/PATH */
@@ -37,7 +44,7 @@ export async function followZookeeper(
       wake();
     });
     await copyAll();
-    const signal = interrupted();
+    const signal = interruptSignal();
     signal.addEventListener("abort", () => wake());
     note("following the changes; press Ctrl-C once no client writes to ZooKeeper");
     await withClient(shared, {}, async (copse) => {
@@ -91,7 +98,7 @@ async function copy(
         .catch((error: unknown) => {
           if (!isCopseError(error, "NO_NODE")) throw error;
         });
-  const znodes = found.flatMap((znode) => (znode === null ? [] : [carried(znode, top)]));
+  const znodes = found.flatMap((znode) => (znode === null ? [] : [toCarriedZnode(znode, top)]));
   await writeSubtree(copse, path, znodes, { conflict: "overwrite", overwritesAcls: true });
   return paths;
 }

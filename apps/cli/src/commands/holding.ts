@@ -9,7 +9,7 @@ import { election } from "@copse/recipes/election";
 import { lock } from "@copse/recipes/lock";
 import { exitCode, HeldError, UsageError } from "../exit-code.ts";
 import { endProcesses, processesBelow, type RunningProcess } from "../process-tree.ts";
-import { interrupted, note, print, type SharedFlags, withClient } from "../terminal.ts";
+import { interruptSignal, note, print, type SharedFlags, withClient } from "../terminal.ts";
 
 let isChildRunning = false;
 
@@ -25,7 +25,7 @@ export async function holdLock(
   options: { wait?: number },
   shared: SharedFlags,
 ): Promise<void> {
-  const signal = interrupted(() => isChildRunning);
+  const signal = interruptSignal(() => isChildRunning);
   await withClient(shared, {}, async (copse) => {
     const held = await lock(copse, path, {
       waitMs: options.wait,
@@ -50,7 +50,7 @@ export async function campaign(
   options: { data?: string; once?: boolean },
   shared: SharedFlags,
 ): Promise<void> {
-  const signal = interrupted(() => isChildRunning);
+  const signal = interruptSignal(() => isChildRunning);
   await withClient(shared, {}, async (copse) => {
     for await (const term of election(copse, path, {
       data: options.data ?? `${process.pid}`,

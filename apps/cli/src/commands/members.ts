@@ -121,7 +121,7 @@ export async function handOver(wanted: string | undefined, shared: SharedFlags):
     const lead = wanted ?? others.sort((a, b) => b.zxid - a.zxid)[0]?.id;
     if (lead === undefined) throw new Error("no other voter can lead: all are down or drained");
     await reconfigure(client, { lead });
-    const now = await settled(client, ({ leader: found }) => found === lead);
+    const now = await waitForEnsemble(client, ({ leader: found }) => found === lead);
     print(shared.output === "json" ? JSON.stringify(now) : `member ${lead} leads`);
   });
 }
@@ -131,7 +131,7 @@ export async function move(to: EngineName, shared: SharedFlags): Promise<void> {
     // After a move, members need a moment to link.
     const areUp = ({ members }: Awaited<ReturnType<Copse["ensemble"]>>): boolean =>
       members.every(({ state }) => state === "up");
-    await settled(client, areUp).catch(() => {});
+    await waitForEnsemble(client, areUp).catch(() => {});
     await reconfigure(client, { order: to });
     for (;;) {
       const now = await client.ensemble();
@@ -149,7 +149,7 @@ export async function drain(id: string, isOff: boolean, shared: SharedFlags): Pr
   await withClient(shared, {}, async (client) => {
     await known(client, id);
     await reconfigure(client, isOff ? { undrain: [id] } : { drain: [id] });
-    const now = await settled(client, ({ leader }) => isOff || leader !== id);
+    const now = await waitForEnsemble(client, ({ leader }) => isOff || leader !== id);
     if (shared.output === "json") return print(JSON.stringify(now));
     print(
       isOff
@@ -229,13 +229,13 @@ async function known(client: Copse, id: string): Promise<void> {
     throw new UsageError(`${id} is not a member; copse member list shows them`);
 }
 
-async function settled(
+async function waitForEnsemble(
   client: Copse,
-  isSo: (ensemble: Awaited<ReturnType<Copse["ensemble"]>>) => boolean,
+  isReached: (ensemble: Awaited<ReturnType<Copse["ensemble"]>>) => boolean,
 ): ReturnType<Copse["ensemble"]> {
   for (let attempt = 1; ; attempt++) {
     const ensemble = await client.ensemble();
-    if (isSo(ensemble)) return ensemble;
+    if (isReached(ensemble)) return ensemble;
     if (attempt >= attemptsMax)
       throw new Error("the change was accepted but is not complete yet: watch copse member list");
     await new Promise((resolve) => setTimeout(resolve, retryMs));

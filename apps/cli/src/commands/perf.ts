@@ -52,21 +52,21 @@ async function run(
   work: string,
   outstanding: number,
   ms: number,
-  ask: () => Promise<unknown>,
+  sendRequest: () => Promise<unknown>,
 ): Promise<Measurement> {
-  const took: number[] = [];
+  const latenciesMs: number[] = [];
   const from = performance.now();
   const loop = async (): Promise<void> => {
     while (performance.now() - from < ms) {
-      const askedAt = performance.now();
-      await ask();
-      took.push(performance.now() - askedAt);
+      const sentAt = performance.now();
+      await sendRequest();
+      latenciesMs.push(performance.now() - sentAt);
     }
   };
   await Promise.all(Array.from({ length: outstanding }, loop));
-  const perSecond = (took.length * 1_000) / (performance.now() - from);
-  took.sort((a, b) => a - b);
+  const perSecond = (latenciesMs.length * 1_000) / (performance.now() - from);
+  latenciesMs.sort((a, b) => a - b);
   const at = (share: number): number =>
-    took[Math.min(took.length - 1, Math.floor(took.length * share))] ?? 0;
+    latenciesMs[Math.min(latenciesMs.length - 1, Math.floor(latenciesMs.length * share))] ?? 0;
   return { work, perSecond, p50Ms: at(0.5), p99Ms: at(0.99) };
 }

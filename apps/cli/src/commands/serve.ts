@@ -15,11 +15,11 @@ import { type Logger, pino } from "pino";
 import { tuneCollector } from "../collector.ts";
 import { exitCode, UsageError } from "../exit-code.ts";
 import { beginHistory, isNewDirectory } from "../first-history.ts";
-import { edgeCount, givenUp, LocalEdges, localEdge, tellServing } from "../local-edges.ts";
+import { edgeCount, givenUp, LocalEdges, localEdge, reportServing } from "../local-edges.ts";
 import { LogStream } from "../log-stream.ts";
 import { startOnEngine } from "../moving-server.ts";
 import { ServiceManager } from "../service-manager.ts";
-import { placed, readConfigFile } from "../settings/config-file.ts";
+import { readConfigFile, withPositions } from "../settings/config-file.ts";
 import { etcdOf } from "../settings/etcd-settings.ts";
 import { type ConfigFile, type ServeFlags, toConfig } from "../settings/server-config.ts";
 import { withFlags } from "../settings/settings.ts";
@@ -59,7 +59,7 @@ export async function serve(given: ServeFlags, rest: Partial<ServerConfig> = {})
   // listener for that.
   let isEnding = false;
   let ending = (): void => {};
-  const hearEnd = (): void => {
+  const listenForSignals = (): void => {
     for (const signal of ["SIGINT", "SIGTERM"] as const) {
       process.once(signal, () => {
         isEnding = true;
@@ -67,7 +67,7 @@ export async function serve(given: ServeFlags, rest: Partial<ServerConfig> = {})
       });
     }
   };
-  if (process.pid === 1) hearEnd();
+  if (process.pid === 1) listenForSignals();
   for (const signal of ["SIGHUP", "SIGUSR1", "SIGUSR2"] as const)
     process.on(signal, () => logger.debug({ signal }, "a signal"));
   // During the start, for example while edges start, the signal waits.
@@ -117,7 +117,7 @@ export async function serve(given: ServeFlags, rest: Partial<ServerConfig> = {})
     edges?.reload(logger.level);
   };
   if (isToReload) reload();
-  if (process.pid !== 1) hearEnd();
+  if (process.pid !== 1) listenForSignals();
   const manager = new ServiceManager(rest.shared == null ? process.env : {});
   manager.ready();
   ending = () => {
@@ -130,7 +130,7 @@ export async function serve(given: ServeFlags, rest: Partial<ServerConfig> = {})
     );
   };
   if (isEnding) ending();
-  if (rest.shared != null) tellServing(serving, logger);
+  if (rest.shared != null) reportServing(serving, logger);
   else if (given.welcome === true) {
     if (isNew) await beginHistory(serving.url);
     welcome(serving, flags);
@@ -175,7 +175,7 @@ export function checkConfig(file: string): void {
     if (doubts.length > 0) throw new ConfigError(doubts.join("\n"));
   } catch (error) {
     throw error instanceof ConfigError
-      ? new UsageError(withFlags(placed(file, error.message)))
+      ? new UsageError(withFlags(withPositions(file, error.message)))
       : error;
   }
   print(`${file}: ok`);

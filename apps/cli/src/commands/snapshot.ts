@@ -70,11 +70,11 @@ export async function restore(
   if (!/^[1-9]\d{0,8}$/.test(id)) throw new ConfigError("id: must be a positive integer");
   if (peers === undefined) {
     if (clusterId !== undefined) throw new ConfigError("cluster-id: needs --peers");
-    const begun = await restoreSnapshot(file, data, id);
+    const beginning = await restoreSnapshot(file, data, id);
     return show(
-      begun,
+      beginning,
       shared,
-      `restored ${file} to ${data}: ${anew(begun)}\n\n${next(begun, data)}`,
+      `restored ${file} to ${data}: ${describeBeginning(beginning)}\n\n${next(beginning, data)}`,
     );
   }
   const all = parsePeers(peers);
@@ -85,16 +85,19 @@ export async function restore(
   const ids = all.map((peer) => peer.id);
   if (!ids.includes(id) || new Set(ids).size < ids.length)
     throw new ConfigError(`peers: must name member ${id} and each other member once`);
-  const begun = await restoreSnapshot(file, data, id, { peers: all, cluster: clusterId ?? null });
+  const beginning = await restoreSnapshot(file, data, id, {
+    peers: all,
+    cluster: clusterId ?? null,
+  });
   const others = ids.filter((other) => other !== id).join(" and ");
   const then =
     clusterId === undefined
-      ? `Restore the same file for member ${others}: copse snapshot restore FILE --data DIR --id ID --peers ${peers} --cluster-id ${begun.cluster}\nThen start`
+      ? `Restore the same file for member ${others}: copse snapshot restore FILE --data DIR --id ID --peers ${peers} --cluster-id ${beginning.cluster}\nThen start`
       : "Start";
   show(
-    begun,
+    beginning,
     shared,
-    `restored ${file} to ${data}: ${anew(begun)}\n\n${then} all members with their usual settings. It is a new cluster: restart the clients, too.`,
+    `restored ${file} to ${data}: ${describeBeginning(beginning)}\n\n${then} all members with their usual settings. It is a new cluster: restart the clients, too.`,
   );
 }
 
@@ -109,22 +112,26 @@ export async function restoreToEtcd(
   const ticket = await prepareCluster(access, cluster, state);
   await beginCluster(access, cluster, ticket);
   const then = `Start its members: copse serve --order ${flags.order} --cluster ${cluster} --id 1 …\nIt is a new cluster: restart the clients, too.`;
-  show(begun, shared, `restored ${file} to ${cluster} in etcd: ${anew(begun)}\n\n${then}`);
+  show(
+    begun,
+    shared,
+    `restored ${file} to ${cluster} in etcd: ${describeBeginning(begun)}\n\n${then}`,
+  );
 }
 
 export async function recover(
   { data, keepCluster = false }: { data: string; alone: true; keepCluster?: boolean },
   shared: SharedFlags,
 ): Promise<void> {
-  const begun = await recoverAlone(data, keepCluster);
-  const { uncommitted } = begun;
+  const beginning = await recoverAlone(data, keepCluster);
+  const { uncommitted } = beginning;
   const lost =
     "Writes that a majority of the other members had acknowledged, and that this member had not received, are lost. " +
     `${uncommitted} ${uncommitted === 1 ? "entry" : "entries"} at the end of its log may never have been acknowledged, but will be applied.`;
   show(
-    { ...begun, warning: lost },
+    { ...beginning, warning: lost },
     shared,
-    `recovered ${data}: ${anew(begun)}\n${lost}\nThe previous data is in ${begun.before}.\n\n${next(begun, data)}`,
+    `recovered ${data}: ${describeBeginning(beginning)}\n${lost}\nThe previous data is in ${beginning.before}.\n\n${next(beginning, data)}`,
   );
 }
 
@@ -165,7 +172,13 @@ function directoryInWords(directory: string, summary: DirectorySummary): string 
   return `${directory}: whole. Member ${member}, ${znodes} znodes, zxid ${zxid}, last entry ${lastIndex} of term ${lastTerm}, snapshot at ${snapshotIndex}${open}${torn}${unneeded}`;
 }
 
-function anew({ cluster, znodes, zxid, raisedBy, sessionsEnded }: NewBeginning): string {
+function describeBeginning({
+  cluster,
+  znodes,
+  zxid,
+  raisedBy,
+  sessionsEnded,
+}: NewBeginning): string {
   return `${znodes} znodes, cluster ${cluster}, zxid ${zxid} (raised by ${raisedBy}), ${sessionsEnded} sessions ended with their ephemerals`;
 }
 

@@ -19,8 +19,15 @@ import {
 import { exitCode, UsageError } from "../exit-code.ts";
 import { etcdTree } from "../imported/etcd-tree.ts";
 import { zookeeperTree } from "../imported/zookeeper-tree.ts";
-import { interrupted, note, print, progress, type SharedFlags, withClient } from "../terminal.ts";
-import { decoded, inWords } from "../text-files.ts";
+import {
+  interruptSignal,
+  note,
+  print,
+  progress,
+  type SharedFlags,
+  withClient,
+} from "../terminal.ts";
+import { decodeFile, inWords } from "../text-files.ts";
 import { followZookeeper } from "./follow-zookeeper.ts";
 
 export interface ExportFlags {
@@ -133,11 +140,11 @@ async function importOnce(path: string, flags: ImportFlags, shared: SharedFlags)
   await withClient(shared, {}, async (copse) => {
     await check(copse, znodes, text.salt, counters);
     if (replace) return replaceTree(copse, path, znodes, { counters, dryRun });
-    let sofar: Written = { written: 0, skipped: 0 };
-    const signal = interrupted();
+    let totals: Written = { written: 0, skipped: 0 };
+    const signal = interruptSignal();
     const onProgress = (written: Written): void => {
-      sofar = written;
-      progress(`imported ${sofar.written}`);
+      totals = written;
+      progress(`imported ${totals.written}`);
     };
     try {
       await writeSubtree(copse, path, znodes, {
@@ -151,9 +158,9 @@ async function importOnce(path: string, flags: ImportFlags, shared: SharedFlags)
       progress("");
       const isUnknown = isCopseError(error) && error.outcome === "unknown";
       note(
-        sofar.written === 0 && !isUnknown
+        totals.written === 0 && !isUnknown
           ? "nothing was imported"
-          : `stopped after ${sofar.written} of ${znodes.length - left} znodes; what was imported stays`,
+          : `stopped after ${totals.written} of ${znodes.length - left} znodes; what was imported stays`,
       );
       if (signal.aborted) {
         process.exitCode = exitCode.interrupted;
@@ -168,7 +175,7 @@ async function importOnce(path: string, flags: ImportFlags, shared: SharedFlags)
     }
     progress("");
     note(
-      `imported ${sofar.written} znodes to ${path}${sofar.skipped > 0 ? `, left ${sofar.skipped} as they were` : ""}`,
+      `imported ${totals.written} znodes to ${path}${totals.skipped > 0 ? `, left ${totals.skipped} as they were` : ""}`,
     );
     if (left > 0) note(`left out ${left} ephemerals: they belonged to sessions`);
   });
@@ -240,7 +247,7 @@ async function readText(file: string | undefined, isUnchecked: boolean): Promise
   const pieces: Buffer[] = [];
   for await (const piece of name === "-" ? process.stdin : createReadStream(name))
     pieces.push(piece as Buffer);
-  const text = decoded(Buffer.concat(pieces), name);
+  const text = decodeFile(Buffer.concat(pieces), name);
   try {
     return parseSubtree(text.split(/\r\n?|\n/), { isUnchecked });
   } catch (error) {

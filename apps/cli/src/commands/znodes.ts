@@ -14,7 +14,7 @@ import { readSubtree } from "@copse/client/subtree";
 import { decodeText, jsonFaultAt } from "@copse/client/subtree-text";
 import { UsageError } from "../exit-code.ts";
 import {
-  interrupted,
+  interruptSignal,
   note,
   print,
   type SharedFlags,
@@ -121,7 +121,7 @@ export async function create(
       .catch(hint("NO_NODE", "--parents creates it"));
     print(shared.output === "json" ? JSON.stringify(created) : created.path);
     if (flags.ephemeral !== true) return;
-    const signal = interrupted();
+    const signal = interruptSignal();
     if (process.stderr.isTTY) process.stderr.write("held until Ctrl-C\n");
     await new Promise<void>((resolve, reject) => {
       signal.addEventListener("abort", () => resolve(), { once: true });
@@ -233,7 +233,7 @@ export async function watch(
   const { scope } = options;
   if (scope !== "node" && scope !== "children" && scope !== "tree")
     throw new UsageError("--scope must be node, children or tree");
-  const signal = interrupted();
+  const signal = interruptSignal();
   await withClient(shared, { readOnly: true }, async (copse) => {
     const changes = copse.changes(path, { scope, signal });
     let left = options.count ?? Number.POSITIVE_INFINITY;

@@ -31,7 +31,7 @@ export async function zookeeperTree(from: string): Promise<readonly CarriedZnode
       // The server's own.
       if (`${znode.path}/`.startsWith("/zookeeper/")) continue;
       for (const { scheme } of znode.acl) if (!schemes.has(scheme)) refused.add(`${scheme}`);
-      znodes.push(carried(znode, top));
+      znodes.push(toCarriedZnode(znode, top));
       if (znodes.length % 1_000 === 0) progress(`read ${znodes.length}`);
     }
   } catch (error) {
@@ -73,7 +73,7 @@ function placeOf(from: string): { hostname: string; port: number; pathname: stri
   return { hostname: url.hostname, port: Number(url.port || defaultPort), pathname };
 }
 
-export function carried(
+export function toCarriedZnode(
   { path, data, acl, isEphemeral, isContainer, ttl, counter }: SourceZnode,
   top: string,
 ): CarriedZnode {

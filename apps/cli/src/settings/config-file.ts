@@ -29,7 +29,7 @@ const remarks = ["$schema", "$comment"];
 
 /** @throws UsageError with all errors */
 export function readConfigFile(file: string): Record<string, unknown> {
-  const { text, tree, isDecoded } = parsed(file);
+  const { text, tree, isDecoded } = parseConfigFile(file);
   const faults: string[] = [];
   const guessed: string[] = [];
   const seen = new Set<string>();
@@ -68,8 +68,8 @@ function inMilliseconds(name: string, value: unknown): unknown {
   return isTime ? (millisecondsOf(value) ?? value) : value;
 }
 
-export function placed(file: string, message: string): string {
-  const { text, tree } = parsed(file);
+export function withPositions(file: string, message: string): string {
+  const { text, tree } = parseConfigFile(file);
   return message
     .split("\n")
     .map((fault) => placedFault(file, text, tree, fault))
@@ -90,9 +90,9 @@ interface ConfigText {
   readonly isDecoded: boolean;
 }
 
-function parsed(file: string): ConfigText {
+function parseConfigFile(file: string): ConfigText {
   if (!existsSync(file)) throw new UsageError(`there is no ${file}`);
-  const { text, isDecoded } = decoded(readFileSync(file));
+  const { text, isDecoded } = decodeConfig(readFileSync(file));
   const errors: ParseError[] = [];
   const tree = parseTree(text, errors, { disallowComments: true });
   const [first] = errors;
@@ -107,7 +107,7 @@ function parsed(file: string): ConfigText {
   return { text, tree, isDecoded };
 }
 
-function decoded(bytes: Buffer): Pick<ConfigText, "text" | "isDecoded"> {
+function decodeConfig(bytes: Buffer): Pick<ConfigText, "text" | "isDecoded"> {
   try {
     return { text: decodeText(bytes), isDecoded: true };
   } catch {

@@ -33,14 +33,14 @@ export class ActionDialog extends LitElement {
     this.below = null;
   }
 
-  open(asked: "create" | "delete"): void {
-    this.asked = asked;
+  open(dialogKind: "create" | "delete"): void {
+    this.asked = dialogKind;
     this.problem = null;
     this.#path = this.model.selectedPath;
     this.kind = "persistent";
     this.below = null;
     // The number of children is shown instead.
-    if (asked === "delete")
+    if (dialogKind === "delete")
       void this.model.copse.count(this.#path).then(
         (count) => (this.below = count),
         () => {},

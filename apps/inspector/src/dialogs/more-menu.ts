@@ -67,7 +67,7 @@ export class MoreMenu extends LitElement {
     );
     return html`<details @keydown=${(event: KeyboardEvent) => event.key === "Escape" && this.#fold()}>
       <summary>More</summary>
-      <div>${offered.map(([asked, title]) => html`<button ?disabled=${this.isOff} @click=${() => this.#ask(asked)}>${title}</button>`)}</div>
+      <div>${offered.map(([asked, title]) => html`<button ?disabled=${this.isOff} @click=${() => this.#requestDialog(asked)}>${title}</button>`)}</div>
     </details>`;
   }
 
@@ -75,9 +75,11 @@ export class MoreMenu extends LitElement {
     this.renderRoot.querySelector("details")?.removeAttribute("open");
   }
 
-  #ask(asked: DialogKind): void {
+  #requestDialog(dialogKind: DialogKind): void {
     this.#fold();
-    this.dispatchEvent(new CustomEvent("ask", { detail: asked, bubbles: true, composed: true }));
+    this.dispatchEvent(
+      new CustomEvent("ask", { detail: dialogKind, bubbles: true, composed: true }),
+    );
   }
 }
 

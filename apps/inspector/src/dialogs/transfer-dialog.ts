@@ -125,7 +125,7 @@ export class TransferDialog extends LitElement {
 
   override render(): TemplateResult {
     const { what } = this;
-    return html`<dialog @close=${() => this.#closed()} aria-labelledby="title">
+    return html`<dialog @close=${() => this.#onClose()} aria-labelledby="title">
       ${what === null ? nothing : html`<form @submit=${(event: SubmitEvent) => void this.#submit(event)}>${this.#body(what)}</form>`}
     </dialog>`;
   }
@@ -167,7 +167,7 @@ export class TransferDialog extends LitElement {
 
   #buttons(what: Transfer): TemplateResult {
     if (this.done !== null && this.result === null) {
-      return html`<button type="button" @click=${() => this.#stopping.abort(stopped())}>Stop</button>`;
+      return html`<button type="button" @click=${() => this.#stopping.abort(stopError())}>Stop</button>`;
     }
     const close = (): void => this.renderRoot.querySelector("dialog")?.close();
     if (this.result !== null) return html`<button type="button" @click=${close}>Close</button>`;
@@ -269,8 +269,8 @@ export class TransferDialog extends LitElement {
     return `${countOf(written, "znode")} written${skipped > 0 ? `, ${numberOf(skipped)} left as they were` : ""}.`;
   }
 
-  #closed(): void {
-    this.#stopping.abort(stopped());
+  #onClose(): void {
+    this.#stopping.abort(stopError());
     this.#stopping = new AbortController();
     this.#isBusy = false;
     this.what = null;
@@ -311,7 +311,7 @@ function znodesOf(text: string): readonly CarriedZnode[] {
   }
 }
 
-function stopped(): Error {
+function stopError(): Error {
   return new Error("Stopped. What was written so far stays.");
 }
 

@@ -94,7 +94,8 @@ export class AccountMenu extends LitElement {
   override render(): TemplateResult {
     const identities = this.model.copse.identities.get();
     const { expiresAt } = this.model.copse;
-    if (identities.length === 0) return html`<button @click=${() => this.#ask()}>Log in</button>`;
+    if (identities.length === 0)
+      return html`<button @click=${() => this.#requestLogin()}>Log in</button>`;
     const leftMs = expiresAt === null ? Number.POSITIVE_INFINITY : expiresAt - this.now;
     const isNear = leftMs < nearMs && !this.login.renews;
     return html`${isNear ? html`<span class="ends" role="status">${endsIn(leftMs)}</span>` : nothing}
@@ -109,13 +110,13 @@ export class AccountMenu extends LitElement {
               ? nothing
               : html`<p class="muted">${this.login.renews ? "Renews itself before" : "Ends at"} ${new Date(expiresAt).toLocaleTimeString("en-GB")}</p>`
           }
-          <button @click=${() => this.#ask()}>Log in as another user</button>
+          <button @click=${() => this.#requestLogin()}>Log in as another user</button>
           <button @click=${() => void this.#logOut()}>Log out</button>
         </div>
       </details>`;
   }
 
-  #ask(): void {
+  #requestLogin(): void {
     this.dispatchEvent(new CustomEvent("login", { bubbles: true, composed: true }));
   }
 

@@ -28,15 +28,17 @@ interface LoginRequest {
 const key = "copse.login";
 
 export async function begin(provider: Provider, page: string): Promise<void> {
-  const asked: LoginRequest = {
+  const loginRequest: LoginRequest = {
     state: random(),
     nonce: random(),
     verifier: random() + random(),
     hash: location.hash,
   };
-  sessionStorage.setItem(key, JSON.stringify(asked));
+  sessionStorage.setItem(key, JSON.stringify(loginRequest));
   const challenge = base64Url(
-    new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(asked.verifier))),
+    new Uint8Array(
+      await crypto.subtle.digest("SHA-256", new TextEncoder().encode(loginRequest.verifier)),
+    ),
   );
   const to = new URL(provider.authorizationEndpoint);
   const query = {
@@ -44,8 +46,8 @@ export async function begin(provider: Provider, page: string): Promise<void> {
     client_id: provider.clientId,
     redirect_uri: page,
     scope: provider.scopes.join(" "),
-    state: asked.state,
-    nonce: asked.nonce,
+    state: loginRequest.state,
+    nonce: loginRequest.nonce,
     code_challenge: challenge,
     code_challenge_method: "S256",
   };
@@ -62,22 +64,22 @@ export function isReturn(address: URL): boolean {
 
 /** @throws Error with a message for people */
 export async function finish(provider: Provider, page: string, address: URL): Promise<Tokens> {
-  const asked = JSON.parse(sessionStorage.getItem(key) ?? "null") as LoginRequest | null;
+  const loginRequest = JSON.parse(sessionStorage.getItem(key) ?? "null") as LoginRequest | null;
   sessionStorage.removeItem(key);
-  history.replaceState(null, "", page + (asked?.hash ?? ""));
+  history.replaceState(null, "", page + (loginRequest?.hash ?? ""));
   const { searchParams } = address;
-  if (asked === null || searchParams.get("state") !== asked.state)
+  if (loginRequest === null || searchParams.get("state") !== loginRequest.state)
     throw new Error("This response does not belong to a login that was started in this tab.");
   const refused = searchParams.get("error");
   if (refused !== null)
     throw new Error(
       `The identity provider answered: ${searchParams.get("error_description") ?? refused}`,
     );
-  return redeem(provider, asked.nonce, {
+  return redeem(provider, loginRequest.nonce, {
     grant_type: "authorization_code",
     code: searchParams.get("code") ?? "",
     redirect_uri: page,
-    code_verifier: asked.verifier,
+    code_verifier: loginRequest.verifier,
   });
 }
 

@@ -17,14 +17,14 @@ export interface LoggedChange {
 }
 
 const keptMax = 2_000;
-const askMs = 500;
+const pollMs = 500;
 const idleMs = 2_000;
 
 export class ChangeLog {
   /** Oldest first. */
   #kept: LoggedChange[] = [];
   readonly #listeners: Set<(change: LoggedChange) => void> = new Set();
-  readonly #toldListeners: Set<() => void> = new Set();
+  readonly #reportListeners: Set<() => void> = new Set();
   #total = 0;
   #second = { at: 0, count: 0, before: 0 };
 
@@ -32,12 +32,12 @@ export class ChangeLog {
   #since: { persistent: number; all: number } = { persistent: Date.now(), all: Date.now() };
 
   /** Null if the member does not report changes to this user. */
-  #toldZxid: number | null = 0;
-  #isAsking = false;
+  #reportedZxid: number | null = 0;
+  #isFetching = false;
   #idle: ReturnType<typeof setTimeout> | undefined;
 
   constructor(copse: Copse) {
-    this.#askForPersistent(copse);
+    this.#fetchPersistent(copse);
     // The rest of the page works without the watch.
     this.#follow(copse).catch(() => {});
   }
@@ -73,12 +73,12 @@ export class ChangeLog {
       this.#kept.push(change);
       if (this.#kept.length >= 4 * keptMax) this.#trim();
       for (const listener of this.#listeners) listener(change);
-      this.#ask(copse);
+      this.#fetchRecent(copse);
     }
   }
 
   /** Locks displace other changes from the member's reply, so those are requested first. */
-  async #askForPersistent(copse: Copse): Promise<void> {
+  async #fetchPersistent(copse: Copse): Promise<void> {
     try {
       const { changes = [], changesSince } = await copse.recent({ changes: 0, persistent: true });
       const [first] = this.#kept;
@@ -88,7 +88,7 @@ export class ChangeLog {
     } catch {
       // The next request handles the error.
     }
-    this.#ask(copse);
+    this.#fetchRecent(copse);
   }
 
   #trim(): void {
@@ -102,21 +102,21 @@ export class ChangeLog {
     this.#kept = kept.reverse();
   }
 
-  #ask(copse: Copse): void {
-    if (this.#isAsking || this.#toldZxid === null) return;
-    this.#isAsking = true;
-    const after = this.#toldZxid;
-    let hasTold = false;
+  #fetchRecent(copse: Copse): void {
+    if (this.#isFetching || this.#reportedZxid === null) return;
+    this.#isFetching = true;
+    const after = this.#reportedZxid;
+    let hasReport = false;
     const again = (): void => {
-      this.#isAsking = false;
+      this.#isFetching = false;
       const isBehind = this.#kept.some(
-        ({ zxid }) => zxid > (this.#toldZxid ?? Number.POSITIVE_INFINITY),
+        ({ zxid }) => zxid > (this.#reportedZxid ?? Number.POSITIVE_INFINITY),
       );
-      if (isBehind && hasTold) return this.#ask(copse);
+      if (isBehind && hasReport) return this.#fetchRecent(copse);
       // Changes from before the watch was set are only in the member's reply.
       clearTimeout(this.#idle);
       this.#idle = setTimeout(
-        () => document.visibilityState === "visible" && this.#ask(copse),
+        () => document.visibilityState === "visible" && this.#fetchRecent(copse),
         idleMs,
       );
     };
@@ -124,29 +124,30 @@ export class ChangeLog {
       if (after === 0 && since !== undefined) this.#since.all = since;
       const [first, last] = [changes[0], changes[changes.length - 1]];
       if (first === undefined || last === undefined) return;
-      hasTold = true;
+      hasReport = true;
       const newest = last.zxid;
-      this.#toldZxid = newest;
+      this.#reportedZxid = newest;
       // If one reply has not all changes, those from the watch stay.
       const older = this.#kept.filter(({ zxid }) => zxid < first.zxid);
       const newer = this.#kept.filter(({ zxid }) => zxid > newest);
       this.#kept = [...older, ...changes.map(loggedOf), ...newer];
       this.#trim();
-      for (const listener of this.#toldListeners) listener();
+      for (const listener of this.#reportListeners) listener();
     };
     copse
       .recent({ changes: after })
       .then(({ changes = [], changesSince }) => addEarlier(changes, changesSince))
       .catch((error: unknown) => {
         // Only admins get reports.
-        if (isCopseError(error, "NO_AUTH") || isCopseError(error, "CLOSED")) this.#toldZxid = null;
+        if (isCopseError(error, "NO_AUTH") || isCopseError(error, "CLOSED"))
+          this.#reportedZxid = null;
       })
-      .finally(() => setTimeout(again, askMs));
+      .finally(() => setTimeout(again, pollMs));
   }
 
   listenToTold(listener: () => void): () => void {
-    this.#toldListeners.add(listener);
-    return () => this.#toldListeners.delete(listener);
+    this.#reportListeners.add(listener);
+    return () => this.#reportListeners.delete(listener);
   }
 
   #turn(second: number): void {

@@ -125,8 +125,8 @@ export function lowerBound(children: readonly Child[], name: string): number {
 }
 
 /** A text directly before all those with this beginning. */
-export function before(begun: string): string {
-  if (begun === "") return "";
-  const last = begun.charCodeAt(begun.length - 1);
-  return `${begun.slice(0, -1)}${String.fromCharCode(last - 1)}\uffff`;
+export function before(prefix: string): string {
+  if (prefix === "") return "";
+  const last = prefix.charCodeAt(prefix.length - 1);
+  return `${prefix.slice(0, -1)}${String.fromCharCode(last - 1)}\uffff`;
 }

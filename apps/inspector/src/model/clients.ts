@@ -21,11 +21,11 @@ export class Clients {
     if (session === this.#copse.sessionId) return "this page";
     const known = this.#names.get(session);
     if (known === undefined && !this.#isRefused && this.#copse.state === "connected")
-      void this.#ask(session);
+      void this.#fetchName(session);
     return known ?? shortId(session);
   }
 
-  async #ask(id: string): Promise<void> {
+  async #fetchName(id: string): Promise<void> {
     if (this.#names.size > keptMax) this.#names.clear();
     this.#names.set(id, shortId(id));
     try {

@@ -58,13 +58,13 @@ export class Model {
   constructor(copse: Copse) {
     this.copse = copse;
     this.changes = new ChangeLog(copse);
-    this.permissions = new Permissions(copse, () => this.#changed());
-    this.clients = new Clients(copse, () => this.#changed());
-    this.values = new Values(copse, () => this.#changed());
+    this.permissions = new Permissions(copse, () => this.#scheduleNotification());
+    this.clients = new Clients(copse, () => this.#scheduleNotification());
+    this.values = new Values(copse, () => this.#scheduleNotification());
     this.changes.listen(({ path }) => this.#noteHidden(path));
-    this.changes.listenToTold(() => this.#changed());
-    copse.status.subscribe(() => this.#changed());
-    copse.identities.subscribe(() => this.#changed());
+    this.changes.listenToTold(() => this.#scheduleNotification());
+    copse.status.subscribe(() => this.#scheduleNotification());
+    copse.identities.subscribe(() => this.#scheduleNotification());
     this.expand("/");
     this.select("/");
   }
@@ -107,7 +107,7 @@ export class Model {
     if (isPaused === this.isPaused) return;
     this.#pausedAt = isPaused ? this.changes.total : null;
     if (!isPaused) this.#catchUp();
-    this.#changed();
+    this.#scheduleNotification();
   }
 
   #catchUp(): void {
@@ -126,7 +126,7 @@ export class Model {
   /** Ancestors of expanded znodes stay. */
   set filter(filter: string) {
     this.#filter = filter;
-    this.#changed();
+    this.#scheduleNotification();
   }
 
   get isFilteredOut(): boolean {
@@ -161,7 +161,7 @@ export class Model {
           if (path === "/") this.isRootHidden = isHidden;
           list.applyState(znodes, this.isPaused && list.isWhole);
           if (path === "/" && !this.isPaused) this.#rootStat = znodes.get("/")?.stat ?? null;
-          this.#changed();
+          this.#scheduleNotification();
         },
         changes: (changes) => {
           if (!this.isPaused) {
@@ -173,7 +173,7 @@ export class Model {
               this.collapse(change.path);
             }
           }
-          this.#changed();
+          this.#scheduleNotification();
         },
         failed: () => this.collapse(path),
       },
@@ -183,13 +183,13 @@ export class Model {
       ({ children, stat }) => {
         if (stat.numChildren <= previewed) return;
         list.preview(children, stat.numChildren);
-        this.#changed();
+        this.#scheduleNotification();
       },
       () => {},
     );
     if (this.#lists.get(path) === list) this.#stops.set(path, stop);
     else stop();
-    this.#changed();
+    this.#scheduleNotification();
   }
 
   collapse(path: string): void {
@@ -200,7 +200,7 @@ export class Model {
       this.#lists.delete(below);
     }
     for (const list of this.#lists.values()) list.refilter();
-    this.#changed();
+    this.#scheduleNotification();
   }
 
   select(path: string): void {
@@ -216,7 +216,7 @@ export class Model {
           changes: (changes) => this.#show(changes[changes.length - 1]?.znode ?? null),
           failed: (error) => {
             this.selected = { kind: "refused", error };
-            this.#changed();
+            this.#scheduleNotification();
           },
         },
       );
@@ -225,7 +225,7 @@ export class Model {
       above = parentOf(above);
       this.expand(above);
     }
-    this.#changed();
+    this.#scheduleNotification();
   }
 
   get rows(): RowIndex {
@@ -245,7 +245,7 @@ export class Model {
   #show(znode: LiveZnode | null, isHidden = false): void {
     this.selected =
       znode !== null ? { kind: "present", znode } : { kind: isHidden ? "hidden" : "missing" };
-    this.#changed();
+    this.#scheduleNotification();
   }
 
   /** The deepest visible ancestor hides the change. */
@@ -258,7 +258,7 @@ export class Model {
       above = parentOf(above);
     }
     this.#hidden.set(above, (this.#hidden.get(above) ?? 0) + 1);
-    this.#changed();
+    this.#scheduleNotification();
   }
 
   #mark(path: string, kind: string): void {
@@ -270,21 +270,22 @@ export class Model {
     setTimeout(() => {
       if ((this.#flashes.get(marked)?.until ?? 0) <= performance.now())
         this.#flashes.delete(marked);
-      this.#changed();
+      this.#scheduleNotification();
     }, flashMs + 20);
   }
 
-  #changed(): void {
+  #scheduleNotification(): void {
     this.#rows = null;
     if (this.#isScheduled) return;
     this.#isScheduled = true;
-    const tell = (): void => {
+    const notify = (): void => {
       this.#isScheduled = false;
       for (const listener of this.#listeners) listener();
       clearTimeout(this.#quiet);
-      if (this.changes.rate > 0) this.#quiet = setTimeout(() => this.#changed(), rateMs);
+      if (this.changes.rate > 0)
+        this.#quiet = setTimeout(() => this.#scheduleNotification(), rateMs);
     };
-    if (this.isBusy) setTimeout(tell, busyDrawMs);
-    else requestAnimationFrame(tell);
+    if (this.isBusy) setTimeout(notify, busyDrawMs);
+    else requestAnimationFrame(notify);
   }
 }

@@ -1,7 +1,7 @@
 /** The permissions for the selected znode. */
 import type { Copse, Permission } from "@copse/client";
 
-const asked: readonly Permission[] = ["write", "delete", "admin"];
+const checkedPermissions: readonly Permission[] = ["write", "delete", "admin"];
 
 export class Permissions {
   readonly #copse: Copse;
@@ -26,13 +26,13 @@ export class Permissions {
     this.#of = of;
     this.#refusals = new Map();
     this.whyHidden = null;
-    void this.#ask(path, state === "hidden", of);
+    void this.#fetchPermissions(path, state === "hidden", of);
   }
 
-  async #ask(path: string, isHidden: boolean, of: string): Promise<void> {
+  async #fetchPermissions(path: string, isHidden: boolean, of: string): Promise<void> {
     try {
       const explanations = await Promise.all(
-        (isHidden ? (["read"] as const) : asked).map((permission) =>
+        (isHidden ? (["read"] as const) : checkedPermissions).map((permission) =>
           this.#copse.explain(path, permission),
         ),
       );
@@ -41,7 +41,7 @@ export class Permissions {
       else
         this.#refusals = new Map(
           explanations.flatMap(({ allowed, because }, at) =>
-            allowed ? [] : [[asked[at]!, because] as const],
+            allowed ? [] : [[checkedPermissions[at]!, because] as const],
           ),
         );
       this.#changed();

@@ -12,16 +12,16 @@ const pauseMs = 1_000;
 
 export class Poll<T> implements ReactiveController {
   readonly #host: ReactiveControllerHost;
-  readonly #ask: () => Promise<T>;
+  readonly #load: () => Promise<T>;
   #timer: ReturnType<typeof setTimeout> | undefined;
   readonly #waitMs: number;
   #isOn = false;
   value: T | null = null;
   problem: string | null = null;
 
-  constructor(host: ReactiveControllerHost, ask: () => Promise<T>, waitMs: number = pauseMs) {
+  constructor(host: ReactiveControllerHost, load: () => Promise<T>, waitMs: number = pauseMs) {
     this.#host = host;
-    this.#ask = ask;
+    this.#load = load;
     this.#waitMs = waitMs;
     host.addController(this);
   }
@@ -50,7 +50,7 @@ export class Poll<T> implements ReactiveController {
   async #run(): Promise<void> {
     if (document.visibilityState === "visible") {
       try {
-        this.value = await this.#ask();
+        this.value = await this.#load();
         this.problem = null;
       } catch (error) {
         this.problem = sentence(error);

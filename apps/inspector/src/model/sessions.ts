@@ -26,13 +26,16 @@ export interface SessionRows {
 export async function findSessions(copse: Copse, after: string | null): Promise<SessionRows> {
   const [page, held] = await Promise.all([
     copse.sessions({ limit: sessionsMax, ...(after === null ? {} : { after }) }),
-    heldBySession(copse),
+    lockPathsBySession(copse),
   ]);
-  const sessions = page.sessions.map((session) => seen(session, held));
+  const sessions = page.sessions.map((session) => toSessionRow(session, held));
   return { sessions, total: page.total, more: page.more };
 }
 
-function seen(session: ShownSession, held: ReadonlyMap<string, readonly string[]>): SessionRow {
+function toSessionRow(
+  session: ShownSession,
+  lockPaths: ReadonlyMap<string, readonly string[]>,
+): SessionRow {
   const { id, name, timeout, endsInMs, connection, lost = false } = session;
   const silentMs = connection?.silentMs ?? (endsInMs === undefined ? null : timeout - endsInMs);
   // A connected client sends something in each third of its timeout.
@@ -40,20 +43,20 @@ function seen(session: ShownSession, held: ReadonlyMap<string, readonly string[]
   return {
     ...session,
     client: name ?? connection?.name ?? shortId(id),
-    holds: held.get(id) ?? [],
+    holds: lockPaths.get(id) ?? [],
     silentMs,
     isSilent,
     isGone: lost,
   };
 }
 
-async function heldBySession(copse: Copse): Promise<ReadonlyMap<string, readonly string[]>> {
-  const held = new Map<string, string[]>();
+async function lockPathsBySession(copse: Copse): Promise<ReadonlyMap<string, readonly string[]>> {
+  const lockPaths = new Map<string, string[]>();
   for (const { path, places } of (await copse.queues({ limit: queuesMax })).queues) {
     const names = places.map(({ name }) => name);
     for (const [at, { session }] of places.entries())
       if (standingOf(names, at) !== "waits")
-        held.set(session, [...(held.get(session) ?? []), path]);
+        lockPaths.set(session, [...(lockPaths.get(session) ?? []), path]);
   }
-  return held;
+  return lockPaths;
 }

@@ -5,11 +5,11 @@ import { formatJson } from "@copse/client/subtree-text";
 let last = { text: "", shown: "" };
 
 export function pretty(text: string): string {
-  if (text !== last.text) last = { text, shown: formatted(text) };
+  if (text !== last.text) last = { text, shown: formatIfJson(text) };
   return last.shown;
 }
 
-function formatted(text: string): string {
+function formatIfJson(text: string): string {
   if (!looksLikeJson(text)) return text;
   try {
     const json = text.replace(/^\ufeff/, "");

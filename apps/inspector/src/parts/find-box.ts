@@ -72,12 +72,12 @@ export class FindBox extends LitElement {
   async #complete(typed: string): Promise<void> {
     if (!typed.startsWith("/")) return;
     const parent = parentOf(typed);
-    const begun = nameOf(typed);
+    const prefix = nameOf(typed);
     const { children } = await this.model.copse
-      .children(parent, { after: before(begun), limit: offeredMax })
+      .children(parent, { after: before(prefix), limit: offeredMax })
       .catch(() => ({ children: [] }));
     this.#offered = children
-      .filter((name) => name.startsWith(begun))
+      .filter((name) => name.startsWith(prefix))
       .map((name) => joinPath(parent, name));
     this.requestUpdate();
   }

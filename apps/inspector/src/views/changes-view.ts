@@ -113,12 +113,12 @@ export class ChangesView extends LitElement {
       if (isOfKind && [path, by].some((word) => word.toLowerCase().includes(this.text)))
         wanted.push(change);
     }
-    return html`<p class="empty">${this.#covered()}</p>
+    return html`<p class="empty">${this.#coverageText()}</p>
       ${wanted.length === 0 ? this.#empty(all.length) : this.#table(wanted)}`;
   }
 
   /** Locks and presence change more often. */
-  #covered(): string {
+  #coverageText(): string {
     const { persistent, all } = this.model.changes.since;
     const [long, short] = [periodOf(persistent), periodOf(all)];
     const rest = long === short ? "" : `; changes of locks and presence only ${short}`;

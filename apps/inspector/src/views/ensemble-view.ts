@@ -75,7 +75,7 @@ export class EnsembleView extends LitElement {
   #figures: FigurePoller | null = null;
   readonly #charts: Map<Line, Chart> = new Map();
   #isDrawing = false;
-  readonly #poll: Poll<EnsembleReport> = new Poll(this, () => this.#look());
+  readonly #poll: Poll<EnsembleReport> = new Poll(this, () => this.#fetchReport());
   readonly #resized: ResizeObserver = new ResizeObserver((entries) => {
     for (const { target, contentRect } of entries)
       this.#charts.get((target as HTMLElement).dataset["line"] as Line)?.resize(contentRect.width);
@@ -102,7 +102,7 @@ export class EnsembleView extends LitElement {
     void this.#draw();
   }
 
-  async #look(): Promise<EnsembleReport> {
+  async #fetchReport(): Promise<EnsembleReport> {
     const { members } = await this.model.copse.ensemble();
     this.#figures ??= new FigurePoller(this.model);
     // Users without admin permission still see the members.

@@ -95,14 +95,14 @@ export class OverviewView extends LitElement {
   ];
 
   declare model: Model;
-  readonly #poll: Poll<AttentionFacts> = new Poll(this, () => this.#look(), pauseMs);
+  readonly #poll: Poll<AttentionFacts> = new Poll(this, () => this.#fetchFacts(), pauseMs);
 
   constructor() {
     super();
     new ModelController(this);
   }
 
-  async #look(): Promise<AttentionFacts> {
+  async #fetchFacts(): Promise<AttentionFacts> {
     const { copse } = this.model;
     const [{ members }, { isAdmin }] = await Promise.all([copse.ensemble(), copse.standing()]);
     if (!isAdmin) return { members, queues: null, sessions: null, stats: null };
@@ -138,7 +138,7 @@ export class OverviewView extends LitElement {
   }
 
   #changes(): TemplateResult {
-    const changed = this.#changed();
+    const changed = this.#changedPaths();
     if (changed.length === 0)
       return html`<p class="empty">${this.model.isRootHidden ? "Changes of znodes that your identity may read appear here." : "Nothing has changed yet. Try: copse create /hello world"}</p>`;
     return html`<ul class="changed">
@@ -151,7 +151,7 @@ export class OverviewView extends LitElement {
   }
 
   /** Ephemerals change all the time, so they are omitted. */
-  #changed(): readonly ChangedPath[] {
+  #changedPaths(): readonly ChangedPath[] {
     const { kept } = this.model.changes;
     const isReported = kept.some(({ isEphemeral }) => isEphemeral !== undefined);
     const found = new Map<string, ChangedPath>();

@@ -57,9 +57,9 @@ export class ChildrenView extends LitElement {
   declare model: Model;
   declare path: string;
 
-  readonly #poll: Poll<ChildRows> = new Poll(this, () => this.#look(), pauseMs);
+  readonly #poll: Poll<ChildRows> = new Poll(this, () => this.#fetchRows(), pauseMs);
 
-  async #look(): Promise<ChildRows> {
+  async #fetchRows(): Promise<ChildRows> {
     const { path, model } = this;
     const { copse } = model;
     const { children, stat } = await copse.childrenWithStats(path, { limit: childrenMax });
@@ -90,7 +90,7 @@ export class ChildrenView extends LitElement {
     const records = recordsOf(children);
     return html`<h3>Children</h3>
       <div class="scrolls" tabindex="0" role="region" aria-label="Children">
-        <table>${records === null ? this.#plain(children) : this.#keyed(children, records)}</table>
+        <table>${records === null ? this.#plain(children) : this.#recordTable(children, records)}</table>
       </div>
       ${total > children.length ? html`<p class="empty">The first ${numberOf(children.length)} of ${numberOf(total)}.</p>` : nothing}`;
   }
@@ -112,7 +112,7 @@ export class ChildrenView extends LitElement {
       </tbody>`;
   }
 
-  #keyed(children: readonly ChildRow[], records: readonly JsonObject[]): TemplateResult {
+  #recordTable(children: readonly ChildRow[], records: readonly JsonObject[]): TemplateResult {
     const keys = Object.keys(records[0]!);
     return html`<thead>
         <tr>${["Name", ...keys].map((head) => html`<th>${head}</th>`)}</tr>

@@ -86,7 +86,7 @@ export class EditView extends LitElement {
   #editor: { readonly of: Edit; readonly text: TextEditor } | null = null;
   #isLoading = false;
   /** Saved at the second request, although it is not JSON. */
-  #asked: string | null = null;
+  #warnedText: string | null = null;
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
@@ -115,7 +115,7 @@ export class EditView extends LitElement {
       <div class="row">
         ${
           changed === null
-            ? html`<button class="primary" ?disabled=${off || znode === null} @click=${() => this.#save()}>${this.#asked === edit.text ? "Save anyway" : "Save"}</button>`
+            ? html`<button class="primary" ?disabled=${off || znode === null} @click=${() => this.#save()}>${this.#warnedText === edit.text ? "Save anyway" : "Save"}</button>`
             : html`<button ?disabled=${off} @click=${() => this.#rebase(changed)}>Save mine over theirs</button>
                 <button @click=${() => this.#applyTheirs(changed)}>Use theirs</button>
                 <button class="primary" @click=${() => void this.#merge(changed)}>Merge both</button>`
@@ -154,7 +154,8 @@ export class EditView extends LitElement {
         isJson: this.#isJson,
         onInput: (typed) => {
           edit.text = typed;
-          if (this.#asked !== null && this.#asked !== typed) this.#asked = edit.problem = null;
+          if (this.#warnedText !== null && this.#warnedText !== typed)
+            this.#warnedText = edit.problem = null;
           this.requestUpdate();
         },
         onSave: () => void this.#save(),
@@ -196,8 +197,8 @@ export class EditView extends LitElement {
     const { edit } = this;
     if (edit.isSaving) return;
     const fault = this.#isJson && jsonFault(edit.base) === null ? jsonFault(edit.text) : null;
-    if (fault !== null && this.#asked !== edit.text) {
-      this.#asked = edit.text;
+    if (fault !== null && this.#warnedText !== edit.text) {
+      this.#warnedText = edit.text;
       edit.problem = `The znode holds JSON, and programs may expect it. Your text is not JSON: ${fault}`;
       return this.requestUpdate();
     }

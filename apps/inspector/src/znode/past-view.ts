@@ -89,7 +89,7 @@ export class PastView extends LitElement {
   }
 
   override render(): TemplateResult {
-    return html`<form class="row" @submit=${(event: SubmitEvent) => void this.#look(event)}>
+    return html`<form class="row" @submit=${(event: SubmitEvent) => void this.#loadPast(event)}>
         <label>Show the subtree as it was at<input name="at" type="datetime-local" step="1" required value=${this.#offered} /></label>
         <button class="primary" ?disabled=${this.isLoading}>Look back</button>
       </form>
@@ -114,7 +114,7 @@ export class PastView extends LitElement {
       ${znodes.length > shownMax ? html`<p class="empty">The first ${numberOf(shownMax)} are shown.</p>` : nothing}`;
   }
 
-  async #look(event: SubmitEvent): Promise<void> {
+  async #loadPast(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     const at = new Date(String(new FormData(event.target as HTMLFormElement).get("at")));
     this.#run?.abort();

@@ -46,7 +46,7 @@ export class WhoView extends LitElement {
   declare path: string;
   declare answers: readonly (readonly [Permission, Explanation])[] | null;
   declare problem: string | null;
-  #asked = "";
+  #checkedPath = "";
   #as: readonly string[] = [];
 
   constructor() {
@@ -56,9 +56,9 @@ export class WhoView extends LitElement {
   }
 
   override willUpdate(): void {
-    if (this.#asked === this.path) return;
-    this.#asked = this.path;
-    void this.#ask();
+    if (this.#checkedPath === this.path) return;
+    this.#checkedPath = this.path;
+    void this.#checkAccess();
   }
 
   override render(): TemplateResult {
@@ -101,18 +101,18 @@ export class WhoView extends LitElement {
       .split(",")
       .map((one) => one.trim())
       .filter((one) => one !== "");
-    void this.#ask();
+    void this.#checkAccess();
   }
 
-  async #ask(): Promise<void> {
+  async #checkAccess(): Promise<void> {
     const path = this.path;
     const options = this.#as.length === 0 ? {} : { as: this.#as };
     try {
-      const asked = permissions.map(
+      const requests = permissions.map(
         async (permission) =>
           [permission, await this.model.copse.explain(path, permission, options)] as const,
       );
-      const answers = await Promise.all(asked);
+      const answers = await Promise.all(requests);
       if (path !== this.path) return;
       [this.answers, this.problem] = [answers, null];
     } catch (error) {

@@ -183,15 +183,15 @@ export class ZnodeView extends LitElement {
         <h2>${path}</h2>
         <div class="row">
           ${canWrite && edit === null && (znode.bytes === null || znode.bytes.length <= hexBytesMax) && !znode.isDenied ? html`<button ?disabled=${isOff || whyNot("write") !== null} title=${whyNot("write") ?? nothing} @click=${() => this.#begin(znode)}>Edit</button>` : nothing}
-          ${canWrite && stat.ephemeralOwner === null ? html`<button ?disabled=${isOff} @click=${() => this.#ask("create")}>New child</button>` : nothing}
+          ${canWrite && stat.ephemeralOwner === null ? html`<button ?disabled=${isOff} @click=${() => this.#requestDialog("create")}>New child</button>` : nothing}
           <copse-more .canWrite=${canWrite} .isTop=${path === "/"} .isOff=${isOff}></copse-more>
-          ${canWrite && path !== "/" ? html`<button class="danger" ?disabled=${isOff || whyNot("delete") !== null} title=${whyNot("delete") ?? nothing} @click=${() => this.#ask("delete")}>Delete</button>` : nothing}
+          ${canWrite && path !== "/" ? html`<button class="danger" ?disabled=${isOff || whyNot("delete") !== null} title=${whyNot("delete") ?? nothing} @click=${() => this.#requestDialog("delete")}>Delete</button>` : nothing}
         </div>
       </div>
       ${factsOf(stat, stat.ephemeralOwner === null ? "" : this.model.clients.of(stat.ephemeralOwner))}
       ${isSystem ? html`<p class="notice">This znode is maintained by the system and is read-only.</p>` : nothing}
       ${this.saved === null ? nothing : html`<p class="notice" role="status">${this.saved} ${this.#undoButton()}</p>`}
-      ${this.#tabs(path)} ${this.#tabbed(znode, edit)}
+      ${this.#tabs(path)} ${this.#tabContent(znode, edit)}
     `;
   }
 
@@ -221,7 +221,7 @@ export class ZnodeView extends LitElement {
     </nav>`;
   }
 
-  #tabbed(znode: LiveZnode, edit: Edit | null): TemplateResult {
+  #tabContent(znode: LiveZnode, edit: Edit | null): TemplateResult {
     const { path, stat } = znode;
     switch (this.tab) {
       case "data":
@@ -272,10 +272,10 @@ export class ZnodeView extends LitElement {
 
   #edit(edit: Edit | null, znode: LiveZnode | null): TemplateResult | null {
     if (edit === null) return null;
-    return html`<copse-edit .model=${this.model} .edit=${edit} .znode=${znode} @ended=${(event: CustomEvent<SavedEdit | null>) => void this.#ended(event.detail)}></copse-edit>`;
+    return html`<copse-edit .model=${this.model} .edit=${edit} .znode=${znode} @ended=${(event: CustomEvent<SavedEdit | null>) => void this.#onEditEnd(event.detail)}></copse-edit>`;
   }
 
-  async #ended(saved: SavedEdit | null): Promise<void> {
+  async #onEditEnd(saved: SavedEdit | null): Promise<void> {
     this.saved = saved?.text ?? null;
     this.undoable = null;
     this.requestUpdate();
@@ -330,7 +330,7 @@ export class ZnodeView extends LitElement {
     }
   }
 
-  #ask(what: DialogKind): void {
+  #requestDialog(what: DialogKind): void {
     this.dispatchEvent(new CustomEvent("ask", { detail: what, bubbles: true, composed: true }));
   }
 }

@@ -18,7 +18,7 @@ export async function updateNode<T>(
   const { path } = definition;
   for (let attempt = 1; ; attempt++) {
     const known = await calls.get(path, options).catch(orMissing);
-    const read = known === null ? null : parsed(definition, known, initial);
+    const read = known === null ? null : parseOrNull(definition, known, initial);
     const value = await change((read === null ? initial : read.value) as T);
     const revise = read === null ? undefined : revisionOf(definition);
     const data = revise === undefined ? definition.format(value) : revise(known!.data, value);
@@ -37,7 +37,7 @@ export async function updateNode<T>(
 }
 
 /** Null if the value is not JSON and `initial` may replace it. */
-function parsed<T>(
+function parseOrNull<T>(
   definition: NodeDefinition<T>,
   { data, bytes }: Znode,
   initial: T | undefined,

@@ -61,7 +61,7 @@ export function defineNode<T = unknown>(
       throw new CopseError("SCHEMA", "the data is not JSON", { path });
     }
   };
-  const written = (text: string, value: unknown): string => {
+  const checkRoundTrip = (text: string, value: unknown): string => {
     if (schema === undefined || isSame(check(JSON.parse(text)), value)) return text;
     throw new CopseError("SCHEMA", "the schema would alter the value", {
       path,
@@ -72,7 +72,7 @@ export function defineNode<T = unknown>(
     parse: (data) => check(read(data)),
     format: (value) => {
       const checked = check(value);
-      return written(JSON.stringify(checked), checked);
+      return checkRoundTrip(JSON.stringify(checked), checked);
     },
   };
   revisions.set(definition, (data: string | null, value: T) => {
@@ -82,7 +82,7 @@ export function defineNode<T = unknown>(
       json.replace(stringOrNumber, (text) => (text[0] === '"' ? text : `"${mark}${text}${mark}"`)),
     );
     const text = JSON.stringify(revised(stored, check(read(data)), value));
-    return written(text.replace(new RegExp(`"?${mark}"?`, "g"), ""), value);
+    return checkRoundTrip(text.replace(new RegExp(`"?${mark}"?`, "g"), ""), value);
   });
   return definition;
 }

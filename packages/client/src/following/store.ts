@@ -180,9 +180,9 @@ class LiveStore<T> implements Store<T> {
     if (this.status === "live" || this.status === "missing") return Promise.resolve();
     if (this.status === "denied") return Promise.reject(this.error);
     return new Promise((resolve, reject) => {
-      const answered = (error: CopseError | null): void =>
+      const settle = (error: CopseError | null): void =>
         error === null ? resolve() : reject(error);
-      this.#answered.add(answered);
+      this.#answered.add(settle);
       this.#begin();
     });
   }
@@ -205,7 +205,7 @@ class LiveStore<T> implements Store<T> {
         this.#stop = null;
         this.status = "failed";
         this.error = error;
-        this.#tell();
+        this.#notifyListeners();
         this.#answer(error);
       },
     });
@@ -236,18 +236,18 @@ class LiveStore<T> implements Store<T> {
     this.stat = stat;
     this.#value = value;
     this.#reported = status;
-    if (!isKnown) this.#tell();
+    if (!isKnown) this.#notifyListeners();
     if (status !== "cached") this.#answer(status === "denied" ? error : null);
   }
 
-  #tell(): void {
+  #notifyListeners(): void {
     for (const listener of [...this.#listeners]) callListener(() => listener(this.#value));
   }
 
   #answer(error: CopseError | null): void {
-    const answered = [...this.#answered];
+    const settle = [...this.#answered];
     this.#answered.clear();
-    for (const answer of answered) answer(error);
+    for (const answer of settle) answer(error);
     this.#rest();
   }
 }

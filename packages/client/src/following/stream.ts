@@ -105,11 +105,11 @@ export class Streams {
 
   open<T>(stream: Stream<T>, stop: () => void, signal?: AbortSignal): Stream<T> {
     this.#open.add(stream);
-    const ended = (): void => {
+    const onEnd = (): void => {
       this.#open.delete(stream);
       stop();
     };
-    stream.attach(ended, signal);
+    stream.attach(onEnd, signal);
     if (this.#end !== undefined) finish(stream, this.#end);
     return stream;
   }

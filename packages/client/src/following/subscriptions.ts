@@ -157,12 +157,14 @@ export class ClientSubscriptions {
     }
   }
 
-  restore(seenZxid: number, ask: SubscriptionSender): void {
+  restore(seenZxid: number, send: SubscriptionSender): void {
     for (const feed of this.#feeds.values()) {
       if (feed.isFirstAsked) continue;
       if (feed.isWhole) feed.since = Math.max(feed.since, seenZxid);
       const since = feed.isWhole && seenZxid > 0 ? { since: feed.since } : {};
-      ask({ op: "subscribe", ...feed.wanted, ...since }, (reply) => this.#subscribed(feed, reply));
+      send({ op: "subscribe", ...feed.wanted, ...since }, (reply) =>
+        this.#onSubscribeReply(feed, reply),
+      );
     }
   }
 
@@ -179,19 +181,19 @@ export class ClientSubscriptions {
     const has = known && { known: known.stat.mzxid, knownTime: known.stat.mtime };
     this.#ports.request({ op: "subscribe", ...wanted, ...has }, (reply) => {
       feed.isFirstAsked = false;
-      if (reply instanceof CopseError) this.#failed(feed, reply);
-      else this.#subscribed(feed, reply);
+      if (reply instanceof CopseError) this.#failFeed(feed, reply);
+      else this.#onSubscribeReply(feed, reply);
     });
   }
 
-  #subscribed(feed: ServerSubscription, reply: Reply): void {
+  #onSubscribeReply(feed: ServerSubscription, reply: Reply): void {
     const { error } = reply;
     // Another attempt, perhaps on another connection, may succeed.
     if (error?.code === "UNAVAILABLE" || error?.code === "THROTTLED") {
       feed.isFirstAsked = true;
       return this.#ports.later(() => this.#subscribe(feed));
     }
-    if (error !== undefined) return this.#failed(feed, errorOf(error, feed.wanted.path));
+    if (error !== undefined) return this.#failFeed(feed, errorOf(error, feed.wanted.path));
     const { sub, resumed, ...rest } = reply as ReplyOf<"subscribe">;
     feed.sub = sub;
     if (feed.observers.size === 0) return this.#unsubscribe(feed);
@@ -200,10 +202,10 @@ export class ClientSubscriptions {
   }
 
   end(error: CopseError): void {
-    for (const feed of [...this.#feeds.values()]) this.#failed(feed, error);
+    for (const feed of [...this.#feeds.values()]) this.#failFeed(feed, error);
   }
 
-  #failed(feed: ServerSubscription, error: CopseError): void {
+  #failFeed(feed: ServerSubscription, error: CopseError): void {
     for (const [key, known] of this.#feeds) if (known === feed) this.#feeds.delete(key);
     for (const observer of [...feed.observers]) callListener(() => observer.failed(error));
     feed.observers.clear();

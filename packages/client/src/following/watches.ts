@@ -65,17 +65,17 @@ export class Watches {
   }
 
   dispatch(event: WatchEvent): void {
-    if (!this.#hear(event)) return;
-    this.#tell("persistent", event.path, event);
-    if (event.event === "resync") return this.#tell("recursive", event.path, event);
+    if (!this.#noteEvent(event)) return;
+    this.#notifyListeners("persistent", event.path, event);
+    if (event.event === "resync") return this.#notifyListeners("recursive", event.path, event);
     if (event.event === "childrenChanged" || this.#listeners.recursive.size === 0) return;
     for (let above = event.path; ; above = parentOf(above)) {
-      this.#tell("recursive", above, event);
+      this.#notifyListeners("recursive", above, event);
       if (above === "/") return;
     }
   }
 
-  restore(seenZxid: number, ask: WatchSender): void {
+  restore(seenZxid: number, send: WatchSender): void {
     const from = this.#restoring?.from ?? this.#position;
     const since = Math.max(seenZxid, from.zxid - 1);
     const restoring = { from, repeated: new Map(since < from.zxid ? from.heard : []), missing: 0 };
@@ -84,10 +84,10 @@ export class Watches {
       const paths = [...this.#listeners[mode].keys()];
       for (let at = 0; at < paths.length; at += pathsPerRestore) {
         restoring.missing++;
-        const asked = paths.slice(at, at + pathsPerRestore);
-        ask({ op: "restoreWatches", since, [mode]: asked }, ({ error }) => {
+        const batch = paths.slice(at, at + pathsPerRestore);
+        send({ op: "restoreWatches", since, [mode]: batch }, ({ error }) => {
           if (--restoring.missing === 0) this.#restoring = null;
-          if (error) for (const path of asked) this.#refused(mode, path, errorOf(error, path));
+          if (error) for (const path of batch) this.#onRefusal(mode, path, errorOf(error, path));
         });
       }
     }
@@ -104,7 +104,7 @@ export class Watches {
   }
 
   /** False if it was delivered before. */
-  #hear({ event, path, zxid }: WatchEvent): boolean {
+  #noteEvent({ event, path, zxid }: WatchEvent): boolean {
     const what = `${event} ${path}`;
     const restoring = this.#restoring;
     const times = (zxid === restoring?.from.zxid && restoring.repeated.get(what)) || 0;
@@ -120,16 +120,18 @@ export class Watches {
 
   #set(mode: WatchMode, path: string, done: (reply: Reply) => void): void {
     this.#request({ op: "addWatch", path, mode }).then(done, (error) =>
-      this.#refused(mode, path, error),
+      this.#onRefusal(mode, path, error),
     );
   }
 
   /** Events may be missing. */
   #setAgain(mode: WatchMode, path: string): void {
-    this.#set(mode, path, ({ zxid }) => this.#tell(mode, path, { event: "resync", path, zxid }));
+    this.#set(mode, path, ({ zxid }) =>
+      this.#notifyListeners(mode, path, { event: "resync", path, zxid }),
+    );
   }
 
-  #refused(mode: WatchMode, path: string, error: CopseError): void {
+  #onRefusal(mode: WatchMode, path: string, error: CopseError): void {
     const listeners = this.#listeners[mode].get(path);
     if (listeners === undefined) return;
     if (error.retryable)
@@ -140,7 +142,7 @@ export class Watches {
     for (const listener of [...listeners]) callListener(() => listener.failed(error));
   }
 
-  #tell(mode: WatchMode, path: string, event: WatchEvent): void {
+  #notifyListeners(mode: WatchMode, path: string, event: WatchEvent): void {
     for (const listener of [...(this.#listeners[mode].get(path) ?? [])])
       callListener(() => listener.hear(event));
   }

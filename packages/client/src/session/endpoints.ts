@@ -159,8 +159,8 @@ export class Endpoints {
       backoffMsMax,
       backoffMsMin * 2 ** Math.min(10, this.#failures - this.#all.length),
     );
-    const askedMs = Math.min(awayMsMax, Number(reason.replace("retry-after=", "")) || 0);
-    return Math.max(ceilingMs * (0.5 + this.#random() / 2), askedMs);
+    const retryAfterMs = Math.min(awayMsMax, Number(reason.replace("retry-after=", "")) || 0);
+    return Math.max(ceilingMs * (0.5 + this.#random() / 2), retryAfterMs);
   }
 
   /** An open connection is no success: a request may break it each time. */

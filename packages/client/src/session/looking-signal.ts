@@ -7,7 +7,7 @@ import { expectListeners } from "#web-socket";
 const { prototype } = AbortSignal;
 
 /**
- * Returns a signal that calls `look` before each read.
+ * Returns a signal that calls `check` before each read.
  * @example
  * const lease = new AbortController();
  * const until = copse.clock.now() + 60_000;
@@ -16,10 +16,10 @@ const { prototype } = AbortSignal;
  *   () => copse.clock.now() >= until && lease.abort(new Error("the minute is over")),
  * );
  */
-export function lookingSignal({ signal }: AbortController, look: () => unknown): AbortSignal {
+export function lookingSignal({ signal }: AbortController, check: () => unknown): AbortSignal {
   const truth = (name: "aborted" | "reason"): PropertyDescriptor => ({
     get: () => {
-      look();
+      check();
       return Reflect.get(prototype, name, signal);
     },
   });
@@ -29,7 +29,7 @@ export function lookingSignal({ signal }: AbortController, look: () => unknown):
     reason: truth("reason"),
     throwIfAborted: {
       value: () => {
-        look();
+        check();
         prototype.throwIfAborted.call(signal);
       },
     },
@@ -37,13 +37,13 @@ export function lookingSignal({ signal }: AbortController, look: () => unknown):
 }
 
 export class Lifetime {
-  readonly #look: () => void;
+  readonly #check: () => void;
   #controller: AbortController = new AbortController();
   #signal: AbortSignal;
 
-  constructor(look: () => void) {
-    this.#look = look;
-    this.#signal = lookingSignal(this.#controller, look);
+  constructor(check: () => void) {
+    this.#check = check;
+    this.#signal = lookingSignal(this.#controller, check);
   }
 
   get signal(): AbortSignal {
@@ -57,6 +57,6 @@ export class Lifetime {
   renew(): void {
     if (!this.#signal.aborted) return;
     this.#controller = new AbortController();
-    this.#signal = lookingSignal(this.#controller, this.#look);
+    this.#signal = lookingSignal(this.#controller, this.#check);
   }
 }

@@ -77,7 +77,7 @@ export class Outbox {
       settle,
     };
     this.#pending.set(pending.id, pending);
-    this.hasEphemerals ||= asksForEphemeral(message);
+    this.hasEphemerals ||= createsEphemeral(message);
     if (kind === "restoring") {
       this.#unrestored++;
       this.#restoring.push(pending);
@@ -194,10 +194,10 @@ export class Outbox {
   }
 }
 
-function asksForEphemeral({ ephemeral, ops }: Record<string, unknown>): boolean {
+function createsEphemeral({ ephemeral, ops }: Record<string, unknown>): boolean {
   return (
     ephemeral === true ||
-    (ops as Record<string, unknown>[] | undefined)?.some(asksForEphemeral) === true
+    (ops as Record<string, unknown>[] | undefined)?.some(createsEphemeral) === true
   );
 }
 

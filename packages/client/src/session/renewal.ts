@@ -12,7 +12,7 @@ import type { Outbox, PendingRequest } from "./outbox.ts";
 
 export type AuthReason = "connect" | "expiring" | "refused";
 
-export type AskCredentials = (reason: AuthReason) => Promise<readonly Credential[]>;
+export type CredentialSource = (reason: AuthReason) => Promise<readonly Credential[]>;
 
 /** When the hub can't check a credential at the moment. */
 const againMs = 5_000;
@@ -31,7 +31,7 @@ interface CredentialRequest {
 }
 
 export class Renewal {
-  readonly #ask: AskCredentials | undefined;
+  readonly #getCredentials: CredentialSource | undefined;
   readonly #ports: ClientPorts;
   readonly #outbox: Outbox;
   readonly #events: RenewalEvents;
@@ -43,7 +43,7 @@ export class Renewal {
   /** How far the hub's clock is ahead. */
   #offsetMs = 0;
   #isRenewing = false;
-  #held: PendingRequest | null = null;
+  #heldRequest: PendingRequest | null = null;
   #refusals = 0;
   refusal: CopseError | null = null;
   #cancel: () => void = () => {};
@@ -51,12 +51,12 @@ export class Renewal {
   error: unknown;
 
   constructor(
-    ask: AskCredentials | undefined,
+    getCredentials: CredentialSource | undefined,
     ports: ClientPorts,
     outbox: Outbox,
     events: RenewalEvents,
   ) {
-    this.#ask = ask;
+    this.#getCredentials = getCredentials;
     this.#ports = ports;
     this.#outbox = outbox;
     this.#events = events;
@@ -72,7 +72,7 @@ export class Renewal {
 
   /** True while expired identities block all requests. */
   get isHolding(): boolean {
-    return this.#held !== null;
+    return this.#heldRequest !== null;
   }
 
   get pauseMs(): number {
@@ -80,7 +80,9 @@ export class Renewal {
   }
 
   forConnect(): Promise<readonly Credential[]> | null {
-    return this.#ask === undefined ? null : this.#asked(this.#refusals > 0 ? "refused" : "connect");
+    return this.#getCredentials === undefined
+      ? null
+      : this.#requestCredentials(this.#refusals > 0 ? "refused" : "connect");
   }
 
   spend(credentials: readonly Credential[]): void {
@@ -137,8 +139,10 @@ export class Renewal {
     )
       return;
     this.#isRenewing = true;
-    this.#held = this.#outbox.add({ op: "auth" }, "write", (reply) => this.#answered(reply));
-    void this.#renew(this.#held);
+    this.#heldRequest = this.#outbox.add({ op: "auth" }, "write", (reply) =>
+      this.#onAuthReply(reply),
+    );
+    void this.#renew(this.#heldRequest);
   }
 
   end(): void {
@@ -146,7 +150,7 @@ export class Renewal {
     this.#resolve([]);
   }
 
-  #asked(reason: AuthReason): Promise<readonly Credential[]> {
+  #requestCredentials(reason: AuthReason): Promise<readonly Credential[]> {
     const known = this.#question;
     if (known !== null && this.#ports.now() - known.answeredAt < unusedMsMax) return known.answer;
     const late = (): CopseError =>
@@ -158,7 +162,7 @@ export class Renewal {
       (resolve, reject) => {
         this.#resolve = resolve;
         // A late answer is that of the next call, too.
-        this.#ask!(reason).then((credentials) => this.#resolve(credentials), reject);
+        this.#getCredentials!(reason).then((credentials) => this.#resolve(credentials), reject);
         return () => {};
       },
     );
@@ -176,36 +180,38 @@ export class Renewal {
     return question.answer;
   }
 
-  async #renew(held: PendingRequest | null): Promise<void> {
+  async #renew(heldRequest: PendingRequest | null): Promise<void> {
     let credential: Credential | undefined;
     try {
-      const credentials = await this.#asked("expiring");
+      const credentials = await this.#requestCredentials("expiring");
       credential = credentials.find(({ scheme }) => scheme === "token");
       if (this.isOtherUser(credentials)) {
-        this.#settle(held);
+        this.#settle(heldRequest);
         return this.#events.otherUser();
       }
       this.spend(credentials);
     } catch {
       // The identities expire.
     }
-    if (credential === undefined) this.#settle(held);
+    if (credential === undefined) this.#settle(heldRequest);
     else {
-      this.#held = null;
-      if (held !== null) Object.assign(held.message, credential);
+      this.#heldRequest = null;
+      if (heldRequest !== null) Object.assign(heldRequest.message, credential);
       else
-        this.#outbox.add({ op: "auth", ...credential }, "write", (reply) => this.#answered(reply));
+        this.#outbox.add({ op: "auth", ...credential }, "write", (reply) =>
+          this.#onAuthReply(reply),
+        );
     }
     this.#events.flush();
   }
 
-  #settle(held: PendingRequest | null): void {
-    this.#held = null;
+  #settle(heldRequest: PendingRequest | null): void {
+    this.#heldRequest = null;
     this.#isRenewing = false;
-    if (held !== null) this.#outbox.giveUp(held);
+    if (heldRequest !== null) this.#outbox.giveUp(heldRequest);
   }
 
-  #answered(reply: Reply | CopseError): void {
+  #onAuthReply(reply: Reply | CopseError): void {
     this.#isRenewing = false;
     const { code } = (("error" in reply && reply.error) || reply) as Partial<CopseError>;
     if (code === "THROTTLED") this.#cancel = this.#ports.after(againMs, () => this.expiring());

@@ -2,7 +2,7 @@
 import type { CopseError } from "../errors.ts";
 import type { Socket } from "../transport/transport.ts";
 import type { ClockReading } from "./liveness.ts";
-import type { AskCredentials } from "./renewal.ts";
+import type { CredentialSource } from "./renewal.ts";
 import type { SessionState } from "./status.ts";
 
 export interface ResumeKey {
@@ -21,7 +21,7 @@ export interface SessionOptions {
   readonly name: string | undefined;
   readonly allowsClusterChange: boolean;
   readonly keep: SessionKeeper | undefined;
-  readonly auth: AskCredentials | undefined;
+  readonly auth: CredentialSource | undefined;
 }
 
 export interface SessionEvents {

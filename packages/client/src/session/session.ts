@@ -213,7 +213,7 @@ export class ClientSession {
 
   #reply(reply: Reply): void {
     if (this.#phase.kind === "greeting" && reply.id === this.#phase.connectId)
-      return this.#greeted(reply);
+      return this.#onConnectReply(reply);
     // A write with an unknown outcome stays: it is sent again after the resume.
     if (reply.error?.code === "UNAVAILABLE" && this.#outbox.find(reply.id)?.kind === "write")
       return;
@@ -223,8 +223,12 @@ export class ClientSession {
       if (this.#outbox.isEmpty) this.facts.saw(reply.zxid);
       return this.#scheduleLook();
     }
-    const asked = this.#outbox.find(reply.id);
-    if (asked !== undefined && reply.error === undefined && !isReplyTo(asked.message, reply))
+    const pendingRequest = this.#outbox.find(reply.id);
+    if (
+      pendingRequest !== undefined &&
+      reply.error === undefined &&
+      !isReplyTo(pendingRequest.message, reply)
+    )
       return this.#misfit();
     const pending = this.#outbox.remove(reply.id);
     if (pending === undefined) return;
@@ -239,7 +243,7 @@ export class ClientSession {
     pending.settle(reply);
   }
 
-  #greeted(reply: Reply): void {
+  #onConnectReply(reply: Reply): void {
     if (this.#phase.kind !== "greeting") return;
     const { socket, sent, hasToken } = this.#phase;
     const isGranted = isConnectReply(reply);
@@ -339,7 +343,7 @@ export class ClientSession {
 
   /** The host slept, or its network has changed. */
   #wake(): void {
-    this.#look();
+    this.#checkLiveness();
     if (this.#phase.kind === "open") return this.#sendPing();
     if (this.#phase.kind !== "waiting") return;
     this.#phase.cancel();
@@ -363,7 +367,7 @@ export class ClientSession {
     );
   }
 
-  #look(): void {
+  #checkLiveness(): void {
     if (this.#state === "closed" || !this.#isWatched) return;
     const verdict = this.#liveness.verdict(
       this.#phase.kind === "open",
@@ -390,7 +394,7 @@ export class ClientSession {
       this.#phase.kind === "open",
       this.facts.credentials !== null,
     );
-    this.#cancelLook = this.#ports.after(ms, () => this.#look());
+    this.#cancelLook = this.#ports.after(ms, () => this.#checkLiveness());
   }
 
   /** The next session must not use this connection. */

@@ -54,7 +54,7 @@ export class Relay {
   #welcome: RelayMessage | null = null;
   #arriving: (() => void)[] = [];
   #count = 0;
-  readonly #asked: Map<number, (reply: RelayMessage) => void> = new Map();
+  readonly #pendingReplies: Map<number, (reply: RelayMessage) => void> = new Map();
   readonly #feeds: Map<string, TabFeed> = new Map();
   readonly #bySub: Map<unknown, TabFeed | Branch> = new Map();
   readonly #frames: Map<Seat, string[]> = new Map();
@@ -100,10 +100,10 @@ export class Relay {
       return this.#confirm(seat, id);
     }
     if (op === "close") return this.#confirm(seat, id);
-    this.#ask(message, (reply) => {
+    this.#sendRequest(message, (reply) => {
       if (op === "auth" && reply["error"] === undefined)
         this.#welcome = { ...this.#welcome, ...reply };
-      this.#tell([seat], { ...reply, id });
+      this.#sendToTabs([seat], { ...reply, id });
     });
   }
 
@@ -111,8 +111,8 @@ export class Relay {
     const { id, lastZxid = 0 } = message;
     const welcome = (): void => {
       // The tab may have seen a newer zxid than this member.
-      this.#ask({ ...mark, atLeast: lastZxid }, ({ zxid, error }) => {
-        if (error === undefined) this.#tell([seat], { ...this.#welcome, id, zxid });
+      this.#sendRequest({ ...mark, atLeast: lastZxid }, ({ zxid, error }) => {
+        if (error === undefined) this.#sendToTabs([seat], { ...this.#welcome, id, zxid });
         else seat.close(4503, "the server is behind this tab's zxid");
       });
     };
@@ -120,8 +120,8 @@ export class Relay {
     if (this.#greeting !== null) return void this.#arriving.push(welcome);
     this.#greeting = () =>
       // Another tab may have an older client, which takes no differences.
-      this.#ask({ ...message, deltas: false }, (reply) => {
-        this.#tell([seat], { ...reply, id });
+      this.#sendRequest({ ...message, deltas: false }, (reply) => {
+        this.#sendToTabs([seat], { ...reply, id });
         if (reply["error"] !== undefined) return; // The connection ends, and each tab tries again.
         this.#welcome = reply;
         for (const next of this.#arriving.splice(0)) next();
@@ -139,17 +139,17 @@ export class Relay {
     };
     this.#feeds.set(key, feed);
     feed.coming++;
-    this.#ask(message, (reply) => {
+    this.#sendRequest(message, (reply) => {
       const { sub, more, error } = reply;
       if (error !== undefined) {
-        this.#tell([seat], { ...reply, id });
-        return this.#arrived(feed);
+        this.#sendToTabs([seat], { ...reply, id });
+        return this.#onArrival(feed);
       }
       const open = feed.open.get(seat) ?? 0;
       this.#unfollow(seat, feed);
       const branch: Branch = { feed, seat, isPartial: more === true };
       this.#bySub.set(sub, branch);
-      this.#tell([seat], { ...reply, id, sub: feed.number });
+      this.#sendToTabs([seat], { ...reply, id, sub: feed.number });
       if (!this.#seats.has(seat)) return this.#cut(sub, branch);
       feed.open.set(seat, open + 1);
       if (!branch.isPartial) this.#merge(sub as number, branch);
@@ -162,9 +162,9 @@ export class Relay {
       feed.sub = sub;
       this.#bySub.set(sub, feed);
       feed.seats.add(seat);
-      return this.#arrived(feed);
+      return this.#onArrival(feed);
     }
-    this.#ask(mark, () => {
+    this.#sendRequest(mark, () => {
       if (this.#bySub.get(sub) !== branch || branch.isPartial) return;
       if (feed.isPartial) return this.#merge(sub, branch);
       feed.seats.add(seat);
@@ -174,12 +174,12 @@ export class Relay {
 
   #cut(sub: unknown, { feed }: Branch): void {
     this.#end(sub);
-    this.#arrived(feed);
+    this.#onArrival(feed);
   }
 
-  #arrived(feed: TabFeed): void {
+  #onArrival(feed: TabFeed): void {
     feed.coming--;
-    this.#look(feed);
+    this.#dropIfUnused(feed);
   }
 
   /** A tab may follow a path again before it ends its former subscription. */
@@ -194,29 +194,29 @@ export class Relay {
     feed.seats.delete(seat);
     for (const [sub, found] of this.#bySub)
       if ("seat" in found && found.seat === seat && found.feed === feed) this.#cut(sub, found);
-    this.#look(feed);
+    this.#dropIfUnused(feed);
   }
 
-  #look(feed: TabFeed): void {
+  #dropIfUnused(feed: TabFeed): void {
     if (feed.seats.size + feed.coming > 0 || !this.#feeds.delete(feed.key)) return;
     if (feed.sub !== null) this.#end(feed.sub);
   }
 
   #end(sub: unknown): void {
     this.#bySub.delete(sub);
-    this.#ask({ op: "unsubscribe", sub }, () => {});
+    this.#sendRequest({ op: "unsubscribe", sub }, () => {});
   }
 
   #receive(text: string): void {
     for (const message of [JSON.parse(text)].flat() as RelayMessage[]) {
       const { id, sub, event } = message;
       if (id !== undefined) {
-        const receive = this.#asked.get(id as number);
-        this.#asked.delete(id as number);
+        const receive = this.#pendingReplies.get(id as number);
+        this.#pendingReplies.delete(id as number);
         receive?.(message);
       } else if (sub !== undefined) this.#publish(message);
-      else if (event === "ping") this.#ask({ op: "ping" }, () => {});
-      else this.#tell(this.#seats, message);
+      else if (event === "ping") this.#sendRequest({ op: "ping" }, () => {});
+      else this.#sendToTabs(this.#seats, message);
     }
     this.#flush();
   }
@@ -240,22 +240,22 @@ export class Relay {
     if (found === undefined) return;
     const { number } = "feed" in found ? found.feed : found;
     const seats = "seat" in found ? [found.seat] : found.seats;
-    this.#tell(seats, { ...message, sub: number });
+    this.#sendToTabs(seats, { ...message, sub: number });
     if (nodes === undefined) return;
     found.isPartial = more === true;
     if ("seat" in found && !found.isPartial) this.#merge(sub as number, found);
   }
 
   #confirm(seat: Seat, id: unknown, more: RelayMessage = {}): void {
-    this.#ask(mark, ({ zxid }) => this.#tell([seat], { id, zxid, ...more }));
+    this.#sendRequest(mark, ({ zxid }) => this.#sendToTabs([seat], { id, zxid, ...more }));
   }
 
-  #ask(message: RelayMessage, receive: (reply: RelayMessage) => void): void {
-    this.#asked.set(++this.#count, receive);
+  #sendRequest(message: RelayMessage, receive: (reply: RelayMessage) => void): void {
+    this.#pendingReplies.set(++this.#count, receive);
     this.#socket?.send(JSON.stringify({ ...message, id: this.#count }));
   }
 
-  #tell(seats: Iterable<Seat>, message: RelayMessage): void {
+  #sendToTabs(seats: Iterable<Seat>, message: RelayMessage): void {
     const text = JSON.stringify(message);
     for (const seat of seats) {
       const messages = this.#frames.get(seat);
@@ -276,7 +276,7 @@ export class Relay {
     this.#isOpen = false;
     this.#welcome = null;
     this.#arriving = [];
-    for (const all of [this.#seats, this.#asked, this.#feeds, this.#bySub, this.#frames])
+    for (const all of [this.#seats, this.#pendingReplies, this.#feeds, this.#bySub, this.#frames])
       all.clear();
   }
 }

@@ -23,23 +23,27 @@ export function lockOf(name: string, tab: string): string {
   return `${name} ${tab}`;
 }
 
-export function serveTabs(name: string, transport: Transport, begun: () => void = () => {}): void {
+export function serveTabs(
+  name: string,
+  transport: Transport,
+  onStart: () => void = () => {},
+): void {
   // The lock is released only when the page ends.
   void navigator.locks.request(name, () => {
     serve(name, transport);
-    begun();
+    onStart();
     return new Promise(() => {});
   });
 }
 
 function serve(name: string, transport: Transport): void {
   const channel = new BroadcastChannel(name);
-  const tell = (outgoing: HolderMessage): void => channel.postMessage(outgoing);
+  const post = (outgoing: HolderMessage): void => channel.postMessage(outgoing);
   const seats = new Map<string, Seat>();
   const older = new Set<string>();
   const relay = new Relay(transport, (ids, text) => {
-    tell({ to: ids, text });
-    for (const id of ids) if (older.has(id)) tell({ to: id, text });
+    post({ to: ids, text });
+    for (const id of ids) if (older.has(id)) post({ to: id, text });
   });
   const leave = (tab: string): void => {
     const seat = seats.get(tab);
@@ -54,18 +58,18 @@ function serve(name: string, transport: Transport): void {
       if (seats.has(tab)) return;
       const close = (code: number, reason: string): void => {
         seats.delete(tab);
-        tell({ to: tab, code, reason });
+        post({ to: tab, code, reason });
       };
       const seat = { id: tab, close };
       seats.set(tab, seat);
       if (data.shares === undefined) older.add(tab);
       void navigator.locks.request(lockOf(name, tab), () => leave(tab));
-      tell({ to: tab, opened: true });
+      post({ to: tab, opened: true });
       relay.join(seat, data.url);
     } else if ("text" in data) {
       const seat = seats.get(tab);
       if (seat !== undefined) relay.receive(seat, data.text);
     } else leave(tab);
   };
-  tell({ serves: true });
+  post({ serves: true });
 }

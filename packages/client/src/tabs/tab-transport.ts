@@ -18,26 +18,26 @@ export function tabTransport(name: string, own: Transport): Transport {
       end();
       alone = own(url, events);
     }, answerMsMax);
-    const say = (outgoing: TabMessage): void => {
+    const post = (outgoing: TabMessage): void => {
       if (!isOver) channel.postMessage(outgoing);
     };
-    const open = (): void => say({ from: tab, url, shares: true });
+    const open = (): void => post({ from: tab, url, shares: true });
     const end = (): void => {
       isOver = true;
       clearTimeout(patience);
       channel.close();
       release();
     };
-    const closed = (code: number, reason: string): void => {
+    const reportClose = (code: number, reason: string): void => {
       end();
       events.closed(code, reason);
     };
     channel.onmessage = ({ data }: MessageEvent<TabMessage | HolderMessage>) => {
-      if ("serves" in data) return isOpen ? closed(1001, "another tab serves now") : open();
+      if ("serves" in data) return isOpen ? reportClose(1001, "another tab serves now") : open();
       // A list, or one name: all names have the same length.
       if (!("to" in data) || !data.to.includes(tab)) return;
       if ("text" in data) return events.received(data.text);
-      if ("code" in data) return closed(data.code, data.reason);
+      if ("code" in data) return reportClose(data.code, data.reason);
       isOpen = true;
       clearTimeout(patience);
       events.opened();
@@ -50,9 +50,9 @@ export function tabTransport(name: string, own: Transport): Transport {
       });
     });
     return {
-      send: (text) => (alone === null ? say({ from: tab, text }) : alone.send(text)),
+      send: (text) => (alone === null ? post({ from: tab, text }) : alone.send(text)),
       close: () => {
-        say({ from: tab });
+        post({ from: tab });
         end();
         alone?.close();
       },

@@ -5,19 +5,19 @@ import type { ClientPorts, Transport } from "./transport.ts";
 import { transportBy } from "./web-socket-transport.ts";
 
 /** Timers may be suspended in hidden tabs, these events are not. */
-function onWake(look: () => void, leave: (mayReturn: boolean) => void): () => void {
+function onWake(wake: () => void, leave: (mayReturn: boolean) => void): () => void {
   const page = globalThis.document && globalThis.window;
   const hide = (event: Event): void => leave((event as PageTransitionEvent).persisted);
   const pageEvents: [EventTarget | undefined, string, (event: Event) => void][] = [
-    [globalThis.document, "visibilitychange", look],
-    [globalThis.document, "resume", look],
-    [page, "pageshow", look],
-    [page, "online", look],
+    [globalThis.document, "visibilitychange", wake],
+    [globalThis.document, "resume", wake],
+    [page, "pageshow", wake],
+    [page, "online", wake],
     [page, "pagehide", hide],
     [
       (globalThis.navigator as { connection?: EventTarget } | undefined)?.connection,
       "change",
-      look,
+      wake,
     ],
   ];
   for (const [target, name, run] of pageEvents) target?.addEventListener(name, run);

@@ -80,14 +80,14 @@ class HttpClientSocket {
 
   async #run(): Promise<void> {
     try {
-      const opened = await this.#ask("", this.#sending, { method: "POST" });
+      const opened = await this.#request("", this.#sending, { method: "POST" });
       this.#token = ((await opened.json()) as { connection: string }).connection;
       this.#events.opened();
-      this.#nextProbe = setTimeout(() => this.#look(), probeMs);
+      this.#nextProbe = setTimeout(() => this.#probeWebSocket(), probeMs);
       void this.#flush();
       while (!this.#isOver) await this.#read();
     } catch (error) {
-      this.#closed(1006, whyOf(error));
+      this.#reportClose(1006, whyOf(error));
     }
   }
 
@@ -98,16 +98,17 @@ class HttpClientSocket {
     const isStream = !isShared && !holdsStreams.has(this.#url.host);
     this.#reading = new AbortController();
     const { signal } = this.#reading;
-    const held = isStream ? setTimeout(() => this.#streamHeld(), firstByteMs) : undefined;
+    const firstByteTimer = isStream ? setTimeout(() => this.#streamHeld(), firstByteMs) : undefined;
     try {
       const how = isStream ? "stream=1&" : isShared ? `wait=${shareMs}&` : "";
       const query = `${how}after=${this.#received}`;
-      const answer = await this.#ask(query, this.#reading);
-      if (answer.status === gone) return this.#closed(1006, "the server has lost the connection");
+      const answer = await this.#request(query, this.#reading);
+      if (answer.status === gone)
+        return this.#reportClose(1006, "the server has lost the connection");
       const reader = answer.body!.pipeThrough(new TextDecoderStream()).getReader();
       let rest = "";
       for (let next = await reader.read(); !next.done; next = await reader.read()) {
-        clearTimeout(held);
+        clearTimeout(firstByteTimer);
         const lines = (rest + next.value).split("\n");
         rest = lines.pop() ?? "";
         for (const line of lines) if (line !== "") this.#line(line);
@@ -116,7 +117,7 @@ class HttpClientSocket {
     } catch (error) {
       if (!signal.aborted) throw error;
     } finally {
-      clearTimeout(held);
+      clearTimeout(firstByteTimer);
     }
   }
 
@@ -128,7 +129,7 @@ class HttpClientSocket {
   #line(line: string): void {
     if (this.#isOver) return;
     const { n, close, reason } = JSON.parse(line) as { n?: number; close: number; reason: string };
-    if (n === undefined) return this.#closed(close, reason);
+    if (n === undefined) return this.#reportClose(close, reason);
     if (n !== this.#received + 1) return;
     this.#received = n;
     this.#events.received(line.slice(line.indexOf('"frame":') + 8, -1));
@@ -153,7 +154,7 @@ class HttpClientSocket {
         else return;
       }
     } catch (error) {
-      this.#closed(1006, whyOf(error));
+      this.#reportClose(1006, whyOf(error));
     } finally {
       this.#isSending = false;
     }
@@ -162,7 +163,7 @@ class HttpClientSocket {
   #put(n: number, body: string): Promise<Response> {
     this.#sending = new AbortController();
     const init = { method: "POST", body, keepalive: body.length < lastWordUnitsMax };
-    return this.#ask(`n=${n}`, this.#sending, init);
+    return this.#request(`n=${n}`, this.#sending, init);
   }
 
   /** The network may have failed. If the same happens again, a proxy refuses the frame. */
@@ -179,7 +180,11 @@ class HttpClientSocket {
     }
   }
 
-  async #ask(query: string, { signal }: AbortController, init?: RequestInit): Promise<Response> {
+  async #request(
+    query: string,
+    { signal }: AbortController,
+    init?: RequestInit,
+  ): Promise<Response> {
     const url = new URL(this.#url);
     url.search = [url.search.slice(1), query].filter((part) => part !== "").join("&");
     const headers = this.#token === "" ? {} : { "Copse-Connection": this.#token };
@@ -197,13 +202,13 @@ class HttpClientSocket {
     }
   }
 
-  #look(): void {
+  #probeWebSocket(): void {
     this.#endProbe();
     this.#endProbe = this.#probe(() => {
       this.close();
       this.#events.closed(1001, "switching to a WebSocket");
     });
-    this.#nextProbe = setTimeout(() => this.#look(), laterMs);
+    this.#nextProbe = setTimeout(() => this.#probeWebSocket(), laterMs);
   }
 
   #end(): void {
@@ -214,7 +219,7 @@ class HttpClientSocket {
     this.#reading.abort();
   }
 
-  #closed(code: number, reason: string): void {
+  #reportClose(code: number, reason: string): void {
     if (this.#isOver) return;
     this.#end();
     this.#events.closed(code, this.#token === "" ? this.#failure || reason : reason);

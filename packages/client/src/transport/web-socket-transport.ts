@@ -36,13 +36,13 @@ export function transportBy(host: Host, loadHttp: LoadHttp): Transport {
     let socket = webSocket(host, url, events, way, (code, reason) => {
       if (isBlocked()) socket = overHttp(url, events, way);
       else events.closed(code, reason);
-      failed(way);
+      noteFailure(way);
     });
     return { send: (text) => socket.send(text), close: () => socket.close() };
   };
 }
 
-function failed(way: Way): void {
+function noteFailure(way: Way): void {
   way.httpFrom = Math.min(way.httpFrom, performance.now() + way.patienceMs);
 }
 
@@ -54,7 +54,7 @@ function webSocket(
   blocked: SocketEvents["closed"],
 ): Socket {
   const socket = new host(url, subprotocol);
-  const begun = performance.now();
+  const startedAt = performance.now();
   let failure = "";
   let isOpen = false;
   let isOver = false;
@@ -81,8 +81,8 @@ function webSocket(
     },
     close: () => {
       isOver = true;
-      if (!isOpen && performance.now() - begun >= silentMs) {
-        failed(way);
+      if (!isOpen && performance.now() - startedAt >= silentMs) {
+        noteFailure(way);
         way.isSilent = true;
       }
       cut(socket);

@@ -125,7 +125,7 @@ export function encodeChanges(
 ): readonly Chunk[] {
   const before = `{"sub":${sub},`;
   const after = hasMore ? ',"more":true}' : "}";
-  const joined = (): Text => {
+  const joinMessages = (): Text => {
     const messages = changes.map((change) => enclose(before, change, after));
     return joinTexts("", messages, "");
   };
@@ -141,8 +141,8 @@ export function encodeChanges(
   let length = -1;
   for (const change of changes) length += before.length + change.length + after.length + 1;
   if (length < lateUnits || changes.some((change) => typeof change !== "string"))
-    return chunksOf(joined(), changes.length);
-  const text = { length, toString: () => String(joined()) };
+    return chunksOf(joinMessages(), changes.length);
+  const text = { length, toString: () => String(joinMessages()) };
   return [{ text, messages: changes.length, piece: null }];
 }
 

@@ -60,10 +60,10 @@ export function decodeFollow(reader: FieldReader): Follow {
       return { op: "removeWatch", path: reader.path(), mode, isCheck: reader.flag("check") };
     }
     case "restoreWatches": {
-      const asked = ["data", "exist", "child", "persistent", "recursive"].map(
+      const pathLists = ["data", "exist", "child", "persistent", "recursive"].map(
         (kind) => reader.paths(kind).length,
       );
-      if (asked.reduce((sum, count) => sum + count, 0) > reader.limits.multiOps) {
+      if (pathLists.reduce((sum, count) => sum + count, 0) > reader.limits.multiOps) {
         reader.fault ??= refuse(
           "TOO_LARGE",
           `restoreWatches accepts at most ${reader.limits.multiOps} paths; send several requests`,

@@ -14,15 +14,15 @@ export function hup(core: Core, campaign: Campaign): void {
     log.slice(log.applied + 1, log.committed + 1).some(({ kind }) => kind !== "normal")
   )
     return;
-  stand(core, campaign);
+  startCampaign(core, campaign);
 }
 
-export function stand(core: Core, campaign: Campaign): void {
+export function startCampaign(core: Core, campaign: Campaign): void {
   if (campaign === "pre-election") core.becomePreCandidate();
   else core.becomeCandidate();
   const isPre = campaign === "pre-election";
   const term = isPre ? core.term + 1 : core.term;
-  const ask = (voter: MemberId): void => {
+  const requestVote = (voter: MemberId): void => {
     if (voter === core.id) {
       // Its own vote counts once it is durable.
       core.send(isPre ? "pre-vote-reply" : "vote-reply", voter, { term });
@@ -36,5 +36,5 @@ export function stand(core: Core, campaign: Campaign): void {
       context: campaign === "transfer" ? transferContext : "",
     });
   };
-  for (const voter of votersOf(core.members.voters)) ask(voter);
+  for (const voter of votersOf(core.members.voters)) requestVote(voter);
 }

@@ -2,7 +2,7 @@
 import type { Core, Role, StepResult } from "../core.ts";
 import { nobody } from "../entry.ts";
 import type { Message } from "../message.ts";
-import { stand } from "./campaign.ts";
+import { startCampaign } from "./campaign.ts";
 import { acceptFromLeader, tickElection } from "./follower.ts";
 import { broadcastAppend } from "./replication.ts";
 
@@ -36,7 +36,7 @@ function count(core: Core, { from, isRejected, commit, logTerm }: Message): void
   const result = core.countVote(from, !isRejected);
   if (result === "lost") core.becomeFollower(core.term, nobody);
   if (result !== "won") return;
-  if (core.role === "pre-candidate") return stand(core, "election");
+  if (core.role === "pre-candidate") return startCampaign(core, "election");
   core.becomeLeader();
   broadcastAppend(core);
 }

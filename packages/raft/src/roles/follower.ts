@@ -75,8 +75,8 @@ function acceptAppend(core: Core, { from, index, logTerm, entries, commit }: Mes
 }
 
 function acceptSnapshot(core: Core, { from, snapshot }: Message): void {
-  const isTaken = snapshot !== null && restore(core, snapshot);
-  core.send("append-reply", from, { index: isTaken ? core.log.lastIndex : core.log.committed });
+  const isRestored = snapshot !== null && restore(core, snapshot);
+  core.send("append-reply", from, { index: isRestored ? core.log.lastIndex : core.log.committed });
 }
 
 /** Returns false if the snapshot is old or not for this member. */

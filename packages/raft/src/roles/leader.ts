@@ -165,10 +165,10 @@ function readIndex(core: Core, request: Message): void {
     core.waitingReads.push(request);
     return;
   }
-  askQuorum(core, request);
+  confirmWithQuorum(core, request);
 }
 
-function askQuorum(core: Core, request: Message): void {
+function confirmWithQuorum(core: Core, request: Message): void {
   const voters = votersOf(core.members.voters);
   const isAlone = voters.length === 1 && voters[0] === core.id;
   if (isAlone || core.options.reads === "lease")
@@ -181,7 +181,7 @@ function releaseWaitingReads(core: Core): void {
   if (core.waitingReads.length === 0 || core.log.term(core.log.committed) !== core.term) return;
   const waiting = core.waitingReads;
   core.waitingReads = [];
-  for (const request of waiting) askQuorum(core, request);
+  for (const request of waiting) confirmWithQuorum(core, request);
 }
 
 function answerRead(core: Core, { from, context }: Message, index: number): void {

@@ -36,13 +36,13 @@ export function joined(...given: readonly (AbortSignal | undefined)[]): JoinedSi
 
 /** The work continues if the signal aborts. */
 export function unlessAborted<T>(signal: AbortSignal | undefined, work: Promise<T>): Promise<T> {
-  const aborted = (given: AbortSignal): Promise<never> =>
+  const rejectOnAbort = (given: AbortSignal): Promise<never> =>
     new Promise((_, reject) => {
       const abort = (): void => reject(given.reason);
       if (given.aborted) abort();
       else given.addEventListener("abort", abort, { once: true });
     });
-  return whileNone([signal], (given) => Promise.race([work, aborted(given)]));
+  return whileNone([signal], (given) => Promise.race([work, rejectOnAbort(given)]));
 }
 
 export async function whileNone<T>(

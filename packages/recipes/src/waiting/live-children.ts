@@ -14,7 +14,7 @@ export function liveChildren<T>(
       for (const [child, znode] of znodes) {
         if (child === path) continue;
         const before = known.get(child);
-        next.set(child, before?.znode === znode ? before : { znode, item: parsed(parse, znode) });
+        next.set(child, before?.znode === znode ? before : { znode, item: tryParse(parse, znode) });
       }
       known = next;
       const paths = [...next.keys()].sort();
@@ -39,7 +39,7 @@ export function liveChildren<T>(
   });
 }
 
-function parsed<T>(parse: (znode: LiveZnode) => T | undefined, znode: LiveZnode): T | undefined {
+function tryParse<T>(parse: (znode: LiveZnode) => T | undefined, znode: LiveZnode): T | undefined {
   try {
     return parse(znode);
   } catch {

@@ -6,7 +6,7 @@ import { createOwned, type OwnedOptions } from "./owned.ts";
 import { pause, steadily } from "./steadily.ts";
 import { wholeList } from "./whole-list.ts";
 
-const gone = ["NO_NODE", "GUARD_FAILED", "SESSION_EXPIRED", "CLOSED"] as const;
+const goneCodes = ["NO_NODE", "GUARD_FAILED", "SESSION_EXPIRED", "CLOSED"] as const;
 const removeRetryMs = 100;
 
 /**
@@ -91,14 +91,14 @@ export class Place {
   readonly #znode: PlaceZnode;
   #removed: Promise<void> | undefined;
 
-  /** @param turnedFrom the place that this one replaces */
+  /** @param formerPlace the place that this one replaces */
   constructor(
     copse: Copse,
     queue: string,
     kind: PlaceKind,
     znode: PlaceZnode,
     policy: LossPolicy,
-    turnedFrom?: Place,
+    formerPlace?: Place,
   ) {
     this.#copse = copse;
     this.#queue = queue;
@@ -108,8 +108,8 @@ export class Place {
     const { path, czxid } = znode;
     this.path = path;
     this.guard = { path, czxid };
-    this.token = turnedFrom?.token ?? czxid;
-    this.#session = turnedFrom === undefined ? copse.sessionSignal : turnedFrom.#session;
+    this.token = formerPlace?.token ?? czxid;
+    this.#session = formerPlace === undefined ? copse.sessionSignal : formerPlace.#session;
     this.#lost = joined(
       this.#session,
       this.#closed.signal,
@@ -245,7 +245,7 @@ export async function removeOwn(copse: Copse, guard: Guard, session: AbortSignal
       await copse.delete(path, { guard: condition });
       return;
     } catch (error) {
-      if (gone.some((code) => isCopseError(error, code))) return;
+      if (goneCodes.some((code) => isCopseError(error, code))) return;
       // A guard needs the permission to read. Without it, the znode must not block others either.
       if (condition && isCopseError(error, "NO_AUTH")) condition = undefined;
       else if (!isCopseError(error) || !error.retryable) throw error;

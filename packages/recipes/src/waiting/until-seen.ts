@@ -2,12 +2,12 @@
 import { type Copse, CopseError } from "@copse/client";
 import { steadily } from "./steadily.ts";
 
-/** @param look returns null if there is no result yet */
+/** @param check returns null if there is no result yet */
 export function untilSeen<T>(
   copse: Copse,
   paths: readonly string[],
   signal: AbortSignal | undefined,
-  look: () => Promise<T | null>,
+  check: () => Promise<T | null>,
 ): Promise<T> {
   return steadily(copse, signal, async () => {
     const streams = paths.map((path) => copse.watch(path, { signal }));
@@ -30,7 +30,7 @@ export function untilSeen<T>(
     try {
       for (;;) {
         isChanged = false;
-        const seen = await look();
+        const seen = await check();
         if (seen !== null) return seen;
         if (!isChanged && end === null) await new Promise<void>((resolve) => (wake = resolve));
         signal?.throwIfAborted();

@@ -56,7 +56,7 @@ export function denialOf(
     zxid: tree.zxid,
     identities,
     address,
-    ...saidName(connection),
+    ...nameField(connection),
     isWrite,
     rules,
   };
@@ -81,7 +81,7 @@ export function auditOf(
     ...person,
     ...(why === undefined ? {} : { why }),
     address,
-    ...saidName(connection),
+    ...nameField(connection),
   };
 }
 
@@ -92,7 +92,7 @@ export function readerEnded(
 ): AuditRecord {
   const { caller, address } = connection;
   const identities = personOf(caller).identities;
-  const who = { identities, address, ...saidName(connection) };
+  const who = { identities, address, ...nameField(connection) };
   return { op: "endSession", paths: [], outcome, zxid, ...who };
 }
 
@@ -105,11 +105,11 @@ export function authFailure(connection: Connection, zxid: number): AuditRecord {
     zxid,
     identities: personOf(caller).identities,
     address,
-    ...saidName(connection),
+    ...nameField(connection),
   };
 }
 
-function saidName({ name }: Connection): Pick<AuditRecord, "name"> {
+function nameField({ name }: Connection): Pick<AuditRecord, "name"> {
   return name === "" ? {} : { name };
 }
 

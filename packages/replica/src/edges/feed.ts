@@ -107,9 +107,9 @@ export class Feed {
       clock,
       defer,
       send,
-      onEnd: (isTaken) => {
+      onEnd: (isInstalled) => {
         this.#sending = null;
-        if (!isTaken) return;
+        if (!isInstalled) return;
         this.#match = Math.max(this.#match!, reading.place.index);
         this.#sent = this.#match;
       },

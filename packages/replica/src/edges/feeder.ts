@@ -25,8 +25,8 @@ const questionsMax = 4;
 const recentUnitsMax = 33_554_432;
 /** Milliseconds for which entries are kept without edges: most return soon. */
 const graceMs = 10_000;
-const edgesToldMs = 1_000;
-const statsToldMs = 2_000;
+const edgesReportMs = 1_000;
+const statsReportMs = 2_000;
 
 export interface FeederOptions {
   /** Without it, the owner calls `flush`. */
@@ -59,8 +59,8 @@ export class Feeder {
   };
   #isKeeping = false;
   #emptySince = Number.NEGATIVE_INFINITY;
-  #toldEdgesAt = Number.NEGATIVE_INFINITY;
-  #toldStatsAt = Number.NEGATIVE_INFINITY;
+  #edgesSentAt = Number.NEGATIVE_INFINITY;
+  #statsSentAt = Number.NEGATIVE_INFINITY;
   #stats: MemberStats | null = null;
   readonly #list: (() => void) | undefined;
 
@@ -117,7 +117,7 @@ export class Feeder {
     this.#options.edges.follows({ facts, feed });
     this.#list?.();
     this.#isKeeping = true;
-    this.#toldStatsAt = Number.NEGATIVE_INFINITY;
+    this.#statsSentAt = Number.NEGATIVE_INFINITY;
     feed.tick();
   }
 
@@ -139,15 +139,15 @@ export class Feeder {
 
   tellEdges(peers: Iterable<string>): void {
     const now = this.#options.clock.now();
-    if (now - this.#toldEdgesAt < edgesToldMs) return;
-    this.#toldEdgesAt = now;
+    if (now - this.#edgesSentAt < edgesReportMs) return;
+    this.#edgesSentAt = now;
     this.#options.edges.look();
-    const tell = (peer: string, follows: boolean): void => {
+    const sendEdges = (peer: string, follows: boolean): void => {
       const edges = this.#options.edges.news(peer, follows, now);
       if (edges !== null) this.#options.send(peer, { kind: "edges", edges });
     };
-    for (const edge of this.#feeds.keys()) tell(edge, true);
-    for (const peer of new Set(peers)) tell(peer, false);
+    for (const edge of this.#feeds.keys()) sendEdges(edge, true);
+    for (const peer of new Set(peers)) sendEdges(peer, false);
   }
 
   receive(edge: string, message: PeerMessage): void {
@@ -162,12 +162,15 @@ export class Feeder {
         if (replica.isReadable(message.payload)) order.propose(message.payload);
         return;
       case "question":
-        return this.#asked(edge, message);
+        return this.#onQuestion(edge, message);
     }
   }
 
   /** The edge repeats a request that is dropped here. */
-  #asked(edge: string, { context, touched }: Extract<PeerMessage, { kind: "question" }>): void {
+  #onQuestion(
+    edge: string,
+    { context, touched }: Extract<PeerMessage, { kind: "question" }>,
+  ): void {
     const open = [...this.#questions.values()].filter((question) => question.edge === edge).length;
     if (open >= questionsMax) return;
     this.#questions.set(-++this.#tickets, { edge, context });
@@ -199,8 +202,8 @@ export class Feeder {
 
   tick(): void {
     const { clock, order, replica } = this.#options;
-    const isDue = this.#feeds.size > 0 && clock.now() - this.#toldStatsAt >= statsToldMs;
-    if (isDue) this.#toldStatsAt = clock.now();
+    const isDue = this.#feeds.size > 0 && clock.now() - this.#statsSentAt >= statsReportMs;
+    if (isDue) this.#statsSentAt = clock.now();
     this.#stats = isDue ? (order.relayed.stats ?? replica.stats) : null;
     for (const { feed } of this.#feeds.values()) feed.tick();
   }

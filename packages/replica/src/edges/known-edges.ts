@@ -80,7 +80,7 @@ export class KnownEdges {
   }
 
   get all(): readonly ShownEdge[] {
-    this.#all ??= this.#gathered();
+    this.#all ??= this.#collectEdges();
     return this.#all;
   }
 
@@ -105,7 +105,7 @@ export class KnownEdges {
     return this.#urls;
   }
 
-  #gathered(): readonly ShownEdge[] {
+  #collectEdges(): readonly ShownEdge[] {
     const all = new Map<string, ShownEdge>();
     for (const edge of [...this.below, ...[...this.#received.values()].flat()])
       if (!all.has(edge.id)) all.set(edge.id, edge);

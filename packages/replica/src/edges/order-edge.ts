@@ -107,7 +107,7 @@ export class EdgeOrder implements Engine {
   }
 
   propose(payload: Payload): void {
-    this.#say({ kind: "proposed", payload });
+    this.#sendToFeeder({ kind: "proposed", payload });
   }
 
   barrier(ticket: number, touched: readonly string[]): void {
@@ -133,15 +133,15 @@ export class EdgeOrder implements Engine {
     if (peer !== this.#feeder) return;
     switch (message.kind) {
       case "feed":
-        return this.#fed(message);
+        return this.#onFeed(message);
       case "answer":
         return this.#barriers.answered(message.context, message.index);
       case "offer":
-        return this.#offered(peer, message);
+        return this.#onOffer(peer, message);
       case "piece":
         return this.#receivingOf(message.index)?.add(message.number, message.text);
       case "end":
-        return this.#ended(message.index, message.number);
+        return this.#onSnapshotEnd(message.index, message.number);
     }
   }
 
@@ -169,7 +169,7 @@ export class EdgeOrder implements Engine {
   }
 
   flush(): void {
-    this.#ask();
+    this.#sendQuestion();
     if (this.#owesAnswer) this.#follow();
     for (const ticket of this.#barriers.confirmed(this.#given))
       this.#options.deliver({ kind: "confirmed", ticket });
@@ -197,17 +197,17 @@ export class EdgeOrder implements Engine {
     return 0;
   }
 
-  #say(message: PeerMessage): void {
+  #sendToFeeder(message: PeerMessage): void {
     if (this.#feeder !== null) this.#options.send(this.#feeder, message);
   }
 
   #follow(): void {
     this.#owesAnswer = false;
     this.#followedAt = this.#options.clock.now();
-    this.#say({ kind: "follow", index: this.#given, zxid: this.#options.zxid() });
+    this.#sendToFeeder({ kind: "follow", index: this.#given, zxid: this.#options.zxid() });
   }
 
-  #fed({
+  #onFeed({
     entries,
     newest,
     coordinator,
@@ -230,7 +230,7 @@ export class EdgeOrder implements Engine {
     }
   }
 
-  #ask(): void {
+  #sendQuestion(): void {
     if (this.#feeder === null) return;
     const question = this.#barriers.next();
     if (question === null) return;
@@ -238,10 +238,10 @@ export class EdgeOrder implements Engine {
     // The coordinator times an edge's sessions. A member with an external engine times its own.
     if (this.#options.outside !== null && !this.#host!.touch(touched))
       return this.#barriers.again();
-    this.#say({ kind: "question", context, touched });
+    this.#sendToFeeder({ kind: "question", context, touched });
   }
 
-  #offered(
+  #onOffer(
     from: string,
     { index, term, configuration }: Extract<PeerMessage, { kind: "offer" }>,
   ): void {
@@ -264,7 +264,7 @@ export class EdgeOrder implements Engine {
     return this.#receiving?.place.index === index ? this.#receiving : null;
   }
 
-  #ended(index: number, number: number): void {
+  #onSnapshotEnd(index: number, number: number): void {
     const receiving = this.#receivingOf(index);
     receiving?.end(number, () => {
       if (this.#receiving !== receiving) return;
@@ -292,9 +292,9 @@ export class EdgeOrder implements Engine {
   #announce(): void {
     const { term } = this.#reported;
     const member = this.#coordinator;
-    const said = `${member} ${term}`;
-    if (said === this.#announced) return;
-    this.#announced = said;
+    const leaderKey = `${member} ${term}`;
+    if (leaderKey === this.#announced) return;
+    this.#announced = leaderKey;
     this.#barriers.again();
     this.#options.deliver({ kind: "coordinator", member, isHere: this.coordinates, term });
   }

@@ -67,12 +67,12 @@ export class Comparison {
     readonly since: number;
     readonly done: ComparisonCallback;
   }[] = [];
-  #askedAt: number;
+  #requestedAt: number;
 
   constructor(options: ComparisonOptions, state: ComparisonState) {
     this.#options = options;
     this.#state = state;
-    this.#askedAt = state.clock.now();
+    this.#requestedAt = state.clock.now();
   }
 
   /** @param done receives the hashes that arrive within half a minute, or an error */
@@ -93,7 +93,7 @@ export class Comparison {
     const { tree, clock } = this.#state;
     const { index, zxid } = tree;
     this.#leave();
-    this.#askedAt = clock.now();
+    this.#requestedAt = clock.now();
     this.#place = { index, zxid, phase: { kind: "hashing", reader: new DigestReader(tree) } };
     for (const [member, received] of this.#early) {
       if (received.index === index) this.#note(member, received.hash);
@@ -128,13 +128,13 @@ export class Comparison {
     const now = clock.now();
     this.#work(now);
     if (this.#place?.phase.kind === "hashed" && now - this.#place.phase.at >= waitMs)
-      this.#tell(this.#place);
+      this.#reportResult(this.#place);
     const late = this.#waiting.filter(({ since }) => now - since >= waitMsMax);
     this.#waiting = this.#waiting.filter((one) => !late.includes(one));
     for (const { done } of late)
       done(refuse("UNAVAILABLE", "the comparison of the members timed out"));
-    if (!coordinator.isHere || now - this.#askedAt < this.#options.compareMs) return;
-    this.#askedAt = now;
+    if (!coordinator.isHere || now - this.#requestedAt < this.#options.compareMs) return;
+    this.#requestedAt = now;
     if (roster.canUse(comparedFormat)) this.#mark();
   }
 
@@ -171,10 +171,10 @@ export class Comparison {
       tally.hashMismatches++;
       trace?.tell({ kind: "members-differ", peer: other, zxid: place.zxid });
     }
-    if (roster.others.every((id) => this.#hashes.has(id))) this.#tell(place);
+    if (roster.others.every((id) => this.#hashes.has(id))) this.#reportResult(place);
   }
 
-  #tell(place: ComparisonProgress): void {
+  #reportResult(place: ComparisonProgress): void {
     if (place.phase.kind === "reported") return;
     place.phase = { kind: "reported" };
     const reported = this.#waiting.filter(({ index }) => index <= place.index);

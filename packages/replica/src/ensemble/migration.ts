@@ -56,7 +56,7 @@ export class EngineMove {
 
   refusal({ order }: Reconfig): Refusal | null {
     if (order !== null) return this.#moveRefusal(order);
-    return this.#state.outside === undefined ? null : asTheyRun;
+    return this.#state.outside === undefined ? null : fixedByEngine;
   }
 
   #moveRefusal(to: EngineName): Refusal | null {
@@ -65,8 +65,8 @@ export class EngineMove {
     const ids = tree.ensemble.members.filter(isStaying).map(({ id }) => id);
     const known = migrator?.members ?? ids;
     // An external engine lists only running members; the setting `peers` has all that must move.
-    const asked = outside === "raft" ? ids : [...ids, ...known];
-    const unable = asked.find((id) => roster.factsOf(id)?.canMoveTo !== to);
+    const requiredIds = outside === "raft" ? ids : [...ids, ...known];
+    const unable = requiredIds.find((id) => roster.factsOf(id)?.canMoveTo !== to);
     if (unable !== undefined)
       return refuse(
         "BAD_ARGUMENTS",
@@ -130,7 +130,7 @@ export class EngineMove {
   }
 }
 
-const asTheyRun = refuse(
+const fixedByEngine = refuse(
   "UNIMPLEMENTED",
   "with etcd, the members are the running processes: start or stop one instead",
 );

@@ -60,8 +60,8 @@ export class Peers {
     const peer = this.#linked.get(member);
     if (peer === undefined) return;
     const now = this.#nowUs;
-    const held = lost === undefined ? none : new Set(lost);
-    Object.assign(peer, { zxid, sent, heardAt: now, isPressed, lost: held });
+    const lostSessions = lost === undefined ? none : new Set(lost);
+    Object.assign(peer, { zxid, sent, heardAt: now, isPressed, lost: lostSessions });
     if (echo > 0 && echo <= now - heldUs) peer.rttUs = now - echo - heldUs;
   }
 

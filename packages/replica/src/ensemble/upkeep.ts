@@ -109,7 +109,7 @@ export class Upkeep {
           directory: row.directory ?? seen?.directory ?? null,
           isUp: seen !== undefined,
           ...readsOf(seen, row),
-          ...this.#acknowledged(row),
+          ...this.#acknowledgedField(row),
         };
       });
     const cluster = roster.cluster === "" ? random.token() : roster.cluster;
@@ -120,7 +120,7 @@ export class Upkeep {
   }
 
   /** The newest entry on the member's disk, to detect an older copy. */
-  #acknowledged(row: MemberRow): Pick<MemberRow, "acknowledged"> {
+  #acknowledgedField(row: MemberRow): Pick<MemberRow, "acknowledged"> {
     const index = Math.max(
       row.acknowledged ?? 0,
       this.#state.consensus.acknowledged(Number(row.id)),

@@ -51,7 +51,7 @@ interface DataView {
 }
 
 /** Encoded changes of one view: by frame, and by the subscription's number. */
-interface Look {
+interface ViewEncoding {
   readonly frames: readonly (readonly ChangeText[])[];
   readonly chunks: Map<number, readonly Chunk[]>;
 }
@@ -63,12 +63,12 @@ export class ChangeEncoder {
   readonly #isOpen: boolean;
   readonly #sight: Sight;
   readonly #replaced: ReplacedData;
-  readonly #looks: Map<string, Look> = new Map();
+  readonly #encodings: Map<string, ViewEncoding> = new Map();
   /** The last result: the next subscription usually has the same view. */
   #last: {
     readonly to: SubscriptionView;
     readonly changes: readonly Change[];
-    readonly look: Look | null;
+    readonly look: ViewEncoding | null;
   } | null = null;
   /** Texts by view, with the last change that each was made for. */
   readonly #texts: Map<string, { readonly change: Change; readonly text: ChangeText }> = new Map();
@@ -86,8 +86,8 @@ export class ChangeEncoder {
     let last = this.#last;
     if (last === null || changes !== last.changes || !this.#isAlike(subscription, last.to)) {
       const changesView = changes.some((change) => this.#changesView(change, subscription));
-      const look = changesView ? null : this.#look(subscription, changes);
-      last = { to: subscription, changes, look };
+      const encoding = changesView ? null : this.#encodingFor(subscription, changes);
+      last = { to: subscription, changes, look: encoding };
       this.#last = last;
     }
     const { look } = last;
@@ -126,7 +126,10 @@ export class ChangeEncoder {
     );
   }
 
-  #look({ path, scope, withData, connection }: SubscriptionView, changes: readonly Change[]): Look {
+  #encodingFor(
+    { path, scope, withData, connection }: SubscriptionView,
+    changes: readonly Change[],
+  ): ViewEncoding {
     const seen = changes.map((change) =>
       this.#sight.of(change.path, change.acl, change.parentAcl, connection.caller),
     );
@@ -136,20 +139,20 @@ export class ChangeEncoder {
       !this.#sight.isAdmin(connection.caller);
     const takesDeltas = connection.takesDeltas && this.#replaced.size > 0;
     const key = `${withData} ${isPublic} ${takesDeltas} ${scope} ${seen.join("")} ${path}`;
-    let look = this.#looks.get(key);
-    if (look === undefined) {
+    let encoding = this.#encodings.get(key);
+    if (encoding === undefined) {
       const view = { withData, isPublic, takesDeltas };
-      look = { frames: this.#frames(changes, seen, view), chunks: new Map() };
-      this.#looks.set(key, look);
+      encoding = { frames: this.#frames(changes, seen, view), chunks: new Map() };
+      this.#encodings.set(key, encoding);
     }
-    return look;
+    return encoding;
   }
 
   #frames(
     changes: readonly Change[],
     seen: readonly (0 | 1 | 2)[],
     view: DataView,
-  ): Look["frames"] {
+  ): ViewEncoding["frames"] {
     const frames: ChangeText[][] = [[]];
     let units = 0;
     for (const [at, change] of changes.entries()) {

@@ -40,7 +40,7 @@ export class Followers {
 
   /** Counts the connection's subscriptions that the same change can affect. */
   alike(connection: Connection, subscribed: Pick<Subscribe, "path" | "scope">): number {
-    return this.#byConnection.get(connection)?.alike.get(lookOf(subscribed)) ?? 0;
+    return this.#byConnection.get(connection)?.alike.get(alikeKeyOf(subscribed)) ?? 0;
   }
 
   add(connection: Connection, { path, scope, data, known }: Subscribe): Subscription {
@@ -56,8 +56,8 @@ export class Followers {
     const state = { kind: "live" } as const;
     const subscription = { number, connection, path, scope, withData: data, known, state };
     byNumber.set(number, subscription);
-    const look = lookOf(subscription);
-    alike.set(look, (alike.get(look) ?? 0) + 1);
+    const alikeKey = alikeKeyOf(subscription);
+    alike.set(alikeKey, (alike.get(alikeKey) ?? 0) + 1);
     this.#count(subscription, 1);
     addTo(this.#byPath[scope], path, subscription);
     if (path !== "/") addTo(this.#byParent, parentOf(path), subscription);
@@ -71,10 +71,10 @@ export class Followers {
     const { byNumber, alike } = followed;
     byNumber.delete(number);
     followed.lowest = Math.min(number, followed.lowest);
-    const look = lookOf(subscription);
-    const left = alike.get(look)! - 1;
-    if (left === 0) alike.delete(look);
-    else alike.set(look, left);
+    const alikeKey = alikeKeyOf(subscription);
+    const left = alike.get(alikeKey)! - 1;
+    if (left === 0) alike.delete(alikeKey);
+    else alike.set(alikeKey, left);
     if (byNumber.size === 0) this.#byConnection.delete(connection);
     const { path, scope } = subscription;
     removeFrom(this.#byPath[scope], path, subscription);
@@ -114,7 +114,7 @@ export class Followers {
   }
 }
 
-function lookOf({ path, scope }: Pick<Subscribe, "path" | "scope">): string {
+function alikeKeyOf({ path, scope }: Pick<Subscribe, "path" | "scope">): string {
   return scope === "tree" ? scope : `${scope} ${path}`;
 }
 

@@ -81,8 +81,8 @@ export function canGoOn(subscription: Subscription, tree: Tree, hasRoom: boolean
  * must not show it those znodes.
  */
 export function mayHaveSeenLess({ session }: Connection, since: number, tree: Tree): boolean {
-  const held = session === null ? undefined : tree.sessions.get(session.id);
-  return held === undefined || held.identitiesZxid > since;
+  const storedSession = session === null ? undefined : tree.sessions.get(session.id);
+  return storedSession === undefined || storedSession.identitiesZxid > since;
 }
 
 /**

@@ -193,7 +193,7 @@ export class Subscriptions {
     const replaced = this.#formerValues.replaced(changes, zxid);
     const encoder = this.#encoder(zxid, changes, replaced);
     for (const [sharing, shown] of this.#followers.concernedBy(changes))
-      for (const subscription of sharing) this.#tell(subscription, shown, encoder);
+      for (const subscription of sharing) this.#sendChanges(subscription, shown, encoder);
     for (const change of changes) if (change.kind === "acl") this.#resetBelow(change);
   }
 
@@ -282,7 +282,11 @@ export class Subscriptions {
   }
 
   /** Returns false if the subscription gets the resulting state instead. */
-  #tell(subscription: Subscription, changes: readonly Change[], encoder: ChangeEncoder): boolean {
+  #sendChanges(
+    subscription: Subscription,
+    changes: readonly Change[],
+    encoder: ChangeEncoder,
+  ): boolean {
     const { connection } = subscription;
     if (subscription.state.kind !== "live") return false;
     const messages = connection.isCongested ? null : encoder.encode(subscription, changes);
@@ -360,7 +364,8 @@ export class Subscriptions {
     for (const { zxid, changes } of missed) {
       const shown = changes.filter((change) => isInScope(subscription, change.path));
       // The new state includes the remaining changes.
-      if (shown.length > 0 && !this.#tell(subscription, shown, this.#encoder(zxid, shown))) return;
+      if (shown.length > 0 && !this.#sendChanges(subscription, shown, this.#encoder(zxid, shown)))
+        return;
     }
   }
 

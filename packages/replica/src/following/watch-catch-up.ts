@@ -46,7 +46,7 @@ export function restoreWatches(
   },
 ): Refusal | MissedEvents {
   const { tree, history, watches } = state;
-  const asked: [WatchKind, readonly string[]][] = [
+  const pathsByKind: [WatchKind, readonly string[]][] = [
     ["data", [...request.data, ...request.exist]],
     ["child", request.child],
     ["persistent", request.persistent],
@@ -54,7 +54,7 @@ export function restoreWatches(
   ];
   const refusal = watches.refusal(
     connection,
-    asked.flatMap(([kind, paths]) => paths.map((path) => [path, kind] as const)),
+    pathsByKind.flatMap(([kind, paths]) => paths.map((path) => [path, kind] as const)),
   );
   if (refusal !== null) return refusal;
   const happened = history.since(request.since);
@@ -244,7 +244,7 @@ export class MissedEvents {
   }
 
   write(turn: { readonly isOver: boolean }): readonly Chunk[] | null {
-    this.#left ??= this.#sorted().values();
+    this.#left ??= this.#sortedEvents().values();
     for (let next = this.#left.next(); !next.done; next = this.#left.next()) {
       const { event, path, zxid } = next.value;
       this.#messages.push(this.#connection.wire.events.watch(event, path, zxid));
@@ -253,7 +253,7 @@ export class MissedEvents {
     return this.#messages;
   }
 
-  #sorted(): readonly MissedEvent[] {
+  #sortedEvents(): readonly MissedEvent[] {
     const events: (MissedEvent & { readonly ops: number })[] = [];
     for (const missed of this.#events.values()) {
       if (typeof missed.ops === "number") events.push(missed as (typeof events)[number]);

@@ -50,7 +50,7 @@ export class WatchEvents {
   identitiesChanged(connection: Connection): void {
     if (this.#watches.withheld.isEmpty) return;
     for (const path of this.#watches.withheld.pathsOf(connection))
-      this.#tellWithheld(connection, path);
+      this.#sendWithheld(connection, path);
   }
 
   #lookForReturned(changes: readonly Change[]): void {
@@ -65,14 +65,14 @@ export class WatchEvents {
             at === path ||
             this.#watches.withheld.get(connection, at)?.kinds.has("recursive") === true
           )
-            this.#tellWithheld(connection, at);
+            this.#sendWithheld(connection, at);
           if (at === "/") break;
         }
       }
     }
   }
 
-  #tellWithheld(connection: Connection, path: string): void {
+  #sendWithheld(connection: Connection, path: string): void {
     const entry = this.#watches.withheld.get(connection, path);
     if (entry === undefined) return;
     const znode = this.#tree.find(path);
@@ -90,7 +90,7 @@ export class WatchEvents {
       if (found === null) continue;
       if (kind === "data" || kind === "child") this.#watches.drop(connection, path, bit[kind]);
       const { event, zxid } = found;
-      if (!notified.has(`${event} ${zxid}`)) tell([connection], event, path, zxid);
+      if (!notified.has(`${event} ${zxid}`)) sendEvent([connection], event, path, zxid);
       notified.add(`${event} ${zxid}`);
     }
   }
@@ -160,7 +160,7 @@ export class WatchEvents {
       notified.add(connection);
       this.#watches.drop(connection, path, kinds & fired);
     }
-    tell(notified, event, path, zxid);
+    sendEvent(notified, event, path, zxid);
   }
 
   /** True if the connection may not read the changed znode. */
@@ -202,7 +202,7 @@ export class WatchEvents {
           zxid,
         );
     }
-    tell(notified, "resync", path, zxid);
+    sendEvent(notified, "resync", path, zxid);
   }
 
   #fireOwn(change: Change, event: WatchEventKind, zxid: number): void {
@@ -228,7 +228,7 @@ export class WatchEvents {
         }
       });
     }
-    tell(notified, event, path, zxid);
+    sendEvent(notified, event, path, zxid);
   }
 
   #fireChildren(parent: string, acl: Acl, zxid: number): void {
@@ -243,7 +243,7 @@ export class WatchEvents {
       notified.add(connection);
       if ((kinds & bit.child) !== 0) this.#watches.drop(connection, parent, bit.child);
     }
-    tell(notified, "childrenChanged", parent, zxid);
+    sendEvent(notified, "childrenChanged", parent, zxid);
   }
 }
 
@@ -253,7 +253,7 @@ function miss(missed: MissedAcls, path: string, acl: Acl): void {
   else if (acls.size < aclsMax) acls.add(acl);
 }
 
-function tell(
+function sendEvent(
   connections: Iterable<Connection>,
   event: WatchEventKind | "resync",
   path: string,

@@ -11,7 +11,7 @@ import { type Caller, mayDo, passesAll, shownAcl, type Tree, type Znode } from "
 import { mayReadAcl, type Reader } from "./reader.ts";
 
 /** Ops that need the permission in the parent's ACL. */
-const asksParent: ReadonlySet<string> = new Set(["create", "delete"]);
+const checkedAtParent: ReadonlySet<string> = new Set(["create", "delete"]);
 
 export function explain(tree: Tree, { path, perm, as }: Explain, reader: Reader): Fields | Refusal {
   if (as !== null && !reader.isAdmin)
@@ -42,13 +42,14 @@ function explanation(
         : whyNot(rules.otherwise, matched.length),
     };
   }
-  const asked =
-    asksParent.has(perm) && path !== "/" ? tree.findNearest(parentOf(path)).znode : null;
+  const parentZnode =
+    checkedAtParent.has(perm) && path !== "/" ? tree.findNearest(parentOf(path)).znode : null;
   const znode = tree.find(path);
-  const judged = asked ?? znode;
+  const judged = parentZnode ?? znode;
   const mayKnow =
     reader.isAdmin ||
-    (judged !== undefined && mayReadAcl(tree, judged, pathOfJudged(path, judged, asked), reader));
+    (judged !== undefined &&
+      mayReadAcl(tree, judged, pathOfJudged(path, judged, parentZnode), reader));
   if (!mayKnow) {
     const isAllowed = judged !== undefined && mayDo(judged.acl, perm, caller);
     const because = isAllowed
@@ -59,7 +60,7 @@ function explanation(
   const acl = judged?.acl ?? tree.acls.inherited(tree.findNearest(path).znode.acl);
   const isAllowed = mayDo(acl, perm, caller);
   const whose =
-    asked !== null
+    parentZnode !== null
       ? "the parent's ACL"
       : znode !== undefined
         ? "the znode's ACL"
@@ -74,7 +75,7 @@ function whyNot(otherwise: "allow" | "deny", matching: number): string {
     : `no rule matches, and the default is ${otherwise}`;
 }
 
-function pathOfJudged(path: string, judged: Znode, asked: Znode | null): string {
-  if (asked === null) return path;
+function pathOfJudged(path: string, judged: Znode, parentZnode: Znode | null): string {
+  if (parentZnode === null) return path;
   return judged.parent === null ? "/" : parentOf(path);
 }

@@ -139,7 +139,7 @@ function shownSessions(
       connection: connection === undefined ? null : shownConnection(connection, clock.now()),
     };
   };
-  const { items, ...more } = selected(tree.sessions.values(), ({ id }) => id, paged);
+  const { items, ...more } = selectPage(tree.sessions.values(), ({ id }) => id, paged);
   return { items: items.map(shown), ...more };
 }
 
@@ -257,7 +257,7 @@ interface ItemPage<T> {
 }
 
 /** Returns the first items by key, without sorting all others. */
-function selected<T>(
+function selectPage<T>(
   all: Iterable<T>,
   keyOf: (item: T) => string,
   { after, limit }: PageRequest,

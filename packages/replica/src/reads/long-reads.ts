@@ -54,7 +54,7 @@ export class LongReads {
     connection: Connection,
     id: number,
     op: O,
-    ask: (answer: (result: Results[O] | Refusal) => void) => void,
+    start: (answer: (result: Results[O] | Refusal) => void) => void,
   ): void {
     const { sight, denied, tree, answers } = this.#state;
     const run = (slot: Slot): Answer | null => {
@@ -67,7 +67,7 @@ export class LongReads {
           ),
         };
       }
-      ask((result) => {
+      start((result) => {
         if (connection.isClosed) return;
         const { replies } = connection;
         const body =

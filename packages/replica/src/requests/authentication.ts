@@ -82,7 +82,7 @@ export class Authentication {
     connection.release();
     if (typeof outcome === "string")
       connection.answer(slot, {
-        body: this.#state.answers.refusal(connection, throttled(outcome)),
+        body: this.#state.answers.refusal(connection, throttleRefusal(outcome)),
       });
     else if ("wrong" in outcome)
       return this.#refuseCredential(connection, slot, authFailed(outcome.wrong));
@@ -154,7 +154,7 @@ export class Authentication {
   }
 }
 
-function throttled(outcome: "busy" | "throttled"): Refusal {
+function throttleRefusal(outcome: "busy" | "throttled"): Refusal {
   return refuse(
     "THROTTLED",
     outcome === "busy"

@@ -62,16 +62,16 @@ export class ReadRequests {
     const { waits, tree, answers, longReads, tally } = this.#state;
     if (read.op === "snapshot") return longReads.download(connection, id, read.offset);
     if (read.op === "ensemble" && read.compares) return longReads.compare(connection, id);
-    const asked = { id, op: read.op, atLeast, isLinearizable };
+    const pendingRead = { id, op: read.op, atLeast, isLinearizable };
     if (read.op === "read") {
       const { ops } = read;
       const isShort = ops.length <= shortBatch && !ops.some((op) => isLongList(tree, op));
       const begin = (reader: ConnectionReader): SlicedRead | Refusal =>
         beginBatch(tree, read, reader);
-      return this.#readInSlices(connection, asked, isShort, begin);
+      return this.#readInSlices(connection, pendingRead, isShort, begin);
     }
     if (read.op === "children" && isLongList(tree, read))
-      return this.#readInSlices(connection, asked, false, (reader) =>
+      return this.#readInSlices(connection, pendingRead, false, (reader) =>
         beginList(tree, read, reader),
       );
     const barrier = isLinearizable || read.op === "sync" ? waits.barrier() : null;

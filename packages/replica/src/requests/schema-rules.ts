@@ -61,7 +61,7 @@ function targetOf(root: unknown, reference: string): unknown {
   if (reference !== "#" && !reference.startsWith("#/")) return undefined;
   let place = root;
   for (const part of reference.split("/").slice(1)) {
-    const name = decoded(part).replaceAll("~1", "/").replaceAll("~0", "~");
+    const name = decodePart(part).replaceAll("~1", "/").replaceAll("~0", "~");
     if (typeof place !== "object" || place === null || !Object.hasOwn(place, name))
       return undefined;
     place = (place as SchemaObject)[name];
@@ -69,7 +69,7 @@ function targetOf(root: unknown, reference: string): unknown {
   return place;
 }
 
-function decoded(part: string): string {
+function decodePart(part: string): string {
   try {
     return decodeURIComponent(part);
   } catch {

@@ -34,7 +34,7 @@ export class SessionRequests {
     const { sessions, waits, tree, answers } = this.#state;
     if (connection.session === null) return connection.reply(id, answers.done(connection));
     if (!sessions.touch(connection)) return;
-    const heard = { heardAt: connection.heardAt, traceparent: connection.traceparent };
+    const arrival = { heardAt: connection.heardAt, traceparent: connection.traceparent };
     const barrier = waits.barrier();
     barrier.touched.add(connection.session.id);
     waits.until(
@@ -43,7 +43,7 @@ export class SessionRequests {
       tree.zxid,
       answers.deadline(connection),
       () => {
-        answers.answered("ping", heard);
+        answers.answered("ping", arrival);
         connection.reply(id, answers.done(connection));
       },
       () => connection.reply(id, answers.refusal(connection, uncounted)),

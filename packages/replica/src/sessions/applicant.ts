@@ -63,7 +63,7 @@ export class Applicant {
   readonly #proofs: readonly Proof[];
   readonly #wall: number;
   /** The session's identities; null if there is none. */
-  readonly #held: Identities | null;
+  readonly #sessionIdentities: Identities | null;
 
   constructor(
     connection: Connection,
@@ -77,7 +77,7 @@ export class Applicant {
     this.#proofs = proofs;
     this.#wall = state.clock.wall();
     const { session } = connect;
-    this.#held =
+    this.#sessionIdentities =
       session === null
         ? noIdentities
         : (state.tree.sessions.get(session.id)?.held.at(this.#wall) ?? null);
@@ -89,7 +89,7 @@ export class Applicant {
   }
 
   get refusal(): Refusal | null {
-    if (this.#held === null) return null;
+    if (this.#sessionIdentities === null) return null;
     const { tree, policy } = this.#state;
     const { session, isReadOnly } = this.#connect;
     const { plain, more } = split(this.#proofs);
@@ -120,7 +120,9 @@ export class Applicant {
     const { plain, more } = split(this.#proofs);
     const { sessions } = this.holder.limits;
     const isBounded = !isResumed && sessions < Number.POSITIVE_INFINITY;
-    const usesFormat5 = more.length > 0 || (this.#held !== null && this.#held.proofs.length > 0);
+    const usesFormat5 =
+      more.length > 0 ||
+      (this.#sessionIdentities !== null && this.#sessionIdentities.proofs.length > 0);
     return {
       kind: isResumed ? "move" : "open",
       session: session.id,
@@ -146,6 +148,8 @@ export class Applicant {
     const { certificate } = this.#connection.identities;
     const { plain, more } = split(this.#proofs);
     const certificates = certificate === null ? [] : [certificate];
-    return (this.#held ?? noIdentities).renewedBy(plain, [...more, ...certificates]).at(this.#wall);
+    return (this.#sessionIdentities ?? noIdentities)
+      .renewedBy(plain, [...more, ...certificates])
+      .at(this.#wall);
   }
 }

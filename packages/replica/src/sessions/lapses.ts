@@ -51,7 +51,7 @@ export class Lapses {
   /** Connections with identities that expire. */
   readonly #watched: Map<Connection, ProofWatch> = new Map();
   /** Time of the next check, on the wall clock. */
-  #lookAt = Number.POSITIVE_INFINITY;
+  #nextCheckAt = Number.POSITIVE_INFINITY;
   /** Sessions with identities that expire, with the last proposal to remove them. */
   readonly #sessions: Map<string, { readonly endsAt: number; proposedAt: number }> = new Map();
   /** Revoked sessions that have not ended, with the last proposal. */
@@ -81,7 +81,7 @@ export class Lapses {
   admitted(connection: Connection): void {
     this.#hold(connection);
     this.#watch(connection);
-    this.#look(connection, this.#state.clock.wall());
+    this.#checkExpiry(connection, this.#state.clock.wall());
     this.#concern(connection);
   }
 
@@ -94,14 +94,14 @@ export class Lapses {
 
   /** Handles new identities of a session, or its end. */
   changed(session: string): void {
-    const held = this.#state.tree.sessions.get(session);
+    const storedSession = this.#state.tree.sessions.get(session);
     this.#sessions.delete(session);
     this.#evicted.delete(session);
-    if (held === undefined) return;
-    const { endsAt } = held.held;
+    if (storedSession === undefined) return;
+    const { endsAt } = storedSession.held;
     if (endsAt < Number.POSITIVE_INFINITY)
       this.#sessions.set(session, { endsAt, proposedAt: Number.NEGATIVE_INFINITY });
-    if (held.isRevoked) this.#evicted.set(session, Number.NEGATIVE_INFINITY);
+    if (storedSession.isRevoked) this.#evicted.set(session, Number.NEGATIVE_INFINITY);
   }
 
   restart(): void {
@@ -118,9 +118,9 @@ export class Lapses {
   beginTurn(): void {
     if (this.#watched.size === 0) return;
     const wall = this.#state.clock.wall();
-    if (wall < this.#lookAt) return;
+    if (wall < this.#nextCheckAt) return;
     const [...connections] = this.#watched.keys();
-    for (const connection of connections) this.#look(connection, wall);
+    for (const connection of connections) this.#checkExpiry(connection, wall);
     this.#setNextLook();
   }
 
@@ -168,7 +168,7 @@ export class Lapses {
     }
   }
 
-  #look(connection: Connection, wall: number): void {
+  #checkExpiry(connection: Connection, wall: number): void {
     const watched = this.#watched.get(connection);
     if (watched === undefined) return;
     const { held } = connection.identities;
@@ -218,14 +218,14 @@ export class Lapses {
         ? (watched.lapsedAt ?? this.#state.clock.now())
         : null;
       this.#watched.set(connection, watched);
-      this.#lookAt = Math.min(this.#lookAt, this.#nextLookOf(connection, watched));
+      this.#nextCheckAt = Math.min(this.#nextCheckAt, this.#nextLookOf(connection, watched));
     }
   }
 
   #setNextLook(): void {
-    this.#lookAt = Number.POSITIVE_INFINITY;
+    this.#nextCheckAt = Number.POSITIVE_INFINITY;
     for (const [connection, watched] of this.#watched)
-      this.#lookAt = Math.min(this.#lookAt, this.#nextLookOf(connection, watched));
+      this.#nextCheckAt = Math.min(this.#nextCheckAt, this.#nextLookOf(connection, watched));
   }
 
   #nextLookOf({ identities }: Connection, { noticed }: ProofWatch): number {

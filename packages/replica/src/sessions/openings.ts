@@ -89,7 +89,7 @@ export class Openings {
     proposals.add(
       txn,
       (applied) => {
-        const outcome = this.#opened(connection, session, txn, applied);
+        const outcome = this.#onSessionOpen(connection, session, txn, applied);
         if (outcome !== null) done(outcome);
       },
       () => connection.phase.kind !== "closed",
@@ -118,7 +118,7 @@ export class Openings {
     return { refusal: refuse("QUOTA_EXCEEDED", why), closes: closeCode.tooMuch };
   }
 
-  #opened(
+  #onSessionOpen(
     connection: Connection,
     session: SessionKey,
     txn: OpenTxn,

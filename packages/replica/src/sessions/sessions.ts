@@ -121,11 +121,11 @@ export class Sessions {
         return;
       case "expire":
       case "evict":
-        return this.#ended(txn.session);
+        return this.#onSessionEnd(txn.session);
       case "lapse":
-        return this.#identified(txn.session);
+        return this.#copyIdentities(txn.session);
       case "write":
-        return this.#written(txn.session, txn.write);
+        return this.#onWrite(txn.session, txn.write);
     }
   }
 
@@ -151,23 +151,23 @@ export class Sessions {
       });
   }
 
-  #written(session: string, write: WriteTxn["write"]): void {
+  #onWrite(session: string, write: WriteTxn["write"]): void {
     switch (write.op) {
       case "auth":
       case "logout":
         this.#state.lapses.changed(session);
-        return this.#identified(session);
+        return this.#copyIdentities(session);
       case "endSession":
         this.#state.budgets.releaseSession(write.session);
         this.#state.lapses.changed(write.session);
-        return this.#ended(write.session);
+        return this.#onSessionEnd(write.session);
       case "revoke":
-        return this.#revoked(write);
+        return this.#onRevoke(write);
     }
   }
 
   /** Closes the connection of a session that its client did not end. */
-  #ended(session: string): void {
+  #onSessionEnd(session: string): void {
     this.#expiry.forget(session);
     this.#state.lost.delete(session);
     const connection = this.#bySession.get(session);
@@ -178,14 +178,14 @@ export class Sessions {
   }
 
   /** Copies identities from the state to the connection. */
-  #identified(session: string): void {
+  #copyIdentities(session: string): void {
     const connection = this.#bySession.get(session);
     const held = this.#state.tree.sessions.get(session)?.held;
     if (connection !== undefined && held !== undefined)
       this.#state.lapses.identified(connection, held);
   }
 
-  #revoked({ identity, before }: Revoke): void {
+  #onRevoke({ identity, before }: Revoke): void {
     const { lapses, tree, connections } = this.#state;
     for (const { id, isRevoked } of tree.sessions.values()) if (isRevoked) lapses.changed(id);
     if (before === 0) return;
@@ -249,10 +249,10 @@ export class Sessions {
     const { lost, member, peers, roster, tree } = this.#state;
     const up = new Set(roster.others);
     const down = tree.ensemble.members.filter(({ id }) => id !== member && !up.has(id));
-    const gone = new Set(down.map(({ id }) => id));
+    const downIds = new Set(down.map(({ id }) => id));
     return ({ id, connection }) => {
       const host = memberOf(connection);
-      return lost.has(id) || gone.has(host) || peers.linked.get(host)?.lost.has(id) === true;
+      return lost.has(id) || downIds.has(host) || peers.linked.get(host)?.lost.has(id) === true;
     };
   }
 
@@ -302,14 +302,14 @@ export class Sessions {
       if (connection.phase.kind === "awaiting-connect") {
         if (now >= connection.phase.deadline)
           connection.close(closeCode.noConnect, "no connect in time");
-      } else if (connection.session !== null) this.#ask(connection, now);
+      } else if (connection.session !== null) this.#requestPingIfSilent(connection, now);
     }
   }
 
   #expire(session: string): void {
-    const held = this.#state.tree.sessions.get(session);
-    if (held === undefined) return;
-    const { generation, lastId, connection } = held;
+    const storedSession = this.#state.tree.sessions.get(session);
+    if (storedSession === undefined) return;
+    const { generation, lastId, connection } = storedSession;
     if (!this.#state.timing.counts(connection)) return this.#goOn(session);
     const { term } = this.#state.coordinator;
     const isStillDue = (): boolean => this.#state.timing.isIn(term);
@@ -321,7 +321,7 @@ export class Sessions {
   }
 
   /** Requests a ping: a hidden page may suspend timers, but not messages. */
-  #ask(connection: Connection, now: number): void {
+  #requestPingIfSilent(connection: Connection, now: number): void {
     const silenceMs = connection.timeoutMs / 3;
     if (now - connection.heardAt < silenceMs || now - connection.askedAt < silenceMs) return;
     connection.askedAt = now;

@@ -41,14 +41,14 @@ export class HeapWatch {
         ? performance.now() >= this.#mayCollectFrom
         : shareOf(read(false)) >= fullShare;
       if (isDue) this.#collect();
-      else this.#look(false);
+      else this.#checkHeap(false);
     }, lookMs);
     this.#timer.unref();
     this.#collections = new PerformanceObserver((list) => {
       const isFull = list
         .getEntries()
         .some((entry) => (entry as { detail?: { kind?: number } }).detail?.kind === fullCollection);
-      if (isFull) this.#look(true);
+      if (isFull) this.#checkHeap(true);
     });
     this.#collections.observe({ entryTypes: ["gc"] });
   }
@@ -60,14 +60,14 @@ export class HeapWatch {
 
   #collect(): void {
     setFlagsFromString("--expose-gc");
-    const begun = performance.now();
+    const startedAt = performance.now();
     (runInNewContext("gc") as () => void)();
     const ended = performance.now();
-    this.#mayCollectFrom = ended + (ended - begun) * collectPause;
-    this.#look(true);
+    this.#mayCollectFrom = ended + (ended - startedAt) * collectPause;
+    this.#checkHeap(true);
   }
 
-  #look(isCollected: boolean): void {
+  #checkHeap(isCollected: boolean): void {
     const use = this.#read(isCollected);
     const share = shareOf(use);
     const isPressed = this.isPressed

@@ -1,6 +1,6 @@
 /** Notices a blocked event loop. */
 const lateMsMax = 1_000;
-const toldMs = 10_000;
+const reportMs = 10_000;
 
 export class LoopWatch {
   readonly #everyMs: number;
@@ -16,7 +16,7 @@ export class LoopWatch {
     const ms = now - this.#lookedAt - this.#everyMs;
     this.#lookedAt = now;
     if (ms > lateMsMax) this.#late = { ms, at: now };
-    else if (this.#late !== null && now - this.#late.at > toldMs) this.#late = null;
+    else if (this.#late !== null && now - this.#late.at > reportMs) this.#late = null;
   }
 
   get why(): string | null {

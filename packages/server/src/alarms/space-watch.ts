@@ -28,16 +28,16 @@ export class SpaceWatch {
     this.#use = use;
     this.#reserve = reserve;
     this.#onChange = onChange;
-    this.#timer = setInterval(() => this.#look(), lookMs);
+    this.#timer = setInterval(() => this.#checkSpace(), lookMs);
     this.#timer.unref();
-    this.#look();
+    this.#checkSpace();
   }
 
   stop(): void {
     clearInterval(this.#timer);
   }
 
-  #look(): void {
+  #checkSpace(): void {
     const use = this.#use();
     const reserve = this.#reserve ?? Math.min(reserveBytes, use.totalBytes * reserveShare);
     const isPressed = use.freeBytes < (this.isPressed ? reserve * relief : reserve);

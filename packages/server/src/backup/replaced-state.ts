@@ -42,7 +42,7 @@ export async function enterDirectory(
   const token = systemRandom.token();
   try {
     await replaceFiles(path, "move", async (folder) => {
-      await copied(folder, token, firstPlace(voters), pieces);
+      await copyState(folder, token, firstPlace(voters), pieces);
       writeIdentity(folder, { directory: token, cluster: null, member });
     });
   } finally {
@@ -59,11 +59,11 @@ export async function keepState(
   const time = new Date().toISOString().replace(/[:.]/g, "-");
   const folder = join(resolve(directory), `kept-${member}-${time}`);
   fs.mkdirSync(folder, { recursive: true, mode: 0o700 });
-  await copied(folder, systemRandom.token(), firstPlace([member]), pieces);
+  await copyState(folder, systemRandom.token(), firstPlace([member]), pieces);
   return join(folder, fs.readdirSync(folder).find((name) => name.endsWith(".snap"))!);
 }
 
-async function copied(
+async function copyState(
   folder: string,
   token: string,
   place: SnapshotPlace,

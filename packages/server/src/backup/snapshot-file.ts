@@ -45,7 +45,7 @@ export interface NewBeginning {
  * @example console.log((await describeSnapshot("nightly.snap")).zxid);
  */
 export function describeSnapshot(file: string): SnapshotSummary {
-  const { disk, name } = opened(file);
+  const { disk, name } = openSnapshotFile(file);
   const { tree, place } = readSnapshot(disk, name);
   const { ensemble, zxid, time, root, sessions } = tree;
   return {
@@ -78,7 +78,7 @@ export async function restoreSnapshot(
   member: string,
   ensemble: RestoredEnsemble | null = null,
 ): Promise<NewBeginning> {
-  const { disk, name } = opened(file);
+  const { disk, name } = openSnapshotFile(file);
   const state = readSnapshot(disk, name);
   const path = resolve(directory);
   if (fs.existsSync(path) && fs.readdirSync(path).length > 0)
@@ -114,7 +114,7 @@ export interface MovedState {
 
 /** @throws ConfigError if the file is missing; Error if it is damaged */
 export function movedState(file: string): MovedState {
-  const { disk, name } = opened(file);
+  const { disk, name } = openSnapshotFile(file);
   const state = readSnapshot(disk, name);
   const cluster = systemRandom.token();
   const sessionsEnded = beginAnew(state, cluster);
@@ -169,7 +169,7 @@ export async function written(
   }
 }
 
-function opened(file: string): { readonly disk: FileDisk; readonly name: string } {
+function openSnapshotFile(file: string): { readonly disk: FileDisk; readonly name: string } {
   const path = resolve(file);
   if (!fs.existsSync(path)) throw new ConfigError(`${join(file)} does not exist`);
   return { disk: new FileDisk(dirname(path)), name: basename(path) };

@@ -114,7 +114,7 @@ export function recoverAlone(
 
 async function idle<T>(
   directory: string,
-  work: (path: string, held: { disk: FileDisk; identity: DirectoryIdentity }) => T | Promise<T>,
+  work: (path: string, contents: { disk: FileDisk; identity: DirectoryIdentity }) => T | Promise<T>,
 ): Promise<T> {
   const path = resolve(directory);
   const { identity, release } = await openIdleDirectory(path, systemRandom.token);

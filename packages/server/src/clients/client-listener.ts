@@ -70,16 +70,17 @@ export function refusalOf(
   { doors, origins, cluster }: ListenerOptions,
 ): UpgradeRefusal | null {
   const { path, query, origin, isOperators, offered, address } = upgrade;
-  const refused = (reason: UpgradeReason, status: number): UpgradeRefusal => ({
+  const refuseUpgrade = (reason: UpgradeReason, status: number): UpgradeRefusal => ({
     status: doors.refused(reason, status),
     retry: null,
   });
-  if (path !== endpoint) return refused("path", 404);
-  if (!origins.allows(origin, isOperators)) return refused("origin", 403);
+  if (path !== endpoint) return refuseUpgrade("path", 404);
+  if (!origins.allows(origin, isOperators)) return refuseUpgrade("origin", 403);
   if (offered !== undefined && !offered.split(",").some((name) => name.trim() === subprotocol))
-    return refused("subprotocol", 400);
+    return refuseUpgrade("subprotocol", 400);
   const wanted = query === "" ? null : new URLSearchParams(query).get("cluster");
-  if (wanted !== null && cluster() !== "" && wanted !== cluster()) return refused("cluster", 421);
+  if (wanted !== null && cluster() !== "" && wanted !== cluster())
+    return refuseUpgrade("cluster", 421);
   const refusal = doors.refusal(address);
   if (refusal === null) return null;
   const { status, retryMs } = refusal;

@@ -27,8 +27,8 @@ export type UpgradeReason = (typeof upgradeRefusals)[number];
 const retryMsMin = 1_000;
 const laterFactor = 5;
 /** HTTP requests in a turn of the loop; an address may have many clients. */
-const askedBySocketMax = 20;
-const askedByAddressMax = 1_000;
+const requestsPerSocketMax = 20;
+const requestsPerAddressMax = 1_000;
 const reportMs = 60_000;
 const addressesMax = 65_536;
 
@@ -37,12 +37,12 @@ export class Doors {
   readonly #open: Map<string, number> = new Map();
   readonly #buckets: Map<string, TokenBucket> = new Map();
   readonly #plain: Map<string, number> = new Map();
-  readonly #asked: Map<object | string, number> = new Map();
+  readonly #requestCounts: Map<object | string, number> = new Map();
   #turn = 0;
   #size = 0;
   #isShut = false;
   readonly refusals: Map<string, number> = new Map();
-  readonly #unsaid: Map<string, number> = new Map();
+  readonly #unreported: Map<string, number> = new Map();
   #reportedAt = Number.NEGATIVE_INFINITY;
 
   constructor(limits: DoorLimits) {
@@ -72,16 +72,16 @@ export class Doors {
 
   refused<Status extends number>(reason: UpgradeReason, status: Status): Status {
     countUp(this.refusals, reason);
-    countUp(this.#unsaid, reason);
+    countUp(this.#unreported, reason);
     return status;
   }
 
   /** Refusals by reason, at most once a minute. */
   report(now: number): Readonly<Record<string, number>> | null {
-    if (this.#unsaid.size === 0 || now - this.#reportedAt < reportMs) return null;
+    if (this.#unreported.size === 0 || now - this.#reportedAt < reportMs) return null;
     this.#reportedAt = now;
-    const counted = Object.fromEntries(this.#unsaid);
-    this.#unsaid.clear();
+    const counted = Object.fromEntries(this.#unreported);
+    this.#unreported.clear();
     return counted;
   }
 
@@ -98,17 +98,18 @@ export class Doors {
   /**
    * Returns false if the asker sent more in one turn than a client that reads the answers can: cut
    * the socket.
-   * @param asker a socket, or an address if the transport does not name the socket
+   * @param requester a socket, or an address if the transport does not name the socket
    */
-  asks(asker: object | string): boolean {
+  asks(requester: object | string): boolean {
     const turn = turnOfLoop();
-    if (turn !== this.#turn) this.#asked.clear();
+    if (turn !== this.#turn) this.#requestCounts.clear();
     this.#turn = turn;
-    countUp(this.#asked, asker);
-    if (typeof asker !== "string") return this.#asked.get(asker)! <= askedBySocketMax;
+    countUp(this.#requestCounts, requester);
+    if (typeof requester !== "string")
+      return this.#requestCounts.get(requester)! <= requestsPerSocketMax;
     // Without strangers, an address has no limit.
     const isTrusting = this.limits.connectionsPerAddress === Number.POSITIVE_INFINITY;
-    return isTrusting || this.#asked.get(asker)! <= askedByAddressMax;
+    return isTrusting || this.#requestCounts.get(requester)! <= requestsPerAddressMax;
   }
 
   left(address: string): void {

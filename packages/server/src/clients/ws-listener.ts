@@ -151,7 +151,7 @@ export class WsListener extends ClientSockets implements ClientListener {
     const { status, headers, body }: HttpAnswer = await this.#options.http(
       method,
       request.url ?? "/",
-      joined(request.headers["accept-encoding"]),
+      joinHeader(request.headers["accept-encoding"]),
     );
     response.writeHead(status, { ...headers, "Content-Length": Buffer.byteLength(body) });
     response.end(method === "HEAD" ? undefined : body);
@@ -159,7 +159,10 @@ export class WsListener extends ClientSockets implements ClientListener {
 
   #addressOf({ headers, socket }: http.IncomingMessage): string {
     const { proxies } = this.#options;
-    return proxies.clientOf(plainAddress(socket.remoteAddress), joined(headers[proxies.header]));
+    return proxies.clientOf(
+      plainAddress(socket.remoteAddress),
+      joinHeader(headers[proxies.header]),
+    );
   }
 
   upgrade(
@@ -260,8 +263,8 @@ function exchangeOf(
       return response.writableLength;
     },
     certificate,
-    header: (name) => joined(request.headers[name]),
-    body: async (came) => {
+    header: (name) => joinHeader(request.headers[name]),
+    body: async (onBytes) => {
       let chunks: Buffer[] = [];
       let bytes = 0;
       try {
@@ -271,7 +274,7 @@ function exchangeOf(
           if (bytes > ignoredShare * bytesMax) return "broken off";
           if (bytes > bytesMax) chunks = [];
           else chunks.push(chunk);
-          came(chunk.length);
+          onBytes(chunk.length);
         }
         return bytes > bytesMax ? "too long" : Buffer.concat(chunks);
       } catch {
@@ -285,10 +288,10 @@ function exchangeOf(
       response.writeHead(status, { ...headers, "Content-Length": Buffer.byteLength(body) });
       response.end(body);
     },
-    stream: (headers, gone, drained = () => {}) => {
+    stream: (headers, onClose, drained = () => {}) => {
       response.setTimeout(waitingMsMax);
       response.writeHead(200, headers);
-      response.once("close", gone).on("drain", drained);
+      response.once("close", onClose).on("drain", drained);
       return {
         write: (text) => void response.write(text),
         end: () => void response.end(),
@@ -358,7 +361,7 @@ export function addressRefused(
   );
 }
 
-function joined(header: string | string[] | undefined): string | undefined {
+function joinHeader(header: string | string[] | undefined): string | undefined {
   return Array.isArray(header) ? header.join(",") : header;
 }
 

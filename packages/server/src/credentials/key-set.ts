@@ -33,7 +33,7 @@ export class RemoteKeySet {
   /** No request before this time. */
   #restsUntil = Number.NEGATIVE_INFINITY;
   #failures = 0;
-  #asking: Promise<void> | null = null;
+  #fetching: Promise<void> | null = null;
   asked = 0;
   #fault: string | null = null;
 
@@ -48,11 +48,11 @@ export class RemoteKeySet {
 
   readonly find: KeyFinder = async (header) => {
     if (this.#keys?.names(header) === true) {
-      if (this.#now() - this.#fetchedAt > staleMs) void this.#ask();
+      if (this.#now() - this.#fetchedAt > staleMs) void this.#fetchKeys();
       return this.#keys.find(header);
     }
     const before = this.#fetchedAt;
-    await this.#ask();
+    await this.#fetchKeys();
     return this.#fetchedAt === before || this.#keys === null ? null : this.#keys.find(header);
   };
 
@@ -62,7 +62,7 @@ export class RemoteKeySet {
    */
   async renew(): Promise<"fresh" | "known" | "unavailable"> {
     const before = this.#fetchedAt;
-    await this.#ask();
+    await this.#fetchKeys();
     if (this.#fetchedAt !== before) return "fresh";
     return this.#failures > 0 ? "unavailable" : "known";
   }
@@ -74,14 +74,14 @@ export class RemoteKeySet {
     );
   }
 
-  #ask(): Promise<void> {
-    if (this.#asking !== null) return this.#asking;
+  #fetchKeys(): Promise<void> {
+    if (this.#fetching !== null) return this.#fetching;
     if (this.#now() < this.#restsUntil) return Promise.resolve();
     this.asked++;
-    this.#asking = this.#fetch().finally(() => {
-      this.#asking = null;
+    this.#fetching = this.#fetch().finally(() => {
+      this.#fetching = null;
     });
-    return this.#asking;
+    return this.#fetching;
   }
 
   async #fetch(): Promise<void> {

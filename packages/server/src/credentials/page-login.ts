@@ -24,8 +24,8 @@ export class PageLogins {
     readonly at: number;
     readonly provider: PageProvider | null;
   } | null = null;
-  #asked: { readonly of: IdentitySettings; readonly at: number } | null = null;
-  #asking: Promise<void> | null = null;
+  #lastFetch: { readonly of: IdentitySettings; readonly at: number } | null = null;
+  #fetching: Promise<void> | null = null;
   readonly #logger: Logger;
   /** The last logged one. */
   #fault: string | null = null;
@@ -40,30 +40,31 @@ export class PageLogins {
     const settings = this.#settings();
     if (settings.page === null) return null;
     const isFresh = this.#known?.of === settings && performance.now() - this.#known.at < freshMs;
-    if (!isFresh) await this.#ask(settings);
+    if (!isFresh) await this.#fetchEndpoints(settings);
     return this.#known?.of === settings ? this.#known.provider : "unknown";
   }
 
   get origins(): readonly string[] {
     const settings = this.#settings();
     if (settings.page === null) return [];
-    if (this.#known?.of !== settings) void this.#ask(settings);
+    if (this.#known?.of !== settings) void this.#fetchEndpoints(settings);
     const provider = this.#known?.of === settings ? this.#known.provider : null;
     const issuer = settings.issuers.find(({ name }) => name === settings.page?.issuer)!.issuer;
     const urls = provider === null ? [issuer] : [provider.tokenEndpoint];
     return urls.filter((url) => isTrustedUrl(url)).map((url) => new URL(url).origin);
   }
 
-  #ask(settings: IdentitySettings): Promise<void> {
-    if (this.#asking !== null) return this.#asking;
+  #fetchEndpoints(settings: IdentitySettings): Promise<void> {
+    if (this.#fetching !== null) return this.#fetching;
     const pauseMs = this.#known?.of === settings ? againMs : retryMs;
     const now = performance.now();
-    if (this.#asked?.of === settings && now - this.#asked.at < pauseMs) return Promise.resolve();
-    this.#asked = { of: settings, at: now };
-    this.#asking = this.#fetch(settings).finally(() => {
-      this.#asking = null;
+    if (this.#lastFetch?.of === settings && now - this.#lastFetch.at < pauseMs)
+      return Promise.resolve();
+    this.#lastFetch = { of: settings, at: now };
+    this.#fetching = this.#fetch(settings).finally(() => {
+      this.#fetching = null;
     });
-    return this.#asking;
+    return this.#fetching;
   }
 
   async #fetch(settings: IdentitySettings): Promise<void> {

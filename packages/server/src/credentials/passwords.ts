@@ -82,10 +82,10 @@ export class PasswordProver {
 
   proveOne(
     { scheme, credential }: Credential,
-    asking: PasswordRequest,
+    request: PasswordRequest,
     done: (outcome: AuthOutcome) => void,
   ): void {
-    if (scheme === "super") return this.#proveSuper(credential, asking, done);
+    if (scheme === "super") return this.#proveSuper(credential, request, done);
     const colon = credential.indexOf(":");
     if ((scheme !== "digest" && scheme !== "scrypt") || colon < 1) return done(wrong);
     const user = credential.slice(0, colon);
@@ -98,9 +98,9 @@ export class PasswordProver {
               id: `${user}:${createHash("sha1").update(credential).digest("base64")}`,
             },
           ];
-    const before = provedBefore(user, identities, asking.proved);
+    const before = provedBefore(user, identities, request.proved);
     if (before !== null) return done({ proofs: [{ identities: before }] });
-    this.#derive(credential.slice(colon + 1), asking.salt + user, asking, (hash) => {
+    this.#derive(credential.slice(colon + 1), request.salt + user, request, (hash) => {
       if (hash === null) return done("busy");
       done({
         proofs: [
@@ -117,17 +117,17 @@ export class PasswordProver {
 
   #proveSuper(
     password: string,
-    asking: PasswordRequest,
+    request: PasswordRequest,
     done: (outcome: AuthOutcome) => void,
   ): void {
     const [, salt, wanted] = hashPattern.exec(this.superHash ?? "") ?? [];
     if (salt === undefined || wanted === undefined) return done(wrong);
-    const failures = this.#failures.of(asking.address);
+    const failures = this.#failures.of(request.address);
     if (failures.isEmpty) {
       this.#count("superFailuresPerMinute");
       return done("throttled");
     }
-    this.#derive(password, salt, asking, (hash) => {
+    this.#derive(password, salt, request, (hash) => {
       if (hash === null) return done("busy");
       if (timingSafeEqual(hash, Buffer.from(wanted, "base64")))
         return done({ proofs: [{ identities: [superIdentity] }] });

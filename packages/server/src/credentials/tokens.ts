@@ -76,12 +76,12 @@ export class TokenIssuer {
   async prove(token: string, now: number): Promise<TokenOutcome> {
     const header = decodeProtectedHeader(token) as CompactJWSHeaderParameters;
     if (typeof header.alg !== "string" || !this.settings.algorithms.includes(header.alg))
-      return refused(`the algorithm ${String(header.alg)} is not allowed`);
-    const payload = await this.#verified(token, header);
+      return refusal(`the algorithm ${String(header.alg)} is not allowed`);
+    const payload = await this.#verifyPayload(token, header);
     if (payload === "unavailable")
       return { unavailable: `the keys of ${this.settings.name}: ${this.#published!.fault}` };
     if (payload === null)
-      return refused(
+      return refusal(
         this.#secrets === null
           ? "the signature is wrong, its key is unknown, or the claims are nested too deep"
           : `the signature is wrong, or the claims are nested too deep. ${secretRule}`,
@@ -89,7 +89,7 @@ export class TokenIssuer {
     return this.#judge(payload, now);
   }
 
-  async #verified(
+  async #verifyPayload(
     token: string,
     header: CompactJWSHeaderParameters,
   ): Promise<Record<string, unknown> | null | "unavailable"> {
@@ -124,21 +124,21 @@ export class TokenIssuer {
   #judge(payload: Record<string, unknown>, now: number): TokenOutcome {
     const { name, issuer, audience, claims, lifetimeMsMax } = this.settings;
     const { iss, aud, sub, exp, iat, nbf } = payload;
-    if (iss !== issuer) return refused("iss: it does not match the issuer");
+    if (iss !== issuer) return refusal("iss: it does not match the issuer");
     const audiences: readonly unknown[] = Array.isArray(aud) ? aud : [aud];
     if (!audiences.some((one) => typeof one === "string" && audience.includes(one)))
-      return refused("aud: it names none of the configured audiences");
+      return refusal("aud: it names none of the configured audiences");
     if (typeof sub !== "string" || sub === "")
-      return refused("sub: it is missing, or not a string");
+      return refusal("sub: it is missing, or not a string");
     const issuedAt = millisecondsOf(iat);
     const expires = millisecondsOf(exp);
-    if (issuedAt === null) return refused("iat: it is missing, or not a valid time");
-    if (expires === null) return refused("exp: it is missing, or not a valid time");
-    if (issuedAt > now + leewayMs) return refused("iat: it is in the future");
+    if (issuedAt === null) return refusal("iat: it is missing, or not a valid time");
+    if (expires === null) return refusal("exp: it is missing, or not a valid time");
+    if (issuedAt > now + leewayMs) return refusal("iat: it is in the future");
     if (nbf != null) {
       const notBefore = millisecondsOf(nbf);
       if (notBefore === null || notBefore > now + leewayMs)
-        return refused("nbf: the token is not valid yet");
+        return refusal("nbf: the token is not valid yet");
     }
     const expiresAt = Math.min(expires, issuedAt + lifetimeMsMax);
     if (expiresAt <= now) return { wrong: "expired", why: "exp: the token has expired" };
@@ -150,18 +150,18 @@ export class TokenIssuer {
     for (const mapping of claims) {
       const values = valuesOf(payload, mapping);
       if (values === null)
-        return refused(
+        return refusal(
           `the claim ${mapping.name}: not text, a number, true, false, or a list of them`,
         );
       for (const value of values)
         identities.push({ scheme: "claim", id: `${name}:${mapping.name}=${value}` });
     }
     if (identities.length > identitiesMax)
-      return refused(`it maps to more than ${identitiesMax} identities`);
+      return refusal(`it maps to more than ${identitiesMax} identities`);
     const isUsable = ({ id }: { id: string }): boolean =>
       Buffer.byteLength(id) <= idBytesMax && !loneSurrogate.test(id);
     if (!identities.every(isUsable))
-      return refused(`an id is over ${idBytesMax} bytes, or has a lone surrogate`);
+      return refusal(`an id is over ${idBytesMax} bytes, or has a lone surrogate`);
     return { proof: { identities, subject, issuedAt, expiresAt } };
   }
 }
@@ -182,15 +182,15 @@ export class TokenProver {
 
   async prove(token: string, now: number): Promise<TokenOutcome> {
     if (Buffer.byteLength(token) > tokenBytesMax)
-      return refused(`it is over ${tokenBytesMax} bytes`);
+      return refusal(`it is over ${tokenBytesMax} bytes`);
     try {
       const { iss } = decodeJwt(token);
       const issuer = typeof iss === "string" ? this.#byIssuer.get(iss) : undefined;
       return issuer === undefined
-        ? refused("iss: the identity file does not list this issuer")
+        ? refusal("iss: the identity file does not list this issuer")
         : await issuer.prove(token, now);
     } catch {
-      return refused("it is not a token");
+      return refusal("it is not a token");
     }
   }
 }
@@ -208,7 +208,7 @@ function secretOf(text: Buffer): Uint8Array {
   return Buffer.from(secret, "latin1");
 }
 
-function refused(why: string): TokenOutcome {
+function refusal(why: string): TokenOutcome {
   return { wrong: "refused", why };
 }
 

@@ -17,13 +17,13 @@ const lookMs = 500;
  */
 export function diskUse(directory: string): () => DiskUse {
   let lookedAt = performance.now();
-  let use = look(directory);
+  let use = measureUse(directory);
   return () => {
     const now = performance.now();
     if (now - lookedAt < lookMs) return use;
     lookedAt = now;
     try {
-      use = look(directory);
+      use = measureUse(directory);
     } catch {
       // See above.
     }
@@ -31,7 +31,7 @@ export function diskUse(directory: string): () => DiskUse {
   };
 }
 
-function look(directory: string): DiskUse {
+function measureUse(directory: string): DiskUse {
   const { bsize, bavail, blocks } = statfsSync(directory);
   const bytes = (suffix: string): number => {
     let sum = 0;

@@ -147,19 +147,19 @@ export class FileDisk implements Disk {
   append(name: string, bytes: Uint8Array, isSynced: boolean, onDone: Done): void {
     const done = this.#begin(onDone);
     if (done === null) return;
-    const file = this.#opened(name, "a", done);
+    const file = this.#openFile(name, "a", done);
     if (file === null) return;
     writeAll(file.fd, bytes, null, (error) => {
       this.#giveBack(bytes);
       if (error !== null || !isSynced) done(error);
-      else fs.fdatasync(file.fd, (failure) => this.#synced(file, failure, done));
+      else fs.fdatasync(file.fd, (failure) => this.#afterSync(file, failure, done));
     });
   }
 
   commit(name: string, bytes: Uint8Array, onDone: Done): void {
     const done = this.#begin(onDone);
     if (done === null) return;
-    const file = this.#opened(name, committing, done);
+    const file = this.#openFile(name, committing, done);
     if (file === null) return;
     const at = file.length;
     file.length += bytes.length;
@@ -169,8 +169,8 @@ export class FileDisk implements Disk {
     file.allocated = Math.max(file.allocated, at + padded.length);
     writeAll(file.fd, padded, at, (error) => {
       this.#giveBack(bytes);
-      if (error !== null || !this.#isCached) this.#synced(file, error, done);
-      else fs.fdatasync(file.fd, (failure) => this.#synced(file, failure, done));
+      if (error !== null || !this.#isCached) this.#afterSync(file, error, done);
+      else fs.fdatasync(file.fd, (failure) => this.#afterSync(file, failure, done));
     });
   }
 
@@ -248,7 +248,7 @@ export class FileDisk implements Disk {
     };
   }
 
-  #opened(name: string, flags: string | number, done: Done): OpenFile | null {
+  #openFile(name: string, flags: string | number, done: Done): OpenFile | null {
     const known = this.#open.get(name);
     if (known !== undefined) return known;
     try {
@@ -263,7 +263,7 @@ export class FileDisk implements Disk {
     }
   }
 
-  #synced(file: OpenFile, error: Error | null, done: Done): void {
+  #afterSync(file: OpenFile, error: Error | null, done: Done): void {
     if (error !== null || file.isNameDurable) return done(error);
     file.isNameDurable = true;
     syncDirectory(this.#directory, this.#spare, done);

@@ -34,7 +34,9 @@ export function writeElsewhere(path: string, member: string): void {
 }
 
 export function isElsewhere(path: string): boolean {
-  return fs.existsSync(join(path, identityFile)) && parsed(path).format === elsewhereFormat;
+  return (
+    fs.existsSync(join(path, identityFile)) && parseIdentityFile(path).format === elsewhereFormat
+  );
 }
 
 /** @throws ConfigError if there are data without a usable identity */
@@ -50,7 +52,7 @@ export function readIdentity(path: string): DirectoryIdentity | null {
       );
     return null;
   }
-  const identity = parsed(path);
+  const identity = parseIdentityFile(path);
   if (identity.format === elsewhereFormat)
     throw new ConfigError(
       `order: ${path} belongs to a hub whose log is in etcd: start it with the same \`order\` as before`,
@@ -62,7 +64,7 @@ export function readIdentity(path: string): DirectoryIdentity | null {
   return identity;
 }
 
-function parsed(path: string): DirectoryIdentity {
+function parseIdentityFile(path: string): DirectoryIdentity {
   const file = join(path, identityFile);
   try {
     return JSON.parse(fs.readFileSync(file, "utf8")) as DirectoryIdentity;

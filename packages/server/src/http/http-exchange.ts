@@ -13,17 +13,17 @@ export interface HttpExchange {
   header(name: string): string | undefined;
   /**
    * Call it before the first `await`, because earlier data are not kept.
-   * @param came is called with the bytes of each part
+   * @param onBytes is called with the bytes of each part
    */
-  body(came: (bytes: number) => void): Promise<Buffer | "too long" | "broken off">;
+  body(onBytes: (bytes: number) => void): Promise<Buffer | "too long" | "broken off">;
   delay(ms: number): void;
   /** @param left is called once the answer has left, or the peer is gone */
   answer(answer: HttpAnswer, left?: () => void): void;
   /**
-   * @param gone is called once if the peer ends it
+   * @param onClose is called once if the peer ends it
    * @param drained is called when everything written has left
    */
-  stream(headers: HttpAnswer["headers"], gone: () => void, drained?: () => void): HttpStream;
+  stream(headers: HttpAnswer["headers"], onClose: () => void, drained?: () => void): HttpStream;
   cut(): void;
 }
 

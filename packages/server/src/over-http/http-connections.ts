@@ -36,7 +36,7 @@ export class HttpConnections {
   async answer(exchange: HttpExchange): Promise<void> {
     const origin = exchange.header("origin");
     if (!this.#options.origins.allows(origin))
-      return this.#say(exchange, this.#options.doors.refused("origin", 403));
+      return this.#respond(exchange, this.#options.doors.refused("origin", 403));
     const query = new URLSearchParams(exchange.query);
     switch (exchange.method) {
       case "OPTIONS":
@@ -47,27 +47,27 @@ export class HttpConnections {
         return this.#read(exchange, query);
       case "DELETE":
         this.#of(exchange)?.client.terminate();
-        return this.#say(exchange, 200);
+        return this.#respond(exchange, 200);
       default:
-        return this.#say(exchange, 405);
+        return this.#respond(exchange, 405);
     }
   }
 
   #begin(exchange: HttpExchange): void {
     // Other processes on this port would not know the connection.
-    if (this.#options.sharesPort === true) return this.#say(exchange, 501);
+    if (this.#options.sharesPort === true) return this.#respond(exchange, 501);
     const { address, query } = exchange;
     const origin = exchange.header("origin");
     const upgrade = { path: "/v1", query, address, origin, offered: undefined };
     const refusal = refusalOf(upgrade, this.#options);
-    if (refusal !== null) return this.#say(exchange, refusal.status);
+    if (refusal !== null) return this.#respond(exchange, refusal.status);
     const certificate = exchange.certificate();
     if (certificate === "wrong")
-      return this.#say(exchange, this.#options.doors.refused("certificate", 403));
+      return this.#respond(exchange, this.#options.doors.refused("certificate", 403));
     const token = systemRandom.token();
     const socket = new HttpSocket(
       {
-        closed: () => closed(),
+        closed: () => onClose(),
         over: () => this.#open.delete(token),
         sent: () => client.sent(),
       },
@@ -75,52 +75,52 @@ export class HttpConnections {
     );
     const { client, closed: over } = this.#sockets.add(socket, address, certificate);
     const arriving = new Set<HttpExchange>();
-    const closed = (): void => {
+    const onClose = (): void => {
       over();
       for (const one of arriving) one.cut();
     };
     this.#open.set(token, { socket, client, arriving, expectedBytes: 0, arrivedBytes: 0 });
-    this.#say(exchange, 200, { connection: token });
+    this.#respond(exchange, 200, { connection: token });
   }
 
   async #receive(exchange: HttpExchange, query: URLSearchParams): Promise<void> {
     const open = this.#of(exchange);
     const number = Number(query.get("n"));
     if (open === null) return;
-    if (!Number.isSafeInteger(number) || number < 1) return this.#say(exchange, 400);
+    if (!Number.isSafeInteger(number) || number < 1) return this.#respond(exchange, 400);
     const { socket, client } = open;
     client.heard();
     // Without a length, the body may be as long as a frame.
     const { frameBytes } = this.#options.limits;
     const declared = Number(exchange.header("content-length"));
     const bytes = declared > 0 && declared < frameBytes ? declared : frameBytes;
-    if (open.expectedBytes + bytes > 2 * frameBytes) return this.#say(exchange, 429);
+    if (open.expectedBytes + bytes > 2 * frameBytes) return this.#respond(exchange, 429);
     open.expectedBytes += bytes;
     open.arriving.add(exchange);
     let arrivedBytes = 0;
-    const arrived = (more: number): void => {
+    const countArrival = (more: number): void => {
       arrivedBytes += more;
       open.arrivedBytes += more;
       client.arriving(open.arrivedBytes);
     };
-    const body = await exchange.body(arrived);
-    arrived(-arrivedBytes);
+    const body = await exchange.body(countArrival);
+    countArrival(-arrivedBytes);
     open.expectedBytes -= bytes;
     open.arriving.delete(exchange);
     if (body === "broken off") return;
-    if (socket.closing !== null) return this.#say(exchange, 410, socket.closing);
+    if (socket.closing !== null) return this.#respond(exchange, 410, socket.closing);
     const place = socket.arrived(number);
-    if (place === "gap") return this.#say(exchange, 409);
+    if (place === "gap") return this.#respond(exchange, 409);
     if (body === "too long") {
       client.close(closeCode.frameTooLarge, "the frame is too large");
-      return this.#say(exchange, 413);
+      return this.#respond(exchange, 413);
     }
     if (place === "next") {
       const text = textOf(body);
       if (text === null) client.close(closeCode.notUtf8, "the frame is not UTF-8");
       else client.receive(text);
     }
-    this.#say(exchange, 200, {});
+    this.#respond(exchange, 200, {});
   }
 
   #read(exchange: HttpExchange, query: URLSearchParams): void {
@@ -129,11 +129,11 @@ export class HttpConnections {
     const after = Number(query.get("after") ?? 0);
     const waitMs = query.has("wait") ? Number(query.get("wait")) : undefined;
     if (![after, waitMs ?? 0].every((count) => Number.isSafeInteger(count) && count >= 0))
-      return this.#say(exchange, 400);
+      return this.#respond(exchange, 400);
     const { socket, client } = open;
     client.heard();
     const headers = {
-      ...allowed(exchange.header("origin")),
+      ...corsHeaders(exchange.header("origin")),
       "Content-Type": "application/x-ndjson",
       "Cache-Control": "no-store",
       // Disables buffering in nginx.
@@ -147,17 +147,17 @@ export class HttpConnections {
     const token = exchange.header(tokenHeader);
     const open = this.#open.get(token ?? "") ?? null;
     if (open === null && exchange.method !== "DELETE")
-      this.#say(exchange, token === undefined ? 400 : 410);
+      this.#respond(exchange, token === undefined ? 400 : 410);
     return open;
   }
 
-  #say(exchange: HttpExchange, status: number, body: object | null = null): void {
+  #respond(exchange: HttpExchange, status: number, body: object | null = null): void {
     const retry: Record<string, string> =
       status === 503 || status === 429 ? { "Retry-After": "1" } : {};
     const answer: HttpAnswer = {
       status,
       headers: {
-        ...(status === 403 ? {} : allowed(exchange.header("origin"))),
+        ...(status === 403 ? {} : corsHeaders(exchange.header("origin"))),
         ...retry,
         "Content-Type": "application/json",
         "Cache-Control": "no-store",
@@ -168,7 +168,7 @@ export class HttpConnections {
   }
 }
 
-function allowed(origin: string | undefined): Readonly<Record<string, string>> {
+function corsHeaders(origin: string | undefined): Readonly<Record<string, string>> {
   return origin === undefined
     ? {}
     : {
@@ -181,7 +181,7 @@ function allowed(origin: string | undefined): Readonly<Record<string, string>> {
 
 function preflight(origin: string | undefined): Readonly<Record<string, string>> {
   return {
-    ...allowed(origin),
+    ...corsHeaders(origin),
     "Access-Control-Allow-Methods": "GET, POST, DELETE",
     "Access-Control-Allow-Headers": "Copse-Connection, Content-Type",
     "Access-Control-Max-Age": "7200",

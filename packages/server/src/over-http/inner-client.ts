@@ -63,7 +63,7 @@ export class InnerClient implements FrameSocket {
     for (const event of this.#early.splice(0)) receive(event);
   }
 
-  #tell(event: InnerMessage | null): void {
+  #deliver(event: InnerMessage | null): void {
     if (this.#receive === null) this.#early.push(event);
     else this.#receive(event);
   }
@@ -72,7 +72,7 @@ export class InnerClient implements FrameSocket {
     for (const message of [JSON.parse(String(frame))].flat() as InnerMessage[]) {
       const answered = this.#waiting.get(message["id"]);
       this.#waiting.delete(message["id"]);
-      if (answered === undefined) this.#tell(message);
+      if (answered === undefined) this.#deliver(message);
       else {
         this.#replyBytes = frame.length;
         answered(message);
@@ -95,7 +95,7 @@ export class InnerClient implements FrameSocket {
     this.#closed();
     for (const answered of this.#waiting.values()) answered(unavailable);
     this.#waiting.clear();
-    this.#tell(null);
+    this.#deliver(null);
   }
 
   terminate(): void {

@@ -96,7 +96,7 @@ export class ZnodeRequests {
   async #read(call: ZnodeCall): Promise<void> {
     const { exchange, client, path, query } = call;
     if (query.has("stream") && exchange.method === "GET")
-      return new ZnodeStream(exchange, client).run(path, allowed(exchange));
+      return new ZnodeStream(exchange, client).run(path, corsHeaders(exchange));
     if (query.has("children")) {
       const reply = await client.ask({ op: "children", path });
       if (reply["error"] !== undefined) return this.#fail(call, reply);
@@ -113,11 +113,11 @@ export class ZnodeRequests {
       // Kept data would count as unsent, and stall the connection.
       reply = { stat: reply["stat"] };
       client.used();
-      if ((await changed(client, waitMs)) || known === null)
+      if ((await waitForChange(client, waitMs)) || known === null)
         reply = await client.ask({ op: "get", path });
     }
     if (reply["error"] !== undefined) return this.#fail(call, reply);
-    const headers = tagged(reply);
+    const headers = cacheHeaders(reply);
     if (known !== null && isKnown()) return this.#reply(call, 304, headers, "");
     const [type, body] = contentOf(reply);
     this.#reply(call, 200, { ...headers, "Content-Type": type }, body);
@@ -131,17 +131,17 @@ export class ZnodeRequests {
     const create = (): Promise<InnerMessage> =>
       client.ask({ op: "create", parents: true, ...write });
     if (tagOf(exchange, "if-none-match") === anyTag)
-      return this.#written(call, await create(), 201);
+      return this.#replyToWrite(call, await create(), 201);
     const condition = await this.#condition(call);
     if (condition === "differs") return this.#end(call, plain(exchange, 412));
     const set = (): Promise<InnerMessage> => client.ask({ op: "set", ...write, ...condition });
-    if (condition !== null) return this.#written(call, await set(), 200);
+    if (condition !== null) return this.#replyToWrite(call, await set(), 200);
     // Another client may create or delete the znode between the two.
     for (let attempt = 0; attempt < attemptsMax; attempt++) {
       const reply = await set();
-      if (reply["error"]?.code !== "NO_NODE") return this.#written(call, reply, 200);
+      if (reply["error"]?.code !== "NO_NODE") return this.#replyToWrite(call, reply, 200);
       const created = await create();
-      if (created["error"]?.code !== "NODE_EXISTS") return this.#written(call, created, 201);
+      if (created["error"]?.code !== "NODE_EXISTS") return this.#replyToWrite(call, created, 201);
     }
     this.#end(call, plain(exchange, 503));
   }
@@ -152,7 +152,7 @@ export class ZnodeRequests {
     if (condition === "differs") return this.#end(call, plain(exchange, 412));
     const recursive = query.has("recursive") && condition === null;
     const more = { recursive, ...condition, ...whyOf(call) };
-    this.#written(call, await client.ask({ op: "delete", path, ...more }), 204);
+    this.#replyToWrite(call, await client.ask({ op: "delete", path, ...more }), 204);
   }
 
   async #condition({
@@ -170,15 +170,15 @@ export class ZnodeRequests {
     };
   }
 
-  #written(call: ZnodeCall, reply: InnerMessage, status: number): void {
+  #replyToWrite(call: ZnodeCall, reply: InnerMessage, status: number): void {
     if (reply["error"] !== undefined) return this.#fail(call, reply);
-    this.#reply(call, status, reply["stat"] === undefined ? {} : tagged(reply), "");
+    this.#reply(call, status, reply["stat"] === undefined ? {} : cacheHeaders(reply), "");
   }
 
   #fail(call: ZnodeCall, { error }: InnerMessage): void {
     const status = statuses[error.code] ?? 500;
-    const asks = status === 401 ? { "WWW-Authenticate": 'Bearer, Basic realm="copse"' } : {};
-    this.#reply(call, status, asks, JSON.stringify({ error }));
+    const challenge = status === 401 ? { "WWW-Authenticate": 'Bearer, Basic realm="copse"' } : {};
+    this.#reply(call, status, challenge, JSON.stringify({ error }));
   }
 
   #reply(
@@ -188,7 +188,7 @@ export class ZnodeRequests {
     body: string | Buffer,
   ): void {
     const type = { "Content-Type": "application/json" };
-    const common = { ...allowed(call.exchange), ...type, "Cache-Control": "private, no-cache" };
+    const common = { ...corsHeaders(call.exchange), ...type, "Cache-Control": "private, no-cache" };
     this.#end(call, { status, headers: { ...common, ...headers }, body });
   }
 
@@ -227,7 +227,7 @@ function tagOf(exchange: HttpExchange, name: "if-match" | "if-none-match"): stri
   return exchange.header(name)?.replace(/^W\/|"/g, "") ?? null;
 }
 
-function tagged({ stat }: InnerMessage): HttpAnswer["headers"] {
+function cacheHeaders({ stat }: InnerMessage): HttpAnswer["headers"] {
   return { ETag: `"${stat.mzxid}"`, "Last-Modified": new Date(stat.mtime).toUTCString() };
 }
 
@@ -239,7 +239,7 @@ function durationOf(text: string): number | null {
 }
 
 /** True when the watch of a `get` fires, false after the time. */
-function changed(client: InnerClient, waitMs: number): Promise<boolean> {
+function waitForChange(client: InnerClient, waitMs: number): Promise<boolean> {
   return new Promise((resolve) => {
     const timer = setTimeout(resolve, waitMs, false);
     client.follow((event) => {
@@ -271,7 +271,7 @@ function contentOf({ data, data64 }: InnerMessage): readonly [type: string, body
   }
 }
 
-function allowed(exchange: HttpExchange): Readonly<Record<string, string>> {
+function corsHeaders(exchange: HttpExchange): Readonly<Record<string, string>> {
   const origin = exchange.header("origin");
   const common = { "X-Content-Type-Options": "nosniff", Vary: "Origin, Authorization" };
   return origin === undefined
@@ -285,7 +285,7 @@ function allowed(exchange: HttpExchange): Readonly<Record<string, string>> {
 
 function preflight(exchange: HttpExchange): HttpAnswer {
   const headers = {
-    ...allowed(exchange),
+    ...corsHeaders(exchange),
     "Access-Control-Allow-Methods": "GET, PUT, DELETE",
     "Access-Control-Allow-Headers": "Authorization, Content-Type, If-Match, If-None-Match",
     "Access-Control-Max-Age": "7200",
@@ -298,7 +298,7 @@ function plain(
   status: number,
   more: Readonly<Record<string, string>> = {},
 ): HttpAnswer {
-  const headers = status === 403 || status === 421 ? {} : allowed(exchange);
+  const headers = status === 403 || status === 421 ? {} : corsHeaders(exchange);
   return {
     status,
     headers: { ...headers, ...more, "Content-Type": "application/json" },

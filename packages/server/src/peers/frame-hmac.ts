@@ -12,8 +12,8 @@ export class FrameHmac {
 
   constructor(key: Buffer) {
     this.#key = key.length > blockBytes ? hash("sha256", key, "buffer") : key;
-    this.#inner = padded(this.#key, 0x36, shortBytes);
-    this.#outer = padded(this.#key, 0x5c, digestBytes);
+    this.#inner = padKey(this.#key, 0x36, shortBytes);
+    this.#outer = padKey(this.#key, 0x5c, digestBytes);
   }
 
   /** @param head ASCII before the body */
@@ -31,7 +31,7 @@ export class FrameHmac {
   }
 }
 
-function padded(key: Buffer, pad: number, roomBytes: number): Buffer {
+function padKey(key: Buffer, pad: number, roomBytes: number): Buffer {
   const block = Buffer.alloc(blockBytes + roomBytes, pad);
   for (const [at, byte] of key.entries()) block[at] = byte ^ pad;
   return block;

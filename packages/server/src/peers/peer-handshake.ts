@@ -85,7 +85,7 @@ export class Handshake {
     this.#secret = options.secret;
     this.#peer = options.to ?? "";
     if (options.role === "dialer")
-      this.#say({
+      this.#sendGreeting({
         copse: "peer",
         from: options.member,
         to: options.to,
@@ -122,7 +122,7 @@ export class Handshake {
       this.#checkFormats(received);
       this.#nonces = `${this.#text(received, "nonce")} ${this.#nonce}`;
       const named = to === null ? { member } : {};
-      this.#say({
+      this.#sendGreeting({
         nonce: this.#nonce,
         formats,
         ...named,
@@ -133,7 +133,7 @@ export class Handshake {
     if (this.#facts !== null) return this.#met(this.#facts);
     this.#checkProof(received, "dialer");
     this.#facts = this.#checkFacts(received);
-    this.#say({
+    this.#sendGreeting({
       facts: this.#options.facts(),
       ...(this.#format === 1 ? {} : { proof: this.#proof("acceptor") }),
     });
@@ -146,12 +146,12 @@ export class Handshake {
       this.#checkFormats(received);
       this.#nonces = `${this.#nonce} ${this.#text(received, "nonce")}`;
       if (this.#format === 1) this.#checkProof(received, "acceptor");
-      this.#say({ proof: this.#proof("dialer"), facts: this.#options.facts() });
+      this.#sendGreeting({ proof: this.#proof("dialer"), facts: this.#options.facts() });
       return null;
     }
     if (this.#format > 1) this.#checkProof(received, "acceptor");
     const facts = this.#checkFacts(received);
-    this.#say({ welcome: true });
+    this.#sendGreeting({ welcome: true });
     return this.#met(facts);
   }
 
@@ -306,12 +306,12 @@ export class Handshake {
     return text;
   }
 
-  #say(words: Greeting): void {
+  #sendGreeting(words: Greeting): void {
     this.#options.send(JSON.stringify(words));
   }
 
   #refuse(why: string, rest: Greeting = {}): never {
-    this.#say({ refused: why, ...rest });
+    this.#sendGreeting({ refused: why, ...rest });
     const otherSecretOf = why === wrongSecret ? this.#peer : null;
     throw new HandshakeError(`refused member ${this.#peer}: ${why}`, null, otherSecretOf);
   }

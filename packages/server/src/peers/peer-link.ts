@@ -17,8 +17,8 @@ import { Handshake, HandshakeError, type HandshakeOptions } from "./peer-handsha
 
 const handshakeMsMax = 5_000;
 /** The link is cut after so many checks without data: members send something every 250 ms. */
-const lookMs = 250;
-const silentLooksMax = 6;
+const checkMs = 250;
+const silentChecksMax = 6;
 const backlogBytesMax = 268_435_456;
 
 export interface PeerLinkEvents {
@@ -43,7 +43,7 @@ export class PeerLink {
   readonly #deadline: NodeJS.Timeout;
   #looking: NodeJS.Timeout | undefined;
   /** A paused process makes no checks, so it cuts no link when it resumes. */
-  #silentLooks = 0;
+  #silentChecks = 0;
 
   constructor(socket: Socket, handshake: Omit<HandshakeOptions, "send">, events: PeerLinkEvents) {
     this.#socket = socket;
@@ -86,13 +86,13 @@ export class PeerLink {
     this.#socket.destroy();
   }
 
-  #look(): void {
-    if (++this.#silentLooks > silentLooksMax)
-      this.cut(`it has sent nothing for ${lookMs * silentLooksMax} ms`);
+  #checkSilence(): void {
+    if (++this.#silentChecks > silentChecksMax)
+      this.cut(`it has sent nothing for ${checkMs * silentChecksMax} ms`);
   }
 
   #receive(chunk: Buffer): void {
-    this.#silentLooks = 0;
+    this.#silentChecks = 0;
     try {
       this.#reader.push(chunk, (body) => {
         if (this.#socket.destroyed) return;
@@ -119,7 +119,7 @@ export class PeerLink {
     this.#reader.bytesMax = peerFrameBytesMax;
     this.#isUp = true;
     clearTimeout(this.#deadline);
-    this.#looking = setInterval(() => this.#look(), lookMs);
+    this.#looking = setInterval(() => this.#checkSilence(), checkMs);
     this.#looking.unref();
     this.#events.onUp(this, { ...met.facts, reads: met.reads }, met.isProved);
   }

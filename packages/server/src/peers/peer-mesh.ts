@@ -214,7 +214,7 @@ export class PeerMesh implements Mesh {
     this.#refused.stop();
     for (const [id, dialling] of this.#dialling) this.#stopDialling(id, dialling);
     for (const link of [
-      ...[...this.#up.values()].map((held) => held.link),
+      ...[...this.#up.values()].map((entry) => entry.link),
       ...this.#strangers.keys(),
     ])
       link.cut("this member is stopping");
@@ -246,7 +246,7 @@ export class PeerMesh implements Mesh {
       dialling.link = this.#link(
         socket,
         { role: "dialer", member, to: id === feeder ? null : id, certified },
-        (why) => this.#broken(id, dialling, why),
+        (why) => this.#onDialFailure(id, dialling, why),
       );
     };
     const patience = setTimeout(
@@ -254,20 +254,20 @@ export class PeerMesh implements Mesh {
       dialMsMax,
     );
     patience.unref();
-    const failed = (error: Error): void => {
+    const onError = (error: Error): void => {
       clearTimeout(patience);
-      this.#broken(id, dialling, error.message);
+      this.#onDialFailure(id, dialling, error.message);
     };
-    socket.once("error", failed);
+    socket.once("error", onError);
     socket.once(pair === null ? "connect" : "secureConnect", () => {
       clearTimeout(patience);
-      socket.off("error", failed);
+      socket.off("error", onError);
       if (this.#dialling.get(id) === dialling) begin();
       else socket.destroy();
     });
   }
 
-  #broken(id: string, dialling: PeerDial, why: string): void {
+  #onDialFailure(id: string, dialling: PeerDial, why: string): void {
     dialling.link = null;
     if (this.#dialling.get(id) !== dialling || this.#isStopping) return;
     if (dialling.loggedFault !== why)
@@ -344,7 +344,7 @@ export class PeerMesh implements Mesh {
             facts: met,
           });
         },
-        onRemoved: (version) => this.#removed(version),
+        onRemoved: (version) => this.#onRemoval(version),
         onOtherSecret: (id) => this.#noteSecret(id, false),
         onMessages: (link, messages) => submit({ kind: "peer", member: link.member, messages }),
         onDown: (link, why) => {
@@ -359,7 +359,7 @@ export class PeerMesh implements Mesh {
     );
   }
 
-  #removed(version: number): void {
+  #onRemoval(version: number): void {
     const member = this.#linked;
     member.submit({ kind: "removed", version });
     if (member.facts.version === 0 || version <= this.#removedIn) return;

@@ -8,6 +8,6 @@ export function bothGateways(web: Gateway, zookeeper: Gateway): Gateway {
     deliver: (connection, chunks) => of(connection).deliver(connection, chunks),
     unsent: (connection) => of(connection).unsent(connection),
     close: (connection, code, reason) => of(connection).close(connection, code, reason),
-    authenticate: (connection, ...asked) => of(connection).authenticate(connection, ...asked),
+    authenticate: (connection, ...rest) => of(connection).authenticate(connection, ...rest),
   };
 }

@@ -33,13 +33,14 @@ const answers: Readonly<Record<string, (from: WordSources) => string>> = {
     return `Zookeeper version: ${build}\nClients:\n${clients}\n${state(from)}`;
   },
   cons: ({ clients, member }) => `${lines(clients, (client) => fully(client, member))}\n`,
-  mntr: (from) => lines(monitored(from), ([name, value]) => `zk_${name}\t${value}`),
-  conf: (from) => lines(configured(from), ([name, value]) => `${name}=${value}`) + members(from),
+  mntr: (from) => lines(mntrRows(from), ([name, value]) => `zk_${name}\t${value}`),
+  conf: (from) => lines(confOutput(from), ([name, value]) => `${name}=${value}`) + members(from),
   envi: () => `Environment:\n${lines(environment, ([name, value]) => `${name}=${value}`)}`,
   wchs: ({ member: { watches } }) =>
     `${watches.connections} connections watching ${watches.paths} paths\nTotal watches:${watches.size}\n`,
-  wchc: ({ member }) => `${grouped(watchesOf(member))}\n`,
-  wchp: ({ member }) => `${grouped(watchesOf(member).map(([session, path]) => [path, session]))}\n`,
+  wchc: ({ member }) => `${formatGroups(watchesOf(member))}\n`,
+  wchp: ({ member }) =>
+    `${formatGroups(watchesOf(member).map(([session, path]) => [path, session]))}\n`,
   dump: ({ member }) => dump(member),
   crst: ({ clients }) => {
     for (const { traffic } of clients) traffic.reset();
@@ -119,7 +120,7 @@ function idOf(session: string): string {
   return `0x${BigInt.asUintN(64, ownerOf(session)).toString(16)}`;
 }
 
-function monitored({ member, all, clients }: WordSources): readonly (readonly [string, Figure])[] {
+function mntrRows({ member, all, clients }: WordSources): readonly (readonly [string, Figure])[] {
   const { znodes, watches, dataBytes, pending, sessions, coordinates } = member.figures;
   const { least, average, most } = all.latency;
   const up = member.peers.filter(({ isUp }) => isUp).length;
@@ -159,7 +160,7 @@ function openFiles(): Readonly<Record<string, number>> {
   }
 }
 
-function configured({
+function confOutput({
   config,
   connectionsPerAddress,
 }: WordSources): readonly (readonly [string, Figure])[] {
@@ -212,7 +213,7 @@ function watchesOf({ watches }: Member): readonly (readonly [session: string, pa
   return found;
 }
 
-function grouped(pairs: readonly (readonly [string, string])[]): string {
+function formatGroups(pairs: readonly (readonly [string, string])[]): string {
   const groups = new Map<string, string[]>();
   for (const [key, value] of pairs) {
     const group = groups.get(key);

@@ -43,11 +43,11 @@ function readServer(text: string): HubRequest & { readonly id: string } {
   return { op: "", id, peer: `${host}:${port}`, role: role === "observer" ? role : "voter" };
 }
 
-const listed = (text: string | null): readonly string[] =>
+const splitList = (text: string | null): readonly string[] =>
   (text ?? "").split(/[,\n]/).filter((part) => part.trim() !== "" && !part.includes("version="));
 
 export function readReconfig(input: JuteReader, ensemble: () => ListedEnsemble): TranslatedMessage {
-  const [joining, leaving, all] = [input.text(), input.text(), input.text()].map(listed) as [
+  const [joining, leaving, all] = [input.text(), input.text(), input.text()].map(splitList) as [
     readonly string[],
     readonly string[],
     readonly string[],

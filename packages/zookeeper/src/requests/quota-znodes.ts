@@ -62,7 +62,7 @@ function limits(message: HubRequest, path: string, own: string): Detour | number
         read: ({ value = null, stat }) => {
           if (value === null) return errorNumber.noNode;
           const text = limitsText(textOf(value)!);
-          return { data: text, stat: sized(stat!, text), children: [] };
+          return { data: text, stat: statForText(stat!, text), children: [] };
         },
       };
     case "create":
@@ -96,7 +96,7 @@ function usage({ op }: HubRequest, path: string, limited: string): Detour | Resu
       const [quota] = quotas;
       if (quota?.path !== limited) return errorNumber.noNode;
       const text = `count=${quota.used.count},bytes=${quota.used.bytes}`;
-      return { data: text, stat: sized(fixedStat, text), children: [] };
+      return { data: text, stat: statForText(fixedStat, text), children: [] };
     },
   };
 }
@@ -136,7 +136,7 @@ function justBefore(path: string): string | null {
   return `${path.slice(0, last)}${String.fromCharCode(path.charCodeAt(last) - 1)}\uffff`;
 }
 
-function sized(stat: Stat, text: string): Stat {
+function statForText(stat: Stat, text: string): Stat {
   return { ...stat, dataLength: text.length, numChildren: 0 };
 }
 

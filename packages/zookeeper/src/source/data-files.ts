@@ -28,7 +28,7 @@ export interface FileTree {
 export function readDataFiles(folder: string): FileTree {
   const inner = readdirSync(folder).includes("version-2") ? join(folder, "version-2") : folder;
   const [state, since] = newestSnapshot(inner);
-  const logs = numbered(inner, "log.");
+  const logs = listByZxid(inner, "log.");
   let zxid = since;
   for (const [at, [name]] of logs.entries()) {
     const { last, isDamaged } = replay(readFileSync(join(inner, name)), state, since, zxid);
@@ -41,7 +41,7 @@ export function readDataFiles(folder: string): FileTree {
 }
 
 /** Oldest first. */
-function numbered(folder: string, prefix: string): (readonly [name: string, zxid: bigint])[] {
+function listByZxid(folder: string, prefix: string): (readonly [name: string, zxid: bigint])[] {
   return readdirSync(folder)
     .filter((name) => name.startsWith(prefix) && /^[\da-f]+$/.test(name.slice(prefix.length)))
     .map((name) => [name, BigInt(`0x${name.slice(prefix.length)}`)] as const)
@@ -52,7 +52,7 @@ function newestSnapshot(folder: string): readonly [FileState, bigint] {
   const names = readdirSync(folder);
   if (names.some((name) => /^snapshot\..*\.(gz|snappy)$/.test(name)))
     throw new Error("its snapshots are compressed: unpack snapshot.*.gz first");
-  for (const [name, zxid] of numbered(folder, "snapshot.").reverse()) {
+  for (const [name, zxid] of listByZxid(folder, "snapshot.").reverse()) {
     const state = readSnapshot(readFileSync(join(folder, name)));
     if (state !== null) return [state, zxid];
   }

@@ -34,7 +34,7 @@ export class ZookeeperSource {
     this.#silence = setTimeout(() => {
       if (this.#waiting.length > 0) this.#fail(new Error("ZooKeeper does not answer"));
     }, timeoutMs);
-    socket.on("data", (chunk) => this.#received(chunk));
+    socket.on("data", (chunk) => this.#onData(chunk));
     socket.on("error", (error) => this.#fail(error));
     socket.on("close", () => this.#fail(new Error("the server closed the connection")));
   }
@@ -90,7 +90,7 @@ export class ZookeeperSource {
 
   /** Resolves when the changes before this call are known. */
   async sync(): Promise<void> {
-    await this.#ask(opcode.exists, "/", true);
+    await this.#request(opcode.exists, "/", true);
   }
 
   async find(path: string): Promise<SourceZnode | null> {
@@ -135,9 +135,9 @@ export class ZookeeperSource {
     path: string,
   ): Promise<{ readonly znode: SourceZnode; readonly children: readonly string[] } | null> {
     const [data, acl, children] = await Promise.all([
-      this.#ask(opcode.getData, path, true),
-      this.#ask(opcode.getAcl, path, false),
-      this.#ask(opcode.getChildren, path, true),
+      this.#request(opcode.getData, path, true),
+      this.#request(opcode.getAcl, path, false),
+      this.#request(opcode.getChildren, path, true),
     ]);
     if (data === null || acl === null || children === null) return null;
     const value = data.buffer();
@@ -148,7 +148,7 @@ export class ZookeeperSource {
     };
   }
 
-  async #ask(operation: number, path: string, hasWatch: boolean): Promise<JuteReader | null> {
+  async #request(operation: number, path: string, hasWatch: boolean): Promise<JuteReader | null> {
     const request = new JuteWriter();
     request.int(1);
     request.int(operation);
@@ -171,28 +171,28 @@ export class ZookeeperSource {
     });
   }
 
-  #received(chunk: Buffer): void {
+  #onData(chunk: Buffer): void {
     this.#silence.refresh();
     this.#packets.add(chunk);
     try {
       for (let packet = this.#packets.next(); packet !== null; packet = this.#packets.next())
-        this.#answered(new JuteReader(packet));
+        this.#onReply(new JuteReader(packet));
     } catch (error) {
       this.#fail(new Error("the server does not speak ZooKeeper's protocol", { cause: error }));
     }
   }
 
-  #answered(body: JuteReader): void {
+  #onReply(body: JuteReader): void {
     const xid = this.#isConnected ? body.int() : 0;
     const zxid = this.#isConnected ? body.long() : 0n;
     const error = this.#isConnected ? body.int() : errorNumber.ok;
     if (zxid > this.zxid) this.zxid = zxid;
-    if (xid === reservedXid.event) return this.#tell(body);
+    if (xid === reservedXid.event) return this.#onEvent(body);
     this.#isConnected = true;
     this.#waiting.shift()?.({ error, body });
   }
 
-  #tell(event: JuteReader): void {
+  #onEvent(event: JuteReader): void {
     event.int();
     event.int();
     this.#changed(event.text() ?? "/");
