@@ -68,7 +68,7 @@ export class ChangeEncoder {
   #last: {
     readonly to: SubscriptionView;
     readonly changes: readonly Change[];
-    readonly look: ViewEncoding | null;
+    readonly encoding: ViewEncoding | null;
   } | null = null;
   /** Texts by view, with the last change that each was made for. */
   readonly #texts: Map<string, { readonly change: Change; readonly text: ChangeText }> = new Map();
@@ -87,18 +87,18 @@ export class ChangeEncoder {
     if (last === null || changes !== last.changes || !this.#isAlike(subscription, last.to)) {
       const changesView = changes.some((change) => this.#changesView(change, subscription));
       const encoding = changesView ? null : this.#encodingFor(subscription, changes);
-      last = { to: subscription, changes, look: encoding };
+      last = { to: subscription, changes, encoding };
       this.#last = last;
     }
-    const { look } = last;
-    if (look === null) return null;
+    const { encoding } = last;
+    if (encoding === null) return null;
     const { number } = subscription;
-    let chunks = look.chunks.get(number);
+    let chunks = encoding.chunks.get(number);
     if (chunks === undefined) {
-      chunks = look.frames.flatMap((frame, at, { length }) =>
+      chunks = encoding.frames.flatMap((frame, at, { length }) =>
         encodeChanges(number, frame, at < length - 1),
       );
-      look.chunks.set(number, chunks);
+      encoding.chunks.set(number, chunks);
     }
     return chunks;
   }
