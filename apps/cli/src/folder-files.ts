@@ -19,7 +19,7 @@ const endings: ReadonlySet<string> = new Set([".json", ".yaml", ".yml", ".env", 
 const escaped = /[%\\:*?"<>|]|^\./g;
 const codes = /%(25|5C|3A|2A|3F|22|3C|3E|7C|2E)/g;
 
-/** Undefined data is not specified. */
+/** `data` is undefined if no file specifies it. */
 export type FolderZnodes = Map<
   string,
   { readonly file: string; readonly data: FileData | undefined }
@@ -133,7 +133,7 @@ async function dataOf(file: string, ending: string): Promise<FileData> {
   return withoutEnd(text);
 }
 
-/** Editors end the last line. */
+/** Editors append a final newline. */
 function withoutEnd(text: string): string {
   return text.replace(/\r?\n$/, "");
 }

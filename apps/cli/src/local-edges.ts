@@ -15,13 +15,13 @@ interface EdgeSettings {
   readonly hasHealth: boolean;
 }
 
-/** The edge can't continue. */
+/** Exit code of a failed edge. */
 export const givenUp = 70;
 const variable = "COPSE_LOCAL_EDGE";
 const edgesMax = 64;
 const answerMs = 1_000;
 const againMs = 1_000;
-/** Between checks that an edge follows its member. */
+/** Interval of checks that an edge is linked. */
 const watchMs = 500;
 const missedMax = 10;
 const stopMsMax = 8_000;
@@ -56,7 +56,7 @@ export class LocalEdges {
   readonly #onGivenUp: (error: Error) => void;
   readonly #workers: Map<number, Worker> = new Map();
   readonly #serving: Set<Worker> = new Set();
-  /** That of the last reload; null before the first. */
+  /** Null before the first reload. */
   #level: string | null = null;
   #reloads = 0;
   #isStopping = false;
@@ -118,7 +118,7 @@ export class LocalEdges {
     for (const worker of this.#serving) this.#reload(worker, level);
   }
 
-  /** A process that does not serve yet may have no listener for the signal, and would end. */
+  /** The signal could kill an edge that is still starting. */
   #reload(worker: Worker, level: string): void {
     if (worker.isConnected()) worker.send({ level });
     worker.process.kill("SIGHUP");
@@ -219,9 +219,9 @@ export function localEdge(): {
   };
 }
 
-/** An edge's member may have no quorum. */
-const lookMs = 10;
-const looksMax = 100;
+/** Bounds the wait: the member may have no quorum. */
+const checkMs = 10;
+const checksMax = 100;
 
 export function reportServing(server: Server, logger: Logger): void {
   process.on("message", (message) => {
@@ -230,12 +230,12 @@ export function reportServing(server: Server, logger: Logger): void {
     if (message === "added")
       void server.addedMetrics().then((list) => process.send?.({ added: list }));
   });
-  let looks = 0;
+  let checks = 0;
   const timer = setInterval(() => {
-    if (!server.member.isServing && ++looks < looksMax) return;
+    if (!server.member.isServing && ++checks < checksMax) return;
     clearInterval(timer);
     process.send?.("serving");
-  }, lookMs);
+  }, checkMs);
 }
 
 const contentType = "text/plain; version=0.0.4; charset=utf-8";

@@ -5,7 +5,7 @@
 import { constants, fstatSync, openSync, write, writeSync } from "node:fs";
 
 const waitingMax = 1_048_576;
-/** Then the reader counts as stalled. */
+/** Time until the reader counts as stalled. */
 const stalledMs = 500;
 
 export class LogStream {
@@ -43,7 +43,7 @@ export class LogStream {
     try {
       writeSync(this.#fd, text);
     } catch {
-      // There is no reader left.
+      // No reader is left.
     }
   }
 

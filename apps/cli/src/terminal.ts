@@ -8,7 +8,7 @@ export interface SharedFlags {
   readonly url: string;
   readonly output: "text" | "json";
   readonly credentials: readonly Credential[];
-  /** It may change between connects. */
+  /** Reread at each connect. */
   readonly tokenFile?: string;
   readonly waitMs: number;
   readonly why?: string | undefined;

@@ -76,7 +76,7 @@ export async function planRestore(
       { path },
     );
   }
-  // Children before their parents.
+  // Children first.
   const deletions = [...deleted]
     .reverse()
     .map((path) => ({ op: "delete", path, version: there.get(path)!.stat.version }) as const);

@@ -288,8 +288,8 @@ const rehearsedOps = 5_000;
 const versionMax = 2_147_483_647;
 
 /**
- * Detects refusals before the first write, with a txn whose last op fails. Of leaves of one kind it
- * tries one.
+ * Detects refusals before the first write, with a txn whose last op fails. Tries only one leaf of
+ * each kind.
  */
 async function rehearse(
   copse: Copse,

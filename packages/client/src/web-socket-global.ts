@@ -3,7 +3,7 @@ const hostWebSocket: typeof globalThis.WebSocket = globalThis.WebSocket;
 
 export { hostWebSocket as WebSocket };
 
-/** Browsers have no limit. */
+/** Browsers don't limit listeners. */
 export function expectListeners(_signal: AbortSignal | undefined): void {}
 
 export function hostName(): string | undefined {

@@ -41,7 +41,7 @@ const aheadUnitsMax = 8_388_608;
 const entryBytes = 1_024;
 const retryMs = 50;
 const silenceMsMax = 10_000;
-/** Milliseconds between ticks, and the greatest age of the coordinator's time for an append. */
+/** The tick interval, and the maximum age of the coordinator's time for appends. */
 const tickMs = 1_000;
 const timeMsMax = 500;
 const statusMs = 5_000;

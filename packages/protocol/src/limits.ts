@@ -9,7 +9,7 @@ export interface Limits {
   readonly receivedBytes: number;
   readonly unsentBytes: number;
   readonly multiOps: number;
-  /** Znodes that one may remove. */
+  /** Znodes per recursive delete. */
   readonly recursiveDeletes: number;
   readonly ephemerals: number;
   readonly identities: number;

@@ -1,7 +1,7 @@
 /** Stores for suspended components. React discards their state. */
 import type { Copse, Store } from "@copse/client";
 
-/** Then the component must have subscribed. */
+/** Time for the component to subscribe. */
 const keptMs = 5_000;
 
 interface PendingStore {

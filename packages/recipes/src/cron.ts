@@ -233,7 +233,7 @@ function progressOf(data: string, path: string): CronProgress {
     const progress = JSON.parse(data) as CronProgress;
     if (Date.parse(progress.ended) <= Date.parse(progress.begun)) return progress;
   } catch {
-    // Not JSON: reported below.
+    // Reported below.
   }
   throw new CopseError("SCHEMA", "the znode's data is not the state of a schedule", { path });
 }

@@ -177,7 +177,7 @@ class Keeper implements PersistentEphemeral {
   }
 }
 
-/** It may not occur at the next attempt. */
+/** True for a transient error. */
 function isPassing(error: unknown): boolean {
   if (!isCopseError(error)) return false;
   return error.retryable || error.code === "GUARD_FAILED" || error.code === "NO_NODE";

@@ -115,7 +115,7 @@ async function leaseFirst(
 ): Promise<Job | null> {
   const { leaseMs, acl } = options;
   const leased = new Set(await wholeList(copse, `${path}/leases`, { signal }));
-  // This always includes a free one.
+  // Includes a free job if one exists.
   const { children } = await copse.children(`${path}/jobs`, { signal, limit: leased.size + 1 });
   const name = children.find((candidate) => !leased.has(candidate));
   if (name === undefined) return null;

@@ -18,7 +18,7 @@ const options = { strict: false, validateFormats: false, code: { regExp: linear 
 
 type SchemaDraft = typeof Ajv | typeof Ajv2020;
 
-/** Each takes 7 ms. */
+/** Cached: creating one takes 7 ms. */
 const checkers: Map<SchemaDraft, Ajv | Ajv2020> = new Map();
 
 function checkerOf(Validator: SchemaDraft): Ajv | Ajv2020 {

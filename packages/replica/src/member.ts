@@ -208,7 +208,7 @@ export class Member {
     });
   }
 
-  /** Saves the others an election. */
+  /** Spares the other members an election. */
   handOver(): void {
     this.submit({ kind: "hand-over" });
   }

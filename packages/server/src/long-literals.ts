@@ -7,7 +7,7 @@ import { type BufferText, keptCopy, longBytes } from "./kept-text.ts";
 const member: Buffer = Buffer.from('"data');
 const [textMember, base64Member] = ['"data":"', '"data64":"'];
 const [quote, backslash] = [0x22, 0x5c];
-/** After so many other values, the parser reads the rest. */
+/** After this many misses, the parser reads the rest. */
 const missesMax = 16;
 
 /** @param bytes valid UTF-8 */

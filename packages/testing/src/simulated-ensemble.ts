@@ -25,10 +25,10 @@ import { SimulatedMember } from "./simulated-member.ts";
 import type { World } from "./world.ts";
 
 const tickMs = 50;
-/** Then a silent link counts as broken. */
+/** Silence until a link counts as broken. */
 const silenceMs = 5_000;
 
-/** There is no other engine to move to. */
+/** A move fails: there is no other engine. */
 const refusedAfterMs = 300;
 
 export class SimulatedEnsemble {

@@ -44,7 +44,7 @@ type Phase =
       readonly kind: "connecting";
       readonly request: ConnectRequest;
       readonly isReadOnly: boolean;
-      /** Of a client that was refused without them. */
+      /** Set if the client was refused without credentials. */
       readonly provisional: Provisional | null;
     }
   | { readonly kind: "provisional"; readonly provisional: Provisional };
@@ -66,7 +66,7 @@ interface ReplySlot {
   readonly at: number;
 }
 
-/** Fewer unanswered requests than the hub allows; then the client is not read. */
+/** Reading pauses at this many unanswered requests, below the hub's limit. */
 const slotsMax = 500;
 /** Requests count as a sign of life once in this interval. */
 const touchMs = 1_000;

@@ -51,7 +51,7 @@ export async function removeRules(shared: SharedFlags): Promise<void> {
 }
 
 interface Case {
-  /** Several belong to one caller; empty for a caller without any. */
+  /** The identities of one caller; empty if it is anonymous. */
   readonly identity: string | readonly string[];
   readonly perm: Permission;
   readonly path: string;

@@ -97,7 +97,7 @@ function sideOf(path: string, znode: CarriedZnode | undefined): DiffSide {
   return { title: path, lines: linesOfValue(text) };
 }
 
-/** The subject of the folder's newest commit. */
+/** The newest commit's subject. */
 function commitOf(folder: string): string | undefined {
   const gitLog = spawnSync("git", ["-C", folder, "log", "-1", "--format=%s", "--", "."], {
     encoding: "utf8",

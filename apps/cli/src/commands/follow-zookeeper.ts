@@ -103,7 +103,7 @@ async function copy(
   return paths;
 }
 
-/** Each copied child counts, too. */
+/** Copying a child advances the counter, too. */
 async function continueSequences(
   copse: Copse,
   source: ZookeeperSource,

@@ -179,7 +179,7 @@ export async function restoreZnodes(
   });
 }
 
-/** A znode gets the `was` of its oldest change. */
+/** Each znode reverts to before its oldest change. */
 function printReverted(
   { changes }: UndoResult,
   { dryRun = false }: RevertFlags,

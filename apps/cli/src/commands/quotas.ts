@@ -59,7 +59,7 @@ export async function setQuota(
 export async function removeQuota(path: string, shared: SharedFlags): Promise<void> {
   const at = quotaPath(path);
   await withClient(shared, {}, async (client) => {
-    // The znode has quotas below it.
+    // A znode above other quotas is only emptied.
     if (at === root) await client.set(at, null);
     else {
       await client.delete(at).catch(async (error: unknown) => {

@@ -70,7 +70,7 @@ export async function serve(given: ServeFlags, rest: Partial<ServerConfig> = {})
   if (process.pid === 1) listenForSignals();
   for (const signal of ["SIGHUP", "SIGUSR1", "SIGUSR2"] as const)
     process.on(signal, () => logger.debug({ signal }, "a signal"));
-  // During the start, for example while edges start, the signal waits.
+  // A reload waits until the start is complete.
   let isToReload = false;
   let reload = (): void => {
     isToReload = true;
@@ -181,7 +181,7 @@ export function checkConfig(file: string): void {
   print(`${file}: ok`);
 }
 
-/** Such as those from a variable that is not set. */
+/** Empty values often come from unset variables. */
 function emptyOf(flags: ConfigFile): readonly string[] {
   return Object.entries(flags)
     .filter(([, value]) => value === "")

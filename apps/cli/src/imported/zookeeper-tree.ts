@@ -28,7 +28,7 @@ export async function zookeeperTree(from: string): Promise<readonly CarriedZnode
   try {
     if (!existsSync(from)) source = await openZookeeper(from);
     for await (const znode of source?.read(top) ?? znodesIn(from)) {
-      // The server's own.
+      // ZooKeeper's system znodes.
       if (`${znode.path}/`.startsWith("/zookeeper/")) continue;
       for (const { scheme } of znode.acl) if (!schemes.has(scheme)) refused.add(`${scheme}`);
       znodes.push(toCarriedZnode(znode, top));

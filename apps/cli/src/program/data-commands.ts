@@ -81,5 +81,5 @@ export function addDataCommands(program: Command, shared: FlagSource): void {
     .action(async (directory: string) => (await snapshots()).printLog(directory));
 }
 
-/** Loading the server takes long. */
+/** Lazy: the server loads slowly. */
 const snapshots = (): Promise<SnapshotModule> => import("../commands/snapshot.ts");

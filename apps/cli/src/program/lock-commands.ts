@@ -7,7 +7,7 @@ import { UsageError } from "../exit-code.ts";
 import { duration, integer } from "../settings/flags.ts";
 import type { FlagSource } from "./common-options.ts";
 
-/** For `--token` after `unlock`, because all commands have another one. */
+/** Replaces `--token` after `unlock`, which clashes with the global flag. */
 const heldToken = "--held-token";
 
 export function addLockCommands(program: Command, shared: FlagSource): void {

@@ -3,7 +3,7 @@ import { type Command, Option } from "commander";
 import type { ServeFlags } from "../settings/server-config.ts";
 import { print } from "../terminal.ts";
 
-/** Loading the server takes longer than most commands run. */
+/** Lazy, because loading the server is slow. */
 const serving = (): Promise<typeof import("../commands/serve.ts")> =>
   import("../commands/serve.ts");
 

@@ -167,7 +167,7 @@ function slipsMax({ length }: string): number {
   return Math.min(2, Math.floor(length / 3));
 }
 
-/** The Levenshtein distance. */
+/** Levenshtein distance. */
 function slipsBetween(from: string, to: string): number {
   let row = Array.from({ length: to.length + 1 }, (_, at) => at);
   for (const [at, letter] of [...from].entries()) {

@@ -12,7 +12,7 @@ export interface Setting {
   /** On SIGHUP, or when the file changes. */
   readonly isReloaded?: true;
   readonly choices?: readonly string[];
-  /** Absent for both. */
+  /** Absent if it applies to both. */
   readonly isOf?: "member" | "edge";
   /** Text if the default depends on the machine. */
   readonly members?: Readonly<Record<string, number | string>>;

@@ -39,7 +39,7 @@ export class ActionDialog extends LitElement {
     this.#path = this.model.selectedPath;
     this.kind = "persistent";
     this.below = null;
-    // The number of children is shown instead.
+    // On failure, the number of children is shown.
     if (dialogKind === "delete")
       void this.model.copse.count(this.#path).then(
         (count) => (this.below = count),

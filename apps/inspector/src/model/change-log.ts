@@ -38,7 +38,7 @@ export class ChangeLog {
 
   constructor(copse: Copse) {
     this.#fetchPersistent(copse);
-    // The rest of the page works without the watch.
+    // The page works without the watch.
     this.#follow(copse).catch(() => {});
   }
 

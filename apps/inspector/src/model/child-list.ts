@@ -112,7 +112,7 @@ function inOrder(children: Child[]): Child[] {
   return isSorted ? children : children.sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** Or the index for its insertion. */
+/** The name's index, or its insertion point. */
 export function lowerBound(children: readonly Child[], name: string): number {
   let low = 0;
   let high = children.length;

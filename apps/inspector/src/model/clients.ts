@@ -16,7 +16,7 @@ export class Clients {
     this.#changed = changed;
   }
 
-  /** Or the start of the session's id. */
+  /** The client's name, or its shortened session id. */
   of(session: string): string {
     if (session === this.#copse.sessionId) return "this page";
     const known = this.#names.get(session);

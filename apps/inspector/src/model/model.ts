@@ -27,7 +27,7 @@ const flashesMax = 500;
 const hiddenMax = 10_000;
 const rateMs = 1_100;
 const previewed = 200;
-/** Then the page is updated in fixed intervals. */
+/** Above this rate, updates use fixed intervals. */
 const busyRate = 200;
 const busyDrawMs = 500;
 

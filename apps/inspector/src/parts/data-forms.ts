@@ -36,7 +36,7 @@ export function isOnOneLine(text: string): boolean {
   }
 }
 
-/** Numbers and strings do not change. */
+/** Preserves numbers and strings exactly. */
 export function onOneLine(text: string): string {
   return jsonFault(text) === null ? text.replace(/("[^"\\]*(?:\\.[^"\\]*)*")|\s+/g, "$1") : text;
 }

@@ -26,7 +26,6 @@ export interface TextEditorOptions {
   readonly label: string;
   readonly isJson: boolean;
   readonly onInput: (text: string) => void;
-  /** Ctrl-S or ⌘S. */
   readonly onSave: () => void;
   readonly onEscape: () => void;
 }

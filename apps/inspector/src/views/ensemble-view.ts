@@ -28,7 +28,7 @@ const lines: readonly {
   { name: "connections", title: "Connections of this member", head: "Connections", unit: "" },
   { name: "sessions", title: "Sessions of the ensemble", head: "Sessions", unit: "" },
 ];
-/** One takes ten seconds. */
+/** A sample covers ten seconds. */
 const rowSamples = 30;
 
 export class EnsembleView extends LitElement {

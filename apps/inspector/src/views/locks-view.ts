@@ -18,7 +18,6 @@ import "./queue-view.ts";
 const dataCharactersMax = 60;
 
 interface LockPage extends QueueRows {
-  /** By path. */
   readonly described: ReadonlyMap<string, string>;
 }
 

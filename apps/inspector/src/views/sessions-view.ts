@@ -56,7 +56,6 @@ export class SessionsView extends LitElement {
   ];
 
   declare model: Model;
-  /** From the URL, or "". */
   declare wanted: string;
   declare behind: string | null;
   declare opened: string | null;

@@ -22,7 +22,7 @@ import { ageOf, countOf, numberOf } from "../parts/wording.ts";
 
 const rowPx = 28;
 const typeAheadMs = 700;
-/** Then the selection follows the active row. */
+/** Delay until the selection follows the active row. */
 const followMs = 150;
 /** Each znode needs a subscription. */
 const expandedAtOnceMax = 100;
@@ -261,7 +261,7 @@ export class TreeView extends LitElement {
         this.#choose(row.path);
         break;
       default:
-        // These two keys are those of the page.
+        // "/" and "?" are page shortcuts.
         if (event.key.length !== 1 || event.key === "/" || event.key === "?") return;
         this.#typeAhead(event.key, rows, at);
     }

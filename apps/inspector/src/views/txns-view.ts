@@ -37,7 +37,7 @@ export class TxnsView extends LitElement {
   ];
 
   declare model: Model;
-  /** In lower case. */
+  /** Lowercase. */
   declare text: string;
   declare feedback: string | null;
   /** Null if there was no search for this text. */

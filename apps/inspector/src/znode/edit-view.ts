@@ -85,7 +85,7 @@ export class EditView extends LitElement {
   declare znode: LiveZnode | null;
   #editor: { readonly of: Edit; readonly text: TextEditor } | null = null;
   #isLoading = false;
-  /** Saved at the second request, although it is not JSON. */
+  /** Invalid JSON that a second save accepts. */
   #warnedText: string | null = null;
 
   override disconnectedCallback(): void {
@@ -95,7 +95,7 @@ export class EditView extends LitElement {
 
   override render(): TemplateResult {
     const { edit, znode } = this;
-    // It may be the version of the save itself.
+    // While saving, a new version may be our own.
     const isOther =
       znode !== null &&
       !edit.isSaving &&

@@ -12,7 +12,7 @@ const listedMax = 200;
 
 /** After a change, or before the oldest one. */
 interface PastState {
-  /** The last one of this state. */
+  /** The last zxid with this state. */
   readonly zxid: number;
   readonly change: HistoryChange;
   readonly side: "was" | "is";

@@ -114,7 +114,7 @@ export class ZnodeView extends LitElement {
   declare tab: TabName;
   declare isWhole: boolean;
   declare saved: string | null;
-  /** If the saved change is in the history. */
+  /** The saved change's zxid, if the history has it. */
   declare undoable: number | null;
   #shownPath = "";
 

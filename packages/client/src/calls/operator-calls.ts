@@ -39,7 +39,7 @@ export class OperatorCalls extends EventTarget {
 
   /**
    * Returns the members.
-   * @param options.compare adds a hash of each tree, in minutes; for admins
+   * @param options.compare adds each tree's hash (can take minutes); for admins
    * @example const { leader } = await copse.ensemble();
    */
   async ensemble({

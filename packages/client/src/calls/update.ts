@@ -47,7 +47,7 @@ function parseOrNull<T>(
       throw new CopseError("SCHEMA", "the znode has no text data", { path: definition.path });
     return { value: definition.parse(data) };
   } catch (error) {
-    // Only definitions of `defineNode` are known to fail so.
+    // Only `defineNode` is known to report invalid JSON this way.
     const isJson = revisionOf(definition) !== undefined;
     const isBroken = isJson && isCopseError(error, "SCHEMA") && error.issues.length === 0;
     if (initial === undefined || !isBroken) throw error;

@@ -16,7 +16,7 @@ export type { CachedValue } from "./subscriptions.ts";
  */
 export type ShownStatus = "waiting" | "cached" | "live" | "missing" | "denied" | "failed";
 
-/** Later versions may add some. */
+/** Later versions may add statuses. */
 export type StoreStatus = "waiting" | "live" | "missing" | "failed" | (string & {});
 
 /** It must not throw. */
@@ -86,7 +86,7 @@ export function createStore<T>(
       if (isHidden || znode?.isDenied === true) return sink.denied(path, isDropped);
       if (znode === null) return sink.missing();
       try {
-        // The text of bytes is null.
+        // For binary values, `data` is always null.
         if (parsed?.data !== znode.data || znode.bytes !== null)
           parsed = { data: znode.data, value: definition.parse(znode.data) };
         sink.live(parsed.value, znode.stat);

@@ -3,7 +3,7 @@
 import { expectListeners } from "#web-socket";
 import type { CopseError } from "../errors.ts";
 
-/** One frame may have as many. */
+/** One frame may contain this many. */
 const itemsMaxDefault = 10_000;
 
 export class Stream<T> implements AsyncIterableIterator<T, undefined> {

@@ -59,7 +59,7 @@ export class Watches {
       if (!listeners.delete(listener) || listeners.size > 0 || byPath.get(path) !== listeners)
         return;
       byPath.delete(path);
-      // If this fails the watch does not exist, which is the aim.
+      // A failure also means that the watch is gone.
       this.#request({ op: "removeWatch", path, mode }).catch(() => {});
     };
   }

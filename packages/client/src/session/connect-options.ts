@@ -6,7 +6,7 @@ import type { AuthReason } from "./renewal.ts";
 import type { SessionKeeper, SessionOptions } from "./session-events.ts";
 
 export interface ConnectOptions {
-  /** Without a message; the server may change it to its limits. Default 30 000. */
+  /** Silence until expiry, clamped to the server's limits. Default 30 000. */
   readonly sessionTimeoutMs?: number;
   /** @deprecated Use `sessionTimeoutMs`: `timeoutMs` is the option of a call. */
   readonly timeoutMs?: number;

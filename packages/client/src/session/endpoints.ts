@@ -9,7 +9,7 @@ import type { ClientPorts, Socket, SocketEvents } from "../transport/transport.t
 const backoffMsMin = 50;
 const backoffMsMax = 5_000;
 const awayMsMax = 60_000;
-/** Then another connection is tried in parallel. */
+/** Delay until another connection is tried in parallel. */
 const besideMs = 500;
 const besideMax = 4;
 /** The mean time until a client returns to its first URL. */

@@ -15,7 +15,7 @@ export interface PendingRequest {
   readonly message: Record<string, unknown>;
   /** Undefined until sent. */
   sentAt: number | undefined;
-  /** The reply may be stored, which proves no life. */
+  /** A stored reply does not prove the session alive. */
   isResent: boolean;
   bytes?: number;
   readonly settle: (reply: Reply | CopseError) => void;
@@ -46,7 +46,6 @@ export class Outbox {
   #unrestored = 0;
   #lastId = 0;
   #ack = 0;
-  /** This session may own one. */
   hasEphemerals = false;
 
   get isEmpty(): boolean {

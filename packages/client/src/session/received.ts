@@ -43,7 +43,7 @@ const statCounts = [
   "numChildren",
 ] as const;
 const frameBytesMin = 1_024;
-/** The longest of a host's timer. */
+/** The longest delay that timers support. */
 const timeoutMsMax = 2 ** 31 - 1;
 /** Refusals that a retry can't fix. */
 export const lastingRefusals: ReadonlySet<string> = new Set([

@@ -22,7 +22,7 @@ const answerMsMax = 300_000;
 const unusedMsMax = 60_000;
 const refusedMsMax = 30_000;
 
-/** If the clocks disagree. */
+/** Fallback if the clocks disagree. */
 const unknownMs = 60_000;
 
 interface CredentialRequest {
@@ -161,7 +161,7 @@ export class Renewal {
       late,
       (resolve, reject) => {
         this.#resolve = resolve;
-        // A late answer is that of the next call, too.
+        // A late answer also resolves the next call.
         this.#getCredentials!(reason).then((credentials) => this.#resolve(credentials), reject);
         return () => {};
       },
@@ -191,7 +191,7 @@ export class Renewal {
       }
       this.spend(credentials);
     } catch {
-      // The identities expire.
+      // Without renewal, the identities expire.
     }
     if (credential === undefined) this.#settle(heldRequest);
     else {

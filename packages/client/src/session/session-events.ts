@@ -34,7 +34,7 @@ export interface SessionEvents {
   /** A last message spares other clients the session's timeout. */
   leaving(): unknown;
   identities(): void;
-  /** Permanently. */
+  /** A permanent refusal. */
   refused(error: CopseError): void;
 }
 

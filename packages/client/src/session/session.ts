@@ -360,7 +360,6 @@ export class ClientSession {
     if (this.#phase.kind === "waiting") this.#phase.cancel();
   }
 
-  /** To detect a dead connection. */
   get #isWatched(): boolean {
     return (
       this.facts.credentials !== null || (this.#options.isReadOnly && this.#phase.kind === "open")

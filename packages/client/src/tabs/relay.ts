@@ -37,7 +37,7 @@ interface Branch {
  * events.
  */
 const mark: RelayMessage = { op: "exists", path: "/copse/config" };
-/** A watch's event does not contain its tab. */
+/** Watch events can't be routed to their tab. */
 const watching: ReadonlySet<unknown> = new Set(["addWatch", "removeWatch", "restoreWatches"]);
 const noWatches = {
   code: "UNIMPLEMENTED",
@@ -81,7 +81,7 @@ export class Relay {
     for (const feed of this.#feeds.values()) this.#unfollow(seat, feed);
     if (this.#seats.size > 0 && this.#welcome !== null) return;
     this.#socket?.close();
-    // The others would wait for the same connection.
+    // Other tabs would wait as well.
     this.#lost(1006, "the shared connection did not open");
   }
 
@@ -119,7 +119,7 @@ export class Relay {
     if (this.#welcome !== null) return welcome();
     if (this.#greeting !== null) return void this.#arriving.push(welcome);
     this.#greeting = () =>
-      // Another tab may have an older client, which takes no differences.
+      // An older client in another tab can't read deltas.
       this.#sendRequest({ ...message, deltas: false }, (reply) => {
         this.#sendToTabs([seat], { ...reply, id });
         if (reply["error"] !== undefined) return; // The connection ends, and each tab tries again.

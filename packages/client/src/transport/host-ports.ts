@@ -29,7 +29,7 @@ function onWake(wake: () => void, leave: (mayReturn: boolean) => void): () => vo
 /** A longer timer would fire immediately. */
 const timerMsMax = 2 ** 31 - 1;
 
-/** Each client learns by itself whether WebSockets work. */
+/** Each client probes WebSockets separately. */
 export const hostTransport = (): Transport =>
   transportBy(WebSocket, () => import("./http-transport.ts"));
 

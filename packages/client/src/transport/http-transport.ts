@@ -6,7 +6,7 @@
  */
 import type { Socket, SocketEvents } from "./transport.ts";
 
-/** Then a proxy is buffering the stream. */
+/** A later first byte indicates a buffering proxy. */
 const firstByteMs = 500;
 const holdsStreams: Set<string> = new Set();
 /** Browsers limit the requests of closed pages to 64 KiB in total. */

@@ -90,7 +90,7 @@ function webSocket(
   };
 }
 
-/** In a browser the close handshake continues without listeners. */
+/** Browsers finish the close handshake without listeners. */
 function cut(socket: WebSocket): void {
   if ("terminate" in socket) (socket as { terminate(): void }).terminate();
   else socket.close(1000);

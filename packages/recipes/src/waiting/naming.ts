@@ -16,7 +16,7 @@ export function exclusive(own: string, curators: string = own): (naming?: Naming
   });
 }
 
-/** Only the form matters. */
+/** Only the format matters. */
 function uuid(): string {
   return "xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx".replace(/x/g, () =>
     Math.floor(Math.random() * 16).toString(16),

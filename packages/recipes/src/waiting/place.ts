@@ -64,7 +64,7 @@ export async function joinQueue(
   try {
     return await unlessAborted(signal, taking);
   } catch (error) {
-    // If it is created nevertheless, it must not block others.
+    // A znode created after the abort must not block others.
     taking.then((place) => place.leave()).catch(ignoreFailure);
     throw error;
   }
@@ -172,7 +172,7 @@ export class Place {
     const sequence = this.path.slice(this.#queue.length + 1 + this.#kind.prefix.length);
     const path = `${this.#queue}/${kind.prefix}${sequence}`;
     const { data, acl } = this.#znode;
-    // For an exhausted quota.
+    // Deleting first works with a full quota.
     const ops = [
       { op: "delete", path: this.path },
       { op: "create", path, data, ephemeral: true, ...(acl && { acl }) },

@@ -53,7 +53,7 @@ export interface EnsembleFacts {
   readonly stalledMs: number;
   /** The reason why the feeder has no cluster yet. */
   readonly waitsFor: string | null;
-  /** Figures of the member at the root; null if unchanged. */
+  /** Figures of the feeding member; null if unchanged. */
   readonly stats: MemberStats | null;
 }
 

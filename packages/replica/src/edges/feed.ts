@@ -14,7 +14,7 @@ import type { RecentEntries } from "./recent-entries.ts";
 const windowUnits = 8_388_608;
 const messageUnits = 262_144;
 const repeatMs = 500;
-/** Of a link. One frame may hold all that is in flight, and the edge reads it at its end. */
+/** The slowest link. One frame may hold everything in flight, and is read only when complete. */
 const slowestUnitsPerMs = 16;
 
 type FeedMessage = Extract<PeerMessage, { kind: "feed" }>;

@@ -84,7 +84,7 @@ export class KnownEdges {
     return this.#all;
   }
 
-  /** Returns others at each call, so that clients spread over all edges. */
+  /** Rotates at each call, so that clients spread over all edges. */
   someUrls(most: number): readonly string[] {
     const { urls } = this;
     if (urls.length <= most) return urls;

@@ -112,7 +112,7 @@ export class Comparison {
     if (this.#waiting.length > 0) this.#mark();
   }
 
-  /** The txn may be lost with the coordinator before. */
+  /** The previous coordinator may have lost the txn. */
   coordinated(): void {
     if (this.#waiting.length > 0 && this.#state.coordinator.member !== null) this.#mark();
   }

@@ -26,7 +26,7 @@ export interface UpkeepState {
 }
 
 const upkeepMs = 200;
-/** Least time and entries before progress alone is written. */
+/** Minimum time and entries between writes of mere progress. */
 const notedMs = 10_000;
 const notedEntries = 64;
 

@@ -197,7 +197,7 @@ export class Subscriptions {
     for (const change of changes) if (change.kind === "acl") this.#resetBelow(change);
   }
 
-  /** Restarts in slices, but none uses the old rules. */
+  /** Drops all subscriptions at once; they restart in slices. */
   #resetAll(): void {
     for (const subscription of this.#followers)
       if (!isReserved(subscription.path)) this.#drop(subscription);
@@ -354,7 +354,7 @@ export class Subscriptions {
   /** Restarts the subscription if the history lacks the changes made meanwhile. */
   #catchUp(subscription: Subscription, zxid: number): void {
     if (zxid === this.#state.tree.zxid) return;
-    // Other identities would have restarted it.
+    // A change of identities would have restarted it.
     const missed = missedBy(subscription, zxid, false, this.#state);
     if (missed === null) this.#reset(subscription);
     else this.#replay(subscription, missed);

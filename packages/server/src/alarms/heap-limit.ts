@@ -5,7 +5,7 @@
 import { getHeapStatistics } from "node:v8";
 
 const sizeFlag = /--max[-_]old[-_]space[-_]size[= ](\d+)/g;
-/** Of the limit, if no flag sets it. */
+/** The young generation's share, without a flag. */
 const youngShare = 0.05;
 
 /** @param total Node's own limit */

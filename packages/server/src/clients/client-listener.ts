@@ -52,7 +52,7 @@ export interface Upgrade {
   readonly offered: string | undefined;
 }
 
-/** Only so many pages at once get a reason. */
+/** Refused pages that receive a close reason at once. */
 export const leavingMax = 256;
 
 export interface UpgradeRefusal {

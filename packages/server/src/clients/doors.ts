@@ -23,7 +23,7 @@ export const upgradeRefusals = [
 
 export type UpgradeReason = (typeof upgradeRefusals)[number];
 
-/** Until a page may return; longer by a factor if all places are taken. */
+/** Delay until a page may retry; multiplied if the server is full. */
 const retryMsMin = 1_000;
 const laterFactor = 5;
 /** HTTP requests in a turn of the loop; an address may have many clients. */
@@ -96,7 +96,7 @@ export class Doors {
   }
 
   /**
-   * Returns false if the asker sent more in one turn than a client that reads the answers can: cut
+   * Returns false if the requester sent too many requests in this turn: the caller closes
    * the socket.
    * @param requester a socket, or an address if the transport does not name the socket
    */

@@ -12,7 +12,7 @@ export class Failures {
     this.#perMinute = perMinute;
   }
 
-  /** Acquire one for each failure. */
+  /** Each failure costs one token. */
   of(address: string): TokenBucket {
     const key = accountKey(address);
     const known = this.#buckets.get(key);

@@ -29,10 +29,10 @@ interface OpenFile {
 const smallBytesMax = 8_192;
 const room: Uint8Array = new Uint8Array(65_536);
 const memoryBytesMax = 8_388_608;
-/** Each start removes files with this end. */
+/** Each start removes files with this suffix. */
 const temporary = ".tmp";
 const committing: number = fs.constants.O_WRONLY | fs.constants.O_CREAT | fs.constants.O_DSYNC;
-/** Here O_DSYNC leaves the bytes in the drive's cache. */
+/** On these, O_DSYNC leaves the bytes in the drive's cache. */
 const cachingSystems: ReadonlySet<string> = new Set(["darwin"]);
 
 export class FileDisk implements Disk {

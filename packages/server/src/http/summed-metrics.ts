@@ -1,7 +1,7 @@
 /** Adds the metrics of a member's edges to its own. */
 import { AggregatorRegistry, type Registry } from "prom-client";
 
-/** Edges have no other metrics, or the same values. */
+/** Metrics summed over edges; others are absent or identical. */
 const added: ReadonlySet<string> = new Set(
   [
     ...[

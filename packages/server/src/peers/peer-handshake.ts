@@ -77,7 +77,7 @@ export class Handshake {
   #facts: PeerFacts | null = null;
   #format = formats.peer[1];
   #reads = 0;
-  /** The dialer's proof chooses it. */
+  /** The secret that the dialer proved. */
   #secret: string | null;
 
   constructor(options: HandshakeOptions) {

@@ -16,7 +16,7 @@ import {
 import { Handshake, HandshakeError, type HandshakeOptions } from "./peer-handshake.ts";
 
 const handshakeMsMax = 5_000;
-/** The link is cut after so many checks without data: members send something every 250 ms. */
+/** Interval of checks for silence: members send something every 250 ms. */
 const checkMs = 250;
 const silentChecksMax = 6;
 const backlogBytesMax = 268_435_456;
@@ -49,7 +49,7 @@ export class PeerLink {
     this.#socket = socket;
     this.#events = events;
     socket.setNoDelay(true);
-    // Not a limit for silence, which slow bytes would always reset.
+    // An absolute deadline: trickling bytes would reset an idle timeout.
     this.#deadline = setTimeout(() => this.cut("the handshake takes too long"), handshakeMsMax);
     this.#deadline.unref();
     socket.on("data", (chunk) => this.#receive(chunk));

@@ -32,7 +32,7 @@ export interface LinkedMember {
 
 const retryMsMin = 50;
 const retryMsMax = 1_000;
-/** Until a connection, with TLS. The system would wait for ever. */
+/** Connect timeout, including TLS. The system would wait forever. */
 const dialMsMax = 5_000;
 /** After this time without links, a member dials those with a higher id. */
 const aloneMs = 3_000;

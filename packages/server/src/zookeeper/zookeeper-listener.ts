@@ -24,7 +24,7 @@ const shakeMsMax = 10_000;
  */
 const unacceptedMax = 16_384;
 
-/** Apart from the numbers of WebSockets. */
+/** Above all connection numbers of WebSockets. */
 export const firstConnection: number = 2 ** 40;
 
 type Options = SocketsOptions & Pick<ListenerOptions, "tls">;
