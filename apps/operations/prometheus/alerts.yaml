@@ -9,7 +9,7 @@ groups:
         annotations:
           summary: A member does not answer
           description: >-
-            {{ $labels.instance }} has not answered for a minute. The others go on while a majority is left. Look at its
+            {{ $labels.instance }} has not answered for a minute. The others continue while a majority is left. Look at its
             log, and start it again.
       - alert: CopseNoQuorum
         expr: copse_has_quorum == 0
@@ -35,7 +35,7 @@ groups:
         annotations:
           summary: Leaders change often
           description: >-
-            {{ $labels.instance }} has heard of more than three new leaders in 15 minutes. Links break, a disk is slow, or
+            {{ $labels.instance }} has seen more than three leader changes in 15 minutes. Links break, a disk is slow, or
             a machine has too little CPU.
       - alert: CopseFewMembers
         expr: sum(up{job="copse"}) <= floor(count(up{job="copse"}) / 2) + 1 and count(up{job="copse"}) > 1
@@ -62,7 +62,7 @@ groups:
         annotations:
           summary: A disk does not answer
           description: >-
-            The disk of {{ $labels.instance }} has ended nothing for {{ $value }} seconds. The member acknowledges no
+            The disk of {{ $labels.instance }} has completed no request for {{ $value }} seconds. The member acknowledges no
             writes, and /readyz sends clients elsewhere.
       - alert: CopseLoginsWait
         expr: copse_derivations_waiting > 100
@@ -71,8 +71,8 @@ groups:
         annotations:
           summary: Clients wait to log in
           description: >-
-            {{ $value }} passwords wait to be derived on {{ $labels.instance }}. Many clients came at once, or somebody
-            guesses passwords.
+            {{ $value }} passwords wait to be hashed on {{ $labels.instance }}. Many clients came at once, or someone
+            is guessing passwords.
       - alert: CopseSlowRequests
         expr: histogram_quantile(0.99, sum by (instance, op, le) (rate(copse_request_seconds_bucket[5m]))) > 1
         for: 5m
@@ -113,7 +113,7 @@ groups:
         annotations:
           summary: The disk is nearly full
           description: >-
-            Writes that grow are refused on {{ $labels.instance }}. Enlarge the disk, or move other files away.
+            Writes that add data are refused on {{ $labels.instance }}. Enlarge the disk, or move other files away.
       - alert: CopseDiskFillsUp
         expr: predict_linear(copse_disk_free_bytes[1h], 6 * 3600) < 0
         for: 10m
@@ -135,7 +135,7 @@ groups:
         annotations:
           summary: A quota is nearly used up
           description: >-
-            {{ $value }} quotas are past a soft bound: copse quota list shows them.
+            {{ $value }} quotas are over a soft limit: copse quota list shows them.
   - name: copse-safety
     rules:
       - alert: CopseMembersDiffer
@@ -165,9 +165,9 @@ groups:
         expr: copse_certificate_expires_seconds - time() < 14 * 86400
         labels: { severity: warning }
         annotations:
-          summary: A certificate ends soon
+          summary: A certificate expires soon
           description: >-
-            The certificate for {{ $labels.use }} of {{ $labels.instance }} ends within 14 days.
+            The certificate for {{ $labels.use }} of {{ $labels.instance }} expires within 14 days.
       - alert: CopseAuditLost
         expr: increase(copse_audit_dropped_total[10m]) > 0
         labels: { severity: critical }
@@ -189,7 +189,7 @@ groups:
         annotations:
           summary: Anyone may change the tree
           description: >-
-            The root is open on {{ $labels.instance }}: right on loopback, wrong where strangers can connect.
+            The root is open on {{ $labels.instance }}: this is only safe on loopback.
   - name: copse-clients
     rules:
       - alert: CopseSessionsExpire
@@ -206,7 +206,7 @@ groups:
         annotations:
           summary: Clients exceed a budget
           description: >-
-            {{ $value }} requests or connections were beyond the budget {{ $labels.budget }} on {{ $labels.instance }}.
+            {{ $value }} requests or connections exceeded the budget {{ $labels.budget }} on {{ $labels.instance }}.
       - alert: CopseConnectionsRefused
         expr: increase(copse_upgrades_refused_total[10m]) > 100
         labels: { severity: warning }
