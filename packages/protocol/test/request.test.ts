@@ -3,7 +3,8 @@ import { describe, expect, it } from "vitest";
 import { chunk, decodeFrame, encodeFrames } from "../src/frame.ts";
 import { defaultLimits, noLimits } from "../src/limits.ts";
 import { decodeRequest, type Request } from "../src/requests/request.ts";
-import { decodeWrite, encodeWrite, type Write } from "../src/requests/write.ts";
+import { decodeWrite, type Write } from "../src/requests/write.ts";
+import { encodeWrite } from "../src/requests/write-text.ts";
 
 function decode(message: Record<string, unknown>): Request {
   return decodeRequest(message, 1, defaultLimits);
@@ -43,7 +44,7 @@ describe("frames", () => {
 
   it("[M9] handles the messages before a fault", () => {
     const { messages, fault } = decodeFrame('[{"id":1,"op":"ping"},7]');
-    expect([messages.length, fault]).toEqual([1, "a message is an object"]);
+    expect([messages.length, fault]).toEqual([1, "a message must be an object"]);
   });
 
   it("[M9] never echoes the payload", () => {
@@ -71,7 +72,7 @@ describe("frames", () => {
     };
     expect(decodeFrame(naming(1_022)).fault).toBeNull();
     for (const colon of [":", " \n:"])
-      expect(decodeFrame(naming(1_023, colon)).fault).toBe("too many names of members");
+      expect(decodeFrame(naming(1_023, colon)).fault).toBe("too many object keys");
   });
 
   it("join chunks without splitting one", () => {

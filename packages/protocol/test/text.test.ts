@@ -3,7 +3,8 @@ import { Buffer } from "node:buffer";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { base64Decode, base64Encode, bytesIn, isBase64 } from "../src/text/base64.ts";
-import { fingerprint, nestsWithin } from "../src/text/text.ts";
+import { fingerprint, fingerprintOfUtf8 } from "../src/text/fingerprint.ts";
+import { nestsWithin } from "../src/text/text.ts";
 import { textOfUnits } from "../src/text/units.ts";
 import { utf8Decode, utf8Encode, utf8Length } from "../src/text/utf8.ts";
 
@@ -121,6 +122,15 @@ describe("text", () => {
       seen.add(fingerprint(`{"op":"set","path":"/a","data":"${number}"}`));
     expect(seen.size).toBe(50_000);
     expect([...seen].every(Number.isSafeInteger)).toBe(true);
+  });
+
+  it("gives a text and its UTF-8 the same fingerprint", () => {
+    fc.assert(
+      fc.property(fc.string({ unit: "binary" }), (text) => {
+        const bytes = Buffer.from(`${text}and more`);
+        expect(fingerprintOfUtf8(bytes, Buffer.byteLength(text))).toBe(fingerprint(text));
+      }),
+    );
   });
 
   it("has the same fingerprints as all older builds, because logs and snapshots contain them", () => {

@@ -1,5 +1,18 @@
 /** Messages that are written as bytes equal their text. */
-import { ByteWriter, chunk, framesOf, type Stat, StatMessage, StatReply } from "@copse/protocol";
+import {
+  ByteWriter,
+  chunk,
+  decodeWrite,
+  encodeWrite,
+  fingerprint,
+  framesOf,
+  noLimits,
+  type Stat,
+  StatMessage,
+  StatReply,
+  type Write,
+  writeOperation,
+} from "@copse/protocol";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { sendable } from "../src/clients/sendable.ts";
@@ -45,6 +58,35 @@ describe.each(Object.entries({ ByteWriter, BufferWriter }))("%s", (_name, Writer
         writer.text("other").end();
         expect(String(written)).toBe(pieces.join(""));
         expect(written.length).toBe(pieces.reduce((sum, { length }) => sum + length, 0));
+      }),
+    );
+  });
+
+  it("moves the content of another writer", () => {
+    const [from, to] = [new Writer(), new Writer()];
+    fc.assert(
+      fc.property(text, text, (first, second) => {
+        expect(String(to.text(first).move(from.text(second)).text("!").end())).toBe(
+          `${first}${second}!`,
+        );
+        expect(from.length).toBe(0);
+      }),
+    );
+  });
+
+  it("writes an operation with the fingerprint of its text", () => {
+    const set = fc.record({
+      op: fc.constant("set"),
+      path: fc.constantFrom("/a", "/é😀"),
+      data: text,
+    });
+    const multi = fc.array(set, { maxLength: 3 }).map((ops) => ({ op: "multi", ops }));
+    fc.assert(
+      fc.property(fc.oneof(set, multi), (message) => {
+        const write = decodeWrite(message, noLimits) as Write;
+        writeOperation(write, writer);
+        expect(writer.fingerprint).toBe(fingerprint(encodeWrite(write)));
+        expect(String(writer.end())).toBe(encodeWrite(write));
       }),
     );
   });

@@ -23,14 +23,15 @@ export class EntryWriter {
   }
 
   /** @param operation its text, if known */
-  add(txn: Txn, operation?: string): void {
+  add(txn: Txn, operation?: ByteWriter): void {
     const writer = this.#writer;
     if (this.length > 0) writer.text(",");
     this.#format = Math.max(this.#format, formatOf(txn));
     if (txn.kind !== "write") return void writer.text(JSON.stringify(txn));
     beginLoggedWrite(txn, writer);
     if (isLarge(txn.write)) this.#addLarge(txn.write);
-    else writer.text(operation ?? encodeOperation(txn.write));
+    else if (operation === undefined) writer.text(encodeOperation(txn.write));
+    else writer.move(operation);
     writer.text("}");
   }
 

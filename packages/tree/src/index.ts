@@ -83,6 +83,7 @@ export {
   type Txn,
   txnFormats,
   type WriteTxn,
+  writeAndPrint,
 } from "./txn.ts";
 export {
   asksForAdmin,

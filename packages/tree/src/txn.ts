@@ -1,6 +1,7 @@
 /** The requests that the ordering engine replicates. A txn has the same result on every member. */
 import {
   type AclItem,
+  type ByteWriter,
   type CutFrame,
   cutLargeValues,
   decodeGuards,
@@ -13,6 +14,7 @@ import {
   type LoggedWrite,
   noLimits,
   type Write,
+  writeOperation,
 } from "@copse/protocol";
 import type { Proof } from "./access/identities.ts";
 import type { CreatorBudget } from "./creators.ts";
@@ -144,6 +146,17 @@ export function printOf(operation: string, guards: readonly Guard[]): number {
 
 export function encodeOperation(write: Write | Authenticate): string {
   return write.op === "auth" ? JSON.stringify(write) : encodeWrite(write);
+}
+
+/** Returns `printOf` a write. Its text replaces the content of `writer`. */
+export function writeAndPrint(write: Write, guards: readonly Guard[], writer: ByteWriter): number {
+  writer.length = 0;
+  writeOperation(write, writer);
+  const { length } = writer;
+  if (guards.length > 0) writer.text(JSON.stringify(guards));
+  const print = writer.fingerprint;
+  writer.length = length;
+  return print;
 }
 
 /** @throws Error if the payload is invalid or has an unknown format */

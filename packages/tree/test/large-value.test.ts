@@ -1,6 +1,13 @@
 /** Large values have compatible log entries and fingerprints. */
 import { crc32 } from "node:zlib";
-import { decodeWrite, isRefusal, noLimits, type SingleWrite } from "@copse/protocol";
+import {
+  ByteWriter,
+  decodeWrite,
+  isRefusal,
+  noLimits,
+  type SingleWrite,
+  type Write,
+} from "@copse/protocol";
 import { describe, expect, it } from "vitest";
 import { apply } from "../src/apply.ts";
 import { isLarge, largePrintOf } from "../src/large-value.ts";
@@ -13,7 +20,7 @@ import {
 } from "../src/released-encoders.ts";
 import { SnapshotLoader, SnapshotWriter, snapshotFormatOf } from "../src/snapshot.ts";
 import { Tree } from "../src/tree.ts";
-import { decodeTxns, type WriteTxn } from "../src/txn.ts";
+import { decodeTxns, printOf, type WriteTxn, writeAndPrint } from "../src/txn.ts";
 import { formatOf } from "../src/txn-format.ts";
 import { entryOf, writeTxn } from "./write-txn.ts";
 
@@ -129,4 +136,14 @@ describe("large values", () => {
       loader.add(piece);
     expect(apply(loader.finish(), txn, 3, 1)).toMatchObject({ outcome: "repeated" });
   });
+});
+
+it("guards are in the fingerprint of a write, but not in its text", () => {
+  const message = { op: "multi", ops: [{ op: "set", path: "/a", data: text }] };
+  const write = decodeWrite(message, noLimits) as Write;
+  const writer = new ByteWriter().text("left from an earlier write");
+  for (const guards of [[], [{ path: "/ü", czxid: 7 }]]) {
+    expect(writeAndPrint(write, guards, writer)).toBe(printOf(JSON.stringify(message), guards));
+    expect(writer.end()).toBe(JSON.stringify(message));
+  }
 });

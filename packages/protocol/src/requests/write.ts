@@ -1,21 +1,12 @@
-/**
- * Operations that change the tree, with their encoding for the log, which
- * `decodeWrite(…, noLimits)` reads. Versions of -1 match any.
- */
+/** Operations that change the tree. Versions of -1 match any. */
 import { type AclItem, decodeAcl, uniqueItems } from "../acl.ts";
 import { counterMax, guardsMax, type Limits, ttlMsMax } from "../limits.ts";
 import { pathFault, sequentialPathFault } from "../path.ts";
 import { isRefusal, type Refusal, refuse } from "../replies/error-code.ts";
-import { literal } from "../text/literal.ts";
-import { decodeValue, encodeData, isValue, type Value } from "../text/value.ts";
+import { decodeValue, isValue, type Value } from "../text/value.ts";
 import { FieldReader, isWireInteger } from "./field-reader.ts";
-import {
-  decodeIdentityWrite,
-  encodeIdentityWrite,
-  type IdentityWrite,
-  isIdentityWrite,
-} from "./identity.ts";
-import { decodeReconfig, encodeReconfig, type Reconfig } from "./reconfig.ts";
+import { decodeIdentityWrite, type IdentityWrite, isIdentityWrite } from "./identity.ts";
+import { decodeReconfig, type Reconfig } from "./reconfig.ts";
 
 export interface Create {
   readonly op: "create";
@@ -154,7 +145,7 @@ function decodeSingleWrite(
       write = { op, path: reader.path(), version: reader.version() };
       break;
     default:
-      return refuse("BAD_ARGUMENTS", "ops may hold only create, set, delete, setAcl and check");
+      return refuse("BAD_ARGUMENTS", "ops may contain only create, set, delete, setAcl and check");
   }
   return reader.fault ?? write;
 }
@@ -208,10 +199,11 @@ export function decodeWrite(message: Record<string, unknown>, limits: Limits): W
   const members = message["ops"];
   if (!Array.isArray(members)) return refuse("BAD_ARGUMENTS", "ops must be an array");
   if (members.length > limits.multiOps)
-    return refuse("TOO_LARGE", `ops holds over ${limits.multiOps} operations`);
+    return refuse("TOO_LARGE", `ops has more than ${limits.multiOps} operations`);
   const ops: SingleWrite[] = [];
   for (const [index, member] of (members as unknown[]).entries()) {
-    if (!isMessage(member)) return { ...refuse("BAD_ARGUMENTS", "ops must hold objects"), index };
+    if (!isMessage(member))
+      return { ...refuse("BAD_ARGUMENTS", "ops must contain objects"), index };
     const write = decodeSingleWrite(member, limits);
     if (isRefusal(write)) return { ...write, index };
     ops.push(write);
@@ -226,7 +218,8 @@ export function decodeGuards(
   const member = message["guard"] ?? null;
   if (member === null) return noGuards;
   const list: unknown[] = Array.isArray(member) ? member : [member];
-  if (list.length > guardsMax) return refuse("BAD_ARGUMENTS", `guard takes at most ${guardsMax}`);
+  if (list.length > guardsMax)
+    return refuse("BAD_ARGUMENTS", `guard has more than ${guardsMax} items`);
   const guards: Guard[] = [];
   for (const item of list) {
     if (!isMessage(item)) return refuse("BAD_ARGUMENTS", "guard must be an object");
@@ -267,42 +260,6 @@ function decodeStepTime(message: Record<string, unknown>, limits: Limits): StepT
   const reader = new FieldReader(message, limits);
   const time = reader.integer("time", 0, 0);
   return reader.fault ?? { op: "stepTime", time };
-}
-
-export function encodeWrite(write: Write | SingleWrite): string {
-  return encodeWriteWith(write, null);
-}
-
-/** @param standIn replaces the value */
-export function encodeWriteWith(write: Write | SingleWrite, standIn: Value | null): string {
-  if (write.op === "multi") return `{"op":"multi","ops":[${write.ops.map(encodeWrite).join(",")}]}`;
-  if (write.op === "reconfig") return encodeReconfig(write);
-  if (write.op === "stepTime" || write.op === "undo" || write.op === "forget")
-    return JSON.stringify(write);
-  if (isIdentityWrite(write)) return encodeIdentityWrite(write);
-  let text = `{"op":"${write.op}","path":${literal(write.path)}`;
-  if (write.op === "create" || write.op === "set") text += encodeData(standIn ?? write.value);
-  if (write.op === "create") {
-    if (write.isEphemeral) text += ',"ephemeral":true';
-    if (write.isSequential) text += ',"sequential":true';
-    if (write.isContainer) text += ',"container":true';
-    if (write.ttl !== null) text += `,"ttl":${write.ttl}`;
-    if (write.acl !== null) text += `,"acl":${JSON.stringify(write.acl)}`;
-    if (write.parents) text += ',"parents":true';
-    if (write.counter !== undefined) text += `,"counter":${write.counter}`;
-    return closed(text);
-  }
-  if (write.op === "setAcl") {
-    if (write.acl !== null) text += `,"acl":${JSON.stringify(write.acl)}`;
-    if (write.defaultAcl != null) text += `,"default":${JSON.stringify(write.defaultAcl)}`;
-  }
-  if (write.op === "delete" && write.isRecursive) text += ',"recursive":true';
-  return closed(write.version === -1 ? text : `${text},"version":${write.version}`);
-}
-
-/** The result of `join` is quicker to read than that of `+`. */
-function closed(members: string): string {
-  return [members, "}"].join("");
 }
 
 /** Returns the same object if nothing is repeated: its cached text stays valid. */

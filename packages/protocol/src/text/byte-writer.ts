@@ -1,5 +1,6 @@
 /** Writes UTF-8 into reused memory. Joined strings cause twenty times their size in garbage. */
 import { escapeInto } from "./byte-escapes.ts";
+import { fingerprintOfUtf8 } from "./fingerprint.ts";
 import { integerUnits } from "./literal.ts";
 import { textOfUnits } from "./units.ts";
 import { utf8Decode, utf8Encode } from "./utf8.ts";
@@ -21,6 +22,8 @@ export interface Phrase {
 const wordBytes = 8;
 const firstBytes = 1_024;
 const keptBytesMax = 4_194_304;
+/** Up to here, a loop copies quicker than a native call. */
+const loopBytesMax = 512;
 const integerBytesMax = 17;
 const [minus, zero] = [0x2d, 0x30];
 
@@ -88,6 +91,25 @@ export class ByteWriter {
   piece(piece: Piece): this {
     if (typeof piece === "string" || piece.writeTo === undefined) return this.text(String(piece));
     piece.writeTo(this);
+    return this;
+  }
+
+  get fingerprint(): number {
+    return fingerprintOfUtf8(this.memory, this.length);
+  }
+
+  /** Appends the content of `other`, and empties it. */
+  move(other: ByteWriter): this {
+    const { length } = other;
+    if (length > loopBytesMax) return this.bytes(other.release());
+    const from = this.reserve(length + 4);
+    other.reserve(4);
+    const source = other.#view;
+    const view = this.#view;
+    for (let at = 0; at < length; at += 4)
+      view.setInt32(from + at, source.getInt32(at, true), true);
+    this.length = from + length;
+    other.length = 0;
     return this;
   }
 

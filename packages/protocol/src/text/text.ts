@@ -70,30 +70,6 @@ function endOfString(text: string, start: number): number {
   return -1;
 }
 
-/** Long texts are read from copies, of `copiedUnits` each. */
-const longUnits = 1_024;
-const copiedUnits = 16_384;
-
-/** A 53-bit fingerprint, without protection against an adversary. */
-export function fingerprint(joined: string): number {
-  // Integers of 32 bits: with a double the loop takes twice as long.
-  let low = 0x9e3779b9 | 0;
-  let high = 0x41c6ce57 | 0;
-  for (let from = 0; from < joined.length; from += copiedUnits) {
-    // A joined string takes three times as long to read, even after flattening; a copy does not.
-    const text =
-      joined.length < longUnits ? joined : copied(joined.slice(from, from + copiedUnits));
-    for (let at = 0; at < text.length; at++) {
-      const unit = text.charCodeAt(at);
-      low = Math.imul(low ^ unit, 0x85ebca6b);
-      high = Math.imul(high ^ unit, 0xc2b2ae35);
-    }
-  }
-  low = Math.imul(low ^ (low >>> 15), 0x27d4eb2f) ^ high;
-  high = Math.imul(high ^ (high >>> 13), 0x165667b1) ^ low;
-  return (high & 0x1fffff) * 0x1_0000_0000 + (low >>> 0);
-}
-
 /** The copy keeps no other string in memory. */
 export function copied(text: string): string {
   return [text.slice(0, 1), text.slice(1)].join("");

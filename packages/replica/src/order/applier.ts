@@ -41,15 +41,16 @@ export class Applier {
   ): void {
     const { proposals: ordered, settle } =
       entry.payload === "" ? nothing : proposals.match(entry.payload);
+    const trace = this.#trace?.follows === true ? this.#trace : null;
     for (let at = 0; at < ordered.length; at++) {
       const { txn } = ordered[at]!;
       const applied = apply(this.#tree, txn, entry.time, entry.term);
       this.#history.add(applied.zxid, applied.changes);
       if (txn.kind === "write" && txn.write.op === "forget" && applied.outcome === "done")
         this.#history.clear(applied.zxid);
-      if (this.#trace?.follows === true && txn.kind === "write") {
+      if (trace !== null && txn.kind === "write") {
         const { session, id, write } = txn;
-        this.#trace.tell({
+        trace.tell({
           kind: "applied",
           session,
           id,

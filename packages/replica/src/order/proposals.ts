@@ -5,7 +5,7 @@
  * proposed again in their order, and the state ignores a second copy.
  */
 
-import { cutPieces, literalIn } from "@copse/protocol";
+import { type ByteWriter, cutPieces, literalIn } from "@copse/protocol";
 import { Parts, type Payload, partsOf, payloadText } from "@copse/raft";
 import {
   decodeTxns,
@@ -61,7 +61,7 @@ const readAheadUnitsMax = 16_777_216;
 const always = (): boolean => true;
 const never = (): boolean => false;
 const one = (): number => 1;
-const nobodyMinds = (): void => {};
+const doNothing = (): void => {};
 
 export interface ProposalsOptions {
   readonly trace?: Trace | null;
@@ -136,24 +136,21 @@ export class Proposals {
   }
 
   add(txn: Txn, settle: PendingTxn["settle"], isWanted: PendingTxn["isWanted"] = always): void {
-    this.propose({ txn, settle, isWanted, lost: nobodyMinds });
+    this.propose({ txn, settle, isWanted, lost: doNothing });
   }
 
   /** @param operation the text of the write's operation, if known */
-  propose(proposal: PendingTxn, operation?: string): void {
+  propose(proposal: PendingTxn, operation?: ByteWriter): void {
     const { txn } = proposal;
     if (this.#trace?.follows === true && txn.kind === "write") {
       this.#trace.tell({ kind: "proposed", session: txn.session, id: txn.id, op: txn.write.op });
     }
     if (txn.kind !== "write") this.#gather(proposal, 0);
     else if (isLarge(txn.write)) this.#gather(proposal, literalIn(txn.write.value).length);
-    else {
-      const text = operation ?? encodeOperation(txn.write);
-      this.#gather(proposal, text.length, text);
-    }
+    else this.#gather(proposal, (operation ?? encodeOperation(txn.write)).length, operation);
   }
 
-  #gather(proposal: PendingTxn, units: number, operation?: string): void {
+  #gather(proposal: PendingTxn, units: number, operation?: ByteWriter): void {
     if (
       this.#gathered.length >= entryTxnsMax ||
       this.#entry.length + units > entryUnitsMax ||

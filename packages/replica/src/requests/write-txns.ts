@@ -3,6 +3,8 @@
  * agree.
  */
 import {
+  type ByteWriter,
+  hostWriter,
   isRefusal,
   type Refusal,
   type Request,
@@ -23,6 +25,7 @@ import {
   printOf,
   type Tree,
   type WriteTxn,
+  writeAndPrint,
   writtenFormats,
 } from "@copse/tree";
 import type { Budgets } from "../connections/budgets.ts";
@@ -49,7 +52,8 @@ export type WriteRequest = Extract<Request, { readonly kind: "write" | "auth" }>
 
 export interface WrittenTxn {
   readonly txn: WriteTxn;
-  readonly operation: string | undefined;
+  /** Valid until the next write. */
+  readonly operation: ByteWriter | undefined;
 }
 
 /** Schemes that older builds identify by the proved identity, not by the credential. */
@@ -63,6 +67,7 @@ export const unread: Refusal = refuse(
 
 export class WriteTxns {
   readonly #state: WriteTxnsState;
+  readonly #operation: ByteWriter = hostWriter();
 
   constructor(state: WriteTxnsState) {
     this.#state = state;
@@ -85,7 +90,7 @@ export class WriteTxns {
     const { id: session, generation } = connection.session!;
     const kept = id > connection.lastWriteId ? undefined : this.#keptPrint(connection, id);
     const after = connection.propose(id);
-    const { print: present, asked } = this.#print(connection, request, write);
+    const present = this.#print(connection, request, write);
     const print =
       kept === undefined || kept === present || !olderPrints(write, guards).includes(kept)
         ? present
@@ -106,9 +111,9 @@ export class WriteTxns {
     };
     this.#addTerms(txn, connection, needed, isAnew);
     this.#addReason(txn, connection, request);
-    // The original text is valid only for an unchanged write.
     const checked = schemaChecks.checked(txn, connection.caller);
-    return { txn: checked, operation: plain === write ? asked : undefined };
+    const isWritten = plain === write && write.op !== "auth" && !isLarge(write);
+    return { txn: checked, operation: isWritten ? this.#operation : undefined };
   }
 
   /** True for an auth with an older build's reply, which has the proved identity. */
@@ -163,21 +168,14 @@ export class WriteTxns {
     if (name !== "" && this.#state.tree.history.isOn) txn.name = name;
   }
 
-  #print(
-    connection: Connection,
-    request: WriteRequest,
-    write: Write | Authenticate,
-  ): { readonly print: number; readonly asked?: string } {
+  #print(connection: Connection, request: WriteRequest, write: Write | Authenticate): number {
     const { roster, hash } = this.#state;
     const { guards } = request;
-    if (isLarge(write) && roster.canUse(8))
-      return { print: largePrintOf(write, guards, hash.crc32) };
-    const asked = encodeOperation(write);
+    if (isLarge(write) && roster.canUse(8)) return largePrintOf(write, guards, hash.crc32);
+    if (write.op !== "auth") return writeAndPrint(write, guards, this.#operation);
     const isSecret = request.kind === "auth" && roster.canUse(5);
-    return {
-      print: printOf(isSecret ? credentialPrint(request, connection, hash) : asked, guards),
-      asked,
-    };
+    const text = isSecret ? credentialPrint(request, connection, hash) : encodeOperation(write);
+    return printOf(text, guards);
   }
 
   /** Uses the oldest format that has it all. */
