@@ -1,7 +1,7 @@
 /**
  * Iterates over a part of the tree as it was when the reader was opened. Readers of the same part
- * and state share a view, which keeps a copy of each znode before it changes. A view with too many
- * copies is overrun, and its readers must stop.
+ * and state share a view, which copies each znode before it changes, and skips newer ones by their
+ * czxid. A view with too many of both is overrun, and its readers must stop.
  */
 import { comparePaths, isWithin, joinPath } from "@copse/protocol";
 import { SortedList } from "./collections/sorted-list.ts";
@@ -17,11 +17,6 @@ export interface Readable {
   readonly zxid: number;
   readonly index: number;
   find(path: string): Znode | undefined;
-}
-
-interface Aside {
-  readonly path: string;
-  readonly znode: Znode | null;
 }
 
 /** Without its data. */
@@ -69,10 +64,11 @@ export class MomentView {
   readonly readers: Set<TreeReader> = new Set();
   readonly #tree: Readable;
   readonly #budget: AsideBudget | null;
-  #aside: SortedList<Aside> = asideList();
+  #aside: SortedList<ZnodeAtPath> = asideList();
   /** Sorted only when read, because a txn may change ten thousand znodes with many views open. */
-  #unsorted: Aside[] = [];
+  #unsorted: ZnodeAtPath[] = [];
   readonly #paths: Set<string> = new Set();
+  #created = 0;
   #asideBytes = 0;
   #isOverrun = false;
 
@@ -105,29 +101,31 @@ export class MomentView {
     return this.#tree.find(this.path);
   }
 
-  aside(after: string | null): Iterator<Aside, undefined> {
+  aside(after: string | null): Iterator<ZnodeAtPath, undefined> {
     for (const one of this.#unsorted) this.#aside.insert(one.path, one);
     this.#unsorted = [];
     return this.#aside.after(after);
   }
 
-  /** Called before a znode changes, with null before it is created. */
-  keep(path: string, copy: () => Znode | null): void {
-    if (
-      this.#isOverrun ||
-      !isWithin(path, this.path) ||
-      levelsBetween(this.path, path, this.levels) > this.levels
-    )
-      return;
-    if (this.readers.size <= placesLookedAtMax && !this.#isAhead(path)) return;
-    if (this.#paths.has(path)) return;
-    if (this.#paths.size >= this.asideMax) return this.giveUp();
-    const znode = copy();
+  /** Called before a znode changes. */
+  keep(path: string, znode: Znode, copy: () => Znode): void {
+    if (znode.czxid > this.zxid || !this.#isAhead(path) || this.#paths.has(path)) return;
+    if (this.#isFull) return this.giveUp();
     this.#paths.add(path);
-    this.#unsorted.push({ path, znode });
-    const bytes = asideBytesEach + path.length + (znode?.dataLength ?? 0);
+    this.#unsorted.push({ path, znode: copy() });
+    const bytes = asideBytesEach + path.length + znode.dataLength;
     this.#asideBytes += bytes;
     this.#budget?.add(bytes);
+  }
+
+  noteCreation(path: string): void {
+    if (this.asideMax === Number.POSITIVE_INFINITY || !this.#isAhead(path)) return;
+    if (this.#isFull) this.giveUp();
+    else this.#created++;
+  }
+
+  get #isFull(): boolean {
+    return this.#paths.size + this.#created >= this.asideMax;
   }
 
   giveUp(): void {
@@ -144,6 +142,9 @@ export class MomentView {
   }
 
   #isAhead(path: string): boolean {
+    if (this.#isOverrun || !isWithin(path, this.path)) return false;
+    if (levelsBetween(this.path, path, this.levels) > this.levels) return false;
+    if (this.readers.size > placesLookedAtMax) return true;
     for (const { cursor } of this.readers)
       if (cursor === null || comparePaths(path, cursor) > 0) return true;
     return false;
@@ -196,9 +197,8 @@ export class TreeReader {
         nextLive = live.next();
         continue;
       }
-      const { path, znode } = nextAside.value!;
-      this.cursor = path;
-      if (znode !== null) yield { path, znode };
+      this.cursor = nextAside.value!.path;
+      yield nextAside.value!;
       nextAside = aside.next();
       if (order === 0) nextLive = live.next();
     }
@@ -213,8 +213,8 @@ export class TreeReader {
 
   /** Parents first, siblings in code-unit order. */
   *#walk(): Generator<ZnodeAtPath, undefined> {
-    const { path: from, levels, top } = this.#view;
-    if (top === undefined) return;
+    const { path: from, levels, top, zxid } = this.#view;
+    if (top === undefined || top.czxid > zxid) return;
     const stack: { readonly path: string; readonly items: Iterator<Znode, undefined> }[] = [];
     if (this.cursor === null) {
       yield { path: from, znode: top };
@@ -238,7 +238,7 @@ export class TreeReader {
       const { path: parent, items } = stack[stack.length - 1]!;
       const next = items.next();
       if (next.done) stack.pop();
-      else {
+      else if (next.value.czxid <= zxid) {
         const path = joinPath(parent, next.value.name);
         yield { path, znode: next.value };
         if (next.value.children !== null) stack.push({ path, items: below(next.value, null) });
@@ -249,14 +249,14 @@ export class TreeReader {
 
 const nothing: readonly Znode[] = [];
 
-function asideList(): SortedList<Aside> {
+function asideList(): SortedList<ZnodeAtPath> {
   return new SortedList((path, item) => comparePaths(path, item.path));
 }
 
-export function copier(znode: Znode | null): () => Znode | null {
+export function copier(znode: Znode): () => Znode {
   let copy: Znode | null = null;
   return () => {
-    if (znode !== null) copy ??= copyOf(znode);
+    copy ??= copyOf(znode);
     return copy;
   };
 }

@@ -150,7 +150,7 @@ export class Tree {
 
   attach(znode: Znode, path: string, zxid: number): void {
     const parent = znode.parent!;
-    this.#keep(path, null);
+    if (this.#views.size > 0) for (const view of this.#views) view.noteCreation(path);
     this.#touchChildren(parent, path, zxid, 1);
     const parentState = parent.becomeParent();
     parentState.creations++;
@@ -293,10 +293,10 @@ export class Tree {
     this.#journal?.push(undo);
   }
 
-  #keep(path: string, znode: Znode | null): void {
+  #keep(path: string, znode: Znode): void {
     if (this.#views.size === 0) return;
     const copy = copier(znode);
-    for (const view of this.#views) view.keep(path, copy);
+    for (const view of this.#views) view.keep(path, znode, copy);
   }
 
   #touchChildren(parent: Znode, childPath: string, zxid: number, step: 1 | -1): void {

@@ -442,6 +442,19 @@ describe("a point-in-time reader", () => {
     },
   );
 
+  it("keeps no copies of znodes that are newer than its moment", () => {
+    const tree = freshTree();
+    run(tree, [creation("/a")]);
+    const reader = tree.read("/", Number.POSITIVE_INFINITY, 10_000);
+    run(tree, [creation("/a/first")]);
+    const bytes = tree.asideBytes;
+    for (let at = 0; at < 100; at++) run(tree, [creation(`/a/${at}`), creation(`/a/${at}/b`)]);
+    expect(tree.find("/a")?.descendants).toBe(201);
+    expect(tree.asideBytes).toBe(bytes);
+    const paths = [...reader.rest()].map(({ path }) => path);
+    expect(paths).toEqual(["/", "/a", "/copse", "/copse/config"]);
+  });
+
   it("reports that too much has changed ahead of it", () => {
     const tree = freshTree();
     const reader = tree.read("/", Number.POSITIVE_INFINITY, 3);
