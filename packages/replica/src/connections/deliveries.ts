@@ -8,6 +8,7 @@
 
 import { type Chunk, unitsOfChunks } from "@copse/protocol";
 import type { Agenda } from "../agenda.ts";
+import { Link, LinkedList } from "../linked-list.ts";
 import type { Gateway } from "../ports.ts";
 
 /** One system call for each connection: 10 ms in all. */
@@ -24,7 +25,7 @@ function kindOf(units: number): 0 | 1 | 2 {
 
 type OnDelivered = (bytes: number) => void;
 
-export class SendQueue {
+export class SendQueue extends Link<SendQueue> {
   readonly connection: number;
   readonly onDelivered: OnDelivered;
   chunks: Chunk[] = [];
@@ -33,6 +34,7 @@ export class SendQueue {
   close: { readonly code: number; readonly reason: string } | null = null;
 
   constructor(connection: number, onDelivered: OnDelivered) {
+    super();
     this.connection = connection;
     this.onDelivered = onDelivered;
   }
@@ -41,8 +43,8 @@ export class SendQueue {
 export class Deliveries {
   readonly #gateway: Pick<Gateway, "deliver" | "close" | "unsent">;
   readonly #deliveriesMax: number;
-  /** Outboxes by kind. */
-  readonly #waiting: readonly Set<SendQueue>[] = [new Set(), new Set(), new Set()];
+  /** Queues with chunks, by kind. */
+  readonly #waiting: readonly LinkedList<SendQueue>[] = [0, 1, 2].map(() => new LinkedList());
   #ended: SendQueue[] = [];
   readonly #list: () => void;
   readonly #listCloses: () => void;
@@ -74,11 +76,11 @@ export class Deliveries {
   add(outbox: SendQueue, chunk: Chunk): void {
     const isFirst = outbox.chunks.length === 0;
     const before = kindOf(outbox.units);
-    outbox.chunks.push(chunk);
+    if (isFirst) outbox.chunks = [chunk];
+    else outbox.chunks.push(chunk);
     outbox.units += chunk.text.length;
     const kind = kindOf(outbox.units);
     if (!isFirst && kind === before) return;
-    if (!isFirst) this.#waiting[before]!.delete(outbox);
     this.#waiting[kind]!.add(outbox);
     this.#list();
   }
@@ -100,11 +102,8 @@ export class Deliveries {
     let units = 0;
     for (const waiting of this.#waiting) {
       // Messages added meanwhile wait for the next slice.
-      let left = waiting.size;
-      if (left === 0) continue;
-      for (const outbox of waiting) {
-        if (left-- === 0) break;
-        units += this.#deliver(outbox, Math.max(1, unitsMax - units));
+      for (let left = waiting.size; left > 0 && waiting.first !== null; left--) {
+        units += this.#deliver(waiting.first, Math.max(1, unitsMax - units));
         if (++deliveries >= this.#deliveriesMax || units >= unitsMax) break;
       }
     }
@@ -117,7 +116,7 @@ export class Deliveries {
    */
   #deliver(outbox: SendQueue, most: number): number {
     const { connection, chunks, units: all } = outbox;
-    this.#waiting[kindOf(all)]!.delete(outbox);
+    outbox.list?.delete(outbox);
     let units = 0;
     let next = 0;
     let backlog = 0;
@@ -130,7 +129,7 @@ export class Deliveries {
     }
     outbox.chunks = next === chunks.length ? [] : chunks.slice(next);
     outbox.units = all - units;
-    if (outbox.units > 0) this.#waiting[kindOf(outbox.units)]!.add(outbox);
+    if (outbox.chunks.length > 0) this.#waiting[kindOf(outbox.units)]!.add(outbox);
     const { close } = outbox;
     if (outbox.chunks.length === 0 && close !== null) {
       outbox.close = null;
