@@ -5,6 +5,7 @@
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vite";
 import { readPage, version } from "./src/package-files.ts";
+import { constantClasses } from "./vite.config.ts";
 
 const page = [...readPage(fileURLToPath(new URL("dist/inspector", import.meta.url)))].map(
   ([path, { body, contentType }]) => [path, contentType, String(body)],
@@ -32,6 +33,7 @@ export default defineConfig({
   // Keeps ws from loading optional packages, of which Node warns here.
   define: { "process.env.WS_NO_BUFFER_UTIL": "true", "process.env.WS_NO_UTF_8_VALIDATE": "true" },
   plugins: [
+    constantClasses,
     { name: "replacements", load: (id) => replacements.find(([end]) => id.endsWith(end))?.[1] },
   ],
   ssr: { noExternal: true },
@@ -42,7 +44,12 @@ export default defineConfig({
     license: { fileName: "licenses.md" },
     rolldownOptions: {
       input: "bin/executable-entry.js",
-      output: { format: "cjs", codeSplitting: false, entryFileNames: "copse.cjs" },
+      output: {
+        format: "cjs",
+        codeSplitting: false,
+        entryFileNames: "copse.cjs",
+        topLevelVar: false,
+      },
     },
   },
 });

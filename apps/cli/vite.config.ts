@@ -1,12 +1,22 @@
 /**
  * The command as one bundle: a hub starts in less than half the time that 430 modules take to load.
  */
-import { defineConfig } from "vite";
+import { defineConfig, type Plugin } from "vite";
 
 const optional = ["uWebSockets.js", "bufferutil", "utf-8-validate"];
 
+/** The bundler declares classes with `var`, so V8 would load and check them at each use. */
+export const constantClasses: Plugin = {
+  name: "constant classes",
+  renderChunk: (code) => code.replace(/^var ([\w$]+ = class\b)/gm, "let $1"),
+};
+
+/** Calls within one chunk are quicker. The validator of schemas imports other chunks. */
+const core = /\/packages\/(protocol|raft|log|tree|replica)\/dist\/(?!json-schemas)/;
+
 export default defineConfig({
   root: import.meta.dirname,
+  plugins: [constantClasses],
   ssr: { noExternal: true, external: optional },
   build: {
     ssr: true,
@@ -18,7 +28,15 @@ export default defineConfig({
       // The guide's page of settings is generated from their table.
       input: ["src/main.ts", "src/settings/settings.ts"],
       // Node parses doc comments at each start, and optimizes constants better than variables.
-      output: { comments: { jsdoc: false }, chunkFileNames: "[name].js", topLevelVar: false },
+      output: {
+        comments: { jsdoc: false },
+        chunkFileNames: "[name].js",
+        topLevelVar: false,
+        codeSplitting: {
+          includeDependenciesRecursively: false,
+          groups: [{ name: "core", test: core }],
+        },
+      },
     },
   },
 });
