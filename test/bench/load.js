@@ -250,19 +250,23 @@ async function fanOut() {
       if (got >= connections) resolveRound();
     };
   }
-  const times = [];
+  const changeFor = async (ms) => {
+    const times = [];
+    for (const until = performance.now() + ms; performance.now() < until; ) {
+      got = 0;
+      const sentAt = performance.now();
+      const round = new Promise((resolve) => {
+        resolveRound = resolve;
+      });
+      writer.write(requests.change(writer.nextId++, followed));
+      await round;
+      times.push(performance.now() - sentAt);
+    }
+    return times;
+  };
+  await changeFor(warmMs);
   const from = { cpu: serverCpu(), own: process.cpuUsage(), start: performance.now() };
-  const until = from.start + seconds * 1_000;
-  while (performance.now() < until) {
-    got = 0;
-    const sentAt = performance.now();
-    const round = new Promise((resolve) => {
-      resolveRound = resolve;
-    });
-    writer.write(requests.change(writer.nextId++, followed));
-    await round;
-    times.push(performance.now() - sentAt);
-  }
+  const times = await changeFor(seconds * 1_000);
   return figures(times.length * connections, times, from);
 }
 
