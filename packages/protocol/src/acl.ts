@@ -40,7 +40,7 @@ const permissionUnitsMax = 32;
 export function decodeAcl(member: unknown, name = "acl"): AclItem[] | Refusal {
   if (!Array.isArray(member)) return refuse("BAD_ARGUMENTS", `${name} must be an array`);
   if (member.length > aclItemsMax)
-    return refuse("BAD_ARGUMENTS", `${name} may have at most ${aclItemsMax} items`);
+    return refuse("BAD_ARGUMENTS", `${name} has at most ${aclItemsMax} items`);
   const items: AclItem[] = [];
   let units = 0;
   for (const item of member as unknown[]) {
@@ -68,7 +68,7 @@ export function decodeAcl(member: unknown, name = "acl"): AclItem[] | Refusal {
       identities.push(identity);
     }
     if (units > aclUnitsMax)
-      return refuse("BAD_ARGUMENTS", `${name} may have at most ${aclUnitsMax} characters`);
+      return refuse("BAD_ARGUMENTS", `${name} has at most ${aclUnitsMax} characters`);
     items.push({
       perms: [...(perms as string[])],
       ...(all == null ? identities[0]! : { all: identities }),

@@ -28,7 +28,7 @@ export function decodeFrame(frame: string | CutFrame): DecodedFrame {
     const isDeep = !nestsWithin(rest, nestingMax);
     return { messages: [], fault: isDeep ? "nested too deep" : "too many values" };
   }
-  if (!namesWithin(rest, namesMax)) return { messages: [], fault: "too many names of members" };
+  if (!namesWithin(rest, namesMax)) return { messages: [], fault: "too many object keys" };
   let parsed: unknown;
   try {
     parsed = JSON.parse(rest);
@@ -56,9 +56,9 @@ function decodeMessages(parsed: readonly unknown[]): DecodedFrame {
 }
 
 function faultOf(message: unknown): string | null {
-  if (!isMessage(message)) return "a message is an object";
+  if (!isMessage(message)) return "a message must be an object";
   const id = message["id"];
-  return isWireInteger(id) && id >= 1 ? null : "a message has a positive integer as its id";
+  return isWireInteger(id) && id >= 1 ? null : "the id of a message must be a positive integer";
 }
 
 function rawMessage(message: unknown): RawMessage {

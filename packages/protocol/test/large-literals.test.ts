@@ -90,7 +90,7 @@ describe("large values in a frame", () => {
         const expected = parsed(text);
         if (expected === "not JSON") expect(decodeFrame(text).fault).toBe("not JSON");
         else if (!(expected as { id?: unknown }[]).every(({ id }) => id === 1))
-          expect(decodeFrame(text).fault).toContain("as its id");
+          expect(decodeFrame(text).fault).toContain("must be a positive integer");
         else expect(decoded(text)).toEqual(expected);
       }),
       { numRuns: 2_000 },

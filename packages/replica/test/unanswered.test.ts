@@ -47,7 +47,8 @@ it("forgets a request when it is answered, in any order", () => {
 it("refuses the id of an unanswered request, also below a higher one", () => {
   const { requests, ask } = begun();
   expect([ask(5), ask(3), ask(9)]).toEqual([null, null, null]);
-  for (const id of [5, 3, 9]) expect(ask(id)?.reason).toBe("the id of an unanswered request");
+  for (const id of [5, 3, 9])
+    expect(ask(id)?.reason).toBe("the id is in use by an unanswered request");
   requests.answered(3);
   expect(ask(3)).toBeNull();
 });

@@ -52,7 +52,7 @@ export class FieldReader {
   text(member: string): string {
     const text = this.message[member];
     if (typeof text !== "string") this.blame(member, "must be a string");
-    else if (!text.isWellFormed()) this.blame(member, "holds a lone surrogate");
+    else if (!text.isWellFormed()) this.blame(member, "contains a lone surrogate");
     else return text;
     return "";
   }

@@ -201,14 +201,14 @@ function decodeReadBatch(reader: FieldReader): Read | Refusal {
   const members = message["ops"];
   if (!Array.isArray(members)) return refuse("BAD_ARGUMENTS", "ops must be an array");
   if (members.length > limits.multiOps)
-    return refuse("TOO_LARGE", `ops holds over ${limits.multiOps} operations`);
+    return refuse("TOO_LARGE", `ops has more than ${limits.multiOps} operations`);
   const ops: SingleRead[] = [];
   for (const [index, member] of (members as unknown[]).entries()) {
     if (!isMessage(member))
       return { ...refuse("BAD_ARGUMENTS", "ops must contain objects"), index };
     const op = member["op"];
     if (op !== "get" && op !== "exists" && op !== "children") {
-      return { ...refuse("BAD_ARGUMENTS", "ops may hold only get, exists and children"), index };
+      return { ...refuse("BAD_ARGUMENTS", "ops may contain only get, exists and children"), index };
     }
     const one = new FieldReader(member, limits);
     ops.push(decodeSingleRead(one));

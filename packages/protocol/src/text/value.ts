@@ -228,7 +228,7 @@ export function textValue(text: string, dataBytesMax: number): Value | Refusal {
   if (isPlain(text)) return knownValue(flat(`"${text}"`), text.length, false);
   const bytes = utf8Length(text);
   if (bytes > dataBytesMax) return tooLarge(dataBytesMax);
-  if (!text.isWellFormed()) return refuse("BAD_ARGUMENTS", "data holds a lone surrogate");
+  if (!text.isWellFormed()) return refuse("BAD_ARGUMENTS", "data contains a lone surrogate");
   return madeValue(text, bytes, false);
 }
 

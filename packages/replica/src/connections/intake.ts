@@ -125,7 +125,7 @@ export class Intake {
     const bound = budgets.overReceived(connection, connection.unanswered.bytes);
     if (bound === null || bytes === 0) return;
     budgets.refused(bound);
-    connection.close(closeCode.tooMuch, "too much is on its way at once");
+    connection.close(closeCode.tooMuch, "too many bytes are arriving at once");
   }
 
   #isLight(frame: ReceivedFrame | undefined): boolean {
@@ -135,7 +135,7 @@ export class Intake {
 
   #hold(connection: Connection, frame: ReceivedFrame): void {
     if (frame.isThrottled)
-      return connection.close(closeCode.tooMuch, "too much is held for others already");
+      return connection.close(closeCode.tooMuch, "the memory for requests is full");
     const beyond = connection.unanswered.count(frame, true);
     if (beyond !== null) return connection.close(beyond.code, beyond.reason);
     if (frame.fault !== null) return connection.close(closeCode.malformed, frame.fault);
@@ -179,10 +179,10 @@ export class Intake {
   #next(connection: Connection, message: RawMessage, frame: ReceivedFrame, now: number): void {
     if (connection.phase.kind === "awaiting-connect") {
       if (frame.isThrottled)
-        return connection.close(closeCode.tooMuch, "too much is held for others already");
+        return connection.close(closeCode.tooMuch, "the memory for requests is full");
       if (message.members["op"] === "connect")
         return this.#handlers!.admission.connect(connection, message);
-      return connection.close(closeCode.malformed, "the first message is connect");
+      return connection.close(closeCode.malformed, "the first message must be connect");
     }
     if (frame.isThrottled || this.#asksTooOften(connection, frame, now))
       return this.#throttle(connection, message);
@@ -219,7 +219,7 @@ export class Intake {
     if (op === "ping") return this.#handlers!.requests.answer(connection, message);
     const isNew = message.id > connection.lastWriteId && op !== "close" && op !== "connect";
     if (!isNew || ++connection.throttledInARow > throttledMax)
-      return connection.close(closeCode.tooMuch, "too much, too often");
+      return connection.close(closeCode.tooMuch, "the rate limit is exceeded");
     this.#handlers!.requests.throttle(connection, message.id);
   }
 
@@ -229,7 +229,7 @@ export class Intake {
       if (connection.unsentBytes === 0) continue;
       if (!connection.isStalled(now, this.#state.budgets.limits.stallMs)) continue;
       this.#state.budgets.refused("stallMs");
-      connection.close(closeCode.tooMuch, "too slow: nothing of what waits is taken");
+      connection.close(closeCode.tooMuch, "too slow: the client does not read its messages");
     }
   }
 }

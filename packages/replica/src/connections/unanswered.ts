@@ -14,7 +14,7 @@ export interface CloseReason {
 const tooMany: CloseReason = { code: closeCode.tooMuch, reason: "too many unanswered requests" };
 const repeated: CloseReason = {
   code: closeCode.malformed,
-  reason: "the id of an unanswered request",
+  reason: "the id is in use by an unanswered request",
 };
 
 const placesMin = 64;

@@ -129,7 +129,7 @@ const scarce: Record<Pressure, string> = {
 };
 
 function full(pressure: Pressure): ReturnType<typeof refuse> {
-  const why = `${scarce[pressure]} is nearly full: requests that need more are refused`;
+  const why = `${scarce[pressure]} is nearly full: requests that need more space are refused`;
   return refuse("QUOTA_EXCEEDED", why);
 }
 

@@ -134,7 +134,7 @@ export class ClientSocket {
     if (!this.#frames.acquire()) return this.terminate();
     if (this.#phase !== "open") return;
     this.heard();
-    if (text === null) return this.close(closeCode.binary, "frames are text");
+    if (text === null) return this.close(closeCode.binary, "frames must be text");
     this.#submit({ kind: "frame", connection: this.#number, text });
   }
 
