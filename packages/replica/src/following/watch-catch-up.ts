@@ -34,89 +34,109 @@ interface MissedEvent {
 /** Events encoded between two reads of the clock. */
 const eventsPerLook = 512;
 
+interface CatchUpState {
+  readonly tree: Tree;
+  readonly history: History;
+  readonly watches: WatchTable;
+  readonly sight: Sight;
+}
+
 /** A refused request sets no watch. */
 export function restoreWatches(
   request: RestoreWatches,
   connection: Connection,
-  state: {
-    readonly tree: Tree;
-    readonly history: History;
-    readonly watches: WatchTable;
-    readonly sight: Sight;
-  },
+  state: CatchUpState,
 ): Refusal | MissedEvents {
-  const { tree, history, watches } = state;
   const pathsByKind: [WatchKind, readonly string[]][] = [
     ["data", [...request.data, ...request.exist]],
     ["child", request.child],
     ["persistent", request.persistent],
     ["recursive", request.recursive],
   ];
-  const refusal = watches.refusal(
+  const refusal = state.watches.refusal(
     connection,
     pathsByKind.flatMap(([kind, paths]) => paths.map((path) => [path, kind] as const)),
   );
   if (refusal !== null) return refusal;
-  const happened = history.since(request.since);
-  const { since } = request;
-  const hasNewRules =
-    tree.rulesZxid > since &&
-    !state.sight.isAdmin(connection.caller) &&
-    (happened === null || happened.some(({ changes }) => changes.some(isOfRules)));
-  const missed = new MissedEvents(connection, happened, tree.zxid, state.sight, hasNewRules);
-  const armed: [string, WatchKind][] = [];
-  const withheld: [string, WatchKind, WatchEventKind, number][] = [];
-  const { caller } = connection;
-  const isUnreadable = (path: string, znode: Znode | undefined): boolean =>
-    znode === undefined
-      ? !state.sight.isShown(path, caller)
-      : !state.sight.mayRead(path, znode.acl, caller);
-  /** @param possible an event that an earlier connection may have withheld before `since` */
-  const judge = (
-    path: string,
-    kind: WatchKind,
-    possible: WatchEventKind,
-    verdict: (znode: Znode | undefined) => WatchEventKind | null,
-  ): void => {
-    const znode = tree.find(path);
-    const known = verdict(znode);
-    const isHidden =
-      isUnreadable(path, znode) || (known === "deleted" && missed.hidesDeletion(path));
-    const event = known ?? (!isHidden && missed.wasHidden(path, znode) ? possible : null);
-    if (isHidden) withheld.push([path, kind, event ?? possible, event === null ? 0 : since + 1]);
-    if (event === null || isHidden) armed.push([path, kind]);
-    else if (event === "deleted") missed.addDeletion(path);
-    else
-      missed.add(
-        event === "created" ? znode!.czxid : event === "changed" ? znode!.mzxid : znode!.pzxid,
-        event,
-        path,
-        znode!.acl,
-      );
-  };
-  for (const path of request.data)
-    judge(path, "data", "changed", (z) =>
-      z === undefined ? "deleted" : z.mzxid > since ? "changed" : null,
-    );
-  for (const path of request.exist)
-    judge(path, "data", "created", (z) => (z === undefined ? null : "created"));
-  for (const path of request.child)
-    judge(path, "child", "childrenChanged", (z) =>
-      z === undefined ? "deleted" : z.pzxid > since ? "childrenChanged" : null,
-    );
-  missed.replay(new Set(request.persistent), new Set(request.recursive));
-  for (const kind of ["persistent", "recursive"] as const) {
-    for (const path of request[kind]) {
-      armed.push([path, kind]);
-      const znode = tree.find(path);
-      if (isUnreadable(path, znode)) withheld.push([path, kind, "changed", 0]);
-      else if (hasNewRules) missed.add(tree.zxid, "resync", path, null);
-    }
+  const restored = new RestoredWatches(request.since, connection, state);
+  for (const path of request.data) restored.addOneShot(path, "data", "changed");
+  for (const path of request.exist) restored.addOneShot(path, "data", "created");
+  for (const path of request.child) restored.addOneShot(path, "child", "childrenChanged");
+  restored.missed.replay(new Set(request.persistent), new Set(request.recursive));
+  for (const path of request.persistent) restored.addLasting(path, "persistent");
+  for (const path of request.recursive) restored.addLasting(path, "recursive");
+  restored.arm();
+  return restored.missed;
+}
+
+const zxidFields = { created: "czxid", changed: "mzxid", childrenChanged: "pzxid" } as const;
+
+type AwaitedEvent = keyof typeof zxidFields;
+
+class RestoredWatches {
+  readonly missed: MissedEvents;
+  readonly #since: number;
+  readonly #connection: Connection;
+  readonly #state: CatchUpState;
+  readonly #hasNewRules: boolean;
+  readonly #armed: [string, WatchKind][] = [];
+  readonly #withheld: [string, WatchKind, WatchEventKind, number][] = [];
+
+  constructor(since: number, connection: Connection, state: CatchUpState) {
+    const { tree, history, sight } = state;
+    this.#since = since;
+    this.#connection = connection;
+    this.#state = state;
+    const happened = history.since(since);
+    this.#hasNewRules =
+      tree.rulesZxid > since &&
+      !sight.isAdmin(connection.caller) &&
+      (happened === null || happened.some(({ changes }) => changes.some(isOfRules)));
+    this.missed = new MissedEvents(connection, happened, tree.zxid, sight, this.#hasNewRules);
   }
-  for (const [path, kind] of armed) watches.add(connection, path, kind);
-  for (const [path, kind, event, zxid] of withheld)
-    watches.withhold(connection, path, kind, event, zxid);
-  return missed;
+
+  /** @param awaited an earlier connection may have withheld it before `since` */
+  addOneShot(path: string, kind: WatchKind, awaited: AwaitedEvent): void {
+    const { missed } = this;
+    const znode = this.#state.tree.find(path);
+    const known = this.#eventOf(znode, awaited);
+    const isHidden =
+      this.#isUnreadable(path, znode) || (known === "deleted" && missed.hidesDeletion(path));
+    const event = known ?? (!isHidden && missed.wasHidden(path, znode) ? awaited : null);
+    if (isHidden)
+      this.#withheld.push([path, kind, event ?? awaited, event === null ? 0 : this.#since + 1]);
+    if (event === null || isHidden) this.#armed.push([path, kind]);
+    else if (event === "deleted") missed.addDeletion(path);
+    else missed.add(znode![zxidFields[event]], event, path, znode!.acl);
+  }
+
+  addLasting(path: string, kind: WatchKind): void {
+    const { tree } = this.#state;
+    this.#armed.push([path, kind]);
+    if (this.#isUnreadable(path, tree.find(path))) this.#withheld.push([path, kind, "changed", 0]);
+    else if (this.#hasNewRules) this.missed.add(tree.zxid, "resync", path, null);
+  }
+
+  arm(): void {
+    const { watches } = this.#state;
+    for (const [path, kind] of this.#armed) watches.add(this.#connection, path, kind);
+    for (const [path, kind, event, zxid] of this.#withheld)
+      watches.withhold(this.#connection, path, kind, event, zxid);
+  }
+
+  #eventOf(znode: Znode | undefined, awaited: AwaitedEvent): AwaitedEvent | "deleted" | null {
+    if (awaited === "created") return znode === undefined ? null : awaited;
+    if (znode === undefined) return "deleted";
+    return znode[zxidFields[awaited]] > this.#since ? awaited : null;
+  }
+
+  #isUnreadable(path: string, znode: Znode | undefined): boolean {
+    const { sight } = this.#state;
+    const { caller } = this.#connection;
+    return znode === undefined
+      ? !sight.isShown(path, caller)
+      : !sight.mayRead(path, znode.acl, caller);
+  }
 }
 
 interface Deletion {

@@ -23,7 +23,7 @@ import {
   type Value,
   type WriteResult,
 } from "@copse/protocol";
-import { type Caller, expandAcl, mayDo } from "../access/acl.ts";
+import { type Acl, type Caller, expandAcl, mayDo } from "../access/acl.ts";
 import { isAdmin, permits } from "../access/permission.ts";
 import { isPolicyPath, policiesMax, policyOf } from "../history/policy.ts";
 import { kindOf, pathOf, persistent, statOf, type Znode } from "../znode.ts";
@@ -60,86 +60,105 @@ export function operate(
 
 const ancestorsMax = 10_000;
 
+/** Znodes below the reserved root that clients may create. */
+type ReservedKind = "quota" | "policy";
+
 function create(work: Work, write: Create, caller: Caller, session: string): WriteResult | Refusal {
   const { tree } = work;
-  const pathAsked = write.isSequential ? `${write.path}0` : write.path;
-  const isQuota = isQuotaPath(pathAsked);
-  const isPolicy = isWritablePolicy(work, pathAsked);
-  if (isReserved(pathAsked) && !isQuota && !isPolicy) return reserved(write.path);
-  const fault = isQuota ? quotaFault(write) : isPolicy ? policyFault(write, work.format) : null;
-  if (fault !== null) return refuse("BAD_ARGUMENTS", fault, write.path);
+  const pattern = write.isSequential ? `${write.path}0` : write.path;
+  const setting = isReserved(pattern) ? settingAt(work, pattern, write) : null;
+  if (setting !== null && typeof setting !== "string") return setting;
   const given = write.acl === null ? null : expandAcl(write.acl, caller, write.path, work.format);
   if (given !== null && isRefusal(given)) return given;
-  const parentPath = parentOf(pathAsked);
+  const parentPath = parentOf(pattern);
   const { znode: nearest, missing } = tree.findNearest(parentPath);
-  let parent = nearest;
   if (missing.length > 0 && !write.parents)
     return refuse("NO_NODE", "the parent does not exist", parentPath);
-  if (!mayDo(parent.acl, "create", caller)) return noAuth("create", write.path);
+  if (!mayDo(nearest.acl, "create", caller)) return noAuth("create", write.path);
   const path = write.isSequential
-    ? write.path + sequenceSuffix(missing.length > 0 ? 0 : parent.creations)
+    ? write.path + sequenceSuffix(missing.length > 0 ? 0 : nearest.creations)
     : write.path;
-  if (path === "/" || (missing.length === 0 && parent.child(nameOf(path)) !== undefined))
+  if (path === "/" || (missing.length === 0 && nearest.child(nameOf(path)) !== undefined))
     return refuse("NODE_EXISTS", "the znode exists", path);
-  if (parent.kind.owner !== null)
+  if (nearest.kind.owner !== null)
     return refuse("NO_CHILDREN_FOR_EPHEMERALS", "an ephemeral has no children", path);
-  if (write.counter !== undefined && !isAdmin(tree, caller, work.isWorldAdmin)) {
+  if (write.counter !== undefined && !isAdmin(tree, caller, work.isWorldAdmin))
     return refuse("NO_AUTH", "counter is for those who may administer the root", path);
-  }
-  const ephemerals = tree.sessions.get(session)?.ephemerals.size ?? 0;
-  if (write.isEphemeral && ephemerals >= tree.limits.ephemerals) {
-    return refuse(
-      "QUOTA_EXCEEDED",
-      `a session has at most ${tree.limits.ephemerals} ephemerals`,
-      path,
-    );
-  }
-  if (work.ancestors + missing.length > ancestorsMax) {
-    return refuse(
-      "TOO_LARGE",
-      `parents creates at most ${ancestorsMax} ancestors in one txn`,
-      path,
-    );
-  }
-  const full = isQuota
-    ? quotaRefusal(work, path, write.value, caller)
-    : isPolicy
-      ? policyRefusal(work, path, write.value, caller)
-      : tree.quotas.exceeded(path, missing.length + 1, write.value?.bytes ?? 0);
-  if (full !== null) return typeof full === "string" ? quotaExceeded(path, full) : full;
-  const dataFault = dataRefusal(tree, path, "create", caller, {
-    isEphemeral: write.isEphemeral,
-    value: write.value,
-    bytesBefore: 0,
-  });
-  if (dataFault !== null) return dataFault;
-  const more = {
-    znodes: missing.length + 1,
-    bytes: write.value?.bytes ?? 0,
-    ephemerals: write.isEphemeral ? 1 : 0,
-  };
-  const beyond = work.budget === null ? null : tree.creators.exceeded(work.budget, more);
-  if (beyond !== null) return refuse("QUOTA_EXCEEDED", `the creator has ${beyond}`, path);
-  const misfit = schemaRefusal(work, write.path, write.value, write.isSequential);
-  if (misfit !== null) return misfit;
-  work.ancestors += missing.length;
-  const inherited = tree.acls.inherited(parent.acl);
-  if (missing.length > 0) {
-    let above = pathOf(parent);
-    for (const name of missing) {
-      above = joinPath(above, name);
-      work.create(above, parent, { value: null, acl: inherited, kind: persistent });
-      parent = parent.child(name)!;
-    }
-  }
-  const acl = given === null ? inherited : tree.acls.of(given, null);
   const { value, isEphemeral, isContainer, ttl } = write;
+  const refusal =
+    limitRefusal(work, write, path, missing.length, session) ??
+    roomRefusal(work, setting, path, value, missing.length + 1, caller) ??
+    dataRefusal(tree, path, "create", caller, { isEphemeral, value, bytesBefore: 0 }) ??
+    creatorRefusal(work, write, path, missing.length + 1) ??
+    schemaRefusal(work, write.path, value, write.isSequential);
+  if (refusal !== null) return refusal;
+  const inherited = tree.acls.inherited(nearest.acl);
+  const parent = missing.length > 0 ? createAncestors(work, nearest, missing, inherited) : nearest;
+  const acl = given === null ? inherited : tree.acls.of(given, null);
   const kind = kindOf(isEphemeral ? session : null, ttl ?? 0, isContainer);
-  return new StatReply(
-    work.zxid,
-    path,
-    work.create(path, parent, { value, acl, kind }, write.counter),
-  );
+  const stat = work.create(path, parent, { value, acl, kind }, write.counter);
+  return new StatReply(work.zxid, path, stat);
+}
+
+function settingAt(work: Work, path: string, write: Create): ReservedKind | Refusal {
+  const isQuota = isQuotaPath(path);
+  if (!isQuota && !isWritablePolicy(work, path)) return reserved(write.path);
+  const fault = isQuota ? quotaFault(write) : policyFault(write, work.format);
+  if (fault !== null) return refuse("BAD_ARGUMENTS", fault, write.path);
+  return isQuota ? "quota" : "policy";
+}
+
+function limitRefusal(
+  work: Work,
+  { isEphemeral }: Create,
+  path: string,
+  ancestors: number,
+  session: string,
+): Refusal | null {
+  const { sessions, limits } = work.tree;
+  if (isEphemeral && (sessions.get(session)?.ephemerals.size ?? 0) >= limits.ephemerals)
+    return refuse("QUOTA_EXCEEDED", `a session has at most ${limits.ephemerals} ephemerals`, path);
+  return work.ancestors + ancestors > ancestorsMax
+    ? refuse("TOO_LARGE", `parents creates at most ${ancestorsMax} ancestors in one txn`, path)
+    : null;
+}
+
+function roomRefusal(
+  work: Work,
+  setting: ReservedKind | null,
+  path: string,
+  value: Value | null,
+  znodes: number,
+  caller: Caller,
+): Refusal | null {
+  if (setting === "quota") return quotaRefusal(work, path, value, caller);
+  if (setting === "policy") return policyRefusal(work, path, value, caller);
+  const full = work.tree.quotas.exceeded(path, znodes, value?.bytes ?? 0);
+  return full === null ? null : quotaExceeded(path, full);
+}
+
+function creatorRefusal(
+  { tree, budget }: Work,
+  { value, isEphemeral }: Create,
+  path: string,
+  znodes: number,
+): Refusal | null {
+  if (budget === null) return null;
+  const more = { znodes, bytes: value?.bytes ?? 0, ephemerals: isEphemeral ? 1 : 0 };
+  const beyond = tree.creators.exceeded(budget, more);
+  return beyond === null ? null : refuse("QUOTA_EXCEEDED", `the creator has ${beyond}`, path);
+}
+
+/** Returns the last one. */
+function createAncestors(work: Work, top: Znode, names: readonly string[], acl: Acl): Znode {
+  work.ancestors += names.length;
+  let [parent, path] = [top, pathOf(top)];
+  for (const name of names) {
+    path = joinPath(path, name);
+    work.create(path, parent, { value: null, acl, kind: persistent });
+    parent = parent.child(name)!;
+  }
+  return parent;
 }
 
 function set(work: Work, write: SetValue, caller: Caller): WriteResult | Refusal {

@@ -1,5 +1,6 @@
 /** Changes the ensemble's table. */
 import {
+  isRefusal,
   type MemberWanted,
   madeValue,
   membersMax,
@@ -10,61 +11,111 @@ import {
 } from "@copse/protocol";
 import { type Caller, isSuper, mayDo } from "../access/acl.ts";
 import { isAdmin } from "../access/permission.ts";
-import { configOf, configPath, encodeConfig, type MemberRow } from "../ensemble.ts";
+import {
+  configOf,
+  configPath,
+  type EnsembleTable,
+  encodeConfig,
+  type MemberRow,
+} from "../ensemble.ts";
 import type { Work } from "./work.ts";
+
+type Rows = Map<string, MemberRow>;
 
 /** @param isWorldAdmin true if the root's grants to all callers can make an admin */
 export function reconfigure(
   work: Work,
-  { add, remove, drain, undrain, lead, order, version, isForced }: Reconfig,
+  reconfig: Reconfig,
   caller: Caller,
   isWorldAdmin: boolean,
 ): WriteResult | Refusal {
   const { tree, format } = work;
-  const table = tree.ensemble;
+  const table =
+    callerRefusal(work, reconfig, caller, isWorldAdmin) ??
+    changedTable(tree.ensemble, reconfig, format);
+  if (isRefusal(table)) return table;
+  tree.ensemble = table;
+  showConfig(work);
+  return configOf(table);
+}
+
+function callerRefusal(
+  { tree, format }: Work,
+  { isForced }: Reconfig,
+  caller: Caller,
+  isWorldAdmin: boolean,
+): Refusal | null {
   if (format < 3) {
     if (!mayDo(tree.find(configPath)!.acl, "write", caller))
       return refuse("NO_AUTH", "needs the permission to write", configPath);
   } else if (!isAdmin(tree, caller, isWorldAdmin))
     return refuse("NO_AUTH", "needs the permission to administer the root", "/");
-  if (isForced && !isSuper(caller))
-    return refuse("NO_AUTH", "force is for super alone", configPath);
-  if (version !== -1 && version !== table.version) {
+  return isForced && !isSuper(caller)
+    ? refuse("NO_AUTH", "force is for super alone", configPath)
+    : null;
+}
+
+function changedTable(
+  table: EnsembleTable,
+  reconfig: Reconfig,
+  format: number,
+): EnsembleTable | Refusal {
+  const { lead, order, version } = reconfig;
+  if (version !== -1 && version !== table.version)
     return refuse("BAD_VERSION", `the configuration has version ${table.version}`, configPath);
-  }
   if (!table.isSettled)
     return refuse(
       "RECONFIG_IN_PROGRESS",
       "the change before is still being carried out; try again",
     );
-  if (order !== null) {
-    tree.ensemble = { ...table, version: table.version + 1, migration: { to: order } };
-    showConfig(work);
-    return configOf(tree.ensemble);
-  }
-  const rows = new Map(table.members.map((row) => [row.id, row]));
-  for (const id of remove) {
-    const row = rows.get(id);
-    if (row === undefined) return refuse("BAD_ARGUMENTS", `remove: ${id} is not a member`);
-    rows.set(id, { ...row, role: "leaving" });
-  }
-  for (const [ids, isDrained] of [
-    [drain, true],
-    [undrain, false],
-  ] as const) {
+  if (order !== null) return { ...table, version: table.version + 1, migration: { to: order } };
+  const rows: Rows = new Map(table.members.map((row) => [row.id, row]));
+  const moved = format < 3 ? [] : movedBy(reconfig, rows);
+  const refusal =
+    changeRows(rows, reconfig) ??
+    addRows(rows, reconfig, moved, format) ??
+    votersRefusal(rows, reconfig, moved, table.leader);
+  if (refusal !== null) return refusal;
+  const { nextLeader: _, ...rest } = table;
+  return {
+    ...rest,
+    ...(lead === null || lead === table.leader ? {} : { nextLeader: lead }),
+    members: [...rows.values()].sort((a, b) => Number(a.id) - Number(b.id)),
+    version: table.version + 1,
+    isSettled: false,
+  };
+}
+
+/** Returns the ids of members that get another address. */
+function movedBy({ add }: Reconfig, rows: Rows): readonly string[] {
+  const isMoved = ({ id, peer }: MemberWanted): boolean =>
+    peer !== null && (rows.get(id)?.peer ?? "") !== "" && rows.get(id)?.peer !== peer;
+  return add.filter(isMoved).map(({ id }) => id);
+}
+
+function changeRows(rows: Rows, { remove, drain, undrain }: Reconfig): Refusal | null {
+  const changes: readonly [string, readonly string[], (row: MemberRow) => MemberRow][] = [
+    ["remove", remove, (row) => ({ ...row, role: "leaving" })],
+    ["drain", drain, ({ isDrained: _, ...row }) => ({ ...row, isDrained: true })],
+    ["undrain", undrain, ({ isDrained: _, ...row }) => row],
+  ];
+  for (const [field, ids, change] of changes) {
     for (const id of ids) {
       const row = rows.get(id);
-      if (row === undefined)
-        return refuse("BAD_ARGUMENTS", `${isDrained ? "drain" : "undrain"}: ${id} is not a member`);
-      const { isDrained: _, ...rest } = row;
-      rows.set(id, isDrained ? { ...rest, isDrained } : rest);
+      if (row === undefined) return refuse("BAD_ARGUMENTS", `${field}: ${id} is not a member`);
+      rows.set(id, change(row));
     }
   }
-  const moved = add.filter(
-    ({ id, peer }) =>
-      peer !== null && (rows.get(id)?.peer ?? "") !== "" && rows.get(id)?.peer !== peer,
-  );
-  if (format >= 3 && moved.length > 1 && !isForced)
+  return null;
+}
+
+function addRows(
+  rows: Rows,
+  { add, isForced }: Reconfig,
+  moved: readonly string[],
+  format: number,
+): Refusal | null {
+  if (moved.length > 1 && !isForced)
     return refuse("BAD_ARGUMENTS", "add: peers' addresses change one at a time");
   for (const wanted of add) {
     // Each member reports its own URL for clients.
@@ -73,34 +124,30 @@ export function reconfigure(
       return refuse("BAD_ARGUMENTS", `add: ${wanted.id} is new, and needs a peer address`);
     rows.set(wanted.id, row);
   }
-  if (rows.size > membersMax)
-    return refuse("BAD_ARGUMENTS", `an ensemble has at most ${membersMax} members`);
+  return rows.size > membersMax
+    ? refuse("BAD_ARGUMENTS", `an ensemble has at most ${membersMax} members`)
+    : null;
+}
+
+function votersRefusal(
+  rows: Rows,
+  { lead, isForced }: Reconfig,
+  moved: readonly string[],
+  leader: string,
+): Refusal | null {
   const voters = [...rows.values()].filter(({ role }) => role === "voter");
   if (voters.length === 0) return refuse("BAD_ARGUMENTS", "remove: the last voter has to stay");
   if (voters.every(({ isDrained }) => isDrained === true))
     return refuse("BAD_ARGUMENTS", "drain: at least one voter must keep serving clients");
   const next = lead === null ? undefined : rows.get(lead);
-  if (lead !== null && !(next?.role === "voter" && next.isVoting && next.isDrained !== true)) {
+  if (lead !== null && !(next?.role === "voter" && next.isVoting && next.isDrained !== true))
     return refuse("BAD_ARGUMENTS", `lead: ${lead} is not a voter that serves clients`);
-  }
   // A new voter counts only after it has caught up.
   const voting = voters.filter(({ isVoting }) => isVoting);
-  const isLinked = ({ id, isUp }: MemberRow): boolean =>
-    isUp && (format < 3 || id === table.leader || !moved.some((one) => one.id === id));
-  if (!isForced && voting.filter(isLinked).length * 2 <= voting.length) {
-    return refuse("NO_QUORUM_IN_NEW_CONFIG", "too few of the voters that stay are up");
-  }
-  const members = [...rows.values()].sort((a, b) => Number(a.id) - Number(b.id));
-  const { nextLeader: _, ...rest } = table;
-  tree.ensemble = {
-    ...rest,
-    ...(lead === null || lead === table.leader ? {} : { nextLeader: lead }),
-    members,
-    version: table.version + 1,
-    isSettled: false,
-  };
-  showConfig(work);
-  return configOf(tree.ensemble);
+  const linked = voting.filter(({ id, isUp }) => isUp && (id === leader || !moved.includes(id)));
+  return !isForced && linked.length * 2 <= voting.length
+    ? refuse("NO_QUORUM_IN_NEW_CONFIG", "too few of the voters that stay are up")
+    : null;
 }
 
 function rowOf(
