@@ -90,6 +90,7 @@ describe("export and import", () => {
       /^2 .*sum differs/,
     );
     expect(await importing(lines.slice(1, -1).join("\n"))).toMatch(/^2 .*--unchecked/);
+    expect(await importing("{ no JSON")).toMatch(/^2 (?!.*--unchecked)/);
     const client = await connect(to.url);
     expect(await client.exists("/copy")).toBeNull();
     expect(await importing(lines.slice(1, -1).join("\n"), "--unchecked")).toMatch(/^0 /);

@@ -248,11 +248,20 @@ async function readText(file: string | undefined, isUnchecked: boolean): Promise
   for await (const piece of name === "-" ? process.stdin : createReadStream(name))
     pieces.push(piece as Buffer);
   const text = decodeFile(Buffer.concat(pieces), name);
+  const lines = text.split(/\r\n?|\n/);
   try {
-    return parseSubtree(text.split(/\r\n?|\n/), { isUnchecked });
+    return parseSubtree(lines, { isUnchecked });
   } catch (error) {
-    throw new UsageError(
-      `${(error as Error).message}${isUnchecked ? "" : ". Pass --unchecked for a file without the first and last line of an export"}`,
-    );
+    const hint = ". Pass --unchecked for a file without the first and last line of an export";
+    throw new UsageError((error as Error).message + (isReadUnchecked(lines) ? hint : ""));
+  }
+}
+
+function isReadUnchecked(lines: readonly string[]): boolean {
+  try {
+    parseSubtree(lines, { isUnchecked: true });
+    return true;
+  } catch {
+    return false;
   }
 }
