@@ -54,17 +54,7 @@ export function openState(options: MemberOptions, loop: MemberLoop): MemberState
   const { tree, history, recovered } = recoverState(disk, directory, newHistory);
   const time = new StateTime(clock, tree);
   const applier = new Applier(tree, history, recovered.snapshot.term, trace);
-  const restorer = (): Restorer => {
-    const fresh = newHistory();
-    const pieces = new SnapshotRestorer(fresh);
-    return {
-      add: (piece) => pieces.add(piece),
-      install: () => {
-        tree.adopt(pieces.finish()!);
-        history.adopt(fresh);
-      },
-    };
-  };
+  const restorer = (): Restorer => restorerOf(tree, history, newHistory());
   const { snapshot, tornBytes, damaged, entries } = recovered;
   const state = {
     tree,
@@ -97,47 +87,54 @@ export function openState(options: MemberOptions, loop: MemberLoop): MemberState
     const live = liveOf(order);
     return { ...state, order, snapshots: live, live, compaction: null, walCounts: wal.counts };
   }
-  const start = startOf(recovered, Number(member));
+  const { order, compaction } = openRaft(options, recovered, state, { ...common, wal });
+  const live = liveOf(order);
+  return { ...state, order, snapshots: compaction, live, compaction, walCounts: wal.counts };
+}
+
+function restorerOf(tree: Tree, history: History, fresh: History): Restorer {
+  const pieces = new SnapshotRestorer(fresh);
+  return {
+    add: (piece) => pieces.add(piece),
+    install: () => {
+      tree.adopt(pieces.finish()!);
+      history.adopt(fresh);
+    },
+  };
+}
+
+function openRaft(
+  options: MemberOptions,
+  recovered: RecoveredLog,
+  { tree, history, applier }: Pick<MemberState, "tree" | "history" | "applier">,
+  common: MemberLoop & Pick<RaftOrderState, "clock" | "restorer" | "wal"> & { time: StateTime },
+): { readonly order: RaftOrder; readonly compaction: Compaction } {
+  const { disk, directory, onFatal, boot, times, sizes, trace, chance: random } = options;
+  const id = Number(options.member);
+  const start = startOf(recovered, id);
+  const { snapshotNames, snapshot, entries } = recovered;
   const newest =
-    recovered.snapshotNames.length === 0
-      ? null
-      : { ...start.base, configuration: start.configuration };
-  const store = new SnapshotStore(disk, recovered.snapshotNames, newest, directory, onFatal);
-  const { times, sizes, chance: random } = options;
-  const send = (to: MemberId, message: PeerMessage): void => loop.send(String(to), message);
-  const order: RaftOrder = new RaftOrder(
-    { id: Number(member), boot: options.boot, times, sizes },
-    { ...common, wal, store, random, send, trace },
+    snapshotNames.length === 0 ? null : { ...start.base, configuration: start.configuration };
+  const store = new SnapshotStore(disk, snapshotNames, newest, directory, onFatal);
+  const send = (to: MemberId, message: PeerMessage): void => common.send(String(to), message);
+  const order = new RaftOrder(
+    { id, boot, times, sizes },
+    { ...common, store, random, send, trace },
     start,
   );
-  const compaction: Compaction = new Compaction(
+  const compaction = new Compaction(
     {
       logBytesMin: options.snapshotLogBytes,
-      replayedIndex: lastIndex,
+      replayedIndex: snapshot.index + entries.length,
       newestTime: tree.time,
     },
     {
-      ...loop,
-      store,
-      order,
-      tree,
-      history,
-      applier,
-      trace,
-      clock,
-      time,
+      ...{ ...common, store, order, tree, history, applier, trace },
       endSegment: () => order.endSegment(),
       addEntry: () => {
         if (order.coordinates) order.propose("");
       },
     },
   );
-  return {
-    ...state,
-    order,
-    snapshots: compaction,
-    live: liveOf(order),
-    compaction,
-    walCounts: wal.counts,
-  };
+  return { order, compaction };
 }

@@ -12,13 +12,20 @@ import {
   type ServerConfig,
 } from "@copse/server";
 import { type Logger, pino } from "pino";
-import { tuneCollector } from "../collector.ts";
 import { exitCode, UsageError } from "../exit-code.ts";
-import { beginHistory, isNewDirectory } from "../first-history.ts";
-import { edgeCount, givenUp, LocalEdges, localEdge, reportServing } from "../local-edges.ts";
-import { LogStream } from "../log-stream.ts";
-import { startOnEngine } from "../moving-server.ts";
-import { ServiceManager } from "../service-manager.ts";
+import { tuneCollector } from "../serving/collector.ts";
+import { beginHistory, isNewDirectory } from "../serving/first-history.ts";
+import {
+  edgeCount,
+  givenUp,
+  LocalEdges,
+  localEdge,
+  reportServing,
+} from "../serving/local-edges.ts";
+import { LogStream } from "../serving/log-stream.ts";
+import { startOnEngine } from "../serving/moving-server.ts";
+import { ServiceManager } from "../serving/service-manager.ts";
+import { Signals } from "../serving/signals.ts";
 import { readConfigFile, withPositions } from "../settings/config-file.ts";
 import { etcdOf } from "../settings/etcd-settings.ts";
 import { type ConfigFile, type ServeFlags, toConfig } from "../settings/server-config.ts";
@@ -55,27 +62,7 @@ export async function serve(given: ServeFlags, rest: Partial<ServerConfig> = {})
     },
     lines,
   );
-  // Before it serves, a signal ends the process immediately. Process 1 of a container needs a
-  // listener for that.
-  let isEnding = false;
-  let ending = (): void => {};
-  const listenForSignals = (): void => {
-    for (const signal of ["SIGINT", "SIGTERM"] as const) {
-      process.once(signal, () => {
-        isEnding = true;
-        ending();
-      });
-    }
-  };
-  if (process.pid === 1) listenForSignals();
-  for (const signal of ["SIGHUP", "SIGUSR1", "SIGUSR2"] as const)
-    process.on(signal, () => logger.debug({ signal }, "a signal"));
-  // A reload waits until the start is complete.
-  let isToReload = false;
-  let reload = (): void => {
-    isToReload = true;
-  };
-  process.on("SIGHUP", () => reload());
+  const signals = new Signals(logger);
   const end = (error: unknown, code?: number): void => {
     const isHung = (server?.diskStalledMs ?? 0) > hungMsMin;
     lines.hold();
@@ -111,16 +98,15 @@ export async function serve(given: ServeFlags, rest: Partial<ServerConfig> = {})
   }
   const serving = server;
   tuneCollector();
-  reload = () => {
+  signals.onReload(() => {
     serving.reload();
     relevel(logger, given);
     edges?.reload(logger.level);
-  };
-  if (isToReload) reload();
-  if (process.pid !== 1) listenForSignals();
+  });
   const manager = new ServiceManager(rest.shared == null ? process.env : {});
+  signals.catchEnd();
   manager.ready();
-  ending = () => {
+  signals.onEnd(() => {
     manager.stopping();
     setTimeout(() => end(new Error(`the hub did not stop in ${stopMsMax} ms`)), stopMsMax).unref();
     const stopped = edges === null ? serving.stop() : edges.stop().then(() => serving.stop());
@@ -128,8 +114,7 @@ export async function serve(given: ServeFlags, rest: Partial<ServerConfig> = {})
       () => process.exit(exitCode.done),
       (error: unknown) => end(error),
     );
-  };
-  if (isEnding) ending();
+  });
   if (rest.shared != null) reportServing(serving, logger);
   else if (given.welcome === true) {
     if (isNew) await beginHistory(serving.url);

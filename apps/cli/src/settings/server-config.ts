@@ -13,8 +13,8 @@ import {
   type ServerConfig,
 } from "@copse/server";
 import type { Logger } from "pino";
-import { edgeCount } from "../local-edges.ts";
 import { inspectorFiles } from "../package-files.ts";
+import { edgeCount } from "../serving/local-edges.ts";
 
 export interface ServeFlags {
   readonly id?: string;

@@ -7,7 +7,7 @@ import { randomBytes } from "node:crypto";
 import { availableParallelism } from "node:os";
 import { ConfigError, type MetricList, type Server, type ServerConfig } from "@copse/server";
 import type { Logger } from "pino";
-import { settings } from "./settings/settings.ts";
+import { settings } from "../settings/settings.ts";
 
 interface EdgeSettings {
   readonly flags: Readonly<Record<string, unknown>>;

@@ -15,7 +15,7 @@ import {
   type ServerConfig,
   startServer,
 } from "@copse/server";
-import type { EtcdSettings } from "./settings/etcd-settings.ts";
+import type { EtcdSettings } from "../settings/etcd-settings.ts";
 
 const queryMsMax = 2_000;
 const retryMs = 200;

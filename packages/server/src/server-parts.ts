@@ -1,0 +1,203 @@
+/** Creates the parts around a member. */
+import type { Input, Member } from "@copse/replica";
+import { ClockAlarm } from "./alarms/clock-alarm.ts";
+import { Health } from "./alarms/health.ts";
+import { HeapWatch } from "./alarms/heap-watch.ts";
+import { LoopWatch } from "./alarms/loop-watch.ts";
+import { SpaceWatch } from "./alarms/space-watch.ts";
+import type { AuditLog } from "./audit-log.ts";
+import { TrustedProxies } from "./clients/client-address.ts";
+import type { ClientListener, ListenerOptions } from "./clients/client-listener.ts";
+import { Doors } from "./clients/doors.ts";
+import { NoListener } from "./clients/no-listener.ts";
+import { OriginList } from "./clients/origin.ts";
+import { UwsListener } from "./clients/uws-listener.ts";
+import { WsListener } from "./clients/ws-listener.ts";
+import { IdentitySource } from "./credentials/identity-source.ts";
+import { PageLogins } from "./credentials/page-login.ts";
+import { CredentialProver } from "./credentials/prover.ts";
+import type { Storage } from "./disk/storage.ts";
+import { connectionsWithin, openFilesMax } from "./file-limit.ts";
+import { AdminListener } from "./http/admin-listener.ts";
+import { createHttp } from "./http/http.ts";
+import type { ServerMetrics } from "./http/summed-metrics.ts";
+import type { EdgeChannel } from "./peers/edge-channel.ts";
+import { PeerMesh } from "./peers/peer-mesh.ts";
+import { ownSecret, type PeerSecrets, secretsOf } from "./peers/peer-secret.ts";
+import { budgetsOf, classBudgetsOf } from "./settings/budgets.ts";
+import { anonymousOf, isTrusting, type ServerConfig } from "./settings/config.ts";
+import type { ZookeeperListener } from "./zookeeper/zookeeper-listener.ts";
+
+/** Set during the start. The parts read it when they need it. */
+export interface Startup {
+  member: Member | null;
+  advertised: string;
+  metrics: ServerMetrics | null;
+  /** The parts to stop if a later one can't start. */
+  readonly started: { stop(): unknown }[];
+  readonly submit: (input: Input) => void;
+}
+
+export interface Access {
+  readonly trusts: boolean;
+  readonly budgets: ReturnType<typeof budgetsOf>;
+  readonly classes: ReturnType<typeof classBudgetsOf>;
+  readonly connections: number;
+  readonly doors: Doors;
+  readonly prover: CredentialProver;
+  readonly identity: IdentitySource;
+}
+
+export interface Alarms {
+  readonly clock: ClockAlarm;
+  readonly loop: LoopWatch;
+  readonly heap: HeapWatch;
+  readonly health: Health;
+}
+
+export interface Listeners {
+  readonly options: ListenerOptions;
+  readonly listener: ClientListener;
+  readonly admin: AdminListener;
+}
+
+export interface ServerParts extends Access, Alarms, Listeners {
+  readonly storage: Storage;
+  readonly audit: AuditLog | null;
+  readonly mesh: PeerMesh;
+  readonly zookeeper: ZookeeperListener | null;
+  readonly channel: EdgeChannel | null;
+}
+
+const noUrls: readonly string[] = [];
+
+export function beginStartup(): Startup {
+  const submit = (input: Input): void => startup.member?.submit(input);
+  const startup: Startup = { member: null, advertised: "", metrics: null, started: [], submit };
+  return startup;
+}
+
+export function started<Part extends { stop(): unknown }>(startup: Startup, part: Part): Part {
+  startup.started.push(part);
+  return part;
+}
+
+export function openAccess(config: ServerConfig, startup: Startup): Access {
+  const { logger, handshakes } = config;
+  const trusts = isTrusting(config);
+  const anonymous = anonymousOf(config);
+  const isUnbounded = trusts && anonymous === "session";
+  const budgets = budgetsOf(config.budgets, isUnbounded);
+  const classes = classBudgetsOf(config.classes, isUnbounded);
+  const connections = connectionsWithin(budgets.connections, openFilesMax());
+  const { connectionsPerAddress } = budgets;
+  const doors = new Doors({ connections, connectionsPerAddress, handshakes });
+  const prover = new CredentialProver(config.superHash, budgets, logger);
+  const identity = new IdentitySource(config.identityFile, {
+    anonymous,
+    isTrusting: trusts,
+    prover,
+    logger,
+    changed: (settings) => startup.submit({ kind: "policy", settings }),
+  });
+  started(startup, identity);
+  return { trusts, budgets, classes, connections, doors, prover, identity };
+}
+
+export function openMesh(config: ServerConfig, startup: Startup): PeerMesh {
+  const { member, logger, peerSecret, peerTls: tls } = config;
+  const secrets = (): PeerSecrets | null => {
+    if (peerSecret !== null) return secretsOf(peerSecret);
+    return tls === null ? ownSecret() : null;
+  };
+  return started(startup, new PeerMesh({ member, logger, secrets, tls }));
+}
+
+export function openAlarms(
+  { logger, times }: ServerConfig,
+  startup: Startup,
+  storage: Storage,
+  mesh: PeerMesh,
+): Alarms {
+  const clock = new ClockAlarm(logger);
+  const loop = new LoopWatch(times.tickMs, performance.now());
+  const heap = new HeapWatch((isPressed, { used, limit }) => {
+    const fields = { usedBytes: used, limitBytes: limit };
+    if (isPressed)
+      logger.error(fields, "the heap is nearly full: requests that need memory are refused");
+    else logger.info(fields, "the heap has room again");
+    startup.submit({ kind: "pressure", of: "heap", isPressed });
+  });
+  started(startup, heap);
+  const unsharedSecret = (): string | null => mesh.unsharedSecret;
+  const health = new Health({
+    heap,
+    clock,
+    loop,
+    diskStalledMs: storage.stalledMs,
+    unsharedSecret,
+  });
+  return { clock, loop, heap, health };
+}
+
+export function watchSpace(config: ServerConfig, startup: Startup, storage: Storage): SpaceWatch {
+  const { logger } = config;
+  const space = new SpaceWatch(storage.use, config.diskReserveBytes, (isPressed, left) => {
+    if (isPressed) logger.error(left, "the disk is nearly full: writes that add data are refused");
+    else logger.info(left, "the disk has room again");
+    startup.submit({ kind: "pressure", of: "disk", isPressed });
+  });
+  return started(startup, space);
+}
+
+export function openListeners(
+  config: ServerConfig,
+  startup: Startup,
+  { budgets, doors, prover, identity }: Access,
+  health: Health,
+): Listeners {
+  const pages = {
+    files: config.files,
+    metrics: () => startup.metrics,
+    logins: new PageLogins(() => identity.settings, config.logger),
+    checks: () => health.checks,
+    pressures: () => health.pressures,
+  };
+  const options: ListenerOptions = {
+    limits: config.limits,
+    cluster: () => startup.member?.cluster ?? "",
+    salt: () => startup.member?.salt ?? "",
+    origins: new OriginList(
+      () => startup.advertised,
+      () => startup.member?.urls ?? noUrls,
+      config.origins,
+    ),
+    submit: startup.submit,
+    prover,
+    doors,
+    proxies: new TrustedProxies(config.trustProxy, config.proxyHeader),
+    silenceMs: config.silenceMs,
+    stallMs: budgets.stallMs,
+    http: createHttp(pages, {
+      hasHealth: config.adminListen === null && config.shared?.hasHealth !== false,
+      hasPage: config.inspector === "public",
+    }),
+    sharesPort: config.shared !== null,
+    tls: config.tls,
+  };
+  const listener = listenerOf(config, options);
+  started(startup, { stop: () => listener.stop(0) });
+  const hasPage = config.inspector === "admin";
+  const admin = new AdminListener(
+    createHttp(pages, { hasHealth: true, hasPage }),
+    hasPage && listener instanceof WsListener
+      ? (request, socket, head) => listener.upgrade(request, socket, head, true)
+      : null,
+  );
+  return { options, listener, admin: started(startup, admin) };
+}
+
+function listenerOf(config: ServerConfig, options: ListenerOptions): ClientListener {
+  if (config.edges !== null) return new NoListener();
+  return config.uws === null ? new WsListener(options) : new UwsListener(options, config.uws);
+}

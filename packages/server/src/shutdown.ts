@@ -1,0 +1,41 @@
+/** Stops a member: first its clients, last its disk. */
+import type { Member } from "@copse/replica";
+import type { AuditLog } from "./audit-log.ts";
+import type { Storage } from "./disk/storage.ts";
+import type { ServerParts } from "./server-parts.ts";
+import type { ServerConfig } from "./settings/config.ts";
+
+const drainMs = 3_000;
+const dismissedAtOnce = 200;
+const sliceMs = 100;
+const slicesMax = 25;
+
+const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
+
+export async function shutDown(
+  { logger, outside }: ServerConfig,
+  member: Member,
+  parts: ServerParts,
+  timers: readonly { stop(): unknown }[],
+): Promise<void> {
+  parts.health.isStopping = true;
+  logger.info("stopping");
+  member.handOver();
+  parts.doors.shut();
+  // In slices, so that clients do not reach the other members all at once.
+  const slice = Math.max(dismissedAtOnce, Math.ceil(member.figures.connections / slicesMax));
+  while (member.dismiss(slice) > 0) await pause(sliceMs);
+  await Promise.all([parts.listener.stop(drainMs), parts.zookeeper?.stop()]);
+  const until = performance.now() + drainMs;
+  while (member.pending > 0 && performance.now() < until) await pause(5);
+  for (const timer of timers) timer.stop();
+  for (const part of [parts.admin, outside, parts.mesh, parts.channel]) await part?.stop();
+  await closeFiles(parts.storage, parts.audit);
+  logger.info("stopped");
+}
+
+export async function closeFiles(storage: Storage, audit: AuditLog | null): Promise<void> {
+  await storage.close();
+  await audit?.close();
+  await storage.release();
+}
