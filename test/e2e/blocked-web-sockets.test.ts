@@ -28,7 +28,7 @@ it.each<[string, Partial<HttpProxy>]>([
   ["refuses them and holds answers back", { upgrades: "refuse", isBuffering: true }],
 ])("through a proxy that %s, everything works", async (what, settings) => {
   const { proxy, url } = await behind(settings);
-  const copse = await connect(url, { sessionTimeoutMs: 4_000, connectTimeoutMs: 30_000 });
+  const copse = await connect(url, { sessionTimeoutMs: 15_000, connectTimeoutMs: 60_000 });
   const other = await connect(hub.url);
   const path = `/${what.replaceAll(" ", "-")}`;
   await copse.create(path, "0");

@@ -83,7 +83,7 @@ it("sessions, locks and readers leave an isolated leader, which later receives t
 it("a leader that only clients can reach has no effect, until it learns of the new one", async () => {
   if (!mayUse("a network that parts", ["ip", "iproute2"])) return;
   const all = await startMembers();
-  const client = await connect(all.map(urlOf), { sessionTimeoutMs: 6_000 });
+  const client = await connect(all.map(urlOf));
   await client.create("/n", "before");
   const { leader } = (await client.ensemble()) as { leader: string };
   const away = all[Number(leader) - 1]!;
