@@ -158,15 +158,18 @@ describe("a subtree", () => {
   });
 
   it("is moved, and no longer exists at the old path", async () => {
-    const before = await contentsOf("/copies/one");
-    const opened = await choose("/copies/one", "Move to …");
+    await copse.create("/old/a/deep", "deep", { parents: true });
+    await copse.create("/old/bytes", new Uint8Array([0, 255]));
+    await copse.create("/old/null");
+    const before = await contentsOf("/old");
+    const opened = await choose("/old", "Move to …");
     const { page } = opened;
     await page.getByRole("textbox", { name: "To path" }).fill("/moved");
     await button(page, "Dry run").click();
     await page.getByText("Then the old ones are deleted").waitFor();
     await button(page, "Move").click();
     await page.getByText("5 znodes written.").waitFor();
-    expect(await copse.exists("/copies/one")).toBeNull();
+    expect(await copse.exists("/old")).toBeNull();
     expect(await contentsOf("/moved")).toEqual(before);
     expectNoComplaints(opened);
     await page.close();

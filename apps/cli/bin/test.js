@@ -16,6 +16,7 @@ prepare();
 const given = process.argv.slice(2).filter((argument) => argument !== "--full");
 const isFull = process.argv.includes("--full");
 const isPart = given.length > 0;
+const isByName = given.some((argument) => /^(-t|--testNamePattern)(=|$)/.test(argument));
 let passed = 0;
 let failed = 0;
 
@@ -75,9 +76,9 @@ try {
     readFileSync(report, "utf8"),
   );
   passed += numPassedTests;
-  // Files that do not load and tests that did not run count as failed.
+  // Files that do not load and tests that did not run count as failed, unless `-t` left them out.
   failed += Math.max(
-    numTotalTests - numPassedTests,
+    isByName ? 0 : numTotalTests - numPassedTests,
     numFailedTests,
     numFailedTestSuites > 0 ? 1 : 0,
   );
