@@ -193,7 +193,7 @@ export class TreeReader {
       if (order < 0) {
         const seen: ZnodeAtPath = nextLive.value!;
         this.cursor = seen.path;
-        yield seen;
+        if (seen.znode.czxid <= this.zxid) yield seen;
         nextLive = live.next();
         continue;
       }
@@ -213,8 +213,8 @@ export class TreeReader {
 
   /** Parents first, siblings in code-unit order. */
   *#walk(): Generator<ZnodeAtPath, undefined> {
-    const { path: from, levels, top, zxid } = this.#view;
-    if (top === undefined || top.czxid > zxid) return;
+    const { path: from, levels, top } = this.#view;
+    if (top === undefined) return;
     const stack: { readonly path: string; readonly items: Iterator<Znode, undefined> }[] = [];
     if (this.cursor === null) {
       yield { path: from, znode: top };
@@ -238,7 +238,7 @@ export class TreeReader {
       const { path: parent, items } = stack[stack.length - 1]!;
       const next = items.next();
       if (next.done) stack.pop();
-      else if (next.value.czxid <= zxid) {
+      else {
         const path = joinPath(parent, next.value.name);
         yield { path, znode: next.value };
         if (next.value.children !== null) stack.push({ path, items: below(next.value, null) });

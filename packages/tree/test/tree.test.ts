@@ -455,6 +455,22 @@ describe("a point-in-time reader", () => {
     expect(paths).toEqual(["/", "/a", "/copse", "/copse/config"]);
   });
 
+  it("passes newer znodes once, however many pieces come before them", () => {
+    const tree = freshTree();
+    const names = Array.from({ length: 20 }, (_, at) => `/a/old${at}`);
+    run(tree, ["/a", ...names].map(creation));
+    const reader = tree.read("/a", 1, 10_000);
+    for (const path of names) tree.detach(tree.find(path)!, path, tree.zxid);
+    run(tree, ["/a/young1", "/a/young2"].map(creation));
+    const last = tree.find("/a/young2")!;
+    const { czxid } = last;
+    let visits = 0;
+    Object.defineProperty(last, "czxid", { get: () => ++visits && czxid });
+    let pieces = 0;
+    while (!reader.rest().next().done) pieces++;
+    expect([pieces, visits]).toEqual([21, 1]);
+  });
+
   it("reports that too much has changed ahead of it", () => {
     const tree = freshTree();
     const reader = tree.read("/", Number.POSITIVE_INFINITY, 3);
