@@ -1,4 +1,4 @@
-/** A list through its items. A Set whose items change all the time is rehashed all the time. */
+/** A list with the links in its items. A Set with frequent changes is rehashed often. */
 
 export class Link<T extends Link<T>> {
   list: LinkedList<T> | null = null;
