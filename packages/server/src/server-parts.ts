@@ -28,7 +28,7 @@ import { budgetsOf, classBudgetsOf } from "./settings/budgets.ts";
 import { anonymousOf, isTrusting, type ServerConfig } from "./settings/config.ts";
 import type { ZookeeperListener } from "./zookeeper/zookeeper-listener.ts";
 
-/** Set during the start. The parts read it when they need it. */
+/** Filled in during the start. */
 export interface Startup {
   member: Member | null;
   advertised: string;

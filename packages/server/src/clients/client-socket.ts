@@ -48,9 +48,7 @@ export class ClientSocket {
   readonly #controlFrames: TokenBucket = new TokenBucket(controlFrames);
   readonly #frames: TurnCount = new TurnCount(framesPerTurnMax);
   #arriving = 0;
-  /**
-   * When new data were last noticed, whether data have arrived since, and whether a ping was sent.
-   */
+  /** When data were last noticed. */
   #heardAt: number = performance.now();
   #isHeard = false;
   #isAsked = false;

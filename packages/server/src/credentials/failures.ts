@@ -1,4 +1,4 @@
-/** After too many wrong credentials from an address, further ones are not checked for a while. */
+/** Pauses checks for an address that sent too many wrong credentials. */
 import { accountKey } from "@copse/replica";
 import { TokenBucket } from "../clients/rates.ts";
 

@@ -1,4 +1,4 @@
-/** The identity of a data directory: which member's data it has, and where its log is. */
+/** A data directory's identity: its member, and the place of its log. */
 import * as fs from "node:fs";
 import { join } from "node:path";
 import { ConfigError } from "../settings/config-error.ts";

@@ -1,4 +1,4 @@
-/** Links to this member's own edges, over loopback and with a secret of their own. */
+/** Links to this member's own edges, over loopback, with a separate secret. */
 import type { Mesh, PeerFacts } from "@copse/replica";
 import { type LinkedMember, PeerMesh, type PeerMeshOptions } from "./peer-mesh.ts";
 

@@ -68,7 +68,7 @@ function readOrMake(file: string): string {
     const fresh = `${file}.${process.pid}`;
     fs.writeFileSync(fresh, `${randomBytes(32).toString("base64")}\n`, { mode: 0o600, flag: "wx" });
     try {
-      // If several members start at once, one creates it and all read it.
+      // Several members may start at once.
       fs.linkSync(fresh, file);
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== "EEXIST") throw error;

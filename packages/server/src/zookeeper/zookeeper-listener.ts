@@ -1,4 +1,4 @@
-/** A port for ZooKeeper clients (packages/zookeeper), with the limits and budgets of all others. */
+/** A port for ZooKeeper clients, with the usual limits and budgets. */
 import { createHash } from "node:crypto";
 import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
 import { createServer as createTlsServer, TLSSocket, Server as TlsServer } from "node:tls";
