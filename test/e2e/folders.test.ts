@@ -84,7 +84,7 @@ it("keeps equal data, and deletes only with --prune", async () => {
   const folder = folderOf({ "api.json": '{ "port": 80 }', "web.json": '{"theme":"light"}' });
   expect((await run("apply", folder, "--to", "/config")).out).toBe("changed /config/web\n");
   const again = await run("apply", folder, "--to", "/config");
-  expect([again.out, again.err]).toEqual(["", `/config is what ${folder} says\n`]);
+  expect([again.out, again.err]).toEqual(["", `/config already matches ${folder}\n`]);
   const pruned = await run("apply", folder, "--to", "/config", "--prune");
   expect(pruned.out).toContain("deleted /config/other\n");
   expect(Object.keys(await valuesAt("/config")).sort()).toEqual([".", "api", "web"]);
@@ -155,7 +155,9 @@ it("exports a folder that gives the same tree again", async () => {
   rmSync(join(folder, "bytes.bin"));
   await client.delete("/own/bytes");
   writeFileSync(join(folder, "new.txt"), "1");
-  expect((await run("export", "/own", "--dir", folder)).err).toContain("new.txt is no znode");
+  expect((await run("export", "/own", "--dir", folder)).err).toContain(
+    "new.txt has no matching znode",
+  );
 });
 
 it("exports again into the same folder after values have become text, JSON, bytes or nothing", async () => {

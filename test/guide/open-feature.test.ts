@@ -122,7 +122,9 @@ it("becomes ready when the flags can be read, or arrive after a failed start", a
   await hub.stop();
   const late = open(hub.url);
   const provider = new CopseProvider(late, "/flags", { startMs: 100 });
-  await expect(OpenFeature.setProviderAndWait(provider)).rejects.toThrow("no flags in 100 ms");
+  await expect(OpenFeature.setProviderAndWait(provider)).rejects.toThrow(
+    "not loaded within 100 ms",
+  );
   hub = await startHub({ port }, hub.data);
   await expect.poll(() => client.providerStatus).toBe(ProviderStatus.READY);
   expect(await client.getBooleanValue("new-header", false)).toBe(true);

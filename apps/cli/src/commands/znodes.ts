@@ -232,7 +232,7 @@ export async function watch(
 ): Promise<void> {
   const { scope } = options;
   if (scope !== "node" && scope !== "children" && scope !== "tree")
-    throw new UsageError("--scope must be node, children or tree");
+    throw new UsageError("--scope is node, children or tree");
   const signal = interruptSignal();
   await withClient(shared, { readOnly: true }, async (copse) => {
     const changes = copse.changes(path, { scope, signal });

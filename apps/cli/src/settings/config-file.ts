@@ -160,7 +160,7 @@ function meant(name: string): string {
     .sort((a, b) => a.slips - b.slips);
   return nearest === undefined || nearest.slips > slipsMax(wanted)
     ? ""
-    : `; did you mean ${nearest.known}?`;
+    : `; it is ${nearest.known}`;
 }
 
 function slipsMax({ length }: string): number {

@@ -24,8 +24,7 @@ export function schemaFault(root: object | boolean): string | null {
   /** @param references those that lead here */
   function faultIn(schema: unknown, references: readonly string[]): string | null {
     if (!isObject(schema)) return null;
-    if (++count > subschemasMax)
-      return `has more than ${subschemasMax} subschemas, counting references`;
+    if (++count > subschemasMax) return `has over ${subschemasMax} parts, with references expanded`;
     for (const keyword of refused)
       if (Object.hasOwn(schema, keyword) && schema[keyword] !== false)
         return `${keyword} is not supported`;
