@@ -19,17 +19,18 @@ const rows = [
 ];
 
 /** @param begin starts copse; `run` loads a system; `isWs`: ws carries copse */
-export async function runBare({ begin, load, isWs, port, seconds }) {
+export async function runBare({ begin, load, medians, isWs, port, seconds }) {
   const kinds = isWs ? ["uws-publish", "ws", "net"] : ["uws-publish", "uws-send", "net"];
   const copse = await begin("copse", 1);
   const bare = await Promise.all(
     kinds.map(async (kind, at) => [kind, await startBare(kind, port + at * 10)]),
   );
+  const systems = new Map([["copse", copse]]);
+  for (const [kind, { ports, pids }] of bare)
+    systems.set(kind, { run: (row) => load({ seconds, ...row, system: "copse", ports, pids }) });
   const figures = {};
   for (const { name, goal, ...row } of rows) {
-    const measured = { copse: await copse.run(row) };
-    for (const [kind, { ports, pids }] of bare)
-      measured[kind] = await load({ seconds, ...row, system: "copse", ports, pids });
+    const measured = await medians(row, systems);
     for (const [kind, { opsPerSecond, serverCpuUs }] of Object.entries(measured)) {
       figures[`${name}: ${kind}`] = `${opsPerSecond.toLocaleString("en")}/s, ${serverCpuUs} µs`;
     }

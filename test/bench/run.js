@@ -5,7 +5,7 @@
  *   pnpm bench [--transport auto|ws|uws] [--quick] [--alone] [--install] [--only get,set,…]
  *   [--size] [--history] [--subscribers] [--edges] [--order etcd] [--rules] [--wire] [--bare]
  *   [--nats] [--instructions] [--strangers] [--scaling] [--page] [--failover] [--soak [MINUTES]]
- *   [--clients] [--work] [--against COMMIT] [--rounds N]
+ *   [--clients] [--work] [--against COMMIT] [--rounds N] [--seconds N]
  *
  * `--alone` omits the others, `--install` installs them (Debian, as root). `--only none` omits the
  * table. Machines differ, so compare only within one run. Every load has its own process, which
@@ -36,7 +36,7 @@ const isAlone = given.includes("--alone");
 const after = (flag) => (given.includes(flag) ? given[given.indexOf(flag) + 1] : undefined);
 const only = after("--only")?.split(",") ?? null;
 const transport = after("--transport") ?? "auto";
-const seconds = isQuick ? 0.5 : 5;
+const seconds = Number(after("--seconds") ?? (isQuick ? 0.5 : 5));
 /** Seconds of load before the measurement, because a JVM must compile its code first. */
 const warmSeconds = isQuick ? 3 : 8;
 const port = 7_291;
@@ -201,7 +201,14 @@ if (given.includes("--wire") && hasZooKeeper(given.includes("--install"))) {
   printFigures("beside ZooKeeper, for its own clients", report.wire);
 }
 if (given.includes("--bare")) {
-  report.bare = await runBare({ begin, load, isWs: carrier === "ws", port: port + 400, seconds });
+  report.bare = await runBare({
+    begin,
+    load,
+    medians,
+    isWs: carrier === "ws",
+    port: port + 400,
+    seconds,
+  });
   printFigures("beside bare carriers", report.bare);
 }
 if (given.includes("--nats") && hasNats()) {
