@@ -134,6 +134,21 @@ describe("a snapshot", () => {
     for (const one of [client, there]) await one.close();
   });
 
+  it("is saved although the member has no quorum for a while", async () => {
+    const ensemble = await EnsembleProcesses.start(3);
+    const [own, ...others] = ensemble.members;
+    // A member that has never served accepts no connection.
+    expect(await copse(own!.url, "create", "/served")).toMatchObject({ code: 0 });
+    for (const { process } of others) process.child.kill("SIGSTOP");
+    const file = `${temporaryFolder("snapshots")}/late.snap`;
+    const flags = ["--url", own!.url, "--timeout", "5m"];
+    const saving = new Process(process.execPath, [command, ...flags, "snapshot", "save", file]);
+    await until(async () => saving.err !== "" || saving.out !== "");
+    for (const { process } of others) process.child.kill("SIGCONT");
+    expect([await saving.exited, saving.err]).toEqual([0, expect.stringContaining("trying again")]);
+    expect(saving.out).toContain("saved");
+  });
+
   it("[I7] that is cut or changed is refused, and the older file remains; only admins can save one", async () => {
     const folder = temporaryFolder("broken");
     const hub = await serve(`${folder}/data`, await freePort(), "--log-level", "warn");

@@ -1,5 +1,7 @@
 /** snapshot, recover, verify and log. */
 import { createWriteStream, renameSync, rmSync } from "node:fs";
+import { setTimeout } from "node:timers/promises";
+import { type Copse, isCopseError } from "@copse/client";
 import {
   ConfigError,
   type DirectorySummary,
@@ -19,8 +21,7 @@ import { note, print, progress, type SharedFlags, withClient } from "../terminal
 
 export async function saveSnapshot(file: string, shared: SharedFlags): Promise<void> {
   await withClient(shared, { readOnly: true }, async (copse) => {
-    // Includes all earlier writes.
-    await copse.sync();
+    await catchUp(copse, shared.waitMs);
     const temporary = `${file}.part`;
     try {
       const out = createWriteStream(temporary, { mode: 0o600 });
@@ -47,6 +48,24 @@ export async function saveSnapshot(file: string, shared: SharedFlags): Promise<v
       throw error;
     }
   });
+}
+
+const retryMs = 250;
+
+/** Waits for all earlier writes, also during an election. */
+async function catchUp(copse: Copse, waitMs: number): Promise<void> {
+  let deadline: number | null = null;
+  for (;;) {
+    try {
+      return await copse.sync();
+    } catch (error) {
+      if (!isCopseError(error, "UNAVAILABLE") || performance.now() > (deadline ?? Infinity))
+        throw error;
+      if (deadline === null) note(`${error.message}; trying again`);
+      deadline ??= performance.now() + waitMs;
+      await setTimeout(retryMs);
+    }
+  }
 }
 
 export function showSnapshot(file: string, shared: SharedFlags): void {
