@@ -150,14 +150,20 @@ export async function copse(
   return copseWith("", url, ...args);
 }
 
+const unavailable = 5;
+/** For a busy machine. A later `--timeout` replaces it. */
+const patience = ["--timeout", "30s"];
+
 export async function copseWith(
   input: string,
   url: string,
   ...args: string[]
 ): Promise<{ code: number | null; out: string; err: string }> {
-  const run = new Process(process.execPath, [command, "--url", url, ...args]);
+  const run = new Process(process.execPath, [command, "--url", url, ...patience, ...args]);
   run.child.stdin?.end(input);
   const code = await run.exited;
+  // Most assertions show only the code.
+  if (code === unavailable) console.error(`copse ${args.join(" ")}: ${run.err}`);
   return { code, out: run.out, err: run.err };
 }
 
