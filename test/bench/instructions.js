@@ -1,6 +1,5 @@
 /**
- * `pnpm bench --instructions`: instructions of the server for each operation, counted by valgrind,
- * which a busy machine does not change.
+ * `pnpm bench --instructions`: instructions of the server for each operation, counted by valgrind.
  *
  *   node instructions.js '{"folder":"/tmp/x","command":"…/copse.js","port":7299}'
  *
