@@ -62,7 +62,7 @@ for (let turn = 1; turn <= Number(values.turns); turn++) {
     });
   } catch (error) {
     if (!isCopseError(error, "SESSION_EXPIRED")) throw error;
-    turn--; // The session was lost before the turn was done: take it again in the next one.
+    turn--; // The session was lost: repeat this turn with the next one.
     await copse.connected();
   }
   await pause(Number(values["pause-ms"]));
