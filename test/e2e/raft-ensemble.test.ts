@@ -5,7 +5,7 @@ import { rmSync, writeFileSync } from "node:fs";
 import { connect as connectSocket } from "node:net";
 import { connect } from "@copse/client";
 import { afterEach, describe, expect, it } from "vitest";
-import { EnsembleProcesses, type MemberProcess, metric } from "../support/ensemble.ts";
+import { EnsembleProcesses, type MemberProcess, metric, scrape } from "../support/ensemble.ts";
 import { ensembleOf, Writer } from "../support/ensemble-clients.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { copse, freePort, killAll, serve, until } from "../support/processes.ts";
@@ -72,6 +72,24 @@ describe("three members", () => {
         (await metric((await ensemble.leader()).port, "copse_zxid")),
     );
     expect(await metric(wiped.port, "copse_znodes")).toBe(303);
+    await client.close();
+  });
+
+  it("let the command remove one while another is coming back", async () => {
+    const ensemble = await EnsembleProcesses.start(3);
+    const leader = await ensemble.leader();
+    const [away, removed] = ensemble.members.filter((member) => member !== leader);
+    const client = await connect(leader.url);
+    away!.process.child.kill("SIGSTOP");
+    await until(async () => (await ensembleOf(client)).some(({ state }) => state === "down"));
+    let isOver = false;
+    const removing = copse(leader.url, "member", "remove", removed!.id).finally(() => {
+      isOver = true;
+    });
+    const refused = /NO_QUORUM_IN_NEW_CONFIG"} [1-9]/;
+    await until(async () => isOver || refused.test(await scrape(leader.port)));
+    away!.process.child.kill("SIGCONT");
+    expect(await removing).toMatchObject({ code: 0 });
     await client.close();
   });
 

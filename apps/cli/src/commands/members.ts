@@ -265,7 +265,11 @@ async function reconfigure(client: Copse, change: Parameters<Copse["reconfig"]>[
       await client.reconfig(change);
       return;
     } catch (error) {
-      if (attempt >= attemptsMax || !isCopseError(error, "RECONFIG_IN_PROGRESS")) throw error;
+      // The table lags behind new links.
+      const mayPass =
+        isCopseError(error, "RECONFIG_IN_PROGRESS") ||
+        isCopseError(error, "NO_QUORUM_IN_NEW_CONFIG");
+      if (attempt >= attemptsMax || !mayPass) throw error;
       await new Promise((resolve) => setTimeout(resolve, retryMs));
     }
   }
