@@ -1,3 +1,4 @@
+import { pbkdf2 } from "node:crypto";
 import fs, { readFileSync, writeFileSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
@@ -38,6 +39,34 @@ describe("the real disk", () => {
     expect(readFileSync(join(folder, "a.wal"), "utf8")).toBe("one two");
     expect(disk.list()).toEqual(["a.wal", "a.wal.3.end.tmp"]);
   });
+
+  it.each(["append", "commit"] as const)(
+    "does not let a waiting %s to a removed file reach the next file",
+    async (kind) => {
+      const folder = temporaryFolder("disk");
+      const disk = new FileDisk(folder);
+      const close = vi.spyOn(fs, "closeSync");
+      // Keeps all threads busy, so that the write waits.
+      for (let thread = 0; thread < 8; thread++) pbkdf2("", "", 100_000, 32, "sha256", () => {});
+      const written = new Promise((resolve) =>
+        kind === "append"
+          ? disk.append("old", disk.encode(["stray"]), false, resolve)
+          : disk.commit("old", disk.encode(["stray"]), resolve),
+      );
+      disk.remove("old", () => {});
+      // It gets the lowest free descriptor.
+      const next = fs.openSync(join(folder, "next"), "w");
+      syncBuiltinESMExports();
+      try {
+        expect([await written, fs.fstatSync(next).size]).toEqual([null, 0]);
+        expect(close).toHaveBeenCalledTimes(1);
+      } finally {
+        close.mockRestore();
+        syncBuiltinESMExports();
+        fs.closeSync(next);
+      }
+    },
+  );
 
   it.each([
     ["linux", 0],

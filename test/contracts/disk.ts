@@ -96,6 +96,17 @@ export function diskContract(open: () => Disk, reopen: (disk: Disk) => Disk): vo
     expect(await new Promise((resolve) => disk.remove("missing", resolve))).toBeNull();
   });
 
+  it("finishes a write to a file that is removed meanwhile", async () => {
+    const disk = open();
+    const writes = [
+      append(disk, "a", "appended"),
+      new Promise((resolve) => disk.commit("b", disk.encode(["x".repeat(5_000_000)]), resolve)),
+    ];
+    const removed = ["a", "b"].map((name) => new Promise((resolve) => disk.remove(name, resolve)));
+    expect(await Promise.all([...writes, ...removed])).toEqual([undefined, null, null, null]);
+    expect(disk.list()).toEqual([]);
+  });
+
   it("encodes texts one after the other, with any characters, after the requested space", () => {
     const disk = open();
     for (const texts of [

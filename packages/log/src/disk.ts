@@ -47,6 +47,9 @@ export interface Disk {
     done: (error: Error | null, bytes: Uint8Array) => void,
   ): void;
   rename(from: string, to: string, done: Done): void;
-  /** Removes a file, not necessarily durably. A new file may have its name at once. */
+  /**
+   * Removes a file, not necessarily durably. A new file may have its name at once. Writes under way
+   * still succeed.
+   */
   remove(name: string, done: Done): void;
 }

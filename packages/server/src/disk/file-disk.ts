@@ -19,10 +19,17 @@ import { SpareFiles } from "./spare-files.ts";
 
 interface OpenFile {
   readonly fd: number;
+  /** Its name and its writes. A descriptor closed earlier would pass them to another file. */
+  users: number;
   isNameDurable: boolean;
   /** Bytes in use, and bytes of the file; zeros between them are room for commits. */
   length: number;
   allocated: number;
+}
+
+interface FileWrite {
+  readonly file: OpenFile;
+  readonly done: Done;
 }
 
 /** Larger commits add no zeros, because the disk and not the journal limits them. */
@@ -145,10 +152,9 @@ export class FileDisk implements Disk {
   }
 
   append(name: string, bytes: Uint8Array, isSynced: boolean, onDone: Done): void {
-    const done = this.#begin(onDone);
-    if (done === null) return;
-    const file = this.#openFile(name, "a", done);
-    if (file === null) return;
+    const write = this.#beginWrite(name, "a", onDone);
+    if (write === null) return;
+    const { file, done } = write;
     writeAll(file.fd, bytes, null, (error) => {
       this.#giveBack(bytes);
       if (error !== null || !isSynced) done(error);
@@ -157,10 +163,9 @@ export class FileDisk implements Disk {
   }
 
   commit(name: string, bytes: Uint8Array, onDone: Done): void {
-    const done = this.#begin(onDone);
-    if (done === null) return;
-    const file = this.#openFile(name, committing, done);
-    if (file === null) return;
+    const write = this.#beginWrite(name, committing, onDone);
+    if (write === null) return;
+    const { file, done } = write;
     const at = file.length;
     file.length += bytes.length;
     const isGrowing = file.length > file.allocated;
@@ -248,19 +253,30 @@ export class FileDisk implements Disk {
     };
   }
 
-  #openFile(name: string, flags: string | number, done: Done): OpenFile | null {
-    const known = this.#open.get(name);
-    if (known !== undefined) return known;
+  #beginWrite(name: string, flags: string | number, onDone: Done): FileWrite | null {
+    const ended = this.#begin(onDone);
+    if (ended === null) return null;
+    let file: OpenFile;
     try {
-      const fd = this.#spare.open(this.#path(name), flags, 0o600);
-      const { size } = fs.fstatSync(fd);
-      const file = { fd, isNameDurable: false, length: size, allocated: size };
-      this.#open.set(name, file);
-      return file;
+      file = this.#open.get(name) ?? this.#openFile(name, flags);
     } catch (error) {
-      queueMicrotask(() => done(error as Error));
+      queueMicrotask(() => ended(error as Error));
       return null;
     }
+    file.users++;
+    const done: Done = (error) => {
+      release(file);
+      ended(error);
+    };
+    return { file, done };
+  }
+
+  #openFile(name: string, flags: string | number): OpenFile {
+    const fd = this.#spare.open(this.#path(name), flags, 0o600);
+    const { size } = fs.fstatSync(fd);
+    const file = { fd, users: 1, isNameDurable: false, length: size, allocated: size };
+    this.#open.set(name, file);
+    return file;
   }
 
   #afterSync(file: OpenFile, error: Error | null, done: Done): void {
@@ -277,8 +293,12 @@ export class FileDisk implements Disk {
     const file = this.#open.get(name);
     if (file === undefined) return;
     this.#open.delete(name);
-    fs.closeSync(file.fd);
+    release(file);
   }
+}
+
+function release(file: OpenFile): void {
+  if (--file.users === 0) fs.closeSync(file.fd);
 }
 
 function writeText(text: Piece, to: Buffer, at: number): number {
