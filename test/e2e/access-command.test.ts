@@ -72,7 +72,7 @@ test("rules are set, printed, checked and explained", async () => {
     },
   ];
   writeFileSync(file, JSON.stringify({ version: 1, otherwise: "deny", rules }));
-  expect(await run("rules", "set", file)).toBe("the rules are in force\n");
+  expect(await run("rules", "set", file)).toBe("the rules hold from now on\n");
   expect(await run("rules", "get")).toBe(`${readFileSync(file, "utf8")}\n`);
   await run("create", "/users/ada", "hello", "--parents");
   const cases = join(folder, "cases.json");

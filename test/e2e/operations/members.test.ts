@@ -56,12 +56,18 @@ describe("running members", () => {
       err: expect.stringContaining("at least one voter must keep serving"),
     });
     expect((await copse(two!.url, "drain", one!.id, "--off")).code).toBe(0);
-    expect((await copse(two!.url, "drain", drained.id, "--off")).code).toBe(0);
+    expect(await copse(two!.url, "drain", drained.id, "--off")).toMatchObject({
+      code: 0,
+      out: `member ${drained.id} takes clients again\n`,
+    });
     await until(async () => (await readiness(drained.port))[0] === 200);
 
     const lead = await ensemble.leader();
     const follower = ensemble.members.find((member) => member !== lead)!;
-    expect((await copse(all, "member", "demote", follower.id)).code).toBe(0);
+    expect(await copse(all, "member", "demote", follower.id)).toMatchObject({
+      code: 0,
+      out: `member ${follower.id} observes: it votes no more\n`,
+    });
     await until(
       async () =>
         (await client.ensemble()).members.find(({ id }) => id === follower.id)?.role === "observer",

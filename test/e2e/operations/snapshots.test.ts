@@ -384,7 +384,7 @@ describe("a data directory without a running hub", () => {
     const recovered = await copse("ws://x", ...recover);
     expect(recovered).toMatchObject({ code: 0 });
     const begun = JSON.parse(recovered.out) as { cluster: string; warning: string };
-    expect(begun.warning).toContain("are lost");
+    expect(begun.warning).toMatch(/are lost\. .* and count now\.$/);
     expect(begun.cluster).not.toBe(cluster);
     const after = JSON.parse((await copse("ws://x", "-o", "json", "verify", member.data)).out);
     expect(after).toMatchObject({ cluster: begun.cluster });

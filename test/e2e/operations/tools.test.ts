@@ -172,7 +172,7 @@ describe("locks and sessions", () => {
     ).toMatchObject({ code: 4 });
     expect(held.signal.aborted).toBe(false);
     expect(await copse(hub.url, "unlock", "/locks/a", "--token", String(held.token))).toMatchObject(
-      { code: 0 },
+      { code: 0, out: expect.stringMatching(/^broke \/locks\/a\/\S+: session \S+ is told\n$/) },
     );
     await until(async () => held.signal.aborted);
     expect(

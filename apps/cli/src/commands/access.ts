@@ -37,7 +37,7 @@ export async function setRules(
         if (!isCopseError(error, "NO_NODE")) throw error;
         await copse.create(rulesPath, text);
       });
-    if (shared.output === "text") print("the rules are in force");
+    if (shared.output === "text") print("the rules hold from now on");
   });
 }
 

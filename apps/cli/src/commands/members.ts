@@ -106,7 +106,7 @@ export async function changeRole(
     const summary =
       role === "voter"
         ? `member ${id} votes once it has caught up`
-        : `member ${id} is an observer and does not vote`;
+        : `member ${id} observes: it votes no more`;
     print(shared.output === "json" ? JSON.stringify(await client.ensemble()) : summary);
   });
 }
@@ -153,7 +153,7 @@ export async function drain(id: string, isOff: boolean, shared: SharedFlags): Pr
     if (shared.output === "json") return print(JSON.stringify(now));
     print(
       isOff
-        ? `member ${id} accepts clients again`
+        ? `member ${id} takes clients again`
         : `member ${id} is drained: its clients go elsewhere, and it can be stopped`,
     );
   });

@@ -128,7 +128,7 @@ function pageInWords({ advertised, page }: Server, flags: ConfigFile): string {
   if (advertised !== "") return inspector === "off" ? "" : `, the page is at ${page}/`;
   return origin.length > 0
     ? ""
-    : ". Set the URL that clients use with --advertise: until then, no page can connect";
+    : ". Say the URL that clients use with --advertise: no page can connect before";
 }
 
 function settingsOf(edges: LocalEdges): ServerConfig["edges"] {

@@ -83,7 +83,7 @@ export async function unlock(path: string, token: number, shared: SharedFlags): 
     print(
       shared.output === "json"
         ? JSON.stringify({ path: at, token })
-        : `broke ${at}: session ${place.session} is notified`,
+        : `broke ${at}: session ${place.session} is told`,
     );
   });
 }

@@ -146,11 +146,11 @@ export async function recover(
   const { uncommitted } = beginning;
   const lost =
     "Writes that a majority of the other members had acknowledged, and that this member had not received, are lost. " +
-    `${uncommitted} ${uncommitted === 1 ? "entry" : "entries"} at the end of its log may never have been acknowledged, but will be applied.`;
+    `${uncommitted} ${uncommitted === 1 ? "entry" : "entries"} at the end of its log may never have been acknowledged, and count now.`;
   show(
     { ...beginning, warning: lost },
     shared,
-    `recovered ${data}: ${describeBeginning(beginning)}\n${lost}\nThe previous data is in ${beginning.before}.\n\n${next(beginning, data)}`,
+    `recovered ${data}: ${describeBeginning(beginning)}\n${lost}\nWhat was there before is in ${beginning.before}.\n\n${next(beginning, data)}`,
   );
 }
 
@@ -204,7 +204,7 @@ function describeBeginning({
 function next({ member }: NewBeginning, data: string): string {
   return (
     `Start it with its usual settings (listen, advertise, peer-listen, secret, certificates): copse serve --id ${member} --data ${data} …\n` +
-    "It is a new cluster: restart the clients, too. Then add the other members again, each with an empty data directory:\n" +
+    "It is a new cluster: restart the clients, too. Then add the other members anew, each with an empty data directory:\n" +
     "copse member add ID --peer HOST:PORT"
   );
 }
