@@ -11,6 +11,8 @@ export class Relay {
   connections = 0;
   /** Cuts a connection after this number of bytes, like some firewalls. */
   bytesMax = Number.POSITIVE_INFINITY;
+  /** Cuts the next connections after these numbers of bytes from the server. */
+  downloadBytes: number[] = [];
   /** The local port that it forwards to. */
   to = 0;
 
@@ -30,6 +32,11 @@ export class Relay {
       const isNew = this.#isHoleForNew;
       this.#join(near, far, isNew);
       this.#join(far, near, isNew);
+      let left = this.downloadBytes.shift() ?? Number.POSITIVE_INFINITY;
+      far.on("data", (chunk: Buffer) => {
+        left -= chunk.length;
+        if (left < 0) near.destroy();
+      });
     });
   }
 

@@ -28,6 +28,7 @@ import {
   until,
 } from "../../support/processes.ts";
 import { RawClient } from "../../support/raw-client.ts";
+import { Relay } from "../../support/relay.ts";
 
 afterEach(killAll);
 
@@ -147,6 +148,33 @@ describe("a snapshot", () => {
     for (const { process } of others) process.child.kill("SIGCONT");
     expect([await saving.exited, saving.err]).toEqual([0, expect.stringContaining("trying again")]);
     expect(saving.out).toContain("saved");
+  });
+
+  it("is downloaded again after a lost connection, but not forever", async () => {
+    const folder = temporaryFolder("cut");
+    const relay = new Relay();
+    const url = `ws://127.0.0.1:${await relay.listen()}`;
+    relay.to = await freePort();
+    const hub = await serve(`${folder}/data`, relay.to, "--advertise", url);
+    const client = await connect(hub.url);
+    await client.create("/a", "a".repeat(1_000_000));
+    await client.close();
+    const file = `${folder}/cut.snap`;
+    relay.downloadBytes = [1_200_000, 500_000];
+    expect(await copse(url, "snapshot", "save", file)).toMatchObject({
+      code: 0,
+      err: expect.stringContaining("starting again"),
+    });
+    expect(relay.downloadBytes).toEqual([]);
+    const saved = readFileSync(file);
+
+    relay.downloadBytes = Array(20).fill(500_000);
+    expect(await copse(url, "snapshot", "save", file)).toMatchObject({
+      code: 5,
+      err: expect.stringContaining("interrupted 5 times"),
+    });
+    expect([readFileSync(file).equals(saved), existsSync(`${file}.part`)]).toEqual([true, false]);
+    relay.close();
   });
 
   it("[I7] that is cut or changed is refused, and the older file remains; only admins can save one", async () => {

@@ -1,7 +1,5 @@
 /** snapshot, recover, verify and log. */
-import { createWriteStream, renameSync, rmSync } from "node:fs";
-import { setTimeout } from "node:timers/promises";
-import { type Copse, isCopseError } from "@copse/client";
+import { renameSync, rmSync } from "node:fs";
 import {
   ConfigError,
   type DirectorySummary,
@@ -17,55 +15,22 @@ import {
 } from "@copse/server";
 import { etcdPlace } from "../settings/etcd-settings.ts";
 import { parsePeers } from "../settings/server-config.ts";
-import { note, print, progress, type SharedFlags, withClient } from "../terminal.ts";
+import { downloadSnapshot } from "../snapshot-download.ts";
+import { note, print, type SharedFlags, withClient } from "../terminal.ts";
 
 export async function saveSnapshot(file: string, shared: SharedFlags): Promise<void> {
   await withClient(shared, { readOnly: true }, async (copse) => {
-    await catchUp(copse, shared.waitMs);
     const temporary = `${file}.part`;
     try {
-      const out = createWriteStream(temporary, { mode: 0o600 });
-      const failed = new Promise<never>((_, reject) => out.once("error", reject));
-      const save = async (): Promise<void> => {
-        for (let offset = 0, hasMore = true; hasMore; ) {
-          const { data, more } = await copse.snapshot(offset);
-          if (!out.write(data))
-            await new Promise<void>((resolve) => out.once("drain", () => resolve()));
-          offset += data.length;
-          hasMore = more;
-          progress(`saved ${offset} bytes`);
-        }
-        await new Promise<void>((resolve) => out.end(() => resolve()));
-      };
-      await Promise.race([save(), failed]);
-      progress("");
+      await downloadSnapshot(copse, temporary, shared.waitMs);
       const summary = describeSnapshot(temporary);
       renameSync(temporary, file);
       show(summary, shared, `saved ${file}: ${inWords(summary)}`);
     } catch (error) {
-      progress("");
       rmSync(temporary, { force: true });
       throw error;
     }
   });
-}
-
-const retryMs = 250;
-
-/** Waits for all earlier writes, also during an election. */
-async function catchUp(copse: Copse, waitMs: number): Promise<void> {
-  let deadline: number | null = null;
-  for (;;) {
-    try {
-      return await copse.sync();
-    } catch (error) {
-      if (!isCopseError(error, "UNAVAILABLE") || performance.now() > (deadline ?? Infinity))
-        throw error;
-      if (deadline === null) note(`${error.message}; trying again`);
-      deadline ??= performance.now() + waitMs;
-      await setTimeout(retryMs);
-    }
-  }
 }
 
 export function showSnapshot(file: string, shared: SharedFlags): void {
