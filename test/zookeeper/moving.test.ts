@@ -3,7 +3,7 @@
  * port.
  */
 import { once } from "node:events";
-import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
 import { connect } from "@copse/client";
@@ -176,20 +176,27 @@ describe.runIf(isHere)("a program that used ZooKeeper", () => {
       expect.stringContaining('"ttl":600000'),
     ]);
 
-    const damaged = temporaryFolder("damaged");
-    cpSync(zookeeper.data, damaged, { recursive: true });
-    const last = "/jobs/job-0000001499";
-    for (const name of readdirSync(join(damaged, "version-2"))) {
-      const file = join(damaged, "version-2", name);
-      const bytes = readFileSync(file);
-      if (!name.startsWith("log.") || !bytes.includes(last)) continue;
-      bytes[bytes.indexOf(last)] = 0;
-      writeFileSync(file, bytes);
+    const damages: Record<string, (bytes: Buffer, at: number) => Buffer> = {
+      "/jobs/job-0000001499": (bytes, at) => bytes.fill(0, at, at + 1),
+      // Another log follows this one.
+      "/jobs/job-0000000100": (bytes, at) => bytes.subarray(0, at),
+    };
+    for (const [path, damage] of Object.entries(damages)) {
+      const folder = temporaryFolder("damaged");
+      cpSync(join(zookeeper.data, "version-2"), folder, { recursive: true });
+      for (const name of readdirSync(folder)) {
+        const file = join(folder, name);
+        const bytes = readFileSync(file);
+        // ZooKeeper takes snapshots at random. A late one would replace the damaged log.
+        if (name.startsWith("snapshot.") && name !== "snapshot.0") rmSync(file);
+        else if (bytes.includes(path)) writeFileSync(file, damage(bytes, bytes.indexOf(path)));
+      }
+      const to = path.replace("/jobs", "");
+      expect(await copse(stopped!.url, "import", to, "--from", folder)).toMatchObject({
+        code: 0,
+        err: expect.stringMatching(/^log\.\S+ is damaged: changes after zxid 0x\w+ are missing$/m),
+      });
     }
-    expect(await copse(stopped!.url, "import", "/old", "--from", damaged)).toMatchObject({
-      code: 0,
-      err: expect.stringMatching(/^log\.\S+ is damaged: changes after zxid 0x\w+ are missing$/m),
-    });
   });
 
   it("gets the reason if a source can't be read", async () => {

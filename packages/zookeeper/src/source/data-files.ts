@@ -13,6 +13,7 @@ const logMagic = 0x5a4b4c47; // ZKLG
 /** Magic, version and the id of the database. */
 const headBytes = 16;
 const entryEnd = 0x42; // B
+const epochShift = 32n;
 
 export interface FileTree {
   readonly znodes: Iterable<SourceZnode>;
@@ -31,13 +32,19 @@ export function readDataFiles(folder: string): FileTree {
   const logs = listByZxid(inner, "log.");
   let zxid = since;
   for (const [at, [name]] of logs.entries()) {
-    const { last, isDamaged } = replay(readFileSync(join(inner, name)), state, since, zxid);
+    const { last, end } = replay(readFileSync(join(inner, name)), state, since, zxid);
     zxid = last;
     const next = logs[at + 1]?.[1] ?? null;
     const isNeeded = next === null || next > since + 1n;
+    const isDamaged = end === "damaged" || (end === "torn" && next !== null && isGap(zxid, next));
     if (isDamaged && isNeeded) return { znodes: state.znodes(), zxid, damaged: name };
   }
   return { znodes: state.znodes(), zxid, damaged: null };
+}
+
+/** After a torn write, the next log continues with the next zxid, or in a new epoch. */
+function isGap(last: bigint, next: bigint): boolean {
+  return next >> epochShift === last >> epochShift && next > last + 1n;
 }
 
 /** Oldest first. */
@@ -80,18 +87,18 @@ function replay(
   state: FileState,
   since: bigint,
   newest: bigint,
-): { readonly last: bigint; readonly isDamaged: boolean } {
+): { readonly last: bigint; readonly end: "whole" | "torn" | "damaged" } {
   // The server may have stopped before it wrote to a new log.
   const magic = bytes.length < headBytes ? 0 : bytes.readUInt32BE();
-  if (magic !== logMagic) return { last: newest, isDamaged: magic !== 0 };
+  if (magic !== logMagic) return { last: newest, end: magic === 0 ? "torn" : "damaged" };
   const input = new JuteReader(bytes.subarray(headBytes));
   let last = newest;
   try {
     for (;;) {
       const [sum, entry] = [Number(input.long()), input.buffer()];
       const isWhole = entry !== null && entry.length > 0 && input.byte() === entryEnd;
-      if (!isWhole) return { last, isDamaged: false };
-      if (adler32(entry) !== sum) return { last, isDamaged: true };
+      if (!isWhole) return { last, end: sum === 0 ? "whole" : "torn" };
+      if (adler32(entry) !== sum) return { last, end: "damaged" };
       const txn = new JuteReader(entry);
       const session = txn.long();
       txn.int();
@@ -102,7 +109,7 @@ function replay(
     }
   } catch (error) {
     // The server stopped while it wrote.
-    if (error instanceof JuteError) return { last, isDamaged: false };
+    if (error instanceof JuteError) return { last, end: "torn" };
     throw error;
   }
 }
