@@ -36,7 +36,7 @@ const isQuick = given.includes("--quick");
 const isAlone = given.includes("--alone");
 const after = (flag) => (given.includes(flag) ? given[given.indexOf(flag) + 1] : undefined);
 const only = after("--only")?.split(",") ?? null;
-const transport = after("--transport") ?? "auto";
+const transport = after("--transport") ?? "ws";
 const seconds = Number(after("--seconds") ?? (isQuick ? 0.5 : 5));
 /** Seconds of load before the measurement, because a JVM must compile its code first. */
 const warmSeconds = isQuick ? 3 : 8;
@@ -66,7 +66,7 @@ const report = { node: process.version, transport: carrier, seconds, results: []
 async function carrierOf(wanted) {
   if (wanted !== "auto") return wanted;
   const { findUws } = await import("@copse/server");
-  return typeof (await findUws()) === "string" ? "ws" : "uws";
+  return typeof (await findUws("makers")) === "string" ? "ws" : "uws";
 }
 
 async function begin(system, members, firstPort = port, more = []) {

@@ -211,7 +211,7 @@ async function transportOf(
 ): Promise<ServerConfig["uws"]> {
   if (transport === "ws" || (transport === "auto" && (tlsCert !== undefined || !isTrusting)))
     return null;
-  const found = await findUws();
+  const found = await findUws(transport === "auto" ? "makers" : "any");
   if (typeof found !== "string") return found;
   if (transport === "uws") throw new ConfigError(`transport: ${found}; auto and ws use ws`);
   logger.info({ why: found }, "using the ws transport for clients");

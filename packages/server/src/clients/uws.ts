@@ -2,7 +2,9 @@
  * The used parts of uWebSockets.js, which users install beside copse. Its JavaScript fallback is
  * slow, so only the native form counts.
  */
+import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
+import { join } from "node:path";
 
 export interface UwsRequest {
   getMethod(): string;
@@ -82,10 +84,17 @@ export interface UwsModule {
   us_socket_local_port(listening: unknown): number;
 }
 
-/** Returns the reason if there is no native module. */
-export async function findUws(): Promise<UwsModule | string> {
-  // Hides the name from the compiler, because no package depends on it.
-  const name: string = "uWebSockets.js";
+// The type hides the name from the compiler, because no package depends on it.
+const name: string = "uWebSockets.js";
+
+/**
+ * Returns the reason if there is no native module.
+ * @param builds "makers" does not load the build of a third party
+ */
+export async function findUws(builds: "any" | "makers" = "any"): Promise<UwsModule | string> {
+  const published = builds === "any" ? name : publishedName();
+  if (published !== name)
+    return `the installed uWebSockets.js is ${published}, a third party's build: only --transport uws loads it`;
   let found: { readonly default: UwsModule };
   try {
     found = (await import(name)) as typeof found;
@@ -100,4 +109,21 @@ export async function findUws(): Promise<UwsModule | string> {
   return isNative
     ? found.default
     : `uWebSockets.js has no native form for Node ${process.versions.node} on this machine`;
+}
+
+/**
+ * The name in the installed package's manifest. npm refuses capitals in new names, so only the
+ * makers' build, which comes from their repository, has the plain one.
+ */
+function publishedName(): string {
+  const manifest = createRequire(import.meta.url)
+    .resolve.paths(name)
+    ?.map((folder) => join(folder, name, "package.json"))
+    .find((file) => existsSync(file));
+  if (manifest === undefined) return name;
+  try {
+    return String((JSON.parse(readFileSync(manifest, "utf8")) as { name?: unknown }).name);
+  } catch {
+    return "a package without a readable name";
+  }
 }

@@ -83,7 +83,7 @@ export const settingTable = {
     kind: "text",
     value: "<name>",
     words:
-      "the WebSocket library; auto is ws if untrusted clients may connect, else uWebSockets.js if it is installed",
+      "the WebSocket library; auto is ws if untrusted clients may connect, else uWebSockets.js if its makers' build is installed",
     choices: ["auto", "ws", "uws"],
     default: "auto",
   },
