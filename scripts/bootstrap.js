@@ -16,12 +16,27 @@ import {
   statSync,
   symlinkSync,
   writeFileSync,
+  writeSync,
 } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { exported, writeShortNames } from "./short-names.js";
 
 export const root = join(dirname(fileURLToPath(import.meta.url)), "..");
 const manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
+
+let progressFile = 2;
+
+/** @param {number} descriptor */
+export function showProgressOn(descriptor) {
+  progressFile = descriptor;
+}
+
+/** @param {string} step */
+function showProgress(step) {
+  // The return overwrites the spinner of npm.
+  writeSync(progressFile, `${progressFile === 2 ? "" : "\r"}copse: ${step} …\n`);
+}
 
 /** @typedef {{ quiet?: boolean, env?: Record<string, string> }} RunOptions */
 
@@ -61,13 +76,14 @@ export function checkNode() {
 export function install() {
   const wanted = fingerprint([join(root, "pnpm-lock.yaml"), join(root, "package.json")]);
   done("installed", wanted, "node_modules", () => {
-    console.error("copse: installing dependencies …");
+    showProgress("installing dependencies");
     // Tools are development dependencies; and the root's own `prepare` calls this file.
     const flags = ["--frozen-lockfile", "--prod=false", "--ignore-scripts"];
     pnpm(["install", ...flags], { quiet: true });
     linkCommand();
     linkPackages();
   });
+  writeShortNames(join(root, "dist"));
 }
 
 function linkCommand() {
@@ -76,14 +92,16 @@ function linkCommand() {
   symlinkSync("../../apps/cli/bin/copse.js", link);
 }
 
-/** For scripts in the root. As dependencies, they would keep npm from installing it. */
+/** For snippets in the clone. As dependencies, they would keep npm from installing it. */
 function linkPackages() {
   const scope = join(root, "node_modules/@copse");
   mkdirSync(scope, { recursive: true });
-  for (const name of ["client", "recipes"]) {
+  for (const name of exported) {
     rmSync(join(scope, name), { force: true });
     symlinkSync(`../../packages/${name}`, join(scope, name));
   }
+  rmSync(join(root, "node_modules/copse"), { force: true });
+  symlinkSync("../dist", join(root, "node_modules/copse"));
 }
 
 /** Each step runs only if its inputs have changed. The compiler decides that for each package. */
@@ -96,7 +114,7 @@ export function build() {
   const errors = join(root, "apps/docs/errors.md");
   const typed = [errors, ...sourcesIn("packages", "apps/cli", "apps/examples")];
   done("compiled", fingerprint(typed), "packages/client/dist/errors.md", () => {
-    console.error("copse: building the packages …");
+    showProgress("building the packages");
     run(join(root, "node_modules/.bin/tsc"), ["-b"], { quiet: true });
     removeOrphans();
     // Errors link to this page.
@@ -118,7 +136,7 @@ export function build() {
   ];
   for (const { app, result, uses } of bundles)
     done(`bundled-${app}`, fingerprint(sourcesIn(`apps/${app}`, ...uses)), result, () => {
-      console.error(`copse: building apps/${app} …`);
+      showProgress(`building apps/${app}`);
       run(
         join(root, `apps/${app}/node_modules/.bin/vite`),
         ["build", "--config", `apps/${app}/vite.config.ts`],

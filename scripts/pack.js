@@ -2,10 +2,12 @@
  * `pnpm release:pack DIR`: builds, then writes all public packages as tarballs into a folder, with
  * the packages of others that they need: npm installs them without a network.
  */
-import { mkdirSync, readdirSync, readFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { pnpm, prepare, root } from "./bootstrap.js";
+import { pnpm, prepare, root, run } from "./bootstrap.js";
 import { bundle, packOthers } from "./packed-dependencies.js";
+import { writeShortNames } from "./short-names.js";
 
 /** Their many dependencies travel inside. Those of the others stay beside, for import maps. */
 const bundling = ["etcd", "replica", "server"];
@@ -33,4 +35,13 @@ for (const name of packages) {
     bundle(source, join(folder, `copse-${name}-${version}.tgz`));
   }
 }
+packShortNames();
 console.log(`In any project: npm install ${join(folder, "*.tgz")}`);
+
+function packShortNames() {
+  const staged = mkdtempSync(join(tmpdir(), "copse-pack-"));
+  const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
+  writeShortNames(join(staged, "package"));
+  run("tar", ["-czf", join(folder, `copse-${version}.tgz`), "-C", staged, "package"]);
+  rmSync(staged, { recursive: true });
+}

@@ -5,35 +5,31 @@
  * `npm install` and `pnpm install` in a clone also run `prepare`, and must not build. When npm
  * packs the clone, it sets `npm_package_resolved`.
  */
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { prepare, root } from "./bootstrap.js";
+import { prepare, root, showProgressOn } from "./bootstrap.js";
+import { exported, writeModules } from "./short-names.js";
 
-/** The packages whose modules are those of `copse`, and the packages that they import. */
-const exported = ["client", "recipes", "react", "openfeature", "testing"];
+/** The packages that the exported ones import. */
 const imported = ["protocol", "buffers", "raft", "tree", "log", "replica"];
 
 const { npm_lifecycle_event: script, npm_package_resolved: packed } = process.env;
 if (script !== "prepare" || packed !== undefined) {
+  showProgressOnTerminal();
   prepare();
   rmSync(join(root, "dist"), { recursive: true, force: true });
   for (const name of [...exported, ...imported]) copyPackage(name);
-  for (const name of exported) exportModules(name);
+  writeModules(join(root, "dist/modules"), ({ name, file, at }) =>
+    relative(dirname(at), join(root, "dist", name, relative("dist", file))),
+  );
 }
 
-/**
- * Writes `dist/modules/client/path.js` for `copse/client/path`, and so on.
- * @param {string} name
- */
-function exportModules(name) {
-  const { exports } = JSON.parse(
-    readFileSync(join(root, "packages", name, "package.json"), "utf8"),
-  );
-  for (const [path, { default: file }] of Object.entries(exports)) {
-    const module = join(root, "dist/modules", name, path);
-    const from = relative(dirname(module), join(root, "dist", name, relative("dist", file)));
-    mkdirSync(dirname(module), { recursive: true });
-    for (const end of [".js", ".d.ts"]) writeFileSync(module + end, `export * from "${from}";\n`);
+/** npm hides the output of this script, and the build takes a minute. */
+function showProgressOnTerminal() {
+  try {
+    showProgressOn(openSync("/dev/tty", "w"));
+  } catch {
+    // Without a terminal, nobody watches.
   }
 }
 
