@@ -1,4 +1,4 @@
-export { adminIdentity, isStaying, type Proof, txnFormats } from "@copse/tree";
+export { adminIdentity, documentOf, isStaying, type Proof, txnFormats } from "@copse/tree";
 export type { Audit, AuditRecord, Denial } from "./answers/audit.ts";
 export { accountKey, type BudgetLimits, openBudgets } from "./connections/budgets.ts";
 export { deliveriesMaxDefault } from "./connections/deliveries.ts";

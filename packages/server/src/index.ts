@@ -22,10 +22,12 @@ export {
 export { findUws, type UwsModule } from "./clients/uws.ts";
 export { ConfigError } from "./config-error.ts";
 export { checkIdentityFile } from "./credentials/identity-source.ts";
+export { signToken } from "./credentials/own-tokens.ts";
 export { hashPassword } from "./credentials/passwords.ts";
 export { FileDisk } from "./disk/file-disk.ts";
 export { engineOf } from "./disk/replacement.ts";
 export { isLoopback } from "./endpoint.ts";
+export { checkFirstContent } from "./first-content.ts";
 export type { StaticFile } from "./http/http.ts";
 export type { MetricList } from "./metrics/metric-list.ts";
 export { type EtcdEngine, startOnEngine } from "./moving-server.ts";

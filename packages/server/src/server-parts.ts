@@ -9,6 +9,7 @@ import { SpaceWatch } from "./alarms/space-watch.ts";
 import type { AuditLog } from "./audit-log.ts";
 import { TrustedProxies } from "./clients/client-address.ts";
 import type { ClientListener, ListenerOptions } from "./clients/client-listener.ts";
+import type { ClientSockets } from "./clients/client-sockets.ts";
 import { Doors } from "./clients/doors.ts";
 import { OriginList } from "./clients/origin.ts";
 import { IdentitySource } from "./credentials/identity-source.ts";
@@ -59,7 +60,7 @@ export interface Alarms {
 
 export interface Listeners {
   readonly options: ListenerOptions;
-  readonly listener: ClientListener;
+  readonly listener: ClientListener & ClientSockets;
   readonly admin: AdminListener;
 }
 
@@ -202,7 +203,7 @@ export function openListeners(
   return { options, listener, admin: started(startup, admin) };
 }
 
-function listenerOf(config: ServerConfig, options: ListenerOptions): ClientListener {
-  if (config.edges !== null) return new NoListener();
+function listenerOf(config: ServerConfig, options: ListenerOptions): Listeners["listener"] {
+  if (config.edges !== null) return new NoListener(options);
   return config.uws === null ? new WsListener(options) : new UwsListener(options, config.uws);
 }

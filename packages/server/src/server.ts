@@ -1,4 +1,5 @@
 /** The Node shell of one member: opens its resources and connects them. */
+import { setTimeout as after } from "node:timers/promises";
 import { Member } from "@copse/replica";
 import { OpenRoot } from "./alarms/open-root.ts";
 import type { SpaceWatch } from "./alarms/space-watch.ts";
@@ -9,6 +10,7 @@ import type { ClientListener } from "./clients/client-listener.ts";
 import { ConfigError } from "./config-error.ts";
 import { CertificateEnds } from "./credentials/certificate-ends.ts";
 import { noStorage, openStorage, type Storage } from "./disk/storage.ts";
+import { FirstContent } from "./first-content.ts";
 import type { MetricList } from "./metrics/metric-list.ts";
 import { createMetrics } from "./metrics/metrics.ts";
 import { spanRequests } from "./metrics/request-spans.ts";
@@ -56,6 +58,9 @@ export interface Server {
   stop(): Promise<void>;
 }
 
+/** How long the start of a single member waits for its first rules and znodes. */
+const firstContentMsMax = 10_000;
+
 /**
  * @throws ConfigError for unusable settings or data directories; CorruptLogError for damaged files
  */
@@ -92,6 +97,7 @@ async function serve(
   startup: Startup,
 ): Promise<Server> {
   const founding = foundingOf(config, storage.identity);
+  const first = started(startup, new FirstContent(config));
   const access = openAccess(config, startup);
   const mesh = openMesh(config, startup);
   const alarms = openAlarms(config, startup, storage, mesh);
@@ -109,11 +115,16 @@ async function serve(
   startup.member = member;
   await startMember(config, startup, parts, member);
   const upkeep = startUpkeep(config, startup, parts, member);
+  parts.health.first = first;
+  const written = first.write(member, parts.listener).catch(config.onFatal);
   const own = metricsOf(config, parts, upkeep, member);
   const scraped = config.edges === null ? own : summedMetrics(own, config.edges.metrics);
   startup.metrics = config.shared?.metrics ?? scraped;
   const recoveryMs = Math.round(performance.now() - startedAt);
   logServing(config, member, { port, transport: transportOf(config), recoveryMs });
+  // A member of an ensemble may wait for the others without end.
+  if (config.peers.length <= 1 && config.outside === null && !config.isJoining)
+    await Promise.race([written, after(firstContentMsMax, undefined, { ref: false })]);
   return {
     url: `${shown}/v1`,
     page: shown.replace(/^ws/, "http"),
@@ -130,7 +141,7 @@ async function serve(
     metrics: () => scraped.metrics(),
     addedMetrics: () => addedMetrics(own),
     reload: () => upkeep.reloads.reload(),
-    stop: once(() => shutDown(config, member, parts, upkeep.timers)),
+    stop: once(() => shutDown(config, member, parts, [...upkeep.timers, first])),
   };
 }
 

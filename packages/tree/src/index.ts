@@ -16,6 +16,7 @@ export { authorOf, type Person, permissionOf, personOf } from "./access/author.t
 export { adminIdentity, Identities, noIdentities, type Proof } from "./access/identities.ts";
 export { isAdmin, isRootOpen, isShown, permits } from "./access/permission.ts";
 export type { Rules } from "./access/rules.ts";
+export { documentOf } from "./access/rules-document.ts";
 /** `Applied` is the name of earlier releases. */
 export type { TxnResult, TxnResult as Applied } from "./apply.ts";
 export { apply, isReapable } from "./apply.ts";

@@ -53,7 +53,10 @@ export function authFailed(reason: "expired" | "refused"): Refusal {
 }
 
 const readersAlone: Refusal = {
-  ...refuse("AUTH_FAILED", "without a credential only readOnly connections are let in"),
+  ...refuse(
+    "AUTH_FAILED",
+    "without a credential only readOnly connections are let in: connect with { readOnly: true }, or with a token",
+  ),
   reason: "refused",
 };
 const noAnonymous: Refusal = {

@@ -67,9 +67,11 @@ function explanation(
       mayReadAcl(tree, judged, pathOfJudged(path, judged, parentZnode), reader));
   if (!mayKnow) {
     const isAllowed = judged !== undefined && mayDo(judged.acl, perm, caller);
-    const because = isAllowed
-      ? "the znode's ACL grants it"
-      : "there is no znode at this path, or its ACL does not grant it";
+    const denial =
+      parentZnode === null
+        ? "there is no znode at this path, or its ACL does not grant it"
+        : "the ACL of the parent, or of the nearest znode above it, does not grant it: an admin can do it, or create the parent";
+    const because = isAllowed ? "the znode's ACL grants it" : denial;
     return { allowed: isAllowed, ...ofRules, because };
   }
   const acl = judged?.acl ?? tree.acls.inherited(tree.findNearest(path).znode.acl);

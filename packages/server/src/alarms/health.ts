@@ -23,6 +23,7 @@ export class Health {
   member: Member | null = null;
   space: SpaceWatch | null = null;
   scheduled: ScheduledSnapshots | null = null;
+  first: { readonly isPending: boolean } | null = null;
   isStopping = false;
 
   constructor(watched: HealthSources) {
@@ -36,10 +37,13 @@ export class Health {
       stalledMs > stalledMsMax
         ? `the disk has not answered for ${Math.round(stalledMs / 1_000)} s`
         : null;
+    const own = this.member?.checks ?? [];
+    // Other failures explain better why a member can't write yet.
+    const isSettingUp = this.first?.isPending === true && own.every(({ why }) => why === null);
     return [
-      { name: "process", why: process },
+      { name: "process", why: process ?? (isSettingUp ? "starting" : null) },
       { name: "disk", why: disk },
-      ...(this.member?.checks ?? []),
+      ...own,
     ];
   }
 

@@ -8,7 +8,7 @@ import { ReloadedFiles } from "../reloaded-files.ts";
 import { decodeText } from "../text-file.ts";
 import { type IdentitySettings, noIdentitySettings, parseIdentityFile } from "./identity-file.ts";
 import type { CredentialProver } from "./prover.ts";
-import { TokenProver } from "./tokens.ts";
+import { leewayMs, TokenProver } from "./tokens.ts";
 
 export class IdentitySource {
   readonly #file: string | null;
@@ -60,7 +60,8 @@ export class IdentitySource {
     return {
       anonymous: anonymous ?? this.#default,
       isTrusting: this.#isTrusting,
-      retentionMs: new Map(issuers.map(({ name, lifetimeMsMax }) => [name, lifetimeMsMax])),
+      // A revocation also refuses tokens that claim to be issued up to `leewayMs` after it.
+      retentionMs: new Map(issuers.map((one) => [one.name, one.lifetimeMsMax + leewayMs])),
     };
   }
 
@@ -80,7 +81,7 @@ export class IdentitySource {
   }
 }
 
-function readIdentityFile(file: string): IdentitySettings {
+export function readIdentityFile(file: string): IdentitySettings {
   let text: string;
   try {
     text = decodeText(readFileSync(file));

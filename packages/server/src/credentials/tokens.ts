@@ -23,8 +23,8 @@ export type TokenOutcome =
   | { readonly unavailable: string };
 
 /** How far `nbf` and `iat` may be ahead of this machine's clock. */
-const leewayMs = 60_000;
-const idBytesMax = 256;
+export const leewayMs = 60_000;
+export const idBytesMax = 256;
 const identitiesMax = 64;
 const loneSurrogate = /\p{Surrogate}/u;
 const latest = Number.MAX_SAFE_INTEGER;
@@ -46,7 +46,7 @@ export class TokenIssuer {
     let held = "";
     try {
       if ("secretFiles" in keys) {
-        this.#secrets = keys.secretFiles.map((file) => secretOf(readFileSync(file)));
+        this.#secrets = keys.secretFiles.map(secretIn);
         held = this.#secrets
           .map((secret) => createHash("sha256").update(secret).digest("hex"))
           .join(" ");
@@ -127,7 +127,7 @@ export class TokenIssuer {
     if (iss !== issuer) return refusal("iss: it does not match the issuer");
     const audiences: readonly unknown[] = Array.isArray(aud) ? aud : [aud];
     if (!audiences.some((one) => typeof one === "string" && audience.includes(one)))
-      return refusal("aud: it names none of the configured audiences");
+      return refusal(`aud: it is ${shown(aud)}, and the identity file has ${shown(audience)}`);
     if (typeof sub !== "string" || sub === "")
       return refusal("sub: it is missing, or not a string");
     const issuedAt = millisecondsOf(iat);
@@ -187,7 +187,7 @@ export class TokenProver {
       const { iss } = decodeJwt(token);
       const issuer = typeof iss === "string" ? this.#byIssuer.get(iss) : undefined;
       return issuer === undefined
-        ? refusal("iss: the identity file does not list this issuer")
+        ? refusal(`iss: the identity file does not list ${shown(iss)}`)
         : await issuer.prove(token, now);
     } catch {
       return refusal("it is not a token");
@@ -202,10 +202,19 @@ async function keysUrl(keys: IssuerSettings["keys"], issuer: string): Promise<st
 
 const secretRule = "A trailing newline in the file is not part of the secret";
 
-function secretOf(text: Buffer): Uint8Array {
-  const secret = text.toString("latin1").replace(/\r?\n$/, "");
+export function secretIn(file: string): Uint8Array {
+  const secret = readFileSync(file, "latin1").replace(/\r?\n$/, "");
   if (secret.length < 32) throw new Error(`a secret must have at least 32 bytes. ${secretRule}`);
   return Buffer.from(secret, "latin1");
+}
+
+/** Characters of a claim in the log. */
+const shownUnitsMax = 200;
+
+function shown(claim: unknown): string {
+  const isFlat = [claim].flat().every((one) => typeof one === "string");
+  if (!isFlat) return claim === undefined ? "missing" : "not text";
+  return JSON.stringify(claim).slice(0, shownUnitsMax);
 }
 
 function refusal(why: string): TokenOutcome {

@@ -2,30 +2,20 @@
 import type { AddressInfo } from "node:net";
 import { createServer } from "node:net";
 import type { ClientListener } from "../clients/client-listener.ts";
+import { ClientSockets } from "../clients/client-sockets.ts";
 import { addressRefused } from "./ws-listener.ts";
 
-export class NoListener implements ClientListener {
+export class NoListener extends ClientSockets implements ClientListener {
   listen(host: string, port: number): Promise<number> {
     return freePort(host, port);
   }
 
-  readonly carried = { websocket: 0, http: 0, zookeeper: 0 };
-
-  deliver(): number {
-    return 0;
-  }
-
-  unsent(): number {
-    return 0;
-  }
-
-  close(): void {}
-
-  authenticate(): void {}
-
   renew(): void {}
 
-  async stop(): Promise<void> {}
+  async stop(): Promise<void> {
+    this.rest();
+    this.terminate();
+  }
 }
 
 export function freePort(host: string, port: number): Promise<number> {

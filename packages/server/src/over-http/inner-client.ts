@@ -1,6 +1,6 @@
 /**
- * A client inside this process, for requests that come over plain HTTP. It has the limits and
- * rights of every other.
+ * A client inside this process, for requests that come over plain HTTP and for a new hub's first
+ * writes. It has the limits and rights of every other.
  */
 import type {
   Op,
@@ -22,11 +22,13 @@ export type InnerReply<O extends Op> =
   | ReplyOf<O>
   | { readonly zxid: number; readonly error: Refusal };
 
+type InnerOrigin = Pick<HttpExchange, "address" | "unsentBytes">;
+
 const closed: Refusal = { code: "UNAVAILABLE", message: "the member closed the connection" };
 
 export class InnerClient implements FrameSocket {
   readonly carrier = "http";
-  readonly #exchange: HttpExchange;
+  readonly #origin: InnerOrigin;
   readonly #client: ClientSocket;
   readonly #closed: () => void;
   readonly #waiting: Map<number, (reply: Omit<Reply, "id">) => void> = new Map();
@@ -41,15 +43,15 @@ export class InnerClient implements FrameSocket {
   readonly #early: (InnerEvent | null)[] = [];
   #receive: ((event: InnerEvent | null) => void) | null = null;
 
-  constructor(sockets: ClientSockets, exchange: HttpExchange, certificate: Proof | null) {
-    this.#exchange = exchange;
-    const { client, closed } = sockets.add(this, exchange.address, certificate);
+  constructor(sockets: Pick<ClientSockets, "add">, origin: InnerOrigin, certificate: Proof | null) {
+    this.#origin = origin;
+    const { client, closed } = sockets.add(this, origin.address, certificate);
     this.#client = client;
     this.#closed = closed;
   }
 
   get unsentBytes(): number {
-    return this.#replyBytes + this.#exchange.unsentBytes;
+    return this.#replyBytes + this.#origin.unsentBytes;
   }
 
   /** Call it once the last reply is not needed. */
@@ -76,10 +78,10 @@ export class InnerClient implements FrameSocket {
     this.#pings = setInterval(ping, timeoutMs / 3);
   }
 
-  /** Reads the request's body, which counts for the budgets of received bytes meanwhile. */
-  async body(): ReturnType<HttpExchange["body"]> {
+  /** Reads a request's body, which counts for the budgets of received bytes meanwhile. */
+  async body(exchange: HttpExchange): ReturnType<HttpExchange["body"]> {
     let arrived = 0;
-    const body = await this.#exchange.body((bytes) => {
+    const body = await exchange.body((bytes) => {
       arrived += bytes;
       this.#client.arriving(arrived);
     });

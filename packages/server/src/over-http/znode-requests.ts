@@ -114,7 +114,7 @@ export class ZnodeRequests {
     answers: ZnodeAnswers,
   ): Promise<HttpAnswer | Refusal | "streaming"> {
     const { method } = exchange;
-    const arriving = method === "PUT" ? client.body() : null;
+    const arriving = method === "PUT" ? client.body(exchange) : null;
     const terms =
       method === "GET" || method === "HEAD" ? { readOnly: true } : { timeout: sessionMs };
     const connected = await client.ask("connect", { name: "HTTP", auth: call.auth, ...terms });

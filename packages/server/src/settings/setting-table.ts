@@ -29,6 +29,14 @@ export const settingTable = {
     default: ".copse",
     isOf: "member",
   },
+  relativeTo: {
+    group: "place",
+    kind: "text",
+    words:
+      "where relative paths in the file of --config begin: in the working directory (cwd), or beside that file (file)",
+    choices: ["cwd", "file"],
+    default: "cwd",
+  },
   advertise: {
     group: "place",
     kind: "text",
@@ -250,6 +258,23 @@ export const settingTable = {
     words:
       "JSON file: trusted token issuers, admins, what anonymous clients may do (reloaded when it changes)",
     isReloaded: true,
+  },
+  firstRules: {
+    group: "access",
+    kind: "text",
+    value: "<file>",
+    words:
+      "rules that a new hub gets, with the znodes below which they let clients create; copse rules set changes them later",
+    field: "firstRules",
+    isOf: "member",
+  },
+  firstHistory: {
+    group: "access",
+    kind: "texts",
+    value: "<path>",
+    words: "a subtree of a new hub that gets a history; may be repeated",
+    field: "firstHistory",
+    isOf: "member",
   },
   insecure: {
     group: "access",

@@ -1,0 +1,66 @@
+/** Signs tokens for an issuer of the identity file whose secret is on this machine. */
+import { SignJWT } from "jose";
+import { ConfigError } from "../config-error.ts";
+import type { IssuerSettings } from "./identity-file.ts";
+import { readIdentityFile } from "./identity-source.ts";
+import { idBytesMax, secretIn } from "./tokens.ts";
+
+export interface TokenTerms {
+  /** The name of the issuer in the identity file. */
+  readonly issuer: string;
+  readonly subject: string;
+  readonly roles: readonly string[];
+  readonly lifetimeMs: number;
+}
+
+/**
+ * Signs with the first of the issuer's secrets.
+ * @throws ConfigError if the hub would refuse the token, or ignore a part of it
+ */
+export async function signToken(identityFile: string, terms: TokenTerms): Promise<string> {
+  const { subject, roles, lifetimeMs } = terms;
+  const issuer = readIdentityFile(identityFile).issuers.find(({ name }) => name === terms.issuer);
+  if (issuer === undefined || !("secretFiles" in issuer.keys))
+    throw new ConfigError(
+      `${identityFile} has no issuer ${terms.issuer} with secretFiles: copse init writes one`,
+    );
+  if (subject === "" || Buffer.byteLength(`${issuer.name}:${subject}`) > idBytesMax)
+    throw new ConfigError(`the name must have 1 to ${idBytesMax - issuer.name.length - 1} bytes`);
+  if (lifetimeMs > issuer.lifetimeMsMax)
+    throw new ConfigError(
+      `the hub accepts a token for ${+(issuer.lifetimeMsMax / 86_400_000).toFixed(2)} days at most: lifetimeMsMax in ${identityFile}`,
+    );
+  const issuedAt = Math.floor(Date.now() / 1_000);
+  return new SignJWT(claimsOf(issuer, roles, identityFile))
+    .setProtectedHeader({ alg: "HS256" })
+    .setIssuer(issuer.issuer)
+    .setAudience(issuer.audience[0]!)
+    .setSubject(subject)
+    .setIssuedAt(issuedAt)
+    .setExpirationTime(issuedAt + Math.ceil(lifetimeMs / 1_000))
+    .sign(secretOf(issuer.keys.secretFiles[0]!));
+}
+
+function secretOf(file: string): Uint8Array {
+  try {
+    return secretIn(file);
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    throw new ConfigError(`the secret in ${file} can't be used: ${code ?? message}`);
+  }
+}
+
+function claimsOf(
+  { claims }: IssuerSettings,
+  roles: readonly string[],
+  file: string,
+): Record<string, unknown> {
+  const claim = claims.find(({ name }) => name === "role");
+  if (claim === undefined) throw new ConfigError(`${file}: the issuer maps no claim role`);
+  const { pointer, values } = claim;
+  const unknown = roles.find((role) => values?.has(role) === false);
+  if (unknown !== undefined)
+    throw new ConfigError(`there is no role ${unknown}; ${file} has ${[...values!].join(", ")}`);
+  const nested = pointer.reduceRight<unknown>((inner, step) => ({ [step]: inner }), roles);
+  return nested as Record<string, unknown>;
+}

@@ -1,0 +1,130 @@
+/**
+ * Gives a new hub its first rules, the znodes that they need, and its histories. The member writes
+ * them as an admin, through a client inside this process.
+ *
+ * Invariants:
+ * - A hub in which a znode or a policy was ever created is left alone, so nothing that an admin has
+ *   removed comes back.
+ * - The rules are written first and all else in one txn, so no root is ever without its rules. A
+ *   member that stops in between goes on at its next start, and several may try at once.
+ */
+import { readFileSync } from "node:fs";
+import { setTimeout as after } from "node:timers/promises";
+import {
+  type ErrorCode,
+  historyRoot,
+  isReserved,
+  madeValue,
+  type Op,
+  pathFault,
+  rulesPath,
+} from "@copse/protocol";
+import { adminIdentity, documentOf, type Member } from "@copse/replica";
+import type { ClientSockets } from "./clients/client-sockets.ts";
+import { ConfigError } from "./config-error.ts";
+import { InnerClient } from "./over-http/inner-client.ts";
+import { ruleRoots } from "./rule-roots.ts";
+import type { ServerConfig } from "./settings/config.ts";
+import { decodeText } from "./text-file.ts";
+
+const lookMs = 20;
+const retryMs = 1_000;
+const why = "the first start";
+
+type FirstSettings = Pick<ServerConfig, "firstRules" | "firstHistory" | "limits">;
+
+/**
+ * Returns the text of the first rules, or null without any.
+ * @throws ConfigError if they or the paths of the histories can't be used
+ */
+export function checkFirstContent(config: FirstSettings): string | null {
+  const { firstRules: file, firstHistory, limits } = config;
+  for (const path of firstHistory)
+    if (pathFault(path, limits.pathBytes) !== null || isReserved(path))
+      throw new ConfigError(`first-history: ${path} is not a path such as /config`);
+  if (file === null) return null;
+  let text: string;
+  try {
+    text = decodeText(readFileSync(file));
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    throw new ConfigError(`first-rules: ${file} can't be read (${code})`);
+  }
+  const document = documentOf(madeValue(text, Buffer.byteLength(text), false)) ?? "it is empty";
+  if (typeof document === "string") throw new ConfigError(`first-rules: ${file}: ${document}`);
+  return text;
+}
+
+export class FirstContent {
+  readonly #config: FirstSettings & Pick<ServerConfig, "logger">;
+  readonly #rules: string | null;
+  #isStopped = false;
+  /** True until the hub is known to need nothing. */
+  isPending: boolean;
+
+  /** @throws ConfigError */
+  constructor(config: FirstSettings & Pick<ServerConfig, "logger" | "of" | "isReadOnly">) {
+    this.#config = config;
+    const isWriter = config.of.length === 0 && !config.isReadOnly;
+    this.#rules = isWriter ? checkFirstContent(config) : null;
+    this.isPending = isWriter && (this.#rules !== null || config.firstHistory.length > 0);
+  }
+
+  /** Resolves when nothing is pending, or after `stop`. */
+  async write(member: Member, sockets: Pick<ClientSockets, "add">): Promise<void> {
+    while (this.isPending && !this.#isStopped) {
+      if (isUsed(member)) this.isPending = false;
+      else if (!member.isServing || member.tree.ensemble.version === 0) await after(lookMs);
+      else {
+        const origin = { address: "127.0.0.1", unsentBytes: 0 };
+        const client = new InnerClient(sockets, origin, { identities: [adminIdentity] });
+        const failure = await this.#attempt(member, client);
+        await client.ask("close", {});
+        client.close();
+        this.isPending = failure !== null;
+        if (failure === null || this.#isStopped) return;
+        this.#config.logger.warn(
+          { why: failure },
+          "the first rules and znodes are not written yet",
+        );
+        await after(retryMs);
+      }
+    }
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+  }
+
+  /** Returns the reason of a failure, or null. */
+  async #attempt(member: Member, client: InnerClient): Promise<string | null> {
+    const ask = async (op: Op, fields: object, accepted?: ErrorCode): Promise<string | null> => {
+      const { error } = await client.ask(op, fields);
+      return error === undefined || error.code === accepted ? null : error.message;
+    };
+    // A session begins with a txn, so this member's tree is up to date afterwards.
+    const unconnected = await ask("connect", { name: "copse serve" });
+    if (unconnected !== null || isUsed(member)) return unconnected;
+    const rules = this.#rules;
+    const unruled =
+      rules && (await ask("create", { path: rulesPath, data: rules, why }, "NODE_EXISTS"));
+    if (unruled !== null) return unruled;
+    const roots = rules === null ? [] : ruleRoots(rules).map(({ path }) => path);
+    const histories = [...new Set(this.#config.firstHistory)].sort();
+    const ops = [
+      ...histories.map((path) => ({ path: historyRoot + (path === "/" ? "" : path), data: "{}" })),
+      ...roots.map((path) => ({ path })),
+    ].map((znode) => ({ op: "create", ...znode, parents: true }));
+    const failure = await ask("multi", { ops, why });
+    if (failure === null)
+      this.#config.logger.info({ hasRules: rules !== null, roots, histories }, "set up a new hub");
+    // Another member may have been quicker.
+    return isUsed(member) ? null : failure;
+  }
+}
+
+function isUsed({ tree }: Member): boolean {
+  return (
+    tree.root.numChildren > 1 || tree.root.creations > 0 || tree.find(historyRoot) !== undefined
+  );
+}
