@@ -58,7 +58,7 @@ export class Copse extends Operations {
       this.#session.flush();
     };
     const reports = new StoreReports(requestHere);
-    this.#place = { url: String(urls), hasAuth: options.auth !== undefined, reports };
+    this.#place = { url: String(urls), hasAuth: !!(options.auth || options.token), reports };
     this.#ports = options.ports ?? { ...hostPorts, transport: hostTransport() };
     const later = (run: () => void): void => void this.#pause(1_000).then(run);
     this.#watches = new Watches((message) => this.#call(message), later);

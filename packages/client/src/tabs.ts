@@ -10,7 +10,7 @@ import { hostPorts } from "./transport/host-ports.ts";
 const workerMsMax = 1_000;
 
 export interface SharedOptions extends Omit<ConnectOptions, "readOnly" | "ports"> {
-  /** Required with `auth`, because tabs share only with the same user. */
+  /** Required with `auth` or `token`, because tabs share only with the same user. */
   readonly user?: string;
 }
 
@@ -27,7 +27,7 @@ export async function connectShared(
   urls: string | readonly string[],
   { user, ...options }: SharedOptions = {},
 ): Promise<Copse> {
-  const isKnown = options.auth === undefined || user !== undefined;
+  const isKnown = !(options.auth || options.token) || user !== undefined;
   if (!isKnown || !(await mayShare())) return connect(urls, { ...options, readOnly: true });
   const name = `copse ${JSON.stringify([urls, user])}`;
   if (!served.has(name)) {

@@ -15,6 +15,8 @@ export interface ConnectOptions {
   readonly readOnly?: boolean;
   /** False for a tool that only looks: `copse subscribers` does not count it. */
   readonly subscriber?: boolean;
+  /** A token that is never renewed, such as one of `copse token create`. `auth` comes first. */
+  readonly token?: string | undefined;
   /**
    * Called before each connect, before a token expires, and after refusals; again if it has not
    * answered after 5 minutes.
@@ -43,6 +45,9 @@ export interface ConnectOptions {
 }
 
 export function sessionOptions(options: ConnectOptions, ports: ClientPorts): SessionOptions {
+  const { token } = options;
+  const auth =
+    options.auth ?? (token ? () => [{ scheme: "token", credential: token.trim() }] : undefined);
   return {
     timeoutMs: options.sessionTimeoutMs ?? options.timeoutMs ?? 30_000,
     isReadOnly: options.readOnly ?? false,
@@ -50,6 +55,6 @@ export function sessionOptions(options: ConnectOptions, ports: ClientPorts): Ses
     name: options.name ?? ports.name?.(),
     allowsClusterChange: options.allowClusterChange ?? false,
     keep: options.keep,
-    auth: options.auth && (async (reason) => (await options.auth!({ reason })) ?? []),
+    auth: auth && (async (reason) => (await auth({ reason })) ?? []),
   };
 }
