@@ -256,6 +256,10 @@ describe("undo", () => {
     });
     await ann.ask({ op: "set", path: top, data: "other" });
     const undo = { op: "undo", path: "/", scope: "tree", since: zxid - 1, until: zxid };
+    const { stat } = await ann.ask({ op: "exists", path: top });
+    expect(await ann.ask({ ...undo, op: "tryUndo" })).toMatchObject({ znodes: 2 });
+    expect(await ann.ask({ op: "exists", path: top })).toMatchObject({ stat });
+    expect((await ann.ask({ op: "history", path: a }))["changes"]).toHaveLength(2);
     const undone = await ann.ask(undo);
     expect(undone).toMatchObject({ znodes: 2 });
     expect((await ann.ask({ op: "get", path: a })).data).toBe("1");

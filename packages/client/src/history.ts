@@ -106,6 +106,7 @@ export async function asOf(
 }
 
 export interface RevertOptions extends WriteOptions {
+  /** Writes nothing, and throws what the real call would throw. */
   readonly dryRun?: boolean;
 }
 
@@ -164,7 +165,15 @@ async function revert(
   const read = { ...selected, signal, timeoutMs, limit: Number.MAX_SAFE_INTEGER };
   const { changes } = await history(copse, path, read);
   if (changes.length === 0) throw new CopseError("NO_HISTORY", "there is no such change");
-  if (dryRun) return { znodes: 0, changes };
+  if (dryRun) {
+    await copse.calls
+      .write({ op: "tryUndo", path, ...selected }, options)
+      .catch((error: unknown) => {
+        // An older hub, or a client that only reads, gets the changes without a verdict.
+        if (!isCopseError(error, "UNIMPLEMENTED") && !isCopseError(error, "READ_ONLY")) throw error;
+      });
+    return { znodes: 0, changes };
+  }
   const { znodes } = await copse.calls.write({ op: "undo", path, ...selected }, options);
   return { znodes, changes };
 }

@@ -52,7 +52,11 @@ export async function planRestore(
       created.push(path);
       const { kind, data, defaultAcl } = znode;
       const counter = counterStarts.get(znode.path) ?? 0;
-      ops.push({ op: "create", path, data, ...kind, ...(counter === 0 ? {} : { counter }) });
+      const more = {
+        ...(counter === 0 ? {} : { counter }),
+        ...(path === top && { parents: true }),
+      };
+      ops.push({ op: "create", path, data, ...kind, ...more });
       if (defaultAcl !== undefined) ops.push({ op: "setAcl", path, default: defaultAcl });
       continue;
     }
@@ -94,16 +98,10 @@ export async function planRestore(
  */
 export async function restoreSubtree(
   copse: Copse,
-  top: string,
+  _top: string,
   { ops }: RestorePlan,
 ): Promise<void> {
-  const parent = parentOf(top);
   if (ops.length === 0) return;
-  if (parent !== "/" && (await copse.exists(parent)) === null) {
-    await copse.create(parent, null, { parents: true }).catch((error: unknown) => {
-      if (!isCopseError(error, "NODE_EXISTS")) throw error;
-    });
-  }
   await copse.multi(ops);
 }
 

@@ -25,6 +25,8 @@ export const txnFormat = {
   guardedHistory: 12,
   /** Builds that read it also answer surveys. */
   canaries: 13,
+  /** The op `tryUndo`. */
+  trials: 14,
 } as const;
 
 type FormatNames = typeof txnFormat;

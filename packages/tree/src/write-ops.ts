@@ -23,7 +23,7 @@ import { operateAll } from "./operations/multi.ts";
 import { operate } from "./operations/operation.ts";
 import { reconfigure } from "./operations/reconfigure.ts";
 import { stepTime } from "./operations/step-time.ts";
-import { undo, undoingWrites, undoRuleRefusal } from "./operations/undo.ts";
+import { tryUndo, undo, undoingWrites, undoRuleRefusal } from "./operations/undo.ts";
 import type { Work } from "./operations/work.ts";
 import { authenticate, endAnySession, logOut, revoke } from "./operations/write-identities.ts";
 import { isRulesWrite, writeRules } from "./operations/write-rules.ts";
@@ -207,6 +207,17 @@ const writeOps: { readonly [Op in AnyWrite["op"]]: WriteOp<Extract<AnyWrite, { o
     isBudgeted: true,
     formatNeeded: () => txnFormat.history,
     formatWanted: () => txnFormat.guardedHistory,
+    asksForAdmin: () => false,
+    permission: "admin",
+    grantedBy: "nothing",
+  },
+  tryUndo: {
+    apply: (work, write, { caller, session }) => tryUndo(work, write, caller, session.id),
+    named: noWrites,
+    found: { ruleRefusal: undoRuleRefusal, writes: undoingWrites },
+    isBudgeted: true,
+    formatNeeded: () => txnFormat.trials,
+    formatWanted: () => txnFormat.trials,
     asksForAdmin: () => false,
     permission: "admin",
     grantedBy: "nothing",

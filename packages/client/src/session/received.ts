@@ -165,6 +165,7 @@ const checks: Readonly<
   stats: ({ stats }) => isObject(stats),
   history: holds("changes"),
   undo: ({ znodes }) => isCount(znodes),
+  tryUndo: () => true,
   rollout: hasStat,
   rolloutStep: hasStat,
   subscribers: holds("reasons"),

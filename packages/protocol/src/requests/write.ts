@@ -82,6 +82,11 @@ export interface Undo {
   readonly until: number;
 }
 
+/** An op of its own, because a hub that ignores a new field would execute the undo. */
+export interface TryUndo extends Omit<Undo, "op"> {
+  readonly op: "tryUndo";
+}
+
 export interface Forget {
   readonly op: "forget";
   readonly path: string;
@@ -98,6 +103,7 @@ export type Write =
   | StepTime
   | IdentityWrite
   | Undo
+  | TryUndo
   | Forget
   | CanaryWrite;
 
@@ -115,6 +121,7 @@ export interface WriteResults {
   revoke: NoFields;
   endSession: NoFields;
   undo: { readonly znodes: number };
+  tryUndo: { readonly znodes: number };
   forget: NoFields;
   /** The stat of the child of `/copse/rollout`. */
   rollout: { readonly stat: Stat };
@@ -152,6 +159,7 @@ export const writeCodecs: {
   revoke: ofIdentities,
   endSession: ofIdentities,
   undo: { decode: decodeUndo, encode: JSON.stringify, isQuick: false },
+  tryUndo: { decode: decodeTryUndo, encode: JSON.stringify, isQuick: false },
   forget: { decode: decodeForget, encode: JSON.stringify, isQuick: false },
   rollout: ofCanaries,
   rolloutStep: ofCanaries,
@@ -312,6 +320,11 @@ function decodeUndo(message: Record<string, unknown>, limits: Limits): Undo | Re
   const since = reader.integer("since", null, 0);
   const until = reader.integer("until", null, 0);
   return reader.fault ?? { op: "undo", path, scope, since, until };
+}
+
+function decodeTryUndo(message: Record<string, unknown>, limits: Limits): TryUndo | Refusal {
+  const undo = decodeUndo(message, limits);
+  return isRefusal(undo) ? undo : { ...undo, op: "tryUndo" };
 }
 
 function decodeForget(message: Record<string, unknown>, limits: Limits): Forget | Refusal {

@@ -94,7 +94,8 @@ export class SchemaChecks {
     const isWorthIt =
       governed.length > 0 && (isDemanded || isFound || mayWrite(tree, governed[0]!.write, caller));
     // An undo may find later changes when it is applied, so it always needs the zxid.
-    const needsResult = isWorthIt || (write.op === "undo" && tree.history.hasSchemas);
+    const needsResult =
+      isWorthIt || ((write.op === "undo" || write.op === "tryUndo") && tree.history.hasSchemas);
     if (!needsResult && policies.length === 0) return null;
     const checked = needsResult ? { zxid: tree.zxid, policies: used } : null;
     const isLong = written.some((one) => one.write.value.bytes > longValueBytes);

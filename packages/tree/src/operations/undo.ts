@@ -28,7 +28,7 @@ import {
 import { couldRead, HistorySight, mayFollow } from "../history/sight.ts";
 import type { Tree } from "../tree.ts";
 import { operate } from "./operation.ts";
-import type { Work } from "./work.ts";
+import { Work } from "./work.ts";
 
 interface ZnodeRevert {
   /** The states before the first change, and after the last. */
@@ -46,11 +46,29 @@ interface RevertingWrite {
 /** Returns why the caller can't revert this change, or null. */
 type ChangeCheck = (change: ZnodeChange, isFirstOfZnode: boolean) => Refusal | null;
 
-export function undo(
+type UndoRange = Omit<Undo, "op">;
+
+/** Gives the result of an undo, and takes its writes back. */
+export function tryUndo(
   work: Work,
-  write: Undo,
+  write: UndoRange,
   caller: Caller,
   session: string,
+): WriteResult | Refusal {
+  // Its own record of changes, which no subscriber and no history gets.
+  const trial = new Work(work.tree, work.format, work.budget, work.isWorldAdmin);
+  trial.schemas = work.schemas;
+  const result = undo(trial, write, caller, session, false);
+  work.isUnchecked = trial.isUnchecked;
+  return result;
+}
+
+export function undo(
+  work: Work,
+  write: UndoRange,
+  caller: Caller,
+  session: string,
+  isKept = true,
 ): WriteResult | Refusal {
   const { tree } = work;
   const { path } = write;
@@ -76,7 +94,7 @@ export function undo(
       if (isRefusal(result)) refusal = result;
       if (refusal !== null) return false;
     }
-    return true;
+    return isKept;
   });
   return refusal ?? { znodes: found.size };
 }
@@ -88,7 +106,11 @@ function newestOf(found: ReadonlyMap<ZnodeHistory, ZnodeRevert>): number {
 }
 
 /** Selects by the checks that allow more, so the list is complete for a txn of any format. */
-export function undoingWrites(tree: Tree, write: Undo, caller: Caller): readonly SingleWrite[] {
+export function undoingWrites(
+  tree: Tree,
+  write: UndoRange,
+  caller: Caller,
+): readonly SingleWrite[] {
   const found = select(tree, write, unguardedCheck(tree, caller));
   return isRefusal(found) ? [] : revertingWrites(tree, found).map((one) => one.write);
 }
@@ -97,18 +119,18 @@ export function undoingWrites(tree: Tree, write: Undo, caller: Caller): readonly
  * The same answer whether or not the path has changes. The exception is one whole txn: a client
  * undoes its own txn at `/`, which it may not read.
  */
-export function undoRuleRefusal(tree: Tree, write: Undo, caller: Caller): Refusal | null {
+export function undoRuleRefusal(tree: Tree, write: UndoRange, caller: Caller): Refusal | null {
   const isOneTxn = write.scope === "tree" && write.until <= write.since + 1;
   return !isOneTxn && isHidden(tree, write, caller) ? unseen(write.path) : null;
 }
 
-function isHidden({ rules }: Tree, { path }: Undo, caller: Caller): boolean {
+function isHidden({ rules }: Tree, { path }: UndoRange, caller: Caller): boolean {
   return rules?.grants(path, "read", caller) === false;
 }
 
 function selectGuarded(
   tree: Tree,
-  write: Undo,
+  write: UndoRange,
   caller: Caller,
 ): ReadonlyMap<ZnodeHistory, ZnodeRevert> | Refusal {
   const early = undoRuleRefusal(tree, write, caller);
@@ -137,7 +159,7 @@ function unguardedCheck(tree: Tree, caller: Caller): ChangeCheck {
 
 function select(
   tree: Tree,
-  { path, scope, since, until }: Undo,
+  { path, scope, since, until }: UndoRange,
   refusalOf: ChangeCheck,
 ): ReadonlyMap<ZnodeHistory, ZnodeRevert> | Refusal {
   const isTree = scope === "tree";
