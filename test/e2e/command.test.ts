@@ -452,19 +452,12 @@ describe("npm start", () => {
     expect(start.out + start.err).not.toContain("building");
     const response = await fetch(page!);
     expect(response.headers.get("content-type")).toContain("text/html");
-    const tries = [...start.out.matchAll(/npx copse (.+)/g)]
-      .map((found) => found[1]!)
-      .filter((line) => !line.startsWith("watch"));
-    expect(tries.length).toBeGreaterThan(1);
+    const tries = start.out.match(/npx copse .+/g) ?? [];
+    expect(tries).toHaveLength(3);
     for (const line of tries) {
-      const words = line.match(/"[^"]*"|\S+/g)!.map((word) => word.replaceAll('"', ""));
-      const env = { ...process.env, COPSE_URL: `ws://127.0.0.1:${port}` };
       // npx takes seconds.
-      const tried =
-        line === tries[0]
-          ? new Process("npx", ["copse", ...words], { env })
-          : new Process(process.execPath, [command, ...words], { env });
-      expect([line, await tried.exited]).toEqual([line, 0]);
+      const own = line === tries[0] ? line : line.replace("npx copse", `node ${command}`);
+      expect([line, await new Process("sh", ["-c", own]).exited]).toEqual([line, 0]);
     }
     start.child.kill("SIGTERM");
     expect(await start.exited).toBe(0);

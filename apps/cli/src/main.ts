@@ -1,13 +1,15 @@
 /** The command line. */
 
+import { existsSync } from "node:fs";
 import { isCopseError } from "@copse/client";
 import { Command } from "commander";
 import { restoreCredential } from "./commands/holding.ts";
 import { printCompletion } from "./completion.ts";
+import { adviceFor } from "./denials.ts";
 import { exitCode, exitCodeHelp, explain } from "./exit-code.ts";
 import { version } from "./package-files.ts";
 import { addAccessCommands } from "./program/access-commands.ts";
-import { addCommonOptions, isWriting } from "./program/common-options.ts";
+import { addCommonOptions, type FlagSource, isWriting } from "./program/common-options.ts";
 import { addDataCommands } from "./program/data-commands.ts";
 import { addEnsembleCommands } from "./program/ensemble-commands.ts";
 import { addFileCommands } from "./program/file-commands.ts";
@@ -15,9 +17,10 @@ import { addHistoryCommands } from "./program/history-commands.ts";
 import { addLockCommands, withHeldToken } from "./program/lock-commands.ts";
 import { addRolloutCommands } from "./program/rollout-commands.ts";
 import { addServerCommands } from "./program/server-commands.ts";
+import { addSetupCommands } from "./program/setup-commands.ts";
 import { addZnodeCommands } from "./program/znode-commands.ts";
 import { pathOf, writtenPathOf } from "./settings/flags.ts";
-import { note, noteLines, print } from "./terminal.ts";
+import { note, noteLines, print, tokenIn } from "./terminal.ts";
 
 export async function main(argv: readonly string[]): Promise<void> {
   restoreCredential(process.env);
@@ -30,6 +33,7 @@ export async function main(argv: readonly string[]): Promise<void> {
   // Removes secrets from the list of processes.
   if (argv.some((word) => /^--(auth|super|token)(=|$)/.test(word))) process.title = "copse";
 
+  addSetupCommands(program, shared);
   addZnodeCommands(program, shared);
   addHistoryCommands(program, shared);
   addRolloutCommands(program, shared);
@@ -72,18 +76,24 @@ export async function main(argv: readonly string[]): Promise<void> {
       return;
     }
     const { code, message } = explain(error);
+    const advice = isCopseError(error) ? adviceFor(error, () => tokenOf(shared)) : null;
+    const fields = { ...errorFields(error), message: withoutCode(error, message) };
     if (program.opts<{ output: string }>().output === "json")
-      note(
-        JSON.stringify({ error: { ...errorFields(error), message: withoutCode(error, message) } }),
-      );
+      note(JSON.stringify({ error: advice === null ? fields : { ...fields, advice } }));
     else if (withSettings.has(program.args[0])) noteLines(`copse: ${message}`);
-    else note(`copse: ${message}`);
+    else note(`copse: ${message}${advice === null ? "" : `; ${advice}`}`);
     process.exitCode = code;
   }
 }
 
 /** These report each fault of their settings on a line. */
 const withSettings: ReadonlySet<string | undefined> = new Set(["serve", "edge", "check-config"]);
+
+function tokenOf(shared: FlagSource): string | undefined {
+  const { credentials, tokenFile } = shared();
+  if (tokenFile !== undefined && existsSync(tokenFile)) return tokenIn(tokenFile);
+  return credentials.find(({ scheme }) => scheme === "token")?.credential;
+}
 
 function withSubcommands(command: Command): readonly Command[] {
   return [command, ...command.commands.flatMap(withSubcommands)];

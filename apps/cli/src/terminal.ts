@@ -17,6 +17,9 @@ export interface SharedFlags {
   readonly why?: string | undefined;
 }
 
+/** The name of the command's client, which operators and the history show. */
+export const commandName = "copse command";
+
 /** Control characters except the tab, line separators, and overrides of the text's direction. */
 const unprintable = /(?!\t)[\p{Cc}\u2028\u2029\u202a-\u202e\u2066-\u2069]/gu;
 const shortEscapes: Readonly<Record<string, string>> = { "\n": "\\n", "\r": "\\r" };
@@ -40,6 +43,11 @@ export function printAll(lines: readonly string[]): void {
 /** For text whose line breaks do not come from other clients. */
 export function printLines(text: string): void {
   printAll(text.split(/\r?\n/));
+}
+
+/** Quotes a word for a command that the user may paste. */
+export function shellWord(word: string): string {
+  return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }
 
 export function printTable(rows: readonly (readonly string[])[]): void {
@@ -68,7 +76,7 @@ export function progress(line: string): void {
 
 export async function withClient(
   shared: SharedFlags,
-  options: { readOnly?: boolean; sessionTimeoutMs?: number },
+  options: { readOnly?: boolean; sessionTimeoutMs?: number; name?: string },
   work: (copse: Copse) => Promise<void>,
 ): Promise<void> {
   const { url, credentials, tokenFile, waitMs, why } = shared;
@@ -84,9 +92,9 @@ export async function withClient(
       : [...credentials, { scheme: "token", credential: tokenIn(tokenFile) }];
   const auth = all().length === 0 ? {} : { auth: all };
   const copse = await connect(url.split(","), {
+    name: commandName,
     ...options,
     ...auth,
-    name: "copse command",
     why,
     connectTimeoutMs: waitMs,
   }).catch(async (error: unknown) => {
@@ -134,7 +142,7 @@ async function readinessOf(urls: string): Promise<string> {
   );
 }
 
-function tokenIn(file: string): string {
+export function tokenIn(file: string): string {
   try {
     return decodeText(readFileSync(file)).trim();
   } catch {

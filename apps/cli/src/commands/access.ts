@@ -1,7 +1,10 @@
 /** rules, explain, whoami, revoke, revoked. */
 import { type Copse, isCopseError, type Permission } from "@copse/client";
+import { parentOf } from "@copse/client/path";
 import { formatJson } from "@copse/client/subtree-text";
+import { ruleRoots } from "@copse/server/rule-roots";
 import { UsageError } from "../exit-code.ts";
+import { ownIssuer } from "../setup/roles.ts";
 import { note, print, printLines, printTable, type SharedFlags, withClient } from "../terminal.ts";
 import { jsonIn, textOf } from "../text-files.ts";
 
@@ -19,9 +22,15 @@ export async function getRules(shared: SharedFlags): Promise<void> {
   });
 }
 
+export interface SetRulesFlags {
+  readonly version?: number;
+  readonly allowEmpty?: boolean;
+  readonly createRoots?: boolean;
+}
+
 export async function setRules(
   file: string,
-  { version, allowEmpty = false }: { readonly version?: number; readonly allowEmpty?: boolean },
+  { version, allowEmpty = false, createRoots = false }: SetRulesFlags,
   shared: SharedFlags,
 ): Promise<void> {
   const text = textOf(file);
@@ -38,7 +47,29 @@ export async function setRules(
         await copse.create(rulesPath, text);
       });
     if (shared.output === "text") print("the rules hold from now on");
+    for (const path of text.trim() === "" ? [] : await missingRoots(copse, text, createRoots)) {
+      // Only on request: a script may create them itself, and would get NODE_EXISTS.
+      if (createRoots) await copse.create(path, null, { parents: true });
+      const advice = "so the rules below it have no effect yet; --create-roots creates it";
+      note(createRoots ? `created ${path}` : `${path} does not exist, ${advice}`);
+    }
   });
+}
+
+/** @param isAll also those that the rules and ACLs let a client create */
+async function missingRoots(copse: Copse, rules: string, isAll: boolean): Promise<string[]> {
+  const isOpen = async (path: string): Promise<boolean> =>
+    (await copse.getAcl(path)).acl.some(
+      ({ scheme, perms }) => scheme === "world" && perms.includes("create"),
+    );
+  const missing: string[] = [];
+  for (const { path, isGranted } of ruleRoots(rules)) {
+    // An admin by the rules may lack the permission to look.
+    if ((await copse.exists(path).catch(() => true)) !== null) continue;
+    if (isAll || !isGranted || !(await isOpen(parentOf(path)).catch(() => false)))
+      missing.push(path);
+  }
+  return missing;
 }
 
 export async function removeRules(shared: SharedFlags): Promise<void> {
@@ -115,7 +146,7 @@ export interface RevokeFlags {
 }
 
 export async function revoke(
-  identity: string,
+  given: string,
   { before, keepSessions, lift }: RevokeFlags,
   shared: SharedFlags,
 ): Promise<void> {
@@ -123,6 +154,7 @@ export async function revoke(
   if (time !== undefined && Number.isNaN(time))
     throw new UsageError(`${before} is not a time such as 2026-01-31T12:00:00Z`);
   await withClient(shared, {}, async (copse: Copse) => {
+    const identity = given.includes(" ") ? given : await ownTokenOf(copse, given);
     const when = lift === true ? { before: 0 } : time === undefined ? {} : { before: time };
     await copse.revoke(identity, {
       ...when,
@@ -130,7 +162,17 @@ export async function revoke(
     });
     if (shared.output === "text")
       print(lift === true ? `${identity} is no longer revoked` : `${identity} is revoked`);
+    if (identity !== given && lift !== true && time === undefined)
+      note("so are its tokens of the next 60 s, because clocks differ: wait, or take a new name");
   });
+}
+
+/** On a hub without that issuer, the revocation would succeed and end nothing. */
+async function ownTokenOf(copse: Copse, name: string): Promise<string> {
+  const identities = await copse.whoami();
+  if (name !== "" && identities.some(({ scheme, id }) => scheme === "issuer" && id === ownIssuer))
+    return `token ${ownIssuer}:${name}`;
+  throw new UsageError(`name an identity, such as "token ${ownIssuer}:${name || "deploy"}"`);
 }
 
 export async function listRevoked(shared: SharedFlags): Promise<void> {

@@ -11,9 +11,11 @@ interface HistoryLimits {
   readonly bytes?: number | undefined;
 }
 
-interface StoredPolicy {
+export interface StoredPolicy {
   /** Null if the znode is only an ancestor of other policies. */
-  readonly settings: (HistoryLimits & { readonly schema?: object }) | null;
+  readonly settings:
+    | (HistoryLimits & { readonly schema?: Readonly<Record<string, object | boolean>> })
+    | null;
   readonly version: number;
   readonly hasChildren: boolean;
 }
@@ -61,11 +63,11 @@ export async function isHistoryOff(copse: Copse, path: string): Promise<boolean>
   return policy?.settings?.versions === 0;
 }
 
-function policyPathOf(path: string): string {
+export function policyPathOf(path: string): string {
   return path === "/" ? "/copse/history" : `/copse/history${path}`;
 }
 
-async function policyAt(copse: Copse, path: string): Promise<StoredPolicy | null> {
+export async function policyAt(copse: Copse, path: string): Promise<StoredPolicy | null> {
   try {
     const { data, stat } = await copse.get(policyPathOf(path));
     const settings = JSON.parse(data ?? "null") as StoredPolicy["settings"];

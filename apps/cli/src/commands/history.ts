@@ -1,7 +1,8 @@
-/** history, diff, undo, restore. */
+/** history, diff, undo, restore, forget. */
 import { CopseError } from "@copse/client";
 import {
   asOf,
+  forget,
   type HistoryChange,
   history,
   type PastZnode,
@@ -160,6 +161,20 @@ export async function restoreZnodes(
     const scope = tree === true ? "tree" : "node";
     const when = await momentOf(copse, path, at);
     printReverted(await restore(copse, path, when, { scope, ...flags }), flags, shared);
+  });
+}
+
+export async function forgetData(
+  path: string,
+  flags: { readonly until?: number },
+  shared: SharedFlags,
+): Promise<void> {
+  await withClient(shared, {}, async (copse) => {
+    await forget(copse, path, flags);
+    if (shared.output === "text") print(`former data of ${path} is forgotten`);
+    note(
+      "its present data stays, and so do backups. The members' files lose the rest after 5 minutes or more",
+    );
   });
 }
 

@@ -1,8 +1,8 @@
 /** serve, edge. */
-import { resolve } from "node:path";
 import {
   ConfigError,
   CorruptLogError,
+  checkFirstContent,
   checkIdentityFile,
   completeConfig,
   doubtsOf,
@@ -19,7 +19,6 @@ import { type Logger, pino } from "pino";
 import { exitCode, UsageError } from "../exit-code.ts";
 import { tuneCollector } from "../serving/collector.ts";
 import { etcdEngine } from "../serving/etcd-engine.ts";
-import { beginHistory, isNewDirectory } from "../serving/first-history.ts";
 import {
   edgeCount,
   givenUp,
@@ -30,11 +29,12 @@ import {
 import { LogStream } from "../serving/log-stream.ts";
 import { ServiceManager } from "../serving/service-manager.ts";
 import { Signals } from "../serving/signals.ts";
+import { welcome } from "../serving/welcome.ts";
 import { readConfigFile, withPositions } from "../settings/config-file.ts";
 import { etcdOf } from "../settings/etcd-settings.ts";
 import { type ServeFlags, toConfig } from "../settings/server-config.ts";
 import { withFlags } from "../settings/settings.ts";
-import { noteLines, print, printLines } from "../terminal.ts";
+import { noteLines, print } from "../terminal.ts";
 
 export async function serveEdge(given: ServeFlags): Promise<void> {
   const local = localEdge();
@@ -46,15 +46,16 @@ export async function serveEdge(given: ServeFlags): Promise<void> {
 
 export async function serve(given: ServeFlags, rest: Partial<ServerConfig> = {}): Promise<void> {
   const flags: ServeFlags = {
+    ...(given.welcome === true ? { firstHistory: ["/config"] } : {}),
     ...(given.config === undefined ? {} : readConfigFile(given.config)),
     ...given,
   };
   // The process continues if its output is closed, or on a full disk.
   process.stdout.removeAllListeners("error").on("error", () => {});
   let server: Server | null = null;
+  let complete: ServerConfig;
   let edges: LocalEdges | null = null;
   let member = flags.id ?? settingTable.id.default;
-  let isNew = false;
   let who = (): object => ({ member });
   const lines = new LogStream(2);
   process.on("exit", () => lines.end());
@@ -86,12 +87,11 @@ export async function serve(given: ServeFlags, rest: Partial<ServerConfig> = {})
       ...(edges === null ? {} : { edges: settingsOf(edges) }),
     };
     member = config.member;
-    isNew = given.welcome === true && isNewDirectory(config.dataDirectory);
     for (const doubt of emptyOf(flags)) logger.warn(withFlags(doubt));
     process.on("uncaughtException", (error) => end(error));
     process.on("unhandledRejection", (error) => end(error));
     const uws = await transportOf(flags, logger, isTrusting(config));
-    const complete = completeConfig({ ...config, uws });
+    complete = completeConfig({ ...config, uws });
     const etcd = rest.shared == null ? etcdOf(flags) : null;
     server = await startOnEngine(complete, etcd === null ? null : await etcdEngine(etcd));
     await edges?.start(count, server, { ...flags, id: config.member }, config.host);
@@ -120,10 +120,8 @@ export async function serve(given: ServeFlags, rest: Partial<ServerConfig> = {})
     );
   });
   if (rest.shared != null) reportServing(serving, logger);
-  else if (given.welcome === true) {
-    if (isNew) await beginHistory(serving.url);
-    welcome(serving, flags);
-  } else print(`copse serves ${serving.url}${pageInWords(serving, flags)}`);
+  else if (given.welcome === true) welcome(serving, complete);
+  else print(`copse serves ${serving.url}${pageInWords(serving, flags)}`);
 }
 
 function pageInWords({ advertised, page }: Server, flags: GivenSettings): string {
@@ -163,6 +161,7 @@ export function checkConfig(file: string): Promise<void> {
   try {
     const config = toConfig(flags, pino({ level: "silent" }), () => {});
     if (config.identityFile !== null) checkIdentityFile(config.identityFile);
+    checkFirstContent(config);
     etcdOf(flags);
     const doubts = [...emptyOf(flags), ...doubtsOf(config)];
     if (doubts.length > 0) throw new ConfigError(doubts.join("\n"));
@@ -216,21 +215,4 @@ async function transportOf(
   if (transport === "uws") throw new ConfigError(`transport: ${found}; auto and ws use ws`);
   logger.info({ why: found }, "using the ws transport for clients");
   return null;
-}
-
-function welcome(server: Server, flags: ServeFlags): void {
-  const { znodes } = server.member.figures;
-  printLines(`
-  copse is running: one member, ${znodes} znodes, data in ${resolve(flags.data ?? settingTable.data.default)}
-
-    Open     ${server.page}/
-
-  and in a second terminal try
-
-    npx copse create /config dark
-    npx copse set /config drak
-    npx copse restore /config --at v0
-
-  npm run demo shows a live page and three workers under one lock. Ctrl-C stops; the data stays.
-`);
 }

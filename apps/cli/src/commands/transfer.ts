@@ -1,4 +1,5 @@
 /** import and export of a subtree. Both read everything before they write. */
+
 import { createReadStream, createWriteStream } from "node:fs";
 import { pipeline } from "node:stream/promises";
 import { type Copse, CopseError, isCopseError } from "@copse/client";
@@ -29,6 +30,7 @@ import {
   withClient,
 } from "../terminal.ts";
 import { decodeFile, inWords } from "../text-files.ts";
+import { tryMulti } from "../trial.ts";
 import { withoutAcls } from "./acls.ts";
 
 export interface ExportFlags {
@@ -224,6 +226,7 @@ async function replaceTree(
     ] as const) {
       for (const one of paths) print(`${sign} ${one}`);
     }
+    await tryMulti(copse, plan.ops);
   } else await restoreSubtree(copse, path, plan);
   note(
     `${dryRun ? "would create" : "created"} ${created.length}, ${dryRun ? "change" : "changed"} ${changed.length}, ${dryRun ? "delete" : "deleted"} ${deleted.length}`,

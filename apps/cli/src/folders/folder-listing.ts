@@ -2,7 +2,8 @@
  * The names in a folder as paths of znodes: each file is a znode, and so is each folder.
  *
  * The `endings` are not part of a znode's name, in any case of letters. A file that has only an
- * ending, like `.env`, has the data of its folder. All other names with a leading dot are skipped.
+ * ending, like `.env`, has the data of its folder. `.web.schema.json` is the schema of `web`, and
+ * `.schema.json` that of the folder. All other names with a leading dot are skipped.
  */
 import { readdirSync, type Stats, statSync } from "node:fs";
 import { join } from "node:path";
@@ -20,6 +21,8 @@ export interface FolderListing {
   /** By the path below the top, which is ".". */
   readonly files: Map<string, ValueFile>;
   readonly folders: Map<string, string>;
+  /** In their paths, `*` is any name. */
+  readonly schemas: Map<string, ValueFile>;
   readonly skipped: string[];
 }
 
@@ -27,13 +30,20 @@ export interface FolderListing {
 export const placeholder = ".gitkeep";
 
 const endings = /\.(json|ya?ml|env|txt|bin)$/i;
+/** The dot sets it apart from `web.schema.json`, which is the znode `web.schema`. */
+const schemaName = /^\.(?:(.+)\.)?schema\.(?:json|ya?ml)$/i;
 /** Not every file system accepts these characters. */
 const escaped = /[%\\:*?"<>|]|^\./g;
 const codes = /%(25|5C|3A|2A|3F|22|3C|3E|7C|2E)/g;
 
 /** @throws UsageError with the file */
 export function listFolder(top: string): FolderListing {
-  const listing: FolderListing = { files: new Map(), folders: new Map(), skipped: [] };
+  const listing: FolderListing = {
+    files: new Map(),
+    folders: new Map(),
+    schemas: new Map(),
+    skipped: [],
+  };
   const list = (path: string, folder: string, above: readonly Stats[]): void => {
     const own = statOf(folder);
     if (above.some(({ dev, ino }) => ino !== 0 && dev === own.dev && ino === own.ino))
@@ -41,25 +51,50 @@ export function listFolder(top: string): FolderListing {
     listing.folders.set(path, folder);
     for (const name of namesIn(folder)) {
       const file = join(folder, name);
-      const ending = (endings.exec(name)?.[0].toLowerCase() ?? "") as Ending;
-      const stem = name.slice(0, name.length - ending.length);
+      const { stem, ending } = partsOf(name);
+      const [isSchema, of = ""] = schemaName.exec(name) ?? [];
+      if (isSchema !== undefined) {
+        add(listing.schemas, pathOfStem(path, of), { file, ending }, "schema");
+        continue;
+      }
       const stats = stem.startsWith(".") ? null : statOf(file);
       // Python's tools create a folder `.env`.
       if (stats === null || (stem === "" && stats.isDirectory())) {
         if (name !== placeholder) listing.skipped.push(file);
       } else if (stats.isDirectory()) list(pathBelow(path, name), file, [...above, own]);
       else if (!stats.isFile()) throw new UsageError(`${file} is neither a file nor a folder`);
-      else {
-        const below = stem === "" ? path : pathBelow(path, stem);
-        const other = listing.files.get(below);
-        if (other !== undefined)
-          throw new UsageError(`${other.file} and ${file} are the same znode: remove one`);
-        listing.files.set(below, { file, ending });
-      }
+      else add(listing.files, pathOfStem(path, stem), { file, ending }, "znode");
     }
   };
   list(".", top, []);
   return listing;
+}
+
+function add(all: Map<string, ValueFile>, path: string, place: ValueFile, what: string): void {
+  const other = all.get(path);
+  if (other !== undefined)
+    throw new UsageError(`${other.file} and ${place.file} are the same ${what}: remove one`);
+  all.set(path, place);
+}
+
+/**
+ * Returns the znode of a file with its path, or none if the file is skipped.
+ * @param file below the top, with `/` between its names
+ */
+export function valueFileOf(file: string): readonly (readonly [path: string, ValueFile])[] {
+  const folders = file.split("/");
+  const { stem, ending } = partsOf(folders.pop()!);
+  if ([...folders, stem].some((name) => name.startsWith("."))) return [];
+  return [[pathOfStem(folders.reduce(pathBelow, "."), stem), { file, ending }]];
+}
+
+function partsOf(name: string): { readonly stem: string; readonly ending: Ending } {
+  const ending = (endings.exec(name)?.[0].toLowerCase() ?? "") as Ending;
+  return { stem: name.slice(0, name.length - ending.length), ending };
+}
+
+function pathOfStem(folder: string, stem: string): string {
+  return stem === "" ? folder : pathBelow(folder, stem);
 }
 
 export function fileNameOf(name: string): string {

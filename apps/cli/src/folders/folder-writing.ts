@@ -43,7 +43,7 @@ interface FolderPlan {
 export function writeFolder(top: string, znodes: readonly CarriedZnode[]): readonly string[] {
   const listing = existsSync(top)
     ? listFolder(top)
-    : { files: new Map(), folders: new Map(), skipped: [] };
+    : { files: new Map(), folders: new Map(), schemas: new Map(), skipped: [] };
   const { removed, folders, written, links, remarks } = planOf(top, listing, znodes);
   for (const file of removed) rmSync(file);
   for (const folder of folders.values()) mkdirSync(folder, { recursive: true });

@@ -8,6 +8,7 @@ import {
   type RevokeFlags,
   removeRules,
   revoke,
+  type SetRulesFlags,
   setRules,
   whoAmI,
 } from "../commands/access.ts";
@@ -79,10 +80,9 @@ export function addAccessCommands(program: Command, shared: FlagSource): void {
     .description("replace the rules; - reads standard input")
     .option("--version <n>", "only if their znode has this version", integer)
     .option("--allow-empty", "let an empty file remove all rules")
+    .option("--create-roots", "create the znodes below which the rules let clients create")
     .addOption(whyOption())
-    .action((file: string, flags: { version?: number; allowEmpty?: boolean }) =>
-      setRules(file, flags, shared()),
-    );
+    .action((file: string, flags: SetRulesFlags) => setRules(file, flags, shared()));
   rules
     .command("remove")
     .description("remove the rules: ACLs alone decide")
@@ -97,7 +97,7 @@ export function addAccessCommands(program: Command, shared: FlagSource): void {
   program
     .command("revoke <identity>")
     .description(
-      'revoke an identity, such as "token acme:ada", and end the sessions that have it (admins)',
+      'revoke the NAME of copse token create, or an identity such as "token acme:ada", and end the sessions that have it (admins)',
     )
     .option("--before <time>", "only credentials issued before this time")
     .option("--keep-sessions", "keep those sessions open, without the identity")

@@ -48,7 +48,7 @@ export function addCommonOptions(program: Command): FlagSource {
     .addOption(
       new Option(
         "--token <jwt>",
-        "authenticate with a token from an issuer that the hub trusts",
+        "authenticate with a token of copse token create, or of another issuer that the hub trusts",
       ).env("COPSE_TOKEN"),
     )
     .addOption(

@@ -33,7 +33,11 @@ export function addFileCommands(program: Command, shared: FlagSource): void {
     .action(async (path: string | undefined, flags: ExportFlags & { readonly dir?: string }) =>
       flags.dir === undefined
         ? exportTree(path ?? "/", flags, shared())
-        : (await folders()).exportFolder(path ?? "/", flags.dir, shared()),
+        : (await import("../commands/export-folder.ts")).exportFolder(
+            path ?? "/",
+            flags.dir,
+            shared(),
+          ),
     );
   program
     .command("import [path]")
@@ -84,11 +88,42 @@ export function addFileCommands(program: Command, shared: FlagSource): void {
       .requiredOption("--to <path>", "the znode that the folder represents", writtenPathOf)
       .option("--prune", "delete znodes that are not in the folder")
       .option("--allow-empty", "with --prune: accept a folder without values")
-      .option("--dry-run", "print the differences and write nothing")
+      .addOption(
+        new Option(
+          "--on-drift <what>",
+          "if a znode was changed outside apply (default: overwrite it, with a warning)",
+        ).choices(["overwrite", "keep", "fail"]),
+      )
+      .option("--dry-run", "print the differences, write nothing, and exit as the real run would")
       .addOption(whyOption()),
-  ).action(async (dir: string, flags) => (await folders()).applyFolder(dir, flags, shared()));
+  ).action(async (dir: string, flags) =>
+    (await import("../commands/apply.ts")).applyFolder(dir, flags, shared()),
+  );
+  program
+    .command("check <dir>")
+    .description("check a folder's files, and each value by its .NAME.schema.json; needs no hub")
+    .action(async (dir: string) => (await schemas()).checkFolder(dir, shared()));
+  const schema = program
+    .command("schema")
+    .description("the JSON Schemas by which the hub refuses values; * in a path is any name");
+  schema
+    .command("get <path>")
+    .description("print the schema that applies to a znode")
+    .action(async (path: string) => (await schemas()).getSchema(path, shared()));
+  schema
+    .command("set <path> <file>")
+    .description("give a path the schema in a JSON or YAML file (admins)")
+    .addOption(whyOption())
+    .action(async (path: string, file: string) =>
+      (await schemas()).setSchema(path, file, shared()),
+    );
+  schema
+    .command("remove <path>")
+    .description("remove the schema of a path (admins)")
+    .addOption(whyOption())
+    .action(async (path: string) => (await schemas()).removeSchema(path, shared()));
 }
 
-/** Lazy: the parser of YAML loads slowly. */
-const folders = (): Promise<typeof import("../commands/folders.ts")> =>
-  import("../commands/folders.ts");
+/** Lazy: the parser of YAML and the validator load slowly. */
+const schemas = (): Promise<typeof import("../commands/schemas.ts")> =>
+  import("../commands/schemas.ts");

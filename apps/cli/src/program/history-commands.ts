@@ -1,6 +1,6 @@
 /** Commands for the history. */
 import type { Command } from "commander";
-import { diff, restoreZnodes, showHistory, undoTxn } from "../commands/history.ts";
+import { diff, forgetData, restoreZnodes, showHistory, undoTxn } from "../commands/history.ts";
 import { integer } from "../settings/flags.ts";
 import { type FlagSource, whyOption } from "./common-options.ts";
 
@@ -34,7 +34,7 @@ export function addHistoryCommands(program: Command, shared: FlagSource): void {
   program
     .command("undo <zxid> [path]")
     .description("revert a txn, or only its changes at and below a path")
-    .option("--dry-run", "print the changes and write nothing")
+    .option("--dry-run", "print the changes, write nothing, and exit as the real run would")
     .addOption(whyOption())
     .action((zxid: string, path: string | undefined, flags) =>
       undoTxn(zxid, path, flags, shared()),
@@ -44,7 +44,15 @@ export function addHistoryCommands(program: Command, shared: FlagSource): void {
     .description("restore a znode to an earlier state")
     .requiredOption("--at <when>", "a zxid, a time, 10m (ago), or v3")
     .option("--tree", "include all descendants")
-    .option("--dry-run", "print the changes and write nothing")
+    .option("--dry-run", "print the changes, write nothing, and exit as the real run would")
     .addOption(whyOption())
     .action((path: string, flags) => restoreZnodes(path, flags, shared()));
+  program
+    .command("forget <path>")
+    .description(
+      "remove a znode's former data from its history, such as a secret; replace it first",
+    )
+    .option("--until <zxid>", "only data up to this zxid, as copse history lists them", integer)
+    .addOption(whyOption())
+    .action((path: string, flags) => forgetData(path, flags, shared()));
 }

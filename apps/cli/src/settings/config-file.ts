@@ -1,5 +1,6 @@
 /** The file of `--config`. An ignored setting would do harm, so all faults are errors. */
 import { existsSync, readFileSync } from "node:fs";
+import { dirname, resolve } from "node:path";
 import { decodeText } from "@copse/client/subtree-text";
 import { type GivenSettings, settingTable } from "@copse/server";
 import {
@@ -39,7 +40,14 @@ export function readConfigFile(file: string): GivenSettings {
     noteLines(`copse: ${guessed.join("\n")}`);
   else faults.push(...guessed);
   if (faults.length > 0) throw new UsageError(faults.join("\n"));
+  if (values.get("relativeTo") === "file")
+    for (const [name, value] of values)
+      if (isPath(name) && value !== "") values.set(name, resolve(dirname(file), value as string));
   return Object.fromEntries(values);
+}
+
+function isPath(name: string): boolean {
+  return /^<(file|dir)>$/.test(settingOf(name)?.value ?? "");
 }
 
 export function withPositions(file: string, message: string): string {

@@ -1,0 +1,250 @@
+/**
+ * apply: gives a subtree the values of a folder, in one txn.
+ *
+ * Invariant: `--dry-run` takes the same steps up to the write, and asks the hub for its verdict on
+ * that write. So it ends with the error and the exit code of the real run.
+ */
+import { type Copse, isCopseError, type MultiOp } from "@copse/client";
+import { absolutePath, relativePath } from "@copse/client/path";
+import { type CarriedZnode, carrySubtree } from "@copse/client/subtree";
+import { planRestore, type RestorePlan, restoreSubtree } from "@copse/client/subtree-restore";
+import type { RolloutValue } from "@copse/recipes/rollout";
+import { type DiffSide, linesOfValue, printDifference } from "../differences.ts";
+import { HeldError, UsageError } from "../exit-code.ts";
+import {
+  applierName,
+  driftInWords,
+  driftOf,
+  type PlannedApply,
+  withoutDrifted,
+} from "../folders/drift.ts";
+import { isSameValue } from "../folders/file-values.ts";
+import { type FolderContent, type GivenSchema, readFolder } from "../folders/folder-reading.ts";
+import { GitFolder } from "../folders/git-folder.ts";
+import { planSchemas, type SchemaChanges } from "../stored-schemas.ts";
+import { note, print, type SharedFlags, withClient } from "../terminal.ts";
+import { tryMulti } from "../trial.ts";
+import { canaryText, clientFor, drive, type RolloutFlags } from "./rollout.ts";
+
+export interface ApplyFlags extends RolloutFlags {
+  readonly to: string;
+  readonly prune?: boolean;
+  readonly allowEmpty?: boolean;
+  readonly dryRun?: boolean;
+  readonly onDrift?: "overwrite" | "keep" | "fail";
+}
+
+interface ApplyPlan extends PlannedApply {
+  readonly wanted: ReadonlyMap<string, CarriedZnode>;
+}
+
+export async function applyFolder(
+  folder: string,
+  flags: ApplyFlags,
+  given: SharedFlags,
+): Promise<void> {
+  const { to, dryRun = false } = flags;
+  const content = readFolder(folder);
+  const checked = await checkedValues(content);
+  const shared = { ...given, why: given.why ?? new GitFolder(folder).subject };
+  await withClient(shared, { ...clientFor(flags), name: applierName }, async (copse) => {
+    const planned = await planFolder(copse, folder, content, flags);
+    const plan = await settleDrift(copse, planned, flags);
+    const schemas = await changedSchemas(copse, to, content);
+    const nameFile = (error: unknown): never => {
+      if (!isCopseError(error)) throw error;
+      const isOneMulti = flags.rollout !== true || dryRun;
+      const path = (isOneMulti ? plan.ops[error.index ?? -1]?.path : undefined) ?? error.path;
+      const value = path === undefined ? null : content.values.get(relativePath(to, path));
+      if (value != null) error.message += `; the value is that of ${value.file}`;
+      throw error;
+    };
+    const lines = [
+      ...plan.deleted.map((path) => ["deleted", path] as const),
+      ...plan.created.map((path) => ["created", path] as const),
+      ...plan.changed.map((path) => ["changed", path] as const),
+    ];
+    if (dryRun) {
+      for (const [, path] of lines) printChange(path, planned);
+      await tryMulti(copse, schemas?.ops ?? []);
+      // The hub would judge these values by the former schemas.
+      const isJudgedHere = (path: string): boolean =>
+        schemas !== null && checked.has(relativePath(to, path));
+      const ops = plan.ops.map((op) =>
+        "data" in op && isJudgedHere(op.path) ? { ...op, data: null } : op,
+      );
+      await tryMulti(copse, ops).catch(nameFile);
+      for (const path of schemas?.paths ?? []) note(`would store the schema of ${path}`);
+      if (lines.length > 0) note(`would change ${lines.length} znodes`);
+    } else {
+      const write = (): Promise<boolean> => writePlan(copse, plan, flags, shared).catch(nameFile);
+      if (!(await underSchemas(copse, schemas, write))) return;
+      for (const path of schemas?.paths ?? []) note(`stored the schema of ${path}`);
+      if (flags.rollout === true && shared.output === "json" && hasCanaries(plan)) return;
+      for (const [what, path] of lines) print(`${what} ${path}`);
+    }
+    if (planned.plan.ops.length === 0) note(`${to} already matches ${folder}`);
+  });
+}
+
+/**
+ * Returns the schemas of the values that have one in the folder.
+ * @throws CopseError SCHEMA
+ */
+async function checkedValues(content: FolderContent): Promise<ReadonlyMap<string, GivenSchema>> {
+  if (content.schemas.size === 0) return new Map();
+  // Lazy: the validator needs the core, which loads slowly.
+  const { checked, faults } = (await import("../folders/schema-check.ts")).checkValues(content);
+  if (faults.length > 0) throw faults[0];
+  return checked;
+}
+
+async function planFolder(
+  copse: Copse,
+  folder: string,
+  { values }: FolderContent,
+  { to, prune = false, allowEmpty = false }: ApplyFlags,
+): Promise<ApplyPlan> {
+  const carried = await carrySubtree(copse, to).catch((error: unknown) => {
+    if (isCopseError(error, "NO_NODE")) return { znodes: [] };
+    throw error;
+  });
+  const present = new Map(carried.znodes.map((znode) => [znode.path, znode]));
+  const wanted = new Map<string, CarriedZnode>();
+  for (const [path, given] of values) {
+    const now = present.get(path);
+    const was = now?.data ?? null;
+    const isSame = given === null || isSameValue(given.data, was, given.ending);
+    if (!isSame && path === "." && to === "/")
+      throw new UsageError(`${given.file} would be the data of /, which apply does not write`);
+    wanted.set(path, { ...now, path, data: isSame ? was : given.data });
+  }
+  const ordered = [...wanted.values()].sort((a, b) => depthOf(a.path) - depthOf(b.path));
+  const planned = await planRestore(copse, to, ordered, { deletes: prune });
+  const plan = keepOthers(planned, (path) => values.get(relativePath(to, path)) != null);
+  const isEmpty = [...values.values()].every((given) => given === null);
+  if (isEmpty && plan.deleted.length > 0 && !allowEmpty)
+    throw new UsageError(
+      `${folder} has no values, so --prune would delete ${plan.deleted.length} znodes; pass --allow-empty if that is intended`,
+    );
+  return { folder, to, plan, present, wanted };
+}
+
+/**
+ * Names the drifted znodes, and returns the plan that is left.
+ * @throws HeldError with `--on-drift fail`
+ */
+async function settleDrift(
+  copse: Copse,
+  planned: ApplyPlan,
+  { onDrift }: ApplyFlags,
+): Promise<RestorePlan> {
+  const drifted = await driftOf(copse, planned, onDrift === "keep" || onDrift === "fail");
+  if (drifted.length === 0) return planned.plan;
+  for (const change of drifted) note(driftInWords(change));
+  const them = drifted.length === 1 ? "this change" : `these ${drifted.length} changes`;
+  if (onDrift === "fail")
+    throw new HeldError(
+      `nothing was applied. Commit ${them} (copse export ${planned.to} --dir ${planned.folder}), or pass --on-drift overwrite or keep`,
+    );
+  if (onDrift === "keep") note(`keeping ${them}`);
+  else if (onDrift === undefined) note(`warning: overwriting ${them}; --on-drift chooses`);
+  return onDrift === "keep" ? withoutDrifted(planned.plan, drifted) : planned.plan;
+}
+
+/** Returns null if there is nothing to store, or the caller may not store it. */
+async function changedSchemas(
+  copse: Copse,
+  to: string,
+  { schemas }: FolderContent,
+): Promise<SchemaChanges | null> {
+  const wanted = [...schemas].map(
+    ([path, { schema }]) => [absolutePath(to, path), schema] as const,
+  );
+  const changes = await planSchemas(copse, new Map(wanted));
+  if (changes.paths.length === 0) return null;
+  if ((await copse.standing()).isAdmin) return changes;
+  for (const path of changes.paths)
+    note(`the hub lacks this folder's schema of ${path}: an admin's apply stores it`);
+  return null;
+}
+
+/** The schemas go first, because a txn is judged by the policies before it. */
+async function underSchemas(
+  copse: Copse,
+  schemas: SchemaChanges | null,
+  write: () => Promise<boolean>,
+): Promise<boolean> {
+  if (schemas === null) return write();
+  await copse.multi(schemas.ops);
+  let isWritten = false;
+  try {
+    isWritten = await write();
+    return isWritten;
+  } finally {
+    if (!isWritten)
+      await schemas.revert().catch(() => note(`the new schemas stay: ${schemas.paths.join(", ")}`));
+  }
+}
+
+/** Returns false if a rollout has ended without a promotion. */
+async function writePlan(
+  copse: Copse,
+  plan: RestorePlan,
+  flags: ApplyFlags,
+  shared: SharedFlags,
+): Promise<boolean> {
+  if (flags.rollout === true) {
+    const { values, others } = canariesOf(plan);
+    const when = values.length === 0 ? "at once" : "at the promotion";
+    const verbs = { create: "created", delete: "deleted", set: "changed" } as const;
+    for (const { op, path } of others)
+      if (op in verbs)
+        note(`${path} has no canary: it is ${verbs[op as keyof typeof verbs]} ${when}`);
+    if (values.length > 0) return drive(copse, values, others, flags, shared);
+  }
+  await restoreSubtree(copse, flags.to, plan);
+  return true;
+}
+
+function hasCanaries(plan: RestorePlan): boolean {
+  return canariesOf(plan).values.length > 0;
+}
+
+/** Separates the values that a store could try. */
+function canariesOf({ ops }: RestorePlan): { values: RolloutValue[]; others: MultiOp[] } {
+  const values: RolloutValue[] = [];
+  const others: MultiOp[] = [];
+  for (const op of ops) {
+    const data = op.op === "set" ? canaryText(op.data) : null;
+    if (op.op === "set" && data !== null) values.push({ path: op.path, data, version: op.version });
+    else others.push(op);
+  }
+  return { values, others };
+}
+
+/** Another client may have changed data that the folder does not specify. */
+function keepOthers(plan: RestorePlan, isSpecified: (path: string) => boolean): RestorePlan {
+  return {
+    ...plan,
+    changed: plan.changed.filter(isSpecified),
+    ops: plan.ops.filter(({ op, path }) => op !== "set" || isSpecified(path)),
+  };
+}
+
+function depthOf(path: string): number {
+  return path === "." ? 0 : path.split("/").length;
+}
+
+function printChange(path: string, { to, present, wanted }: ApplyPlan): void {
+  const relative = relativePath(to, path);
+  printDifference(sideOf(path, present.get(relative)), sideOf(path, wanted.get(relative)));
+}
+
+function sideOf(path: string, znode: CarriedZnode | undefined): DiffSide {
+  if (znode === undefined) return { title: "nothing", lines: [] };
+  const { data } = znode;
+  if (data === null) return { title: path, lines: [] };
+  const text = typeof data === "string" ? data : `base64 ${Buffer.from(data).toString("base64")}`;
+  return { title: path, lines: linesOfValue(text) };
+}

@@ -1,0 +1,71 @@
+/** schema get, set and remove, and check: schemas in the hub, and in a folder. */
+import { CopseError, isCopseError } from "@copse/client";
+import { absolutePath } from "@copse/client/path";
+import { carrySubtree } from "@copse/client/subtree";
+import { schemaFor } from "@copse/tree";
+import { exitCode } from "../exit-code.ts";
+import { readFolder, schemaIn } from "../folders/folder-reading.ts";
+import { checkOf, checkValues } from "../folders/schema-check.ts";
+import { planSchemas, schemaPlaceOf } from "../stored-schemas.ts";
+import { note, print, printLines, type SharedFlags, withClient } from "../terminal.ts";
+
+export async function getSchema(path: string, shared: SharedFlags): Promise<void> {
+  await withClient(shared, { readOnly: true }, async (copse) => {
+    const { top, policy } = await schemaPlaceOf(copse, path);
+    const schema = schemaFor(policy?.settings?.schema ?? {}, top, path);
+    if (schema === undefined) throw new CopseError("NO_NODE", "no schema applies", { path });
+    printLines(JSON.stringify(schema, null, shared.output === "json" ? 0 : 2));
+  });
+}
+
+export async function setSchema(path: string, file: string, shared: SharedFlags): Promise<void> {
+  const given = schemaIn({ file, ending: /\.ya?ml$/i.test(file) ? ".yaml" : ".json" });
+  const check = checkOf(given);
+  await withClient(shared, {}, async (copse) => {
+    await copse.multi((await planSchemas(copse, new Map([[path, given.schema]]))).ops);
+    if (shared.output === "text") print(`${path} has this schema from now on`);
+    const fixed = path.replace(/\/\*(\/.*)?$/, "") || "/";
+    const { znodes } = await carrySubtree(copse, fixed).catch((error: unknown) => {
+      if (isCopseError(error, "NO_NODE")) return { znodes: [] };
+      throw error;
+    });
+    const pattern = { [path === "/" ? "." : path.slice(1)]: true };
+    for (const { path: below, data } of znodes) {
+      const at = absolutePath(fixed, below);
+      const fault = data !== null && schemaFor(pattern, "/", at) === true ? check(data) : null;
+      if (fault !== null) note(`the present value of ${at} stays, but does not fit: ${fault}`);
+    }
+  });
+}
+
+export async function removeSchema(path: string, shared: SharedFlags): Promise<void> {
+  await withClient(shared, {}, async (copse) => {
+    const { ops } = await planSchemas(copse, new Map([[path, undefined]]));
+    if (ops.length === 0)
+      throw new CopseError("NO_NODE", "no schema is set for exactly this path", { path });
+    await copse.multi(ops);
+    if (shared.output === "text") print(`the schema of ${path} is removed`);
+  });
+}
+
+/** Exit code 1 if a value does not fit. */
+export function checkFolder(folder: string, { output }: SharedFlags): void {
+  const content = readFolder(folder);
+  const { checked, faults } = checkValues(content);
+  const used = new Set(checked.values());
+  for (const given of content.schemas.values())
+    if (!used.has(given)) note(`${given.file} concerns no value of this folder`);
+  const files = [...content.values].filter(([, value]) => value !== null);
+  for (const [path, value] of files)
+    if (path.endsWith(".schema") && content.values.has(path.slice(0, -".schema".length)))
+      note(`${value!.file} is a znode; with a dot before its name it would be a schema`);
+  const messages = faults.map(({ message }) => message.replace(/^SCHEMA: /, ""));
+  if (output === "json")
+    print(JSON.stringify({ values: files.length, checked: checked.size, faults: messages }));
+  else {
+    for (const message of messages) print(message);
+    const verdict = faults.length === 0 ? "ok" : `${faults.length} do not fit`;
+    print(`${folder}: ${files.length} values, ${checked.size} with a schema: ${verdict}`);
+  }
+  if (faults.length > 0) process.exitCode = exitCode.failed;
+}

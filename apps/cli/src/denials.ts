@@ -1,0 +1,33 @@
+/** The next step after a refusal of access. The hub's own message names no reason, on purpose. */
+import type { CopseError } from "@copse/client";
+import { shellWord } from "./terminal.ts";
+
+/** Returns null for other errors. @param token returns the one that the command has sent */
+export function adviceFor(error: CopseError, token: () => string | undefined): string | null {
+  if (error.code === "AUTH_FAILED") return credentialAdvice(error, token());
+  if (error.code !== "NO_AUTH") return null;
+  const { message, path } = error;
+  const [, permission] =
+    /permissions? to (?:read and to )?(read|write|create|delete|admin)\b/.exec(message) ?? [];
+  const isOfHistory = message.includes("may not see a change");
+  if (path === undefined || (permission === undefined && !isOfHistory))
+    return "to see who you are to the hub: copse whoami";
+  return `to see why: copse explain ${permission ?? "write"} ${shellWord(path)}`;
+}
+
+function credentialAdvice(
+  { message, reason }: CopseError,
+  token: string | undefined,
+): string | null {
+  if (message.includes("without a credential"))
+    return "the command takes one of copse token create as COPSE_TOKEN";
+  if (token === undefined) return null;
+  if (reason === "expired") return "copse token create, or the token's issuer, makes a new one";
+  try {
+    const payload = Buffer.from(token.split(".")[1]!, "base64url").toString();
+    const { iss = null, aud = null } = JSON.parse(payload) as Record<string, unknown>;
+    return `the token has ${JSON.stringify({ iss, aud })}. Unless it is revoked, the hub's log has the reason`;
+  } catch {
+    return "the token is no JWT: was it copied whole?";
+  }
+}

@@ -1,0 +1,106 @@
+/**
+ * Drift: a znode that `apply` would overwrite, and whose newest change did not come from `apply`.
+ *
+ * The history shows who made that change. An apply that finds a value equal writes nothing, so the
+ * history can't show that a hotfix was copied into the folder; git shows that. In doubt a znode
+ * counts as drifted, because a false alarm costs less than a lost hotfix.
+ */
+import { type Copse, CopseError, isCopseError } from "@copse/client";
+import { type HistoryChange, history } from "@copse/client/history";
+import { parentOf, relativePath } from "@copse/client/path";
+import type { CarriedZnode } from "@copse/client/subtree";
+import type { RestorePlan } from "@copse/client/subtree-restore";
+import { isHistoryOff } from "../commands/history-policy.ts";
+import { commandName } from "../terminal.ts";
+import { GitFolder } from "./git-folder.ts";
+
+/** The name of the command's client, which the history keeps with each change. */
+export const applierName = "copse apply";
+
+export interface PlannedApply {
+  readonly folder: string;
+  readonly to: string;
+  readonly plan: RestorePlan;
+  /** By the path below `to`. */
+  readonly present: ReadonlyMap<string, CarriedZnode>;
+}
+
+/**
+ * Returns the newest change of each drifted znode. Read it after the plan, whose versions then
+ * refuse any later change.
+ * @param isDemanded false to return none if there is no history
+ * @throws CopseError NO_HISTORY
+ */
+export async function driftOf(
+  copse: Copse,
+  { folder, to, plan, present }: PlannedApply,
+  isDemanded: boolean,
+): Promise<readonly HistoryChange[]> {
+  const touched = new Set([...plan.created, ...plan.changed, ...plan.deleted]);
+  if (touched.size === 0) return [];
+  const all = { scope: "tree", data: false, limit: Number.MAX_SAFE_INTEGER } as const;
+  const found = await history(copse, to, all).catch((error: unknown) => {
+    // Hubs of the first releases have no history, and the write reports a missing permission.
+    const codes = ["NO_NODE", "UNIMPLEMENTED", "NO_AUTH"] as const;
+    if (codes.some((code) => isCopseError(error, code))) return null;
+    throw error;
+  });
+  if (isDemanded && present.size > 0) await demandHistory(copse, to, found?.policy ?? null);
+  const drifted: HistoryChange[] = [];
+  const git = new GitFolder(folder);
+  for (const change of found?.changes ?? []) {
+    const { path, was, is, time } = change;
+    const isOfAcl = was !== null && was.version === is?.version;
+    if (isOfAcl || !touched.delete(path) || isByApply(change)) continue;
+    const relative = relativePath(to, path);
+    const data = present.get(relative)?.data ?? null;
+    const isEmptyParent = was === null && is !== null && data === null;
+    if (!isEmptyParent && !git.hadSince(time, relative, data)) drifted.push(change);
+  }
+  return drifted.sort((one, other) => (one.path < other.path ? -1 : 1));
+}
+
+async function demandHistory(copse: Copse, to: string, policy: string | null): Promise<void> {
+  if (policy !== null && !(await isHistoryOff(copse, policy))) return;
+  throw new CopseError("NO_HISTORY", `--on-drift needs a history: copse history on ${to}`);
+}
+
+/** In released builds, `apply` has the name of all commands, and writes a multi. */
+function isByApply({ by, op }: HistoryChange): boolean {
+  return by.name === applierName || (by.name === commandName && op === "multi");
+}
+
+export function driftInWords({ path, was, is, by, why, time }: HistoryChange): string {
+  const verb = was === null ? "created" : is === null ? "deleted" : "changed";
+  const author = by.identities[0] ?? by.name ?? "anonymous";
+  const at = new Date(time).toISOString().replace(/\.\d+/, "");
+  return `${path} was ${verb} outside apply, by ${author} at ${at}: ${why ?? "no reason given"}`;
+}
+
+/** A kept znode keeps its ancestors, and one that stays deleted gets no children. */
+export function withoutDrifted(plan: RestorePlan, drifted: readonly HistoryChange[]): RestorePlan {
+  const kept = new Set(drifted.map(({ path }) => path));
+  const gone = new Set(drifted.filter(({ is }) => is === null).map(({ path }) => path));
+  const above = new Set(
+    drifted.filter(({ is }) => is !== null).flatMap(({ path }) => lineOf(path)),
+  );
+  const mayCreate = (path: string): boolean => !lineOf(path).some((at) => gone.has(at));
+  const mayDo = {
+    create: mayCreate,
+    set: (path: string): boolean => !kept.has(path),
+    delete: (path: string): boolean => !above.has(path),
+    setAcl: mayCreate,
+    check: mayCreate,
+  };
+  return {
+    created: plan.created.filter(mayDo.create),
+    changed: plan.changed.filter(mayDo.set),
+    deleted: plan.deleted.filter(mayDo.delete),
+    ops: plan.ops.filter(({ op, path }) => mayDo[op](path)),
+  };
+}
+
+/** The path and its ancestors. */
+function lineOf(path: string): string[] {
+  return path === "/" ? [path] : [path, ...lineOf(parentOf(path))];
+}

@@ -1,0 +1,47 @@
+/** The values and the schemas of a folder, by their paths below its top, which is ".". */
+import { UsageError } from "../exit-code.ts";
+import { note } from "../terminal.ts";
+import { jsonIn } from "../text-files.ts";
+import { bytesIn, type FileData, valueIn } from "./file-values.ts";
+import { listFolder, type ValueFile } from "./folder-listing.ts";
+
+export type GivenValue = ValueFile & { readonly data: FileData };
+
+export interface GivenSchema {
+  readonly file: string;
+  readonly schema: object | boolean;
+}
+
+export interface FolderContent {
+  /** Null for a folder whose data no file specifies. */
+  readonly values: ReadonlyMap<string, GivenValue | null>;
+  readonly schemas: ReadonlyMap<string, GivenSchema>;
+}
+
+/** @throws UsageError */
+export function readFolder(folder: string): FolderContent {
+  const { files, folders, schemas, skipped } = listFolder(folder);
+  for (const file of skipped) note(`skipped ${file}: its name begins with a dot`);
+  const found = new Map<string, GivenValue | null>([...folders.keys()].map((at) => [at, null]));
+  for (const [path, place] of files) found.set(path, { ...place, data: dataIn(place) });
+  return {
+    values: new Map([...found].sort(([one], [other]) => (one < other ? -1 : 1))),
+    schemas: new Map([...schemas].map(([path, place]) => [path, schemaIn(place)])),
+  };
+}
+
+/** @throws UsageError */
+export function schemaIn(place: ValueFile): GivenSchema {
+  const { file } = place;
+  const schema = jsonIn(String(dataIn(place)), file);
+  const isObject = typeof schema === "object" && schema !== null && !Array.isArray(schema);
+  if (!isObject && typeof schema !== "boolean")
+    throw new UsageError(`${file} is no JSON Schema: it must be an object`);
+  return { file, schema };
+}
+
+function dataIn(place: ValueFile): FileData {
+  const { data, remarks } = valueIn(bytesIn(place.file), place);
+  for (const remark of remarks) note(remark);
+  return data;
+}

@@ -1,0 +1,76 @@
+/** The commits of a folder. Outside a repository, or without git, it has none. */
+import { spawnSync } from "node:child_process";
+import { UsageError } from "../exit-code.ts";
+import { type FileData, isSameValue, valueIn } from "./file-values.ts";
+import { type ValueFile, valueFileOf } from "./folder-listing.ts";
+
+const commitsMax = 200;
+const outputBytesMax = 268_435_456;
+const whyUnitsMax = 1_000;
+
+interface GitCommit {
+  readonly id: string;
+  /** Milliseconds since the epoch, rounded down to a second. */
+  readonly time: number;
+  files?: ReadonlyMap<string, ValueFile>;
+}
+
+export class GitFolder {
+  readonly #folder: string;
+  #commits: readonly GitCommit[] | null = null;
+
+  constructor(folder: string) {
+    this.#folder = folder;
+  }
+
+  /** Of the newest commit that changed the folder. */
+  get subject(): string | undefined {
+    const subject = String(this.#git("log", "-1", "--format=%s", "--", ".") ?? "").trim();
+    return subject === "" ? undefined : subject.slice(0, whyUnitsMax);
+  }
+
+  /**
+   * True if a commit after this time gave the znode this data.
+   * @param data null asks for a commit without its file
+   */
+  hadSince(time: number, path: string, data: FileData | null): boolean {
+    this.#commits ??= this.#log();
+    return this.#commits.some((commit) => {
+      if (commit.time <= time) return false;
+      commit.files ??= this.#filesIn(commit.id);
+      const place = commit.files.get(path);
+      if (place !== undefined) return this.#holds(commit.id, place, data);
+      return data === null && ![...commit.files.keys()].some((at) => at.startsWith(`${path}/`));
+    });
+  }
+
+  /** Commits of merged branches do not count: they were made without knowing the hub's value. */
+  #log(): readonly GitCommit[] {
+    const flags = ["--first-parent", `-${commitsMax}`, "--format=%H %ct"];
+    const lines = String(this.#git("log", ...flags, "--", ".") ?? "").match(/^\w+ \d+$/gm) ?? [];
+    return lines.map((line) => {
+      const [id = "", seconds] = line.split(" ");
+      return { id, time: Number(seconds) * 1_000 };
+    });
+  }
+
+  #filesIn(commit: string): ReadonlyMap<string, ValueFile> {
+    const names = String(this.#git("ls-tree", "-r", "-z", "--name-only", commit) ?? "");
+    return new Map(names.split("\0").flatMap((name) => (name === "" ? [] : valueFileOf(name))));
+  }
+
+  #holds(commit: string, place: ValueFile, data: FileData | null): boolean {
+    const bytes = this.#git("cat-file", "blob", `${commit}:./${place.file}`);
+    try {
+      return bytes !== null && isSameValue(valueIn(bytes, place).data, data, place.ending);
+    } catch (error) {
+      if (error instanceof UsageError) return false;
+      throw error;
+    }
+  }
+
+  #git(...args: readonly string[]): Buffer | null {
+    const ran = spawnSync("git", ["-C", this.#folder, ...args], { maxBuffer: outputBytesMax });
+    return ran.status === 0 ? ran.stdout : null;
+  }
+}

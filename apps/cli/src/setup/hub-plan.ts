@@ -1,0 +1,146 @@
+/** The answers to `copse init`, checked and completed: the addresses, and where TLS ends. */
+import { isIP } from "node:net";
+import { resolve } from "node:path";
+import { isLoopback } from "@copse/server";
+import { UsageError } from "../exit-code.ts";
+
+export interface InitAnswers {
+  readonly advertise?: string | undefined;
+  readonly origin?: readonly string[] | undefined;
+  readonly private?: boolean;
+  readonly members?: string;
+  readonly listen?: string;
+  readonly proxy?: "nginx" | "caddy" | undefined;
+  readonly trustProxy?: readonly string[] | undefined;
+  readonly tlsCert?: string | undefined;
+  readonly tlsKey?: string | undefined;
+}
+
+export interface PlannedMember {
+  /** Below the hub's folder; "" for a single member. */
+  readonly folder: string;
+  /** HOST:PORT, as a proxy reaches it. */
+  readonly address: string;
+  readonly listen: string;
+  readonly adminListen: string;
+  /** Null for a single member. */
+  readonly peer: { readonly address: string; readonly listen: string } | null;
+}
+
+export interface HubPlan {
+  readonly url: URL;
+  readonly origins: readonly string[];
+  readonly isPrivate: boolean;
+  /** Where TLS ends; "nowhere" for a hub that only this machine reaches. */
+  readonly front: "nginx" | "caddy" | "certificate" | "nowhere";
+  readonly certificate: { readonly cert: string; readonly key: string } | null;
+  readonly trustProxy: readonly string[];
+  readonly members: readonly PlannedMember[];
+}
+
+const portDefault = 7181;
+/** Distances from a member's port for clients, so that several members fit on one machine. */
+const toPeerPort = 100;
+const toAdminPort = 2_000;
+const privateNetworks = ["127.0.0.1", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"];
+
+/** @throws UsageError */
+export function planOf(answers: InitAnswers): HubPlan {
+  const { origin = [], proxy, tlsCert, tlsKey, members, listen } = answers;
+  if ((tlsCert === undefined) !== (tlsKey === undefined))
+    throw new UsageError("--tls-cert and --tls-key must be given together");
+  if (members !== undefined && listen !== undefined)
+    throw new UsageError("--listen is for a single member: write --members HOST:PORT,…");
+  const given = answers.advertise === undefined ? null : advertisedOf(answers.advertise);
+  const isLocal = given === null || given.protocol === "ws:";
+  if (isLocal && (proxy !== undefined || tlsCert !== undefined))
+    throw new UsageError(
+      "a proxy or a certificate needs the hub's address: --advertise wss://HOST",
+    );
+  const front = isLocal ? "nowhere" : (proxy ?? (tlsCert === undefined ? "nginx" : "certificate"));
+  const publicPort = Number(given?.port || (isLocal ? portDefault : 443));
+  const isProxied = front === "nginx" || front === "caddy";
+  const port = isProxied ? portDefault : publicPort;
+  const planned =
+    members === undefined
+      ? [singleOf(listen ?? `${front === "certificate" ? "0.0.0.0" : "127.0.0.1"}:${port}`)]
+      : membersOf(members, port);
+  const isHere = planned.every(({ listen: at }) => isLoopback(endpointOf(at, "--listen").host));
+  if (isLocal && !isHere)
+    throw new UsageError("other machines reach this hub, so it needs TLS: --advertise wss://HOST");
+  const proxies = isHere ? ["127.0.0.1"] : privateNetworks;
+  return {
+    url: given ?? new URL(`ws://${planned[0]!.address}`),
+    origins: origin.flatMap((list) => list.split(/[\s,]+/)).filter((one) => one !== ""),
+    isPrivate: answers.private === true,
+    front,
+    certificate: tlsCert === undefined ? null : { cert: resolve(tlsCert), key: resolve(tlsKey!) },
+    trustProxy: answers.trustProxy ?? (isProxied ? proxies : []),
+    members: planned,
+  };
+}
+
+/** Accepts what people copy from a browser, too. @throws UsageError */
+export function advertisedOf(text: string): URL {
+  const full = text.includes("://") ? text.replace(/^http/i, "ws") : `wss://${text}`;
+  const url = URL.canParse(full) ? new URL(full) : null;
+  const isPlain = url !== null && `${url.origin}/` === url.href && hostPattern.test(url.hostname);
+  if (url === null || !isPlain || !/^wss?:$/.test(url.protocol))
+    throw new UsageError(`--advertise: ${text} is not an address such as wss://copse.example.com`);
+  if (url.protocol === "ws:" && !isLoopback(url.hostname))
+    throw new UsageError(`--advertise: tokens would travel to ${text} in the clear: use wss://`);
+  return url;
+}
+
+/** Names go into the files of proxies and into folder names, so they have no other characters. */
+const hostPattern = /^(\w[\w.-]*|\[[\da-f:.]+\])$/i;
+
+function endpointOf(
+  text: string,
+  flag: string,
+  portIfNone?: number,
+): { readonly host: string; readonly port: number } {
+  const [, host = "", port = portIfNone] = /^(.*?)(?::(\d{1,5}))?$/.exec(text.trim()) ?? [];
+  if (!hostPattern.test(host) || !(Number(port) >= 1 && Number(port) <= 65_535))
+    throw new UsageError(
+      `${flag}: ${JSON.stringify(text)} is not an address such as 10.0.0.1:7181`,
+    );
+  return { host, port: Number(port) };
+}
+
+function singleOf(listen: string): PlannedMember {
+  const { host, port } = endpointOf(listen, "--listen");
+  const address = `${host === "0.0.0.0" ? "127.0.0.1" : host}:${port}`;
+  return { folder: "", address, listen, adminListen: adminListenOf(port), peer: null };
+}
+
+function membersOf(list: string, portIfNone: number): readonly PlannedMember[] {
+  const members = list.split(",").map((text): PlannedMember => {
+    const { host, port } = endpointOf(text, "--members", portIfNone);
+    // On its own machine, a name may mean 127.0.1.1.
+    const bound = isIP(host.replace(/^\[|\]$/g, "")) !== 0 || isLoopback(host) ? host : "0.0.0.0";
+    const peerPort = besidePort(port, toPeerPort);
+    return {
+      folder: text.trim().replace(/[[\]]/g, "").replaceAll(":", "-"),
+      address: `${host}:${port}`,
+      listen: `${bound}:${port}`,
+      adminListen: adminListenOf(port),
+      peer: { address: `${host}:${peerPort}`, listen: `${bound}:${peerPort}` },
+    };
+  });
+  const addresses = members.map(({ address }) => address.toLowerCase());
+  const twice = addresses.find((address, at) => addresses.indexOf(address) !== at);
+  if (twice !== undefined) throw new UsageError(`--members: ${twice} is listed twice`);
+  if (members.length === 1 && /^\d+$/.test(list))
+    throw new UsageError("--members: name the machines, as in 10.0.0.1,10.0.0.2,10.0.0.3");
+  return members;
+}
+
+function adminListenOf(port: number): string {
+  return `127.0.0.1:${besidePort(port, toAdminPort)}`;
+}
+
+function besidePort(port: number, distance: number): number {
+  if (port < 1_024) return portDefault + distance;
+  return port + distance > 65_535 ? port - distance : port + distance;
+}

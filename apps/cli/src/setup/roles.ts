@@ -1,0 +1,54 @@
+/** The issuer that `copse init` gives a hub, its roles, and the first rules for them. */
+
+/** Tokens of this issuer prove `token hub:NAME` and `claim hub:role=ROLE`. */
+export const ownIssuer = "hub";
+
+export const roles = {
+  reader: "reads /config and /services",
+  worker: "a reader that also changes /locks, /election, /cron, /jobs and /services",
+  editor: "a reader that also changes /config",
+  admin: "may do everything",
+} as const;
+
+export const tokenDaysDefault = 365;
+/** A revocation is kept for this long. */
+const tokenDaysMax = 1_830;
+const workersRoots = ["/locks", "/election", "/cron", "/jobs", "/services"];
+
+export function identityOf(isPrivate: boolean, secretFile: string): object {
+  const issuer = {
+    name: ownIssuer,
+    issuer: "copse",
+    audience: "copse",
+    keys: { secretFiles: [secretFile] },
+    claims: { role: { pointer: "/roles", values: Object.keys(roles) } },
+    lifetimeMsMax: tokenDaysMax * 86_400_000,
+  };
+  const anonymous = isPrivate ? "deny" : "follow";
+  return { issuers: [issuer], admins: [`claim ${ownIssuer}:role=admin`], anonymous };
+}
+
+/** Returns the document with one line for each grant, because people edit it. */
+export function rulesOf(isPrivate: boolean): string {
+  const everyRole = { perms: ["read"], scheme: "issuer", id: ownIssuer };
+  const visitors = { perms: ["read"], scheme: "world", id: "anyone" };
+  const changes = (role: keyof typeof roles): object => ({
+    perms: ["read", "write", "create", "delete"],
+    scheme: "claim",
+    id: `${ownIssuer}:role=${role}`,
+  });
+  const rules: readonly (readonly [path: string, ...allow: object[]])[] = [
+    ["/", everyRole],
+    ["/config/**", isPrivate ? everyRole : visitors, changes("editor")],
+    ...workersRoots.map((root): [string, ...object[]] =>
+      root === "/services"
+        ? [`${root}/**`, everyRole, changes("worker")]
+        : [`${root}/**`, changes("worker")],
+    ),
+  ];
+  const lines = rules.map(([path, ...allow]) => {
+    const grants = allow.map((grant) => `      ${JSON.stringify(grant)}`);
+    return `    { "path": "${path}", "allow": [\n${grants.join(",\n")}\n    ] }`;
+  });
+  return `{\n  "version": 1,\n  "otherwise": "deny",\n  "rules": [\n${lines.join(",\n")}\n  ]\n}\n`;
+}

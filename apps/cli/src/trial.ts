@@ -1,0 +1,18 @@
+/**
+ * The hub's verdict on a multi, without its effect. The multi gets a last op that always fails, so
+ * the hub runs every check of the real write and takes all back. Hubs of all releases do that.
+ */
+import { type Copse, isCopseError, type MultiOp } from "@copse/client";
+
+/** It is reserved, so it never exists. The audit log shows it as the reason of the failure. */
+const never = "/copse/dry-run";
+
+/** @throws CopseError as `copse.multi(ops)` would */
+export async function tryMulti(copse: Copse, ops: readonly MultiOp[]): Promise<void> {
+  if (ops.length === 0) return;
+  try {
+    await copse.multi([...ops, { op: "check", path: never }]);
+  } catch (error) {
+    if (!isCopseError(error, "NO_NODE") || error.index !== ops.length) throw error;
+  }
+}

@@ -1,0 +1,165 @@
+/** `copse apply` beside people: changes by hand, dry runs, and schemas as files. */
+import { execFileSync } from "node:child_process";
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { type Copse, connect } from "@copse/client";
+import { history } from "@copse/client/history";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { type Hub, startHub, temporaryFolder } from "../support/hub.ts";
+import { copse } from "../support/processes.ts";
+
+let hub: Hub;
+let ada: Copse;
+const run = (...args: string[]): ReturnType<typeof copse> => copse(hub.url, ...args);
+const dataOf = async (path: string): Promise<string | null | undefined> =>
+  (await ada.get(path).catch(() => undefined))?.data;
+
+function write(folder: string, files: Readonly<Record<string, string>>): string {
+  for (const [name, data] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), data);
+  }
+  return folder;
+}
+
+/** @param seconds from now, because git's times have whole seconds */
+function commit(folder: string, subject: string, seconds: number): void {
+  const env = {
+    ...process.env,
+    GIT_COMMITTER_DATE: `${Math.floor(Date.now() / 1e3) + seconds} +0000`,
+  };
+  const person = ["-c", "user.name=Test", "-c", "user.email=test@example.com"];
+  for (const args of [
+    ["init", "-q"],
+    ["add", "-A"],
+    [...person, "commit", "-qm", subject],
+  ])
+    execFileSync("git", args, { cwd: folder, env });
+}
+
+beforeAll(async () => {
+  hub = await startHub();
+  ada = await connect(hub.url, { auth: () => [{ scheme: "digest", credential: "ada:pw" }] });
+  await ada.create("/copse/history/h", "{}", { parents: true });
+});
+afterAll(async () => {
+  await ada.close();
+  await hub.destroy();
+});
+
+it("names each change by hand that it would overwrite, and --on-drift chooses", async () => {
+  const repository = temporaryFolder("drift");
+  const folder = join(repository, "config");
+  const apply = (...flags: string[]) => run("apply", folder, "--to", "/h/d", "--prune", ...flags);
+  commit(write(repository, { "config/flag.yaml": "on: false" }), "Add the flag", -20);
+  write(folder, {
+    "flag.yaml": "on: true",
+    "gone/a.txt": "1",
+    "title.txt": "old",
+    "old/a.txt": "",
+  });
+  commit(repository, "Switch it on", -10);
+  expect(await apply("--on-drift", "fail")).toMatchObject({ code: 0 });
+
+  await ada.set("/h/d/flag", '{"on":false}', { why: "checkout is down" });
+  await ada.delete("/h/d/gone", { recursive: true });
+  await ada.create("/h/d/old/mine", "1");
+  rmSync(join(folder, "old"), { recursive: true });
+  commit(write(repository, { "config/title.txt": "new" }), "Another title", 5);
+  const failed = await apply("--on-drift", "fail");
+  expect(failed).toMatchObject({ code: 4, out: "" });
+  expect(failed.err.match(/^\S+ was \w+/gm)).toEqual([
+    "/h/d/flag was changed",
+    "/h/d/gone was deleted",
+    "/h/d/gone/a was deleted",
+    "/h/d/old/mine was created",
+  ]);
+  expect(failed.err).toMatch(
+    /flag was changed outside apply, by digest:ada at .*: checkout is down/,
+  );
+  expect(await dataOf("/h/d/title")).toBe("old");
+
+  expect((await apply("--on-drift", "keep")).out).toBe("deleted /h/d/old/a\nchanged /h/d/title\n");
+  // The hotfix goes into git, and a later commit switches the flag on again, on purpose.
+  commit(write(repository, { "config/flag.yaml": "on: false" }), "Keep it off", 10);
+  commit(write(repository, { "config/flag.yaml": "on: true" }), "It is repaired", 15);
+  const { code, err } = await apply();
+  expect([code, err.match(/^\S+(?= was)/gm)]).toEqual([
+    0,
+    ["/h/d/gone", "/h/d/gone/a", "/h/d/old/mine"],
+  ]);
+  expect(err).toContain("warning: overwriting these 3 changes");
+  expect([await dataOf("/h/d/flag"), await dataOf("/h/d/old")]).toEqual(['{"on":true}', undefined]);
+
+  await ada.create("/plain/title", "1", { parents: true });
+  expect((await run("apply", folder, "--to", "/plain", "--on-drift", "fail")).code).toBe(3);
+});
+
+it("--dry-run ends as the real run does, and writes nothing", async () => {
+  const policy = { schema: { web: { properties: { limit: { type: "number" } } } } };
+  await ada.create("/copse/history/t", JSON.stringify(policy));
+  await ada.create("/t/web", '{"limit":1}', { parents: true });
+  const { mzxid } = await ada.set("/t/web", '{"limit":2}');
+  await ada.set("/t/web", '{"limit":3}');
+  await ada.create("/t/closed", "1", { acl: [{ perms: ["read"], scheme: "world", id: "anyone" }] });
+  const applying = (files: Record<string, string>, to = "/t"): string[] => [
+    ...["apply", write(temporaryFolder("dry"), files), "--to", to, "--on-drift", "overwrite"],
+  ];
+  const refused: readonly (readonly [args: string[], code: number])[] = [
+    [applying({ "web.yaml": "limit: many" }), 1],
+    [applying({ "closed.txt": "2" }), 6],
+    [["undo", String(mzxid)], 4],
+  ];
+  for (const [args, code] of refused) {
+    const [tried, real] = await Promise.all([run(...args, "--dry-run"), run(...args)]);
+    expect([real.code, tried.code, tried.err]).toEqual([code, code, real.err]);
+  }
+  const good = await run(...applying({ "a/b.txt": "1" }, "/t/new/top"), "--dry-run");
+  expect([good.code, await dataOf("/t/new")]).toEqual([0, undefined]);
+});
+
+it("a schema is a file beside its value; a file without the dot stays a znode", async () => {
+  const limitIs = (type: string): string => `properties: { limit: { type: ${type} } }`;
+  const folder = write(temporaryFolder("schemas"), {
+    "web.yaml": "limit: many",
+    ".web.schema.yaml": limitIs("number"),
+    "web.schema.json": "{}",
+    "teams/a.json": "[]",
+    "teams/.%2A.schema.json": '{"type":"object"}',
+  });
+  const apply = (...flags: string[]) => run("apply", folder, "--to", "/h/s", ...flags);
+  const checked = await copse("ws://127.0.0.1:9", "check", folder);
+  expect(checked).toMatchObject({ code: 1, err: expect.stringContaining("json is a znode") });
+  expect(checked.out).toMatch(
+    /a\.json does not fit.*\n\/limit must be number; .*web\.yaml does not/,
+  );
+
+  write(folder, { "web.yaml": "limit: 1", "teams/a.json": "{}" });
+  expect((await apply()).err).toContain("stored the schema of /h/s/web");
+  expect(await dataOf("/h/s/web.schema")).toBe("{}");
+  await expect(ada.create("/h/s/teams/b", "1")).rejects.toMatchObject({ code: "SCHEMA" });
+
+  // One commit changes the schema and its value. If the values fail, the former schema stays.
+  write(folder, { "web.yaml": "limit: many", ".web.schema.yaml": limitIs("string") });
+  expect((await apply("--dry-run")).code).toBe(0);
+  await ada.create("/copse/quota/h/s", '{"bytes":1}', { parents: true });
+  expect((await apply()).err).toContain("QUOTA_EXCEEDED");
+  await ada.delete("/copse/quota/h/s");
+  await ada.set("/h/s/web", '{"limit":1}');
+  expect((await apply()).out).toBe("changed /h/s/web\n");
+  expect(JSON.parse((await dataOf("/copse/history/h"))!)).not.toHaveProperty("versions");
+});
+
+it("schema set, get and remove; forget", async () => {
+  await ada.create("/h/key", '"secret"');
+  await ada.set("/h/key", '"replaced"');
+  const file = join(write(temporaryFolder("schema"), { "s.json": '{"type":"object"}' }), "s.json");
+  expect((await run("schema", "set", "/h/key", file)).err).toContain(
+    "/h/key stays, but does not fit",
+  );
+  expect((await run("-o", "json", "schema", "get", "/h/key")).out).toBe('{"type":"object"}\n');
+  expect((await run("schema", "remove", "/h/key")).code).toBe(0);
+  await ada.set("/h/key", "1");
+  expect((await run("forget", "/h/key", "--why", "leaked")).code).toBe(0);
+  expect(JSON.stringify((await history(ada, "/h/key")).changes)).not.toContain("secret");
+});
