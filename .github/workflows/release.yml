@@ -8,7 +8,7 @@ permissions:
   contents: write
   pull-requests: write
   packages: write
-  # Provenance: npm records which commit and which run a package was built from.
+  # Trusted publishing: npm accepts this workflow without a token, and records its commit and run.
   id-token: write
 
 concurrency: release
@@ -18,18 +18,18 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
         with:
-          node-version: 22
-          registry-url: https://registry.npmjs.org
+          # Trusted publishing needs npm 11.5.1. No registry-url: its .npmrc would demand a token.
+          node-version: 24
       - run: npx --yes pnpm@10 install --frozen-lockfile
       - run: npx --yes pnpm@10 build
       - name: Build the single executable and the image
         run: |
           npx --yes pnpm@10 release:executable "$RUNNER_TEMP/executable"
           docker build --file apps/operations/container/Containerfile --tag copse .
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: copse-linux-x64
           path: ${{ runner.temp }}/executable
@@ -41,8 +41,6 @@ jobs:
           publish: .github/publish.sh
         env:
           GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}
-          NODE_AUTH_TOKEN: ${{ secrets.NPM_TOKEN }}
-          NPM_CONFIG_PROVENANCE: "true"
       - name: Publish the executable and the image of a release
         if: steps.changesets.outputs.published == 'true'
         run: .github/publish-builds.sh "$RUNNER_TEMP/executable/copse"
