@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, it } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
@@ -44,13 +44,10 @@ it("the commands work, line by line", async () => {
   expect(printed.join("")).toContain("only one of us at a time\n");
 });
 
-it("the code runs", async () => {
+it("the code runs at the top of a clone", async () => {
   const hub = await serve(temporaryFolder("code"), await freePort());
   const code = block("In code", "js").replace("ws://127.0.0.1:7181", hub.url);
-  const folder = join(root, "test/.artifacts");
-  mkdirSync(folder, { recursive: true });
-  writeFileSync(join(folder, "readme.mjs"), code);
-  const run = new Process(process.execPath, [join(folder, "readme.mjs")]);
+  const run = new Process(process.execPath, ["--input-type=module", "--eval", code]);
   expect([await run.exited, run.err]).toEqual([0, ""]);
   expect(run.out).toMatch(/limit: 20[\s\S]*limit: 30[\s\S]*leading with token \d+/);
 });

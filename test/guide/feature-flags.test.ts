@@ -7,15 +7,16 @@ import { serveBundledPage } from "../support/bundled-page.ts";
 import { expectNoComplaints, launch, openPage } from "../support/chromium.ts";
 import { startHub } from "../support/hub.ts";
 import { root } from "../support/processes.ts";
+import { asSuper, forVisitors } from "../support/visitors.ts";
 
 const docs = join(root, "apps/docs");
 
 it("a component renders again when the share of its flag changes", async () => {
-  const hub = await startHub();
-  const copse = await connect(hub.url);
+  const hub = await startHub(forVisitors);
+  const copse = await connect(hub.url, asSuper);
   const flagsOf = (share: number): string =>
     JSON.stringify({ "new-search": { share, on: true, off: false } });
-  await copse.create("/flags", flagsOf(0));
+  await copse.create("/config/flags", flagsOf(0), { parents: true });
   const script = `
     import { createElement } from "react";
     import { createRoot } from "react-dom/client";
@@ -27,7 +28,7 @@ it("a component renders again when the share of its flag changes", async () => {
   const browser = await launch();
   const opened = await openPage(browser, served.url);
   await opened.page.getByText("old search", { exact: true }).waitFor();
-  await copse.set("/flags", flagsOf(100));
+  await copse.set("/config/flags", flagsOf(100));
   await opened.page.getByText("new search", { exact: true }).waitFor();
   expectNoComplaints(opened);
   await browser.close();

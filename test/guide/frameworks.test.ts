@@ -12,6 +12,8 @@ import { serveBundledPage } from "../support/bundled-page.ts";
 import { expectNoComplaints, launch, openPage } from "../support/chromium.ts";
 import { startHub } from "../support/hub.ts";
 import { root } from "../support/processes.ts";
+import { long } from "../support/sizes.ts";
+import { asSuper, forVisitors } from "../support/visitors.ts";
 
 const snippets = join(root, "apps/docs/snippets");
 const frameworks = ["plain", "react", "svelte", "lit", "vue", "solid"];
@@ -30,7 +32,7 @@ const main = (url: string): string => `
   import SvelteTheme from "${snippets}/Theme.svelte";
   import { defineTheme } from "${snippets}/lit.ts";
   import { Theme as VueTheme } from "${snippets}/vue.ts";
-  const copse = await connect(${JSON.stringify(url)});
+  const copse = await connect(${JSON.stringify(url)}, { readOnly: true });
   const config = webConfig(copse);
   const place = (id) => document.body.appendChild(Object.assign(document.createElement("div"), { id }));
   showTheme(place("plain"), config);
@@ -52,8 +54,9 @@ const svelte: Plugin = {
 };
 
 it("each shows the value, and each change of it", async () => {
-  const hub = await startHub();
-  const copse = await connect(hub.url);
+  const hub = await startHub(forVisitors);
+  await expect(connect(hub.url)).rejects.toThrow("connect with { readOnly: true }");
+  const copse = await connect(hub.url, asSuper);
   await copse.create("/config/web", '{"theme":"light","limit":1}', { parents: true });
   const served = await serveBundledPage(join(root, "apps/docs"), main(hub.url), {
     plugins: [svelte],
@@ -74,6 +77,42 @@ it("each shows the value, and each change of it", async () => {
   await hub.destroy();
 });
 
+long("Angular and a page that a server has rendered show each change to a visitor", async () => {
+  const hub = await startHub(forVisitors);
+  const copse = await connect(hub.url, asSuper);
+  await copse.create("/config/web", '{"theme":"light","limit":1}', { parents: true });
+  const { data, stat } = await copse.get("/config/web");
+  const script = `
+    import "@angular/compiler";
+    import { Component, provideZonelessChangeDetection } from "@angular/core";
+    import { bootstrapApplication } from "@angular/platform-browser";
+    import { createElement } from "react";
+    import { createRoot } from "react-dom/client";
+    import { injectWebConfig, provideCopse } from "${snippets}/angular.ts";
+    import { Page } from "${snippets}/rendered.tsx";
+    const props = ${JSON.stringify({ url: hub.url, hydrated: { data, stat } })};
+    createRoot(document.querySelector("main")).render(createElement(Page, props));
+    const Theme = Component({ selector: "my-theme", template: "<p>{{ web().theme }}</p>" })(
+      class { web = injectWebConfig(); },
+    );
+    const providers = [provideZonelessChangeDetection(), provideCopse(props.url)];
+    window.app = await bootstrapApplication(Theme, { providers });`;
+  const body = "<main></main><my-theme></my-theme>";
+  const served = await serveBundledPage(join(root, "apps/docs"), script, { body });
+  const browser = await launch();
+  const opened = await openPage(browser, served.url);
+  await opened.page.getByText("light", { exact: true }).waitFor();
+  await copse.set("/config/web", '{"theme":"dark","limit":7}');
+  for (const text of ["dark", "7"]) await opened.page.getByText(text, { exact: true }).waitFor();
+  await opened.page.evaluate("app.destroy()");
+  await expect.poll(() => hub.member.figures.connections).toBe(2);
+  expectNoComplaints(opened);
+  await browser.close();
+  await served.close();
+  await copse.close();
+  await hub.destroy();
+});
+
 it("the guide shows the tested files", () => {
   const page = readFileSync(join(root, "apps/docs/frameworks.md"), "utf8");
   const names = [
@@ -84,6 +123,6 @@ it("the guide shows the tested files", () => {
     "Theme.svelte",
     "lit.ts",
   ];
-  for (const name of [...names, "vue.ts", "solid.ts"])
+  for (const name of [...names, "vue.ts", "solid.ts", "angular.ts"])
     expect(page).toContain(`<<< ./snippets/${name}`);
 });

@@ -10,7 +10,7 @@ import { pathToFileURL } from "node:url";
 import { CopseError } from "@copse/client";
 import { errorCodes } from "@copse/protocol";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { type Block, blocksIn, identityFile, moduleIn } from "../support/guide-code.ts";
+import { type Block, blocksIn, identityFile, pastedFrom } from "../support/guide-code.ts";
 import { startHub, temporaryFolder } from "../support/hub.ts";
 import { copse, copseWith, freePort, killAll, Process, root, serve } from "../support/processes.ts";
 
@@ -28,7 +28,7 @@ function textOf(page: string): string {
 }
 
 const blocksOf = (page: string): Block[] => blocksIn(textOf(page));
-const moduleOf = (page: string, url: string): string | null => moduleIn(textOf(page), url);
+const moduleOf = (page: string, url: string): string | null => pastedFrom(textOf(page), "ts", url);
 
 function fileOf(page: string): string {
   return join(generated, `${page.replaceAll("/", "-").replace(".md", "")}.ts`);
@@ -117,7 +117,7 @@ describe("the guide", () => {
         textOf(page).split(/^(?=## (?!Guarantees|Failures|Token|How|Cost|A worker))/m),
       );
     for (const path of Object.keys(exports)) {
-      const part = parts.find((text) => text.includes(`"@copse/recipes/${path.slice(2)}"`)) ?? "";
+      const part = parts.find((text) => text.includes(`"copse/recipes/${path.slice(2)}"`)) ?? "";
       for (const wanted of [/^##+ Failures$/m, /^##+ Guarantees$/m, /oken/])
         expect([path, wanted, wanted.test(part)]).toEqual([path, wanted, true]);
     }
@@ -126,7 +126,7 @@ describe("the guide", () => {
   it("shows every public function, class and method in code that runs", async () => {
     const code = pages
       .flatMap((page) => blocksOf(page))
-      .filter(({ language }) => language === "ts")
+      .filter(({ language }) => language === "ts" || language === "js")
       .map((block) => block.code)
       .join("\n");
     const shown = new Set(code.match(/[A-Za-z]+/g));
@@ -156,11 +156,11 @@ describe("the guide", () => {
 
   it("has no untested code, except in languages for reading", () => {
     // text: for reading, such as commands on several machines. html: the import map, which
-    // test/packaging uses in a page.
+    // test/packaging uses in a page. bash and js: production.test.ts and test/packaging.
     const languages = new Set(
       pages.flatMap((page) => blocksOf(page).map(({ language }) => language)),
     );
-    expect([...languages].sort()).toEqual(["html", "sh", "text", "ts"]);
+    expect([...languages].sort()).toEqual(["bash", "html", "js", "sh", "text", "ts"]);
   });
 
   it("uses only existing flags in examples for reading", () => {
@@ -225,7 +225,10 @@ describe("the files that the page on tokens shows", () => {
     const hub = await serve(join(folder, "data"), await freePort(), ...flags);
     const run = (...args: string[]): ReturnType<typeof copse> =>
       copse(hub.url, "--super", "a super password", ...args);
-    expect(await run("rules", "set", snippet("rules.json"))).toMatchObject({ code: 0, err: "" });
+    const set = (...flags: string[]) => run("rules", "set", snippet("rules.json"), ...flags);
+    expect((await set()).err).toMatch(/^\/presence does not exist.*\n\/users does not exist.*\n$/);
+    expect((await set("--create-roots")).err).toBe("created /presence\ncreated /users\n");
+    expect(await set()).toMatchObject({ code: 0, err: "" });
     expect(await run("rules", "check", snippet("cases.json"))).toMatchObject({
       code: 0,
       out: "2 of 2 cases are as expected\n",

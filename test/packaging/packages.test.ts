@@ -23,10 +23,12 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { expectNoComplaints, launch, openPage } from "../support/chromium.ts";
 import { otherNode, otherNodes } from "../support/conda.ts";
 import { metric } from "../support/ensemble.ts";
-import { temporaryFolder } from "../support/hub.ts";
+import { identityFile, pastedFrom } from "../support/guide-code.ts";
+import { startHub, temporaryFolder } from "../support/hub.ts";
 import { serveFolder, serveModulePage } from "../support/module-page.ts";
 import { checksInSuite, installPacks, packInto } from "../support/packs.ts";
 import { freePort, killAll, Process, root, type ServedHub } from "../support/processes.ts";
+import { isFull } from "../support/sizes.ts";
 
 const names = [
   "protocol",
@@ -96,6 +98,7 @@ describe("installed in an empty folder", () => {
       "@openfeature/server-sdk@1",
       "@openfeature/web-sdk@1",
       "@types/react@19",
+      ...(isFull ? ["tsx@4", "zod@4", "jose@6", "node-cron@4", "@openfeature/core@1"] : []),
     ]);
     cpSync(join(import.meta.dirname, "suite.js"), join(installed, "suite.js"));
     writeFileSync(
@@ -268,7 +271,7 @@ describe("installed in an empty folder", () => {
   it("and in a page with the import map of the guide", async () => {
     const guide = readFileSync(join(root, "apps/docs/frameworks.md"), "utf8");
     const map = /```html\n([\s\S]*?)```/.exec(guide)?.[1] ?? "";
-    const script = `import { connect } from "@copse/client"; import { withLock } from "@copse/recipes/lock.js"; import { group } from "@copse/recipes/group.js";
+    const script = `import { connect } from "copse/client"; import { withLock } from "copse/recipes/lock.js"; import { group } from "@copse/recipes/group.js";
       const copse = await connect(new URL(location).searchParams.get("hub"));
       const member = await group(copse, "/guide").join();
       document.body.textContent = await withLock(copse, "/guide-lock", {}, async () => "locked");
@@ -283,6 +286,35 @@ describe("installed in an empty folder", () => {
     expectNoComplaints(opened);
     await browser.close();
     await page.close();
+  });
+
+  it("the code of the README and the guide runs as pasted", async () => {
+    const pages = readdirSync(join(root, "apps/docs"), { recursive: true, encoding: "utf8" })
+      .filter((name) => name.endsWith(".md") && !/node_modules|^reference|^production/.test(name))
+      .map((name) => `apps/docs/${name}`);
+    let count = 0;
+    // Each start of tsx takes a second, and test/guide runs the same blocks.
+    for (const page of ["README.md", ...(isFull ? pages : ["apps/docs/start.md"])]) {
+      const text = readFileSync(join(root, page), "utf8");
+      const language = text.includes("```js") ? "js" : "ts";
+      if (pastedFrom(text, language, "") === null) continue;
+      const fresh = await startHub({ identityFile: identityFile() });
+      const file = `page.m${language}`;
+      writeFileSync(join(installed, file), pastedFrom(text, language, fresh.url)!);
+      const [program = "", ...args] = language === "js" ? ["node", file] : ["npx", "tsx", file];
+      const run = new Process(program, args, { cwd: installed });
+      expect([page, await run.exited, run.err]).toEqual([page, 0, ""]);
+      await fresh.destroy();
+      count++;
+    }
+    expect(count).toBeGreaterThanOrEqual(isFull ? 25 : 2);
+  });
+
+  it("CommonJS can require both names, and gets the same classes", async () => {
+    const same = 'require("copse/client").CopseError === require("@copse/client").CopseError';
+    const script = `console.log(${same}, typeof require("copse/recipes/lock").withLock)`;
+    const run = new Process(process.execPath, ["--eval", script], { cwd: installed });
+    expect([await run.exited, run.out]).toEqual([0, "true function\n"]);
   });
 
   it("a user's test runs on @copse/testing, without waiting for a session's timeout", async () => {

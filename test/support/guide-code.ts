@@ -15,7 +15,14 @@ export function blocksIn(text: string): Block[] {
   }));
 }
 
-/** All TypeScript of a page as one module, with the clients that it assumes; null without any. */
+/** The blocks of a page as a reader pastes them, but for the hub's address; null without any. */
+export function pastedFrom(text: string, language: string, url: string): string | null {
+  const blocks = blocksIn(text).filter((block) => block.language === language);
+  const code = blocks.map((block) => block.code).join("\n");
+  return blocks.length === 0 ? null : code.replaceAll("ws://127.0.0.1:7181", url);
+}
+
+/** All TypeScript of a released page as one module, with the clients that it assumes, or null. */
 export function moduleIn(text: string, url: string): string | null {
   const code = blocksIn(text)
     .filter(({ language }) => language === "ts")

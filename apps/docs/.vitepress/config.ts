@@ -22,7 +22,16 @@ export default defineConfig({
   title: "copse",
   description: "Coordination for the web",
   cleanUrls: true,
+  head: [["link", { rel: "icon", href: "/icon.svg" }]],
   themeConfig: {
+    logo: "/icon.svg",
+    nav: [
+      { text: "Start", link: "/start" },
+      { text: "Production", link: "/production" },
+      { text: "Recipes", link: "/recipes/", activeMatch: "^/recipes/" },
+      { text: "Operating", link: "/operating/deploying", activeMatch: "^/operating/" },
+      { text: "Reference", link: "/reference/", activeMatch: "^/reference/" },
+    ],
     search: { provider: "local" },
     outline: [2, 3],
     sidebar: [
@@ -30,6 +39,7 @@ export default defineConfig({
         text: "Begin",
         items: [
           { text: "Start in 60 seconds", link: "/start" },
+          { text: "From laptop to production", link: "/production" },
           { text: "Znodes and the tree", link: "/concepts/tree" },
           { text: "Sessions and time", link: "/concepts/sessions" },
           { text: "Reading and following", link: "/concepts/watches" },
@@ -52,6 +62,7 @@ export default defineConfig({
           { text: "Letting browsers in", link: "/browsers" },
           { text: "In a framework", link: "/frameworks" },
           { text: "Feature flags", link: "/feature-flags" },
+          { text: "Configuration in git", link: "/git" },
           { text: "Changing a value safely", link: "/rollouts" },
           { text: "A worker that survives", link: "/worker" },
           { text: "Over plain HTTP", link: "/http" },
@@ -81,7 +92,7 @@ export default defineConfig({
           { text: "API, from the types", link: "/reference/" },
           { text: "Protocol", link: "/protocol" },
           { text: "Errors", link: "/errors" },
-          { text: "Coming from ZooKeeper, etcd or Firebase", link: "/from" },
+          { text: "Coming from ZooKeeper, etcd, redlock or Firebase", link: "/from" },
           { text: "Comparison with other systems", link: "/comparison" },
         ],
       },

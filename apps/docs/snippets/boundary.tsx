@@ -1,7 +1,7 @@
 /** React: an error boundary that rejects the value on which its children have thrown. */
-import { defineNode } from "@copse/client";
-import { canaries } from "@copse/client/canary";
-import { useNode } from "@copse/react";
+import { defineNode } from "copse/client";
+import { canaries } from "copse/client/canary";
+import { useNode } from "copse/react";
 import { Component, type ReactElement, type ReactNode } from "react";
 
 const Settings = defineNode<{ locale: string }>("/config/shop");

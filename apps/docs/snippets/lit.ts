@@ -1,5 +1,5 @@
 /** Lit: a controller that follows a store while its element is on the page. */
-import type { Store } from "@copse/client";
+import type { Store } from "copse/client";
 import {
   html,
   LitElement,

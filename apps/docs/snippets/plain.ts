@@ -1,5 +1,5 @@
 /** Plain DOM: a store calls at once, then on each change. */
-import type { Store } from "@copse/client";
+import type { Store } from "copse/client";
 import type { WebConfig } from "./web-config.ts";
 
 /** Returns a function that ends it. */

@@ -1,6 +1,6 @@
 /** React: hooks over one client, which a provider gives to all components. */
-import type { Copse } from "@copse/client";
-import { CopseProvider, useNode } from "@copse/react";
+import type { Copse } from "copse/client";
+import { CopseProvider, useNode } from "copse/react";
 import type { ReactElement } from "react";
 import { Web } from "./web-config.ts";
 

@@ -1,6 +1,6 @@
 /** React on a page that a server has rendered: it has read `hydrated`, and passes it on. */
-import type { CachedValue } from "@copse/client";
-import { CopseProvider, useNode } from "@copse/react";
+import type { CachedValue } from "copse/client";
+import { CopseProvider, useNode } from "copse/react";
 import type { ReactElement } from "react";
 import { Web } from "./web-config.ts";
 
@@ -12,7 +12,7 @@ interface Props {
 
 export function Page({ url, hydrated }: Props): ReactElement {
   return (
-    <CopseProvider url={url}>
+    <CopseProvider url={url} options={{ readOnly: true }}>
       <Limit hydrated={hydrated} />
     </CopseProvider>
   );

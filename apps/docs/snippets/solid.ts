@@ -1,5 +1,5 @@
 /** Solid: `from` accepts a store directly. */
-import type { Store } from "@copse/client";
+import type { Store } from "copse/client";
 import { createComputed, from } from "solid-js";
 import type { WebConfig } from "./web-config.ts";
 

@@ -1,5 +1,5 @@
 /** Vue: a shallow ref that the store sets, for as long as the component is there. */
-import type { Store } from "@copse/client";
+import type { Store } from "copse/client";
 import { defineComponent, h, onScopeDispose, shallowRef } from "vue";
 import type { WebConfig } from "./web-config.ts";
 

@@ -1,5 +1,5 @@
 /** The value in the snippets of all frameworks. */
-import { type Copse, defineNode, type Store } from "@copse/client";
+import { type Copse, defineNode, type Store } from "copse/client";
 
 export interface WebConfig {
   readonly theme: string;

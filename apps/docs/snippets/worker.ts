@@ -1,13 +1,14 @@
 /** A worker: start it several times. One of them leads, and another takes over. */
 import { setTimeout as pause } from "node:timers/promises";
-import { connect, isCopseError } from "@copse/client";
-import { schedule } from "@copse/recipes/cron";
-import { election, type Term } from "@copse/recipes/election";
+import { connect, isCopseError } from "copse/client";
+import { schedule } from "copse/recipes/cron";
+import { election, type Term } from "copse/recipes/election";
 
 const stopping = new AbortController();
 process.once("SIGTERM", () => stopping.abort());
 
 const copse = await connect(process.env["COPSE_URL"] ?? "ws://127.0.0.1:7181", {
+  token: process.env["COPSE_TOKEN"], // with the role worker; a hub on a laptop needs none
   sessionTimeoutMs: 10_000, // after a crash, another worker leads this much later
   connectTimeoutMs: Number.POSITIVE_INFINITY,
 });
@@ -15,7 +16,7 @@ const report = schedule(copse, "/cron/report", "0 3 * * *", () => console.log("r
   onError: console.error,
 });
 
-for await (const term of election(copse, "/workers/mail", { signal: stopping.signal })) {
+for await (const term of election(copse, "/election/mail", { signal: stopping.signal })) {
   console.log("leading with token", term.token);
   try {
     while (!stopping.signal.aborted) await sendNext(term);
@@ -32,5 +33,5 @@ await copse.close();
 async function sendNext({ token, guard, signal }: Term): Promise<void> {
   signal.throwIfAborted();
   await pause(100); // … call other systems with `signal` and `token` …
-  await copse.create("/mail/sent-", `by ${token}`, { sequential: true, parents: true, guard });
+  await copse.create("/jobs/sent-", `by ${token}`, { sequential: true, parents: true, guard });
 }
