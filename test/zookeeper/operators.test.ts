@@ -107,6 +107,11 @@ describe("[Z21] /zookeeper/config", () => {
     const reply = (await raw.next())!;
     const text = `${own}\nserver.7=seven:2888:2889:observer;0.0.0.0:2181\nversion=2`;
     expect([reply.error, String(reply.body.buffer())]).toEqual([0, text]);
+    // The address is in the replicated state, so it outlasts the member that has received it.
+    raw.socket.destroy();
+    await hub.stop();
+    await start({ advertise: "zk.example:2181" }, { dataDirectory: hub.data });
+    expect(await dataOf(path)).toBe(text);
     expect((await reconfig(null, "8", 2)).error).toBe(0);
     expect((await reconfig(null, "8", 1)).error).toBe(-103);
     expect((await reconfig("server.8=eight", null)).error).toBe(-8);

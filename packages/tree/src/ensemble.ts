@@ -18,6 +18,8 @@ export interface MemberRow {
   /** "" until the member has reported it. */
   readonly url: string;
   readonly peer: string;
+  /** For ZooKeeper's clients, if a reconfig gave it. */
+  readonly zookeeper?: string;
   /** The address with which it was last started. */
   readonly startPeer?: string;
   /** The newest entry stored durably. A data directory that ends before it is an older copy. */

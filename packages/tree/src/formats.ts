@@ -25,7 +25,7 @@ export const txnFormat = {
   guardedHistory: 12,
   /** Builds that read it also answer surveys. */
   canaries: 13,
-  /** The op `tryUndo`. */
+  /** The op `tryUndo`, and addresses for ZooKeeper's clients in a reconfig. */
   trials: 14,
 } as const;
 

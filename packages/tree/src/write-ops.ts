@@ -275,7 +275,8 @@ const writeOps: { readonly [Op in AnyWrite["op"]]: WriteOp<Extract<AnyWrite, { o
   }),
   reconfig: stateOp({
     apply: (work, write, { caller }) => reconfigure(work, write, caller, work.isWorldAdmin),
-    formatNeeded: ({ order, drain, undrain, lead }) => {
+    formatNeeded: ({ add, order, drain, undrain, lead }) => {
+      if (add.some(({ zookeeper }) => zookeeper !== undefined)) return txnFormat.trials;
       if (order !== null) return txnFormat.migrations;
       const isDraining = drain.length + undrain.length > 0 || lead !== null;
       return isDraining ? txnFormat.draining : txnFormat.first;

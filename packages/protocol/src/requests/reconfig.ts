@@ -8,6 +8,8 @@ export interface MemberWanted {
   readonly peer: string | null;
   readonly url: string | null;
   readonly role: "voter" | "observer";
+  /** HOST:PORT for ZooKeeper's clients, until the member advertises its own. */
+  readonly zookeeper?: string;
 }
 
 export interface Reconfig {
@@ -110,13 +112,17 @@ function decodeMember(item: unknown, limits: Limits): MemberWanted | string {
   const peer = reader.optionalText("peer");
   const url = reader.optionalText("url");
   const role = reader.optionalText("role") ?? "voter";
+  const zookeeper = reader.optionalText("zookeeper");
   if (reader.fault !== null) return reader.fault.message;
   if (!isMemberId(id)) return "a member's id must be a positive integer, as a string";
   if (peer !== null && !isPeerAddress(peer)) return "peer must be HOST:PORT";
   if (url !== null && (url.length > addressLengthMax || !/^wss?:\/\/[^\s]+$/.test(url)))
     return "url must begin with ws:// or wss://";
   if (role !== "voter" && role !== "observer") return "role must be voter or observer";
-  return { id, peer, url, role };
+  if (zookeeper === null) return { id, peer, url, role };
+  return isPeerAddress(zookeeper)
+    ? { id, peer, url, role, zookeeper }
+    : "zookeeper must be HOST:PORT";
 }
 
 export function encodeReconfig({

@@ -9,6 +9,7 @@
 
 import {
   type ByteWriter,
+  type Reconfig,
   type Refusal,
   type Request,
   refuse,
@@ -76,9 +77,10 @@ export class WriteTxns {
   next(
     connection: Connection,
     request: WriteRequest,
-    write: Write | Authenticate,
+    given: Write | Authenticate,
     schemas: CheckedSchemas | null,
   ): WrittenTxn | Refusal {
+    const write = given.op === "reconfig" ? this.#readByAll(given) : given;
     const needed = opOf(write).formatNeeded(write);
     if (needed > txnFormat.first && !this.#state.roster.canUse(needed)) return unread;
     const plain = this.#plain(write);
@@ -117,6 +119,12 @@ export class WriteTxns {
     const kept = this.#keptPrint(connection, id);
     if (kept === undefined || !olderSchemes.has(credential.scheme)) return false;
     return kept !== printOf(credentialPrint(request, connection, this.#state.hash), guards);
+  }
+
+  /** An address for ZooKeeper's clients is only a hint, so an older member must not block it. */
+  #readByAll(reconfig: Reconfig): Reconfig {
+    if (this.#state.roster.canUse(txnFormat.trials)) return reconfig;
+    return { ...reconfig, add: reconfig.add.map(({ zookeeper: _, ...member }) => member) };
   }
 
   #keptPrint({ session }: Connection, id: number): number | undefined {

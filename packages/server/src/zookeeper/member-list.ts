@@ -1,6 +1,6 @@
 /**
- * The members as ZooKeeper's clients see them. The table of members has no address for these
- * clients: a member reports its own while it is linked, and this one remembers it.
+ * The members as ZooKeeper's clients see them. A member reports its address for them while it is
+ * linked, and this one remembers it. Before that, the address from a `reconfig` counts.
  */
 import { isStaying, type Member } from "@copse/replica";
 import type { ListedEnsemble } from "@copse/zookeeper";
@@ -25,12 +25,11 @@ export class MemberList {
     this.#look();
     const { members, version } = this.#member().tree.ensemble;
     return {
-      members: members.filter(isStaying).map(({ id, peer, isVoting }) => {
-        return { id, peer, isVoting, client: this.#known.get(id)?.client ?? "" };
+      members: members.filter(isStaying).map(({ id, peer, isVoting, zookeeper = "" }) => {
+        return { id, peer, isVoting, client: this.#known.get(id)?.client ?? zookeeper };
       }),
       version,
       isShown: this.#isShown,
-      noteClient: (id, peer, client) => this.#known.set(id, { peer, client }),
     };
   }
 

@@ -159,13 +159,23 @@ function votersRefusal(
 }
 
 function rowOf(
-  { id, peer, url, role }: MemberWanted,
+  { id, peer, url, role, zookeeper }: MemberWanted,
   known: MemberRow | undefined,
 ): MemberRow | null {
+  const given = zookeeper === undefined ? {} : { zookeeper };
   if (known !== undefined)
-    return { ...known, role, peer: peer ?? known.peer, url: url ?? known.url };
+    return { ...known, role, peer: peer ?? known.peer, url: url ?? known.url, ...given };
   if (peer === null) return null;
-  return { id, role, isVoting: false, url: url ?? "", peer, directory: null, isUp: false };
+  return {
+    id,
+    role,
+    isVoting: false,
+    url: url ?? "",
+    peer,
+    directory: null,
+    isUp: false,
+    ...given,
+  };
 }
 
 export function showConfig(work: Work): void {

@@ -17,8 +17,6 @@ export interface ListedEnsemble {
   readonly version: number;
   /** False if `/zookeeper/config` is empty. */
   readonly isShown: boolean;
-  /** Keeps the client address that a `reconfig` gave, which the table of members lacks. */
-  readonly noteClient?: (id: string, peer: string, client: string) => void;
 }
 
 export function configText({ members, version, isShown }: ListedEnsemble): string {
@@ -60,7 +58,7 @@ interface GivenServer {
   readonly id: string;
   readonly peer: string;
   readonly role: "voter" | "observer";
-  readonly client: string | null;
+  readonly zookeeper: string | null;
 }
 
 function readServer(text: string): GivenServer {
@@ -71,7 +69,7 @@ function readServer(text: string): GivenServer {
     id,
     peer: `${peerHost}:${port}`,
     role: role === "observer" ? role : "voter",
-    client: clientPort === undefined ? null : `${clientHost}:${clientPort}`,
+    zookeeper: clientPort === undefined ? null : `${clientHost}:${clientPort}`,
   };
 }
 
@@ -86,8 +84,7 @@ export function readReconfig(input: JuteReader, ensemble: () => ListedEnsemble):
   ];
   const version = Number(input.long());
   const known = ensemble().members.map(({ id }) => id);
-  const given = [...joining, ...all].map(readServer);
-  const add = given.map(({ client: _, ...member }) => member);
+  const add = [...joining, ...all].map(readServer);
   const remove =
     all.length > 0
       ? known.filter((id) => !add.some((member) => member.id === id))
@@ -98,8 +95,6 @@ export function readReconfig(input: JuteReader, ensemble: () => ListedEnsemble):
     ...(isEmpty ? { known: isCurrent ? {} : errorNumber.badVersion } : {}),
     message: { op: "reconfig", add, remove, ...(version < 0 ? {} : { version }) },
     write: (_, output) => {
-      for (const { id, peer, client } of given)
-        if (client !== null) ensemble().noteClient?.(id, peer, client);
       writeData({ data: configText(ensemble()) }, output);
       writeStat(fixedStat, output);
     },
