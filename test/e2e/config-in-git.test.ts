@@ -158,6 +158,8 @@ it("schema set, get and remove; forget", async () => {
     "/h/key stays, but does not fit",
   );
   expect((await run("-o", "json", "schema", "get", "/h/key")).out).toBe('{"type":"object"}\n');
+  const long = JSON.stringify({ schema: { a: { description: "x".repeat(70_000) } } });
+  await expect(ada.create("/copse/history/long", long)).rejects.toThrow("at most 65536 characters");
   expect((await run("schema", "remove", "/h/key")).code).toBe(0);
   await ada.set("/h/key", "1");
   expect((await run("forget", "/h/key", "--why", "leaked")).code).toBe(0);

@@ -116,7 +116,7 @@ describe.runIf(isHere)("from laptop to production", () => {
   it("init, and three members behind nginx", async () => {
     const printed = await type(next("bash"));
     const serve = next("bash").trim();
-    expect(printed).toContain(serve.replace("npx ", ""));
+    expect(printed).toContain(isFull ? serve : serve.replace("npx ", ""));
     for (const address of addresses) {
       // Each machine has only its own folder.
       const machine = join(project, "machines", address);

@@ -69,12 +69,14 @@ function hostPartsOf(top: string, plan: HubPlan): readonly string[] {
 
 function nextStepsOf(configs: readonly string[], { members }: HubPlan): string {
   const files = configs.map(shellWord);
+  // Under npx, the command is not on the path of the user's shell.
+  const copse = process.env["npm_command"] === "exec" ? "npx copse" : "copse";
   const starts = files.map((file, at) =>
     files.length === 1
-      ? `copse serve --config ${file}`
-      : `copse serve --config ${file}    # on ${members[at]!.address.replace(/:\d+$/, "")}`,
+      ? `${copse} serve --config ${file}`
+      : `${copse} serve --config ${file}    # on ${members[at]!.address.replace(/:\d+$/, "")}`,
   );
-  const token = `copse token create deploy --role editor --config ${files[0]}`;
+  const token = `${copse} token create deploy --role editor --config ${files[0]}`;
   const first = files.length === 1 ? "Next:" : "Next, copy each folder to its machine, and run:";
   return `${first}\n\n${indented([...starts, token].join("\n"))}`;
 }

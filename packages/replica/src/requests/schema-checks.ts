@@ -17,7 +17,7 @@ import {
   schemaPolicyOf,
   type Tree,
 } from "@copse/tree";
-import { type AnyWrite, mayWrite, opOf, type Schemas } from "@copse/tree/internal";
+import { type AnyWrite, mayWrite, opOf, type Schemas, schemaUnitsMax } from "@copse/tree/internal";
 import { failureOf } from "../answers/failure.ts";
 import type { Connection } from "../connections/connection.ts";
 import type { Turn } from "../connections/turn.ts";
@@ -134,6 +134,11 @@ export class SchemaChecks {
 
   /** The tree refuses what is no policy at all. */
   *#policyRefusal({ path, value }: DataWrite): Steps<Refusal | null> {
+    // The tree refuses it too, but in words that name no limit.
+    if (value.json.length > schemaUnitsMax) {
+      const size = `at most ${schemaUnitsMax} characters, with quotes counted twice`;
+      return refuse("BAD_ARGUMENTS", `a policy and its schemas have ${size}`, path);
+    }
     const policy = policyOf(value);
     if (policy === null || typeof policy === "string") return null;
     for (const [name, schema] of Object.entries(policy.schema ?? {})) {

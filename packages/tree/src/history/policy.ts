@@ -14,7 +14,7 @@ export interface Policy {
 
 export const policiesMax = 1_000;
 const textUnitsMax = 1_000;
-const schemaUnitsMax = 65_536;
+export const schemaUnitsMax = 65_536;
 
 const defaults: Policy = { versions: 100, bytes: 16_777_216, schema: null };
 const wrong = "a policy is JSON with integers from 0 on: versions, bytes";
