@@ -8,6 +8,12 @@ export class SortedList<T> {
   readonly #chunks: T[][] = [];
   readonly #compare: (key: string, item: T) => number;
   #size = 0;
+  /**
+   * The place of the last item found, which a long list tries first. A deletion follows its
+   * look-up, and the end of a session deletes neighbours.
+   */
+  #where = 0;
+  #at = 0;
 
   /** @param compare negative if `key` is before `item`, zero if it is its key */
   constructor(compare: (key: string, item: T) => number) {
@@ -19,17 +25,31 @@ export class SortedList<T> {
   }
 
   get(key: string): T | undefined {
-    if (this.#chunks.length > 1 && this.#isAfterAll(key)) return undefined;
-    const chunk = this.#chunks[this.#chunkFor(key)];
-    if (chunk === undefined) return undefined;
+    return this.#seek(key) ? this.#chunks[this.#where]![this.#at] : undefined;
+  }
+
+  /** Moves `#where` and `#at` to the key's item. Returns false if there is none. */
+  #seek(key: string): boolean {
+    if (this.#chunks.length > 1) {
+      const last = this.#chunks[this.#where]?.[this.#at];
+      if (last !== undefined && this.#compare(key, last) === 0) return true;
+      if (this.#isAfterAll(key)) return false;
+    }
+    const where = this.#chunkFor(key);
+    const chunk = this.#chunks[where];
+    if (chunk === undefined) return false;
     for (let low = 0, high = chunk.length; low < high; ) {
       const middle = (low + high) >> 1;
       const order = this.#compare(key, chunk[middle]!);
-      if (order === 0) return chunk[middle];
+      if (order === 0) {
+        this.#where = where;
+        this.#at = middle;
+        return true;
+      }
       if (order > 0) low = middle + 1;
       else high = middle;
     }
-    return undefined;
+    return false;
   }
 
   /** Its key must not be in the list. */
@@ -52,16 +72,19 @@ export class SortedList<T> {
   }
 
   delete(key: string): boolean {
-    const where = this.#chunkFor(key);
-    const chunk = this.#chunks[where];
-    if (chunk === undefined) return false;
-    const at = this.#lowerBound(chunk, key);
-    const item = chunk[at];
-    if (item === undefined || this.#compare(key, item) !== 0) return false;
+    if (!this.#seek(key)) return false;
+    const chunk = this.#chunks[this.#where]!;
     this.#size--;
-    chunk.splice(at, 1);
-    if (chunk.length === 0) this.#chunks.splice(where, 1);
+    // `shift` moves no items.
+    if (this.#at === 0) chunk.shift();
+    else chunk.splice(this.#at, 1);
+    if (chunk.length === 0) this.#chunks.splice(this.#where, 1);
     return true;
+  }
+
+  clear(): void {
+    this.#chunks.length = 0;
+    this.#size = 0;
   }
 
   /** The list must not change meanwhile. */

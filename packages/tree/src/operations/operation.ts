@@ -360,8 +360,8 @@ function badVersion({ tree }: Work, path: string, znode: Znode, caller: Caller):
     : refusal;
 }
 
-export function removeEphemerals(work: Work, paths: Iterable<string>): void {
-  for (const path of [...paths]) {
+export function removeEphemerals(work: Work, paths: readonly string[]): void {
+  for (const path of paths) {
     const znode = work.tree.find(path);
     if (znode !== undefined) work.remove(path, znode);
   }

@@ -139,7 +139,10 @@ export function endAnySession(
 
 export function removeSession(work: Work, session: Session): void {
   work.tree.keepSession(session);
-  removeEphemerals(work, session.ephemerals.after(null));
+  const paths = session.ephemerals.copyAfter(null, session.ephemerals.size);
+  // Spares each deletion a search in this list.
+  session.ephemerals.clear();
+  removeEphemerals(work, paths);
   work.tree.deleteSession(session);
 }
 
