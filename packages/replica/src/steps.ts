@@ -11,3 +11,25 @@ export function finished<Result>(steps: Steps<Result>): Result {
     if (next.done === true) return next.value;
   }
 }
+
+/**
+ * Runs the first step at once, and each later one as an input.
+ * @param done gets a function that returns the result, or throws the work's exception
+ */
+export function inSteps<Result>(
+  steps: Steps<Result>,
+  defer: (run: () => void) => void,
+  done: (result: () => Result) => void,
+): void {
+  let next: IteratorResult<undefined, Result>;
+  try {
+    next = steps.next();
+  } catch (error) {
+    return done(() => {
+      throw error;
+    });
+  }
+  const { value } = next;
+  if (next.done === true) done(() => value as Result);
+  else defer(() => inSteps(steps, defer, done));
+}

@@ -31,6 +31,7 @@ import {
   type SubscribersQuestion,
 } from "../reports/reports.ts";
 import { countSubscribers } from "../reports/subscriber-counts.ts";
+import { inSteps, type Steps } from "../steps.ts";
 import {
   type ConnectionsAnswer,
   connectionsOf,
@@ -42,6 +43,7 @@ import {
 } from "./inspection.ts";
 
 export interface GatheredReadsState extends InspectionSources {
+  readonly defer: (run: () => void) => void;
   readonly tree: Tree;
   readonly sight: Sight;
   readonly surveys: Surveys;
@@ -68,9 +70,11 @@ export type Question =
   | { readonly about: "sessions"; readonly ids: readonly string[]; readonly withReaders: boolean }
   | { readonly about: "watchers"; readonly path: string; readonly limit: number };
 
+type GatheredResult = Results[GatheredRead["op"]];
+
 interface Gathering {
   readonly question: Question;
-  readonly resultOf: (survey: SurveyResult<never>) => Results[GatheredRead["op"]];
+  readonly resultOf: (survey: SurveyResult<never>) => GatheredResult | Steps<GatheredResult>;
 }
 
 /** Milliseconds for the way to all members and back. Deadlines are checked four times a second. */
@@ -97,9 +101,15 @@ export class GatheredReads {
       const { question, resultOf } = this.#gathering(connection, read);
       const withinMs = question.about === "subscribers" ? reportMs + wayMs : answerMs;
       const { replies } = connection;
-      surveys.ask<never>(question, withinMs, (survey) =>
-        give(() => replies.body(tree.zxid, replies.result(read.op, resultOf(survey)))),
-      );
+      surveys.ask<never>(question, withinMs, (survey) => {
+        const steps = (function* (): Steps<GatheredResult> {
+          const result = resultOf(survey);
+          return Symbol.iterator in result ? yield* result : result;
+        })();
+        inSteps(steps, this.#state.defer, (result) =>
+          give(() => replies.body(tree.zxid, replies.result(read.op, result()))),
+        );
+      });
     };
     // One frozen page makes it take two seconds, for which no other request should wait.
     answers.later(connection, id, read.op, waits, begin, read.op === "subscribers");

@@ -1,6 +1,7 @@
 /** Adds the answers of all members and edges up to the result of `subscribers`. */
 import type { Results, SubscribersRead } from "@copse/protocol";
 import type { SurveyResult } from "../ensemble/surveys.ts";
+import type { Steps } from "../steps.ts";
 import { Reasons, shownReasonsMax } from "./reasons.ts";
 import type { SubscribersAnswer } from "./reports.ts";
 import { countTrial } from "./trial-counts.ts";
@@ -12,12 +13,12 @@ export interface AskedZnode {
 }
 
 /** @param isAdmin only admins see who the clients are */
-export function countSubscribers(
+export function* countSubscribers(
   { path, trial: wish }: SubscribersRead,
   { version, share }: AskedZnode,
   { answers, runs, missing }: SurveyResult<SubscribersAnswer>,
   isAdmin: boolean,
-): Results["subscribers"] {
+): Steps<Results["subscribers"]> {
   const counts = { total: 0, current: 0, behind: 0, rejected: 0, silent: 0, unknown: 0 };
   const reasons = new Reasons();
   for (const { round } of answers.values()) {
@@ -29,7 +30,7 @@ export function countSubscribers(
     for (const reason of round.reasons) reasons.add(reason);
   }
   const lists = [...answers.values()].map(({ participants }) => participants);
-  const tried = share === null ? null : countTrial(lists, share, wish?.lowest ?? 0);
+  const tried = share === null ? null : yield* countTrial(lists, share, wish?.lowest ?? 0);
   for (const reason of tried?.reasons.top(shownReasonsMax) ?? []) reasons.add(reason);
   const shown = {
     path,

@@ -7,6 +7,7 @@
  */
 import type { GroupCounts, ShownCanary, ShownTrial } from "@copse/protocol";
 import { buckets } from "@copse/protocol/internal";
+import type { Steps } from "../steps.ts";
 import { mark, type ParticipantLine } from "./participants.ts";
 import { Reasons } from "./reasons.ts";
 
@@ -17,13 +18,15 @@ export interface TrialCounts {
   readonly reasons: Reasons;
 }
 
+/** About one ms. */
+const linesPerStep = 1_024;
 const troubles = mark.rejected | mark.failed | mark.failedBefore | mark.lost;
 
-export function countTrial(
+export function* countTrial(
   lists: Iterable<readonly ParticipantLine[]>,
   share: number,
   lowestWanted: number,
-): TrialCounts {
+): Steps<TrialCounts> {
   /** The marks of each voter. */
   const canary = new Map<string, number>();
   const control = new Map<string, number>();
@@ -32,7 +35,9 @@ export function countTrial(
   const reasons = new Reasons();
   const hasReason = new Set<string>();
   let highest: number | null = null;
-  for (const [id, bucket, marks, address, reason, client] of merged(lists)) {
+  let lines = 0;
+  for (const [id, bucket, marks, address, reason, client] of yield* merged(lists)) {
+    if (++lines % linesPerStep === 0) yield;
     const voter = address === "" ? id : address;
     const group = bucket < share ? canary : control;
     group.set(voter, (group.get(voter) ?? 0) | marks);
@@ -44,6 +49,7 @@ export function countTrial(
     lowest.set(voter, Math.min(bucket, lowest.get(voter) ?? bucket));
     highest = Math.max(highest ?? bucket, bucket);
   }
+  yield;
   const { total, ...trouble } = countsOf(canary);
   return {
     shown: {
@@ -63,10 +69,11 @@ export function countTrial(
   };
 }
 
-function merged(lists: Iterable<readonly ParticipantLine[]>): Iterable<ParticipantLine> {
+function* merged(lists: Iterable<readonly ParticipantLine[]>): Steps<Iterable<ParticipantLine>> {
   const byId = new Map<string, ParticipantLine>();
   for (const list of lists)
-    for (const line of list) {
+    for (const [at, line] of list.entries()) {
+      if (at % linesPerStep === linesPerStep - 1) yield;
       const other = byId.get(line[0]);
       byId.set(line[0], other === undefined ? line : bothOf(line, other));
     }
