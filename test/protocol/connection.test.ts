@@ -165,6 +165,18 @@ describe("limits", () => {
     await small.destroy();
   });
 
+  it("[C9] a connection has 1 000 subscriptions to one path and scope, counted from the first", async () => {
+    const client = await RawClient.connect(hub.url);
+    const alike = { op: "subscribe", path: "/none", scope: "node" };
+    await client.ask({ ...alike, scope: "children" });
+    const ids = client.sendAll(Array.from({ length: 1_000 }, () => alike));
+    expect(await client.reply(ids.at(-1)!)).toMatchObject({ sub: 1_001 });
+    expect(await client.ask(alike)).toMatchObject({ error: { code: "QUOTA_EXCEEDED" } });
+    await client.ask({ op: "unsubscribe", sub: 2 });
+    expect(await client.ask(alike)).toMatchObject({ sub: 2 });
+    await client.cut();
+  });
+
   it("[C11] a reply over 16 MiB is TOO_LARGE, and pages fit", async () => {
     const client = await RawClient.connect(hub.url);
     await client.ask({ op: "create", path: "/big" });

@@ -144,9 +144,10 @@ export class Dispatch {
     if (now - this.#lookedAt < lookMs) return;
     this.#lookedAt = now;
     parts.sessions.tick();
+    parts.connections.closeUnconnected();
     parts.availability.look(parts.readiness.behindMs);
     parts.admission.giveUp();
-    parts.intake.lookForStalled(parts.connections);
+    parts.intake.lookForStalled();
     tree.quotas.look();
     if (parts.coordinator.isHere) parts.reaper.tick();
     parts.ensemble.look();

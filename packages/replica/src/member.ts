@@ -65,7 +65,7 @@ export class Member {
     });
     const { order, snapshots } = this.#state;
     this.#edges = new KnownEdges(member);
-    const deliveries = new Deliveries(gateway, deliveriesMax, agenda);
+    const deliveries = new Deliveries(gateway, deliveriesMax, agenda, clock);
     const host: PartHost = {
       agenda,
       edges: this.#edges,

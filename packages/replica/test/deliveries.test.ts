@@ -7,7 +7,11 @@ import { Deliveries, SendQueue } from "../src/connections/deliveries.ts";
 
 type Effect = { readonly connection: number; readonly chunk?: Chunk };
 
-function opened(deliveriesMax: number): {
+/** @param deliveryMs the time that each connection takes */
+function opened(
+  deliveriesMax: number,
+  deliveryMs = 0,
+): {
   agenda: Agenda;
   perform: (effects: readonly Effect[]) => void;
   seen: string[];
@@ -22,7 +26,9 @@ function opened(deliveriesMax: number): {
   const close = (connection: number): number => seen.push(`${connection}x`);
   const gateway = { deliver, close, unsent: () => 0, authenticate: () => {} };
   const agenda = new Agenda();
-  const deliveries = new Deliveries(gateway, deliveriesMax, agenda);
+  const deliveries = new Deliveries(gateway, deliveriesMax, agenda, {
+    now: () => backlogs.length * deliveryMs,
+  });
   const boxes = new Map<number, SendQueue>();
   const perform = (effects: readonly Effect[]): void => {
     for (const { connection, chunk } of effects) {
@@ -55,6 +61,16 @@ describe("the deliveries", () => {
     agenda.send();
     expect(seen.slice(5)).toEqual(["3:c", "3:f", "3|", "1:e", "1|"]);
     expect(agenda.needsTurn).toBe(false);
+  });
+
+  it("end a turn when its time is over", () => {
+    const { agenda, perform, backlogs } = opened(1_024, 0.05);
+    perform(Array.from({ length: 300 }, (_, connection) => send(connection, "a")));
+    const counts = [1, 2, 3].map(() => {
+      agenda.send();
+      return backlogs.length;
+    });
+    expect(counts).toEqual([128, 256, 300]);
   });
 
   it("end a turn after a large message, and send short ones before it", () => {

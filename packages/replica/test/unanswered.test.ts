@@ -95,7 +95,7 @@ it("[M5] an event is sent before the answer of a read that begins again", () => 
     budgets: new Budgets(openBudgets),
     turn: new Turn({ now: () => 0, wall: () => 0 }),
     trace: null,
-    intake: { later: () => {} },
+    intake: { later: () => {}, noteBacklog: () => {} },
     limits: { requests: 10 },
   });
   const answers: ReturnType<SlotRun>[] = [unfinished, null];

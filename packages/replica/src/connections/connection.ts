@@ -41,7 +41,10 @@ export interface ConnectionHost {
   readonly budgets: Budgets;
   readonly turn: Turn;
   readonly trace: Trace | null;
-  readonly intake: { later(connection: Connection): void };
+  readonly intake: {
+    later(connection: Connection): void;
+    noteBacklog(connection: Connection): void;
+  };
   readonly limits: { readonly requests: number };
 }
 
@@ -345,6 +348,7 @@ export class Connection {
 
   #backlogged(bytes: number): void {
     if (this.isClosed) return;
+    if (bytes > 0) this.#host.intake.noteBacklog(this);
     if (this.#backlog.become(bytes)) this.#tellCongestion();
     if (!this.isCongested) this.pump();
   }

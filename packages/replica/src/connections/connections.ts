@@ -13,6 +13,8 @@ export interface ConnectionsState extends ConnectionHost {
 
 export class Connections implements Iterable<Connection> {
   readonly #open: Map<number, Connection> = new Map();
+  /** Connections that may still lack their connect. */
+  #fresh: Connection[] = [];
   readonly #state: ConnectionsState;
 
   constructor(state: ConnectionsState) {
@@ -34,10 +36,20 @@ export class Connections implements Iterable<Connection> {
   opened(input: OpenedInput): void {
     const now = this.#state.clock.now();
     const phase = { kind: "awaiting-connect", deadline: now + connectWaitMs } as const;
-    this.#open.set(
-      input.connection,
-      new Connection(input.connection, input, phase, now, this.#state),
-    );
+    const connection = new Connection(input.connection, input, phase, now, this.#state);
+    this.#open.set(input.connection, connection);
+    this.#fresh.push(connection);
+  }
+
+  /** Closes the connections whose connect has not come in time. */
+  closeUnconnected(): void {
+    const now = this.#state.clock.now();
+    this.#fresh = this.#fresh.filter((connection) => {
+      const { phase } = connection;
+      if (phase.kind !== "awaiting-connect") return false;
+      if (now >= phase.deadline) connection.close(closeCode.noConnect, "no connect in time");
+      return !connection.isClosed;
+    });
   }
 
   closed(number: number): Connection | undefined {

@@ -12,10 +12,13 @@
 import { type Chunk, unitsOfChunks } from "@copse/protocol";
 import type { Agenda } from "../agenda.ts";
 import { Link, LinkedList } from "../linked-list.ts";
-import type { Gateway } from "../ports.ts";
+import type { Clock, Gateway } from "../ports.ts";
 
-/** One system call for each connection: 10 ms in all. Slices of 256 cost 16 % more CPU. */
+/** One system call for each connection. */
 export const deliveriesMaxDefault = 1_024;
+/** A slice also ends after this time, which is checked each `deliveriesPerLook`. */
+const sliceMsMax = 6;
+const deliveriesPerLook = 64;
 /** UTF-16 units of a slice, without its last chunk. */
 const unitsMax = 262_144;
 /** Upper bounds of "little" and "more", in UTF-16 units. */
@@ -46,6 +49,7 @@ export class SendQueue extends Link<SendQueue> {
 export class Deliveries {
   readonly #gateway: Pick<Gateway, "deliver" | "close" | "unsent">;
   readonly #deliveriesMax: number;
+  readonly #clock: Pick<Clock, "now">;
   /** Queues with chunks, by kind. */
   readonly #waiting: readonly LinkedList<SendQueue>[] = [0, 1, 2].map(() => new LinkedList());
   #ended: SendQueue[] = [];
@@ -56,7 +60,9 @@ export class Deliveries {
     gateway: Pick<Gateway, "deliver" | "close" | "unsent">,
     deliveriesMax: number,
     agenda: Agenda,
+    clock: Pick<Clock, "now">,
   ) {
+    this.#clock = clock;
     this.#listCloses = agenda.register("closes", { run: () => this.#closeEnded() });
     this.#list = agenda.register("deliveries", {
       run: () => this.#send(),
@@ -103,11 +109,14 @@ export class Deliveries {
   #send(): void {
     let deliveries = 0;
     let units = 0;
+    const until = this.#clock.now() + sliceMsMax;
+    let isLate = false;
     for (const waiting of this.#waiting) {
       // Messages added meanwhile wait for the next slice.
       for (let left = waiting.size; left > 0 && waiting.first !== null; left--) {
         units += this.#deliver(waiting.first, Math.max(1, unitsMax - units));
-        if (++deliveries >= this.#deliveriesMax || units >= unitsMax) break;
+        if (++deliveries % deliveriesPerLook === 0) isLate = this.#clock.now() >= until;
+        if (isLate || deliveries >= this.#deliveriesMax || units >= unitsMax) break;
       }
     }
     if (this.#isWaiting) this.#list();

@@ -47,6 +47,8 @@ export class Intake {
   #handlers: MessageHandlers | null = null;
   /** Connections, the longest waiting first. */
   readonly #waiting: Set<Connection> = new Set();
+  /** A look at all connections would cost an idle crowd a tenth of its CPU. */
+  readonly #backlogged: Set<Connection> = new Set();
   #works = 0;
 
   constructor(state: IntakeState) {
@@ -222,13 +224,19 @@ export class Intake {
     this.#handlers!.requests.throttle(connection, message.id);
   }
 
-  lookForStalled(connections: Iterable<Connection>): void {
+  /** For a connection whose gateway has unsent bytes. */
+  noteBacklog(connection: Connection): void {
+    this.#backlogged.add(connection);
+  }
+
+  lookForStalled(): void {
     const now = this.#state.clock.now();
-    for (const connection of connections) {
-      if (connection.unsentBytes === 0) continue;
-      if (!connection.isStalled(now, this.#state.budgets.limits.stallMs)) continue;
-      this.#state.budgets.refused("stallMs");
-      connection.close(closeCode.tooMuch, "too slow: the client does not read its messages");
+    for (const connection of this.#backlogged) {
+      if (connection.unsentBytes === 0) this.#backlogged.delete(connection);
+      else if (connection.isStalled(now, this.#state.budgets.limits.stallMs)) {
+        this.#state.budgets.refused("stallMs");
+        connection.close(closeCode.tooMuch, "too slow: the client does not read its messages");
+      }
     }
   }
 }

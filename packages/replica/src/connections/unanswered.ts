@@ -25,13 +25,14 @@ export class UnansweredRequests {
   readonly #account: Account;
   readonly #most: number;
   /** Frames that are not completely processed. */
-  readonly inbox: ReceivedFrame[] = [];
+  inbox: ReceivedFrame[] = [];
   /**
    * Ids, oldest first, each with its frame, or with its size if it was alone; 0 when answered.
-   * Arrays, because a busy Map's old tables keep their content in memory.
+   * Arrays, because a busy Map's old tables keep their content in memory. Two places are enough
+   * for most pages.
    */
-  #ids: number[] = [];
-  #brought: (ReceivedFrame | number)[] = [];
+  #ids: number[] = [0, 0];
+  #brought: (ReceivedFrame | number)[] = [0, 0];
   #head = 0;
   #end = 0;
   #size = 0;
@@ -57,7 +58,9 @@ export class UnansweredRequests {
   }
 
   receive(frame: ReceivedFrame): void {
-    this.inbox.push(frame);
+    // `push` reserves 17 places, which an idle connection would keep.
+    if (this.inbox.length === 0) this.inbox = [frame];
+    else this.inbox.push(frame);
     this.#account.addReceived(frame.bytes);
   }
 

@@ -13,9 +13,11 @@ interface ConnectionSubscriptions {
   readonly byNumber: Map<number, Subscription>;
   /** No smaller number is free. */
   lowest: number;
-  /** Counts by scope and path. */
-  readonly alike: Map<string, number>;
+  /** Counts by scope and path. Null for a page with a few, because a table has 200 bytes. */
+  alike: Map<string, number> | null;
 }
+
+const uncountedMax = 8;
 
 export class Followers {
   readonly #byConnection: Map<Connection, ConnectionSubscriptions> = new Map();
@@ -42,7 +44,10 @@ export class Followers {
 
   /** Counts the connection's subscriptions that the same change can affect. */
   alike(connection: Connection, subscribed: Pick<Subscribe, "path" | "scope">): number {
-    return this.#byConnection.get(connection)?.alike.get(alikeKeyOf(subscribed)) ?? 0;
+    const key = alikeKeyOf(subscribed);
+    const alike = this.#byConnection.get(connection)?.alike ?? null;
+    if (alike !== null) return alike.get(key) ?? 0;
+    return [...this.of(connection)].filter((one) => alikeKeyOf(one) === key).length;
   }
 
   followsNode(connection: Connection, path: string): boolean {
@@ -52,7 +57,7 @@ export class Followers {
   add(connection: Connection, { path, scope, data, known }: Subscribe): Subscription {
     let followed = this.#byConnection.get(connection);
     if (followed === undefined) {
-      followed = { byNumber: new Map(), lowest: 1, alike: new Map() };
+      followed = { byNumber: new Map(), lowest: 1, alike: null };
       this.#byConnection.set(connection, followed);
     }
     const { byNumber, alike } = followed;
@@ -62,8 +67,11 @@ export class Followers {
     const state = { kind: "live" } as const;
     const subscription = { number, connection, path, scope, withData: data, known, state };
     byNumber.set(number, subscription);
-    const alikeKey = alikeKeyOf(subscription);
-    alike.set(alikeKey, (alike.get(alikeKey) ?? 0) + 1);
+    if (alike !== null) countAlike(alike, subscription, 1);
+    else if (byNumber.size > uncountedMax) {
+      followed.alike = new Map();
+      for (const one of byNumber.values()) countAlike(followed.alike, one, 1);
+    }
     this.#count(subscription, 1);
     addTo(this.#byPath[scope], path, subscription);
     if (path !== "/") addTo(this.#byParent, parentOf(path), subscription);
@@ -77,10 +85,7 @@ export class Followers {
     const { byNumber, alike } = followed;
     byNumber.delete(number);
     followed.lowest = Math.min(number, followed.lowest);
-    const alikeKey = alikeKeyOf(subscription);
-    const left = alike.get(alikeKey)! - 1;
-    if (left === 0) alike.delete(alikeKey);
-    else alike.set(alikeKey, left);
+    if (alike !== null) countAlike(alike, subscription, -1);
     if (byNumber.size === 0) this.#byConnection.delete(connection);
     const { path, scope } = subscription;
     removeFrom(this.#byPath[scope], path, subscription);
@@ -123,6 +128,13 @@ export class Followers {
     if (connection.holder !== null) connection.holder.subscriptions += step;
     connection.account.addFollowed(step * bytesOf(path));
   }
+}
+
+function countAlike(alike: Map<string, number>, subscription: Subscription, step: 1 | -1): void {
+  const key = alikeKeyOf(subscription);
+  const count = (alike.get(key) ?? 0) + step;
+  if (count === 0) alike.delete(key);
+  else alike.set(key, count);
 }
 
 function alikeKeyOf({ path, scope }: Pick<Subscribe, "path" | "scope">): string {

@@ -291,7 +291,6 @@ export class Sessions {
   }
 
   tick(): void {
-    const { connections } = this.#state;
     const now = this.#state.clock.now();
     const hasPaused = now - this.#tickedAt > pauseMs;
     this.#tickedAt = now;
@@ -299,12 +298,7 @@ export class Sessions {
     if (hasPaused) this.#expiry.restartAll(now);
     if (this.#state.timing.isCounting && !hasPaused)
       for (const session of this.#expiry.due(now)) this.#expire(session);
-    for (const connection of connections) {
-      if (connection.phase.kind === "awaiting-connect") {
-        if (now >= connection.phase.deadline)
-          connection.close(closeCode.noConnect, "no connect in time");
-      } else if (connection.session !== null) this.#requestPingIfSilent(connection, now);
-    }
+    for (const connection of this.#bySession.values()) this.#requestPingIfSilent(connection, now);
   }
 
   #expire(session: string): void {
