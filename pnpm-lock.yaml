@@ -93,6 +93,9 @@ catalogs:
     dotenv:
       specifier: 18.0.10
       version: 18.0.10
+    fflate:
+      specifier: 0.8.3
+      version: 0.8.3
     immer:
       specifier: 11.2.10
       version: 11.2.10
@@ -591,6 +594,9 @@ importers:
       '@opentelemetry/api':
         specifier: 1.9.0
         version: 1.9.0
+      fflate:
+        specifier: 'catalog:'
+        version: 0.8.3
       jose:
         specifier: 'catalog:'
         version: 6.2.18

@@ -1,6 +1,7 @@
 /** The client, the recipes and the inspector work in Firefox. */
 import { connect } from "@copse/client";
 import { afterAll, expect, it } from "vitest";
+import { expectCompressedPage } from "../support/counted-page.ts";
 import { Firefox } from "../support/firefox.ts";
 import { startHub, temporaryFolder } from "../support/hub.ts";
 import { serveModulePage } from "../support/module-page.ts";
@@ -24,6 +25,10 @@ it("passes the suite in a page", async () => {
   expect(await firefox.evaluate("suite()")).toHaveLength(checksInSuite);
   await page.close();
   await hub.destroy();
+});
+
+it("receives less than 20 kB while it follows 100 kB of JSON", async () => {
+  if (firefox !== null) await expectCompressedPage(firefox);
 });
 
 it("shows the tree in the inspector, and each change of it", async () => {

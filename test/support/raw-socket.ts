@@ -8,13 +8,11 @@ const handshake = {
   "Sec-WebSocket-Version": "13",
   "Sec-WebSocket-Key": "dGhlIHNhbXBsZSBub25jZQ==",
 } as const;
-const upgradeText = [
-  "GET /v1 HTTP/1.1",
-  "Host: x",
-  ...Object.entries(handshake).map(([name, value]) => `${name}: ${value}`),
-  "",
-  "",
-].join("\r\n");
+
+function upgradeText(headers: Record<string, string>): string {
+  const lines = Object.entries({ ...handshake, ...headers }).map((pair) => pair.join(": "));
+  return ["GET /v1 HTTP/1.1", "Host: x", ...lines, "", ""].join("\r\n");
+}
 
 /** Returns the HTTP status, 101 if the upgrade succeeds. */
 export function upgrade(
@@ -49,17 +47,21 @@ export function answerTo(port: number, text: string): Promise<string> {
   });
 }
 
-export function upgraded(port: number): Promise<Socket> {
+export function upgraded(port: number, headers: Record<string, string> = {}): Promise<Socket> {
   return new Promise((resolve, reject) => {
-    const socket = connect(port, "127.0.0.1", () => socket.write(upgradeText));
+    const socket = connect(port, "127.0.0.1", () => socket.write(upgradeText(headers)));
     socket.once("error", reject);
     socket.once("data", () => resolve(socket));
   });
 }
 
 /** Returns the code of the server's close frame, or 1006 without one. */
-export async function closeCodeFor(port: number, bytes: Buffer): Promise<number> {
-  const socket = await upgraded(port);
+export async function closeCodeFor(
+  port: number,
+  bytes: Buffer,
+  headers: Record<string, string> = {},
+): Promise<number> {
+  const socket = await upgraded(port, headers);
   let received = Buffer.alloc(0);
   return new Promise((resolve) => {
     socket.on("error", () => {}).on("close", () => resolve(1006));

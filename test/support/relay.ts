@@ -12,6 +12,8 @@ export class Relay {
   #isHole = false;
   #isHoleForNew = false;
   connections = 0;
+  /** From the server, on all connections. */
+  downloadedBytes = 0;
   /** Cuts a connection after this number of bytes, like some firewalls. */
   bytesMax = Number.POSITIVE_INFINITY;
   /** Cuts the next connections after these numbers of bytes from the server. */
@@ -41,6 +43,7 @@ export class Relay {
       );
       let left = this.downloadBytes.shift() ?? Number.POSITIVE_INFINITY;
       far.on("data", (chunk: Buffer) => {
+        this.downloadedBytes += chunk.length;
         left -= chunk.length;
         if (left < 0) near.destroy();
       });

@@ -8,13 +8,20 @@ export class OpenSockets {
   readonly #sockets: Set<Socket> = new Set();
 
   constructor(server: Server) {
+    const onClose = withEmitter((socket: Socket) => this.#sockets.delete(socket));
     server.on("connection", (socket: Socket) => {
-      this.#sockets.add(socket);
-      socket.once("close", () => this.#sockets.delete(socket));
+      this.#sockets.add(socket.on("close", onClose));
     });
   }
 
   destroy(): void {
     for (const socket of this.#sockets) socket.destroy();
   }
+}
+
+/** Returns one listener for many emitters, which saves a closure for each. */
+export function withEmitter<Emitter>(listen: (emitter: Emitter) => void): () => void {
+  return function (this: Emitter): void {
+    listen(this);
+  };
 }

@@ -21,9 +21,10 @@ export class TokenBucket {
     return this.#tokens < 1;
   }
 
-  acquire(): boolean {
-    if (this.isEmpty) return false;
-    this.#tokens--;
+  acquire(tokens = 1): boolean {
+    this.#fill();
+    if (this.#tokens < tokens) return false;
+    this.#tokens -= tokens;
     return true;
   }
 

@@ -12,6 +12,7 @@ import type { ClientListener, ListenerOptions } from "./clients/client-listener.
 import type { ClientSockets } from "./clients/client-sockets.ts";
 import { Doors } from "./clients/doors.ts";
 import { OriginList } from "./clients/origin.ts";
+import { CompressedValues } from "./compression/compressed-values.ts";
 import { IdentitySource } from "./credentials/identity-source.ts";
 import { PageLogins } from "./credentials/page-login.ts";
 import { CredentialProver } from "./credentials/prover.ts";
@@ -205,5 +206,8 @@ export function openListeners(
 
 function listenerOf(config: ServerConfig, options: ListenerOptions): Listeners["listener"] {
   if (config.edges !== null) return new NoListener(options);
-  return config.uws === null ? new WsListener(options) : new UwsListener(options, config.uws);
+  const values = config.compression === "off" ? null : new CompressedValues();
+  return config.uws === null
+    ? new WsListener(options, values)
+    : new UwsListener(options, config.uws, values);
 }

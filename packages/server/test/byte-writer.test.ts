@@ -103,7 +103,7 @@ it("frames with replies and other messages have all of them, in order", () => {
   const other = text.map((data) => JSON.stringify({ data }));
   fc.assert(
     fc.property(fc.array(fc.oneof(other, reply)), (messages) => {
-      const frames = framesOf(messages.map(chunk), 2_000).map((one) => sendable(one, true));
+      const frames = framesOf(messages.map(chunk), 2_000).map((one) => String(sendable(one)));
       const parse = (one: unknown) => JSON.parse(String(one));
       expect(frames.flatMap(parse)).toEqual(messages.map(parse));
     }),

@@ -1,7 +1,25 @@
 /** Messages from the server that are no replies. */
+
 import { type Chunk, chunksOf } from "../frame.ts";
-import { enclose, hasBytes, JoinedPieces, joinTexts, type Text } from "../text/long-text.ts";
-import { literalIn, readData, shownData, type Value } from "../text/value.ts";
+import { literal } from "../text/literal.ts";
+import {
+  enclose,
+  hasBytes,
+  JoinedPieces,
+  joinTexts,
+  LongText,
+  type Text,
+} from "../text/long-text.ts";
+import { keptUnitsMin } from "../text/thresholds.ts";
+import { utf8Length } from "../text/utf8.ts";
+import {
+  heapTexts,
+  literalIn,
+  readData,
+  shownData,
+  type TextKeeper,
+  type Value,
+} from "../text/value.ts";
 import { encodeStat, type Stat } from "./stat.ts";
 
 export type WatchEventKind = "created" | "deleted" | "changed" | "childrenChanged";
@@ -107,11 +125,13 @@ export function encodeChangeText(
   path: string,
   data: SeenData | Delta,
   stat: Stat | null,
+  keeper: TextKeeper = heapTexts,
 ): ChangeText {
-  const before = `"zxid":${zxid},"change":"${kind}","path":${JSON.stringify(path)}`;
+  // A join is one flat string. A template is a tree of eight, which the collector would copy.
+  const before = ['"zxid":', zxid, ',"change":"', kind, '","path":', literal(path)].join("");
   const hasData = kind === "created" || kind === "changed";
   const after = stat === null ? "" : `,"stat":${encodeStat(stat)}`;
-  return enclose(before, hasData ? dataMembers(data) : "", after);
+  return enclose(before, hasData ? dataMembers(data, keeper) : "", after);
 }
 
 /** Longer changes are joined when they are sent, because that takes a millisecond. */
@@ -150,9 +170,20 @@ function isWritten(change: ChangeText): boolean {
   return typeof change === "string" || change.pieces.some(hasBytes);
 }
 
-function dataMembers(data: SeenData | Delta): Text {
-  if (typeof data === "object" && data !== null && "of" in data)
-    return `,"delta":${JSON.stringify(data)}`;
+/** A long text is kept like a value, so that it can be compressed like one. */
+function deltaMember({ text, ...range }: Delta, keeper: TextKeeper): Text {
+  const before = `,"delta":${JSON.stringify(range).slice(0, -1)},"text":`;
+  const json = JSON.stringify(text);
+  const kept =
+    json.length < keptUnitsMin
+      ? json
+      : keeper.literal(json, { bytes: utf8Length(text), isBase64: false });
+  if (typeof kept === "string") return `${before}${kept}}`;
+  return new LongText([before, kept, "}"], before.length + kept.bytes.length + 1);
+}
+
+function dataMembers(data: SeenData | Delta, keeper: TextKeeper = heapTexts): Text {
+  if (typeof data === "object" && data !== null && "of" in data) return deltaMember(data, keeper);
   if (data === "unasked" || data === null) return "";
   if (data === "denied") return ',"denied":true';
   return hasBytes(literalIn(data)) ? readData(data) : shownData(data);

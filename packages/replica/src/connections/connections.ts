@@ -41,7 +41,7 @@ export class Connections implements Iterable<Connection> {
     this.#fresh.push(connection);
   }
 
-  /** Closes the connections whose connect has not come in time. */
+  /** Closes the connections that have sent no connect in time. */
   closeUnconnected(): void {
     const now = this.#state.clock.now();
     this.#fresh = this.#fresh.filter((connection) => {

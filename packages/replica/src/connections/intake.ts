@@ -224,7 +224,7 @@ export class Intake {
     this.#handlers!.requests.throttle(connection, message.id);
   }
 
-  /** For a connection whose gateway has unsent bytes. */
+  /** Must be called if the gateway has unsent bytes of the connection. */
   noteBacklog(connection: Connection): void {
     this.#backlogged.add(connection);
   }

@@ -13,6 +13,7 @@ import {
   encodeChangeText,
   type Scope,
   type SeenData,
+  type TextKeeper,
   type Value,
 } from "@copse/protocol";
 import { type Caller, type Change, configPath, mayDo, nobody } from "@copse/tree";
@@ -66,6 +67,7 @@ export class ChangeEncoder {
   readonly #isOpen: boolean;
   readonly #sight: Sight;
   readonly #replaced: ReplacedData;
+  readonly #keeper: TextKeeper;
   readonly #encodings: Map<string, ViewEncoding> = new Map();
   /** The last result: the next subscription usually has the same view. */
   #last: {
@@ -76,7 +78,14 @@ export class ChangeEncoder {
   /** Texts by view, with the last change that each was made for. */
   readonly #texts: Map<string, { readonly change: Change; readonly text: ChangeText }> = new Map();
 
-  constructor(zxid: number, changes: readonly Change[], sight: Sight, replaced: ReplacedData) {
+  constructor(
+    zxid: number,
+    changes: readonly Change[],
+    sight: Sight,
+    replaced: ReplacedData,
+    keeper: TextKeeper,
+  ) {
+    this.#keeper = keeper;
     this.#zxid = zxid;
     this.#isOfConfig = changes.some(({ path }) => path === configPath);
     this.#isOpen = !this.#isOfConfig && changes.every((change) => sight.isOpen(change));
@@ -174,6 +183,8 @@ export class ChangeEncoder {
 
   #text(change: Change, seen: SeenPart, view: DataView): ChangeText {
     const { kind, path, stat } = change;
+    // The end of a session has thousands of these. Each is quicker to write than to look up.
+    if (kind === "deleted") return encodeChangeText(this.#zxid, kind, path, null, null);
     const { withData, isPublic, takesDeltas } = view;
     const key = `${kind} ${seen} ${withData} ${isPublic} ${takesDeltas} ${path}`;
     const known = this.#texts.get(key);
@@ -183,7 +194,7 @@ export class ChangeEncoder {
     const data = seenData(value, seen, withData);
     const former = takesDeltas && data === value ? this.#replaced.get(change) : undefined;
     const delta = former === undefined ? null : deltaOf(former, value!);
-    const text = encodeChangeText(this.#zxid, kind, path, delta ?? data, shown);
+    const text = encodeChangeText(this.#zxid, kind, path, delta ?? data, shown, this.#keeper);
     this.#texts.set(key, { change, text });
     return text;
   }

@@ -380,6 +380,7 @@ export class Subscriptions {
   }
 
   #encoder(zxid: number, changes: readonly Change[], replaced = nothingReplaced): ChangeEncoder {
-    return new ChangeEncoder(zxid, changes, this.#state.sight, replaced);
+    const { sight, tree } = this.#state;
+    return new ChangeEncoder(zxid, changes, sight, replaced, tree.texts);
   }
 }

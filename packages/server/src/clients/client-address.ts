@@ -41,7 +41,7 @@ export class TrustedProxies {
    * @param value all values of the header, separated by commas
    */
   clientOf(from: string, value: string | undefined): string {
-    if (this.#isEmpty || !this.trusts(from)) return from;
+    if (!this.trusts(from)) return from;
     const hops =
       this.header === "forwarded" ? hopsOf(value ?? "") : (value ?? "").split(",").map(bareAddress);
     // From the nearest proxy back, until one is not trusted.
@@ -53,7 +53,7 @@ export class TrustedProxies {
   }
 
   trusts(address: string): boolean {
-    const family = isIP(address);
+    const family = this.#isEmpty ? 0 : isIP(address);
     return family !== 0 && this.#list.check(address, family === 6 ? "ipv6" : "ipv4");
   }
 }

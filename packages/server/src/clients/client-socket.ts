@@ -28,9 +28,8 @@ interface SocketControl {
   terminate(): void;
 }
 
+/** It must not use the bytes after a call. */
 export interface FrameSocket extends SocketControl {
-  /** True if it uses the bytes after the call. */
-  readonly keepsFrames?: boolean;
   send(frame: string | Buffer): number;
   sendPiece(text: string | Buffer, isLast: boolean): number;
 }
@@ -39,13 +38,22 @@ export interface MessageSocket extends SocketControl {
   deliver(chunks: readonly Chunk[]): number;
 }
 
+/** Shared by all sockets of a listener. */
+export interface SocketHost {
+  readonly unsentBytesMax: number;
+  readonly submit: (input: Input) => void;
+  /** Returns null unless the chunk has gone to the socket before, too. */
+  encodeOnce(chunk: Chunk): Buffer | null;
+  onClosed(client: ClientSocket): void;
+}
+
 export class ClientSocket {
-  readonly #number: number;
+  readonly number: number;
+  readonly address: string;
   readonly #socket: FrameSocket | MessageSocket;
-  readonly #submit: (input: Input) => void;
-  readonly #unsentBytesMax: number;
+  readonly #host: SocketHost;
   #isFull = false;
-  readonly #controlFrames: TokenBucket = new TokenBucket(controlFrames);
+  #controlFrames: TokenBucket | null = null;
   readonly #frames: TurnCount = new TurnCount(framesPerTurnMax);
   #arriving = 0;
   /** When data were last noticed. */
@@ -58,45 +66,39 @@ export class ClientSocket {
     number: number,
     socket: FrameSocket | MessageSocket,
     from: Omit<Extract<Input, { kind: "opened" }>, "kind" | "connection">,
-    unsentBytesMax: number,
-    submit: (input: Input) => void,
+    host: SocketHost,
   ) {
-    this.#number = number;
-    this.#unsentBytesMax = unsentBytesMax;
+    this.number = number;
+    this.address = from.address;
     this.#socket = socket;
-    this.#submit = submit;
-    submit({ kind: "opened", connection: number, ...from });
+    this.#host = host;
+    host.submit({ kind: "opened", connection: number, ...from });
   }
 
-  deliver(chunks: readonly Chunk[], encodeOnce: (chunk: Chunk) => Buffer | null): number {
+  deliver(chunks: readonly Chunk[]): number {
     if (this.#phase !== "open") return 0;
     const socket = this.#socket;
-    const backlog =
-      "deliver" in socket ? socket.deliver(chunks) : this.#send(socket, chunks, encodeOnce);
+    const backlog = "deliver" in socket ? socket.deliver(chunks) : this.#send(socket, chunks);
     this.#isFull ||= backlog > backlogBytesLow;
-    if (backlog > this.#unsentBytesMax) this.close(closeCode.tooMuch, "too slow");
+    if (backlog > this.#host.unsentBytesMax) this.close(closeCode.tooMuch, "too slow");
     return backlog;
   }
 
-  #send(
-    socket: FrameSocket,
-    chunks: readonly Chunk[],
-    encodeOnce: (chunk: Chunk) => Buffer | null,
-  ): number {
+  #send(socket: FrameSocket, chunks: readonly Chunk[]): number {
     const only = chunks[0];
     if (only !== undefined && only.piece !== null)
-      return socket.sendPiece(sendable(only.text, socket.keepsFrames), only.piece === "last");
-    const shared = chunks.length === 1 ? encodeOnce(only!) : null;
+      return socket.sendPiece(sendable(only.text), only.piece === "last");
+    const shared = chunks.length === 1 ? this.#host.encodeOnce(only!) : null;
     if (shared !== null) return socket.send(shared);
     let backlog = 0;
     for (const frame of framesOf(chunks, frameUnitsMax)) {
       // The frame before may have ended the connection.
-      if (this.#isOpen) backlog = socket.send(sendable(frame, socket.keepsFrames));
+      if (this.isOpen) backlog = socket.send(sendable(frame));
     }
     return backlog;
   }
 
-  get #isOpen(): boolean {
+  get isOpen(): boolean {
     return this.#phase === "open";
   }
 
@@ -125,7 +127,7 @@ export class ClientSocket {
     if (rounded === this.#arriving || this.#phase !== "open") return;
     this.heard();
     this.#arriving = rounded;
-    this.#submit({ kind: "arriving", connection: this.#number, bytes: rounded });
+    this.#host.submit({ kind: "arriving", connection: this.number, bytes: rounded });
   }
 
   receive(text: Frame | null): void {
@@ -133,7 +135,7 @@ export class ClientSocket {
     if (this.#phase !== "open") return;
     this.heard();
     if (text === null) return this.close(closeCode.binary, "frames must be text");
-    this.#submit({ kind: "frame", connection: this.#number, text });
+    this.#host.submit({ kind: "frame", connection: this.number, text });
   }
 
   heard(): void {
@@ -142,6 +144,7 @@ export class ClientSocket {
 
   controlled(): boolean {
     this.heard();
+    this.#controlFrames ??= new TokenBucket(controlFrames);
     if (this.#controlFrames.acquire()) return true;
     this.terminate();
     return false;
@@ -166,12 +169,13 @@ export class ClientSocket {
     if (this.#phase === "closed" || !this.#isFull || this.#socket.unsentBytes > backlogBytesLow)
       return;
     this.#isFull = false;
-    this.#submit({ kind: "drained", connection: this.#number });
+    this.#host.submit({ kind: "drained", connection: this.number });
   }
 
   closed(): void {
     if (this.#phase === "closed") return;
     this.#phase = "closed";
-    this.#submit({ kind: "closed", connection: this.#number });
+    this.#host.onClosed(this);
+    this.#host.submit({ kind: "closed", connection: this.number });
   }
 }

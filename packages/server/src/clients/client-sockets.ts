@@ -7,7 +7,9 @@ import {
   ClientSocket,
   type FrameSocket,
   type MessageSocket,
+  type SocketHost,
 } from "./client-socket.ts";
+import { GatheredPings } from "./gathered-pings.ts";
 import { sendable } from "./sendable.ts";
 
 export type SocketsOptions = Pick<
@@ -18,7 +20,7 @@ export type SocketsOptions = Pick<
 export class ClientSockets implements Gateway {
   readonly #options: SocketsOptions;
   readonly #sockets: Map<number, ClientSocket> = new Map();
-  readonly #addresses: Map<number, string> = new Map();
+  readonly #host: SocketHost;
   #lastNumber: number;
   readonly #looking: NodeJS.Timeout;
   #lastChunk: Chunk | null = null;
@@ -35,7 +37,17 @@ export class ClientSockets implements Gateway {
   constructor(options: SocketsOptions, firstNumber = 1) {
     this.#options = options;
     this.#lastNumber = firstNumber - 1;
-    const { silenceMs } = options;
+    const { silenceMs, limits, submit, doors } = options;
+    const pings = new GatheredPings(submit, this.#sockets);
+    this.#host = {
+      unsentBytesMax: limits.unsentBytes,
+      submit: (input) => pings.submit(input),
+      encodeOnce: this.#encodeOnce,
+      onClosed: ({ number, address }) => {
+        this.#sockets.delete(number);
+        doors.closed(address);
+      },
+    };
     this.#looking = setInterval(() => {
       const now = performance.now();
       for (const socket of this.#sockets.values()) socket.look(now, silenceMs);
@@ -68,24 +80,10 @@ export class ClientSockets implements Gateway {
     } = {},
   ): { readonly client: ClientSocket; readonly closed: () => void } {
     const number = ++this.#lastNumber;
-    const { submit, limits, doors } = this.#options;
-    doors.opened(address);
-    const client = new ClientSocket(
-      number,
-      socket,
-      { address, certificate, ...more },
-      limits.unsentBytes,
-      submit,
-    );
+    this.#options.doors.opened(address);
+    const client = new ClientSocket(number, socket, { address, certificate, ...more }, this.#host);
     this.#sockets.set(number, client);
-    this.#addresses.set(number, address);
-    const closed = (): void => {
-      if (!this.#sockets.delete(number)) return;
-      this.#addresses.delete(number);
-      doors.closed(address);
-      client.closed();
-    };
-    return { client, closed };
+    return { client, closed: () => client.closed() };
   }
 
   terminate(): void {
@@ -93,7 +91,7 @@ export class ClientSockets implements Gateway {
   }
 
   deliver(connection: number, chunks: readonly Chunk[]): number {
-    return this.#sockets.get(connection)?.deliver(chunks, this.#encodeOnce) ?? 0;
+    return this.#sockets.get(connection)?.deliver(chunks) ?? 0;
   }
 
   unsent(connection: number): number {
@@ -112,7 +110,7 @@ export class ClientSockets implements Gateway {
       credentials,
       proved,
       salt: salt(),
-      address: this.#addresses.get(connection) ?? "",
+      address: this.#sockets.get(connection)?.address ?? "",
       isWanted: () => this.#sockets.has(connection),
       done: (outcome) => submit({ kind: "authenticated", connection, ticket, outcome }),
     });

@@ -63,7 +63,7 @@ function pagePolicy(tokenOrigins: readonly string[]): string {
 const always = { "X-Content-Type-Options": "nosniff", "Referrer-Policy": "no-referrer" } as const;
 
 const zippedBytesMin = 1_024;
-const acceptsGzip = /\bgzip\b(?!\s*;\s*q=0(\.0*)?\s*(,|$))/;
+export const acceptsGzip: RegExp = /\bgzip\b(?!\s*;\s*q=0(\.0*)?\s*(,|$))/;
 const gzipped = promisify(gzip);
 
 const scrapes: Rate = { perSecond: 10, burst: 50 };

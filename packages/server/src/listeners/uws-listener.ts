@@ -1,5 +1,5 @@
 /**
- * Clients over uWebSockets.js, at a third of the cost. Unlike `ws`, it ends the connection without
+ * Clients over uWebSockets.js, without compression. Unlike `ws`, it ends the connection without
  * a close frame (1006) after broken frames, bad UTF-8 and messages far over the limit. A socket
  * must not be used after its close event.
  */
@@ -17,13 +17,15 @@ import {
 import type { ClientSocket, FrameSocket } from "../clients/client-socket.ts";
 import { ClientSockets } from "../clients/client-sockets.ts";
 import type { UwsApp, UwsModule, UwsRequest, UwsResponse, UwsSocket } from "../clients/uws.ts";
+import type { CompressedValues } from "../compression/compressed-values.ts";
 import { answerSafely } from "../http/failure.ts";
 import { endpoint } from "../http/http.ts";
 import { type HttpAnswer, type HttpExchange, hasContent } from "../http/http-exchange.ts";
 import { HttpConnections } from "../over-http/http-connections.ts";
 import { requestsFor, ZnodeRequests } from "../over-http/znode-requests.ts";
 import { freePort } from "./no-listener.ts";
-import { addressRefused, closeMsMax, headerBytesMax } from "./ws-listener.ts";
+import { addressRefused, headerBytesMax } from "./ws-listener.ts";
+import { closeMsMax } from "./ws-socket.ts";
 
 interface SocketData {
   readonly address: string;
@@ -52,12 +54,13 @@ export class UwsListener extends ClientSockets implements ClientListener {
   readonly #znodes: ZnodeRequests;
   #leaving = 0;
 
-  constructor(options: ListenerOptions, uws: UwsModule) {
+  /** @param values only for answers over HTTP */
+  constructor(options: ListenerOptions, uws: UwsModule, values: CompressedValues | null) {
     super(options);
     this.#options = options;
     this.#uws = uws;
     this.#http = new HttpConnections(options, this);
-    this.#znodes = new ZnodeRequests(options, this);
+    this.#znodes = new ZnodeRequests(options, this, values);
     const { frameBytes } = options.limits;
     this.#app = uws.App();
     this.#app.ws<SocketData>(endpoint, {

@@ -6,10 +6,9 @@ import * as https from "node:https";
 import type { AddressInfo, Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import type { TLSSocket } from "node:tls";
-import { frameOf } from "@copse/buffers";
 import { closeCode, subprotocol } from "@copse/protocol";
 import type { Proof } from "@copse/replica";
-import { type WebSocket, WebSocketServer } from "ws";
+import { WebSocketServer } from "ws";
 import {
   type ClientListener,
   drained,
@@ -18,8 +17,9 @@ import {
   refusalOf,
   type UpgradeRefusal,
 } from "../clients/client-listener.ts";
-import type { FrameSocket } from "../clients/client-socket.ts";
 import { ClientSockets } from "../clients/client-sockets.ts";
+import type { CompressedValues } from "../compression/compressed-values.ts";
+import { acceptance, offersDeflate } from "../compression/offer.ts";
 import { ConfigError } from "../config-error.ts";
 import { certificateProof } from "../credentials/certificate.ts";
 import type { Address, ClientTls } from "../endpoint.ts";
@@ -27,19 +27,19 @@ import { answerSafely } from "../http/failure.ts";
 import type { HttpExchange } from "../http/http-exchange.ts";
 import { WebRequest, writeAnswer } from "../http/node-http.ts";
 import { partsOfTarget } from "../http/query.ts";
-import { OpenSockets } from "../open-sockets.ts";
+import { OpenSockets, withEmitter } from "../open-sockets.ts";
 import { HttpConnections } from "../over-http/http-connections.ts";
 import { requestsFor, ZnodeRequests } from "../over-http/znode-requests.ts";
+import { WsOutlet } from "./ws-outlet.ts";
+import { closeWithin, type WsHost, WsSocket } from "./ws-socket.ts";
 
 const fragmentsMax = 64;
 export const headerBytesMax: number = 16_384;
 const headersMsMax = 10_000;
 /** A slow uplink needs a minute for a large frame. */
 const requestMsMax = 120_000;
-const controlBytes = 6;
 /** Enough for a burst of 2 000 new connections. */
 const backlogMax = 4_096;
-export const closeMsMax = 5_000;
 /**
  * A socket that requests pages and reads nothing this long is cut; headers may not take as long.
  */
@@ -58,16 +58,24 @@ export class WsListener extends ClientSockets implements ClientListener {
   readonly #web: http.Server;
   readonly #sockets: OpenSockets;
   readonly #upgrades: WebSocketServer;
-  readonly #plain: WeakMap<object, () => void> = new WeakMap();
+  readonly #compressingUpgrades: WebSocketServer;
+  readonly #values: CompressedValues | null;
+  readonly #host: WsHost;
+  /** Sockets without a WebSocket, with the address that they count for. */
+  readonly #plain: Map<Duplex, string> = new Map();
+  readonly #onPlainClose: () => void = withEmitter((socket: Duplex) => this.#leave(socket));
   readonly #http: HttpConnections;
   readonly #znodes: ZnodeRequests;
   #leaving = 0;
 
-  constructor(options: ListenerOptions) {
+  /** @param values null turns compression off */
+  constructor(options: ListenerOptions, values: CompressedValues | null) {
     super(options);
+    this.#values = values;
+    this.#host = { sockets: this, outlet: new WsOutlet(), frameBytes: options.limits.frameBytes };
     this.#options = options;
     this.#http = new HttpConnections(options, this);
-    this.#znodes = new ZnodeRequests(options, this);
+    this.#znodes = new ZnodeRequests(options, this, values);
     const { tls } = options;
     this.#web =
       tls === null
@@ -80,16 +88,9 @@ export class WsListener extends ClientSockets implements ClientListener {
     this.#web.on(tls === null ? "connection" : "secureConnection", (socket: Socket) =>
       this.#enter(socket),
     );
-    this.#upgrades = new WebSocketServer({
-      noServer: true,
-      clientTracking: false,
-      perMessageDeflate: false,
-      autoPong: false,
-      maxPayload: options.limits.frameBytes,
-      maxFragments: fragmentsMax,
-      handleProtocols: (offered) => (offered.has(subprotocol) ? subprotocol : false),
-    });
-    this.#upgrades.on("wsClientError", (_error, socket) => refuseUpgrade(socket, 400));
+    this.#upgrades = newUpgrades(options.limits.frameBytes);
+    this.#compressingUpgrades = newUpgrades(options.limits.frameBytes);
+    this.#compressingUpgrades.on("headers", (headers) => headers.push(acceptance));
     this.#web.on("request", (request, response) => this.#answer(request, response));
     this.#web.on("upgrade", (request, socket, head) => this.upgrade(request, socket, head));
   }
@@ -125,13 +126,16 @@ export class WsListener extends ClientSockets implements ClientListener {
     const address = plainAddress(socket.remoteAddress);
     if (proxies.trusts(address)) return;
     if (!doors.entered(address)) return void socket.destroy();
-    let isPlain = true;
-    const left = (): void => {
-      if (isPlain) doors.left(address);
-      isPlain = false;
-    };
-    socket.once("close", left);
-    this.#plain.set(socket, left);
+    this.#plain.set(socket, address);
+    socket.on("close", this.#onPlainClose);
+  }
+
+  #leave(socket: Duplex): void {
+    const address = this.#plain.get(socket);
+    if (address === undefined) return;
+    this.#plain.delete(socket);
+    socket.off("close", this.#onPlainClose);
+    this.#options.doors.left(address);
   }
 
   #answer(request: http.IncomingMessage, response: http.ServerResponse): void {
@@ -171,9 +175,11 @@ export class WsListener extends ClientSockets implements ClientListener {
     const certificate = this.#certificateOf(request);
     if (certificate === "wrong")
       return refuseUpgrade(socket, this.#options.doors.refused("certificate", 403));
-    this.#upgrades.handleUpgrade(request, socket, head, (webSocket) => {
-      this.#plain.get(socket)?.();
-      this.#open(webSocket, socket, address, certificate);
+    const values = offersDeflate(request.headers) ? this.#values : null;
+    const upgrades = values === null ? this.#upgrades : this.#compressingUpgrades;
+    this.#leave(socket);
+    upgrades.handleUpgrade(request, socket, head, (webSocket) => {
+      new WsSocket(this.#host, webSocket, socket, { address, certificate }, values);
     });
   }
 
@@ -196,41 +202,22 @@ export class WsListener extends ClientSockets implements ClientListener {
     socket.once("close", () => this.#leaving--);
     this.#upgrades.handleUpgrade(request, socket, head, (webSocket) => {
       webSocket.on("error", () => {});
-      new WsSocket(webSocket, () => {}).close(closeCode.tooMuch, retry);
+      closeWithin(webSocket, closeCode.tooMuch, retry);
     });
   }
+}
 
-  #open(webSocket: WebSocket, socket: Duplex, address: string, certificate: Proof | null): void {
-    const { client, closed } = this.add(
-      new WsSocket(webSocket, () => client.sent()),
-      address,
-      certificate,
-    );
-    // Bytes of messages that end in this chunk, and of one that does not.
-    let [ended, arriving] = [0, 0];
-    webSocket.on("message", (data, isBinary) => {
-      const bytes = data as Buffer;
-      ended += bytes.length;
-      client.receive(isBinary ? null : frameOf(bytes));
-    });
-    // ws has handled the chunk's messages before this listener runs.
-    socket.on("data", (chunk: Buffer) => {
-      arriving = ended === 0 ? arriving + chunk.length : Math.max(0, chunk.length - ended);
-      ended = 0;
-      client.arriving(arriving);
-    });
-    webSocket.on("ping", (data) => {
-      arriving -= controlBytes + data.length;
-      if (client.controlled()) webSocket.pong(data);
-    });
-    webSocket.on("pong", (data) => {
-      arriving -= controlBytes + data.length;
-      client.controlled();
-    });
-    webSocket.on("close", closed);
-    // ws closes the connection with the right code.
-    webSocket.on("error", () => {});
-  }
+function newUpgrades(frameBytes: number): WebSocketServer {
+  const upgrades = new WebSocketServer({
+    noServer: true,
+    clientTracking: false,
+    perMessageDeflate: false,
+    autoPong: false,
+    maxPayload: frameBytes,
+    maxFragments: fragmentsMax,
+    handleProtocols: (offered) => (offered.has(subprotocol) ? subprotocol : false),
+  });
+  return upgrades.on("wsClientError", (_error, socket) => refuseUpgrade(socket, 400));
 }
 
 const waitingMsMax = 30_000;
@@ -291,48 +278,6 @@ function exchangeOf(
     },
     cut: () => void request.destroy(),
   };
-}
-
-class WsSocket implements FrameSocket {
-  readonly carrier = "websocket";
-  readonly keepsFrames = true;
-  readonly #socket: WebSocket;
-  readonly #onSent: () => void;
-
-  constructor(socket: WebSocket, onSent: () => void) {
-    this.#socket = socket;
-    this.#onSent = onSent;
-  }
-
-  get unsentBytes(): number {
-    return this.#socket.bufferedAmount;
-  }
-
-  send(frame: string | Buffer): number {
-    if (this.#socket.readyState === this.#socket.OPEN)
-      this.#socket.send(frame, { binary: false }, this.#onSent);
-    return this.#socket.bufferedAmount;
-  }
-
-  sendPiece(text: string | Buffer, isLast: boolean): number {
-    if (this.#socket.readyState === this.#socket.OPEN)
-      this.#socket.send(text, { binary: false, fin: isLast }, this.#onSent);
-    return this.#socket.bufferedAmount;
-  }
-
-  ping(): void {
-    this.#socket.ping();
-  }
-
-  close(code: number, reason: string): void {
-    this.#socket.close(code, reason);
-    const timer = setTimeout(() => this.#socket.terminate(), closeMsMax);
-    this.#socket.once("close", () => clearTimeout(timer));
-  }
-
-  terminate(): void {
-    this.#socket.terminate();
-  }
 }
 
 /** Accepts clients without a certificate, such as browsers. */

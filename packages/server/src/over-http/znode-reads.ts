@@ -1,6 +1,9 @@
 /** GET and HEAD of a znode's data or children, at once or after a change (SPEC.md, N1 and N2). */
 import { createHash } from "node:crypto";
 import { type Refusal, refuse, type ShownData } from "@copse/protocol";
+import { keptUnitsMin } from "@copse/protocol/internal";
+import type { CompressedValues } from "../compression/compressed-values.ts";
+import { acceptsGzip } from "../http/http.ts";
 import type { HttpAnswer, HttpExchange } from "../http/http-exchange.ts";
 import { type Validator, validatorOf } from "./conditions.ts";
 import type { InnerClient } from "./inner-client.ts";
@@ -11,6 +14,8 @@ type Content = readonly [type: string, body: string | Buffer];
 
 interface Representation {
   readonly validator: Validator;
+  /** False for a list of children, because names have many authors. */
+  readonly isLongValue: boolean;
   /** Lazy, because a 304 needs none. */
   readonly content: () => Content;
 }
@@ -20,6 +25,7 @@ export async function readZnode(
   client: InnerClient,
   exchange: HttpExchange,
   answers: ZnodeAnswers,
+  values: CompressedValues | null,
 ): Promise<HttpAnswer | Refusal> {
   const { conditions, waitMs } = call;
   if (waitMs > 0) {
@@ -30,8 +36,29 @@ export async function readZnode(
   if ("code" in found) return found;
   const { validator } = found;
   if (!conditions.allow(validator)) return conditionFailed(call.path);
-  if (conditions.isKnown(validator)) return answers.of(304, validator);
-  return answers.of(200, validator, found.content());
+  const answer = conditions.isKnown(validator)
+    ? answers.of(304, validator)
+    : answers.of(200, validator, found.content());
+  return values !== null && found.isLongValue ? encoded(answer, exchange, values) : answer;
+}
+
+/**
+ * The tag is weak for a client that accepts gzip, because its bytes may come in either form. A 304
+ * has the same tag and `Vary` as the full answer.
+ */
+async function encoded(
+  { status, headers: plain, body }: HttpAnswer,
+  exchange: HttpExchange,
+  values: CompressedValues,
+): Promise<HttpAnswer> {
+  const varied = { ...plain, Vary: `${plain["Vary"]}, Accept-Encoding` };
+  if (!acceptsGzip.test(exchange.header("accept-encoding") ?? ""))
+    return { status, headers: varied, body };
+  const headers = { ...varied, ETag: `W/${plain["ETag"]}` };
+  const zipped = status === 200 ? await values.gzipOf(Buffer.from(body)) : null;
+  return zipped === null
+    ? { status, headers, body }
+    : { status, headers: { ...headers, "Content-Encoding": "gzip" }, body: zipped };
 }
 
 export function conditionFailed(path: string): Refusal {
@@ -74,14 +101,15 @@ async function representationOf(
   if (!isChildren) {
     const reply = await client.ask("get", { path, watch });
     if (reply.error !== undefined) return reply.error;
-    return { validator: validatorOf(reply.stat), content: () => contentOf(reply) };
+    const isLongValue = reply.stat.dataLength >= keptUnitsMin;
+    return { validator: validatorOf(reply.stat), isLongValue, content: () => contentOf(reply) };
   }
   const reply = await client.ask("children", { path, watch });
   if (reply.error !== undefined) return reply.error;
   const body = JSON.stringify({ children: reply.children });
   // No zxid names the list, because rules hide different names from different callers.
   const tag = createHash("sha256").update(body).digest("hex").slice(0, 32);
-  return { validator: { tag }, content: () => ["application/json", body] };
+  return { validator: { tag }, isLongValue: false, content: () => ["application/json", body] };
 }
 
 function contentOf({ data = "", data64 }: ShownData): Content {

@@ -11,6 +11,7 @@ import { type Refusal, refuse } from "@copse/protocol";
 import type { Proof } from "@copse/replica";
 import { type ListenerOptions, refusalOf } from "../clients/client-listener.ts";
 import type { ClientSockets } from "../clients/client-sockets.ts";
+import type { CompressedValues } from "../compression/compressed-values.ts";
 import { refusalFor } from "../http/failure.ts";
 import type { HttpAnswer, HttpExchange } from "../http/http-exchange.ts";
 import { type HttpConnections, httpEndpoint } from "./http-connections.ts";
@@ -49,8 +50,10 @@ type DoorStatus = keyof typeof atDoor;
 export class ZnodeRequests {
   readonly #options: ListenerOptions;
   readonly #sockets: ClientSockets;
+  readonly #values: CompressedValues | null;
 
-  constructor(options: ListenerOptions, sockets: ClientSockets) {
+  constructor(options: ListenerOptions, sockets: ClientSockets, values: CompressedValues | null) {
+    this.#values = values;
     this.#options = options;
     this.#sockets = sockets;
   }
@@ -128,7 +131,8 @@ export class ZnodeRequests {
         return refuse("BAD_ARGUMENTS", "the body is incomplete", call.path);
       return putZnode(call, body, client, answers);
     }
-    if (!call.isStream || method === "HEAD") return readZnode(call, client, exchange, answers);
+    if (!call.isStream || method === "HEAD")
+      return readZnode(call, client, exchange, answers, this.#values);
     const refusal = await new ZnodeStream(exchange, client).begin(call.path, answers.headers);
     // Never 401: an `EventSource` can't send a token, and the browser would ask for a password.
     return refusal === null ? "streaming" : answers.refusal(refusal);

@@ -95,6 +95,15 @@ export const settingTable = {
     choices: ["auto", "ws", "uws"],
     default: "auto",
   },
+  compression: {
+    group: "place",
+    kind: "text",
+    value: "<on|off>",
+    words: "whether values from 4 kB on are compressed for clients that accept it",
+    choices: ["on", "off"],
+    default: "on",
+    field: "compression",
+  },
   zookeeperListen: {
     group: "zookeeper",
     kind: "text",

@@ -1,0 +1,1 @@
+export function catalog(bytes: number, seed?: number): string;
