@@ -29,7 +29,7 @@ function showProgressOnTerminal() {
   try {
     showProgressOn(openSync("/dev/tty", "w"));
   } catch {
-    // Without a terminal, nobody watches.
+    // Without a terminal, progress goes to standard error.
   }
 }
 

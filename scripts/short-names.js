@@ -8,7 +8,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-/** The packages whose modules are those of `copse`. */
+/** The modules of these packages are those of `copse`. */
 export const exported = ["client", "recipes", "react", "openfeature", "testing"];
 
 /** @type {(path: string) => any} */

@@ -22,7 +22,7 @@ async function machine(...flags: string[]): Promise<string> {
 }
 
 /**
- * @param addresses in 10.0.0.0/24, where the front machine is 10.0.0.100
+ * @param addresses in 10.0.0.0/24; the front machine is 10.0.0.100
  * @param etc further files below its /etc
  */
 export async function startSite(

@@ -1,4 +1,4 @@
-/** A hub that lets visitors only follow, as that of `copse init` does, and a client that writes. */
+/** A hub that lets visitors only follow, like that of `copse init`, and a client that writes. */
 import { hashPassword } from "@copse/server";
 
 const password = "a super password";

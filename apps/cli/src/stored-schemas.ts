@@ -24,9 +24,13 @@ export interface SchemaChanges {
   revert(): Promise<void>;
 }
 
+export function beforeWildcard(path: string): string {
+  return path.replace(/\/\*(\/.*)?$/, "") || "/";
+}
+
 /** Returns the policy that has, or would get, the schema of this path. It may contain `*`. */
 export async function schemaPlaceOf(copse: Copse, path: string): Promise<SchemaPlace> {
-  const fixed = path.replace(/\/\*(\/.*)?$/, "") || "/";
+  const fixed = beforeWildcard(path);
   const places: SchemaPlace[] = [];
   for (let top = fixed; ; top = parentOf(top)) {
     const policy = await policyAt(copse, top).catch((error: unknown) => {

@@ -6,7 +6,7 @@ import { schemaFor } from "@copse/tree";
 import { exitCode } from "../exit-code.ts";
 import { readFolder, schemaIn } from "../folders/folder-reading.ts";
 import { checkOf, checkValues } from "../folders/schema-check.ts";
-import { planSchemas, schemaPlaceOf } from "../stored-schemas.ts";
+import { beforeWildcard, planSchemas, schemaPlaceOf } from "../stored-schemas.ts";
 import { note, print, printLines, type SharedFlags, withClient } from "../terminal.ts";
 
 export async function getSchema(path: string, shared: SharedFlags): Promise<void> {
@@ -24,7 +24,7 @@ export async function setSchema(path: string, file: string, shared: SharedFlags)
   await withClient(shared, {}, async (copse) => {
     await copse.multi((await planSchemas(copse, new Map([[path, given.schema]]))).ops);
     if (shared.output === "text") print(`${path} has this schema from now on`);
-    const fixed = path.replace(/\/\*(\/.*)?$/, "") || "/";
+    const fixed = beforeWildcard(path);
     const { znodes } = await carrySubtree(copse, fixed).catch((error: unknown) => {
       if (isCopseError(error, "NO_NODE")) return { znodes: [] };
       throw error;

@@ -18,7 +18,7 @@ export async function createToken(
   { config, role, expires: lifetimeMs }: TokenFlags,
   { output }: SharedFlags,
 ): Promise<void> {
-  // `copse revoke NAME` tells a name from an identity by the space.
+  // For `copse revoke`, text with a space is an identity.
   if (/[\s\p{Cc}]/u.test(name)) throw new UsageError("the name must have no spaces");
   const { identity } = readConfigFile(config);
   if (identity === undefined)

@@ -1,5 +1,5 @@
 /**
- * Drift: a znode that `apply` would overwrite, and whose newest change did not come from `apply`.
+ * Drift: a change by another client than `apply`, which `apply` would overwrite.
  *
  * The history shows who made that change. An apply that finds a value equal writes nothing, so the
  * history can't show that a hotfix was copied into the folder; git shows that. In doubt a znode
@@ -26,8 +26,8 @@ export interface PlannedApply {
 }
 
 /**
- * Returns the newest change of each drifted znode. Read it after the plan, whose versions then
- * refuse any later change.
+ * Returns the newest change of each drifted znode. Call it after planning: the plan's versions
+ * then refuse any later change.
  * @param isDemanded false to return none if there is no history
  * @throws CopseError NO_HISTORY
  */

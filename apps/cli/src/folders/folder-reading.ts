@@ -13,7 +13,7 @@ export interface GivenSchema {
 }
 
 export interface FolderContent {
-  /** Null for a folder whose data no file specifies. */
+  /** Null for a folder without a file for its data. */
   readonly values: ReadonlyMap<string, GivenValue | null>;
   readonly schemas: ReadonlyMap<string, GivenSchema>;
 }

@@ -58,7 +58,7 @@ export function writeHubFolder(top: string, plan: HubPlan): void {
   }
 }
 
-/** A list of texts stands on one line. */
+/** Writes each list of texts on one line. */
 function jsonOf(value: object): string {
   const oneLine = (list: string): string => list.replace(/,\n */g, ", ").replace(/\n */g, "");
   return `${JSON.stringify(value, null, 2).replace(/\[\n(?: *".*\n)+ *\]/g, oneLine)}\n`;

@@ -1,4 +1,4 @@
-/** The answers to `copse init`, checked and completed: the addresses, and where TLS ends. */
+/** The answers to `copse init`, checked and completed: the addresses, and the end of TLS. */
 import { isIP } from "node:net";
 import { resolve } from "node:path";
 import { isLoopback } from "@copse/server";
@@ -19,7 +19,7 @@ export interface InitAnswers {
 export interface PlannedMember {
   /** Below the hub's folder; "" for a single member. */
   readonly folder: string;
-  /** HOST:PORT, as a proxy reaches it. */
+  /** HOST:PORT for a proxy. */
   readonly address: string;
   readonly listen: string;
   readonly adminListen: string;

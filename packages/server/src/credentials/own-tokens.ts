@@ -1,4 +1,4 @@
-/** Signs tokens for an issuer of the identity file whose secret is on this machine. */
+/** Signs tokens for an issuer of the identity file, with its secret on this machine. */
 import { SignJWT } from "jose";
 import { ConfigError } from "../config-error.ts";
 import type { IssuerSettings } from "./identity-file.ts";
