@@ -54,9 +54,6 @@ catalogs:
     '@seriousme/openapi-schema-validator':
       specifier: 2.11.0
       version: 2.11.0
-    '@tanstack/virtual-core':
-      specifier: 3.19.11
-      version: 3.19.11
     '@types/node':
       specifier: ^20.19.0
       version: 20.19.43
@@ -111,12 +108,12 @@ catalogs:
     lit:
       specifier: 3.3.3
       version: 3.3.3
+    marked:
+      specifier: 16.4.0
+      version: 16.4.0
     nanoid:
       specifier: 5.1.12
       version: 5.1.12
-    node-diff3:
-      specifier: ^3.2.1
-      version: 3.2.1
     oidc-provider:
       specifier: 9.13.3
       version: 9.13.3
@@ -418,21 +415,30 @@ importers:
       '@copse/recipes':
         specifier: workspace:*
         version: link:../../packages/recipes
+      '@copse/replica':
+        specifier: workspace:*
+        version: link:../../packages/replica
+      '@copse/tree':
+        specifier: workspace:*
+        version: link:../../packages/tree
       '@lezer/highlight':
         specifier: 'catalog:'
         version: 1.2.3
-      '@tanstack/virtual-core':
+      croner:
         specifier: 'catalog:'
-        version: 3.19.11
+        version: 11.2.0
       diff:
         specifier: 'catalog:'
         version: 10.0.1
+      jsonc-parser:
+        specifier: 'catalog:'
+        version: 3.3.1
       lit:
         specifier: 'catalog:'
         version: 3.3.3
-      node-diff3:
+      marked:
         specifier: 'catalog:'
-        version: 3.2.1
+        version: 16.4.0
       uplot:
         specifier: 'catalog:'
         version: 1.6.32
@@ -1774,9 +1780,6 @@ packages:
   '@swc/helpers@0.5.24':
     resolution: {integrity: sha512-6tcXo4kA8HgGO7AVmawB57RYi/piBPYVHVcO6dXjX+SZw8GoHmi262sp4v2Ha2kNP9Cx84qei27yT+fjS1lxgg==}
 
-  '@tanstack/virtual-core@3.19.11':
-    resolution: {integrity: sha512-/5iHb0RHBvj8Di59FDs4ESNm45jls33aZAi4zccVXZjc/6ZvwQP6nzEYeT6weXjTf9E6/vrp2JhYWRyO+ZP13A==}
-
   '@trufflesuite/uws-js-unofficial@20.30.0-unofficial.0':
     resolution: {integrity: sha512-r5X0aOQcuT6pLwTRLD+mPnAM/nlKtvIK4Z+My++A8tTOR0qTjNRx8UB8jzRj3D+p9PMAp5LnpCUUGmz7/TppwA==}
 
@@ -2800,6 +2803,11 @@ packages:
     resolution: {integrity: sha512-L//tDAkjTjJCU6pBUSBTgs3Kg4InVaZuUZog/b6V12UKhcDQ7S78877ibbCanRExwPuYP1CZD7Gd2dxSy1GXRg==}
     hasBin: true
 
+  marked@16.4.0:
+    resolution: {integrity: sha512-CTPAcRBq57cn3R8n3hwc2REddc28hjR7RzDXQ+lXLmMJYqn20BaI2cGw6QjgZGIgVfp2Wdfw4aMzgNteQ6qJgQ==}
+    engines: {node: '>= 20'}
+    hasBin: true
+
   mdast-util-to-hast@13.2.2:
     resolution: {integrity: sha512-l2pnmOuqs+SGLVpTVXnRLQu5v1AzvDe181404fbXzzqObVxrAnnVxapAP27pUwzLBL/ABIkgUhGlPVU7QSvIFg==}
 
@@ -2890,10 +2898,6 @@ packages:
   node-cron@4.6.0:
     resolution: {integrity: sha512-Si/bzYiKRHOB8/a99T2+SDGN582ONDMSTlJr5oCkT6GtnqPjZ2s10eoQRYkW9ZHwjVxONL+W8Fb+qR0AHMQsdg==}
     engines: {node: '>=20'}
-
-  node-diff3@3.2.1:
-    resolution: {integrity: sha512-eKZcJ8RtMQ3cIaA15EgmtwG927fYnRlhtdA4Q9HAcCpAZPQhhU2XptnTH9GeAkMiX2bAXxlJSAFa9shFbztPgw==}
-    engines: {bun: '>=1.3.10'}
 
   node-gyp-build@4.8.4:
     resolution: {integrity: sha512-LA4ZjwlnUblHVgq0oBF3Jl/6h/Nvs5fzBLwdEF4nuxnFdsfajde4WfxtJr3CaiH+F6ewcIB/q4jQ4UzPyid+CQ==}
@@ -4565,8 +4569,6 @@ snapshots:
 
   '@swc/helpers@0.5.24': {}
 
-  '@tanstack/virtual-core@3.19.11': {}
-
   '@trufflesuite/uws-js-unofficial@20.30.0-unofficial.0':
     dependencies:
       ws: 8.13.0(bufferutil@4.0.7)(utf-8-validate@6.0.3)
@@ -5517,6 +5519,8 @@ snapshots:
       punycode.js: 2.3.1
       uc.micro: 2.1.0
 
+  marked@16.4.0: {}
+
   mdast-util-to-hast@13.2.2:
     dependencies:
       '@types/hast': 3.0.5
@@ -5597,8 +5601,6 @@ snapshots:
   negotiator@0.6.3: {}
 
   node-cron@4.6.0: {}
-
-  node-diff3@3.2.1: {}
 
   node-gyp-build@4.8.4:
     optional: true

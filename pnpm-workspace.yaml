@@ -22,7 +22,6 @@ catalog:
   "@opentelemetry/api": 1.9.0
   "@opentelemetry/sdk-trace-base": 2.12.1
   "@seriousme/openapi-schema-validator": 2.11.0
-  "@tanstack/virtual-core": 3.19.11
   "@types/node": ^20.19.0
   "@types/oidc-provider": 9.12.1
   "@types/react": ^19.3.0
@@ -41,8 +40,8 @@ catalog:
   jsonc-parser: 3.3.1
   kubernetes-models: 4.5.1
   lit: 3.3.3
+  marked: 16.4.0
   nanoid: 5.1.12
-  node-diff3: ^3.2.1
   oidc-provider: 9.13.3
   pino: 10.4.0
   playwright: 1.65.1

@@ -126,7 +126,8 @@ export function build() {
     {
       app: "inspector",
       result: "apps/cli/dist/inspector",
-      uses: ["packages/client", "packages/recipes"],
+      uses: ["packages"],
+      pages: [join(root, "apps/docs/inspector.md")],
     },
     {
       app: "examples",
@@ -134,16 +135,21 @@ export function build() {
       uses: ["packages/client", "packages/recipes"],
     },
   ];
-  for (const { app, result, uses } of bundles)
-    done(`bundled-${app}`, fingerprint(sourcesIn(`apps/${app}`, ...uses)), result, () => {
-      showProgress(`building apps/${app}`);
-      run(
-        join(root, `apps/${app}/node_modules/.bin/vite`),
-        ["build", "--config", `apps/${app}/vite.config.ts`],
-        // Tests set another NODE_ENV, which would build the page for developers.
-        { quiet: true, env: { NODE_ENV: "production" } },
-      );
-    });
+  for (const { app, result, uses, pages = [] } of bundles)
+    done(
+      `bundled-${app}`,
+      fingerprint([...pages, ...sourcesIn(`apps/${app}`, ...uses)]),
+      result,
+      () => {
+        showProgress(`building apps/${app}`);
+        run(
+          join(root, `apps/${app}/node_modules/.bin/vite`),
+          ["build", "--config", `apps/${app}/vite.config.ts`],
+          // Tests set another NODE_ENV, which would build the page for developers.
+          { quiet: true, env: { NODE_ENV: "production" } },
+        );
+      },
+    );
 }
 
 export function prepare() {

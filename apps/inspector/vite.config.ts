@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { defineConfig } from "vite";
+import { defineConfig, type Plugin } from "vite";
 
 /** For the dev server, which forwards the page's requests to this hub. */
 const [hub = ""] = (process.env["COPSE_URL"] ?? "ws://127.0.0.1:7181").split(",");
@@ -12,7 +12,23 @@ const sources = [
   { find: /^#web-socket$/, replacement: join(client, "web-socket-global.ts") },
 ];
 
+/** The minifier does not look into templates. Those of styles have no significant white space. */
+const compactStyles: Plugin = {
+  name: "compact-styles",
+  apply: "build",
+  transform: (code, id) =>
+    id.includes("/inspector/src/") && id.endsWith(".ts")
+      ? code.replace(/\bcss`[^`]*`/g, (styles) =>
+          styles
+            .replace(/\/\*.*?\*\//gs, "")
+            .replace(/\s+/g, " ")
+            .replace(/ ?([{;,]) |(:) /g, "$1$2"),
+        )
+      : null,
+};
+
 export default defineConfig(({ command }) => ({
+  plugins: [compactStyles],
   resolve: { alias: command === "serve" ? sources : [] },
   server: { proxy: { "/v1": { target, ws: true }, "/login.json": target } },
   root: import.meta.dirname,

@@ -34,7 +34,7 @@ function gzipped(name: string): number {
 }
 
 describe("the page", () => {
-  it("loads at most 60 kB of code at first; charts, the editor and merging are loaded on demand", async () => {
+  it("loads at most 60 kB of code at first; charts, forms, the editor, the validator and merging are loaded on demand", async () => {
     const scripts = readdirSync(assets).filter((name) => name.endsWith(".js"));
     const html = readFileSync(join(assets, "../index.html"), "utf8");
     const initial = scripts.filter((name) => html.includes(name));
@@ -43,7 +43,8 @@ describe("the page", () => {
       `initial: ${bytes} of 60000 bytes; later: ${scripts.filter((name) => !initial.includes(name)).join(", ")}`,
     );
     expect([initial.length <= 2, bytes > 10_000, bytes <= 60_000]).toEqual([true, true, true]);
-    expect(scripts.filter((name) => /^(chart|merge)-/.test(name))).toHaveLength(2);
+    const lazy = /^(chart|merge|form-view|text-editor|misfits)-/;
+    expect(scripts.filter((name) => lazy.test(name))).toHaveLength(5);
     for (const encodings of ["gzip, br", "identity"]) {
       const { headers } = await fetch(
         `${hub.page}/assets/${initial.find((name) => name.startsWith("index-"))}`,
@@ -160,7 +161,7 @@ describe("safety", () => {
   it("every view shows names and values as text, without a violation of the policy", async () => {
     await copse.create("/hostile-value", hostile);
     const held = await lock(copse, `/${hostile.replaceAll("/", "∕")}`, { data: hostile });
-    const opened = await openPage(browser, `${hub.page}/#/changes`);
+    const opened = await openPage(browser, `${hub.page}/#/changes?show=all`);
     const { page } = opened;
     await page.getByText("Live", { exact: true }).waitFor();
     await copse.set(held.path, hostile);
@@ -177,10 +178,10 @@ describe("safety", () => {
       await page.getByRole("link", { name: view }).click();
       await page.getByRole("heading", { name: heading, exact: true }).waitFor();
     }
-    for (const tab of ["data", "acl", "watches", "raw"]) {
+    for (const tab of ["data", "history", "acl", "watches", "raw"]) {
       const path = held.path.split("/").map(encodeURIComponent).join("/");
       await page.goto(`${hub.page}/#/n${path}?tab=${tab}`);
-      await page.getByRole("link", { name: "Raw" }).waitFor();
+      await page.getByRole("link", { name: "Details" }).waitFor();
     }
     expect(await page.locator("img, script:not([src])").count()).toBe(0);
     expectNoComplaints(opened);

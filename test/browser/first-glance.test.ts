@@ -5,7 +5,7 @@
 import { type Copse, connect } from "@copse/client";
 import { lock } from "@copse/recipes/lock";
 import type { Browser, Page } from "playwright";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import { expectNoComplaints, launch, openPage, type WatchedPage } from "../support/chromium.ts";
 import { EnsembleProcesses } from "../support/ensemble.ts";
 import { killAll } from "../support/processes.ts";
@@ -33,8 +33,13 @@ beforeAll(async () => {
     });
   await billing.create("/users/ann", "is here", { ephemeral: true, parents: true });
   await lock(billing, "/locks/billing-run", { data: "pid 3001" });
-  lock(mailer, "/locks/billing-run").catch(() => {});
   browser = await launch();
+});
+// A wait of a minute needs attention, and a busy machine takes longer for all tests.
+beforeEach(() => {
+  const waiting = new AbortController();
+  lock(mailer, "/locks/billing-run", { signal: waiting.signal }).catch(() => {});
+  return () => waiting.abort();
 });
 afterAll(async () => {
   await browser?.close();
@@ -78,7 +83,7 @@ it("begins with an overview, which marks a lock with a long queue time", async (
   await billing.set("/config/database", "changed");
   await billing.set("/config/database", '{"host":"db.example.com"}');
   const changed = page.getByRole("listitem").filter({ hasText: "/config/database" });
-  await changed.getByText(/^3 changes · billing 1\.2 · \d+ s ago$/).waitFor();
+  await changed.getByText(/^billing 1\.2 · \d+ s ago · 2 earlier changes$/).waitFor();
   await page.getByRole("link", { name: "flags", exact: true }).waitFor();
   await page.clock.setFixedTime(Date.now() + 120_000);
   await page
@@ -90,16 +95,17 @@ it("begins with an overview, which marks a lock with a long queue time", async (
   await end(opened);
 });
 
-it("shows values and ages in the tree, and marks ephemerals", async () => {
+it("shows ages and values but no JSON in the tree, and marks ephemerals", async () => {
   const opened = await open("#/n/config/database");
   const { page } = opened;
-  await row(page, "/config/database").getByText('{"host":"db.example.com"}').waitFor();
   await row(page, "/config/database")
     .getByText(/^\d+ s$/)
     .waitFor();
   await billing.set("/config/database", "another\n value");
   await row(page, "/config/database").getByText("another value").waitFor();
   await billing.set("/config/database", '{"host":"db.example.com"}');
+  await row(page, "/config/database").getByText("another value").waitFor({ state: "detached" });
+  expect(await row(page, "/config/database").textContent()).not.toContain("host");
   await row(page, "/users").locator(".twist").click();
   await row(page, "/users/ann").getByRole("img", { name: "ephemeral" }).waitFor();
   await row(page, "/users/ann").getByText("is here").waitFor();
@@ -240,7 +246,7 @@ it("shows which member is down, which sessions are lost, and that writes are imp
     .waitFor();
   await page.getByRole("alert").getByText("Operational, but no further failure").waitFor();
   await page.getByRole("link", { name: "Ensemble", exact: true }).click();
-  await members.getByRole("row", { name: /^2 down ✕ \w+ \S+ – –$/ }).waitFor();
+  await members.getByRole("row", { name: /^2 down none \S+ – –$/ }).waitFor();
   await ensemble.members[2]!.process.kill9();
   await page.getByText("No majority: nothing can be written. Members 2 and 3 are down.").waitFor();
   await page.getByRole("link", { name: "Overview", exact: true }).click();

@@ -1,9 +1,10 @@
 import { type Copse, connect } from "@copse/client";
-import type { Browser } from "playwright";
+import type { Browser, Locator, Page } from "playwright";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { expectNoComplaints, launch, openPage, type WatchedPage } from "../support/chromium.ts";
 import { EnsembleProcesses } from "../support/ensemble.ts";
 import { killAll } from "../support/processes.ts";
+import { long } from "../support/sizes.ts";
 
 let browser: Browser;
 let ensemble: EnsembleProcesses;
@@ -26,24 +27,99 @@ afterAll(async () => {
 const open = (hash: string): Promise<WatchedPage> =>
   openPage(browser, `${ensemble.members[0]!.url.replace("ws:", "http:")}/#/${hash}`);
 
+function change(page: Page, text: string | RegExp): Locator {
+  return page.locator("copse-change").filter({ hasText: text });
+}
+
+/** Returns the dialog that asks. */
+async function askUndo(row: Locator): Promise<Locator> {
+  await row.getByRole("button", { name: "Undo" }).click();
+  const dialog = row.page().getByRole("dialog");
+  await dialog.waitFor();
+  return dialog;
+}
+
 it("the inspector turns the history on, names authors and reasons, compares two states and restores one", async () => {
   const opened = await open("n/app/web?tab=history");
   const { page } = opened;
   await page.getByRole("button", { name: "Keep the history of this znode" }).click();
   await page.getByText("Nothing has changed since").waitFor();
   await ann.set("/app/web", '{"theme":"light","size":1}', { why: "the sun shines" });
-  await page.getByRole("row", { name: /^1 .*digest:ann.*the sun shines/ }).waitFor();
-  const before = page.getByLabel(/^Before: version 0/);
-  await expect.poll(() => before.locator("del").allInnerTexts()).toEqual(['  "theme": "dark",']);
-  const after = page.getByLabel(/^After: version 1/);
-  expect(await after.locator("ins").allInnerTexts()).toEqual(['  "theme": "light",']);
-  await page.getByRole("button", { name: "Restore this" }).first().click();
-  await page.getByText("Restored: version 0.").waitFor();
-  expect((await ann.get("/app/web")).data).toBe('{"theme":"dark","size":1}');
-  await page.getByRole("row", { name: /^2 .*restored version 0/ }).waitFor();
+  const first = change(page, "Version 1 · ann");
+  await first.getByText("theme: dark → light").waitFor();
+  await first.getByText("the sun shines").waitFor();
+  await ann.set("/app/web", '{"theme":"light","size":2}');
+  await ann.set("/app/web", '{"theme":"blue","size":2}');
+  await first.getByRole("button", { name: "Show" }).click();
+  await first.getByText("digest ann, scrypt ann").waitFor();
+  const lines = (): Promise<string[]> => first.locator("pre :is(del, ins)").allInnerTexts();
+  await expect.poll(lines).toEqual(['  "theme": "dark",', '  "theme": "light",']);
+  await first.getByLabel("Compared with").selectOption("version 2");
+  await expect.poll(lines).toEqual(['  "size": 2', '  "size": 1']);
+  await first.getByRole("button", { name: "Restore this version" }).click();
+  await page.getByRole("dialog").getByText("theme: blue → light").waitFor();
+  await page.getByRole("button", { name: "Restore", exact: true }).click();
+  await page.getByText("Restored: version 1.").waitFor();
+  expect((await ann.get("/app/web")).data).toBe('{"theme":"light","size":1}');
+  await change(page, "Version 4 · anonymous").getByText("restored version 1").waitFor();
   expectNoComplaints(opened);
   await page.close();
 });
+
+it("with 28 versions, a difference opens in view, ages go on, and a double click undoes once", async () => {
+  const shop = (size: number, locale = "de-DE"): string => JSON.stringify({ size, locale });
+  await ann.create("/copse/history/shop", "{}", { parents: true });
+  await ann.create("/shop", shop(0));
+  for (let size = 1; size < 28; size++) await ann.set("/shop", shop(size));
+  await ann.set("/shop", shop(27, "de_DE"));
+  const opened = await open("n/shop?tab=history");
+  const { page } = opened;
+  const bad = change(page, /Version 28/);
+  await bad.getByText("locale: de-DE → de_DE").waitFor();
+  const age = await bad.getByText(/ ago$/).textContent();
+  await expect.poll(() => bad.getByText(/ ago$/).textContent()).not.toBe(age);
+
+  const old = change(page, "Version 3 ");
+  await old.getByRole("button", { name: "Show" }).click();
+  const difference = old.getByRole("group", { name: "Difference" });
+  const isInView = (element: Element): boolean =>
+    element.getBoundingClientRect().bottom <= innerHeight;
+  await expect.poll(() => difference.evaluate(isInView)).toBe(true);
+
+  const dialog = await askUndo(bad);
+  await dialog.getByText("locale: de_DE → de-DE").waitFor();
+  await dialog.getByRole("button", { name: "Undo the change" }).dblclick();
+  await change(page, "Version 29").getByText("undid version 28").waitFor();
+  await (await askUndo(bad)).getByText("This change is undone already.").waitFor();
+  expect(await dialog.getByRole("button").allInnerTexts()).toEqual(["Close"]);
+  expect(await ann.get("/shop")).toMatchObject({ data: shop(27), stat: { version: 29 } });
+  expectNoComplaints(opened);
+  await page.close();
+});
+
+long(
+  "undoes an older change alone, and asks again if a later one concerns the same key",
+  async () => {
+    await ann.create("/copse/history/late", "{}", { parents: true });
+    await ann.create("/late", '{"a":1,"b":1}');
+    for (const data of ['{"a":2,"b":1}', '{"a":2,"b":2}', '{"a":2,"b":3}'])
+      await ann.set("/late", data);
+    const { page } = await open("n/late?tab=history");
+    const dialog = await askUndo(change(page, /Version 1/));
+    await dialog.getByText("The later changes stay.").waitFor();
+    await dialog.getByRole("button", { name: "Undo the change" }).click();
+    await page.getByText("The change was undone.").waitFor();
+    expect((await ann.get("/late")).data).toBe('{"a":1,"b":3}');
+    await (await askUndo(change(page, /Version 2/))).getByText("can't be undone alone").waitFor();
+    expect(await dialog.getByRole("listitem").allInnerTexts()).toEqual(["a: 1 → 2", "b: 3 → 1"]);
+    // The dialog has not shown this change, so it must not overwrite it.
+    await ann.set("/late", '{"a":1,"b":4}');
+    await dialog.getByRole("button", { name: "Restore" }).click();
+    await dialog.getByText("Not undone: /late has changed since").waitFor();
+    expect((await ann.get("/late")).data).toBe('{"a":1,"b":4}');
+    await page.close();
+  },
+);
 
 it("restores a deleted znode", async () => {
   await ann.create("/copse/history/gone", "{}", { parents: true });
@@ -52,11 +128,9 @@ it("restores a deleted znode", async () => {
   const opened = await open("n/gone");
   const { page } = opened;
   await page.getByText("There is no such znode now").waitFor();
-  await page
-    .getByLabel(/^Before/)
-    .getByText("precious")
-    .waitFor();
-  await page.getByRole("button", { name: "Restore this" }).first().click();
+  const dialog = await askUndo(change(page, "Deleted"));
+  await dialog.getByText("precious").waitFor();
+  await dialog.getByRole("button", { name: "Undo the change" }).click();
   await expect.poll(async () => (await ann.exists("/gone")) !== null).toBe(true);
   expect((await ann.get("/gone")).data).toBe("precious");
   expectNoComplaints(opened);
@@ -107,14 +181,13 @@ it("undoes a whole txn, unless one of its znodes has changed since", async () =>
   );
   const opened = await open("changes");
   const { page } = opened;
-  await page.getByRole("button", { name: "History" }).click();
   await page.getByRole("searchbox", { name: "Filter paths" }).fill("BOTH");
-  const txn = page.getByRole("row", { name: /digest:ann both \/pair\/a \/pair\/b/ });
   await ann.set("/pair/b", "2");
-  await txn.getByRole("button", { name: "Undo" }).click();
+  const dialog = await askUndo(change(page, /\/pair\/a.*\/pair\/b.*“both”.*ann/s));
+  await dialog.getByRole("button", { name: "Undo the change" }).click();
   await page.getByText("Not undone: /pair/b has changed since").waitFor();
   await ann.set("/pair/b", "1");
-  await txn.getByRole("button", { name: "Undo" }).click();
+  await dialog.getByRole("button", { name: "Undo the change" }).click();
   await page.getByText("Undone: 2 znodes have been reverted.").waitFor();
   expect((await ann.children("/pair")).children).toEqual([]);
   await ann.create("/pair/secret", "a former Word");
@@ -123,7 +196,7 @@ it("undoes a whole txn, unless one of its znodes has changed since", async () =>
   await page.getByText("No change fits the filter.").waitFor();
   await page.getByRole("button", { name: "Search older changes and values" }).click();
   await page.getByText("These are all changes with").waitFor();
-  expect(await page.getByRole("row", { name: "/pair/secret" }).count()).toBe(2);
+  expect(await change(page, "/pair/secret").count()).toBe(2);
   expectNoComplaints(opened);
   await page.close();
 });
@@ -139,20 +212,17 @@ it("undoes a save once, even if two pages do it at the same moment", async () =>
   await first.getByText("Saved as version 1.").waitFor();
   const undo = first.getByRole("button", { name: "Undo" });
   await undo.waitFor();
-  await second
-    .getByLabel(/^Before/)
-    .getByText("good")
-    .waitFor();
+  const dialog = await askUndo(change(second, "good → bad"));
   // Both are found before the first click, because the list changes after it.
   const buttons = await Promise.all([
     undo.elementHandle(),
-    second.getByRole("button", { name: "Restore this" }).first().elementHandle(),
+    dialog.getByRole("button", { name: "Undo the change" }).elementHandle(),
   ]);
   await Promise.all(
     buttons.map((button) => button!.evaluate((element) => (element as HTMLElement).click())),
   );
   await first.getByText(/The change was undone|Not undone: another client has changed/).waitFor();
-  await second.getByText(/Restored: version 0|changed since/).waitFor();
+  await second.getByText(/The change was undone|changed since/).waitFor();
   const { data, stat } = await ann.get("/once");
   expect([data, stat.version]).toEqual(["good", 2]);
   for (const opened of pages) {
@@ -168,14 +238,9 @@ it("marks one changed line among thousands that repeat", async () => {
   await ann.create("/long", listWith(false));
   await ann.set("/long", listWith(true));
   const { page } = await open("n/long?tab=history");
-  const after = page.getByLabel(/^After: version 1/);
-  await after.waitFor();
-  expect(await after.locator("ins").allInnerTexts()).toEqual(['    "on": true']);
-  expect(
-    await page
-      .getByLabel(/^Before: version 0/)
-      .locator("del")
-      .count(),
-  ).toBe(1);
+  const row = change(page, "[999].on: off → on");
+  await row.getByRole("button", { name: "Show" }).click();
+  const lines = (): Promise<string[]> => row.locator("pre :is(del, ins)").allInnerTexts();
+  await expect.poll(lines).toEqual(['    "on": false', '    "on": true']);
   await page.close();
 });

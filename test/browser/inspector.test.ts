@@ -363,6 +363,7 @@ describe("editing", () => {
     await page.getByRole("button", { name: "Create" }).click();
     await page.getByText("A znode of this name exists already.").waitFor();
     await page.getByRole("button", { name: "Cancel" }).click();
+    await page.getByText("More", { exact: true }).click();
     await page.getByRole("button", { name: "Delete" }).click();
     const dialog = page.getByRole("dialog");
     await dialog.getByRole("button", { name: "Delete" }).click();
@@ -423,6 +424,7 @@ describe("safety", () => {
     await page.locator("copse-znode").getByText("{{constructor}}").waitFor();
     await page.getByRole("button", { name: "Edit" }).click();
     await page.getByRole("button", { name: "Cancel" }).click();
+    await page.getByText("More", { exact: true }).click();
     await page.getByRole("button", { name: "Delete" }).click();
     await page.getByRole("dialog").getByText(hostile).first().waitFor();
     await page.getByRole("button", { name: "Cancel" }).click();

@@ -151,6 +151,7 @@ test("with a provider, by a code with PKCE: the login is renewed, shows missing 
   const edit = page.getByRole("button", { name: "Edit" });
   await expect.poll(() => edit.isDisabled()).toBe(true);
   expect(await edit.getAttribute("title")).toContain("does not grant it");
+  await page.getByRole("link", { name: "Access" }).click();
   await page.getByRole("link", { name: "Check access" }).click();
   await page.getByRole("row", { name: /^read yes/ }).waitFor();
   await page.getByRole("row", { name: /^write no/ }).waitFor();
@@ -158,6 +159,7 @@ test("with a provider, by a code with PKCE: the login is renewed, shows missing 
   const first = await ends.textContent();
   await expect.poll(() => ends.textContent()).not.toBe(first);
   await page.getByText("Live", { exact: true }).waitFor();
+  await page.getByText("ada", { exact: true }).click();
   await page.getByRole("button", { name: "Log out" }).click();
   await page.getByRole("heading", { name: "Log in" }).waitFor();
   await expect.poll(() => app(page).count()).toBe(0);
@@ -179,6 +181,7 @@ test("with the super password, or a token; a wrong one is reported", async () =>
   await page.getByLabel("Password").fill("a super password");
   await page.getByRole("button", { name: "Log in" }).first().click();
   await app(page).waitFor();
+  await page.getByRole("link", { name: "Access" }).click();
   await page.getByRole("link", { name: "Check access" }).click();
   await page.getByLabel("Who").fill("token acme:nobody");
   await page.getByRole("button", { name: "Check" }).click();
@@ -186,7 +189,7 @@ test("with the super password, or a token; a wrong one is reported", async () =>
   const session = await keptIn(page);
   await page.reload();
   await page.getByRole("row", { name: /^write yes/ }).waitFor();
-  await page.getByText("super", { exact: true }).click();
+  await page.getByTitle("super", { exact: true }).click();
   expect([session, await keptIn(page)]).toEqual([
     [{ id: expect.any(String), secret: expect.any(String) }],
     session,

@@ -1,6 +1,6 @@
 import { connect } from "@copse/client";
 import type { Browser } from "playwright";
-import { afterAll, beforeAll, it } from "vitest";
+import { afterAll, beforeAll, expect, it } from "vitest";
 import { launch, openPage } from "../support/chromium.ts";
 import { EnsembleProcesses } from "../support/ensemble.ts";
 import { killAll } from "../support/processes.ts";
@@ -30,13 +30,13 @@ it("the page of a member without a quorum shows its data, and can write again wh
   const { page: late } = await openPage(browser, address);
   for (const page of [open, late]) {
     await page.getByRole("alert").getByText("Members 2 and 3 are down.").waitFor();
-    await page.getByText("No quorum: values may be old").waitFor();
+    expect(await page.getByText(/majority|quorum/i).count()).toBe(1);
   }
   await late.locator("copse-znode").getByText("known before").waitFor();
   await late.getByRole("button", { name: "Edit" }).waitFor({ state: "detached" });
   for (const member of others) await ensemble.restart(member);
   await late.getByRole("button", { name: "Edit" }).waitFor();
-  await open.getByText("a draft").waitFor();
+  await open.getByRole("textbox", { name: "Data" }).getByText("a draft").waitFor();
   await open.getByRole("button", { name: "Save", exact: true }).click();
   await open.getByText("Saved as version 1.").waitFor();
   await copse.close();

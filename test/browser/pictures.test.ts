@@ -6,10 +6,8 @@ import { mkdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { type Copse, connect } from "@copse/client";
 import { restore } from "@copse/client/history";
-import { lock } from "@copse/recipes/lock";
 import { rollout } from "@copse/recipes/rollout";
-import { services } from "@copse/recipes/service";
-import type { Browser } from "playwright";
+import type { Browser, Page } from "playwright";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { launch } from "../support/chromium.ts";
 import { type Hub, startHub } from "../support/hub.ts";
@@ -26,6 +24,7 @@ const inspector = join(root, "apps/cli/dist/inspector");
 let browser: Browser;
 let hub: Hub;
 let copse: Copse;
+let pages: Copse[] = [];
 
 beforeAll(async () => {
   mkdirSync(folder, { recursive: true });
@@ -35,58 +34,62 @@ beforeAll(async () => {
   browser = await launch();
   // The first commands of the README.
   await copse.create("/copse/history/config", "{}", { parents: true });
-  await copse.create("/config", '{"theme":"dark"}');
-  const first = await copse.get("/config");
-  await copse.set("/config", '{"theme":"drak"}');
-  await restore(copse, "/config", first.stat.mzxid, { why: "it broke the page" });
-  for (const name of ["/jobs/job-", "/jobs/job-"])
-    await copse.create(name, "resize", { sequential: true, parents: true });
-  await lock(copse, "/locks/billing");
-  await services(copse).register(
-    "payments",
-    { url: "https://10.0.0.7:8443", zone: "a" },
-    { id: "pay-1" },
-  );
-  await services(copse).register(
-    "payments",
-    { url: "https://10.0.0.8:8443", zone: "b" },
-    { id: "pay-2" },
-  );
+  const { stat } = await copse.create("/config/site", '{"theme":"light"}', { parents: true });
+  await copse.set("/config/site", '{"theme":"dark"}', { why: "for the night" });
+  await restore(copse, "/config/site", stat.mzxid, { why: "too dark" });
 });
 afterAll(async () => {
   await browser?.close();
-  await copse?.close();
+  await Promise.all([copse, ...pages].map((client) => client?.close()));
   await hub?.destroy();
 });
 
-it.each(["light", "dark"] as const)("show the tree, in %s", async (colorScheme) => {
+async function openInspector(hash: string): Promise<Page> {
   const page = await browser.newPage({
-    colorScheme,
-    viewport: { width: 1_120, height: 560 },
-    deviceScaleFactor: 2,
+    viewport: { width: 1_240, height: 560 },
+    deviceScaleFactor: 1.5,
+    reducedMotion: "reduce",
   });
-  await page.goto(`http://127.0.0.1:${hub.port}/#/n/config?tab=history`);
-  await page.locator("copse-znode").getByText("it broke the page").waitFor();
-  // Rows move when children appear, so each click waits for them.
-  const row = (path: string): string => `[role=treeitem][data-path="${path}"]`;
-  for (const [path, child] of [
-    ["/jobs", "/jobs/job-0000000000"],
-    ["/locks", "/locks/billing"],
-    ["/services", "/services/payments"],
-  ] as const) {
-    await page.locator(`${row(path)} .twist`).click();
-    await page.locator(row(child)).waitFor();
+  await page.goto(`http://127.0.0.1:${hub.port}/#/n${hash}`);
+  return page;
+}
+
+async function photograph(
+  page: Page,
+  name: string,
+  schemes: readonly ("light" | "dark")[],
+): Promise<void> {
+  for (const colorScheme of schemes) {
+    await page.emulateMedia({ colorScheme });
+    const file = join(folder, `${name}-${colorScheme}.png`);
+    await page.screenshot({ path: file });
+    expect(statSync(file).size).toBeGreaterThan(30_000);
   }
-  await page.waitForFunction(() =>
-    document.getAnimations().every(({ playState }) => playState !== "running"),
-  );
-  const file = join(folder, `inspector-${colorScheme}.png`);
-  await page.screenshot({ path: file });
-  expect(statSync(file).size).toBeGreaterThan(30_000);
   await page.close();
+}
+
+it("show the history after the README's first commands", async () => {
+  const page = await openInspector("/config/site?tab=history");
+  for (const text of ["theme: light → dark", "theme: dark → light", "too dark"])
+    await page.getByText(text).waitFor();
+  await photograph(page, "inspector", ["light", "dark"]);
 });
 
 const seldom = process.env["COPSE_PICTURES"] === "1" ? it : long;
+
+seldom("show flags and the review of a change", async () => {
+  const search = { share: 25, on: true, off: false, description: "Search that tolerates typos" };
+  const flags = { "new-checkout": false, "dark-mode": true, "new-search": search };
+  await copse.create("/config/flags", JSON.stringify(flags));
+  pages = await Promise.all(Array.from({ length: 12 }, () => connect(hub.url, { readOnly: true })));
+  for (const client of pages) client.store("/config/flags").subscribe(() => {});
+  const page = await openInspector("/config/flags");
+  await page.setViewportSize({ width: 1_240, height: 640 });
+  await page.getByRole("switch", { name: "new-checkout" }).click();
+  await page.getByText("12 subscribers will get it").waitFor();
+  await page.getByLabel("Why").fill("Payments are ready");
+  await photograph(page, "flags", ["light"]);
+});
 
 seldom("show the wall of shops when two have rejected a canary", async () => {
   const built = join(root, "apps/examples/dist/page");

@@ -78,7 +78,7 @@ it("counts the subscribers but not itself, and lists a rejected value with its u
   await page.getByRole("link", { name: "Overview" }).click();
   await page.getByText("/config/shop: 2 subscribers can't use its value").waitFor();
   await photograph(page, "rejected");
-  await page.getByRole("button", { name: "Undo" }).click();
+  await page.getByRole("listitem").filter({ hasText: "can't use" }).getByRole("button").click();
   await page.getByText("Nothing needs attention").waitFor();
   expect(stores.map((store) => [store.get(), store.error])).toEqual(Array(5).fill([good, null]));
   expectNoComplaints(opened);

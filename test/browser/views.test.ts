@@ -1,16 +1,13 @@
 /** The inspector's views are live and accessible, and show when a member dies. */
-import { readFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { type Copse, connect } from "@copse/client";
 import { lock } from "@copse/recipes/lock";
 import type { Browser, Page } from "playwright";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { complaintsOf } from "../support/axe.ts";
 import { expectNoComplaints, launch, openPage, type WatchedPage } from "../support/chromium.ts";
 import { EnsembleProcesses } from "../support/ensemble.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { freePort, killAll, serve } from "../support/processes.ts";
-
-const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
 let browser: Browser;
 let ensemble: EnsembleProcesses;
@@ -42,7 +39,7 @@ function row(page: Page, path: string): ReturnType<Page["locator"]> {
 it("no view is wider than a telephone", async () => {
   const narrow = await browser.newPage({ viewport: { width: 390, height: 800 } });
   const page = ensemble.members[0]!.url.replace("ws:", "http:");
-  const views = ["overview", "search", "changes", "sessions", "locks", "ensemble"];
+  const views = ["overview", "search", "changes", "sessions", "locks", "ensemble", "guide"];
   const tabs = ["data", "history", "past", "acl", "who", "watches", "raw"];
   for (const hash of [...views, ...tabs.map((tab) => `n/config/web?tab=${tab}`)]) {
     await narrow.goto(`${page}/#/${hash}`);
@@ -78,15 +75,16 @@ describe("the changes", () => {
       auth: () => [{ scheme: "digest", credential: "ann:secret" }],
     });
     await named.create("/changes-before", "1");
-    const opened = await open("#/changes");
+    const opened = await open("#/changes?show=all");
     const { page } = opened;
     await page
       .getByRole("row", {
-        name: /created\s+\/changes-before\s+billing 1\.2, digest ann, scrypt ann/,
+        name: /created\s+\/changes-before\s+ann/,
       })
       .waitFor();
+    await page.getByTitle(/^digest ann, scrypt ann, client billing 1\.2, from /).waitFor();
     await named.delete("/changes-before");
-    await page.getByRole("row", { name: /deleted\s+\/changes-before\s+billing 1\.2/ }).waitFor();
+    await page.getByRole("row", { name: /deleted\s+\/changes-before\s+ann/ }).waitFor();
     await page.getByText("1 since this page was opened").waitFor();
     await named.close();
     await copse.create("/changes-a", "1");
@@ -137,7 +135,7 @@ describe("sessions and locks", () => {
     await page.getByRole("link", { name: "Sessions", exact: true }).click();
     const holding = page.getByRole("region", { name: "Hold a lock or lead" });
     await holding.getByRole("button", { expanded: false }).first().click();
-    await page.getByText("digest:bob, scrypt:bob").waitFor();
+    await page.getByText("digest bob, scrypt bob").waitFor();
     await page.getByText("(this page)").waitFor();
     await endsSession(page);
     await page.getByRole("link", { name: "Locks", exact: true }).click();
@@ -163,7 +161,8 @@ describe("sessions and locks", () => {
     const { page } = opened;
     await page.getByText("Your identity may not do this.").waitFor();
     await page.getByRole("link", { name: "Overview", exact: true }).click();
-    await page.getByText("You need admin on / to see locks, sessions and disks.").waitFor();
+    await page.getByText("All members are up.").waitFor();
+    expect(await page.getByRole("link", { name: "Sessions" }).count()).toBe(0);
     await page.getByRole("link", { name: "Ensemble", exact: true }).click();
     await page.getByText("The ensemble tolerates the loss of 1 more member.").waitFor();
     await page.getByText("You need admin on / to see this member's statistics.").waitFor();
@@ -220,6 +219,7 @@ describe("a znode's tabs", () => {
     ]);
     const needsBoth = "digest + ip ann:28CharactersOfSomething= + 10.0.0.0/8 – yes – – –";
     await page.getByRole("row", { name: needsBoth }).waitFor();
+    await page.getByRole("link", { name: "Details" }).click();
     await page.getByRole("link", { name: "Watches" }).click();
     // The client may be on another member, which has the watch.
     await page.getByText(/persistent|There are no watches on exactly this path/).waitFor();
@@ -322,6 +322,8 @@ describe("every view", () => {
     "#/overview",
     "#/search?text=web",
     "#/changes",
+    "#/changes?show=all",
+    "#/guide",
     "#/sessions",
     "#/locks",
     "#/ensemble",
@@ -351,8 +353,7 @@ describe("every view", () => {
     await page.getByRole("button", { name: "Cancel" }).click();
     for (const name of ["New child", "Delete", "Copy to …", "Import"]) {
       await page.getByRole("heading", { name: "/config/free", exact: true }).waitFor();
-      if (name !== "New child" && name !== "Delete")
-        await page.getByText("More", { exact: true }).click();
+      if (name !== "New child") await page.getByText("More", { exact: true }).click();
       await page.getByRole("button", { name, exact: true }).click();
       await page.getByRole("dialog").waitFor();
       expect([name, await complaintsOf(page)]).toEqual([name, []]);
@@ -373,35 +374,6 @@ it("old values without a connection have no errors by axe", async () => {
   await page.close();
 });
 
-async function complaintsOf(page: Page): Promise<string[]> {
-  await page.evaluate(axe);
-  const light = await runAxe(page, {});
-  await page.emulateMedia({ colorScheme: "dark" });
-  const dark = await runAxe(page, { runOnly: ["color-contrast"] });
-  await page.emulateMedia({ colorScheme: "light" });
-  return [...light, ...dark.map((complaint) => `dark: ${complaint}`)];
-}
-
-function runAxe(page: Page, options: object): Promise<string[]> {
-  return page.evaluate(async (given) => {
-    const { violations } = await (
-      window as unknown as { axe: { run(given: object): Promise<{ violations: Violation[] }> } }
-    ).axe.run(given);
-    return violations.map(
-      ({ id, nodes }) =>
-        `${id}: ${nodes.map(({ target, failureSummary }) => `${target.join(" ")} ${failureSummary}`).join("; ")}`,
-    );
-  }, options);
-}
-
-interface Violation {
-  readonly id: string;
-  readonly nodes: readonly {
-    readonly target: readonly string[];
-    readonly failureSummary: string;
-  }[];
-}
-
 /** Returns the left end of a chart's line: 0 is the left edge, 1 the right one or no line. */
 function lineStart(canvas: Element): number {
   const { width, height } = canvas as HTMLCanvasElement;
@@ -415,11 +387,16 @@ function lineStart(canvas: Element): number {
 }
 
 describe("the ensemble", () => {
-  it("shows the death and the return of a member, and the effects; charts also have a table", async () => {
+  it("shows the death and the return of a member, and the effects; charts work with an invalid language, and have a table", async () => {
     const leader = await ensemble.leader();
     const other = ensemble.members.find(({ id }) => id !== leader.id && id !== "1")!;
     const opened = await open("#/ensemble");
     const { page } = opened;
+    // WebKit reports this language with the locale C.
+    await page.addInitScript(() =>
+      Object.defineProperty(Navigator.prototype, "language", { value: "C" }),
+    );
+    await page.reload();
     await page.getByText("The ensemble tolerates the loss of 1 more member.").waitFor();
     await page.locator(".plot canvas").nth(2).waitFor();
     // The line begins at the axis when there are two samples.

@@ -1,5 +1,5 @@
 import { condaPrograms } from "./conda.ts";
-import { freePort, Process } from "./processes.ts";
+import { freePort, Process, until } from "./processes.ts";
 
 export class Firefox {
   readonly #session: string;
@@ -30,6 +30,21 @@ export class Firefox {
   async evaluate(expression: string): Promise<unknown> {
     const script = `const done = arguments[0]; Promise.resolve(${expression}).then(done, (error) => done(String(error)));`;
     return asked("POST", `${this.#session}/execute/async`, { script, args: [] });
+  }
+
+  /** A real click on the element that `expression` returns. */
+  async click(expression: string): Promise<void> {
+    await asked("POST", `${await this.#element(expression)}/click`, {});
+  }
+
+  async type(expression: string, text: string): Promise<void> {
+    await asked("POST", `${await this.#element(expression)}/value`, { text });
+  }
+
+  async #element(expression: string): Promise<string> {
+    const found = await until(async () => (await this.evaluate(expression)) ?? undefined);
+    if (typeof found !== "object") throw new Error(`no element: ${found}`);
+    return `${this.#session}/element/${Object.values(found!)[0]}`;
   }
 
   async close(): Promise<void> {

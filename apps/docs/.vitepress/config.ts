@@ -63,6 +63,7 @@ export default defineConfig({
           { text: "In a framework", link: "/frameworks" },
           { text: "Feature flags", link: "/feature-flags" },
           { text: "Configuration in git", link: "/git" },
+          { text: "The inspector", link: "/inspector" },
           { text: "Changing a value safely", link: "/rollouts" },
           { text: "A worker that survives", link: "/worker" },
           { text: "Over plain HTTP", link: "/http" },

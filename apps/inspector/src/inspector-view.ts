@@ -1,30 +1,20 @@
-/** The whole page. The URL contains the selected znode. */
+/** The whole page. The URL contains the view and the selected znode. */
 import { isCopseError, type ShownMember } from "@copse/client";
-import { css, html, LitElement, nothing, type TemplateResult } from "lit";
+import { html, nothing, type TemplateResult } from "lit";
 import type { DialogKind } from "./dialogs/dialogs.ts";
-import "./dialogs/dialogs.ts";
 import "./login/account-menu.ts";
 import type { Login } from "./login/login.ts";
-import "./login/login-view.ts";
-import "./views/alerts-view.ts";
-import type { Model } from "./model/model.ts";
 import { Poll } from "./model/poll.ts";
-import { type Route, routeOf, type ViewName, viewHash, znodeHash } from "./model/route.ts";
+import { routeOf, type ViewName, viewHash, znodeHash } from "./model/route.ts";
 import { shortcutOf } from "./model/shortcuts.ts";
 import "./parts/find-box.ts";
-import { healthOf } from "./parts/health.ts";
-import { sentence } from "./parts/sentence.ts";
-import { controls } from "./parts/shared-styles.ts";
+import { healthOf, levelOf } from "./parts/health.ts";
+import { icon } from "./parts/icons.ts";
+import { PageElement, reactive } from "./parts/page-element.ts";
+import { pageStyles } from "./parts/page-styles.ts";
+import "./views/alerts-view.ts";
 import "./views/tree-view.ts";
 import "./znode/znode-view.ts";
-
-const stateWords = {
-  connecting: "Connecting …",
-  connected: "Live",
-  suspended: "Reconnecting … what you see may be old",
-  expired: "Session expired, its ephemerals are gone. Reconnecting …",
-  closed: "Closed: reload the page",
-} as const;
 
 const views: Readonly<
   Record<ViewName, { readonly title: string; readonly load?: () => Promise<unknown> }>
@@ -36,311 +26,136 @@ const views: Readonly<
   locks: { title: "Locks", load: () => import("./views/locks-view.ts") },
   ensemble: { title: "Ensemble", load: () => import("./views/ensemble-view.ts") },
   search: { title: "Search", load: () => import("./views/search-view.ts") },
+  guide: { title: "Guide", load: () => import("./views/guide-view.ts") },
 };
-const menu = (Object.keys(views) as ViewName[]).filter((view) => view !== "search");
+const forAdmins = ["overview", "tree", "changes", "sessions", "locks", "ensemble"] as const;
+const forOthers = ["overview", "tree", "changes", "ensemble"] as const;
 
 const healthMs = 10_000;
 
-export class InspectorView extends LitElement {
-  static override properties = {
-    model: { attribute: false },
-    login: { attribute: false },
-    route: { state: true },
-    isAsking: { state: true },
-  };
-  static override styles = [
-    controls,
-    css`
-      :host {
-        display: grid;
-        grid-template: auto auto minmax(0, 1fr) / minmax(0, 1fr);
-        height: 100dvh;
-      }
-      header {
-        display: flex;
-        gap: var(--s4);
-        align-items: center;
-        flex-wrap: wrap;
-        padding: var(--s2) var(--s4);
-        border-bottom: 1px solid var(--line);
-        background: var(--surface);
-      }
-      h1 {
-        font-size: var(--large);
-        font-weight: 650;
-        letter-spacing: -0.01em;
-        color: var(--accent);
-      }
-      nav {
-        display: flex;
-        flex-wrap: wrap;
-        gap: var(--s1);
-      }
-      nav a {
-        padding: var(--s1) var(--s2);
-        border-radius: var(--radius);
-        font-size: var(--small);
-        color: var(--text);
-        text-decoration: none;
-      }
-      nav a:hover {
-        background: var(--raised);
-      }
-      nav a[aria-current] {
-        background: var(--selected);
-        font-weight: 600;
-      }
-      copse-find {
-        flex: 1;
-        min-width: 12rem;
-        max-width: 40rem;
-      }
-      .skip:not(:focus) {
-        position: absolute;
-        inset-inline-start: -100vw;
-      }
-      .state {
-        display: flex;
-        gap: var(--s2);
-        align-items: center;
-        font-size: var(--small);
-        min-width: 0;
-        margin-inline-start: auto;
-      }
-      .dot {
-        flex: none;
-        width: 0.6rem;
-        height: 0.6rem;
-        border-radius: 50%;
-        background: var(--muted);
-      }
-      .suspended .dot {
-        background: var(--warn);
-      }
-      .closed .dot,
-      .expired .dot {
-        background: var(--bad);
-      }
-      .state a {
-        color: inherit;
-        text-decoration: none;
-      }
-      .state a:hover {
-        text-decoration: underline;
-      }
-      .state a.short {
-        color: var(--warn);
-        font-weight: 600;
-      }
-      .reason {
-        flex-shrink: 100;
-        max-width: 24rem;
-        overflow: hidden;
-        text-overflow: ellipsis;
-        white-space: nowrap;
-        color: var(--muted);
-      }
-      .zxid {
-        font-family: var(--mono);
-        color: var(--muted);
-      }
-      main {
-        display: grid;
-        grid-template: minmax(0, 1fr) / minmax(16rem, 2fr) minmax(0, 3fr);
-        min-height: 0;
-      }
-      main.whole {
-        grid-template: minmax(0, 1fr) / minmax(0, 1fr);
-      }
-      .stale {
-        border-block-start: var(--s1) solid var(--warn);
-      }
-      .stale > * {
-        filter: grayscale(1);
-      }
-      copse-tree {
-        border-inline-end: 1px solid var(--line);
-        background: var(--surface);
-      }
-      @media (max-width: 44rem) {
-        header {
-          gap: var(--s2) var(--s3);
-        }
-        nav,
-        copse-find {
-          order: 1;
-          flex-basis: 100%;
-          max-width: none;
-        }
-        nav {
-          gap: 0;
-          justify-content: space-between;
-        }
-        nav a {
-          padding-inline: 0.375rem;
-        }
-        .zxid,
-        .keys {
-          display: none;
-        }
-        main {
-          grid-template: minmax(10rem, 2fr) minmax(0, 3fr) / minmax(0, 1fr);
-        }
-        copse-tree {
-          border-inline-end: 0;
-          border-block-end: 1px solid var(--line);
-        }
-      }
-    `,
-  ];
+export class InspectorView extends PageElement {
+  static override properties = reactive("route", "isAsking");
+  static override styles = pageStyles;
 
-  declare model: Model;
   declare login: Login;
-  declare route: Route;
-  declare isAsking: boolean;
+  /** If this connection is refused, the page tries that of a visitor. */
+  mayVisit = false;
+  route = routeOf(location.hash);
+  isAsking = false;
   #refusal: string | null = null;
-  readonly #loaded: Set<ViewName> = new Set();
-  readonly #members: Poll<readonly ShownMember[]> = new Poll(
-    this,
-    async () => (await this.model.copse.ensemble()).members,
-    healthMs,
-  );
-  readonly #onKey = (event: KeyboardEvent): void => this.#key(event);
-  readonly #onHash = (): void => this.#follow();
-
-  constructor() {
-    super();
-    this.route = routeOf(location.hash);
-    this.isAsking = false;
-  }
+  /** The first view leaves the focus at the start of the page. */
+  #hasMoved = false;
+  readonly #members: Poll<readonly ShownMember[]> = new Poll(this, () => this.#look(), healthMs);
+  readonly #leaving = new AbortController();
 
   override connectedCallback(): void {
     super.connectedCallback();
-    addEventListener("hashchange", this.#onHash);
-    addEventListener("keydown", this.#onKey);
+    const { signal } = this.#leaving;
+    addEventListener("hashchange", () => this.#follow(), { signal });
+    addEventListener("keydown", (event) => this.#key(event), { signal });
+    const { copse } = this.model;
+    // A login may be refused immediately, or expire later.
+    copse.status.subscribe(({ state }) => {
+      this.#onLoginError(copse.refusal);
+      if (state === "connected") this.#members.hurry();
+    });
   }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
-    removeEventListener("hashchange", this.#onHash);
-    removeEventListener("keydown", this.#onKey);
+    this.#leaving.abort();
   }
 
   override firstUpdated(): void {
-    this.model.listen(() => this.requestUpdate());
-    const { copse } = this.model;
-    // A login may be refused immediately, or expire later.
-    copse.status.subscribe(() => this.#onLoginError(copse.refusal));
     this.#follow();
   }
 
-  override render(): TemplateResult {
+  async #look(): Promise<readonly ShownMember[]> {
     const { model } = this;
-    const { connection } = model;
+    return (await Promise.all([model.copse.ensemble(), model.lookAtStanding()]))[0].members;
+  }
+
+  override render(): TemplateResult {
+    const { model, route, isAsking } = this;
+    const { connection, selectedPath } = model;
+    const isStale = !isAsking && connection !== "connected" && connection !== "connecting";
+    const screen = isAsking ? "login" : route.view + (route.isListing ? " listing" : "");
     return html`
-      <header>
-        <a class="skip" href=${znodeHash(model.selectedPath)} @click=${(event: Event) => void this.#skip(event)}>Skip to the tree</a>
-        <h1>copse</h1>
-        <nav aria-label="Views">
-          ${menu.map(
-            (view) =>
-              html`<a href=${viewHash(view, model.selectedPath)} aria-current=${view === this.route.view ? "page" : nothing}>${views[view].title}</a>`,
-          )}
-        </nav>
-        <copse-find .model=${model} .text=${this.#sought}></copse-find>
-        <div class="state ${connection}" @login=${() => (this.isAsking = true)}>
-          <span class="dot" aria-hidden="true"></span>
-          <span role="status">${this.#health(connection)}</span>
-          ${model.reason === null || this.#refusal !== null ? nothing : html`<span class="reason" title=${model.reason}>${model.reason}</span>`}
-          ${this.isAsking ? nothing : html`<copse-account .model=${model} .login=${this.login}></copse-account>`}
-          <button class="keys" title="Keys" aria-label="Keys" @click=${() => void this.#showKeys()}>?</button>
-          <span class="zxid" title="The newest change this page has seen">zxid ${model.copse.zxid}</span>
-        </div>
+      <header class=${screen} @login=${() => (this.isAsking = true)}>
+        <a class="skip button" href=${znodeHash(selectedPath)} @click=${this.#skip}>Skip to the tree</a>
+        <h1>${logo}copse</h1>
+        ${isAsking ? nothing : this.#bar()}
       </header>
-      <copse-alerts .model=${model} .members=${this.#membersForAlerts}></copse-alerts>
-      <main
-        class=${[this.isAsking || connection === "connected" || connection === "connecting" ? "" : "stale", this.#isWhole ? "whole" : ""].join(" ")}
-        @choose=${(event: CustomEvent<string>) => this.#choose(event.detail)}
-        @follow=${(event: CustomEvent<string>) => this.#turnTo(event.detail)}
-        @ask=${(event: CustomEvent<DialogKind>) => void this.#openDialog(event.detail)}
-      >
-        ${this.isAsking ? html`<copse-login .login=${this.login} .provider=${this.login.provider} .why=${this.#refusal} @stay=${() => (this.isAsking = false)}></copse-login>` : this.#view()}
+      <copse-alerts .login=${this.login} .isAsking=${isAsking} .members=${this.#members.value ?? []} .view=${route.view}></copse-alerts>
+      <main class="${screen} ${isStale ? "stale" : ""}" @choose=${this.#choose} @follow=${this.#turnTo} @ask=${this.#openDialog}>
+        ${this.feedbackNotice}${isAsking ? this.#login() : this.#view()}
       </main>
-      <copse-dialog .model=${model} @choose=${(event: CustomEvent<string>) => this.#choose(event.detail)}></copse-dialog>
-      <copse-transfer .model=${model} @choose=${(event: CustomEvent<string>) => this.#choose(event.detail)}></copse-transfer>
+      <copse-dialog @choose=${this.#choose}></copse-dialog>
+      <copse-transfer @choose=${this.#choose}></copse-transfer>
       <copse-keys></copse-keys>
     `;
   }
 
-  get #isWhole(): boolean {
-    return this.route.view !== "tree" || this.isAsking;
+  #bar(): TemplateResult {
+    const { model, route } = this;
+    const { view, text } = route;
+    const sought = view === "search" ? text : view === "tree" ? model.selectedPath : "";
+    const link = (name: ViewName): TemplateResult =>
+      html`<a href=${viewHash(name, model.selectedPath)} aria-current=${name === view ? "page" : nothing}>${icon(name)}${views[name].title}</a>`;
+    return html`<nav aria-label="Views">${(model.standing?.isAdmin ? forAdmins : forOthers).map(link)}</nav>
+      <copse-find .text=${sought}></copse-find>
+      <span class="state" role="status">${this.#state()}</span>
+      <a class="button quiet guide" href=${viewHash("guide")} aria-label="Guide" title="Guide">${icon("guide")}</a>
+      <copse-account .login=${this.login}></copse-account>`;
   }
 
-  /** Overview and Ensemble show the health themselves. */
-  get #membersForAlerts(): readonly ShownMember[] {
-    const { view } = this.route;
-    return view === "overview" || view === "ensemble" ? [] : (this.#members.value ?? []);
+  /** One word. The banner below the header explains a bad one. */
+  #state(): TemplateResult {
+    const { connection, copse } = this.model;
+    if (connection === "connecting") return html`<span>${icon("changes")}Connecting …</span>`;
+    if (connection !== "connected") return html`<span class="bad">${icon("bad")}Offline</span>`;
+    if (copse.status.get().isStale) return html`<span class="bad">${icon("bad")}Not live</span>`;
+    const word = copse.isReadOnly ? "Live · read-only" : "Live";
+    const members = this.#members.value ?? [];
+    if (members.length < 2) return html`<span class="good">${icon("good")}${word}</span>`;
+    const up = members.filter(({ state }) => state === "up").length;
+    const tone = up === members.length ? "good" : levelOf(members) || "warn";
+    return html`<a class=${tone} href=${viewHash("ensemble")} title=${healthOf(members)}>${icon(tone)}<span>${word}<span class="count"> · ${up} of ${members.length} members</span></span></a>`;
   }
 
   #onLoginError(error: unknown): void {
-    if (!isCopseError(error, "AUTH_FAILED")) return;
+    if (!isCopseError(error, "AUTH_FAILED") || (this.mayVisit && !this.login.isIn)) return;
     this.#refusal =
       error.reason === "expired" ? "Your login has expired." : "The server does not accept this.";
     this.isAsking = true;
   }
 
-  get #sought(): string {
-    const { view, text } = this.route;
-    return view === "search" ? text : view === "tree" ? this.model.selectedPath : "";
-  }
-
-  #health(connection: Model["connection"]): TemplateResult {
-    const word = this.#stateWord(connection);
-    const members = this.#members.value ?? [];
-    const up = members.filter(({ state }) => state === "up").length;
-    if (connection !== "connected" || members.length < 2) return html`${word}`;
-    const isShort = up < members.length;
-    return html`<a class=${isShort ? "short" : ""} href=${viewHash("ensemble", "/")} title=${healthOf(members)}>${word} · ${up} of ${members.length} members</a>`;
-  }
-
-  #stateWord(connection: Model["connection"]): string {
-    const { copse } = this.model;
-    if (copse.status.get().isStale === true) return "No quorum: values may be old";
-    if (connection === "connected" && copse.isReadOnly) return "Live · read-only";
-    return this.#refusal === null ? stateWords[connection] : "Not logged in";
-  }
-
-  #isLoaded(view: ViewName): boolean {
-    const { load } = views[view];
-    if (load === undefined || this.#loaded.has(view)) return true;
-    load().then(
-      () => {
-        this.#loaded.add(view);
-        this.requestUpdate();
-      },
-      () => {},
-    );
-    return false;
+  #login(): TemplateResult {
+    this.need(import("./login/login-view.ts"));
+    return html`<copse-login .login=${this.login} .why=${this.#refusal} @stay=${() => (this.isAsking = false)}></copse-login>`;
   }
 
   #view(): TemplateResult {
-    const { model } = this;
-    if (!this.#isLoaded(this.route.view)) return html`<p class="empty">Loading …</p>`;
-    switch (this.route.view) {
+    const { view, tab, text, session, showsAll } = this.route;
+    const { load } = views[view];
+    if (load !== undefined) this.need(load());
+    switch (view) {
       case "tree":
-        return html`<copse-tree .model=${model}></copse-tree><copse-znode .model=${model} .tab=${this.route.tab}></copse-znode>`;
+        return html`<copse-tree></copse-tree><copse-znode .tab=${tab}></copse-znode>`;
       case "overview":
-        return html`<copse-overview .model=${model}></copse-overview>`;
+        return html`<copse-overview></copse-overview>`;
       case "search":
-        return html`<copse-search .model=${model} .text=${this.route.text}></copse-search>`;
+        return html`<copse-search .text=${text}></copse-search>`;
       case "changes":
-        return html`<copse-changes .model=${model}></copse-changes>`;
+        return html`<copse-changes .showsAll=${showsAll}></copse-changes>`;
       case "sessions":
-        return html`<copse-sessions .model=${model} .wanted=${this.route.session}></copse-sessions>`;
+        return html`<copse-sessions .wanted=${session}></copse-sessions>`;
       case "locks":
-        return html`<copse-locks .model=${model}></copse-locks>`;
+        return html`<copse-locks></copse-locks>`;
       case "ensemble":
-        return html`<copse-ensemble .model=${model}></copse-ensemble>`;
+        return html`<copse-ensemble></copse-ensemble>`;
+      case "guide":
+        return html`<copse-guide></copse-guide>`;
     }
   }
 
@@ -348,72 +163,77 @@ export class InspectorView extends LitElement {
     const shortcut = shortcutOf(event);
     if (shortcut === null) return;
     event.preventDefault();
-    if (shortcut === "find") this.renderRoot.querySelector("copse-find")?.focus();
-    else void this.#showKeys();
-  }
-
-  async #showKeys(): Promise<void> {
-    await import("./dialogs/keys-dialog.ts");
-    this.renderRoot.querySelector("copse-keys")?.open();
+    if (shortcut === "find") this.find("copse-find")?.focus();
+    else void this.#open("keys");
   }
 
   async #skip(event: Event): Promise<void> {
     event.preventDefault();
-    this.#choose(this.model.selectedPath);
-    this.#follow();
+    this.#go(viewHash("tree", this.model.selectedPath));
     await this.updateComplete;
     const tree = this.renderRoot.querySelector("copse-tree");
     await tree?.updateComplete;
     tree?.focus();
   }
 
-  #turnTo(path: string): void {
-    history.replaceState(null, "", znodeHash(path));
+  /** Arrow keys add no entries to the browser's history, and stay in the tree. */
+  #turnTo({ detail: path }: CustomEvent<string>): void {
+    history.replaceState(null, "", this.route.isListing ? viewHash("tree", path) : znodeHash(path));
     this.#follow();
   }
 
-  #choose(path: string): void {
-    const hash = znodeHash(path);
-    if (location.hash === hash) this.#follow();
-    else location.hash = hash;
+  #choose({ detail: path }: CustomEvent<string>): void {
+    this.#go(znodeHash(path));
   }
 
-  async #openDialog(dialogKind: DialogKind): Promise<void> {
-    if (dialogKind === "create" || dialogKind === "delete") {
-      this.renderRoot.querySelector("copse-dialog")?.open(dialogKind);
-      return;
-    }
-    try {
+  #go(hash: string): void {
+    location.hash = hash;
+    this.#follow();
+  }
+
+  #openDialog({ detail }: CustomEvent<DialogKind>): void {
+    void this.#open(detail);
+  }
+
+  async #open(kind: DialogKind): Promise<void> {
+    const { renderRoot } = this;
+    await (renderRoot.querySelector("copse-znode") ?? this).attempt(async () => {
+      if (kind === "keys") {
+        await import("./dialogs/keys-dialog.ts");
+        return renderRoot.querySelector("copse-keys")!.open();
+      }
+      if (kind === "create" || kind === "value" || kind === "first" || kind === "delete") {
+        await import("./dialogs/dialogs.ts");
+        return renderRoot.querySelector("copse-dialog")!.open(kind);
+      }
       await import("./dialogs/transfer-dialog.ts");
-      const transfer = this.renderRoot.querySelector("copse-transfer")!;
-      if (dialogKind !== "export") return transfer.open(dialogKind);
-      this.#showFeedback(await transfer.export());
-    } catch (error) {
-      this.#showFeedback(sentence(error));
-    }
-  }
-
-  #showFeedback(text: string): void {
-    this.renderRoot.querySelector("copse-znode")?.say(text);
+      const transfer = renderRoot.querySelector("copse-transfer")!;
+      return kind === "export" ? transfer.export() : transfer.open(kind);
+    });
   }
 
   #follow(): void {
-    const before = this.route;
     this.route = routeOf(location.hash);
     const { view, path } = this.route;
-    if (view !== "tree") {
-      document.title = `${views[view].title} · copse`;
-      return;
-    }
-    this.model.select(path);
-    document.title = path === "/" ? "copse" : `${path} · copse`;
-    if (before.view !== view)
-      void this.updateComplete.then(() =>
-        this.renderRoot.querySelector("copse-tree")?.showSelected(),
-      );
-    this.renderRoot.querySelector("copse-tree")?.showSelected();
+    const title = view !== "tree" ? views[view].title : path;
+    document.title = title === "/" ? "copse" : `${title} · copse`;
+    if (view === "tree") this.model.select(path);
+    void this.updateComplete.then(() => {
+      this.renderRoot.querySelector("copse-tree")?.showSelected();
+      if (view === "tree") this.#keepFocus();
+    });
+  }
+
+  /** On a narrow screen, the element with the focus has just been hidden or removed. */
+  #keepFocus(): void {
+    const focused = this.shadowRoot!.activeElement as HTMLElement | null;
+    if (focused?.offsetParent === null || (focused === null && this.#hasMoved))
+      this.find(this.route.isListing ? "copse-tree" : "copse-znode")?.focus();
+    this.#hasMoved = true;
   }
 }
+
+const logo = html`<svg viewBox="0 0 32 32" aria-hidden="true"><path d="M9 4 2 17h4l-3 6h5v5h2v-5h5l-3-6h4z" /><path d="m22 8-6 11h3l-2.5 5H21v4h2v-4h4.5L25 19h3z" opacity=".6" /></svg>`;
 
 customElements.define("copse-inspector", InspectorView);
 

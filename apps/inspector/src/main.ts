@@ -1,56 +1,67 @@
-/** The start of the page. */
-import { Copse } from "@copse/client";
+/** The start of the page, and its choice of a connection. */
+import { Copse, isCopseError } from "@copse/client";
 import "./inspector-view.ts";
-import { keptSession } from "./login/kept-session.ts";
+import { forgoSession, keptSession } from "./login/kept-session.ts";
 import { Login } from "./login/login.ts";
 import { Model } from "./model/model.ts";
+import { pageName, personOf } from "./parts/people.ts";
 
 const page = new URL(".", location.origin + location.pathname).href;
 
-interface Start {
-  readonly isSameUser?: boolean;
-  readonly readOnly?: boolean;
-}
+/**
+ * The page prefers a session. Without a majority there is none (`outage`), and some hubs give none
+ * to a `visitor`. In both cases the page only reads.
+ */
+type PageMode = "session" | "outage" | "visitor";
 
 /** Nothing that was shown to another user is kept. */
-function show({ isSameUser = false, readOnly = false }: Start = {}): void {
+function show(mode: PageMode, isSameUser: boolean): void {
   const before = document.querySelector("copse-inspector");
   const view = document.createElement("copse-inspector");
   const copse = new Copse([page], {
-    name: "inspector",
+    name: pageName,
     sessionTimeoutMs: 10_000,
     subscriber: false,
     auth: ({ reason }) => login.credentials(reason),
-    keep: keptSession(page, isSameUser),
-    readOnly,
+    ...(mode === "session" ? { keep: keptSession(page, isSameUser) } : { readOnly: true }),
   });
-  view.model = new Model(copse);
+  if (mode !== "session") forgoSession();
+  view.model = new Model(copse, page);
   if (isSameUser && before !== null) view.model.continue(before.model);
   view.login = login;
+  view.mayVisit = mode === "session";
   if (before === null) document.body.prepend(view);
   else before.replaceWith(view);
   void before?.model.copse.close();
-  followQuorum(copse, readOnly);
-}
-
-/** Without a quorum there are no sessions: the page then only reads. */
-function followQuorum(copse: Copse, readOnly: boolean): void {
-  const stop = copse.status.subscribe(({ state, reason, isStale }) => {
-    if (state === "closed") return;
-    const hasQuorum = state === "connected" ? isStale !== true : null;
-    const isRefused = state !== "connected" && reason?.includes("no quorum") === true;
-    if (readOnly ? hasQuorum !== true : !isRefused) return;
+  login.isCutOff = mode === "outage";
+  let hadUser = false;
+  const stop = copse.status.subscribe(({ state }) => {
+    const next = nextMode(mode, copse);
+    const user = personOf(copse.identities.get());
+    // A new session of a reloaded page is anonymous, and must not show what the former one read.
+    const hasLostUser = hadUser && user === null && state === "connected" && !login.isIn;
+    if (user !== null && !hadUser) login.user = user;
+    hadUser ||= user !== null;
+    if (next === mode && !hasLostUser) return;
     // Other listeners still learn of the present event.
     queueMicrotask(() => {
       stop();
-      show({ isSameUser: true, readOnly: !readOnly });
+      if (view.isConnected) show(next, true);
     });
   });
 }
 
-const login = new Login(page, () => show());
-if (!login.isReturning) show({ isSameUser: true });
+function nextMode(mode: PageMode, copse: Copse): PageMode {
+  const { state, reason, isStale } = copse.status.get();
+  if (mode === "outage") return state === "connected" && isStale !== true ? "session" : mode;
+  if (mode === "visitor" || state === "connected") return mode;
+  if (isCopseError(copse.refusal, "AUTH_FAILED") && !login.isIn) return "visitor";
+  return state !== "closed" && reason?.includes("no quorum") === true ? "outage" : mode;
+}
+
+const login = new Login(page, () => show("session", false));
+if (!login.isReturning) show("session", true);
 void login.prepare().then(() => {
-  if (login.isReturning) show();
+  if (login.isReturning) show("session", false);
   else document.querySelector("copse-inspector")?.requestUpdate();
 });

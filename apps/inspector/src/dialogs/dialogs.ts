@@ -1,41 +1,30 @@
-/** The dialogs for a new child and for deleting. */
+/** The dialogs that create a znode and delete one. */
+import { history } from "@copse/client/history";
 import { joinPath, parentOf } from "@copse/client/path";
-import { html, LitElement, nothing, type TemplateResult } from "lit";
-import type { Model } from "../model/model.ts";
-import { sentence } from "../parts/sentence.ts";
-import { controls, dialogStyle } from "../parts/shared-styles.ts";
+import { html, nothing, type TemplateResult } from "lit";
+import { policyPathOf } from "../model/policies.ts";
+import { dialogStyles } from "../parts/form-styles.ts";
+import { PageElement, reactive } from "../parts/page-element.ts";
 
-export type DialogKind = "create" | "delete" | "export" | "import" | "copy" | "move";
+/** `create` makes a child, `value` asks for a whole path, and `first` also suggests a flag. */
+type ZnodeAction = "create" | "value" | "first" | "delete";
+export type DialogKind = ZnodeAction | "export" | "import" | "copy" | "move" | "keys";
 
-export class ActionDialog extends LitElement {
-  static override properties = {
-    model: { attribute: false },
-    asked: { state: true },
-    problem: { state: true },
-    kind: { state: true },
-    below: { state: true },
-  };
-  static override styles = [controls, dialogStyle];
+const suggested = { path: "/config/flags", data: JSON.stringify({ "new-checkout": false }) };
 
-  declare model: Model;
-  declare asked: "create" | "delete" | null;
-  declare problem: string | null;
-  declare kind: string;
+export class ActionDialog extends PageElement {
+  static override properties = reactive("asked", "kind", "below");
+  static override styles = dialogStyles;
+
+  asked: ZnodeAction | null = null;
+  kind: string = "persistent";
   /** Null while it is unknown. */
-  declare below: number | null;
+  below: number | null = null;
   #path = "/";
 
-  constructor() {
-    super();
-    this.asked = null;
-    this.problem = null;
-    this.kind = "persistent";
-    this.below = null;
-  }
-
-  open(dialogKind: "create" | "delete"): void {
+  open(dialogKind: ZnodeAction): void {
     this.asked = dialogKind;
-    this.problem = null;
+    this.feedback = null;
     this.#path = this.model.selectedPath;
     this.kind = "persistent";
     this.below = null;
@@ -50,7 +39,7 @@ export class ActionDialog extends LitElement {
 
   override render(): TemplateResult {
     return html`<dialog @close=${() => (this.asked = null)} aria-labelledby="title">
-      ${this.asked === "create" ? this.#create() : this.asked === "delete" ? this.#delete() : nothing}
+      ${this.asked === "create" ? this.#create() : this.asked === "delete" ? this.#delete() : this.asked === null ? nothing : this.#value()}
     </dialog>`;
   }
 
@@ -75,6 +64,18 @@ export class ActionDialog extends LitElement {
     </form>`;
   }
 
+  #value(): TemplateResult {
+    const { path, data } = this.asked === "first" ? suggested : { path: "/config/", data: "" };
+    return html`<form method="dialog" @submit=${(event: SubmitEvent) => this.#submit(event)}>
+      <h2 id="title">Create a value</h2>
+      <label>Path<input name="path" value=${path} required autocomplete="off" autocapitalize="off" spellcheck="false" pattern="/.*[^\\/]" title="A path begins with /, and ends with a name" /></label>
+      <label>Data<textarea name="data" spellcheck="false" .defaultValue=${data}></textarea></label>
+      <p class="empty">Any text. JSON with <code>true</code> and <code>false</code> is shown as switches.</p>
+      ${this.model.standing?.isAdmin ? html`<label class="check"><input type="checkbox" name="history" checked />Keep its history: who changed it, when and why</label>` : nothing}
+      ${this.#buttons("Create", "primary")}
+    </form>`;
+  }
+
   #delete(): TemplateResult {
     const { selected } = this.model;
     const below = selected.kind === "present" ? selected.znode.stat.numChildren : 0;
@@ -91,7 +92,7 @@ export class ActionDialog extends LitElement {
   }
 
   #buttons(label: string, kind: string): TemplateResult {
-    return html`${this.problem === null ? nothing : html`<p class="notice bad" role="alert">${this.problem}</p>`}
+    return html`${this.feedbackNotice}
       <div class="row">
         <button type="button" @click=${() => this.#close()}>Cancel</button>
         <button class=${kind}>${label}</button>
@@ -101,13 +102,26 @@ export class ActionDialog extends LitElement {
   async #submit(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     const fields = new FormData(event.target as HTMLFormElement);
-    try {
-      if (this.asked === "create") await this.#doCreate(fields);
-      else await this.#doDelete(fields);
-      this.#close();
-    } catch (error) {
-      this.problem = sentence(error);
+    const { asked } = this;
+    const work = (): Promise<void> =>
+      asked === "create"
+        ? this.#doCreate(fields)
+        : asked === "delete"
+          ? this.#doDelete(fields)
+          : this.#createValue(fields);
+    if (await this.attempt(work)) this.#close();
+  }
+
+  async #createValue(fields: FormData): Promise<void> {
+    const { copse } = this.model;
+    const path = String(fields.get("path")).trim();
+    await copse.create(path, String(fields.get("data")) || null, { parents: true });
+    if (fields.has("history")) {
+      const { policy } = await history(copse, path, { limit: 1, data: false });
+      if (policy === null) await copse.create(policyPathOf(path), "{}", { parents: true });
     }
+    // The first screen goes on with the new value.
+    if (this.asked === "value") this.emit("choose", path);
   }
 
   async #doCreate(fields: FormData): Promise<void> {
@@ -123,9 +137,7 @@ export class ActionDialog extends LitElement {
       ephemeral: kind === "ephemeral" || kind === "ephemeral-sequential",
       ...(kind === "ttl" ? { ttl: Number(fields.get("ttl")) * 1_000 } : {}),
     });
-    this.dispatchEvent(
-      new CustomEvent("choose", { detail: created.path, bubbles: true, composed: true }),
-    );
+    this.emit("choose", created.path);
   }
 
   async #doDelete(fields: FormData): Promise<void> {
@@ -133,10 +145,7 @@ export class ActionDialog extends LitElement {
     const confirm = fields.get("confirm");
     if (confirm !== null && confirm !== path) throw "This is not the path.";
     await this.model.copse.delete(path, { recursive: confirm !== null });
-    const parent = parentOf(path);
-    this.dispatchEvent(
-      new CustomEvent("choose", { detail: parent, bubbles: true, composed: true }),
-    );
+    this.emit("choose", parentOf(path));
   }
 
   #close(): void {

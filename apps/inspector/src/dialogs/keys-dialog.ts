@@ -1,12 +1,16 @@
 /** The list of keys. */
-import { css, html, LitElement, type TemplateResult } from "lit";
+
+import { css, html, type TemplateResult } from "lit";
 import { areSingleKeysOn, turnSingleKeys } from "../model/shortcuts.ts";
-import { controls, dialogStyle } from "../parts/shared-styles.ts";
+import { dialogStyles } from "../parts/form-styles.ts";
+import { PageElement } from "../parts/page-element.ts";
+import { tableStyles } from "../parts/table.ts";
 
 const keys: readonly (readonly [string, string])[] = [
   ["/ or g", "Find a name, or go to a path"],
   ["Ctrl+K", "The same, also while you type"],
   ["?", "Show these keys"],
+  ["Ctrl+S", "In the editor: go to the review"],
   ["↑ ↓", "In the tree: the next row"],
   ["→ ←", "Expand and collapse"],
   ["*", "Expand all siblings"],
@@ -14,21 +18,19 @@ const keys: readonly (readonly [string, string])[] = [
   ["a … z", "The next name that begins with what you type"],
 ];
 
-export class KeysDialog extends LitElement {
+export class KeysDialog extends PageElement {
   static override styles = [
-    controls,
-    dialogStyle,
+    tableStyles,
+    dialogStyles,
     css`
       table {
         margin-block-start: var(--s3);
       }
-      label.switch {
-        flex-direction: row;
-        align-items: center;
-        margin-block: var(--s4);
+      td {
+        padding-inline: 0 var(--s4);
       }
-      label.switch input {
-        min-height: 0;
+      label.check {
+        margin-block-start: var(--s4);
       }
     `,
   ];
@@ -49,7 +51,7 @@ export class KeysDialog extends LitElement {
           ${keys.map(([key, action]) => html`<tr><td class="mono">${key}</td><td class="words">${action}</td></tr>`)}
         </tbody>
       </table>
-      <label class="switch">
+      <label class="check">
         <input
           type="checkbox"
           .checked=${areSingleKeysOn()}

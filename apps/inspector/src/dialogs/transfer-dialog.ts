@@ -2,6 +2,7 @@
  * The dialog to copy, move and import a subtree. Nothing is written before the result of a dry run
  * was shown. A move deletes the source only if it has not changed since it was copied.
  */
+
 import { type Copse, isCopseError } from "@copse/client";
 import { absolutePath, nameOf } from "@copse/client/path";
 import {
@@ -16,10 +17,10 @@ import {
   writeSubtree,
 } from "@copse/client/subtree";
 import { decodeText, formatSubtree, parseSubtree } from "@copse/client/subtree-text";
-import { css, html, LitElement, nothing, type TemplateResult } from "lit";
-import type { Model } from "../model/model.ts";
-import { sentence } from "../parts/sentence.ts";
-import { controls, dialogStyle } from "../parts/shared-styles.ts";
+import { css, html, nothing, type TemplateResult } from "lit";
+import { dialogStyles } from "../parts/form-styles.ts";
+import { notice } from "../parts/notice.ts";
+import { PageElement, reactive } from "../parts/page-element.ts";
 import { countOf, numberOf } from "../parts/wording.ts";
 
 export type Transfer = "copy" | "move" | "import";
@@ -43,59 +44,36 @@ interface TransferPlan {
   readonly plan: SubtreePlan;
 }
 
-export class TransferDialog extends LitElement {
-  static override properties = {
-    model: { attribute: false },
-    what: { state: true },
-    prepared: { state: true },
-    done: { state: true },
-    problem: { state: true },
-    conflict: { state: true },
-    result: { state: true },
-  };
+export class TransferDialog extends PageElement {
+  static override properties = reactive("what", "prepared", "done", "conflict", "result");
   static override styles = [
-    controls,
-    dialogStyle,
+    dialogStyles,
     css`
       progress {
         width: 100%;
         accent-color: var(--accent);
       }
       ul {
-        margin: 0;
-        padding-inline-start: var(--s4);
-        font: var(--small) / 1.5 var(--mono);
+        font: var(--code) / 1.5 var(--mono);
         overflow-wrap: anywhere;
       }
     `,
   ];
 
-  declare model: Model;
-  declare what: Transfer | null;
-  declare prepared: TransferPlan | null;
-  declare done: number | null;
-  declare problem: string | null;
-  declare conflict: Conflict;
-  declare result: string | null;
+  what: Transfer | null = null;
+  prepared: TransferPlan | null = null;
+  done: number | null = null;
+  conflict: Conflict = "fail";
+  result: string | null = null;
   #path = "/";
   #stopping: AbortController = new AbortController();
   #isBusy = false;
-
-  constructor() {
-    super();
-    this.what = null;
-    this.prepared = null;
-    this.done = null;
-    this.problem = null;
-    this.conflict = "fail";
-    this.result = null;
-  }
 
   open(what: Transfer): void {
     this.what = what;
     this.prepared = null;
     this.done = null;
-    this.problem = null;
+    this.feedback = null;
     this.result = null;
     this.conflict = "fail";
     this.#path = this.model.selectedPath;
@@ -139,8 +117,8 @@ export class TransferDialog extends LitElement {
       }
       ${this.prepared === null ? nothing : this.#plan(what, this.prepared)}
       ${this.done === null || this.prepared === null ? nothing : html`<progress aria-label="Progress" max=${this.prepared.znodes.length} value=${this.done}></progress>`}
-      ${this.problem === null ? nothing : html`<p class="notice bad" role="alert">${this.problem}</p>`}
-      ${this.result === null ? nothing : html`<p class="notice" role="status">${this.result}</p>`}
+      ${this.feedbackNotice}
+      ${this.result === null ? nothing : notice("good", this.result)}
       <div class="row">${this.#buttons(what)}</div>`;
   }
 
@@ -180,7 +158,7 @@ export class TransferDialog extends LitElement {
     const { what } = this;
     if (this.#isBusy || what === null) return;
     this.#isBusy = true;
-    this.problem = null;
+    this.feedback = null;
     const fields = new FormData(event.target as HTMLFormElement);
     const { signal } = this.#stopping;
     const path = this.#path;
@@ -194,9 +172,7 @@ export class TransferDialog extends LitElement {
         if (!signal.aborted) this.result = result;
       }
     } catch (error) {
-      if (signal === this.#stopping.signal)
-        this.problem =
-          error instanceof Error && !("brand" in error) ? error.message : sentence(error);
+      if (signal === this.#stopping.signal) this.fail(error);
     } finally {
       if (signal === this.#stopping.signal) {
         this.#isBusy = false;
@@ -259,13 +235,7 @@ export class TransferDialog extends LitElement {
       await deleteUnchanged(copse, path, znodes);
     }
     const first = znodes[0] === undefined ? top : absolutePath(top, znodes[0].path);
-    this.dispatchEvent(
-      new CustomEvent("choose", {
-        detail: what === "import" ? path : first,
-        bubbles: true,
-        composed: true,
-      }),
-    );
+    this.emit("choose", what === "import" ? path : first);
     return `${countOf(written, "znode")} written${skipped > 0 ? `, ${numberOf(skipped)} left as they were` : ""}.`;
   }
 

@@ -22,6 +22,11 @@ export function keptSession(page: string, isLoading: boolean): Keep {
   return keep;
 }
 
+/** For a connection without a session. The kept one stays, so that the page can return to it. */
+export function forgoSession(): void {
+  present = null;
+}
+
 function read(name: string): ReturnType<Keep["load"]> {
   try {
     const { id, secret } = JSON.parse(sessionStorage.getItem(name) ?? "{}") as Record<

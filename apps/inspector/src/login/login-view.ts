@@ -1,122 +1,87 @@
 /** The log-in form. */
-import { css, html, LitElement, nothing, type TemplateResult } from "lit";
-import { controls, formStyle } from "../parts/shared-styles.ts";
+import { css, html, nothing, type TemplateResult } from "lit";
+import { formStyles } from "../parts/form-styles.ts";
+import { notice } from "../parts/notice.ts";
+import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import type { Login } from "./login.ts";
 
-export class LoginView extends LitElement {
-  static override properties = {
-    login: { attribute: false },
-    provider: { attribute: false },
-    why: { attribute: false },
-    problem: { state: true },
-  };
+const ways = { token: "With a token", password: "With a user and a password" } as const;
+
+export class LoginView extends PageElement {
+  static override properties = reactive("login", "why", "way");
   static override styles = [
-    controls,
-    formStyle,
+    formStyles,
     css`
       :host {
-        display: block;
         overflow: auto;
-        padding: var(--s5) var(--s4);
+        padding: 8vh var(--s4) var(--s4);
       }
       .card {
-        display: flex;
-        flex-direction: column;
+        flex: none;
         gap: var(--s4);
-        width: min(24rem, 100%);
-        margin: 0 auto;
-        padding: var(--s5);
-        border: 1px solid var(--line);
-        border-radius: 0.5rem;
-        background: var(--surface);
+        width: min(27rem, 100%);
+        margin-inline: auto;
+        padding: var(--gutter);
       }
-      h2 {
-        font-size: var(--large);
+      .segments {
+        align-self: stretch;
       }
-      p.hint {
-        margin: 0;
-        font-size: var(--small);
-        color: var(--muted);
-      }
-      details {
-        border-block-start: 1px solid var(--line);
-        padding-block-start: var(--s3);
-      }
-      summary {
-        font-size: var(--small);
-        cursor: pointer;
-        margin-block-end: var(--s2);
+      .segments button {
+        flex: auto;
+        padding-inline: var(--s2);
+        white-space: normal;
       }
       textarea {
-        min-height: 5rem;
+        min-height: 6rem;
         overflow-wrap: anywhere;
       }
     `,
   ];
 
   declare login: Login;
-  declare provider: Login["provider"];
   /** Null if a log-in is optional. */
-  declare why: string | null;
-  declare problem: string | null;
-
-  constructor() {
-    super();
-    this.provider = null;
-    this.why = null;
-    this.problem = null;
-  }
+  why: string | null = null;
+  way: keyof typeof ways | null = null;
 
   override render(): TemplateResult {
-    const { provider } = this;
-    const problem = this.problem ?? this.login.problem ?? (this.login.isIn ? this.why : null);
-    return html`<div class="card">
+    const { login, why } = this;
+    const { provider } = login;
+    const problem = login.problem ?? (login.isIn ? why : null);
+    const way = this.way ?? login.way ?? (provider === null ? "token" : null);
+    return html`<div class="card stack">
       <h2>Log in</h2>
-      ${problem === null ? nothing : html`<p class="notice bad" role="alert">${problem}</p>`}
-      ${
-        provider === null
-          ? nothing
-          : html`<button class="primary" @click=${() => void this.#withProvider()}>Continue with ${provider.issuer}</button>`
-      }
-      ${provider === null ? this.#password() : html`<details><summary>With a user and a password</summary>${this.#password()}</details>`}
-      <details>
-        <summary>With a token</summary>
-        <form @submit=${(event: SubmitEvent) => this.#withToken(event)}>
-          <label>Token<textarea name="token" required spellcheck="false" autocomplete="off"></textarea></label>
-          <button>Log in</button>
-        </form>
-      </details>
-      ${this.why === null ? html`<button @click=${() => this.dispatchEvent(new CustomEvent("stay"))}>Cancel</button>` : nothing}
+      ${problem === null ? this.feedbackNotice : notice("bad", problem)}
+      ${provider === null ? nothing : html`<button class=${way === null ? "primary" : ""} @click=${() => this.attempt(() => login.withProvider())}>Continue with ${provider.issuer}</button>`}
+      <div class="segments">
+        ${(["token", "password"] as const).map((one) => html`<button aria-pressed=${one === way} @click=${() => (this.way = one)}>${ways[one]}</button>`)}
+      </div>
+      ${way === null ? nothing : html`<form @submit=${this.#submit}>${fields[way]}<button class="primary">Log in</button></form>`}
+      ${this.#leave()}
     </div>`;
   }
 
-  #password(): TemplateResult {
-    return html`<form @submit=${(event: SubmitEvent) => this.#withPassword(event)}>
-      <label>User<input name="user" required autocomplete="username" spellcheck="false" pattern="[^:]+" title="A user name must not contain a colon" /></label>
-      <label>Password<input name="password" type="password" required autocomplete="current-password" /></label>
-      <p class="hint">The user “super” has the password of <code>--super-file</code>.</p>
-      <button class=${this.provider === null ? "primary" : ""}>Log in</button>
-    </form>`;
+  #leave(): Markup {
+    if (this.why === null)
+      return html`<button class="quiet" @click=${() => this.emit("stay")}>Cancel</button>`;
+    return this.login.isIn
+      ? html`<button class="quiet" @click=${() => this.login.out()}>Go on without a login</button>`
+      : nothing;
   }
 
-  async #withProvider(): Promise<void> {
-    try {
-      await this.login.withProvider();
-    } catch (error) {
-      this.problem = (error as Error).message;
-    }
-  }
-
-  #withPassword(event: SubmitEvent): void {
+  #submit(event: SubmitEvent): void {
     event.preventDefault();
-    const fields = new FormData(event.target as HTMLFormElement);
-    this.login.withPassword(String(fields.get("user")), String(fields.get("password")));
-  }
-
-  #withToken(event: SubmitEvent): void {
-    event.preventDefault();
-    this.login.withToken(String(new FormData(event.target as HTMLFormElement).get("token")));
+    const given = new FormData(event.target as HTMLFormElement);
+    if (given.has("token")) this.login.withToken(String(given.get("token")));
+    else this.login.withPassword(String(given.get("user")), String(given.get("password")));
   }
 }
+
+const fields = {
+  token: html`<label>Token<textarea name="token" required spellcheck="false" autocomplete="off" autocapitalize="off"></textarea></label>
+    <p class="empty">Paste the token that you got from whoever runs this hub. The page does not store it.</p>`,
+  password: html`<label>User<input name="user" required autocomplete="username" autocapitalize="off" spellcheck="false" pattern="[^:]+" title="A user name must not contain a colon" /></label>
+    <label>Password<input name="password" type="password" required autocomplete="current-password" /></label>
+    <p class="empty">The user “super” has the password of <code>--super-file</code>.</p>`,
+} as const;
 
 customElements.define("copse-login", LoginView);

@@ -1,11 +1,17 @@
 /** The credentials of the page's user, only in memory. */
 import type { AuthReason, Credential } from "@copse/client";
-import { begin, finish, isReturn, type Provider, refresh, type Tokens } from "./oidc.ts";
+import type { Provider, Tokens } from "./oidc.ts";
 
 export class Login {
   readonly page: string;
   provider: Provider | null = null;
   problem: string | null = null;
+  /** The last user that the hub has confirmed, until a logout. */
+  user: string | null = null;
+  /** The hub has no majority, so it can't resume the session that holds the login. */
+  isCutOff = false;
+  /** The form that was used last. */
+  way: "token" | "password" | null = null;
   #credentials: readonly Credential[] = [];
   #tokens: Tokens | null = null;
   readonly #changed: () => void;
@@ -28,6 +34,7 @@ export class Login {
     }
     if (this.provider === null || !this.isReturning) return;
     try {
+      const { finish } = await import("./oidc.ts");
       this.#keep(await finish(this.provider, this.page, new URL(location.href)));
     } catch (error) {
       this.problem = (error as Error).message;
@@ -46,12 +53,14 @@ export class Login {
     const refreshToken = this.#tokens?.refreshToken ?? null;
     if (reason === "connect" || this.provider === null || refreshToken === null)
       return this.#credentials;
+    const { refresh } = await import("./oidc.ts");
     const fresh = await refresh(this.provider, refreshToken);
     this.#keep({ ...fresh, refreshToken: fresh.refreshToken ?? refreshToken });
     return this.#credentials;
   }
 
   withPassword(user: string, password: string): void {
+    this.way = "password";
     this.#tokens = null;
     this.#credentials =
       user === "super"
@@ -61,18 +70,20 @@ export class Login {
   }
 
   withToken(token: string): void {
+    this.way = "token";
     this.#keep({ token: token.trim(), refreshToken: null });
     this.#changed();
   }
 
   async withProvider(): Promise<void> {
+    const { begin } = await import("./oidc.ts");
     if (this.provider !== null) await begin(this.provider, this.page);
   }
 
   out(): void {
     this.#tokens = null;
     this.#credentials = [];
-    this.problem = null;
+    this.problem = this.user = null;
     this.#changed();
   }
 
@@ -81,4 +92,11 @@ export class Login {
     this.#credentials = [{ scheme: "token", credential: tokens.token }];
     this.problem = null;
   }
+}
+
+function isReturn(address: URL): boolean {
+  return (
+    address.searchParams.has("state") &&
+    (address.searchParams.has("code") || address.searchParams.has("error"))
+  );
 }

@@ -55,13 +55,6 @@ export async function begin(provider: Provider, page: string): Promise<void> {
   location.assign(to);
 }
 
-export function isReturn(address: URL): boolean {
-  return (
-    address.searchParams.has("state") &&
-    (address.searchParams.has("code") || address.searchParams.has("error"))
-  );
-}
-
 /** @throws Error with a message for people */
 export async function finish(provider: Provider, page: string, address: URL): Promise<Tokens> {
   const loginRequest = JSON.parse(sessionStorage.getItem(key) ?? "null") as LoginRequest | null;

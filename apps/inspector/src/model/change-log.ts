@@ -3,7 +3,6 @@
  * changes.
  */
 import { type Copse, isCopseError, type ShownChange, type WatchEvent } from "@copse/client";
-import { shortId } from "../parts/wording.ts";
 
 export interface LoggedChange {
   readonly kind: WatchEvent["event"] | ShownChange["kind"];
@@ -11,9 +10,8 @@ export interface LoggedChange {
   readonly zxid: number;
   /** On the member's clock or, without its report, on this page's. */
   readonly at: number;
-  readonly by?: string;
-  /** Of locks, elections and presence. */
-  readonly isEphemeral?: boolean;
+  /** The member's report, with author and reason. */
+  readonly report?: ShownChange;
 }
 
 const keptMax = 2_000;
@@ -95,7 +93,7 @@ export class ChangeLog {
     const room = { persistent: keptMax, all: keptMax };
     const kept: LoggedChange[] = [];
     for (const change of this.#kept.toReversed()) {
-      const kind = change.isEphemeral === false ? "persistent" : "all";
+      const kind = change.report === undefined || change.report.ephemeral ? "all" : "persistent";
       if (room[kind]-- > 0) kept.push(change);
       else this.#since[kind] = Math.max(this.#since[kind], change.at);
     }
@@ -145,7 +143,7 @@ export class ChangeLog {
       .finally(() => setTimeout(again, pollMs));
   }
 
-  listenToTold(listener: () => void): () => void {
+  listenToReports(listener: () => void): () => void {
     this.#reportListeners.add(listener);
     return () => this.#reportListeners.delete(listener);
   }
@@ -160,27 +158,7 @@ export class ChangeLog {
   }
 }
 
-function loggedOf({
-  kind,
-  path,
-  zxid,
-  time,
-  session,
-  name,
-  identities,
-  op,
-  address,
-  ephemeral,
-}: ShownChange): LoggedChange {
-  const shown = identities.map(({ scheme, id }) =>
-    scheme === "super" ? "super" : `${scheme} ${id}`,
-  );
-  const who = [...(name === undefined ? [] : [name]), ...shown];
-  const by =
-    session === null
-      ? "the ensemble"
-      : op === "expire"
-        ? `${who.join(", ") || `session ${shortId(session)}`} (session expired)`
-        : who.join(", ") || (address ?? `session ${shortId(session)}`);
-  return { kind, path, zxid, at: time, by, isEphemeral: ephemeral === true };
+function loggedOf(report: ShownChange): LoggedChange {
+  const { kind, path, zxid, time } = report;
+  return { kind, path, zxid, at: time, report };
 }

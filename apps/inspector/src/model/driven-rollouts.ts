@@ -8,6 +8,7 @@
  * itself.
  */
 import type { Copse } from "@copse/client";
+import { rollouts, withdraw } from "@copse/client/subscribers";
 import type { RolloutResult } from "@copse/recipes/rollout";
 import { sentence } from "../parts/sentence.ts";
 import type { Edit } from "./edit.ts";
@@ -49,7 +50,6 @@ export class DrivenRollouts {
   }
 
   async #withdrawOrphans(): Promise<void> {
-    const { rollouts, withdraw } = await import("@copse/client/subscribers");
     const copse = this.#copse;
     for (const { path, session } of await rollouts(copse))
       if (session === copse.sessionId && !this.#byPath.has(path))
@@ -74,7 +74,8 @@ export class DrivenRollouts {
     this.#become({ edit, kind: "running", stop: () => controller.abort() });
     try {
       const { rollout } = await import("@copse/recipes/rollout");
-      const options = { signal: controller.signal, why: "rolled out in the inspector" };
+      const why = edit.why.trim() || "rolled out in the inspector";
+      const options = { signal: controller.signal, why };
       const result = await rollout(this.#copse, [{ path, data, version }], options);
       this.#become({ edit, kind: "ended", result });
     } catch (error) {

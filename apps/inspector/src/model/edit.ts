@@ -1,5 +1,5 @@
 /** An edit of a znode's data. */
-import type { LiveZnode } from "@copse/client";
+import type { LiveZnode, Stat } from "@copse/client";
 import { hexText, laidOut } from "../parts/data-forms.ts";
 
 export interface Edit {
@@ -12,6 +12,22 @@ export interface Edit {
   czxid: number;
   problem: string | null;
   isSaving: boolean;
+  why: string;
+}
+
+export interface SavedEdit {
+  readonly path: string;
+  readonly stat: Stat;
+  /** The data that it replaced. */
+  readonly replaced: string | Uint8Array | null;
+}
+
+export function editOf(znode: LiveZnode): Edit {
+  const { path, stat, bytes } = znode;
+  const { version, czxid } = stat;
+  const base = editable(znode);
+  const isHex = bytes !== null;
+  return { path, base, version, text: base, isHex, czxid, problem: null, isSaving: false, why: "" };
 }
 
 export function editable({ data, bytes }: Pick<LiveZnode, "data" | "bytes">): string {

@@ -5,12 +5,14 @@
 
 import type { Copse, CopseError, LiveZnode, SessionState, Stat } from "@copse/client";
 import { parentOf } from "@copse/client/path";
+import type { ShownSubscribers } from "@copse/client/subscribers";
 import { ChangeLog } from "./change-log.ts";
 import { type Child, ChildList } from "./child-list.ts";
 import { Clients } from "./clients.ts";
 import { DrivenRollouts } from "./driven-rollouts.ts";
 import type { Edit } from "./edit.ts";
 import { Permissions } from "./permissions.ts";
+import { Policies } from "./policies.ts";
 import { RowIndex } from "./row-index.ts";
 import { Values } from "./values.ts";
 
@@ -27,11 +29,15 @@ export type Selection =
 const flashMs = 1_600;
 const flashesMax = 500;
 const hiddenMax = 10_000;
-const rateMs = 1_100;
 const previewed = 200;
 /** Above this rate, updates use fixed intervals. */
 const busyRate = 200;
 const busyDrawMs = 500;
+/** Ages are shown in seconds. */
+const agesMs = 1_000;
+
+/** The row of a hidden root shows only these fields. */
+const unknownStat = { mtime: 0, dataLength: 0, ephemeralOwner: null };
 
 export class Model {
   readonly copse: Copse;
@@ -40,6 +46,9 @@ export class Model {
   readonly clients: Clients;
   readonly values: Values;
   readonly rollouts: DrivenRollouts;
+  readonly policies: Policies;
+  /** The address that programs connect to. */
+  readonly hubUrl: string;
   readonly #listeners: Set<() => void> = new Set();
   readonly #lists: Map<string, ChildList> = new Map();
   readonly #stops: Map<string, () => void> = new Map();
@@ -49,7 +58,7 @@ export class Model {
   #rows: RowIndex | null = null;
   #rootStat: Stat | null = null;
   #isScheduled = false;
-  #quiet: ReturnType<typeof setTimeout> | undefined;
+  #ages: ReturnType<typeof setTimeout> | undefined;
   #stopSelected: () => void = () => {};
   #filter = "";
   #pausedAt: number | null = null;
@@ -57,16 +66,22 @@ export class Model {
   readonly edits: Map<string, Edit> = new Map();
   selectedPath = "/";
   selected: Selection = { kind: "loading" };
+  /** Null until the hub has answered. */
+  standing: { readonly isAdmin: boolean; readonly isRootOpen: boolean } | null = null;
+  #subscribers: ShownSubscribers | null = null;
 
-  constructor(copse: Copse) {
+  /** @param page the URL of this page's folder */
+  constructor(copse: Copse, page: string) {
     this.copse = copse;
+    this.hubUrl = page.replace(/^http/, "ws").replace(/\/$/, "");
     this.changes = new ChangeLog(copse);
     this.permissions = new Permissions(copse, () => this.#scheduleNotification());
     this.clients = new Clients(copse, () => this.#scheduleNotification());
     this.values = new Values(copse, () => this.#scheduleNotification());
     this.rollouts = new DrivenRollouts(copse, () => this.#scheduleNotification());
+    this.policies = new Policies(copse, this.changes, () => this.#scheduleNotification());
     this.changes.listen(({ path }) => this.#noteHidden(path));
-    this.changes.listenToTold(() => this.#scheduleNotification());
+    this.changes.listenToReports(() => this.#scheduleNotification());
     copse.status.subscribe(() => this.#scheduleNotification());
     copse.identities.subscribe(() => this.#scheduleNotification());
     this.expand("/");
@@ -88,6 +103,28 @@ export class Model {
     return this.connection === "connected" ? null : this.copse.status.get().reason;
   }
 
+  async lookAtStanding(): Promise<void> {
+    this.standing = await this.copse.standing();
+    this.#scheduleNotification();
+  }
+
+  /** The last count for the selected znode. */
+  get subscribers(): ShownSubscribers | null {
+    return this.#subscribers?.path === this.selectedPath ? this.#subscribers : null;
+  }
+
+  set subscribers(shown: ShownSubscribers | null) {
+    this.#subscribers = shown;
+    this.#scheduleNotification();
+  }
+
+  /** Null removes the edit of the path. */
+  setEdit(path: string, edit: Edit | null): void {
+    if (edit === null) this.edits.delete(path);
+    else this.edits.set(path, edit);
+    this.#notify();
+  }
+
   listen(listener: () => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
@@ -97,7 +134,13 @@ export class Model {
     return this.#pausedAt !== null;
   }
 
+  /** The ACL or the rules hide the root itself. Children that may be read are still listed. */
   isRootHidden: boolean = false;
+
+  /** True once the children of the root are known. */
+  get isListed(): boolean {
+    return this.#lists.get("/")?.children != null;
+  }
 
   get missed(): number {
     return this.#pausedAt === null ? 0 : this.changes.total - this.#pausedAt;
@@ -161,8 +204,8 @@ export class Model {
       path,
       { scope: "children", data: false },
       {
-        state: (znodes, _zxid, isHidden) => {
-          if (path === "/") this.isRootHidden = isHidden;
+        state: (znodes) => {
+          if (path === "/") this.isRootHidden = !znodes.has("/");
           list.applyState(znodes, this.isPaused && list.isWhole);
           if (path === "/" && !this.isPaused) this.#rootStat = znodes.get("/")?.stat ?? null;
           this.#scheduleNotification();
@@ -209,6 +252,7 @@ export class Model {
 
   select(path: string): void {
     if (path !== this.selectedPath || this.selected.kind === "loading") {
+      this.#subscribers = null;
       this.#stopSelected();
       this.selectedPath = path;
       this.selected = { kind: "loading" };
@@ -233,7 +277,13 @@ export class Model {
   }
 
   get rows(): RowIndex {
-    this.#rows ??= new RowIndex(this.#rootStat, this.#lists, this.#filter.trim().toLowerCase());
+    const numChildren = this.childrenOf("/").length;
+    const root = this.isRootHidden ? { numChildren, ...unknownStat } : this.#rootStat;
+    this.#rows ??= new RowIndex(
+      root as Stat | null,
+      this.#lists,
+      this.#filter.trim().toLowerCase(),
+    );
     return this.#rows;
   }
 
@@ -278,16 +328,20 @@ export class Model {
     }, flashMs + 20);
   }
 
+  #notify(): void {
+    for (const listener of this.#listeners) listener();
+  }
+
   #scheduleNotification(): void {
     this.#rows = null;
     if (this.#isScheduled) return;
     this.#isScheduled = true;
     const notify = (): void => {
       this.#isScheduled = false;
-      for (const listener of this.#listeners) listener();
-      clearTimeout(this.#quiet);
-      if (this.changes.rate > 0)
-        this.#quiet = setTimeout(() => this.#scheduleNotification(), rateMs);
+      this.#notify();
+      clearTimeout(this.#ages);
+      if (this.#listeners.size > 0)
+        this.#ages = setTimeout(() => this.#scheduleNotification(), agesMs);
     };
     if (this.isBusy) setTimeout(notify, busyDrawMs);
     else requestAnimationFrame(notify);

@@ -1,7 +1,8 @@
 /** The permissions for the selected znode. */
 import type { Copse, Permission } from "@copse/client";
+import { joinPath } from "@copse/client/path";
 
-const checkedPermissions: readonly Permission[] = ["write", "delete", "admin"];
+const checkedPermissions: readonly Permission[] = ["write", "create", "delete", "admin"];
 
 export class Permissions {
   readonly #copse: Copse;
@@ -26,14 +27,17 @@ export class Permissions {
     this.#of = of;
     this.#refusals = new Map();
     this.whyHidden = null;
-    void this.#fetchPermissions(path, state === "hidden", of);
+    void this.#fetchPermissions(path, state, of);
   }
 
-  async #fetchPermissions(path: string, isHidden: boolean, of: string): Promise<void> {
+  async #fetchPermissions(path: string, state: string, of: string): Promise<void> {
+    const isHidden = state === "hidden";
+    // The permission to create is checked at the path of the new znode.
+    const created = state === "missing" ? path : joinPath(path, "new");
     try {
       const explanations = await Promise.all(
         (isHidden ? (["read"] as const) : checkedPermissions).map((permission) =>
-          this.#copse.explain(path, permission),
+          this.#copse.explain(permission === "create" ? created : path, permission),
         ),
       );
       if (of !== this.#of) return;

@@ -6,6 +6,7 @@ import {
   type ReactiveControllerHost,
   type TemplateResult,
 } from "lit";
+import { notice, waiting } from "../parts/notice.ts";
 import { sentence } from "../parts/sentence.ts";
 
 const pauseMs = 1_000;
@@ -37,17 +38,25 @@ export class Poll<T> implements ReactiveController {
   }
 
   /** @param failureText the text without an answer */
-  frame(title: string, failureText: string, show: (value: T) => TemplateResult): TemplateResult {
+  show(failureText: string, show: (value: T) => unknown): TemplateResult {
     const { value, problem } = this;
-    const empty = problem === null ? "Waiting for the server …" : failureText;
-    return html`<div class="view">
-      <h2>${title}</h2>
-      ${problem === null ? nothing : html`<p class="notice bad" role="alert">${problem}</p>`}
-      ${value === null ? html`<p class="empty">${empty}</p>` : show(value)}
-    </div>`;
+    const empty = problem === null ? waiting : html`<p class="empty">${failureText}</p>`;
+    return html`${problem === null ? nothing : notice("bad", problem)}${value === null ? empty : show(value)}`;
+  }
+
+  frame(title: string, failureText: string, show: (value: T) => unknown): TemplateResult {
+    return html`<div class="view" tabindex="-1"><h2>${title}</h2>${this.show(failureText, show)}</div>`;
+  }
+
+  /** Asks again without waiting, unless a request is under way. */
+  hurry(): void {
+    if (this.#timer === undefined) return;
+    clearTimeout(this.#timer);
+    void this.#run();
   }
 
   async #run(): Promise<void> {
+    this.#timer = undefined;
     if (document.visibilityState === "visible") {
       try {
         this.value = await this.#load();

@@ -1,5 +1,14 @@
 /** The content of the URL. */
-const views = ["overview", "tree", "search", "changes", "sessions", "locks", "ensemble"] as const;
+const views = [
+  "overview",
+  "tree",
+  "search",
+  "changes",
+  "sessions",
+  "locks",
+  "ensemble",
+  "guide",
+] as const;
 const tabs = ["data", "history", "past", "acl", "who", "watches", "raw"] as const;
 
 export type ViewName = (typeof views)[number];
@@ -11,6 +20,10 @@ export interface Route {
   readonly tab: TabName;
   readonly text: string;
   readonly session: string;
+  /** On a narrow screen, the tree is shown in place of its selected znode. */
+  readonly isListing: boolean;
+  /** Changes includes those of locks, queues and jobs. */
+  readonly showsAll: boolean;
 }
 
 /** An incomplete or invalid URL means the overview. */
@@ -27,6 +40,8 @@ export function routeOf(hash: string): Route {
     tab,
     text: wanted.get("text") ?? "",
     session: wanted.get("id") ?? "",
+    isListing: place === "tree" || wanted.get("show") === "tree",
+    showsAll: wanted.get("show") === "all",
   };
 }
 
@@ -35,8 +50,8 @@ export function znodeHash(path: string, tab: TabName = "data"): string {
   return `#/n${path.split("/").map(encodeURIComponent).join("/")}${query}`;
 }
 
-export function viewHash(view: ViewName, path: string): string {
-  return view === "tree" ? znodeHash(path) : `#/${view}`;
+export function viewHash(view: ViewName, path: string = "/"): string {
+  return view === "tree" ? `${znodeHash(path)}?show=tree` : `#/${view}`;
 }
 
 export function sessionHash(id: string): string {

@@ -2,6 +2,7 @@
  * The short values of the znodes in view. A value is read again only after its znode has changed.
  */
 import type { Copse, Stat } from "@copse/client";
+import { looksLikeJson } from "../parts/data-forms.ts";
 
 const valueBytesMax = 256;
 const readMax = 200;
@@ -28,7 +29,7 @@ export class Values {
     this.#changed = changed;
   }
 
-  /** "" if the value is long, binary or unknown. */
+  /** "" if the value is long, binary, unknown, or a JSON object or array. */
   of({ path, stat }: WantedValue): string {
     return isShort(stat) ? (this.#kept.get(path)?.text ?? "") : "";
   }
@@ -56,7 +57,8 @@ export class Values {
       const isThere = !(znode instanceof Error);
       this.#kept.set(path, {
         mzxid: Math.max(stat.mzxid, isThere ? znode.stat.mzxid : 0),
-        text: isThere ? lineOf(znode.data) : "",
+        // JSON on one line is unreadable in a row.
+        text: isThere && !looksLikeJson(znode.data ?? "") ? lineOf(znode.data) : "",
       });
     }
     setTimeout(this.#changed, 0);

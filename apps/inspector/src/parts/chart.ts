@@ -1,4 +1,5 @@
 /** A line chart over time. */
+import "./valid-language.ts";
 import uPlot from "uplot";
 import uPlotStyle from "uplot/dist/uPlot.min.css?inline";
 

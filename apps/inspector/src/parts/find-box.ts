@@ -1,47 +1,48 @@
 /** The box in the header. A text that begins with a slash is a path, any other a search. */
 import { joinPath, nameOf, parentOf } from "@copse/client/path";
-import { css, html, LitElement, type PropertyValues, type TemplateResult } from "lit";
+import { css, html, type PropertyValues, type TemplateResult } from "lit";
 import { before } from "../model/child-list.ts";
-import type { Model } from "../model/model.ts";
 import { searchHash, znodeHash } from "../model/route.ts";
-import { controls } from "./shared-styles.ts";
+import { icon } from "./icons.ts";
+import { PageElement, reactive } from "./page-element.ts";
 
 const offeredMax = 20;
 
-export class FindBox extends LitElement {
-  static override properties = { model: { attribute: false }, text: { attribute: false } };
-  static override styles = [
-    controls,
-    css`
-      label {
-        display: flex;
-        gap: var(--s2);
-        align-items: center;
-        font-size: var(--small);
-        color: var(--muted);
-        white-space: nowrap;
-      }
-      input {
-        flex: 1;
-        min-width: 0;
-      }
-    `,
-  ];
+export class FindBox extends PageElement {
+  static override properties = reactive("text");
+  static override styles = css`
+    form {
+      position: relative;
+    }
+    .icon {
+      position: absolute;
+      inset: 0 0.625rem;
+      margin-block: auto;
+      color: var(--muted);
+    }
+    input {
+      width: 100%;
+      padding-inline-start: 2.125rem;
+      background: var(--ground);
+    }
+  `;
 
-  declare model: Model;
-  declare text: string;
+  text = "";
   #offered: readonly string[] = [];
 
   override render(): TemplateResult {
     return html`<form role="search" @submit=${(event: SubmitEvent) => this.#go(event)}>
-      <label title="Press / to type here">Find or go to<input
+      ${icon("search")}<input
           name="wanted"
-          placeholder="a name, or a path from /"
+          aria-label="Find or go to"
+          title="Press / to type here"
+          placeholder="Find a name, or go to a /path"
+          autocapitalize="off"
           spellcheck="false"
           autocomplete="off"
           list="offered"
           @input=${(event: InputEvent) => void this.#complete((event.target as HTMLInputElement).value)}
-      /></label>
+      />
       <datalist id="offered">${this.#offered.map((path) => html`<option value=${path}></option>`)}</datalist>
     </form>`;
   }

@@ -20,11 +20,13 @@ export function levelOf(members: MemberRoles): "" | "warn" | "bad" {
   return spare < 0 ? "bad" : spare === 0 ? "warn" : "";
 }
 
+/** "" without a majority. */
 export function healthOf(members: MemberRoles): string {
   const spare = spareOf(members);
   if (members.length === 1)
-    return "There is one member: while it is down, nothing works. More members can be added without downtime.";
-  if (spare < 0) return "There is no majority: writes are refused until members come back.";
+    return "One member serves this hub. With three, it keeps working when one of them fails.";
+  // The banner above every view reports a missing majority.
+  if (spare < 0) return "";
   if (spare === 0)
     return isOneDown(members)
       ? "Operational, but no further failure is tolerated. Restart the member that is down."

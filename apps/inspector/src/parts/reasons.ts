@@ -7,14 +7,9 @@ const reasonsMax = 5;
 
 export const reasonStyles: CSSResult = css`
   .reasons {
-    margin: var(--s1) 0 0;
-    padding: 0;
-    list-style: none;
+    margin-block-start: var(--s1);
     font-size: var(--small);
     overflow-wrap: anywhere;
-  }
-  .reasons code {
-    font-family: var(--mono);
   }
 `;
 

@@ -2,7 +2,7 @@
 import { isCopseError } from "@copse/client";
 
 export function sentence(error: unknown): string {
-  if (!isCopseError(error)) return String(error);
+  if (!isCopseError(error)) return error instanceof Error ? error.message : String(error);
   switch (error.code) {
     case "NODE_EXISTS":
       return "A znode of this name exists already.";

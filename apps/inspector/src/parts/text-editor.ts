@@ -7,16 +7,21 @@ import {
   indentOnInput,
   syntaxHighlighting,
 } from "@codemirror/language";
-import { linter, lintGutter } from "@codemirror/lint";
+import { type Diagnostic, linter, lintGutter } from "@codemirror/lint";
 import { highlightSelectionMatches, searchKeymap } from "@codemirror/search";
 import { Compartment, EditorState, type Extension } from "@codemirror/state";
 import { EditorView, highlightActiveLine, keymap, lineNumbers } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
+import type { DraftCheck } from "../values/misfits.ts";
+
+const lintMs = 150;
 
 export interface TextEditor {
   readonly text: string;
   show(text: string): void;
   freeze(isFrozen: boolean): void;
+  /** Marks the misfits that it finds. */
+  checkWith(check: DraftCheck | null): void;
   focus(): void;
   end(): void;
 }
@@ -33,13 +38,14 @@ export interface TextEditorOptions {
 const theme = EditorView.theme({
   "&": {
     border: "1px solid var(--edge)",
-    borderRadius: "var(--radius)",
+    borderRadius: "var(--radius-large)",
+    overflow: "hidden",
     background: "var(--surface)",
     color: "var(--text)",
   },
   "&.cm-focused": { outline: "2px solid var(--accent)", outlineOffset: "1px" },
   ".cm-scroller": {
-    font: "var(--small) / 1.6 var(--mono)",
+    font: "var(--code) / 1.65 var(--mono)",
     minHeight: "14rem",
     maxHeight: "60vh",
     overflow: "auto",
@@ -51,6 +57,7 @@ const theme = EditorView.theme({
     background: "var(--selected)",
     outline: "1px solid var(--accent)",
   },
+  ".cm-lintRange-error": { backgroundColor: "var(--bad-ground)" },
   ".cm-selectionMatch": { background: "var(--selected)" },
   ".cm-panels": { background: "var(--raised)", color: "var(--text)" },
   ".cm-tooltip": {
@@ -61,8 +68,10 @@ const theme = EditorView.theme({
 });
 
 const colours = HighlightStyle.define([
-  { tag: tags.propertyName, color: "var(--accent)" },
-  { tag: [tags.number, tags.bool, tags.null], color: "var(--warn)" },
+  { tag: tags.propertyName, color: "var(--json-key)" },
+  { tag: tags.string, color: "var(--json-text)" },
+  { tag: tags.number, color: "var(--json-number)" },
+  { tag: [tags.bool, tags.null], color: "var(--json-word)" },
   { tag: tags.invalid, color: "var(--bad)" },
 ]);
 
@@ -71,8 +80,18 @@ function lineBreakOf(text: string): string {
   return /\r\n/.test(text) && !/(^|[^\r])\n/.test(text) ? "\r\n" : "\n";
 }
 
+function linterOf(check: DraftCheck | null): Extension {
+  const find = (view: EditorView): readonly Diagnostic[] => {
+    const misfit = check?.(view.state.doc.toString()) ?? null;
+    if (misfit === null) return jsonParseLinter()(view);
+    return [{ from: misfit.from, to: misfit.to, message: misfit.message, severity: "error" }];
+  };
+  return linter(find, { delay: lintMs });
+}
+
 export function createTextEditor(place: HTMLElement, options: TextEditorOptions): TextEditor {
-  const frozen = new Compartment();
+  const [frozen, checking] = [new Compartment(), new Compartment()];
+  let present: { check: DraftCheck | null; isFrozen: boolean } = { check: null, isFrozen: false };
   const froze = (isFrozen: boolean): Extension => [
     EditorState.readOnly.of(isFrozen),
     EditorView.editable.of(!isFrozen),
@@ -116,7 +135,8 @@ export function createTextEditor(place: HTMLElement, options: TextEditorOptions)
         indentOnInput(),
         EditorView.lineWrapping,
         EditorView.contentAttributes.of({ "aria-label": options.label, spellcheck: "false" }),
-        ...(options.isJson ? [json(), linter(jsonParseLinter()), lintGutter()] : []),
+        ...(options.isJson ? [json(), lintGutter()] : []),
+        checking.of(options.isJson ? linterOf(null) : []),
         syntaxHighlighting(colours),
         theme,
         frozen.of(froze(false)),
@@ -143,7 +163,16 @@ export function createTextEditor(place: HTMLElement, options: TextEditorOptions)
       });
       isShowing = false;
     },
-    freeze: (isFrozen) => view.dispatch({ effects: frozen.reconfigure(froze(isFrozen)) }),
+    freeze: (isFrozen) => {
+      if (isFrozen !== present.isFrozen)
+        view.dispatch({ effects: frozen.reconfigure(froze(isFrozen)) });
+      present = { ...present, isFrozen };
+    },
+    checkWith: (check) => {
+      if (check !== present.check)
+        view.dispatch({ effects: checking.reconfigure(linterOf(check)) });
+      present = { ...present, check };
+    },
     focus: () => view.focus(),
     end: () => view.destroy(),
   };

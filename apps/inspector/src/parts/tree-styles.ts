@@ -3,35 +3,26 @@ import { type CSSResult, css } from "lit";
 
 export const treeStyles: CSSResult = css`
   :host {
-    display: grid;
-    grid-template-rows: auto minmax(0, 1fr);
-    min-height: 0;
+    gap: 0;
     overflow: hidden;
   }
   .bar {
     display: flex;
     gap: var(--s2);
-    align-items: center;
-    padding: var(--s2) var(--s3);
-    border-block-end: 1px solid var(--line);
+    padding: var(--s3);
   }
   .bar input {
     flex: 1;
-    min-width: 5rem;
   }
-  .rate {
-    font-size: 0.75rem;
-    color: var(--muted);
-    white-space: nowrap;
+  p.empty {
+    padding: var(--s2) var(--s4);
   }
-  .no-match {
-    margin: 0;
-    padding: var(--s3);
-    font-size: var(--small);
-    color: var(--muted);
+  p.rate {
+    min-height: 2rem;
+    font-size: var(--tiny);
   }
   .scroller {
-    height: 100%;
+    flex: 1;
     overflow: auto;
     contain: strict;
     outline: none;
@@ -42,21 +33,18 @@ export const treeStyles: CSSResult = css`
   }
   .rows {
     position: relative;
-    width: 100%;
+    margin-inline: var(--s2);
   }
   .row {
     position: absolute;
     inset-inline: 0;
-    height: 28px;
-    display: flex;
-    align-items: center;
-    gap: var(--s2);
-    padding-inline-end: var(--s3);
-    font: var(--small) / 1 var(--mono);
+    flex-wrap: nowrap;
+    gap: 0.375rem;
+    padding-inline-end: var(--s2);
+    border-radius: 0.375rem;
+    font-size: var(--small);
     white-space: nowrap;
-    cursor: default;
-    color: var(--text);
-    text-decoration: none;
+    cursor: pointer;
   }
   .row:hover {
     background: var(--raised);
@@ -65,67 +53,66 @@ export const treeStyles: CSSResult = css`
     background: var(--selected);
     font-weight: 600;
   }
-  .twist {
-    flex: none;
-    width: 1.25rem;
-    height: 1.75rem;
-    display: grid;
-    place-items: center;
+  .row .icon {
+    width: 1rem;
     color: var(--muted);
   }
-  .name {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    line-height: 1.5;
+  .twist {
+    display: grid;
+    flex: none;
+    place-items: center;
+    width: 1.5rem;
+    height: 100%;
+    margin-inline-end: -0.375rem;
+  }
+  [aria-expanded="true"] .twist .icon {
+    rotate: 90deg;
   }
   .value {
     flex: 1 1 0;
     min-width: 0;
     overflow: hidden;
-    text-overflow: ellipsis;
-    line-height: 1.5;
     color: var(--muted);
     font-weight: 400;
+    text-overflow: ellipsis;
   }
   .note {
     flex: none;
     color: var(--muted);
-    font-size: 0.75rem;
+    font-size: var(--tiny);
     font-weight: 400;
-  }
-  .new {
-    margin-inline-end: var(--s3);
   }
   .mark {
     flex: none;
-    width: 1.1rem;
-    text-align: center;
     font-weight: 700;
   }
+  .created {
+    --flash: var(--flash-created);
+  }
+  .changed {
+    --flash: var(--flash-changed);
+  }
+  .deleted {
+    --flash: var(--flash-deleted);
+  }
   @media (prefers-reduced-motion: no-preference) {
-    .created {
-      animation: created 1.6s ease-out;
-    }
-    .changed {
-      animation: changed 1.6s ease-out;
-    }
+    .created,
+    .changed,
     .deleted {
-      animation: deleted 1.6s ease-out;
+      animation: flash 1.6s ease-out;
     }
   }
-  @keyframes created {
+  @keyframes flash {
     from {
-      background: var(--flash-created);
+      background: var(--flash);
     }
   }
-  @keyframes changed {
-    from {
-      background: var(--flash-changed);
+  @media (max-width: 44rem) {
+    .row {
+      font-size: var(--base);
+    }
+    .twist {
+      width: 2.25rem;
     }
   }
-  @keyframes deleted {
-    from {
-      background: var(--flash-deleted);
-    }
-  }
-  `;
+`;

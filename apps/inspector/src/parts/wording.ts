@@ -13,9 +13,20 @@ export function spanOf(ms: number): string {
   return `${Math.round(seconds / 86_400)} d`;
 }
 
+let hubAheadMs = 0;
+
+/** Ages are counted on the hub's clock once it is known, because a device's may be wrong. */
+export function noteHubTime(time: number): void {
+  hubAheadMs = time - Date.now();
+}
+
+export function hubTime(): number {
+  return Date.now() + hubAheadMs;
+}
+
 /** "" for 0. */
 export function ageOf(ms: number): string {
-  const seconds = Math.max(0, Math.floor((Date.now() - ms) / 1_000));
+  const seconds = Math.max(0, Math.floor((hubTime() - ms) / 1_000));
   if (ms === 0) return "";
   if (seconds < 60) return `${seconds} s`;
   return seconds < 3_600 ? `${Math.floor(seconds / 60)} min` : spanOf(seconds * 1_000);

@@ -1,65 +1,46 @@
-/** Warnings for operators above every view. */
+/** The banners above every view. They are the only place that explains a bad connection. */
 import type { ShownMember } from "@copse/client";
-import { css, html, LitElement, nothing, type TemplateResult } from "lit";
-import type { Model } from "../model/model.ts";
+import { css, html, nothing, type TemplateResult } from "lit";
+import type { Login } from "../login/login.ts";
+import type { ViewName } from "../model/route.ts";
 import { healthOf, levelOf } from "../parts/health.ts";
+import { notice } from "../parts/notice.ts";
+import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 
-export class AlertsView extends LitElement {
-  static override properties = {
-    model: { attribute: false },
-    members: { attribute: false },
-    isRootOpen: { state: true },
-    isForeign: { state: true },
-    isStale: { state: true },
-    down: { state: true },
-  };
+const stateWords = {
+  connecting: "There is no connection yet.",
+  suspended: "Reconnecting … what you see may be old",
+  expired: "Session expired, its ephemerals are gone. Reconnecting …",
+  closed: "Closed: reload the page",
+} as const;
+
+export class AlertsView extends PageElement {
+  static override properties = reactive("members", "view", "isAsking", "isForeign");
   static override styles = css`
-    p {
-      margin: 0;
-      padding: var(--s2) var(--s4);
-      border-block-end: 1px solid var(--line);
-      background: var(--warn-ground);
-      color: var(--warn);
-      font-size: var(--small);
-      overflow-wrap: anywhere;
+    :host {
+      flex: none;
+      gap: 0;
     }
-    p.bad {
-      background: var(--bad-ground);
-      color: var(--bad);
+    .notice {
+      padding-inline: var(--s4);
+      border-block-end-color: var(--line);
+      border-radius: 0;
     }
-    code {
-      font-family: var(--mono);
+    small {
+      display: block;
     }
   `;
 
-  declare model: Model;
-  /** None in views that show their health. */
-  declare members: readonly ShownMember[];
-  /** All clients may change an exposed server. */
-  declare isRootOpen: boolean;
-  declare isForeign: boolean;
-  declare isStale: boolean;
-  declare down: readonly string[];
-
-  constructor() {
-    super();
-    this.members = [];
-    this.isRootOpen = false;
-    this.isForeign = false;
-    this.isStale = false;
-    this.down = [];
-  }
+  declare login: Login;
+  members: readonly ShownMember[] = [];
+  view: ViewName = "overview";
+  /** The log-in form is shown. */
+  isAsking = false;
+  isForeign = false;
 
   override firstUpdated(): void {
-    const { copse } = this.model;
-    copse
-      .standing()
-      .then(({ isRootOpen }) => (this.isRootOpen = isRootOpen))
-      .catch(() => {});
     let isAsked = false;
-    copse.status.subscribe(({ state, reason, isStale = false }) => {
-      if (isStale && !this.isStale) void this.#findDown();
-      this.isStale = isStale;
+    this.model.copse.status.subscribe(({ state, reason }) => {
       if (state === "connected") this.isForeign = false;
       if (state !== "connecting" || reason === null || isAsked) return;
       isAsked = true;
@@ -67,34 +48,60 @@ export class AlertsView extends LitElement {
     });
   }
 
-  async #findDown(): Promise<void> {
-    const { members } = await this.model.copse.ensemble();
-    this.down = members.filter(({ state }) => state === "down").map(({ id }) => id);
+  override render(): TemplateResult {
+    return html`${this.#connection()}${this.#lostLogin()}`;
   }
 
-  override render(): TemplateResult | typeof nothing {
-    if (this.isStale)
-      return html`<p class="bad" role="alert">No majority: nothing can be written. ${inWords(this.down)}</p>`;
+  #connection(): Markup {
+    const { connection, copse, reason, standing } = this.model;
+    const lacksMajority = reason?.includes("no quorum") === true;
+    if (copse.status.get().isStale || lacksMajority || (this.login.isCutOff && this.isAsking))
+      return notice(
+        "bad",
+        `No majority: nothing can be written. ${downOf(this.members)}Values may be old.`,
+      );
     if (this.isForeign)
-      return html`<p role="alert">
-        The hub lets no page from ${location.origin} connect. Start its members with
-        <code>--origin ${location.origin}</code>, or open the page at the address that they advertise.
-      </p>`;
-    if (levelOf(this.members) === "warn")
-      return html`<p role="alert">${healthOf(this.members)}</p>`;
-    if (!this.isRootOpen) return nothing;
-    return html`<p role="alert">
-      Everyone who connects may change what is below the root. To lock it:
-      <code>copse --super PASSWORD setacl / world:anyone:read</code>
-    </p>`;
+      return notice(
+        "warn",
+        html`The hub lets no page from ${location.origin} connect. Start its members with
+          <code>--origin ${location.origin}</code>, or open the page at the address that they advertise.`,
+      );
+    if (connection !== "connected") {
+      const isQuiet = this.isAsking || (connection === "connecting" && reason === null);
+      if (isQuiet || copse.refusal?.code === "AUTH_FAILED") return nothing;
+      return notice("warn", html`<span>${stateWords[connection]}</span><small>${reason}</small>`);
+    }
+    // These two views show the health themselves.
+    if (levelOf(this.members) === "warn" && this.view !== "overview" && this.view !== "ensemble")
+      return notice("warn", healthOf(this.members));
+    if (!standing?.isRootOpen) return nothing;
+    return notice(
+      "warn",
+      html`Everyone who connects may change what is below the root. To lock it:
+        <code>copse --super PASSWORD setacl / world:anyone:read</code>`,
+    );
+  }
+
+  /** A reload keeps only the session, so the login ends with it, and pauses without a majority. */
+  #lostLogin(): Markup {
+    const { user, isIn, isCutOff } = this.login;
+    const { copse, connection } = this.model;
+    const isSettled = connection !== "connecting" || this.isAsking;
+    if (user === null || isIn || !isSettled || copse.identities.get().length > 0) return nothing;
+    const what = isCutOff
+      ? `Your login as ${user} can't be confirmed until enough members are back.`
+      : `Your login as ${user} has ended.`;
+    return notice("warn", this.isAsking ? what : `${what} You see only what visitors may read.`);
   }
 }
 
-function inWords(down: readonly string[]): string {
-  const [last, ...others] = [...down].reverse();
+function downOf(members: readonly ShownMember[]): string {
+  const ids = members.filter(({ state }) => state === "down").map(({ id }) => id);
+  const last = ids.pop();
   if (last === undefined) return "";
-  if (others.length === 0) return `Member ${last} is down.`;
-  return `Members ${others.reverse().join(", ")} and ${last} are down.`;
+  return ids.length === 0
+    ? `Member ${last} is down. `
+    : `Members ${ids.join(", ")} and ${last} are down. `;
 }
 
 /** A WebSocket does not say why it was refused; the way over HTTP does. */

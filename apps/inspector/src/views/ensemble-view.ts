@@ -1,12 +1,15 @@
 /** The members, and the last hour of the connected one. */
+
 import type { MemberSample, MemberStats, ShownMember } from "@copse/client";
-import { css, html, LitElement, nothing, type TemplateResult } from "lit";
-import type { Model } from "../model/model.ts";
+import { css, html, nothing, type TemplateResult } from "lit";
 import { Poll } from "../model/poll.ts";
 import type { Chart } from "../parts/chart.ts";
 import { FigurePoller } from "../parts/figures.ts";
 import { healthOf, levelOf } from "../parts/health.ts";
-import { controls, wholeView } from "../parts/shared-styles.ts";
+import { icon } from "../parts/icons.ts";
+import { notice } from "../parts/notice.ts";
+import { PageElement } from "../parts/page-element.ts";
+import { figureList, table, tableStyles } from "../parts/table.ts";
 import { numberOf, spanOf } from "../parts/wording.ts";
 
 interface EnsembleReport {
@@ -31,11 +34,9 @@ const lines: readonly {
 /** A sample covers ten seconds. */
 const rowSamples = 30;
 
-export class EnsembleView extends LitElement {
-  static override properties = { model: { attribute: false } };
+export class EnsembleView extends PageElement {
   static override styles = [
-    controls,
-    wholeView,
+    tableStyles,
     css`
       .charts {
         display: grid;
@@ -43,12 +44,9 @@ export class EnsembleView extends LitElement {
         gap: var(--s4);
       }
       figure {
-        margin: 0;
-        padding: var(--s3);
-        border: 1px solid var(--line);
-        border-radius: var(--radius);
-        background: var(--surface);
         min-width: 0;
+        margin: 0;
+        padding: var(--s4);
       }
       figcaption {
         font-size: var(--small);
@@ -58,12 +56,17 @@ export class EnsembleView extends LitElement {
       .plot {
         min-height: 130px;
       }
+      .state {
+        display: inline-flex;
+        gap: var(--s1);
+        align-items: center;
+        vertical-align: bottom;
+      }
+      .up .icon {
+        color: var(--accent);
+      }
       .down td {
         color: var(--bad);
-      }
-      summary {
-        font-size: var(--small);
-        cursor: pointer;
       }
       details .scrolls {
         margin-block-start: var(--s2);
@@ -71,7 +74,6 @@ export class EnsembleView extends LitElement {
     `,
   ];
 
-  declare model: Model;
   #figures: FigurePoller | null = null;
   readonly #charts: Map<Line, Chart> = new Map();
   #isDrawing = false;
@@ -93,13 +95,13 @@ export class EnsembleView extends LitElement {
       "Ensemble",
       "Shown as soon as a member responds.",
       ({ members, stats }) => {
-        return html`${this.#members(members, stats?.member ?? null)} ${this.#own(stats)}`;
+        return html`${this.#members(members, stats?.member ?? null)} ${this.feedbackNotice} ${this.#own(stats)}`;
       },
     );
   }
 
   override updated(): void {
-    void this.#draw();
+    this.need(this.#draw());
   }
 
   async #fetchReport(): Promise<EnsembleReport> {
@@ -112,34 +114,25 @@ export class EnsembleView extends LitElement {
 
   #members(members: readonly ShownMember[], own: string | null): TemplateResult {
     const newest = Math.max(...members.map(({ zxid }) => zxid));
-    return html`<p class="notice ${levelOf(members)}" role="status">${healthOf(members)}</p>
-      <div class="scrolls" tabindex="0" role="region" aria-label="Members">
-        <table>
-          <thead>
-            <tr>
-              <th>Member</th>
-              <th>State</th>
-              <th>Role</th>
-              <th>Address</th>
-              <th class="number">zxid</th>
-              <th class="number">Behind</th>
-            </tr>
-          </thead>
-          <tbody>
-            ${members.map(
-              ({ id, role, url, state, zxid, drained }) =>
-                html`<tr class=${state}>
-                  <td><span class="mono">${id}</span>${id === own && members.length > 1 ? " (this page’s member)" : nothing}</td>
-                  <td>${state === "up" ? "up" : "down ✕"}${drained === true ? ", drained" : nothing}</td>
-                  <td>${role}</td>
-                  <td class="mono">${url}</td>
-                  <td class="number">${zxid === 0 ? "–" : numberOf(zxid)}</td>
-                  <td class="number">${state === "up" ? numberOf(newest - zxid) : "–"}</td>
-                </tr>`,
-            )}
-          </tbody>
-        </table>
-      </div>`;
+    // Behind a proxy, all members announce its URL. Only admins get the addresses of the peers.
+    const isShared = members.length > 1 && members.every(({ url }) => url === members[0]!.url);
+    const hasAddresses = !isShared || members.some(({ peer }) => peer);
+    const row = ({ id, role, url, peer, state, zxid, drained }: ShownMember): TemplateResult => {
+      const isUp = state === "up";
+      return html`<tr class=${state}>
+        <td><b>${id}</b>${id === own && members.length > 1 ? " (this page’s member)" : nothing}</td>
+        <td><span class="state">${icon(isUp ? "good" : "bad")}${isUp ? "up" : "down"}${drained === true ? ", drained" : nothing}</span></td>
+        <td>${isUp ? role : "none"}</td>
+        ${hasAddresses ? html`<td class="mono">${isShared ? peer : url}</td>` : nothing}
+        <td class="number">${zxid === 0 ? "–" : numberOf(zxid)}</td>
+        <td class="number">${isUp ? numberOf(newest - zxid) : "–"}</td>
+      </tr>`;
+    };
+    const address = hasAddresses ? [isShared ? "Address for peers" : "Address"] : [];
+    const health = healthOf(members);
+    return html`${health === "" ? nothing : notice(levelOf(members) || "good", health)}
+      ${table("Members", ["Member", "State", "Role", ...address, "zxid #", "Behind #"], members.map(row))}
+      ${isShared ? html`<p class="empty">Clients reach all members at <code>${members[0]!.url}</code>.</p>` : nothing}`;
   }
 
   #own(stats: MemberStats | null): TemplateResult {
@@ -166,16 +159,14 @@ export class EnsembleView extends LitElement {
       ["pending transactions", numberOf(stats.pendingTxns)],
     ];
     const hasSamples = (this.#figures?.samples.length ?? 0) > 0;
-    return html`${stats.pressures.map((what) => html`<p class="notice bad" role="alert">${pressed[what] ?? `${what} is nearly full.`}</p>`)}
-      ${[...(stats.warnings ?? []), ...(stats.follows?.warnings ?? [])].map((what) => html`<p class="notice warn" role="alert">${what}</p>`)}
+    return html`${stats.pressures.map((what) => notice("bad", pressed[what] ?? `${what} is nearly full.`))}
+      ${[...(stats.warnings ?? []), ...(stats.follows?.warnings ?? [])].map((what) => notice("warn", what))}
       <h3>This member</h3>
-      <dl>
-        ${entries.map(([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`)}
-      </dl>
+      ${figureList(entries)}
       <div class="charts">
         ${lines.map(
           ({ name, title }) =>
-            html`<figure><figcaption>${title}</figcaption><div class="plot" data-line=${name} aria-hidden="true">${
+            html`<figure class="card"><figcaption>${title}</figcaption><div class="plot" data-line=${name} aria-hidden="true">${
               hasSamples ? nothing : html`<p class="empty">no data yet</p>`
             }</div></figure>`,
         )}
@@ -192,24 +183,16 @@ export class EnsembleView extends LitElement {
       (of.reduce((sum, sample) => sum + sample[name], 0) / of.length).toFixed(1);
     return html`<details>
       <summary>Show as a table, five minutes a row</summary>
-      <div class="scrolls" tabindex="0" role="region" aria-label="Figures of the last hour">
-        <table>
-          <thead>
-            <tr>
-              <th>Until</th>
-              ${lines.map(({ head }) => html`<th class="number">${head}</th>`)}
-            </tr>
-          </thead>
-          <tbody>
-            ${rows.map(
-              (of) => html`<tr>
+      ${table(
+        "Figures of the last hour",
+        ["Until", ...lines.map(({ head }) => `${head} #`)],
+        rows.map(
+          (of) => html`<tr>
                 <td>${new Date(of[of.length - 1]!.time).toLocaleTimeString("sv")}</td>
                 ${lines.map(({ name }) => html`<td class="number">${mean(of, name)}</td>`)}
               </tr>`,
-            )}
-          </tbody>
-        </table>
-      </div>
+        ),
+      )}
     </details>`;
   }
 

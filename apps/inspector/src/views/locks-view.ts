@@ -1,6 +1,6 @@
 /** Locks and elections. */
-import { css, html, LitElement, nothing, type TemplateResult } from "lit";
-import type { Model } from "../model/model.ts";
+
+import { css, html, nothing, type TemplateResult } from "lit";
 import { Poll } from "../model/poll.ts";
 import {
   clientOf,
@@ -10,8 +10,9 @@ import {
   type QueueRow,
   type QueueRows,
 } from "../model/queues.ts";
-import { znodeHash } from "../model/route.ts";
-import { controls, wholeView } from "../parts/shared-styles.ts";
+import { znodeLink } from "../parts/names.ts";
+import { PageElement } from "../parts/page-element.ts";
+import { table, tableStyles } from "../parts/table.ts";
 import { numberOf, spanOf } from "../parts/wording.ts";
 import "./queue-view.ts";
 
@@ -21,16 +22,10 @@ interface LockPage extends QueueRows {
   readonly described: ReadonlyMap<string, string>;
 }
 
-export class LocksView extends LitElement {
-  static override properties = { model: { attribute: false } };
+export class LocksView extends PageElement {
   static override styles = [
-    controls,
-    wholeView,
+    tableStyles,
     css`
-      h3 {
-        font-size: var(--base);
-        font-weight: 600;
-      }
       .long {
         color: var(--warn);
         font-weight: 600;
@@ -59,6 +54,8 @@ export class LocksView extends LitElement {
         }
         .lock td {
           border: 0;
+          align-content: center;
+          padding-block: var(--s1);
           white-space: normal;
           overflow-wrap: anywhere;
         }
@@ -67,6 +64,9 @@ export class LocksView extends LitElement {
           & + td {
             grid-column: 1 / 3;
           }
+        }
+        .lock td .path {
+          max-width: 100%;
         }
         .lock .holder {
           grid-area: 2 / 1 / 3 / 3;
@@ -82,7 +82,6 @@ export class LocksView extends LitElement {
     `,
   ];
 
-  declare model: Model;
   readonly #opened: Set<string> = new Set();
   readonly #poll: Poll<LockPage> = new Poll(this, async () => {
     const { copse } = this.model;
@@ -95,7 +94,7 @@ export class LocksView extends LitElement {
       const { queues, total, more } = shown;
       const locks = queues.filter(({ isElection }) => !isElection);
       const elections = queues.filter(({ isElection }) => isElection);
-      return html`${queues.length === 0 ? html`<p class="empty">There are no locks, waiters or candidates. Try: copse lock /locks/demo -- sleep 60</p>` : nothing}
+      return html`${queues.length === 0 ? html`<p class="empty">There are no locks, waiters or candidates. Try <code>copse lock /locks/demo -- sleep 60</code></p>` : nothing}
         ${locks.length > 0 && locks.every(({ waitMs }) => waitMs === 0) ? html`<p class="empty">Nobody waits for a lock.</p>` : nothing}
         ${locks.length === 0 ? nothing : this.#table("Locks", ["Longest wait", "Lock", "Held by", "Waiting"], locks, shown)}
         ${elections.length === 0 ? nothing : this.#table("Elections", ["Election", "Leader", "Candidates"], elections, shown)}
@@ -110,16 +109,11 @@ export class LocksView extends LitElement {
     { described }: LockPage,
   ): TemplateResult {
     return html`<h3>${title}</h3>
-      <div class="scrolls" tabindex="0" role="region" aria-label=${title}>
-        <table>
-          <thead>
-            <tr>${heads.map((head) => html`<th>${head}</th>`)}<td class="action"></td></tr>
-          </thead>
-          <tbody>
-            ${queues.map((queue) => this.#row(queue, described.get(queue.path) ?? "", heads.length + 1))}
-          </tbody>
-        </table>
-      </div>`;
+      ${table(
+        title,
+        [...heads, ""],
+        queues.map((queue) => this.#row(queue, described.get(queue.path) ?? "", heads.length + 1)),
+      )}`;
   }
 
   #row(queue: QueueRow, data: string, columns: number): TemplateResult {
@@ -128,12 +122,12 @@ export class LocksView extends LitElement {
     const isLong = waitMs >= longWaitMs;
     return html`<tr class="lock ${isElection ? "election" : ""}">
         ${isElection ? nothing : html`<td class=${isLong ? "long" : ""}>${waitMs === 0 ? "" : spanOf(waitMs)}</td>`}
-        <td class="mono"><a href=${znodeHash(path)}>${path}</a></td>
+        <td>${znodeLink(path)}</td>
         <td class="holder">${holderOf(queue, data)}</td>
         <td class=${isElection ? "" : "waiting"}>${numberOf(isElection ? size : size - holders)}</td>
         <td class="action"><button aria-expanded=${isOpen} @click=${() => this.#open(path)}>Queue</button></td>
       </tr>
-      ${isOpen ? html`<tr><td class="queue" colspan=${columns}><copse-queue .model=${this.model} .queue=${queue}></copse-queue></td></tr>` : nothing}`;
+      ${isOpen ? html`<tr><td class="queue" colspan=${columns}><copse-queue .queue=${queue}></copse-queue></td></tr>` : nothing}`;
   }
 
   #open(path: string): void {

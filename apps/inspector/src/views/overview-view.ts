@@ -1,125 +1,61 @@
-/** The first page: health, problems and the last changes. */
-
+/** The first page: problems, the values, their last changes, and cron jobs. */
 import { isCopseError } from "@copse/client";
-import { nameOf } from "@copse/client/path";
+import { undo } from "@copse/client/history";
+import { joinPath, nameOf } from "@copse/client/path";
 import { rejectedValues } from "@copse/client/subscribers";
-import { css, html, LitElement, nothing, type TemplateResult } from "lit";
+import { html, nothing, type TemplateResult } from "lit";
+import "../changes/change-list.ts";
+import type { ChangeEntry } from "../changes/entries.ts";
+import { ChangeFeed, folded, withoutChanges } from "../changes/feed.ts";
 import { type AttentionFacts, type Problem, problemsOf } from "../model/attention.ts";
-import type { Model } from "../model/model.ts";
-import { ModelController } from "../model/model-controller.ts";
+import { findLandmarks, type Landmark } from "../model/landmarks.ts";
 import { Poll } from "../model/poll.ts";
 import { findQueues } from "../model/queues.ts";
-import { viewHash, znodeHash } from "../model/route.ts";
+import { viewHash } from "../model/route.ts";
 import { findSessions } from "../model/sessions.ts";
 import { healthOf, levelOf } from "../parts/health.ts";
+import { icon } from "../parts/icons.ts";
+import { znodeLink } from "../parts/names.ts";
+import { notice, waiting } from "../parts/notice.ts";
+import { type Markup, PageElement } from "../parts/page-element.ts";
 import { sentence } from "../parts/sentence.ts";
-import { controls, wholeView } from "../parts/shared-styles.ts";
 import { ageOf, countOf, numberOf } from "../parts/wording.ts";
+import { runsOf } from "../values/runs.ts";
+import { overviewStyles } from "./overview-styles.ts";
 
 const pauseMs = 2_000;
-const changedMax = 10;
+const landmarksMs = 4_000;
+const changedMax = 8;
+const valuesMax = 6;
+const jobsMax = 10;
 const topMax = 50;
+/** Children of the root in which the user may perhaps create a value. */
+const askedMax = 10;
 
-interface ChangedPath {
-  readonly path: string;
-  readonly at: number;
-  readonly by: string;
-  count: number;
-}
+export class OverviewView extends PageElement {
+  static override styles = overviewStyles;
 
-export class OverviewView extends LitElement {
-  static override properties = { model: { attribute: false }, undone: { state: true } };
-  static override styles = [
-    controls,
-    wholeView,
-    css`
-      h3 {
-        font-size: var(--base);
-        font-weight: 600;
-      }
-      .halves {
-        display: grid;
-        grid-template-columns: repeat(auto-fit, minmax(min(24rem, 100%), 1fr));
-        gap: var(--s5);
-        align-items: start;
-      }
-      section {
-        display: flex;
-        flex-direction: column;
-        gap: var(--s2);
-        min-width: 0;
-      }
-      ul {
-        margin: 0;
-        padding: 0;
-        list-style: none;
-        font-size: var(--small);
-      }
-      li {
-        padding: var(--s2) var(--s3);
-        border-block-end: 1px solid var(--line);
-        overflow-wrap: anywhere;
-      }
-      .problems button {
-        flex: none;
-      }
-      .problems li {
-        display: flex;
-        gap: var(--s3);
-        justify-content: space-between;
-        align-items: center;
-        border-inline-start: 3px solid var(--warn);
-        color: var(--warn);
-      }
-      .problems li.bad {
-        border-inline-start-color: var(--bad);
-        color: var(--bad);
-      }
-      li a {
-        color: inherit;
-      }
-      .changed li {
-        display: flex;
-        gap: var(--s3);
-      }
-      .changed a {
-        flex: 1;
-        font-family: var(--mono);
-      }
-      .note {
-        color: var(--muted);
-        white-space: nowrap;
-      }
-      @media (max-width: 44rem) {
-        .changed li {
-          flex-direction: column;
-          gap: 0;
-        }
-      }
-      .top {
-        display: grid;
-        grid-template-columns: repeat(auto-fill, minmax(12rem, 1fr));
-        column-gap: var(--s4);
-        font-family: var(--mono);
-      }
-    `,
-  ];
-
-  declare model: Model;
-  /** The outcome of the last undo. */
-  declare undone: string | null;
-  readonly #poll: Poll<AttentionFacts> = new Poll(this, () => this.#fetchFacts(), pauseMs);
-
-  constructor() {
-    super();
-    this.undone = null;
-    new ModelController(this);
-  }
+  readonly #facts: Poll<AttentionFacts> = new Poll(this, () => this.#fetchFacts(), pauseMs);
+  readonly #changes: Poll<readonly ChangeEntry[]> = new Poll(
+    this,
+    () => ChangeFeed.of(this.model).look(),
+    pauseMs,
+  );
+  readonly #landmarks: Poll<readonly Landmark[]> = new Poll(
+    this,
+    () => findLandmarks(this.model),
+    landmarksMs,
+  );
+  /** The first steps stay after the first value, until the user leaves. */
+  #wasEmpty = false;
+  #knownTops = 0;
+  #mayCreate = false;
 
   async #fetchFacts(): Promise<AttentionFacts> {
     const { copse } = this.model;
-    const [{ members }, { isAdmin }] = await Promise.all([copse.ensemble(), copse.standing()]);
-    if (!isAdmin) return { members, queues: null, sessions: null, stats: null, rejected: [] };
+    const [{ members }] = await Promise.all([copse.ensemble(), this.model.lookAtStanding()]);
+    if (!this.model.standing?.isAdmin)
+      return { members, queues: null, sessions: null, stats: null, rejected: [] };
     const [{ queues }, { sessions }, stats, rejected] = await Promise.all([
       findQueues(copse),
       findSessions(copse, null),
@@ -130,94 +66,141 @@ export class OverviewView extends LitElement {
     return { members, queues, sessions, stats, rejected };
   }
 
+  get #tops(): ReturnType<typeof this.model.childrenOf> {
+    return this.model.childrenOf("/");
+  }
+
+  /** Empty folders, such as a new hub's `/config`, are no content. */
+  get #isEmpty(): boolean {
+    const hasContent = this.#tops.some(
+      ({ path, stat }) => path !== "/copse" && stat.numChildren + stat.dataLength > 0,
+    );
+    return this.#mayCreate && !hasContent && this.#tops.length <= topMax;
+  }
+
+  /** Both lists begin at the children of the root, which may arrive after the first look. */
+  override updated(): void {
+    const known = this.#tops.length + Number(this.#isEmpty);
+    if (known === this.#knownTops) return;
+    this.#knownTops = known;
+    this.#landmarks.hurry();
+    this.#changes.hurry();
+    void this.#lookAtRights();
+  }
+
+  async #lookAtRights(): Promise<void> {
+    const { copse } = this.model;
+    const folders = ["/", ...this.#tops.slice(0, askedMax).map(({ path }) => path)];
+    const allows = (folder: string): Promise<boolean> =>
+      copse.explain(joinPath(folder, "new"), "create").then(
+        ({ allowed }) => allowed,
+        () => false,
+      );
+    const answers = await Promise.all(folders.filter((path) => path !== "/copse").map(allows));
+    this.#mayCreate = answers.includes(true) && !copse.isReadOnly;
+    this.requestUpdate();
+  }
+
   override render(): TemplateResult {
-    return this.#poll.frame("Overview", "Shown as soon as a member responds.", (judged) => {
-      return html`<p class="notice ${levelOf(judged.members)}" role="status">${healthOf(judged.members)}</p>
-        <div class="halves">
-          <section><h3>Needs attention</h3>${this.#problems(judged)}</section>
-          <section><h3>Last changes</h3>${this.#changes()}</section>
-        </div>
-        <section><h3>In the tree</h3>${this.#top()}</section>
-        <p class="empty">Copse keeps small values in a tree and tells clients when they change.</p>`;
-    });
+    const isEmpty = this.#isEmpty;
+    this.#wasEmpty ||= isEmpty;
+    if (this.#wasEmpty) this.need(import("./welcome-view.ts"));
+    return html`<div class="view">
+      <div class="row apart">
+        <h2>Overview</h2>
+        ${this.#wasEmpty || !this.#mayCreate ? nothing : html`<button ?disabled=${this.isOff} @click=${() => this.emit("ask", "value")}>${icon("plus")}Create a value</button>`}
+      </div>
+      ${this.#wasEmpty ? html`<copse-welcome .path=${this.#landmarks.value?.find(({ cron }) => cron === null)?.path ?? null}></copse-welcome>` : nothing}
+      ${this.#facts.show("Shown as soon as a member responds.", (facts) => this.#attention(facts))}
+      ${this.feedbackNotice} ${isEmpty || !this.model.isListed ? nothing : this.#content()}
+    </div>`;
   }
 
-  #problems(judged: AttentionFacts): TemplateResult {
-    const problems = problemsOf(judged);
-    const isPart = judged.queues === null;
-    return html`${
-      problems.length === 0
-        ? html`<p>Nothing needs attention.</p>`
-        : html`<ul class="problems">${problems.map((problem) => this.#problem(problem))}</ul>`
-    }
-    ${this.undone === null ? nothing : html`<p class="notice" role="status">${this.undone}</p>`}
-    ${isPart ? html`<p class="empty">You need admin on / to see locks, sessions and disks.</p>` : nothing}`;
+  #attention(facts: AttentionFacts): TemplateResult {
+    const problems = problemsOf(facts);
+    const [health, level] = [healthOf(facts.members), levelOf(facts.members)];
+    const isPart = facts.queues === null;
+    if (problems.length === 0)
+      return html`<p class="calm" role="status">${icon("good")}<span><b>${isPart ? "All members are up." : "Nothing needs attention."}</b> <span class="empty">${health}</span></span></p>`;
+    return html`<section class="stack">
+      <h3>Needs attention</h3>
+      ${level === "warn" ? notice("warn", health) : nothing}
+      <ul class="card problems">${problems.map((problem) => this.#problem(problem))}</ul>
+    </section>`;
   }
 
-  #problem({ text, href, isBad, undo }: Problem): TemplateResult {
-    const isOff = this.model.connection !== "connected" || this.model.copse.isReadOnly;
-    return html`<li class=${isBad ? "bad" : ""}><a href=${href}>${text}</a>${
-      undo === undefined
+  #problem({ text, href, isBad, undo: cause }: Problem): TemplateResult {
+    const tone = isBad ? "bad" : "warn";
+    return html`<li class=${tone}>${icon(tone)}<a href=${href}>${text}</a>${
+      cause === undefined
         ? nothing
-        : html`<button ?disabled=${isOff} @click=${() => void this.#undo(undo)}>Undo</button>`
+        : html`<button ?disabled=${this.isOff} @click=${() => this.attempt(() => this.#undo(cause))}>${icon("undo")}Undo</button>`
     }</li>`;
   }
 
   /** It names the change, so a second click can't bring the value back. */
-  async #undo({ path, mzxid }: NonNullable<Problem["undo"]>): Promise<void> {
+  async #undo({ path, mzxid }: NonNullable<Problem["undo"]>): Promise<string> {
     try {
-      const { undo } = await import("@copse/client/history");
       await undo(this.model.copse, mzxid, { path, why: "subscribers rejected it" });
-      this.undone = `${path} has its previous value again.`;
+      return `${path} has its previous value again.`;
     } catch (error) {
-      this.undone = isCopseError(error, "NO_HISTORY")
+      throw isCopseError(error, "NO_HISTORY")
         ? `Not undone: no history keeps the previous value of ${path}. Open it, and edit it.`
         : `Not undone: ${sentence(error)}`;
     }
   }
 
-  #changes(): TemplateResult {
-    const changed = this.#changedPaths();
-    if (changed.length === 0)
-      return html`<p class="empty">${this.model.isRootHidden ? "Changes of znodes that your identity may read appear here." : "Nothing has changed yet. Try: copse create /hello world"}</p>`;
-    return html`<ul class="changed">
-      ${changed.map(
-        ({ path, at, by, count }) =>
-          html`<li><a href=${znodeHash(path)}>${path}</a><span class="note">${[countOf(count, "change"), by, `${ageOf(at)} ago`].filter((part) => part !== "").join(" · ")}</span></li>`,
+  #content(): TemplateResult {
+    const landmarks = this.#landmarks.value ?? [];
+    const values = landmarks.filter(({ cron }) => cron === null).slice(0, valuesMax);
+    const jobs = landmarks.filter(({ cron }) => cron !== null).slice(0, jobsMax);
+    return html`<div class="columns">
+      ${this.#section(
+        "Values",
+        values.map((value) => this.#value(value)),
       )}
-    </ul>
-    <p class="empty"><a href=${viewHash("changes", "/")}>All changes</a>, including locks and presence</p>`;
+      <section class="stack changes">
+        <div class="row apart"><h3>Last changes</h3><a href=${viewHash("changes")}>All changes</a></div>
+        ${this.#lastChanges()}
+      </section>
+      <div class="stack rest">
+        ${this.#section(
+          "Cron jobs",
+          jobs.map((job) => this.#job(job)),
+        )}
+        <section class="stack"><h3>In the tree</h3>${this.#top()}</section>
+      </div>
+    </div>`;
   }
 
-  /** Ephemerals change all the time, so they are omitted. */
-  #changedPaths(): readonly ChangedPath[] {
-    const { kept } = this.model.changes;
-    const isReported = kept.some(({ isEphemeral }) => isEphemeral !== undefined);
-    const found = new Map<string, ChangedPath>();
-    for (let at = kept.length - 1; at >= 0; at--) {
-      const { path, at: time, by = "", isEphemeral } = kept[at]!;
-      if (isReported && isEphemeral !== false) continue;
-      const known = found.get(path);
-      if (known !== undefined) known.count++;
-      else if (found.size < changedMax) found.set(path, { path, at: time, by, count: 1 });
-    }
-    return [...found.values()];
+  #section(title: string, items: readonly TemplateResult[]): Markup {
+    if (items.length === 0) return nothing;
+    return html`<section class="stack"><h3>${title}</h3><ul class="card places" aria-label=${title}>${items}</ul></section>`;
+  }
+
+  #value({ path, kind, stat }: Landmark): TemplateResult {
+    return html`<li>${icon(kind)}${znodeLink(path)}<span class="empty age">${ageOf(stat.mtime)}</span>${icon("next")}</li>`;
+  }
+
+  #job({ path, cron, stat }: Landmark): TemplateResult {
+    const { last, next } = runsOf(cron!, stat);
+    return html`<li>${icon("changes")}<div>${znodeLink(path)}<p class="empty">Last run: ${last} · Next run: ${next}</p></div></li>`;
+  }
+
+  #lastChanges(): TemplateResult {
+    const { value, problem } = this.#changes;
+    if (value === null) return problem === null ? waiting : notice("bad", problem);
+    if (value.length === 0) return html`<p class="empty">${withoutChanges(this.model)}</p>`;
+    return html`<copse-change-list .label=${"Last changes"} .changes=${folded(value, 1).slice(0, changedMax)} @reverted=${() => this.#changes.hurry()}></copse-change-list>`;
   }
 
   #top(): TemplateResult {
-    const { model } = this;
-    const top = model.childrenOf("/");
-    if (model.isRootHidden)
-      return html`<p class="empty">Your identity may not read the root, so nothing is listed.</p>`;
-    return html`<ul class="top">
-        ${top
-          .slice(0, topMax)
-          .map(
-            ({ path, stat: { numChildren } }) =>
-              html`<li><a href=${znodeHash(path)}>${nameOf(path)}</a> ${numChildren === 0 ? nothing : html`<span class="note">${numberOf(numChildren)}</span>`}</li>`,
-          )}
+    const tops = this.#tops;
+    return html`<ul class="row">
+        ${tops.slice(0, topMax).map(({ path, stat: { numChildren } }) => html`<li class="top card">${znodeLink(path, nameOf(path))}${numChildren === 0 ? nothing : html`<span class="empty">${numberOf(numChildren)}</span>`}</li>`)}
       </ul>
-      ${top.length > topMax ? html`<p class="empty"><a href=${viewHash("tree", "/")}>${countOf(top.length - topMax, "more znode")}</a></p>` : nothing}`;
+      ${tops.length > topMax ? html`<p class="empty"><a href=${viewHash("tree")}>${countOf(tops.length - topMax, "more znode")}</a></p>` : nothing}
+      ${this.model.isRootHidden ? html`<p class="empty">Your identity may not read the root, so these are the parts that it may see.</p>` : nothing}`;
   }
 }
 

@@ -1,9 +1,10 @@
 /** The search for names in the whole tree. Each request checks a limited number of znodes. */
-import { css, html, LitElement, nothing, type PropertyValues, type TemplateResult } from "lit";
-import type { Model } from "../model/model.ts";
+
+import { css, html, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { znodeHash } from "../model/route.ts";
+import { notice } from "../parts/notice.ts";
+import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { sentence } from "../parts/sentence.ts";
-import { controls, wholeView } from "../parts/shared-styles.ts";
 import { countOf, numberOf } from "../parts/wording.ts";
 
 const shownMax = 1_000;
@@ -15,22 +16,12 @@ type SearchState =
   | { readonly kind: "stopped" }
   | { readonly kind: "failed"; readonly why: string };
 
-export class SearchView extends LitElement {
-  static override properties = {
-    model: { attribute: false },
-    text: { attribute: false },
-    state: { state: true },
-    looked: { state: true },
-  };
+export class SearchView extends PageElement {
+  static override properties = reactive("text", "state", "looked");
   static override styles = [
-    controls,
-    wholeView,
     css`
       ul {
-        margin: 0;
-        padding: 0;
-        list-style: none;
-        font: var(--small) / 1.9 var(--mono);
+        font: var(--code) / 2 var(--mono);
         overflow-wrap: anywhere;
       }
       mark {
@@ -40,20 +31,12 @@ export class SearchView extends LitElement {
     `,
   ];
 
-  declare model: Model;
   /** A new text begins a search. */
-  declare text: string;
-  declare state: SearchState;
-  declare looked: number;
+  text: string = "";
+  state: SearchState = { kind: "idle" };
+  looked: number = 0;
   #paths: string[] = [];
   #run: AbortController | null = null;
-
-  constructor() {
-    super();
-    this.text = "";
-    this.state = { kind: "idle" };
-    this.looked = 0;
-  }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
@@ -73,7 +56,7 @@ export class SearchView extends LitElement {
     </div>`;
   }
 
-  #button(): TemplateResult | typeof nothing {
+  #button(): Markup {
     if (this.text === "") return nothing;
     return this.state.kind === "running"
       ? html`<div class="row"><button @click=${() => this.#stop()}>Stop</button></div>`
@@ -89,11 +72,14 @@ export class SearchView extends LitElement {
       case "running":
         return html`<p class="empty" role="status">${found} so far …</p>`;
       case "stopped":
-        return html`<p class="notice" role="status">${found}. ${this.#paths.length >= shownMax ? `The first ${numberOf(shownMax)} are shown: type more to narrow the search.` : "Stopped before the end."}</p>`;
+        return notice(
+          "note",
+          `${found}. ${this.#paths.length >= shownMax ? `The first ${numberOf(shownMax)} are shown: type more to narrow the search.` : "Stopped before the end."}`,
+        );
       case "done":
         return html`<p class="empty" role="status">${found}${this.#paths.length === 0 ? ": no name contains that text" : ""}.</p>`;
       case "failed":
-        return html`<p class="notice bad" role="alert">${state.why}</p>`;
+        return notice("bad", state.why);
     }
   }
 

@@ -1,45 +1,22 @@
 /** The sessions of the whole ensemble. */
-import { css, html, LitElement, nothing, type PropertyValues, type TemplateResult } from "lit";
-import type { Model } from "../model/model.ts";
+
+import { css, html, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { Poll } from "../model/poll.ts";
-import { znodeHash } from "../model/route.ts";
 import { findSessions, type SessionRow, type SessionRows } from "../model/sessions.ts";
-import { sentence } from "../parts/sentence.ts";
-import { controls, wholeView } from "../parts/shared-styles.ts";
+import { znodeLink } from "../parts/names.ts";
+import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
+import { identityText, personOf } from "../parts/people.ts";
+import { figureList, table, tableStyles } from "../parts/table.ts";
 import { bytesOf, numberOf, spanOf } from "../parts/wording.ts";
 
 const pauseMs = 2_000;
 const namedMax = 3;
 
-export class SessionsView extends LitElement {
-  static override properties = {
-    model: { attribute: false },
-    wanted: { attribute: false },
-    behind: { state: true },
-    opened: { state: true },
-    ending: { state: true },
-    feedback: { state: true },
-  };
+export class SessionsView extends PageElement {
+  static override properties = reactive("wanted", "behind", "opened", "ending");
   static override styles = [
-    controls,
-    wholeView,
+    tableStyles,
     css`
-      h3 {
-        font-size: var(--base);
-        font-weight: 600;
-      }
-      @media (min-width: 60rem) {
-        table {
-          table-layout: fixed;
-        }
-        th:nth-child(2) {
-          width: 45%;
-        }
-      }
-      td {
-        overflow: hidden;
-        text-overflow: ellipsis;
-      }
       .silent {
         color: var(--warn);
         font-weight: 600;
@@ -55,27 +32,16 @@ export class SessionsView extends LitElement {
     `,
   ];
 
-  declare model: Model;
-  declare wanted: string;
-  declare behind: string | null;
-  declare opened: string | null;
-  declare ending: string | null;
-  declare feedback: string | null;
+  wanted: string = "";
+  behind: string | null = null;
+  opened: string | null = null;
+  ending: string | null = null;
   #scrolledTo = "";
   readonly #poll: Poll<SessionRows> = new Poll(
     this,
     () => findSessions(this.model.copse, this.behind),
     pauseMs,
   );
-
-  constructor() {
-    super();
-    this.wanted = "";
-    this.behind = null;
-    this.opened = null;
-    this.ending = null;
-    this.feedback = null;
-  }
 
   override willUpdate(changed: PropertyValues): void {
     if (changed.has("wanted") && this.wanted !== "") this.opened = this.wanted;
@@ -94,7 +60,7 @@ export class SessionsView extends LitElement {
       const { sessions, total, more } = found;
       const gone = sessions.filter(({ isGone }) => isGone);
       const here = sessions.filter(({ isGone }) => !isGone);
-      return html`${this.feedback === null ? nothing : html`<p class="notice" role="status">${this.feedback}</p>`}
+      return html`${this.feedbackNotice}
         <p class="empty">${numberOf(total)} in the ensemble.</p>
         ${this.#group("Not connected anywhere", gone, endOf(gone))}
         ${this.#group(
@@ -112,41 +78,28 @@ export class SessionsView extends LitElement {
     });
   }
 
-  #group(
-    title: string,
-    sessions: readonly SessionRow[],
-    note = "",
-  ): TemplateResult | typeof nothing {
+  #group(title: string, sessions: readonly SessionRow[], note = ""): Markup {
     if (sessions.length === 0) return nothing;
     const isHolding = sessions.some(({ holds }) => holds.length > 0);
     return html`<h3>${title}${note}</h3>
-      <div class="scrolls" tabindex="0" role="region" aria-label=${title}>
-        <table>
-          <thead>
-            <tr>
-              <th>Client</th>
-              ${isHolding ? html`<th>Holds</th>` : nothing}
-              <th class="number">Ephemerals</th>
-              <th class="number">Silent for</th>
-              <th>Member</th>
-            </tr>
-          </thead>
-          <tbody>
-            ${sessions.map((session) => this.#row(session, isHolding))}
-          </tbody>
-        </table>
-      </div>`;
+      ${table(
+        title,
+        ["Client", ...(isHolding ? ["Holds"] : []), "Ephemerals #", "Silent for #", "Member"],
+        sessions.map((session) => this.#row(session, isHolding)),
+      )}`;
   }
 
   #row(session: SessionRow, isHolding: boolean): TemplateResult {
     const { id, client, holds, ephemerals, silentMs, isSilent, member = "" } = session;
     const isOpen = this.opened === id;
+    const person = personOf(session.identities);
     const isOwn = id === this.model.copse.sessionId;
     return html`<tr>
         <td>
           <button class="plain" aria-expanded=${isOpen} title=${id} @click=${() => (this.opened = isOpen ? null : id)}>${client}</button>${isOwn ? " (this page)" : nothing}
+          ${person === null ? nothing : html`<span class="badge">${person}</span>`}
         </td>
-        ${isHolding ? html`<td class="mono">${holds.slice(0, namedMax).map((path) => html`<a href=${znodeHash(path)}>${path}</a> `)} ${holds.length > namedMax ? html`and ${numberOf(holds.length - namedMax)} more` : nothing}</td>` : nothing}
+        ${isHolding ? html`<td>${holds.slice(0, namedMax).map((path) => html`<div>${znodeLink(path)}</div>`)} ${holds.length > namedMax ? html`and ${numberOf(holds.length - namedMax)} more` : nothing}</td>` : nothing}
         <td class="number">${numberOf(ephemerals)}</td>
         <td class="number ${isSilent ? "silent" : ""}">${silentMs === null ? "" : spanOf(silentMs)}</td>
         <td>${member}</td>
@@ -155,7 +108,7 @@ export class SessionsView extends LitElement {
   }
 
   #details({ id, identities, timeout, connection, client }: SessionRow): TemplateResult {
-    const who = identities.map(({ scheme, id: name }) => `${scheme}:${name}`).join(", ");
+    const who = identities.map(identityText).join(", ");
     const entries: [string, string][] = [
       ["session", id],
       ["identities", who === "" ? "none" : who],
@@ -169,8 +122,8 @@ export class SessionsView extends LitElement {
         ["subscriptions", numberOf(connection.subscriptions)],
         ["unsent", bytesOf(connection.queueBytes)],
       );
-    const isOff = this.model.connection !== "connected" || this.model.copse.isReadOnly;
-    return html`<dl>${entries.map(([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>
+    const { isOff } = this;
+    return html`${figureList(entries)}
       <div class="row">
         ${
           this.ending === id
@@ -183,12 +136,10 @@ export class SessionsView extends LitElement {
 
   async #end(id: string, client: string): Promise<void> {
     this.ending = null;
-    try {
+    await this.attempt(async () => {
       await this.model.copse.endSession(id);
-      this.feedback = `The session of ${client} has ended.`;
-    } catch (error) {
-      this.feedback = sentence(error);
-    }
+      return `The session of ${client} has ended.`;
+    });
   }
 }
 

@@ -1,26 +1,25 @@
 /**
- * The tree: virtual rows, and the keyboard control of the ARIA tree pattern.
+ * The tree, with the keyboard control of the ARIA tree pattern. All rows have one height, and only
+ * those in view exist.
  *
  * The focus belongs to the tree, so it is never lost with a row. The content security policy blocks
  * style attributes, so positions are set as properties.
  */
 import { parentOf } from "@copse/client/path";
-import {
-  elementScroll,
-  observeElementOffset,
-  observeElementRect,
-  Virtualizer,
-} from "@tanstack/virtual-core";
-import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from "lit";
-import type { Model } from "../model/model.ts";
-import { ModelController } from "../model/model-controller.ts";
+import { html, nothing, type TemplateResult } from "lit";
 import { searchHash, znodeHash } from "../model/route.ts";
 import type { RowIndex, TreeRow } from "../model/row-index.ts";
-import { controls } from "../parts/shared-styles.ts";
+import { icon } from "../parts/icons.ts";
+import { cut } from "../parts/names.ts";
+import { type Markup, PageElement } from "../parts/page-element.ts";
 import { treeStyles } from "../parts/tree-styles.ts";
 import { ageOf, countOf, numberOf } from "../parts/wording.ts";
 
-const rowPx = 28;
+/** Rows are higher on a telephone, for fingers. */
+const narrow = matchMedia("(max-width: 44rem)");
+const rowPx = (): number => (narrow.matches ? 44 : 30);
+/** Rows beyond each edge of the window. */
+const spareRows = 8;
 const typeAheadMs = 700;
 /** Delay until the selection follows the active row. */
 const followMs = 150;
@@ -28,13 +27,10 @@ const followMs = 150;
 const expandedAtOnceMax = 100;
 const glyph = { created: "+", changed: "±", deleted: "−" } as const;
 
-export class TreeView extends LitElement {
-  static override properties = { model: { attribute: false } };
-  static override styles = [controls, treeStyles];
+export class TreeView extends PageElement {
+  static override styles = treeStyles;
 
-  declare model: Model;
-  #virtualizer: Virtualizer<HTMLElement, HTMLElement> | null = null;
-  #unmount: () => void = () => {};
+  readonly #resized = new ResizeObserver(() => this.requestUpdate());
   #activePath = "/";
   #awaited: string | null = null;
   #typed = "";
@@ -42,31 +38,25 @@ export class TreeView extends LitElement {
   #following: ReturnType<typeof setTimeout> | undefined;
   #shown: readonly TreeRow[] = [];
 
-  constructor() {
-    super();
-    new ModelController(this);
-  }
-
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     clearTimeout(this.#following);
-    this.#unmount();
+    this.#resized.disconnect();
   }
 
   override render(): TemplateResult {
     const { rows } = this.model;
-    const virtualizer = this.#virtualizer;
-    virtualizer?.setOptions({ ...virtualizer.options, count: rows.length });
-    const items = virtualizer?.getVirtualItems() ?? [];
-    const shown = items.flatMap(({ index, start }) => {
-      const place = rows.at(index);
-      return place === undefined ? [] : [{ place, start }];
-    });
-    this.#shown = shown.map(({ place }) => place);
+    const { scrollTop = 0, clientHeight = 0 } = this.#scroller ?? {};
+    const count = Math.ceil(clientHeight / rowPx()) + 2 * spareRows;
+    // The browser scrolls back only after the rows have become fewer.
+    const wanted = Math.min(Math.floor(scrollTop / rowPx()) - spareRows, rows.length - count);
+    const first = Math.max(0, wanted);
+    const shown = Array.from({ length: count }, (_, at) => rows.at(first + at) ?? []).flat();
+    this.#shown = shown;
     // Other rows are not in the page.
-    const isActiveShown = shown.some(({ place }) => place.path === this.#activePath);
+    const isActiveShown = shown.some(({ path }) => path === this.#activePath);
     return html`
-      ${this.#bar()}
+      ${this.#bar()} ${this.#noMatch()}
       <div
         class="scroller"
         role="tree"
@@ -74,25 +64,30 @@ export class TreeView extends LitElement {
         aria-label="Znodes"
         aria-activedescendant=${isActiveShown ? this.#idOf(this.#activePath) : nothing}
         @keydown=${this.#onKey}
-        @focus=${() => this.#reveal()}
+        @focus=${() => this.#scroller!.matches(":focus-visible") && this.#reveal()}
+        @scroll=${() => this.requestUpdate()}
       >
-        ${this.model.isRootHidden ? html`<p class="empty">Your identity may not read the root, so nothing is listed. Type a path that you may read, above.</p>` : nothing}
-        ${this.#noMatch()}
-        <div class="rows" role="none" .style=${`height: ${rows.length * rowPx}px`}>
-          ${shown.map(({ place, start }) => this.#row(place, start))}
+        <div class="rows" role="none" .style=${`height: ${rows.length * rowPx()}px`}>
+          ${shown.map((place, at) => this.#row(place, (first + at) * rowPx()))}
         </div>
       </div>
+      <p class="rate empty">${this.#activity()}</p>
     `;
+  }
+
+  get #scroller(): HTMLElement | null {
+    return this.find(".scroller");
+  }
+
+  #activity(): string {
+    const { isPaused, missed, changes, isRootHidden } = this.model;
+    if (isPaused) return `${countOf(missed, "change")} since`;
+    if (changes.rate > 0) return `${countOf(changes.rate, "change")} a second`;
+    return isRootHidden ? "Only the parts that you may see" : "";
   }
 
   #bar(): TemplateResult {
     const { model } = this;
-    const { rate } = model.changes;
-    const what = model.isPaused
-      ? `${countOf(model.missed, "change")} since`
-      : rate > 0
-        ? `${numberOf(rate)} changes/s`
-        : "";
     return html`<div class="bar">
       <input
         type="search"
@@ -103,45 +98,30 @@ export class TreeView extends LitElement {
         .value=${model.filter}
         @input=${(event: InputEvent) => (model.filter = (event.target as HTMLInputElement).value)}
       />
-      <span class="rate">${what}</span>
       <button aria-pressed=${model.isPaused} @click=${() => (model.isPaused = !model.isPaused)}>${model.isPaused ? "Resume" : "Pause"}</button>
     </div>`;
   }
 
-  #noMatch(): TemplateResult | typeof nothing {
+  #noMatch(): Markup {
     const filter = this.model.filter.trim();
     if (filter === "" || !this.model.isFilteredOut) return nothing;
-    return html`<p class="no-match" role="status">
+    return html`<p class="empty" role="status">
       No open znode has this name.
       <a href=${searchHash(filter)}>Search the whole tree for “${filter}”</a>
     </p>`;
   }
 
   override firstUpdated(): void {
-    const scroller = this.renderRoot.querySelector<HTMLElement>(".scroller");
-    this.#virtualizer = new Virtualizer<HTMLElement, HTMLElement>({
-      count: this.model.rows.length,
-      getScrollElement: () => scroller,
-      estimateSize: () => rowPx,
-      overscan: 12,
-      scrollToFn: elementScroll,
-      observeElementRect,
-      observeElementOffset,
-      onChange: () => this.requestUpdate(),
-    });
-    this.#unmount = this.#virtualizer._didMount();
-    this.#virtualizer._willUpdate();
-    this.requestUpdate();
+    this.#resized.observe(this.#scroller!);
   }
 
-  override updated(_changed: PropertyValues): void {
-    this.#virtualizer?._willUpdate();
+  override updated(): void {
     if (this.#awaited !== null) this.#reveal();
     this.model.values.look(this.#shown);
   }
 
   override focus(): void {
-    this.renderRoot.querySelector<HTMLElement>(".scroller")?.focus();
+    this.#scroller?.focus();
   }
 
   showSelected(): void {
@@ -174,20 +154,20 @@ export class TreeView extends LitElement {
         aria-selected=${isSelected}
         aria-expanded=${hasChildren || isExpanded ? String(isExpanded) : nothing}
         data-path=${path}
-        .style=${`transform: translateY(${start}px); padding-inline-start: ${depth * 16 + 4}px`}
+        .style=${`transform: translateY(${start}px); height: ${rowPx()}px; padding-inline-start: ${depth * 14}px`}
         @click=${(event: MouseEvent) => this.#click(event, path)}
         @dblclick=${() => this.#toggle(place)}
       >
-        <span class="twist" aria-hidden="true" @click=${(event: Event) => this.#twist(event, place)}>${hasChildren ? (isExpanded ? "▾" : "▸") : ""}</span>
-        <span class="name">${name}</span>
+        <span class="twist" aria-hidden="true" @click=${(event: Event) => this.#twist(event, place)}>${hasChildren ? icon("next") : nothing}</span>
+        ${icon(hasChildren || stat.dataLength === 0 ? "folder" : "value")}${cut(name)}
         ${hasChildren ? html`<span class="note">${stat.numChildren.toLocaleString("en")}</span>` : nothing}
-        ${stat.ephemeralOwner !== null ? html`<span class="note" role="img" aria-label="ephemeral" title="Ephemeral: deleted with its session">E</span>` : nothing}
+        ${stat.ephemeralOwner !== null ? html`<span class="badge" role="img" aria-label="ephemeral" title="Ephemeral: deleted with its session">E</span>` : nothing}
         ${isLoading ? html`<span class="note">loading …</span>` : nothing}
         ${isHidden ? html`<span class="note">its children may not be listed</span>` : nothing}
         <span class="value">${value}</span>
-        ${hidden > 0 ? html`<span class="note new" title="Changes below, since it was last expanded">${numberOf(hidden)} new</span>` : nothing}
+        ${hidden > 0 ? html`<span class="badge" title="Changes below, since it was last expanded">${numberOf(hidden)} new</span>` : nothing}
         ${flash !== null ? html`<span class="mark" role="img" aria-label=${flash}>${glyph[flash]}</span>` : nothing}
-        <span class="note" title="Time since the last change">${ageOf(stat.mtime)}</span>
+        <span class="note" title="Time since the last change">${hasChildren && stat.dataLength === 0 ? "" : ageOf(stat.mtime)}</span>
       </div>
     `;
   }
@@ -216,7 +196,7 @@ export class TreeView extends LitElement {
   #choose(path: string): void {
     clearTimeout(this.#following);
     this.#activePath = path;
-    this.dispatchEvent(new CustomEvent("choose", { detail: path, bubbles: true, composed: true }));
+    this.emit("choose", path);
     this.requestUpdate();
   }
 
@@ -291,10 +271,7 @@ export class TreeView extends LitElement {
   }
 
   #page(): number {
-    return Math.max(
-      1,
-      Math.floor((this.renderRoot.querySelector(".scroller")?.clientHeight ?? 0) / rowPx) - 1,
-    );
+    return Math.max(1, Math.floor(this.#scroller!.clientHeight / rowPx()) - 1);
   }
 
   #move(row: TreeRow | undefined): void {
@@ -302,17 +279,17 @@ export class TreeView extends LitElement {
     this.#activePath = row.path;
     this.#reveal();
     clearTimeout(this.#following);
-    this.#following = setTimeout(() => {
-      const { path: detail } = row;
-      this.dispatchEvent(new CustomEvent("follow", { detail, bubbles: true, composed: true }));
-    }, followMs);
+    this.#following = setTimeout(() => this.emit("follow", row.path), followMs);
   }
 
   #reveal(): void {
     const at = this.model.rows.indexOf(this.#activePath);
-    if (at < 0 || this.#virtualizer === null) return;
+    const scroller = this.#scroller;
+    if (at < 0 || !scroller?.clientHeight) return;
     this.#awaited = null;
-    this.#virtualizer.scrollToIndex(at, { align: "auto" });
+    const top = at * rowPx();
+    const least = top + rowPx() - scroller.clientHeight;
+    scroller.scrollTop = Math.min(top, Math.max(least, scroller.scrollTop));
     this.requestUpdate();
   }
 }

@@ -1,29 +1,18 @@
 /** A znode's ACL. */
-import { type AclItem, isCopseError, type Stat } from "@copse/client";
-import { css, html, LitElement, nothing, type PropertyValues, type TemplateResult } from "lit";
-import type { Model } from "../model/model.ts";
-import { jsonFault } from "../parts/data-forms.ts";
-import { permissions } from "../parts/permissions.ts";
-import { sentence } from "../parts/sentence.ts";
-import { controls } from "../parts/shared-styles.ts";
 
-export class AclView extends LitElement {
-  static override properties = {
-    model: { attribute: false },
-    path: { attribute: false },
-    stat: { attribute: false },
-    shown: { state: true },
-    text: { state: true },
-    problem: { state: true },
-  };
+import { type AclItem, isCopseError, type Stat } from "@copse/client";
+import { css, html, nothing, type PropertyValues, type TemplateResult } from "lit";
+import { jsonFault } from "../parts/data-forms.ts";
+import { waiting } from "../parts/notice.ts";
+import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
+import { permissions } from "../parts/permissions.ts";
+import { table, tableStyles } from "../parts/table.ts";
+
+export class AclView extends PageElement {
+  static override properties = reactive("path", "stat", "shown", "text");
   static override styles = [
-    controls,
+    tableStyles,
     css`
-      :host {
-        display: flex;
-        flex-direction: column;
-        gap: var(--s3);
-      }
       textarea {
         width: 100%;
         min-height: 10rem;
@@ -31,27 +20,18 @@ export class AclView extends LitElement {
     `,
   ];
 
-  declare model: Model;
   declare path: string;
   declare stat: Stat;
-  declare shown: { readonly acl: readonly AclItem[]; readonly aversion: number } | null;
-  declare text: string | null;
-  declare problem: string | null;
+  shown: { readonly acl: readonly AclItem[]; readonly aversion: number } | null = null;
+  text: string | null = null;
   #base = 0;
-
-  constructor() {
-    super();
-    this.shown = null;
-    this.text = null;
-    this.problem = null;
-  }
 
   override willUpdate(changed: PropertyValues): void {
     const isOther = changed.has("path");
     if (isOther) {
       this.shown = null;
       this.text = null;
-      this.problem = null;
+      this.feedback = null;
     }
     if (isOther || (changed.has("stat") && this.stat.aversion !== this.shown?.aversion))
       void this.#load();
@@ -59,36 +39,28 @@ export class AclView extends LitElement {
 
   override render(): TemplateResult {
     const { shown } = this;
-    return html`${this.problem === null ? nothing : html`<p class="notice bad" role="alert">${this.problem}</p>`}
-      ${shown === null ? html`<p class="empty">${this.problem === null ? "Waiting for the server …" : nothing}</p>` : this.#table(shown.acl)}
+    return html`${this.feedbackNotice}
+      ${shown === null ? (this.feedback === null ? waiting : nothing) : this.#table(shown.acl)}
+      <p class="empty">The hub’s rules may allow less than this list. “Check access” applies both.</p>
       ${this.text === null ? this.#begin() : this.#editor(this.text)}`;
   }
 
   #table(acl: readonly AclItem[]): TemplateResult {
-    return html`<div class="scrolls" tabindex="0" role="region" aria-label="ACL">
-      <table>
-        <thead>
-          <tr>
-            <th>Scheme</th>
-            <th>Who</th>
-            ${permissions.map((permission) => html`<th>${permission}</th>`)}
-          </tr>
-        </thead>
-        <tbody>
-          ${acl.map((item) => {
-            const needed = item.all ?? [item];
-            return html`<tr>
+    return table(
+      "ACL",
+      ["Scheme", "Who", ...permissions],
+      acl.map((item) => {
+        const needed = item.all ?? [item];
+        return html`<tr>
               <td>${needed.map(({ scheme }) => scheme).join(" + ")}</td>
               <td class="mono">${needed.map(({ id }) => id).join(" + ")}</td>
               ${permissions.map((permission) => html`<td>${item.perms.includes(permission) ? "yes" : "–"}</td>`)}
             </tr>`;
-          })}
-        </tbody>
-      </table>
-    </div>`;
+      }),
+    );
   }
 
-  #begin(): TemplateResult | typeof nothing {
+  #begin(): Markup {
     const { shown } = this;
     if (
       shown === null ||
@@ -101,12 +73,13 @@ export class AclView extends LitElement {
       this.#base = shown.aversion;
       this.text = JSON.stringify(shown.acl, null, 2);
     };
-    return html`<div class="row"><button ?disabled=${this.model.connection !== "connected"} @click=${edit}>Edit ACL</button></div>`;
+    const whyNot = this.model.permissions.refusal("admin");
+    return html`<div class="row"><button ?disabled=${this.isOff || whyNot !== null} title=${whyNot ?? nothing} @click=${edit}>Edit ACL</button></div>`;
   }
 
   #editor(text: string): TemplateResult {
     const fault = jsonFault(text);
-    const isOff = fault !== null || this.model.connection !== "connected";
+    const isOff = fault !== null || this.isOff;
     return html`<textarea
         aria-label="ACL as JSON"
         spellcheck="false"
@@ -126,7 +99,7 @@ export class AclView extends LitElement {
       const { acl, stat } = await this.model.copse.getAcl(path);
       if (path === this.path) this.shown = { acl, aversion: stat.aversion };
     } catch (error) {
-      if (path === this.path) this.problem = sentence(error);
+      if (path === this.path) this.fail(error);
     }
   }
 
@@ -136,14 +109,14 @@ export class AclView extends LitElement {
       await this.model.copse.setAcl(path, JSON.parse(text) as AclItem[], { version: this.#base });
       if (path !== this.path) return;
       this.text = null;
-      this.problem = null;
+      this.feedback = null;
       await this.#load();
     } catch (error) {
       if (path !== this.path) return;
-      this.problem = isCopseError(error, "BAD_VERSION")
-        ? "Not saved: another client has changed the ACL since you began. It is shown above."
-        : sentence(error);
-      if (!isCopseError(error, "BAD_VERSION")) return;
+      if (!isCopseError(error, "BAD_VERSION")) return this.fail(error);
+      this.fail(
+        "Not saved: another client has changed the ACL since you began. It is shown above.",
+      );
       // The next save replaces the version that is then shown.
       this.#base = error.stat?.aversion ?? this.#base;
       await this.#load();

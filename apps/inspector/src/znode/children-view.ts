@@ -1,15 +1,18 @@
 /**
  * The first children of a znode as a table, with a column for each JSON key if all have the same.
  */
+
 import type { Stat } from "@copse/client";
 import { joinPath } from "@copse/client/path";
-import { css, html, LitElement, nothing, type TemplateResult } from "lit";
-import type { Model } from "../model/model.ts";
+import { css, html, nothing, type TemplateResult } from "lit";
 import { Poll } from "../model/poll.ts";
 import { findQueue, type QueueRow } from "../model/queues.ts";
-import { sessionHash, znodeHash } from "../model/route.ts";
+import { sessionHash } from "../model/route.ts";
 import { lineOf } from "../model/values.ts";
-import { controls } from "../parts/shared-styles.ts";
+import { isFields, type JsonFields, parsed } from "../parts/kinds.ts";
+import { znodeLink } from "../parts/names.ts";
+import { PageElement, reactive } from "../parts/page-element.ts";
+import { table, tableStyles } from "../parts/table.ts";
 import { ageOf, bytesOf, numberOf } from "../parts/wording.ts";
 import "../views/queue-view.ts";
 
@@ -31,30 +34,19 @@ interface ChildRows {
   readonly queue: QueueRow | null;
 }
 
-export class ChildrenView extends LitElement {
-  static override properties = { model: { attribute: false }, path: { attribute: false } };
+export class ChildrenView extends PageElement {
+  static override properties = reactive("path");
   static override styles = [
-    controls,
+    tableStyles,
     css`
-      :host {
-        display: flex;
-        flex-direction: column;
-        gap: var(--s2);
-      }
-      h3 {
-        font-size: var(--small);
-        font-weight: 600;
-        color: var(--muted);
-      }
-      td {
-        max-width: 24rem;
+      td.mono {
+        max-width: min(24rem, 40vw);
         overflow: hidden;
         text-overflow: ellipsis;
       }
     `,
   ];
 
-  declare model: Model;
   declare path: string;
 
   readonly #poll: Poll<ChildRows> = new Poll(this, () => this.#fetchRows(), pauseMs);
@@ -80,66 +72,50 @@ export class ChildrenView extends LitElement {
   }
 
   override render(): TemplateResult {
-    const { value, problem } = this.#poll;
-    if (value === null)
-      return html`<p class="empty">${problem === null ? "Waiting for the server …" : problem}</p>`;
-    const { children, total, queue } = value;
-    if (queue !== null)
-      return html`<h3>Queue</h3><copse-queue .model=${this.model} .queue=${queue}></copse-queue>`;
-    if (children.length === 0) return html``;
-    const records = recordsOf(children);
-    return html`<h3>Children</h3>
-      <div class="scrolls" tabindex="0" role="region" aria-label="Children">
-        <table>${records === null ? this.#plain(children) : this.#recordTable(children, records)}</table>
-      </div>
-      ${total > children.length ? html`<p class="empty">The first ${numberOf(children.length)} of ${numberOf(total)}.</p>` : nothing}`;
+    return this.#poll.show("The children are shown as soon as they can be listed.", (found) => {
+      const { children, total, queue } = found;
+      if (queue !== null) return html`<h3>Queue</h3><copse-queue .queue=${queue}></copse-queue>`;
+      if (children.length === 0) return nothing;
+      const records = recordsOf(children);
+      return html`<h3>Children</h3>
+        ${records === null ? this.#plain(children) : this.#recordTable(children, records)}
+        ${total > children.length ? html`<p class="empty">The first ${numberOf(children.length)} of ${numberOf(total)}.</p>` : nothing}`;
+    });
   }
 
   #plain(children: readonly ChildRow[]): TemplateResult {
-    return html`<thead>
-        <tr>${["Name", "Value", "Changed", "Owner"].map((head) => html`<th>${head}</th>`)}</tr>
-      </thead>
-      <tbody>
-        ${children.map(({ name, stat, value }) => {
-          const { ephemeralOwner: owner, dataLength, mtime } = stat;
-          return html`<tr>
-            <td class="mono">${this.#link(name)}</td>
-            <td class="mono">${value === null ? (dataLength === 0 ? "" : bytesOf(dataLength)) : lineOf(value)}</td>
-            <td>${ageOf(mtime)} ago</td>
-            <td>${owner === null ? "" : html`<a href=${sessionHash(owner)} title=${owner}>${this.model.clients.of(owner)}</a>`}</td>
-          </tr>`;
-        })}
-      </tbody>`;
+    const hasOwners = children.some(({ stat }) => stat.ephemeralOwner !== null);
+    const row = ({ name, stat, value }: ChildRow): TemplateResult => {
+      const { ephemeralOwner: owner, dataLength, mtime } = stat;
+      return html`<tr>
+        <td>${this.#link(name)}</td>
+        <td class="mono">${value === null ? (dataLength === 0 ? "" : bytesOf(dataLength)) : previewOf(value)}</td>
+        <td>${mtime === 0 ? "" : `${ageOf(mtime)} ago`}</td>
+        ${hasOwners ? html`<td>${owner === null ? "" : html`<a href=${sessionHash(owner)} title=${owner}>${this.model.clients.of(owner)}</a>`}</td>` : nothing}
+      </tr>`;
+    };
+    const heads = ["Name", "Value", "Changed", ...(hasOwners ? ["Owner"] : [])];
+    return table("Children", heads, children.map(row));
   }
 
-  #recordTable(children: readonly ChildRow[], records: readonly JsonObject[]): TemplateResult {
+  #recordTable(children: readonly ChildRow[], records: readonly JsonFields[]): TemplateResult {
     const keys = Object.keys(records[0]!);
-    return html`<thead>
-        <tr>${["Name", ...keys].map((head) => html`<th>${head}</th>`)}</tr>
-      </thead>
-      <tbody>
-        ${children.map(
-          ({ name }, at) => html`<tr>
-            <td class="mono">${this.#link(name)}</td>
-            ${keys.map((key) => html`<td class="mono">${textOf(records[at]![key])}</td>`)}
-          </tr>`,
-        )}
-      </tbody>`;
+    const row = ({ name }: ChildRow, at: number): TemplateResult =>
+      html`<tr><td>${this.#link(name)}</td>${keys.map((key) => html`<td class="mono">${textOf(records[at]![key])}</td>`)}</tr>`;
+    return table("Children", ["Name", ...keys], children.map(row));
   }
 
   #link(name: string): TemplateResult {
-    return html`<a href=${znodeHash(joinPath(this.path, name))}>${name}</a>`;
+    return znodeLink(joinPath(this.path, name), name);
   }
 }
 
-type JsonObject = Readonly<Record<string, unknown>>;
-
-function recordsOf(children: readonly ChildRow[]): readonly JsonObject[] | null {
-  const records: JsonObject[] = [];
+function recordsOf(children: readonly ChildRow[]): readonly JsonFields[] | null {
+  const records: JsonFields[] = [];
   let keys = "";
   for (const { value } of children) {
-    const record = objectOf(value);
-    if (record === null) return null;
+    const record = parsed(value);
+    if (!isFields(record)) return null;
     const own = Object.keys(record);
     const sorted = own.sort().join("\n");
     if (own.length === 0 || own.length > columnsMax || (keys !== "" && sorted !== keys))
@@ -150,13 +126,10 @@ function recordsOf(children: readonly ChildRow[]): readonly JsonObject[] | null 
   return records;
 }
 
-function objectOf(value: string | null): JsonObject | null {
-  if (value === null || !/^\s*\{/.test(value)) return null;
-  try {
-    return JSON.parse(value) as JsonObject;
-  } catch {
-    return null;
-  }
+/** In one line, the keys of an object are easier to read than its JSON. */
+function previewOf(value: string): string {
+  const fields = parsed(value);
+  return isFields(fields) ? `{ ${Object.keys(fields).join(", ")} }` : lineOf(value);
 }
 
 function textOf(value: unknown): string {

@@ -1,11 +1,18 @@
 /**
- * The editor of a znode's data. A save contains the version and czxid from the start of the edit,
- * so it never overwrites another change unnoticed.
+ * A value as a form or as text, with the review of its draft.
+ *
+ * Invariants:
+ * - The only button that saves is in the review, below the difference that it would write.
+ * - A save contains the version and czxid from the start of the edit, so it never overwrites
+ *   another change unnoticed.
  */
-import { isCopseError, type LiveZnode } from "@copse/client";
-import { css, html, LitElement, nothing, type PropertyValues, type TemplateResult } from "lit";
-import { type Edit, editable } from "../model/edit.ts";
-import type { Model } from "../model/model.ts";
+
+import { type Copse, isCopseError, type LiveZnode } from "@copse/client";
+import { nameOf } from "@copse/client/path";
+import { html, nothing, type TemplateResult } from "lit";
+import { type Edit, editable, editOf, type SavedEdit } from "../model/edit.ts";
+import type { ValueSchema } from "../model/policies.ts";
+import { onlyFirstClick } from "../parts/clicks.ts";
 import {
   bytesOfHex,
   isOnOneLine,
@@ -13,76 +20,28 @@ import {
   looksLikeJson,
   onOneLine,
 } from "../parts/data-forms.ts";
+import { formStyles } from "../parts/form-styles.ts";
+import { hasFlags, jsonUnitsMax, parsed } from "../parts/kinds.ts";
+import { notice } from "../parts/notice.ts";
+import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { sentence } from "../parts/sentence.ts";
-import { controls, valueBox } from "../parts/shared-styles.ts";
 import type { TextEditor } from "../parts/text-editor.ts";
+import { audienceOf } from "../values/audience.ts";
+import "../values/difference-view.ts";
+import type { DraftCheck, PlacedMisfit } from "../values/misfits.ts";
+import { editStyles } from "./edit-styles.ts";
 
-/** Larger text is not parsed after every key. */
-const jsonUnitsMax = 262_144;
+export class EditView extends PageElement {
+  static override properties = reactive("path", "znode", "isForm", "check");
+  static override styles = [formStyles, editStyles];
 
-/** The layout of a larger text would block the page. */
-const theirsUnitsMax = 65_536;
-
-function headOf(text: string): string {
-  return text.length <= theirsUnitsMax
-    ? text
-    : `${text.slice(0, theirsUnitsMax)}\n… ${(text.length - theirsUnitsMax).toLocaleString("en")} more characters`;
-}
-
-export interface SavedEdit {
-  readonly text: string;
-  readonly zxid: number;
-}
-
-export class EditView extends LitElement {
-  static override properties = {
-    model: { attribute: false },
-    // Both objects are mutable.
-    edit: { attribute: false, hasChanged: () => true },
-    znode: { attribute: false, hasChanged: () => true },
-  };
-  static override styles = [
-    controls,
-    css`
-      :host,
-      section {
-        display: flex;
-        flex-direction: column;
-        gap: var(--s2);
-        min-width: 0;
-      }
-      h3 {
-        font-size: var(--small);
-        font-weight: 600;
-        color: var(--muted);
-      }
-      .editor {
-        min-height: 14rem;
-      }
-      .versions {
-        display: grid;
-        grid-template-columns: minmax(0, 1fr);
-        gap: var(--s3);
-      }
-      .versions.both {
-        grid-template-columns: repeat(2, minmax(0, 1fr));
-      }
-      pre {
-        min-height: 14rem;
-        ${valueBox}
-      }
-      @media (max-width: 60rem) {
-        .versions.both {
-          grid-template-columns: minmax(0, 1fr);
-        }
-      }
-    `,
-  ];
-
-  declare model: Model;
-  declare edit: Edit;
+  path = "/";
   /** Null if it was deleted. */
-  declare znode: LiveZnode | null;
+  znode: LiveZnode | null = null;
+  isForm = false;
+  check: DraftCheck | null = null;
+  #checkedSchema: ValueSchema | null = null;
+  #verdict: { text: string; check: DraftCheck; misfit: PlacedMisfit | null } | null = null;
   #editor: { readonly of: Edit; readonly text: TextEditor } | null = null;
   #isLoading = false;
   /** Invalid JSON that a second save accepts. */
@@ -93,85 +52,198 @@ export class EditView extends LitElement {
     this.#closeEditor();
   }
 
+  get #edit(): Edit | undefined {
+    return this.model.edits.get(this.path);
+  }
+
+  get #schema(): ValueSchema | null {
+    return this.model.policies.schemaOf(this.path) ?? null;
+  }
+
+  /** The validator is large, so it is loaded with the first draft. */
+  override willUpdate(): void {
+    const schema = this.#schema;
+    if (this.#edit === undefined || schema === this.#checkedSchema) return;
+    this.#checkedSchema = schema;
+    this.check = null;
+    if (schema === null) return;
+    this.need(
+      import("../values/misfits.ts").then(({ checkFor }) => {
+        if (schema === this.#checkedSchema) this.check = checkFor(schema);
+      }),
+    );
+  }
+
+  get #misfit(): PlacedMisfit | null {
+    const { check } = this;
+    const text = this.#edit?.text;
+    if (check === null || text === undefined) return null;
+    if (this.#verdict?.text !== text || this.#verdict.check !== check)
+      this.#verdict = { text, check, misfit: check(text) };
+    return this.#verdict.misfit;
+  }
+
   override render(): TemplateResult {
-    const { edit, znode } = this;
+    const edit = this.#edit;
+    return html`${this.feedbackNotice}
+      <div class="parts">
+        ${this.isForm ? this.#form() : html`<div class="editor"></div>`}
+        ${edit === undefined ? this.#invitation() : this.#review(edit)}
+      </div>`;
+  }
+
+  #form(): TemplateResult {
+    this.need(import("../values/form-view.ts"));
+    const [edit, znode] = [this.#edit, this.znode!];
+    const base = edit?.base ?? editable(znode);
+    const isLocked = this.#whyLocked !== null || edit?.isSaving === true;
+    return html`<copse-form .text=${edit?.text ?? base} .base=${base} .name=${nameOf(this.path)} .schema=${this.#schema}
+      .hasFlags=${hasFlags(this.path, parsed(znode.data))} .misfit=${this.#misfit} .isLocked=${isLocked} @draft=${this.#onDraft}></copse-form>`;
+  }
+
+  get #whyLocked(): string | null {
+    const { copse, permissions } = this.model;
+    if (copse.status.get().isStale) return "Nothing can be changed at the moment.";
+    if (!copse.isReadOnly && permissions.refusal("write") === null) return null;
+    return copse.identities.get().length === 0
+      ? "Visitors may read this value, but not change it."
+      : "You may read this value, but not change it.";
+  }
+
+  #invitation(): TemplateResult {
+    return html`<p class="invitation empty ${this.#whyLocked === null ? "" : "locked"}">
+      ${this.#whyLocked ?? "Change a setting to see the difference. Nothing is saved until you have reviewed it."}
+    </p>`;
+  }
+
+  /** A form that is back at its start has no draft, so it follows the hub again. */
+  #onDraft({ detail: text }: CustomEvent<string>): void {
+    const edit = this.#edit ?? editOf(this.znode!);
+    edit.text = text;
+    edit.problem = null;
+    this.model.setEdit(this.path, text === edit.base ? null : edit);
+    this.emit("begun");
+  }
+
+  #review(edit: Edit): TemplateResult {
+    const { znode } = this;
     // While saving, a new version may be our own.
     const isOther =
       znode !== null &&
       !edit.isSaving &&
       (znode.stat.version !== edit.version || znode.stat.czxid !== edit.czxid);
-    const changed = isOther ? znode : null;
-    const isTrying = this.model.rollouts.of(edit.path)?.kind === "running";
-    const off = edit.isSaving || this.model.connection !== "connected";
-    return html`
-      <h3>Editing version ${edit.version}</h3>
-      ${this.#warning(changed)}
-      <div class="versions ${changed === null ? "" : "both"}">
-        <section>
-          ${changed === null ? nothing : html`<h3>Yours, from version ${edit.version}</h3>`}
-          <div class="editor"></div>
-        </section>
-        ${changed === null ? nothing : html`<section><h3>Theirs, version ${changed.stat.version}</h3><pre tabindex="0">${headOf(editable(changed))}</pre></section>`}
-      </div>
-      <div class="row">
-        ${
-          changed === null
-            ? html`<button class="primary" ?disabled=${off || znode === null} @click=${() => this.#save()}>${this.#warnedText === edit.text ? "Save anyway" : "Save"}</button>
-                ${edit.isHex ? nothing : html`<button ?disabled=${off || znode === null || isTrying} title="Gives it to 1 %, 10 % and 50 % of the subscribers for a minute each, and withdraws it if they are in trouble" @click=${() => this.#save(true)}>Try on a few first</button>`}`
-            : html`<button ?disabled=${off} @click=${() => this.#rebase(changed)}>Save mine over theirs</button>
-                <button @click=${() => this.#applyTheirs(changed)}>Use theirs</button>
-                <button class="primary" @click=${() => void this.#merge(changed)}>Merge both</button>`
-        }
-        <button @click=${() => this.#end(null)}>Cancel</button>
-        ${this.#fault()}
-      </div>
-    `;
+    const theirs = isOther ? znode : null;
+    const submit = (event: SubmitEvent): void => {
+      event.preventDefault();
+      void (theirs === null ? this.#save(edit) : this.#merge(edit, theirs));
+    };
+    return html`<section class="review card" aria-labelledby="title">
+      <form @submit=${submit}>
+        <div class="row apart">
+          <h3 id="title">Review</h3>
+          <span class="badge">${theirs === null ? "Not saved yet" : `Yours, compared with version ${theirs.stat.version}`}</span>
+        </div>
+        <div class="findings stack" tabindex="0" role="group" aria-label="What will change">
+          ${this.#warning(edit, theirs)} ${this.#fault(edit)}
+          <copse-difference .was=${theirs === null ? edit.base : editable(theirs)} .is=${edit.text}></copse-difference>
+        </div>
+        <label class="why">Why<input name="why" maxlength="1000" autocomplete="off" placeholder="A note for your team" .value=${edit.why} @input=${(event: Event) => (edit.why = (event.target as HTMLInputElement).value.replace(/\p{Cc}/gu, " "))} /></label>
+        ${audienceOf(this.model.subscribers)}
+        <div class="row buttons">
+          ${theirs === null ? this.#buttons(edit) : this.#choices(edit, theirs)}
+          <button type="button" class="quiet" @click=${() => this.#end(edit, null)}>Cancel</button>
+        </div>
+      </form>
+    </section>`;
   }
 
-  override updated(_changed: PropertyValues): void {
-    const { edit } = this;
-    if (this.#editor?.of !== edit) return void this.#openEditor();
+  #buttons(edit: Edit): TemplateResult {
+    const { rollouts, subscribers } = this.model;
+    const isOff = this.#isBlocked(edit) || this.znode === null || edit.text === edit.base;
+    const isTrying = rollouts.of(edit.path)?.kind === "running";
+    return html`<button class="primary" ?disabled=${isOff} @click=${onlyFirstClick}>${this.#warnedText === edit.text ? "Save anyway" : "Save"}</button>
+      ${edit.isHex || !subscribers?.total ? nothing : html`<button type="button" ?disabled=${isOff || isTrying} title="Gives it to 1 %, 10 % and 50 % of the subscribers for a minute each, and withdraws it if they are in trouble" @click=${() => this.#save(edit, true)}>Try on a few first</button>`}`;
+  }
+
+  #choices(edit: Edit, theirs: LiveZnode): TemplateResult {
+    const overwrite = (): void => {
+      Object.assign(edit, editOf(theirs), { text: edit.text, isHex: edit.isHex, why: edit.why });
+      void this.#save(edit);
+    };
+    const giveWay = (): void => this.model.setEdit(edit.path, this.isForm ? null : editOf(theirs));
+    return html`<button class="primary">Merge both</button>
+      <button type="button" ?disabled=${this.#isBlocked(edit)} @click=${overwrite}>Save mine over theirs</button>
+      <button type="button" @click=${giveWay}>Use theirs</button>`;
+  }
+
+  #isBlocked(edit: Edit): boolean {
+    return edit.isSaving || this.isOff || this.#misfit !== null;
+  }
+
+  #warning({ problem }: Edit, theirs: LiveZnode | null): Markup {
+    if (problem !== null) return notice("bad", problem);
+    if (theirs === null) return nothing;
+    const { version } = theirs.stat;
+    return notice(
+      "warn",
+      `The znode was changed while you were editing: it has version ${version} now. Nothing was overwritten.`,
+    );
+  }
+
+  #fault(edit: Edit): Markup {
+    const misfit = this.#misfit;
+    if (misfit !== null) {
+      const line = this.isForm
+        ? ""
+        : `Line ${edit.text.slice(0, misfit.from).split("\n").length}: `;
+      return notice(
+        "bad",
+        `This can't be saved. ${line}${misfit.pointer || "The value"} ${misfit.problem}.`,
+      );
+    }
+    const fault = this.#isJson(edit) ? jsonFault(edit.text) : null;
+    return fault === null ? nothing : html`<p class="empty">This is not valid JSON: ${fault}</p>`;
+  }
+
+  #isJson({ base, text, isHex }: Edit): boolean {
+    const isExpected = looksLikeJson(base) || this.#schema !== null;
+    return !isHex && isExpected && Math.max(base.length, text.length) <= jsonUnitsMax;
+  }
+
+  override updated(): void {
+    const edit = this.isForm ? undefined : this.#edit;
+    if (edit === undefined) return this.#closeEditor();
+    if (this.#editor?.of !== edit) return this.need(this.#openEditor());
     const { text } = this.#editor;
     if (text.text !== edit.text) text.show(edit.text);
     text.freeze(edit.isSaving);
-  }
-
-  get #isJson(): boolean {
-    const { base, text, isHex } = this.edit;
-    return !isHex && looksLikeJson(base) && Math.max(base.length, text.length) <= jsonUnitsMax;
+    text.checkWith(this.check);
   }
 
   async #openEditor(): Promise<void> {
     if (this.#isLoading) return;
     this.#isLoading = true;
     this.#closeEditor();
-    try {
-      const { createTextEditor } = await import("../parts/text-editor.ts");
-      const place = this.renderRoot.querySelector<HTMLElement>(".editor");
-      const { edit } = this;
-      if (!this.isConnected || place === null) return;
-      const text = createTextEditor(place, {
-        text: edit.text,
-        label: "Data",
-        isJson: this.#isJson,
-        onInput: (typed) => {
-          edit.text = typed;
-          if (this.#warnedText !== null && this.#warnedText !== typed)
-            this.#warnedText = edit.problem = null;
-          this.requestUpdate();
-        },
-        onSave: () => void this.#save(),
-        onEscape: () => edit.text === edit.base && this.#end(null),
-      });
-      this.#editor = { of: edit, text };
-      text.focus();
-    } catch {
-      this.edit.problem =
-        "The editor could not be loaded. Check the connection, then cancel and edit again. Nothing was changed.";
-      this.requestUpdate();
-    } finally {
-      this.#isLoading = false;
-    }
+    const { createTextEditor } = await import("../parts/text-editor.ts");
+    this.#isLoading = false;
+    const [place, edit] = [this.find(".editor"), this.#edit];
+    if (!this.isConnected || place === null || edit === undefined) return;
+    const text = createTextEditor(place, {
+      text: edit.text,
+      label: "Data",
+      isJson: this.#isJson(edit),
+      onInput: (typed) => {
+        edit.text = typed;
+        if (this.#warnedText !== null && this.#warnedText !== typed)
+          this.#warnedText = edit.problem = null;
+        this.requestUpdate();
+      },
+      onSave: () => this.find("[name=why]")?.focus(),
+      onEscape: () => edit.text === edit.base && this.#end(edit, null),
+    });
+    this.#editor = { of: edit, text };
+    text.focus();
+    this.requestUpdate();
   }
 
   #closeEditor(): void {
@@ -179,102 +251,80 @@ export class EditView extends LitElement {
     this.#editor = null;
   }
 
-  #warning(changed: LiveZnode | null): TemplateResult | typeof nothing {
-    if (this.edit.problem !== null)
-      return html`<p class="notice bad" role="alert">${this.edit.problem}</p>`;
-    if (changed === null) return nothing;
-    return html`<p class="notice warn" role="alert">
-      The znode was changed while you were editing: it has version ${changed.stat.version} now. Nothing was overwritten.
-    </p>`;
-  }
-
-  #fault(): TemplateResult | typeof nothing {
-    const fault = this.#isJson ? jsonFault(this.edit.text) : null;
-    return fault === null
-      ? nothing
-      : html`<span class="empty">This is not valid JSON: ${fault}</span>`;
-  }
-
-  async #save(isTried = false): Promise<void> {
-    const { edit } = this;
-    if (edit.isSaving) return;
-    const fault = this.#isJson && jsonFault(edit.base) === null ? jsonFault(edit.text) : null;
+  async #save(edit: Edit, isTried = false): Promise<void> {
+    const { znode } = this;
+    if (this.#isBlocked(edit) || znode === null) return;
+    this.requestUpdate();
+    const fault = this.#isJson(edit) && jsonFault(edit.base) === null ? jsonFault(edit.text) : null;
     if (fault !== null && this.#warnedText !== edit.text) {
       this.#warnedText = edit.text;
-      edit.problem = `The znode holds JSON, and programs may expect it. Your text is not JSON: ${fault}`;
-      return this.requestUpdate();
+      edit.problem = "The znode holds JSON, and programs may expect it.";
+      return;
     }
-    const text = isOnOneLine(this.znode?.data ?? "") ? onOneLine(edit.text) : edit.text;
+    const text = isOnOneLine(znode.data ?? "") ? onOneLine(edit.text) : edit.text;
     const data = edit.isHex ? bytesOfHex(edit.text) : text;
     if (data === null) {
       edit.problem =
         "Not valid hexadecimal: enter pairs of the digits 0 to 9 and a to f, optionally separated by white space.";
-      return this.requestUpdate();
+      return;
     }
+    edit.problem = null;
     if (isTried) {
-      edit.problem = null;
       void this.model.rollouts.begin(edit, text);
-      return this.#end(null);
+      return this.#end(edit, null);
     }
     edit.isSaving = true;
-    edit.problem = null;
-    this.requestUpdate();
+    const { path, version, czxid } = edit;
+    const why = edit.why.trim() === "" ? {} : { why: edit.why.trim() };
     try {
-      const stat = await this.model.copse.set(edit.path, data, {
-        version: edit.version,
-        guard: { path: edit.path, czxid: edit.czxid },
+      const stat = await this.model.copse.set(path, data, {
+        version,
+        guard: { path, czxid },
+        ...why,
       });
-      this.#end({ text: `Saved as version ${stat.version}.`, zxid: stat.mzxid }, edit);
+      this.#end(edit, { path, stat, replaced: znode.bytes ?? znode.data });
     } catch (error) {
       edit.isSaving = false;
       edit.problem = isCopseError(error, "BAD_VERSION")
-        ? `Not saved: another client has changed the znode since you began. It has version ${error.stat?.version}, and you began from ${edit.version}.`
+        ? `Not saved: another client has changed the znode since you began. It has version ${error.stat?.version}, and you began from ${version}.`
         : sentence(error);
       this.requestUpdate();
     }
   }
 
-  #rebase({ stat }: LiveZnode): void {
-    this.edit.version = stat.version;
-    this.edit.czxid = stat.czxid;
-    this.edit.problem = null;
-    void this.#save();
-  }
-
-  async #merge(theirs: LiveZnode): Promise<void> {
-    const { edit } = this;
-    const { merge } = await import("../model/merge.ts");
-    const text = editable(theirs);
+  async #merge(edit: Edit, theirs: LiveZnode): Promise<void> {
+    const { merge } = await import("../values/merge.ts");
     if (edit.isHex || theirs.bytes !== null)
       edit.problem = "Binary data can't be merged: choose one version.";
     else {
-      const merged = merge(edit.base, edit.text, text);
-      edit.text = merged.text;
-      edit.base = text;
-      edit.version = theirs.stat.version;
-      edit.czxid = theirs.stat.czxid;
-      edit.problem = merged.hasConflict
-        ? "Both of you changed the same lines: they are marked below. Decide, then save."
+      const { text, hasConflict } = merge(edit.base, edit.text, editable(theirs));
+      const problem = hasConflict
+        ? "Both of you changed the same lines: they are marked in the text. Decide, then save."
         : null;
+      Object.assign(edit, editOf(theirs), { text, problem, why: edit.why });
     }
-    this.requestUpdate();
+    if (this.#edit === edit) this.model.setEdit(edit.path, edit);
   }
 
-  #applyTheirs(theirs: LiveZnode): void {
-    const { edit } = this;
-    edit.text = editable(theirs);
-    edit.base = edit.text;
-    edit.isHex = theirs.bytes !== null;
-    edit.czxid = theirs.stat.czxid;
-    edit.version = theirs.stat.version;
-    edit.problem = null;
-    this.requestUpdate();
+  #end(edit: Edit, saved: SavedEdit | null): void {
+    this.emit("ended", saved);
+    if (this.model.edits.get(edit.path) === edit) this.model.setEdit(edit.path, null);
   }
+}
 
-  #end(saved: SavedEdit | null, edit: Edit = this.edit): void {
-    if (this.model.edits.get(edit.path) === edit) this.model.edits.delete(edit.path);
-    const detail = this.model.selectedPath === edit.path ? saved : null;
-    this.dispatchEvent(new CustomEvent("ended", { detail }));
+/** Needs no history. It names the saved version, so it can't undo anything else. */
+export async function undoSave(copse: Copse, { path, stat, replaced }: SavedEdit): Promise<string> {
+  const { version, czxid } = stat;
+  try {
+    await copse.set(path, replaced, {
+      version,
+      guard: { path, czxid },
+      why: `undid version ${version}`,
+    });
+    return "The change was undone.";
+  } catch (error) {
+    if (!isCopseError(error, "BAD_VERSION") && !isCopseError(error, "GUARD_FAILED")) throw error;
+    throw "Not undone: another client has changed the znode since. See its history.";
   }
 }
 

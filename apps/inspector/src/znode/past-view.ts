@@ -1,12 +1,12 @@
 /** A subtree as it was at a chosen time. */
+
 import { asOf, type PastZnode } from "@copse/client/history";
 import { nameOf } from "@copse/client/path";
-import { css, html, LitElement, nothing, type TemplateResult } from "lit";
-import type { Model } from "../model/model.ts";
+import { css, html, nothing, type TemplateResult } from "lit";
 import { lineOf } from "../model/values.ts";
 import { pretty } from "../parts/data-forms.ts";
-import { sentence } from "../parts/sentence.ts";
-import { controls } from "../parts/shared-styles.ts";
+import { notice, waiting } from "../parts/notice.ts";
+import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { countOf, numberOf, timeOf } from "../parts/wording.ts";
 
 const shownMax = 1_000;
@@ -19,24 +19,13 @@ interface Past {
   readonly znodes: readonly (readonly [string, PastZnode])[];
 }
 
-export class PastView extends LitElement {
-  static override properties = {
-    model: { attribute: false },
-    path: { attribute: false },
-    past: { state: true },
-    isLoading: { state: true },
-    problem: { state: true },
-  };
+export class PastView extends PageElement {
+  static override properties = reactive("path", "past", "isLoading");
   static override styles = [
-    controls,
     css`
-      :host {
-        display: flex;
-        flex-direction: column;
-        gap: var(--s4);
-      }
       label {
         display: flex;
+        flex-wrap: wrap;
         gap: var(--s2);
         align-items: center;
         font-size: var(--small);
@@ -46,9 +35,6 @@ export class PastView extends LitElement {
         padding: var(--s1) 0;
       }
       ul {
-        margin: 0;
-        padding: 0;
-        list-style: none;
         font: var(--small) / 1.6 var(--mono);
       }
       summary {
@@ -62,26 +48,15 @@ export class PastView extends LitElement {
       }
       pre {
         margin: var(--s2) 0;
-        white-space: pre-wrap;
-        overflow-wrap: anywhere;
       }
     `,
   ];
 
-  declare model: Model;
   declare path: string;
-  declare past: Past | null;
-  declare isLoading: boolean;
-  declare problem: string | null;
+  past: Past | null = null;
+  isLoading: boolean = false;
   #run: AbortController | null = null;
   readonly #offered: string = localOf(new Date(Date.now() - offeredMs));
-
-  constructor() {
-    super();
-    this.past = null;
-    this.isLoading = false;
-    this.problem = null;
-  }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
@@ -93,18 +68,17 @@ export class PastView extends LitElement {
         <label>Show the subtree as it was at<input name="at" type="datetime-local" step="1" required value=${this.#offered} /></label>
         <button class="primary" ?disabled=${this.isLoading}>Look back</button>
       </form>
-      ${this.problem === null ? nothing : html`<p class="notice bad" role="alert">${this.problem}</p>`}
-      ${this.isLoading ? html`<p class="empty" role="status">Waiting for the server …</p>` : this.#found()}`;
+      ${this.feedbackNotice}
+      ${this.isLoading ? waiting : this.#found()}`;
   }
 
-  #found(): TemplateResult | typeof nothing {
+  #found(): Markup {
     const { past } = this;
     if (past === null) return nothing;
     const { at, znodes } = past;
-    if (znodes.length === 0)
-      return html`<p class="notice" role="status">There was no such znode at ${timeOf(at)}.</p>`;
+    if (znodes.length === 0) return notice("note", `There was no such znode at ${timeOf(at)}.`);
     const depth = this.path === "/" ? 0 : this.path.split("/").length - 1;
-    return html`<p class="notice" role="status">${countOf(znodes.length, "znode")} as of ${timeOf(at)}. This is the past: it can't be edited.</p>
+    return html`${notice("note", `${countOf(znodes.length, "znode")} as of ${timeOf(at)}. This is the past: it can't be edited.`)}
       <ul aria-label="Znodes of the past">
         ${znodes.slice(0, shownMax).map(([path, znode]) => {
           const level = path === "/" ? 0 : path.split("/").length - 1 - depth;
@@ -121,7 +95,7 @@ export class PastView extends LitElement {
     const run = new AbortController();
     this.#run = run;
     this.past = null;
-    this.problem = null;
+    this.feedback = null;
     this.isLoading = true;
     try {
       const found = await this.#read(at, run.signal);
@@ -129,7 +103,7 @@ export class PastView extends LitElement {
       const znodes = [...found].sort(([one], [other]) => (inOrder(one) < inOrder(other) ? -1 : 1));
       this.past = { at: at.getTime(), znodes };
     } catch (error) {
-      if (!run.signal.aborted) this.problem = sentence(error);
+      if (!run.signal.aborted) this.fail(error);
     }
     if (!run.signal.aborted) this.isLoading = false;
   }

@@ -2,6 +2,7 @@
  * The rollout of a znode, whoever drives it: both groups side by side. If this page was the driver,
  * it also shows how the rollout ended.
  */
+
 import type { LiveZnode } from "@copse/client";
 import {
   canaryName,
@@ -9,27 +10,22 @@ import {
   type ShownSubscribers,
   withdraw,
 } from "@copse/client/subscribers";
-import { css, html, LitElement, nothing, type TemplateResult } from "lit";
+import { css, html, nothing, type TemplateResult } from "lit";
 import type { DrivenRollout } from "../model/driven-rollouts.ts";
-import type { Model } from "../model/model.ts";
 import { Poll } from "../model/poll.ts";
+import { coloured } from "../parts/colours.ts";
 import { pretty } from "../parts/data-forms.ts";
+import { parsed } from "../parts/kinds.ts";
+import { notice } from "../parts/notice.ts";
+import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { reasonList, reasonStyles } from "../parts/reasons.ts";
-import { sentence } from "../parts/sentence.ts";
-import { controls, valueBox } from "../parts/shared-styles.ts";
 import { countOf, numberOf } from "../parts/wording.ts";
 
 const shownUnitsMax = 8_192;
 
-export class RolloutView extends LitElement {
-  static override properties = {
-    model: { attribute: false },
-    znode: { attribute: false },
-    step: { state: true },
-    problem: { state: true },
-  };
+export class RolloutView extends PageElement {
+  static override properties = reactive("znode", "step");
   static override styles = [
-    controls,
     reasonStyles,
     css`
       :host {
@@ -39,9 +35,8 @@ export class RolloutView extends LitElement {
         display: flex;
         flex-direction: column;
         gap: var(--s3);
-        padding: var(--s3);
-        border: 1px solid var(--accent);
-        border-radius: var(--radius);
+        padding: var(--s4);
+        border-color: var(--accent);
       }
       .row {
         justify-content: space-between;
@@ -52,14 +47,10 @@ export class RolloutView extends LitElement {
         grid-template-columns: repeat(auto-fit, minmax(min(16rem, 100%), 1fr));
         gap: var(--s3);
       }
-      h3,
       h4,
       p {
         margin: 0;
         font-size: var(--small);
-      }
-      h3 {
-        font-size: var(--base);
       }
       .notice p + p,
       .notice ul + p {
@@ -69,27 +60,18 @@ export class RolloutView extends LitElement {
         color: var(--bad);
       }
       pre {
-        ${valueBox}
         margin-block-start: var(--s2);
         max-height: 12rem;
       }
     `,
   ];
 
-  declare model: Model;
   declare znode: LiveZnode;
   /** The child of `/copse/rollout`; null while no rollout runs. */
-  declare step: LiveZnode | null;
-  declare problem: string | null;
+  step: LiveZnode | null = null;
   #canary: { readonly czxid: number; readonly data: string } | null = null;
   #stop = (): void => {};
   readonly #poll: Poll<ShownSubscribers | null> = new Poll(this, () => this.#count());
-
-  constructor() {
-    super();
-    this.step = null;
-    this.problem = null;
-  }
 
   /** This element is defined late, so it has no properties yet when it is connected. */
   override firstUpdated(): void {
@@ -98,7 +80,7 @@ export class RolloutView extends LitElement {
     const show = (step: LiveZnode | null | undefined): void => {
       this.step = step?.data ? step : null;
     };
-    const stopStep = this.model.copse.observe(
+    this.#stop = this.model.copse.observe(
       path,
       {},
       {
@@ -107,11 +89,6 @@ export class RolloutView extends LitElement {
         failed: () => show(null),
       },
     );
-    const stopModel = this.model.listen(() => this.requestUpdate());
-    this.#stop = () => {
-      stopStep();
-      stopModel();
-    };
   }
 
   override disconnectedCallback(): void {
@@ -131,12 +108,12 @@ export class RolloutView extends LitElement {
     return copse.calls.read({ op: "subscribers", path, ask: false, shownMs: 0 }, {});
   }
 
-  override render(): TemplateResult | typeof nothing {
+  override render(): Markup {
     const driven = this.model.rollouts.of(this.znode.path);
     if (this.step !== null) return this.#running(this.step, driven?.kind === "running");
     if (driven === undefined) return nothing;
     return driven.kind === "running"
-      ? html`<p class="notice" role="status">Counting the subscribers …</p>`
+      ? notice("note", "Counting the subscribers …")
       : this.#ended(driven);
   }
 
@@ -151,13 +128,13 @@ export class RolloutView extends LitElement {
       | (ShownSubscribers & { trial?: { canary: GroupCounts } })
       | null;
     const canary = this.#canary?.czxid === step.stat.czxid ? this.#canary.data : "";
-    const isOff = this.model.connection !== "connected" || this.model.copse.isReadOnly;
-    return html`<section class="rollout" aria-label="Rollout">
+    const { isOff } = this;
+    return html`<section class="rollout card" aria-label="Rollout">
       <div class="row">
         <h3>Rollout: ${title}</h3>
         <button class="danger" ?disabled=${isOff} @click=${() => void this.#withdraw()}>Withdraw</button>
       </div>
-      ${this.problem === null ? nothing : html`<p class="notice bad" role="alert">${this.problem}</p>`}
+      ${this.feedbackNotice}
       <div class="groups">
         ${group("New value", counts?.trial?.canary, canary)}
         ${group("Present value", counts?.canary?.control, this.znode.data ?? "")}
@@ -172,26 +149,30 @@ export class RolloutView extends LitElement {
     const { path } = this.znode;
     const dismiss = html`<button @click=${() => rollouts.dismiss(path)}>Dismiss</button>`;
     if (driven.kind === "ended" && driven.result.outcome === "promoted")
-      return html`<p class="notice" role="status">Every step has passed, and all have the new value. ${dismiss}</p>`;
+      return notice(
+        "good",
+        html`<p>Every step has passed, and all have the new value.</p><p>${dismiss}</p>`,
+      );
     const again = (): void => {
       edits.set(path, driven.edit);
       rollouts.dismiss(path);
     };
     const why = driven.kind === "ended" ? `${driven.result.reason}.` : driven.problem;
-    return html`<div class="notice bad" role="alert">
+    return notice(
+      "bad",
+      html`
       <p>Your value was not saved: ${why}</p>
       ${driven.kind === "ended" ? reasonList(driven.result.reasons) : nothing}
-      <p><button ?disabled=${edits.has(path)} @click=${again}>Edit it again</button> ${dismiss}</p>
-    </div>`;
+      <p><button ?disabled=${edits.has(path)} @click=${again}>Edit it again</button> ${dismiss}</p>`,
+    );
   }
 
   async #withdraw(): Promise<void> {
     const { copse, rollouts } = this.model;
     const driven = rollouts.of(this.znode.path);
     if (driven?.kind === "running") return driven.stop();
-    this.problem = await withdraw(copse, this.znode.path, {
-      why: "withdrawn in the inspector",
-    }).then(() => null, sentence);
+    const why = "withdrawn in the inspector";
+    await this.attempt(() => withdraw(copse, this.znode.path, { why }));
   }
 }
 
@@ -207,7 +188,7 @@ function group(title: string, counts: GroupCounts | undefined, data: string): Te
   return html`<div role="group" aria-label=${title}>
     <h4>${title}</h4>
     <p>${counts === undefined ? "…" : html`${countOf(counts.total, "subscriber")}, ${trouble}`}</p>
-    <pre tabindex="0">${shown}</pre>
+    <pre tabindex="0">${parsed(shown) === undefined ? shown : coloured(shown)}</pre>
   </div>`;
 }
 

@@ -1,61 +1,56 @@
 /**
  * Who has the value of a znode. Each question reaches every subscriber, so it is asked at a change
- * and otherwise rarely. Without subscribers this shows nothing. The view of a rollout is loaded
- * with the first one.
+ * and otherwise rarely. The view of a rollout is loaded with the first one.
  */
 import type { LiveZnode } from "@copse/client";
 import { canaryName, type ShownSubscribers, subscribers } from "@copse/client/subscribers";
-import { css, html, LitElement, nothing, type TemplateResult } from "lit";
-import type { Model } from "../model/model.ts";
+import { css, html, nothing, type TemplateResult } from "lit";
 import { Poll } from "../model/poll.ts";
+import { icon } from "../parts/icons.ts";
+import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { reasonList, reasonStyles } from "../parts/reasons.ts";
-import { controls } from "../parts/shared-styles.ts";
 import { countOf, numberOf } from "../parts/wording.ts";
 
 const pauseMs = 5_000;
 /** A znode that changes all the time must not cause a question for each change. */
 const gapMsMin = 1_000;
 
-export class SubscribersView extends LitElement {
-  static override properties = {
-    model: { attribute: false },
-    znode: { attribute: false },
-    isDriven: { attribute: false },
-    isOnTrial: { state: true },
-  };
+export class SubscribersView extends PageElement {
+  static override properties = reactive("znode", "isOnTrial");
   static override styles = [
-    controls,
     reasonStyles,
     css`
       :host {
         display: contents;
       }
-      p {
-        margin: 0;
+      .empty {
+        display: flex;
+        gap: var(--s2);
       }
     `,
   ];
 
-  declare model: Model;
   declare znode: LiveZnode;
-  /** This page drives a rollout of it, or has driven one. */
-  declare isDriven: boolean;
-  declare isOnTrial: boolean | undefined;
+  /** It stays true, because the view of the rollout follows its end by itself. */
+  isOnTrial = false;
   #stop = (): void => {};
   #asked = { mzxid: 0, at: Number.NEGATIVE_INFINITY };
-  readonly #poll: Poll<ShownSubscribers | null> = new Poll(this, () => this.#ask(), gapMsMin);
+
+  constructor() {
+    super();
+    new Poll(this, () => this.#ask(), gapMsMin);
+  }
 
   override connectedCallback(): void {
     super.connectedCallback();
-    // It stays, because the view of the rollout follows its end by itself.
-    const note = ({ length }: readonly unknown[]): void => {
-      this.isOnTrial ||= length > 0;
+    const step = `/copse/rollout/${canaryName(this.znode.path)}`;
+    const note = (isThere: boolean): void => {
+      this.isOnTrial ||= isThere;
     };
-    const observer = { changes: note, failed: () => {} };
-    this.#stop = this.model.copse.observe(
-      `/copse/rollout/${canaryName(this.znode.path)}`,
-      {},
-      { ...observer, state: (znodes) => note([...znodes]) },
+    this.#stop = this.model.changes.listen(({ path }) => note(path === step));
+    this.model.copse.exists(step).then(
+      (stat) => note(stat !== null),
+      () => {}, // The user may not see rollouts.
     );
   }
 
@@ -64,27 +59,29 @@ export class SubscribersView extends LitElement {
     this.#stop();
   }
 
-  async #ask(): Promise<ShownSubscribers | null> {
+  async #ask(): Promise<void> {
     const { mzxid } = this.znode.stat;
     const at = performance.now();
-    if (mzxid === this.#asked.mzxid && at - this.#asked.at < pauseMs) return this.#poll.value;
+    if (mzxid === this.#asked.mzxid && at - this.#asked.at < pauseMs) return;
     this.#asked = { mzxid, at };
-    return subscribers(this.model.copse, this.znode.path).catch(() => null);
+    const shown = await subscribers(this.model.copse, this.znode.path).catch(() => null);
+    if (this.isConnected) this.model.subscribers = shown;
   }
 
   override render(): TemplateResult {
-    if (!this.isOnTrial && !this.isDriven) return html`${this.#counts()}`;
-    void import("./rollout-view.ts");
-    return html`${this.#counts()}<copse-rollout .model=${this.model} .znode=${this.znode}></copse-rollout>`;
+    const hasRollout = this.isOnTrial || this.model.rollouts.of(this.znode.path) !== undefined;
+    if (hasRollout) this.need(import("./rollout-view.ts"));
+    return html`${this.#counts()}${this.feedbackNotice}${hasRollout ? html`<copse-rollout .znode=${this.znode}></copse-rollout>` : nothing}`;
   }
 
-  #counts(): TemplateResult | typeof nothing {
-    const shown = this.#poll.value;
-    if (shown === null || (shown.total === 0 && shown.missing.length === 0)) return nothing;
-    const isRejected = shown.rejected > 0;
-    return html`<div class=${isRejected ? "notice warn" : "empty"} aria-label="Subscribers">
-      <p>${summaryOf(shown)}</p>
-      ${isRejected ? reasonList(shown.reasons) : nothing}
+  #counts(): Markup {
+    const shown = this.model.subscribers;
+    // The line of a value is there from the start. A late one would move a switch under a finger.
+    if (!shown?.total && this.znode.stat.dataLength === 0) return nothing;
+    const isRejected = shown !== null && shown.rejected > 0;
+    return html`<div class=${isRejected ? "notice warn" : "empty"} role="group" aria-label="Subscribers">
+      ${icon(isRejected ? "warn" : "subscribers")}
+      <div><p>${shown === null ? "Subscribers are not counted yet" : summaryOf(shown)}</p>${isRejected ? reasonList(shown.reasons) : nothing}</div>
     </div>`;
   }
 }

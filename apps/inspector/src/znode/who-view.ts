@@ -1,40 +1,26 @@
 /** The permissions for a znode. */
-import type { Explanation, Permission } from "@copse/client";
-import { css, html, LitElement, nothing, type TemplateResult } from "lit";
-import type { Model } from "../model/model.ts";
-import { permissions } from "../parts/permissions.ts";
-import { sentence } from "../parts/sentence.ts";
-import { controls } from "../parts/shared-styles.ts";
 
-export class WhoView extends LitElement {
-  static override properties = {
-    model: { attribute: false },
-    path: { attribute: false },
-    answers: { state: true },
-    problem: { state: true },
-  };
+import type { Explanation, Permission } from "@copse/client";
+import { css, html, nothing, type TemplateResult } from "lit";
+import { formStyles } from "../parts/form-styles.ts";
+import { PageElement, reactive } from "../parts/page-element.ts";
+import { permissions } from "../parts/permissions.ts";
+import { table, tableStyles } from "../parts/table.ts";
+
+export class WhoView extends PageElement {
+  static override properties = reactive("path", "answers");
   static override styles = [
-    controls,
+    tableStyles,
+    formStyles,
     css`
-      :host {
-        display: flex;
-        flex-direction: column;
-        gap: var(--s3);
-      }
       form {
-        display: flex;
-        flex-wrap: wrap;
+        flex-flow: row wrap;
         gap: var(--s2);
         align-items: flex-end;
       }
       label {
         flex: 1;
         min-width: 12rem;
-        display: flex;
-        flex-direction: column;
-        gap: var(--s1);
-        font-size: var(--small);
-        color: var(--muted);
       }
       .no {
         color: var(--bad);
@@ -42,18 +28,10 @@ export class WhoView extends LitElement {
     `,
   ];
 
-  declare model: Model;
   declare path: string;
-  declare answers: readonly (readonly [Permission, Explanation])[] | null;
-  declare problem: string | null;
+  answers: readonly (readonly [Permission, Explanation])[] | null = null;
   #checkedPath = "";
   #as: readonly string[] = [];
-
-  constructor() {
-    super();
-    this.answers = null;
-    this.problem = null;
-  }
 
   override willUpdate(): void {
     if (this.#checkedPath === this.path) return;
@@ -66,32 +44,23 @@ export class WhoView extends LitElement {
         <label>Who (yourself, if empty)<input name="as" placeholder="token acme:ada" spellcheck="false" autocomplete="off" /></label>
         <button>Check</button>
       </form>
-      ${this.problem === null ? nothing : html`<p class="notice bad" role="alert">${this.problem}</p>`}
+      ${this.feedbackNotice}
       ${this.answers === null ? nothing : this.#table(this.answers)}`;
   }
 
   #table(answers: readonly (readonly [Permission, Explanation])[]): TemplateResult {
-    return html`<div class="scrolls" tabindex="0" role="region" aria-label="Permissions">
-      <table>
-        <thead>
-          <tr>
-            <th>Permission</th>
-            <th>Allowed</th>
-            <th>Because</th>
-          </tr>
-        </thead>
-        <tbody>
-          ${answers.map(
-            ([permission, { allowed, because, rules = [] }]) =>
-              html`<tr>
+    return table(
+      "Permissions",
+      ["Permission", "Allowed", "Because"],
+      answers.map(
+        ([permission, { allowed, because, rules = [] }]) =>
+          html`<tr>
                 <td>${permission}</td>
                 <td class=${allowed ? "" : "no"}>${allowed ? "yes" : "no"}</td>
                 <td class="words">${because}${rules.length === 0 ? "" : ` (rules that match: ${rules.map(({ index, granted }) => `${index}${granted ? " grants" : ""}`).join(", ")})`}</td>
               </tr>`,
-          )}
-        </tbody>
-      </table>
-    </div>`;
+      ),
+    );
   }
 
   #submit(event: SubmitEvent): void {
@@ -114,9 +83,10 @@ export class WhoView extends LitElement {
       );
       const answers = await Promise.all(requests);
       if (path !== this.path) return;
-      [this.answers, this.problem] = [answers, null];
+      [this.answers, this.feedback] = [answers, null];
     } catch (error) {
-      [this.answers, this.problem] = [null, sentence(error)];
+      this.answers = null;
+      this.fail(error);
     }
   }
 }

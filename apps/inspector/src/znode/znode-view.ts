@@ -1,351 +1,317 @@
-/** A znode with its data, stat and actions. Data is shown as text, never as markup. */
-import { isCopseError, type LiveZnode, type Permission, type Stat } from "@copse/client";
-import { css, html, LitElement, nothing, type TemplateResult } from "lit";
+/** A znode with its data, facts and actions. Data is shown as text, never as markup. */
+import type { LiveZnode, Stat } from "@copse/client";
+import { html, nothing, type TemplateResult } from "lit";
 import { keyed } from "lit/directives/keyed.js";
 import type { DialogKind } from "../dialogs/dialogs.ts";
-import { type Edit, editable } from "../model/edit.ts";
+import { editOf, type SavedEdit } from "../model/edit.ts";
+import { sessionHash, type TabName, viewHash, znodeHash } from "../model/route.ts";
+import { coloured } from "../parts/colours.ts";
 import { hexOf, pretty } from "../parts/data-forms.ts";
-import type { SavedEdit } from "./edit-view.ts";
-import "./subscribers-view.ts";
-import type { Model } from "../model/model.ts";
-import { ModelController } from "../model/model-controller.ts";
-import "../dialogs/more-menu.ts";
-import { type TabName, znodeHash } from "../model/route.ts";
-import { rawOf } from "../parts/raw.ts";
+import { icon } from "../parts/icons.ts";
+import { hasFlags, isCronState, isFields, parsed } from "../parts/kinds.ts";
+import { menu } from "../parts/menu.ts";
+import { znodeLink } from "../parts/names.ts";
+import { notice, waiting } from "../parts/notice.ts";
+import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { sentence } from "../parts/sentence.ts";
-import { controls, valueBox } from "../parts/shared-styles.ts";
-import { factsOf, figuresOf } from "../parts/stat.ts";
+import { ageOf, bytesOf, countOf, numberOf, spanOf, timeOf } from "../parts/wording.ts";
+import "./subscribers-view.ts";
+import { znodeStyles } from "./znode-styles.ts";
 
 const headUnits = 65_536;
 const hexBytesMax = 65_536;
+const offeredMax = 50;
 
-export class ZnodeView extends LitElement {
-  static override properties = {
-    model: { attribute: false },
-    tab: { attribute: false },
-    isWhole: { state: true },
-    saved: { state: true },
-    undoable: { state: true },
-  };
-  static override styles = [
-    controls,
-    css`
-      :host {
-        display: flex;
-        flex-direction: column;
-        gap: var(--s4);
-        padding: var(--s4) var(--s5);
-        overflow: auto;
-        min-height: 0;
-      }
-      h2 {
-        font: 600 var(--large) / 1.4 var(--mono);
-        overflow-wrap: anywhere;
-      }
-      .head {
-        display: flex;
-        gap: var(--s3);
-        align-items: flex-start;
-        justify-content: space-between;
-        flex-wrap: wrap;
-      }
-      pre {
-        width: 100%;
-        ${valueBox}
-      }
-      .tabs {
-        display: flex;
-        flex-wrap: wrap;
-        gap: var(--s1);
-        border-block-end: 1px solid var(--line);
-      }
-      .tabs a {
-        padding: var(--s1) var(--s3);
-        font-size: var(--small);
-        color: var(--text);
-        text-decoration: none;
-        white-space: nowrap;
-        border-block-end: 2px solid transparent;
-      }
-      @media (max-width: 44rem) {
-        .tabs a {
-          padding-inline: var(--s2);
-        }
-      }
-      .tabs a[aria-current] {
-        border-color: var(--accent);
-        font-weight: 600;
-      }
-      pre.line {
-        flex: 1;
-        padding: var(--s1) var(--s3);
-      }
-      .facts {
-        margin: 0;
-        font-size: var(--small);
-        color: var(--muted);
-      }
-      .facts a {
-        color: inherit;
-      }
-      summary {
-        cursor: pointer;
-        font-size: var(--small);
-        color: var(--muted);
-        margin-block-end: var(--s2);
-      }
-      section {
-        display: flex;
-        flex-direction: column;
-        gap: var(--s2);
-      }
-      h3 {
-        font-size: var(--small);
-        font-weight: 600;
-        color: var(--muted);
-      }
-    `,
-  ];
+/** Four tabs. Each but the first has two parts. */
+const tabs: readonly (readonly [string, Partial<Record<TabName, string>>])[] = [
+  ["Data", { data: "" }],
+  ["History", { history: "Versions", past: "Look back" }],
+  ["Access", { acl: "ACL", who: "Check access" }],
+  ["Details", { raw: "Raw", watches: "Watches" }],
+];
 
-  declare model: Model;
-  declare tab: TabName;
-  declare isWhole: boolean;
-  declare saved: string | null;
-  /** The saved change's zxid, if the history has it. */
-  declare undoable: number | null;
+export class ZnodeView extends PageElement {
+  static override properties = reactive("tab", "isWhole", "prefersJson", "saved");
+  static override styles = znodeStyles;
+
+  tab: TabName = "data";
+  isWhole = false;
+  prefersJson = false;
+  /** The save that the feedback is about, until it is undone. */
+  saved: SavedEdit | null = null;
   #shownPath = "";
 
-  constructor() {
-    super();
-    this.tab = "data";
-    this.isWhole = false;
-    this.saved = null;
-    this.undoable = null;
-    new ModelController(this);
+  override willUpdate(): void {
+    const { selectedPath, edits } = this.model;
+    if (this.#shownPath === selectedPath) return;
+    this.#shownPath = selectedPath;
+    this.isWhole = this.prefersJson = false;
+    this.feedback = this.saved = null;
+    for (const [path, { text, base }] of edits) if (text === base) edits.delete(path);
   }
 
-  override willUpdate(): void {
-    if (this.#shownPath === this.model.selectedPath) return;
-    this.#shownPath = this.model.selectedPath;
-    this.isWhole = false;
-    this.saved = null;
-    this.undoable = null;
-    for (const [path, { text, base }] of this.model.edits)
-      if (text === base) this.model.edits.delete(path);
+  override focus(): void {
+    void this.updateComplete.then(() => this.find("h2")?.focus());
   }
 
   override render(): TemplateResult {
     const { selected, selectedPath: path, permissions } = this.model;
-    permissions.look(
-      path,
-      selected.kind === "present"
-        ? `${selected.znode.stat.czxid}.${selected.znode.stat.aversion}`
-        : selected.kind,
-    );
+    const znode = selected.kind === "present" ? selected.znode : null;
+    permissions.look(path, znode ? `${znode.stat.czxid}.${znode.stat.aversion}` : selected.kind);
+    return html`<div class="view">
+        <div class="head">
+          <a class="back button quiet" href=${viewHash("tree", path)} aria-label="Back to the tree">${icon("back")}</a>
+          <h2 tabindex="-1">${crumbsOf(path)}</h2>
+          ${znode === null ? nothing : this.#actions(znode)}
+        </div>
+        ${this.#body()}
+      </div>
+      ${this.#toast()}`;
+  }
+
+  #body(): TemplateResult {
+    const { selected, selectedPath: path, permissions, copse } = this.model;
     switch (selected.kind) {
       case "loading":
-        return html`<h2>${path}</h2>
-          <p class="empty">Waiting for the server …</p>`;
+        return waiting;
       case "refused":
-        return html`<h2>${path}</h2>
-          <p class="notice bad" role="alert">${sentence(selected.error)}</p>`;
-      case "hidden":
-        return html`<h2>${path}</h2>
-          <p class="notice bad" role="alert">Your identity may not read this znode${permissions.whyHidden === null ? "" : `: ${permissions.whyHidden}`}.</p>`;
-      case "missing":
-        return html`<h2>${path}</h2>
-          <p class="notice" role="status">There is no such znode now. It is shown here as soon as it is created.</p>
-          ${
-            this.model.copse.isReadOnly
-              ? nothing
-              : html`<div class="row"><button ?disabled=${!this.#isConnected} @click=${() => this.#createMissing(path)}>Create it, empty</button></div>`
-          }
-          ${this.#edit(this.model.edits.get(path) ?? null, null)}
+        return notice("bad", sentence(selected.error));
+      case "hidden": {
+        if (path === "/") return this.#hiddenRoot();
+        const why = permissions.whyHidden === null ? "" : `: ${permissions.whyHidden}`;
+        return notice("bad", `Your identity may not read this znode${why}.`);
+      }
+      case "missing": {
+        const create = (): unknown =>
+          this.attempt(() => copse.create(path, null, { parents: true }));
+        return html`${notice("note", "There is no such znode now. It is shown here as soon as it is created.")}
+          ${copse.isReadOnly ? nothing : html`<div class="row"><button ?disabled=${this.isOff || permissions.refusal("create") !== null} title=${permissions.refusal("create") ?? nothing} @click=${create}>Create it, empty</button></div>`}
+          ${this.model.edits.has(path) ? this.#editor(null, false) : nothing}
           ${this.#history(path, null)}`;
+      }
       case "present":
         return this.#present(selected.znode);
     }
   }
 
+  #hiddenRoot(): TemplateResult {
+    const open = this.model.childrenOf("/").slice(0, offeredMax);
+    return html`${notice("note", "Your identity may not read the root itself. The tree has the parts that it may see.")}
+      <ul class="row">${open.map(({ path }) => html`<li class="button">${icon("folder")}${znodeLink(path)}</li>`)}</ul>`;
+  }
+
   #present(znode: LiveZnode): TemplateResult {
     const { path, stat } = znode;
-    const isSystem = path === "/copse" || path.startsWith("/copse/");
-    const canWrite = !isSystem && !this.model.copse.isReadOnly;
-    const edit = this.model.edits.get(path) ?? null;
-    const isOff = !this.#isConnected;
-    const whyNot = (permission: Permission): string | null =>
-      this.model.permissions.refusal(permission);
+    const mayAsk = !isSystem(path) && this.model.permissions.refusal("write") === null;
+    const [, parts] = tabs.find(([, own]) => this.tab in own)!;
+    const link = (tab: string, title: string, isCurrent: boolean): TemplateResult =>
+      html`<a href=${znodeHash(path, tab as TabName)} aria-current=${isCurrent ? "true" : nothing}>${title}</a>`;
     return html`
-      <div class="head">
-        <h2>${path}</h2>
-        <div class="row">
-          ${canWrite && edit === null && (znode.bytes === null || znode.bytes.length <= hexBytesMax) && !znode.isDenied ? html`<button ?disabled=${isOff || whyNot("write") !== null} title=${whyNot("write") ?? nothing} @click=${() => this.#begin(znode)}>Edit</button>` : nothing}
-          ${canWrite && stat.ephemeralOwner === null ? html`<button ?disabled=${isOff} @click=${() => this.#requestDialog("create")}>New child</button>` : nothing}
-          <copse-more .canWrite=${canWrite} .isTop=${path === "/"} .isOff=${isOff}></copse-more>
-          ${canWrite && path !== "/" ? html`<button class="danger" ?disabled=${isOff || whyNot("delete") !== null} title=${whyNot("delete") ?? nothing} @click=${() => this.#requestDialog("delete")}>Delete</button>` : nothing}
-        </div>
-      </div>
-      ${factsOf(stat, stat.ephemeralOwner === null ? "" : this.model.clients.of(stat.ephemeralOwner))}
-      ${isSystem || whyNot("write") !== null ? nothing : this.#subscribers(znode)}
-      ${isSystem ? html`<p class="notice">This znode is maintained by the system and is read-only.</p>` : nothing}
-      ${this.saved === null ? nothing : html`<p class="notice" role="status">${this.saved} ${this.#undoButton()}</p>`}
-      ${this.#tabs(path)} ${this.#tabContent(znode, edit)}
+      ${this.#facts(stat)}
+      <nav class="tabs" aria-label="Znode views">
+        ${tabs.map(([title, own]) => link(Object.keys(own)[0]!, title, own === parts))}
+      </nav>
+      ${this.tab === "data" ? nothing : html`<nav class="segments" aria-label="Parts">${Object.entries(parts).map(([tab, title]) => link(tab, title, tab === this.tab))}</nav>`}
+      ${mayAsk && this.tab === "data" ? keyed(path, html`<copse-subscribers .znode=${znode}></copse-subscribers>`) : nothing}
+      ${keyed(path, this.#tabContent(znode))}
     `;
   }
 
-  #subscribers(znode: LiveZnode): TemplateResult {
-    const { path } = znode;
-    const isDriven = this.model.rollouts.of(path) !== undefined;
-    return html`${keyed(
-      path,
-      html`<copse-subscribers .model=${this.model} .znode=${znode} .isDriven=${isDriven}></copse-subscribers>`,
-    )}`;
+  #facts(stat: Stat): TemplateResult {
+    const { numChildren, dataLength, mtime, version, ephemeralOwner: owner, ttl } = stat;
+    const kind =
+      owner !== null
+        ? html`Ephemeral of <a href=${sessionHash(owner)} title=${owner}>${this.model.clients.of(owner)}</a> · `
+        : ttl !== undefined
+          ? `Deleted ${spanOf(ttl)} after its last change · `
+          : stat.container && "Container · ";
+    const size = dataLength < 1_024 ? countOf(dataLength, "byte") : bytesOf(dataLength);
+    const children = `${numberOf(numChildren)} ${numChildren === 1 ? "child" : "children"}`;
+    return html`<p class="facts empty">
+      ${kind}Version ${version}${mtime === 0 ? "" : html` · <span title=${timeOf(mtime)}>changed ${ageOf(mtime)} ago</span>`}${dataLength === 0 ? "" : ` · ${size}`}${numChildren === 0 ? "" : ` · ${children}`}
+    </p>`;
   }
 
-  #undoButton(): TemplateResult | typeof nothing {
-    const { undoable } = this;
-    if (undoable === null) return nothing;
-    return html`<button ?disabled=${!this.#isConnected} @click=${() => void this.#undo(undoable)}>Undo</button>`;
+  #actions(znode: LiveZnode): TemplateResult {
+    const { path, stat, bytes, isDenied } = znode;
+    const { permissions, edits, copse, connection } = this.model;
+    const canWrite = !isSystem(path) && !copse.isReadOnly;
+    const button = (
+      style: string,
+      title: unknown,
+      act: () => void,
+      whyNot: string | null = null,
+    ): TemplateResult =>
+      html`<button class=${style} ?disabled=${connection !== "connected" || whyNot !== null} title=${whyNot ?? nothing} @click=${act}>${title}</button>`;
+    const item = (kind: DialogKind, title: string, whyNot: string | null = null): TemplateResult =>
+      button(
+        `quiet ${kind === "delete" ? "danger" : ""}`,
+        title,
+        () => this.emit("ask", kind),
+        whyNot,
+      );
+    const [noCreate, noDelete] = [permissions.refusal("create"), permissions.refusal("delete")];
+    const isEditable =
+      this.tab === "data" &&
+      !isDenied &&
+      (bytes?.length ?? 0) <= hexBytesMax &&
+      !this.#isForm(znode);
+    const isFolder = stat.dataLength === 0 && (stat.numChildren > 0 || path === "/");
+    const begin = (): void => {
+      this.feedback = null;
+      this.model.setEdit(path, editOf(znode));
+    };
+    return html`<div class="actions">
+      ${canWrite && isEditable && !edits.has(path) ? button(isFolder || isCronState(parsed(znode.data)) ? "" : "primary", html`${icon("edit")}<span class=${isFolder ? "label" : ""}>Edit</span>`, begin, permissions.refusal("write")) : nothing}
+      ${canWrite && stat.ephemeralOwner === null ? button(isFolder && this.tab === "data" && !edits.has(path) ? "primary" : "", html`${icon("plus")}<span class="label">New child</span>`, () => this.emit("ask", "create"), noCreate) : nothing}
+      ${menu(
+        html`<summary class="button">${icon("more")}<span class="label">More</span></summary>`,
+        html`${item("export", "Export")}
+          ${canWrite ? item("import", "Import", noCreate) : nothing}
+          ${canWrite && path !== "/" ? html`${item("copy", "Copy to …")}${item("move", "Move to …", noDelete)}<hr />${item("delete", "Delete", noDelete)}` : nothing}`,
+      )}
+    </div>`;
   }
 
-  say(text: string): void {
-    this.saved = text;
-    this.undoable = null;
-  }
-
-  #tabs(path: string): TemplateResult {
-    const titles: [TabName, string][] = [
-      ["data", "Data"],
-      ["history", "History"],
-      ["past", "Look back"],
-      ["acl", "ACL"],
-      ["who", "Check access"],
-      ["watches", "Watches"],
-      ["raw", "Raw"],
-    ];
-    return html`<nav class="tabs" aria-label="Znode views">
-      ${titles.map(([tab, title]) => html`<a href=${znodeHash(path, tab)} aria-current=${tab === this.tab ? "true" : nothing}>${title}</a>`)}
-    </nav>`;
-  }
-
-  #tabContent(znode: LiveZnode, edit: Edit | null): TemplateResult {
+  #tabContent(znode: LiveZnode): TemplateResult {
     const { path, stat } = znode;
     switch (this.tab) {
       case "data":
-        return html`${this.#edit(edit, znode) ?? this.#data(znode)} ${this.#children(znode)} ${figuresOf(stat)}`;
+        if (stat.numChildren > 0) this.need(import("./children-view.ts"));
+        return html`${isSystem(path) ? notice("note", "This znode is maintained by the system and is read-only.") : nothing}
+          ${this.#value(znode)}
+          ${stat.numChildren === 0 ? nothing : html`<copse-children .path=${path}></copse-children>`}`;
       case "history":
         return this.#history(path, stat);
       case "past":
-        void import("./past-view.ts");
-        return html`${keyed(path, html`<copse-past .model=${this.model} .path=${path}></copse-past>`)}`;
+        this.need(import("./past-view.ts"));
+        return html`<copse-past .path=${path}></copse-past>`;
       case "acl":
-        void import("./acl-view.ts");
-        return html`<copse-acl .model=${this.model} .path=${path} .stat=${stat}></copse-acl>`;
+        this.need(import("./acl-view.ts"));
+        return html`<copse-acl .path=${path} .stat=${stat}></copse-acl>`;
       case "who":
-        void import("./who-view.ts");
-        return html`<copse-who .model=${this.model} .path=${path}></copse-who>`;
+        this.need(import("./who-view.ts"));
+        return html`<copse-who .path=${path}></copse-who>`;
       case "watches":
-        void import("./watchers-view.ts");
-        return html`<copse-watchers .model=${this.model} .path=${path}></copse-watchers>`;
+        this.need(import("./watchers-view.ts"));
+        return html`<copse-watchers .path=${path}></copse-watchers>`;
       case "raw":
-        return rawOf(znode);
+        this.need(import("./raw-view.ts"));
+        return html`<copse-raw .znode=${znode}></copse-raw>`;
     }
   }
 
   #history(path: string, stat: Stat | null): TemplateResult {
-    void import("./history-view.ts");
-    return html`<copse-history .model=${this.model} .path=${path} .stat=${stat}></copse-history>`;
+    this.need(import("./history-view.ts"));
+    return html`${keyed(path, html`<copse-history .path=${path} .stat=${stat}></copse-history>`)}`;
   }
 
-  #children({ path, stat }: LiveZnode): TemplateResult | typeof nothing {
-    if (stat.numChildren === 0) return nothing;
-    void import("./children-view.ts");
-    return html`${keyed(path, html`<copse-children .model=${this.model} .path=${path}></copse-children>`)}`;
+  #hasForm({ path, data, bytes, isDenied }: LiveZnode): boolean {
+    if (isDenied || bytes !== null || isSystem(path)) return false;
+    const schema = this.model.policies.schemaOf(path);
+    const value = parsed(data);
+    if (isFields(schema) && (value !== undefined || data === null)) return true;
+    return hasFlags(path, value);
   }
 
-  #data({ data, bytes, isDenied, stat }: LiveZnode): TemplateResult | typeof nothing {
-    if (isDenied)
-      return html`<p class="notice">Your identity may not read the data of this znode.</p>`;
+  /** A draft that is not JSON can only be repaired as text. */
+  #isForm(znode: LiveZnode): boolean {
+    const edit = this.model.edits.get(znode.path);
+    const isBroken = edit !== undefined && edit.text !== "" && parsed(edit.text) === undefined;
+    return !this.prefersJson && !isBroken && this.#hasForm(znode);
+  }
+
+  #value(znode: LiveZnode): TemplateResult {
+    const { path, data } = znode;
+    const { policies, edits } = this.model;
+    const value = parsed(data);
+    // Otherwise JSON would appear for a moment before its form.
+    if (value !== undefined && !edits.has(path) && policies.schemaOf(path) === undefined)
+      return waiting;
+    if (isCronState(value)) this.need(import("./cron-view.ts"));
+    const isForm = this.#isForm(znode);
+    const choice = (title: string, isJson: boolean): TemplateResult =>
+      html`<button aria-pressed=${isJson !== isForm} @click=${() => (this.prefersJson = isJson)}>${title}</button>`;
+    // The editor stays open when a draft becomes valid again.
+    if (!isForm && edits.has(path)) this.prefersJson = true;
+    return html`${isCronState(value) ? html`<copse-cron .state=${value} .stat=${znode.stat}></copse-cron>` : nothing}
+      ${this.#hasForm(znode) ? html`<div class="segments" role="group" aria-label="Show as">${choice("Form", false)}${choice("JSON", true)}</div>` : nothing}
+      ${isForm || edits.has(path) ? this.#editor(znode, isForm) : this.#data(znode)}`;
+  }
+
+  #data({ path, data, bytes, isDenied, stat }: LiveZnode): Markup {
+    if (isDenied) return notice("note", "Your identity may not read the data of this znode.");
     if (bytes !== null)
-      return html`<section><h3>Data · ${bytes.length.toLocaleString("en")} bytes, not text</h3><pre>${hexOf(bytes.subarray(0, 4_096))}</pre></section>`;
+      return html`<h3>Data · ${numberOf(bytes.length)} bytes, not text</h3><pre tabindex="0">${hexOf(bytes.subarray(0, 4_096))}</pre>`;
     if (data === null)
-      return stat.numChildren > 0 ? nothing : html`<p class="empty">No data and no children.</p>`;
-    if (data === "") return html`<section><h3>Data</h3><p class="empty">Empty text.</p></section>`;
+      return stat.numChildren > 0 || path === "/"
+        ? nothing
+        : html`<p class="empty">No data and no children.</p>`;
+    if (data === "") return html`<p class="empty">Empty text.</p>`;
     const isLong = data.length > headUnits && !this.isWhole;
     const shown = isLong ? data.slice(0, headUnits) : pretty(data);
-    return html`<section>
-      <h3>Data</h3>
-      <pre tabindex="0" aria-label="Data">${shown}</pre>
-      ${isLong ? html`<div class="row"><button @click=${() => (this.isWhole = true)}>Show all ${data.length.toLocaleString("en")} characters</button></div>` : nothing}
-    </section>`;
+    return html`<pre tabindex="0" aria-label="Data">${isLong || parsed(data) === undefined ? shown : coloured(shown)}</pre>
+      ${isLong ? html`<div class="row"><button @click=${() => (this.isWhole = true)}>Show all ${numberOf(data.length)} characters</button></div>` : nothing}`;
   }
 
-  #edit(edit: Edit | null, znode: LiveZnode | null): TemplateResult | null {
-    if (edit === null) return null;
-    import("./edit-view.ts").catch(() => {
-      this.saved = "The editor could not be loaded. Check the connection, then reload the page.";
-    });
-    return html`<copse-edit .model=${this.model} .edit=${edit} .znode=${znode} @ended=${(event: CustomEvent<SavedEdit | null>) => void this.#onEditEnd(event.detail)}></copse-edit>`;
+  #editor(znode: LiveZnode | null, isForm: boolean): TemplateResult {
+    this.need(import("./edit-view.ts"));
+    return html`<copse-edit .path=${this.model.selectedPath} .znode=${znode} .isForm=${isForm} @begun=${() => (this.feedback = null)} @ended=${this.#onEnd}></copse-edit>`;
   }
 
-  async #onEditEnd(saved: SavedEdit | null): Promise<void> {
-    this.saved = saved?.text ?? null;
-    this.undoable = null;
-    this.requestUpdate();
-    if (saved === null) return;
-    const { selectedPath: path, copse } = this.model;
-    const { history } = await import("@copse/client/history");
-    const found = await history(copse, path, { limit: 1, data: false }).catch(() => null);
-    if (found?.changes[0]?.zxid === saved.zxid && this.saved === saved.text)
-      this.undoable = saved.zxid;
+  /** The outcome of an action stays in view, wherever the page is scrolled to. */
+  #toast(): TemplateResult {
+    const { feedback, saved } = this;
+    if (feedback === null) return html`<div role="status"></div>`;
+    const dismiss = (): void => {
+      this.feedback = null;
+      this.focus();
+    };
+    const isUndoable = saved !== null && feedback.text === savedText(saved);
+    return html`<div class="toast card ${feedback.tone}" role=${feedback.tone === "bad" ? "alert" : "status"} tabindex="-1">
+      ${icon(feedback.tone)}<span>${feedback.text}</span>
+      ${isUndoable ? html`<button ?disabled=${this.isOff} @click=${(event: MouseEvent) => event.detail < 2 && this.#undo(saved)}>${icon("undo")}Undo</button>` : nothing}
+      <button class="quiet" aria-label="Close this message" @click=${dismiss}>${icon("close")}</button>
+    </div>`;
   }
 
-  async #undo(zxid: number): Promise<void> {
-    const { selectedPath: path, copse } = this.model;
-    this.undoable = null;
-    try {
-      const { undo } = await import("@copse/client/history");
-      await undo(copse, zxid, { path, why: "undone in the inspector" });
-      this.saved = "The change was undone.";
-    } catch (error) {
-      this.saved = isCopseError(error, "BAD_VERSION")
-        ? "Not undone: another client has changed the znode since. See its history."
-        : sentence(error);
-    }
+  async #onEnd({ detail: saved }: CustomEvent<SavedEdit | null>): Promise<void> {
+    if (saved !== null && saved.path !== this.#shownPath) return;
+    this.saved = saved;
+    this.feedback = saved && { text: savedText(saved), tone: "good" };
+    await this.#focusToast();
   }
 
-  #begin(znode: LiveZnode): void {
-    const { path, stat, bytes } = znode;
-    const base = editable(znode);
-    this.model.edits.set(path, {
-      path,
-      base,
-      version: stat.version,
-      text: base,
-      isHex: bytes !== null,
-      czxid: stat.czxid,
-      problem: null,
-      isSaving: false,
-    });
+  /** The button that had the focus is gone. */
+  async #focusToast(): Promise<void> {
+    await this.updateComplete;
+    (this.find(".toast") ?? this.find("h2"))?.focus({ preventScroll: true });
+  }
+
+  async #undo(saved: SavedEdit): Promise<void> {
     this.saved = null;
-    this.requestUpdate();
+    await this.attempt(async () =>
+      (await import("./edit-view.ts")).undoSave(this.model.copse, saved),
+    );
+    await this.#focusToast();
   }
+}
 
-  get #isConnected(): boolean {
-    return this.model.connection === "connected";
-  }
+function savedText({ stat }: SavedEdit): string {
+  return `Saved as version ${stat.version}.`;
+}
 
-  async #createMissing(path: string): Promise<void> {
-    try {
-      await this.model.copse.create(path, null, { parents: true });
-    } catch (error) {
-      this.saved = sentence(error);
-    }
-  }
+function isSystem(path: string): boolean {
+  return path === "/copse" || path.startsWith("/copse/");
+}
 
-  #requestDialog(what: DialogKind): void {
-    this.dispatchEvent(new CustomEvent("ask", { detail: what, bubbles: true, composed: true }));
-  }
+/** The path, with a link for each ancestor. */
+function crumbsOf(path: string): TemplateResult {
+  const names = path.split("/").slice(1);
+  const own = names.pop();
+  const link = (name: string, at: number): TemplateResult =>
+    html`<a href=${znodeHash(`/${names.slice(0, at + 1).join("/")}`)}>/${name}</a>`;
+  return html`${names.map(link)}<span class=${own === "" ? "" : "slash"}>/</span>${own}`;
 }
 
 customElements.define("copse-znode", ZnodeView);

@@ -1,0 +1,145 @@
+/**
+ * One change: what it changed, who made it and why. Its difference opens in place. Its data is
+ * loaded when the row comes into view.
+ */
+
+import type { HistoryChange } from "@copse/client/history";
+import { html, nothing, type TemplateResult } from "lit";
+import { viewHash, znodeHash } from "../model/route.ts";
+import { icon } from "../parts/icons.ts";
+import { isCronState, parsed } from "../parts/kinds.ts";
+import { znodeLink } from "../parts/names.ts";
+import { waiting } from "../parts/notice.ts";
+import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
+import { avatar } from "../parts/people.ts";
+import { ageOf, countOf, numberOf, timeOf } from "../parts/wording.ts";
+import { summaryOf, wordStyles } from "../values/difference-view.ts";
+import { changeStyles } from "./change-styles.ts";
+import { type ChangeEntry, mainPartsOf } from "./entries.ts";
+import { aclOf, textOf, withData } from "./past-data.ts";
+
+const namedMax = 5;
+const kindWords: Partial<Record<ChangeEntry["parts"][number]["kind"], string>> = {
+  created: "Created",
+  deleted: "Deleted",
+  acl: "Access changed",
+};
+
+export class ChangeRow extends PageElement {
+  static override properties = reactive("entry", "count", "versions", "isOpen", "loaded", "other");
+  static override styles = [wordStyles, changeStyles];
+
+  declare entry: ChangeEntry;
+  /** This change and the earlier ones of its path that are not listed. */
+  count = 1;
+  /** All changes of the znode, newest first, if the list is that of one znode. */
+  versions: readonly HistoryChange[] | null = null;
+  isOpen = false;
+  loaded: readonly { readonly change: HistoryChange; readonly summary: unknown }[] | null = null;
+  /** The version that this one is compared with, if it is not the one before. */
+  other: HistoryChange | null = null;
+  readonly #seen = new IntersectionObserver((entries) => {
+    if (entries.some(({ isIntersecting }) => isIntersecting)) void this.attempt(() => this.#load());
+  });
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    if (this.loaded === null) this.#seen.observe(this);
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    this.#seen.disconnect();
+  }
+
+  async #load(): Promise<void> {
+    this.#seen.disconnect();
+    const main = new Set(mainPartsOf(this.entry).map(({ path }) => path));
+    const named = this.entry.kept.filter(({ path }) => main.has(path)).slice(0, namedMax);
+    const changes = await Promise.all(named.map((one) => withData(this.model.copse, one)));
+    this.loaded = changes.map((change) => ({ change, summary: summaryFor(change) }));
+  }
+
+  override render(): TemplateResult {
+    const { entry, isOpen, count, versions } = this;
+    const { time, by, why, kept } = entry;
+    const parts = mainPartsOf(entry);
+    const version = versions === null ? undefined : kept[0]!.is?.version;
+    const facts = [version !== undefined && `Version ${version}`, by.person, `${ageOf(time)} ago`];
+    const toggle = (): unknown => (this.isOpen = !isOpen);
+    return html`<div class="change" @click=${(event: MouseEvent) => isBeside(event) && toggle()}>
+        ${avatar(by.person)}
+        <div class="what">
+          ${parts.slice(0, namedMax).map(({ path, kind }, at) => html`<p>${versions === null ? html`${znodeLink(path)} ` : nothing}<span class="summary">${this.loaded?.[at]?.summary ?? kindWords[kind] ?? "Changed"}</span></p>`)}
+          ${parts.length > namedMax ? html`<p>and ${numberOf(parts.length - namedMax)} more</p>` : nothing}
+          ${why === "" ? nothing : html`<p class="why">“${why}”</p>`}
+        </div>
+        <div class="buttons">
+          ${kept.length === 0 || this.model.copse.isReadOnly ? nothing : html`<button class="undo" ?disabled=${this.isOff} @click=${() => this.emit("undo", kept)}>${icon("undo")}<span>Undo</span></button>`}
+          <button class="quiet opener" aria-label="Show" title="Show the details" aria-expanded=${isOpen} @click=${toggle}>${icon("next")}</button>
+        </div>
+        <p class="facts empty" title=${timeOf(time)}>${facts.filter(Boolean).join(" · ")}${count < 2 ? nothing : html` · <a href=${kept.length === 0 ? `${viewHash("changes")}?show=all` : znodeHash(parts[0]!.path, "history")}>${countOf(count - 1, "earlier change")}</a>`}</p>
+      </div>
+      ${isOpen ? this.#details() : nothing}`;
+  }
+
+  override updated(changed: Map<string, unknown>): void {
+    if (this.isOpen && changed.has("isOpen"))
+      requestAnimationFrame(() => this.scrollIntoView({ block: "nearest" }));
+  }
+
+  #details(): TemplateResult {
+    const { loaded, other, entry } = this;
+    const { zxid, time, by, kept } = entry;
+    const difference = ({ path, was, is }: HistoryChange): TemplateResult => {
+      const show = other === null && was && is && was.version === is.version ? aclOf : textOf;
+      return html`${kept.length > 1 ? html`<b>${path}</b>` : nothing}
+        <copse-difference .byLines=${true} .was=${show(other === null ? was : other.is)} .is=${show(is)}></copse-difference>`;
+    };
+    return html`<div class="details stack">
+      ${this.feedbackNotice}
+      ${kept.length === 0 ? html`<p class="empty">No history that you may see has this change, so it has no difference and no undo.</p>` : (loaded?.map(({ change }) => difference(change)) ?? waiting)}
+      ${this.#versionTools()}
+      <p class="empty">${[timeOf(time), `zxid ${zxid}`, by.details].filter(Boolean).join(" · ")}</p>
+    </div>`;
+  }
+
+  #versionTools(): Markup {
+    const { versions, entry } = this;
+    if (versions === null) return nothing;
+    const own = entry.kept[0]!;
+    const others = versions.filter(({ zxid, is }) => zxid !== own.zxid && is !== null);
+    const compare = async ({ target }: Event): Promise<void> => {
+      const chosen = others.find(
+        ({ zxid }) => String(zxid) === (target as HTMLSelectElement).value,
+      );
+      this.other = chosen === undefined ? null : await withData(this.model.copse, chosen);
+    };
+    const mayRestore =
+      own.zxid !== versions[0]!.zxid && own.is !== null && !this.model.copse.isReadOnly;
+    return html`<div class="row apart">
+      <label class="row">Compared with<select @change=${(event: Event) => this.attempt(() => compare(event))}>
+        <option value="">the state before</option>
+        ${others.map(({ zxid, is }) => html`<option value=${zxid}>version ${is!.version}</option>`)}
+      </select></label>
+      ${mayRestore ? html`<button ?disabled=${this.isOff} @click=${() => this.emit("restore", own)}>Restore this version …</button>` : nothing}
+    </div>`;
+  }
+}
+
+function summaryFor({ was, is }: HistoryChange): unknown {
+  if (was === null || is === null || was.version === is.version) return undefined;
+  if (was.forgotten || is.forgotten) return "Changed, and the data was forgotten";
+  if (was.data64 !== undefined || is.data64 !== undefined) return "Binary data changed";
+  const state = parsed(textOf(is));
+  if (isCronState(state))
+    return state.begun === state.ended ? "A run has ended" : "A run has begun";
+  return textOf(was) === textOf(is) ? "Saved without a change" : summaryOf(textOf(was), textOf(is));
+}
+
+/** True for a click on the row itself, which selects no text. */
+function isBeside({ target }: MouseEvent): boolean {
+  return (target as Element).closest("a, button") === null && String(getSelection()) === "";
+}
+
+customElements.define("copse-change", ChangeRow);

@@ -1,0 +1,24 @@
+/** The data of past changes. Lists have none, because each value may be a mebibyte. */
+import type { Copse } from "@copse/client";
+import { type HistoryChange, history, type PastZnode } from "@copse/client/history";
+
+/** @throws if the history has dropped the change */
+export async function withData(
+  copse: Copse,
+  { path, zxid }: Pick<HistoryChange, "path" | "zxid">,
+): Promise<HistoryChange> {
+  const [change] = (await history(copse, path, { since: zxid - 1, until: zxid })).changes;
+  if (change === undefined) throw "The history no longer has this change.";
+  return change;
+}
+
+export function textOf(znode: Omit<PastZnode, "acl" | "version"> | null): string {
+  if (znode?.forgotten === true) return "(forgotten)";
+  return znode?.data ?? (znode?.data64 === undefined ? "" : `base64 ${znode.data64}`);
+}
+
+export function aclOf(znode: PastZnode | null): string {
+  const line = ({ perms, all, ...own }: PastZnode["acl"][number]): string =>
+    `${(all ?? [own]).map(({ scheme, id }) => `${scheme}:${id}`).join(" + ")}: ${perms.join(", ")}\n`;
+  return znode?.acl.map(line).join("") ?? "";
+}

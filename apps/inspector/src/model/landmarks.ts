@@ -1,0 +1,64 @@
+/** The values and cron jobs near the root, for the overview. A large tree is not walked. */
+import type { Stat } from "@copse/client";
+import { joinPath } from "@copse/client/path";
+import { type CronState, hasFlags, isCronState, isNumbered, parsed } from "../parts/kinds.ts";
+import type { Model } from "./model.ts";
+
+const foldersMax = 30;
+const childrenMax = 30;
+const readMax = 100;
+const valueBytesMax = 16_384;
+
+export interface Landmark {
+  readonly path: string;
+  readonly stat: Stat;
+  readonly kind: "flag" | "value";
+  readonly cron: CronState | null;
+}
+
+/** Flags come first, then the rest of `/config`. */
+export async function findLandmarks(model: Model): Promise<readonly Landmark[]> {
+  const { copse } = model;
+  const isOwn = ({ path, stat }: Pick<Landmark, "path" | "stat">): boolean =>
+    path !== "/copse" &&
+    !isNumbered(path) &&
+    stat.ephemeralOwner === null &&
+    stat.ttl === undefined;
+  const rankOf = ({ path }: { path: string }): number =>
+    /^\/(config|flags|cron)(\/|$)/.test(path) ? 0 : 1;
+  const found: Pick<Landmark, "path" | "stat">[] = [];
+  let level: typeof found = model.childrenOf("/").slice(0, readMax).filter(isOwn);
+  for (let left = foldersMax; level.length > 0; ) {
+    level.sort((one, other) => rankOf(one) - rankOf(other));
+    found.push(...level.filter(({ stat }) => stat.dataLength > 0));
+    const folders = level
+      .filter(({ stat }) => stat.numChildren > 0 && !stat.container)
+      .slice(0, left);
+    left -= folders.length;
+    const lists = folders.map(async ({ path }) => {
+      // A folder that may not be listed has no landmarks.
+      const listed = await copse.childrenWithStats(path, { limit: childrenMax }).catch(() => null);
+      return listed?.children.map(({ name, stat }) => ({ path: joinPath(path, name), stat })) ?? [];
+    });
+    level = (await Promise.all(lists)).flat().filter(isOwn);
+  }
+  const nearest = found.sort((one, other) => rankOf(one) - rankOf(other)).slice(0, readMax);
+  const ops = nearest.map(
+    ({ path, stat }) => ({ op: stat.dataLength > valueBytesMax ? "exists" : "get", path }) as const,
+  );
+  const read: readonly unknown[] = ops.length === 0 ? [] : await copse.read(ops as never);
+  return nearest
+    .flatMap(({ path, stat }, at): Landmark[] => {
+      if (read[at] instanceof Error) return [];
+      const value = parsed((read[at] as { data?: string | null } | null)?.data ?? null);
+      return [
+        {
+          path,
+          stat,
+          kind: hasFlags(path, value) ? "flag" : "value",
+          cron: isCronState(value) ? value : null,
+        },
+      ];
+    })
+    .sort((one, other) => Number(other.kind === "flag") - Number(one.kind === "flag"));
+}

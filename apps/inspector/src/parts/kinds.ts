@@ -1,0 +1,68 @@
+/**
+ * Recognizes values that have a view of their own: feature flags, as `@copse/openfeature` reads
+ * them, and the state of a cron job, as `@copse/recipes/cron` writes it.
+ */
+import { nameOf } from "@copse/client/path";
+
+/** Longer values are only text for this page. */
+export const jsonUnitsMax = 262_144;
+
+export type JsonFields = Readonly<Record<string, unknown>>;
+
+export interface CronState {
+  readonly begun: string;
+  readonly ended: string;
+  readonly attempt: number;
+  /** Workers of older versions write neither. */
+  readonly expression?: string;
+  readonly timeZone?: string;
+}
+
+/** Views are drawn often, and ask about the same text. */
+let last: { text: string | null; value: unknown } = { text: null, value: undefined };
+
+/** Undefined unless the text is JSON of a moderate size. */
+export function parsed(text: string | null): unknown {
+  if (text === last.text) return last.value;
+  last = { text, value: undefined };
+  try {
+    if (text !== null && text.length <= jsonUnitsMax) last.value = JSON.parse(text);
+  } catch {
+    // The value stays undefined.
+  }
+  return last.value;
+}
+
+export function isFields(value: unknown): value is JsonFields {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}
+
+export function flagKindOf(flag: unknown): "share" | "variants" | null {
+  if (!isFields(flag)) return null;
+  const { variants, defaultVariant, state, share } = flag;
+  const isChosen =
+    typeof defaultVariant === "string" || state === "ENABLED" || state === "DISABLED";
+  if (isFields(variants) && isChosen) return "variants";
+  return typeof share === "number" && "on" in flag && "off" in flag ? "share" : null;
+}
+
+/** True for one boolean, and for an object that has flags by its content or by its name. */
+export function hasFlags(path: string, value: unknown): boolean {
+  if (!isFields(value)) return typeof value === "boolean";
+  const flags = Object.values(value);
+  return (
+    /(^|[-_.])(flags|features|toggles)($|[-_.])/i.test(nameOf(path)) ||
+    flags.some((flag) => flagKindOf(flag) !== null) ||
+    (flags.length > 0 && flags.every((flag) => typeof flag === "boolean"))
+  );
+}
+
+export function isCronState(value: unknown): value is CronState {
+  if (!isFields(value) || typeof value["attempt"] !== "number") return false;
+  return Date.parse(String(value["ended"])) <= Date.parse(String(value["begun"]));
+}
+
+/** The names of sequential znodes end with ten digits. */
+export function isNumbered(path: string): boolean {
+  return /\d{10}$/.test(path);
+}

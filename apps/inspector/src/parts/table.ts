@@ -1,0 +1,81 @@
+/** Tables. A table scrolls sideways in a region of its own, which the keyboard can reach. */
+import { type CSSResult, css, html, type TemplateResult } from "lit";
+
+/** @param heads those of numbers end with ` #`, and that of buttons is empty */
+export function table(label: string, heads: readonly string[], rows: unknown): TemplateResult {
+  const cell = (head: string): TemplateResult =>
+    head === ""
+      ? html`<td class="action"></td>`
+      : html`<th class=${head.endsWith(" #") ? "number" : ""}>${head.replace(/ #$/, "")}</th>`;
+  return html`<div class="scrolls" tabindex="0" role="region" aria-label=${label}>
+    <table><thead><tr>${heads.map(cell)}</tr></thead><tbody>${rows}</tbody></table>
+  </div>`;
+}
+
+export function figureList(entries: readonly (readonly [string, string])[]): TemplateResult {
+  return html`<dl>${entries.map(([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>`;
+}
+
+export const tableStyles: CSSResult = css`
+  /* A shade at the side to which it can be scrolled: at the end its cover, which scrolls with the
+     rows, lies over it. */
+  .scrolls {
+    --cover: var(--surface) 40%, transparent;
+    --hint: var(--shade), transparent;
+    flex: none;
+    overflow: auto;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-large);
+    background:
+      linear-gradient(to right, var(--cover)) left / 2rem 100% no-repeat local,
+      linear-gradient(to left, var(--cover)) right / 2rem 100% no-repeat local,
+      linear-gradient(to right, var(--hint)) left / 0.6rem 100% no-repeat,
+      linear-gradient(to left, var(--hint)) right / 0.6rem 100% no-repeat,
+      var(--surface);
+    box-shadow: var(--lift);
+  }
+  table {
+    width: 100%;
+    border-collapse: collapse;
+    font-size: var(--small);
+  }
+  th,
+  td {
+    padding: var(--s2) var(--s4);
+    border-block-end: 1px solid var(--line);
+    text-align: start;
+    white-space: nowrap;
+  }
+  tbody tr:last-child td {
+    border-block-end: 0;
+  }
+  th {
+    color: var(--muted);
+    font-size: var(--tiny);
+    font-weight: 600;
+  }
+  .action {
+    width: 0;
+    text-align: end;
+  }
+  .number {
+    font-variant-numeric: tabular-nums;
+    text-align: end;
+  }
+  td.words {
+    min-width: 12rem;
+    white-space: normal;
+  }
+  td a {
+    color: inherit;
+  }
+  td .path {
+    max-width: min(28rem, 55vw);
+  }
+  @media (max-width: 44rem) {
+    th,
+    td {
+      padding-inline: var(--s3);
+    }
+  }
+`;

@@ -1,0 +1,395 @@
+/**
+ * A JSON value as a form, by its schema or as feature flags.
+ *
+ * Invariants:
+ * - The text is the only state. Each control changes its own place in it, so keys that the form
+ *   does not know stay.
+ * - Showing a form changes nothing: a default of the schema is a hint, and is never written
+ * unasked.
+ */
+import { html, noChange, nothing, type PropertyValues, type TemplateResult } from "lit";
+import { live } from "lit/directives/live.js";
+import { icon } from "../parts/icons.ts";
+import { flagKindOf, isFields } from "../parts/kinds.ts";
+import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
+import { excerpt } from "./differences.ts";
+import { fieldStyles } from "./field-styles.ts";
+import {
+  entriesOf,
+  type JsonNode,
+  type JsonPlace,
+  nodeAt,
+  pointerOf,
+  sourceOf,
+  treeOf,
+  withValue,
+} from "./json-text.ts";
+import type { PlacedMisfit } from "./misfits.ts";
+import { boundsOf, type FieldShape, type FormChoice, numberIn, shapeOf, textIn } from "./shapes.ts";
+
+const fieldsMax = 500;
+const depthMax = 6;
+/** A longer string gets a field of several lines. */
+const lineUnitsMax = 80;
+const jsonNumber = /^-?(0|[1-9]\d*)(\.\d+)?([eE][+-]?\d+)?$/;
+const blanks: Readonly<Record<string, string>> = {
+  object: "{}",
+  array: "[]",
+  boolean: "false",
+  number: "0",
+  integer: "0",
+};
+
+interface FormField {
+  readonly place: JsonPlace;
+  readonly title: string;
+  /** Undefined if the value has no such key. */
+  readonly node: JsonNode | undefined;
+  readonly shape: FieldShape;
+  readonly isRequired: boolean;
+}
+
+export class FormView extends PageElement {
+  static override properties = reactive(
+    "text",
+    "base",
+    "name",
+    "schema",
+    "hasFlags",
+    "misfit",
+    "isLocked",
+  );
+  static override styles = fieldStyles;
+
+  text = "";
+  /** The text that the hub has. */
+  base = "";
+  /** The title of a value that is one field. */
+  name = "";
+  schema: unknown = null;
+  hasFlags = false;
+  misfit: PlacedMisfit | null = null;
+  isLocked = false;
+  #baseRoot: JsonNode | null = null;
+  #fields = 0;
+  /**
+   * The id of the field that is being typed in. "1." is no number yet, and must not be replaced.
+   */
+  #typing: string | null = null;
+
+  protected override shouldUpdate(changed: PropertyValues): boolean {
+    return changed.size > 0;
+  }
+
+  override render(): TemplateResult {
+    this.#baseRoot = treeOf(this.base);
+    this.#fields = 0;
+    const node = treeOf(this.text) ?? undefined;
+    const shape = shapeOf(this.schema, this.schema);
+    const title = textIn(shape, "title") ?? this.name;
+    const fields = this.#field({ place: [], title, node, shape, isRequired: true });
+    return html`<fieldset class="card" ?disabled=${this.isLocked} @focusout=${this.#endTyping}>
+      ${fields}
+      ${this.#fields > fieldsMax ? html`<p class="rest">The first ${fieldsMax} fields are shown. JSON has all.</p>` : nothing}
+      ${this.hasFlags && node?.type === "object" && !this.isLocked && shape.keywords["additionalProperties"] !== false ? this.#newFlag(node) : nothing}
+    </fieldset>`;
+  }
+
+  /** The review may have appeared in front of the field that is being changed. */
+  override updated(changed: PropertyValues): void {
+    if (!changed.has("text") && !changed.has("misfit")) return;
+    const focused = this.shadowRoot!.activeElement;
+    // A slider must not move under the finger.
+    if (this.text !== this.base && focused?.matches(":not([type=range])"))
+      focused.scrollIntoView({ block: "nearest" });
+  }
+
+  #endTyping(): void {
+    this.#typing = null;
+  }
+
+  #set(place: JsonPlace, json: string | null): void {
+    this.emit("draft", withValue(this.text, place, json));
+  }
+
+  #field(field: FormField): Markup {
+    if (++this.#fields > fieldsMax) return nothing;
+    const { place, node, shape } = field;
+    const kind =
+      node?.type === "object" && place.length === 1 && this.hasFlags
+        ? flagKindOf(this.#valueOf(node))
+        : null;
+    if (kind !== null) return this.#flag(field, kind);
+    if (shape.choices !== null) return this.#row(field, this.#choice(field, shape.choices));
+    const wanted = shape.type === "integer" ? "number" : shape.type;
+    // A value of another type keeps its own control, so that it is not shown as what it is not.
+    const type = node === undefined || node.type === "null" ? wanted : node.type;
+    const isDeep = place.length >= depthMax;
+    if (type === "boolean")
+      return this.#row(
+        field,
+        this.#switch(field, node?.value === true, (isOn) => this.#set(place, String(isOn))),
+        "switched",
+      );
+    if (type === "number") return this.#row(field, this.#number(field), "", boundsOf(shape));
+    if (type === "string") return this.#row(field, this.#string(field));
+    if (type === "object" && !isDeep && (wanted === type || place.length === 0))
+      return this.#object(field);
+    if (
+      type === "array" &&
+      !isDeep &&
+      isFields(shape.keywords["items"]) &&
+      !("prefixItems" in shape.keywords)
+    )
+      return this.#list(field);
+    const shown =
+      node === undefined ? "" : excerpt(sourceOf(this.text, node).replace(/\s+/g, " "), 0);
+    return this.#row(
+      field,
+      html`<output id=${idOf(place)}><code>${shown}</code></output>`,
+      "",
+      "Change it in JSON",
+    );
+  }
+
+  #valueOf(node: JsonNode): unknown {
+    return JSON.parse(sourceOf(this.text, node));
+  }
+
+  #isChanged({ place, node }: FormField): boolean {
+    const before = nodeAt(this.#baseRoot, place);
+    return (before && sourceOf(this.base, before)) !== (node && sourceOf(this.text, node));
+  }
+
+  #problem(place: JsonPlace): Markup {
+    if (this.misfit?.pointer !== pointerOf(place)) return nothing;
+    const { problem } = this.misfit;
+    return html`<p class="problem">${icon("bad")}${problem.charAt(0).toUpperCase()}${problem.slice(1)}</p>`;
+  }
+
+  #row(
+    field: FormField,
+    control: unknown,
+    style = "",
+    hint = "",
+    more: unknown = nothing,
+  ): TemplateResult {
+    const { place, title, node, shape } = field;
+    const id = idOf(place);
+    const fallback =
+      "default" in shape.keywords ? `, default ${JSON.stringify(shape.keywords["default"])}` : "";
+    const absent =
+      node === undefined ? `Not set${fallback}` : node.type === "null" ? "Is null" : "";
+    const notes = [textIn(shape, "description"), hint, absent].filter(Boolean).join(" · ");
+    return html`<div class="field ${style}">
+      <div>
+        <label for=${id}>${title}</label>
+        ${this.#isChanged(field) ? html`<span class="badge">changed</span>` : nothing}
+        <div id="${id}-notes">${notes === "" ? nothing : html`<p class="empty">${notes}</p>`}${this.#problem(place)}</div>
+      </div>
+      <div class="control">${control}${this.#remover(field)}</div>
+      ${more}
+    </div>`;
+  }
+
+  #remover({ place, title }: FormField): Markup {
+    if (typeof place.at(-1) !== "number") return nothing;
+    return html`<button class="quiet" aria-label="Remove ${title}" @click=${() => this.#set(place, null)}>${icon("close")}</button>`;
+  }
+
+  #switch(
+    { place, shape }: FormField,
+    isOn: boolean,
+    turn: (isOn: boolean) => void,
+  ): TemplateResult {
+    const id = idOf(place);
+    return html`<span class="state" aria-hidden="true">${isOn ? "On" : "Off"}</span>
+      <button id=${id} role="switch" aria-checked=${isOn} aria-describedby="${id}-notes" ?disabled=${isFixed(shape)} @click=${() => turn(!isOn)}></button>`;
+  }
+
+  #choice(
+    { place, node, shape, isRequired }: FormField,
+    choices: readonly FormChoice[],
+  ): TemplateResult {
+    const id = idOf(place);
+    const present = node === undefined ? "" : JSON.stringify(this.#valueOf(node));
+    const offered = [
+      ...(isRequired && node !== undefined ? [] : [{ json: "", title: "Not set" }]),
+      ...choices,
+    ];
+    if (!offered.some(({ json }) => json === present))
+      offered.push({ json: present, title: present });
+    return html`<select id=${id} aria-describedby="${id}-notes" ?disabled=${isFixed(shape)} @change=${(event: Event) => this.#set(place, typedIn(event) || null)}>
+      ${offered.map(({ json, title }) => html`<option value=${json} .selected=${live(json === present)}>${title}</option>`)}
+    </select>`;
+  }
+
+  #number({ place, node, shape, isRequired }: FormField): TemplateResult {
+    const id = idOf(place);
+    const onInput = (event: Event): void => {
+      this.#typing = id;
+      const typed = typedIn(event);
+      if (typed !== "") this.#set(place, jsonNumber.test(typed) ? typed : String(Number(typed)));
+      // A half-typed number must not pass for an absent one.
+      else
+        this.#set(
+          place,
+          isRequired || (event.target as HTMLInputElement).validity.badInput ? "null" : null,
+        );
+    };
+    return html`<input id=${id} type="number" aria-describedby="${id}-notes"
+      aria-invalid=${this.misfit?.pointer === pointerOf(place)} ?readonly=${isFixed(shape)}
+      min=${numberIn(shape, "minimum") ?? nothing} max=${numberIn(shape, "maximum") ?? nothing}
+      step=${numberIn(shape, "multipleOf") ?? (shape.type === "integer" ? 1 : "any")}
+      .value=${this.#typing === id ? noChange : live(node?.type === "number" ? sourceOf(this.text, node) : "")} @input=${onInput} />`;
+  }
+
+  #string({ place, node, shape }: FormField): TemplateResult {
+    const id = idOf(place);
+    const value = node?.type === "string" ? (node.value as string) : "";
+    const before = nodeAt(this.#baseRoot, place);
+    const wasAbsent = before === undefined && typeof place.at(-1) === "string";
+    const onInput = (event: Event): void =>
+      this.#set(place, typedIn(event) === "" && wasAbsent ? null : JSON.stringify(typedIn(event)));
+    const isInvalid = this.misfit?.pointer === pointerOf(place);
+    // An input would drop line breaks. The kind of field does not depend on what is typed.
+    return String(before?.value).length > lineUnitsMax ||
+      /[\r\n]/.test(value + String(before?.value))
+      ? html`<textarea id=${id} rows="4" aria-describedby="${id}-notes" aria-invalid=${isInvalid} ?readonly=${isFixed(shape)} .value=${live(value)} @input=${onInput}></textarea>`
+      : html`<input id=${id} autocomplete="off" autocapitalize="off" aria-describedby="${id}-notes" aria-invalid=${isInvalid} ?readonly=${isFixed(shape)} .value=${live(value)} @input=${onInput} />`;
+  }
+
+  #child(
+    parent: FormField,
+    key: string | number,
+    node: JsonNode | undefined,
+    schema: unknown,
+    name = String(key),
+  ): FormField {
+    const shape = shapeOf(schema, this.schema);
+    const isItem = typeof key === "number";
+    const title = (isItem ? undefined : textIn(shape, "title")) ?? name;
+    const isRequired = isItem || parent.shape.required.includes(key);
+    return { place: [...parent.place, key], title, node, shape, isRequired };
+  }
+
+  #object(field: FormField): TemplateResult {
+    const { place, node, shape } = field;
+    const entries = entriesOf(node);
+    const others = shape.keywords["additionalProperties"];
+    const showsAll =
+      (this.hasFlags && place.length === 0) || (isFields(others) && Object.keys(others).length > 0);
+    const unknown = [...entries.keys()].filter((key) => !shape.properties.has(String(key)));
+    const keys = [...shape.properties.keys(), ...(showsAll ? unknown : [])];
+    const fields = keys.map((key) =>
+      this.#field(
+        this.#child(field, key, entries.get(key), shape.properties.get(String(key)) ?? others),
+      ),
+    );
+    const kept =
+      showsAll || unknown.length === 0
+        ? nothing
+        : html`<p class="rest">Only in JSON, and kept as they are: ${excerpt(unknown.join(", "), 0, 200)}</p>`;
+    return this.#group(field, html`${fields}${kept}`);
+  }
+
+  #list(field: FormField): TemplateResult {
+    const { place, title, node, shape } = field;
+    const { items } = shape.keywords;
+    const nodes = node?.children ?? [];
+    const { keywords, choices, type = "" } = shapeOf(items, this.schema);
+    const blank =
+      "default" in keywords
+        ? JSON.stringify(keywords["default"])
+        : (choices?.[0]?.json ?? blanks[type] ?? '""');
+    return this.#group(
+      field,
+      html`${nodes.map((item, at) => this.#field(this.#child(field, at, item, items, `${title} ${at + 1}`)))}
+      <p class="rest"><button @click=${() => this.#set([...place, nodes.length], blank)}>${icon("plus")}Add to ${title}</button></p>`,
+    );
+  }
+
+  #group(field: FormField, content: TemplateResult): TemplateResult {
+    const { place, title, shape } = field;
+    const description = textIn(shape, "description");
+    const notes = html`${description === undefined ? nothing : html`<p class="empty">${description}</p>`}${this.#problem(place)}`;
+    if (place.length === 0)
+      return html`${description === undefined && this.misfit?.pointer !== "" ? nothing : html`<div class="rest">${notes}</div>`}${content}`;
+    return html`<div class="group" role="group" aria-label=${title}>
+      <div class="field switched"><div><h3>${title}</h3>${notes}</div>${this.#remover(field)}</div>
+      <div class="members">${content}</div>
+    </div>`;
+  }
+
+  /** A definition of a flag. While it is off, callers get their own default, and not `off`. */
+  #flag(field: FormField, kind: "share" | "variants"): TemplateResult {
+    const { place, title, node } = field;
+    const entries = entriesOf(node);
+    const isOn = entries.get("state")?.value !== "DISABLED";
+    const state = [...place, "state"];
+    const hadState = nodeAt(this.#baseRoot, state) !== undefined;
+    const turn = (on: boolean): void =>
+      this.#set(state, on ? (hadState ? '"ENABLED"' : null) : '"DISABLED"');
+    const part = (key: string, schema: object): FormField => ({
+      ...this.#child(field, key, entries.get(key), schema),
+      isRequired: true,
+    });
+    const description = entries.get("description");
+    const hint = [
+      description?.type === "string" ? description.value : "",
+      isOn ? "" : "While it is off, programs use their own default",
+    ]
+      .filter(Boolean)
+      .join(" · ");
+    if (kind === "variants") {
+      const names = [...entriesOf(entries.get("variants")).keys()];
+      const variant = part("defaultVariant", { enum: names });
+      const more = html`<div class="more"><label for=${idOf(variant.place)}>Variant<span class="unseen"> of ${title}</span></label>${this.#choice(variant, variant.shape.choices!)}</div>`;
+      return this.#row(field, this.#switch(field, isOn, turn), "switched", hint, more);
+    }
+    const share = part("share", { minimum: 0, maximum: 100 });
+    const more = html`<div class="more">
+      <input type="range" min="0" max="100" aria-label="Share of ${title}" aria-valuetext="${share.node!.value} %" .value=${live(String(share.node!.value))} @input=${(event: Event) => this.#set(share.place, typedIn(event))} />
+      <input type="number" min="0" max="100" step="any" aria-label="Percent for ${title}" .value=${this.#typing === idOf(share.place) ? noChange : live(String(share.node!.value))} @input=${(event: Event) => this.#typeShare(share.place, event)} @blur=${(event: Event) => ((event.target as HTMLInputElement).value = String(share.node!.value))} />
+      <span class="empty">% of users</span>
+    </div>${this.#problem(share.place)}`;
+    return this.#row(field, this.#switch(field, isOn, turn), "switched", hint, more);
+  }
+
+  /** Subscribers refuse all flags if one share is not from 0 to 100. */
+  #typeShare(place: JsonPlace, event: Event): void {
+    this.#typing = idOf(place);
+    if (typedIn(event) !== "")
+      this.#set(place, String(Math.min(100, Math.max(0, Number(typedIn(event))))));
+  }
+
+  #newFlag(flags: JsonNode): TemplateResult {
+    const add = (event: SubmitEvent): void => {
+      event.preventDefault();
+      const input = (event.target as HTMLFormElement).querySelector("input")!;
+      const name = input.value.trim();
+      input.setCustomValidity(entriesOf(flags).has(name) ? "This flag exists already." : "");
+      if (!input.reportValidity()) return;
+      this.#set([name], "false");
+      input.value = "";
+    };
+    return html`<details class="rest"><summary>New flag</summary><form class="more" @submit=${add}>
+      <input aria-label="Name of the new flag" required pattern=".*\\S.*" autocomplete="off" autocapitalize="off" @input=${(event: Event) => (event.target as HTMLInputElement).setCustomValidity("")} />
+      <button>Add</button>
+    </form></details>`;
+  }
+}
+
+function idOf(place: JsonPlace): string {
+  return `field${pointerOf(place).replace(/[^\w/]/g, (unit) => `-${unit.charCodeAt(0)}-`)}`;
+}
+
+function typedIn({ target }: Event): string {
+  return (target as HTMLInputElement).value;
+}
+
+function isFixed({ keywords }: FieldShape): boolean {
+  return keywords["readOnly"] === true;
+}
+
+customElements.define("copse-form", FormView);

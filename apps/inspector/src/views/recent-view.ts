@@ -1,0 +1,114 @@
+/** All recent changes in the whole tree, also those of locks, queues and jobs. */
+
+import { css, html, type TemplateResult } from "lit";
+import { authorIn } from "../changes/entries.ts";
+import type { LoggedChange } from "../model/change-log.ts";
+import { znodeLink } from "../parts/names.ts";
+import { PageElement, reactive } from "../parts/page-element.ts";
+import { table, tableStyles } from "../parts/table.ts";
+import { numberOf, spanOf } from "../parts/wording.ts";
+
+const shownMax = 300;
+const glyph = {
+  created: "+",
+  changed: "±",
+  deleted: "−",
+  acl: "⚿",
+  children: "",
+  childrenChanged: "",
+  resync: "…",
+} as const;
+const words = {
+  created: "created",
+  changed: "changed",
+  deleted: "deleted",
+  acl: "access",
+  children: "children",
+  childrenChanged: "children",
+  resync: "some were missed",
+} as const;
+
+export class RecentView extends PageElement {
+  static override properties = reactive("held", "text", "kind");
+  static override styles = [
+    tableStyles,
+    css`
+      .kind {
+        width: 8rem;
+      }
+    `,
+  ];
+
+  /** Null while the view is live. */
+  held: readonly LoggedChange[] | null = null;
+  text: string = "";
+  kind: string = "";
+
+  override render(): TemplateResult {
+    return html`<div class="row">${this.#controls()}</div>${this.#recent()}`;
+  }
+
+  #controls(): TemplateResult {
+    const { changes } = this.model;
+    return html`<select aria-label="Kind" @change=${(event: Event) => (this.kind = (event.target as HTMLSelectElement).value)}>
+        <option value="">all kinds</option>
+        <option value="created">created</option>
+        <option value="changed">changed</option>
+        <option value="deleted">deleted</option>
+        <option value="acl">access</option>
+      </select>
+      <button aria-pressed=${this.held !== null} @click=${() => (this.held = this.held === null ? [...changes.kept] : null)}>
+        ${this.held === null ? "Pause" : "Resume"}
+      </button>
+      <span class="empty">${numberOf(changes.total)} since this page was opened · ${numberOf(changes.rate)} a second</span>`;
+  }
+
+  #recent(): TemplateResult {
+    const { changes } = this.model;
+    const all = this.held ?? changes.kept;
+    const wanted: LoggedChange[] = [];
+    for (let at = all.length - 1; at >= 0 && wanted.length < shownMax; at--) {
+      const change = all[at]!;
+      const isOfKind = this.kind === "" || change.kind === this.kind;
+      const { person, details } = authorIn(change.report);
+      const texts = [change.path, person, details, change.report?.why ?? ""];
+      if (isOfKind && texts.some((word) => word.toLowerCase().includes(this.text)))
+        wanted.push(change);
+    }
+    return html`<p class="empty">${this.#coverageText()}</p>
+      ${wanted.length === 0 ? this.#empty(all.length) : this.#table(wanted)}`;
+  }
+
+  /** Locks and presence change more often. */
+  #coverageText(): string {
+    const { persistent, all } = this.model.changes.since;
+    const [long, short] = [periodOf(persistent), periodOf(all)];
+    const rest = long === short ? "" : `; changes of locks and presence only ${short}`;
+    return `Shows all changes ${this.model.standing?.isAdmin ? "" : "that you may see "}${long}${rest}.`;
+  }
+
+  #empty(count: number): TemplateResult {
+    return html`<p class="empty">${count === 0 ? "No change in this time." : "No change fits the filter."}</p>`;
+  }
+
+  #table(wanted: readonly LoggedChange[]): TemplateResult {
+    const row = ({ kind, path, zxid, at, report }: LoggedChange): TemplateResult => {
+      const { person, details } = authorIn(report);
+      return html`<tr>
+        <td class="mono">${new Date(at).toLocaleTimeString("sv")}.${String(at % 1_000).padStart(3, "0")}</td>
+        <td class="kind"><span aria-hidden="true">${glyph[kind]}</span> ${words[kind]}</td>
+        <td>${znodeLink(path)}</td>
+        <td title=${details}>${person}</td>
+        <td class="number">${zxid}</td>
+      </tr>`;
+    };
+    return table("Recent changes", ["Time", "Kind", "Path", "By", "zxid #"], wanted.map(row));
+  }
+}
+
+/** @param since 0 if nothing is missing */
+function periodOf(since: number): string {
+  return since === 0 ? "since the start" : `of the last ${spanOf(Date.now() - since)}`;
+}
+
+customElements.define("copse-recent", RecentView);
