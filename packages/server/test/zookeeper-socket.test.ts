@@ -14,11 +14,15 @@ greeting.writeInt32BE(16, 28);
 
 it.each(["request", "reply"])("a fault in a %s is reported, and others are served", async (at) => {
   const failures: unknown[] = [];
-  const client = { receive: () => {}, arriving: () => {} } as unknown as ClientSocket;
-  const add = (messages: MessageSocket): { client: ClientSocket; closed: () => void } => {
+  const client = {
+    receive: () => {},
+    arriving: () => {},
+    closed: () => {},
+  } as unknown as ClientSocket;
+  const add = (messages: MessageSocket): ClientSocket => {
     if (at === "request") throw new RangeError("no connection");
     setImmediate(() => messages.deliver([null as never]));
-    return { client, closed: () => {} };
+    return client;
   };
   const server = createServer((socket) => {
     new ZookeeperSocket(socket, {

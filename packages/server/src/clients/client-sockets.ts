@@ -78,12 +78,12 @@ export class ClientSockets implements Gateway {
       readonly wire?: Wire;
       readonly isTrusted?: boolean;
     } = {},
-  ): { readonly client: ClientSocket; readonly closed: () => void } {
+  ): ClientSocket {
     const number = ++this.#lastNumber;
     this.#options.doors.opened(address);
     const client = new ClientSocket(number, socket, { address, certificate, ...more }, this.#host);
     this.#sockets.set(number, client);
-    return { client, closed: () => client.closed() };
+    return client;
   }
 
   terminate(): void {

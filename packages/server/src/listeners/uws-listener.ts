@@ -155,9 +155,9 @@ export class UwsListener extends ClientSockets implements ClientListener {
       };
       return socket.end(closeCode.tooMuch, upgraded.retry);
     }
-    const { client, closed } = this.add(new OpenUwsSocket(socket), upgraded.address);
+    const client = this.add(new OpenUwsSocket(socket), upgraded.address);
     upgraded.client = client;
-    upgraded.closed = closed;
+    upgraded.closed = () => client.closed();
   }
 
   #answer(response: UwsResponse, request: UwsRequest): void {

@@ -84,7 +84,7 @@ export class WsSocket implements MessageSocket, InflatedClient {
     this.#webSocket = webSocket;
     this.#stream = stream;
     this.#values = values;
-    this.#client = host.sockets.add(this, from.address, from.certificate).client;
+    this.#client = host.sockets.add(this, from.address, from.certificate);
     // The one private field of `ws` that we use: its reader finds the extension there.
     if (values !== null)
       (webSocket as unknown as { _extensions: Record<string, Inflater> })._extensions[

@@ -76,10 +76,10 @@ export class HttpConnections {
       },
       this.#options.stallMs,
     );
-    const { client, closed: over } = this.#sockets.add(socket, address, certificate);
+    const client = this.#sockets.add(socket, address, certificate);
     const arriving = new Set<HttpExchange>();
     const onClose = (): void => {
-      over();
+      client.closed();
       for (const one of arriving) one.cut();
     };
     this.#open.set(token, { socket, client, arriving, expectedBytes: 0, arrivedBytes: 0 });

@@ -30,7 +30,6 @@ export class InnerClient implements FrameSocket {
   readonly carrier = "http";
   readonly #origin: InnerOrigin;
   readonly #client: ClientSocket;
-  readonly #closed: () => void;
   readonly #waiting: Map<number, (reply: Omit<Reply, "id">) => void> = new Map();
   #pieces: string[] = [];
   #isClosed = false;
@@ -45,9 +44,7 @@ export class InnerClient implements FrameSocket {
 
   constructor(sockets: Pick<ClientSockets, "add">, origin: InnerOrigin, certificate: Proof | null) {
     this.#origin = origin;
-    const { client, closed } = sockets.add(this, origin.address, certificate);
-    this.#client = client;
-    this.#closed = closed;
+    this.#client = sockets.add(this, origin.address, certificate);
   }
 
   get unsentBytes(): number {
@@ -142,7 +139,7 @@ export class InnerClient implements FrameSocket {
   close(): void {
     this.#isClosed = true;
     clearInterval(this.#pings);
-    this.#closed();
+    this.#client.closed();
     for (const answered of this.#waiting.values()) answered({ zxid: this.zxid, error: closed });
     this.#waiting.clear();
     this.#deliver(null);

@@ -17,11 +17,6 @@ import {
 } from "@copse/zookeeper";
 import type { ClientSocket, MessageSocket } from "../clients/client-socket.ts";
 
-interface MemberConnection {
-  readonly client: ClientSocket;
-  readonly closed: () => void;
-}
-
 export interface ZookeeperSocketHost {
   readonly packetBytesMax: number;
   readonly zxid: () => number;
@@ -29,7 +24,7 @@ export interface ZookeeperSocketHost {
   readonly all: Traffic;
   /** Returns null if the text is no four-letter word. */
   readonly word: (word: string) => string | null;
-  readonly add: (socket: MessageSocket, newSession: SessionKey) => MemberConnection;
+  readonly add: (socket: MessageSocket, newSession: SessionKey) => ClientSocket;
   /** A fault of ours, not of the client's bytes, has ended the connection. */
   readonly failed: (error: unknown) => void;
 }
@@ -57,7 +52,7 @@ export class ZookeeperSocket {
   readonly #packetsOut: Buffer[] = [];
   #isEnding = false;
   #hasFailed = false;
-  #member: MemberConnection | null = null;
+  #member: ClientSocket | null = null;
   #isReceiving = false;
   #deadline: NodeJS.Timeout;
 
@@ -67,7 +62,7 @@ export class ZookeeperSocket {
     this.#packets = new Packets(host.packetBytesMax);
     this.#conversation = new Conversation({
       open: (session) => this.#open(session),
-      submit: (frame) => this.#member?.client.receive(frame),
+      submit: (frame) => this.#member?.receive(frame),
       write: (packet) => this.#write(packet),
       end: () => this.#end(),
       now: () => performance.now(),
@@ -90,7 +85,7 @@ export class ZookeeperSocket {
       this.#receive();
     });
     socket.on("drain", () => {
-      this.#member?.client.sent();
+      this.#member?.sent();
       this.#receive();
     });
     socket.once("close", () => {
@@ -157,7 +152,7 @@ export class ZookeeperSocket {
         });
         this.#receive();
       },
-      asked: () => member.client.heard(),
+      asked: () => member.heard(),
       ended: () => {
         member.closed();
         if (isCurrent()) this.#guarded(() => this.#conversation.closed());
@@ -176,7 +171,7 @@ export class ZookeeperSocket {
     const { bytes } = this.#packets;
     if (this.#isBusy) this.#socket.pause();
     else {
-      this.#member?.client.arriving(bytes);
+      this.#member?.arriving(bytes);
       if (this.#socket.isPaused()) this.#socket.resume();
     }
   }
