@@ -70,7 +70,7 @@ describe("the deliveries", () => {
       agenda.send();
       return backlogs.length;
     });
-    expect(counts).toEqual([128, 256, 300]);
+    expect(counts).toEqual([96, 192, 288]);
   });
 
   it("end a turn after a large message, and send short ones before it", () => {

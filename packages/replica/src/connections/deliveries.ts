@@ -17,8 +17,8 @@ import type { Clock, Gateway } from "../ports.ts";
 /** One system call for each connection. */
 export const deliveriesMaxDefault = 1_024;
 /** A slice also ends after this time, which is checked each `deliveriesPerLook`. */
-const sliceMsMax = 6;
-const deliveriesPerLook = 64;
+const sliceMsMax = 4;
+const deliveriesPerLook = 32;
 /** UTF-16 units of a slice, without its last chunk. */
 const unitsMax = 262_144;
 /** Upper bounds of "little" and "more", in UTF-16 units. */
