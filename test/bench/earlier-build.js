@@ -1,11 +1,13 @@
 /** `pnpm bench --against COMMIT`: an earlier build, which is removed when the benchmark ends. */
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-/** Returns the path of its command. */
+/** Returns the path of its command. It uses a build that the tests keep in `COPSE_BUILDS`. */
 export function buildEarlier(root, commit) {
+  const kept = join(process.env.COPSE_BUILDS ?? "", commit, "apps/cli/bin/copse.js");
+  if (process.env.COPSE_BUILDS !== undefined && existsSync(kept)) return kept;
   const folder = mkdtempSync(join(tmpdir(), "copse-earlier-"));
   process.once("exit", () => rmSync(folder, { recursive: true, force: true }));
   const archive = join(folder, "sources.tar");

@@ -36,7 +36,7 @@ const followed = "/bench/n0";
 
 const copse = {
   open: (port, isReader = work === "get") =>
-    RawConnection.open(port, isReader ? { readOnly: true } : {}),
+    RawConnection.open(port, isReader ? { readOnly: true } : task.terms),
   requests: {
     get: (id) => frame(`{"id":${id},"op":"get","path":"/bench/n${id % 100}"}`),
     set: (id) =>

@@ -7,15 +7,14 @@
  * syncs every two minutes, so their puts are less safe.
  */
 import { spawn, spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { Agent, request } from "node:http";
 import { createRequire } from "node:module";
-import { connect as connectTcp } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect } from "@copse/client";
 import { WebSocket } from "ws";
-import { startCopse } from "./systems.js";
+import { accepts, cpuUs, startCopse, startNats } from "./systems.js";
 
 const packages = ["@nats-io/nats-core@3", "@nats-io/jetstream@3", "@nats-io/kv@3", "antietcd@1"];
 let written = 0;
@@ -23,28 +22,6 @@ let written = 0;
 const value = () => `${++written}`.padEnd(1_024, "x");
 const inFlight = 64;
 const round = (number) => Math.round(number * 10) / 10;
-
-export function hasNats() {
-  return spawnSync("sh", ["-c", "command -v nats-server"]).status === 0;
-}
-
-const cpuUs = (pid) => {
-  const fields = readFileSync(`/proc/${pid}/stat`, "utf8").split(") ")[1].split(" ");
-  return (Number(fields[11]) + Number(fields[12])) * 10_000;
-};
-
-async function listening(port) {
-  for (;;) {
-    const isOpen = await new Promise((resolve) => {
-      const socket = connectTcp(port, "127.0.0.1", () => resolve(true)).on("error", () =>
-        resolve(false),
-      );
-      socket.on("connect", () => socket.destroy());
-    });
-    if (isOpen) return;
-    await new Promise((resolve) => setTimeout(resolve, 50));
-  }
-}
 
 async function copseSystem(folder, port, command) {
   const { pids, stop } = await startCopse(command, 1, folder, port - 1);
@@ -70,7 +47,7 @@ async function antietcdSystem(folder, port) {
     cwd: folder,
     stdio: "ignore",
   });
-  await listening(port);
+  while (!(await accepts(port))) await new Promise((resolve) => setTimeout(resolve, 50));
   const key = btoa("x");
   const agent = new Agent({ keepAlive: true });
   const headers = { "Content-Type": "application/json" };
@@ -101,14 +78,7 @@ async function natsSystem(folder, port) {
   const { wsconnect } = load("@nats-io/nats-core");
   const { Kvm } = load("@nats-io/kv");
   globalThis.WebSocket ??= WebSocket;
-  const file = join(folder, "nats.conf");
-  const store = `jetstream { store_dir: "${folder}/data" }`;
-  writeFileSync(
-    file,
-    `port: ${port + 1}\nwebsocket { port: ${port}, host: "127.0.0.1", no_tls: true }\n${store}\n`,
-  );
-  const child = spawn("nats-server", ["-c", file, "-a", "127.0.0.1"], { stdio: "ignore" });
-  await listening(port);
+  const { pids, stop } = await startNats(folder, port - 1);
   const open = async () => {
     const connection = await wsconnect({ servers: `ws://127.0.0.1:${port}` });
     return { connection, kv: await new Kvm(connection).create("bench") };
@@ -124,10 +94,10 @@ async function natsSystem(folder, port) {
     return own.connection;
   };
   return {
-    pid: child.pid,
+    pid: pids[0],
     put: () => kv.put("x", value()),
     follow,
-    stop: () => child.kill("SIGKILL"),
+    stop,
   };
 }
 

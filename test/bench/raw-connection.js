@@ -8,8 +8,8 @@ import net from "node:net";
 
 const marks = { reply: Buffer.from('{"id":'), change: Buffer.from('{"sub":') };
 
-/** One masked text frame; a mask of zeros does not change the payload. */
-export function frame(text) {
+/** One masked frame, by default of text; a mask of zeros does not change the payload. */
+export function frame(text, firstByte = 0x81) {
   const payload = Buffer.from(text);
   const head =
     payload.length < 126
@@ -17,7 +17,7 @@ export function frame(text) {
       : payload.length < 65_536
         ? Buffer.alloc(8)
         : Buffer.alloc(14);
-  head[0] = 0x81;
+  head[0] = firstByte;
   if (payload.length < 126) head[1] = 0x80 | payload.length;
   else if (payload.length < 65_536) {
     head[1] = 0x80 | 126;

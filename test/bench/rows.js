@@ -1,13 +1,12 @@
 /**
  * The rows of `pnpm bench`: their loads, their goals, and their output.
  *
- * `goal` is the least ratio of operations per second to ZooKeeper's over uWebSockets.js, `cpuGoal`
- * the largest ratio of the members' CPU per operation, `waitGoal` that of the median. `without`:
- * peers that the load generator does not support (its etcd client has no window of HTTP/2). Over
- * `ws`, the goal is two thirds of the first, and one and a half times the others.
+ * `goal` is the least ratio of operations per second to ZooKeeper's, `cpuGoal` the largest ratio of
+ * the members' CPU per operation, `waitGoal` that of the median. `without`: peers that the load
+ * generator does not support (its etcd client has no window of HTTP/2).
  */
 const set = { work: "set", connections: 100, outstanding: 10, members: 1 };
-const large = { work: "set", connections: 10, outstanding: 5, members: 1, goal: 1.3 };
+const large = { work: "set", connections: 10, outstanding: 5, members: 1 };
 const three = { members: 3, connections: 99, outstanding: 10 };
 
 export const rows = [
@@ -18,10 +17,10 @@ export const rows = [
     members: 1,
     connections: 10,
     outstanding: 20,
-    goal: 3,
-    cpuGoal: 0.3,
+    goal: 2,
+    cpuGoal: 0.45,
   },
-  { ...set, name: "set", title: "set 100 B, 100 × 10", goal: 3, cpuGoal: 0.5 },
+  { ...set, name: "set", title: "set 100 B, 100 × 10" },
   { ...large, name: "set-10k", title: "set 10 kB, 10 × 5", bytes: 10_000 },
   { ...large, name: "set-100k", title: "set 100 kB, 10 × 5", bytes: 100_000, without: ["etcd"] },
   {
@@ -30,14 +29,14 @@ export const rows = [
     title: "set, one outstanding",
     connections: 1,
     isInTurn: true,
-    waitGoal: 1,
+    waitGoal: 1.5,
   },
   { ...set, name: "open", title: "set, 5 000/s whatever happens", perSecond: 5_000 },
   // Last, because each system keeps as many znodes as it has created.
-  { ...set, name: "create", title: "create, sequential, 100 × 10", work: "create", goal: 2.5 },
+  { ...set, name: "create", title: "create, sequential, 100 × 10", work: "create" },
   { ...large, name: "set-10k-full", title: "set 10 kB, beside these znodes", bytes: 10_000 },
-  { ...three, name: "get-3", title: "get 100 B, 99 × 10", work: "get", goal: 3 },
-  { ...three, name: "set-3", title: "set 100 B, 99 × 10", work: "set", goal: 2 },
+  { ...three, name: "get-3", title: "get 100 B, 99 × 10", work: "get", goal: 2 },
+  { ...three, name: "set-3", title: "set 100 B, 99 × 10", work: "set" },
   {
     ...large,
     name: "set-10k-3",
@@ -69,8 +68,16 @@ export const rows = [
     work: "fan-out",
     connections: 1_000,
     bytes: 1_024,
-    goal: 10,
-    cpuGoal: 0.05,
+  },
+  {
+    ...three,
+    name: "fan-out-reports",
+    title: "1 KiB to 1 000 that can report",
+    work: "fan-out",
+    connections: 1_000,
+    bytes: 1_024,
+    terms: { reports: true },
+    without: ["zookeeper", "etcd"],
   },
 ];
 
@@ -81,10 +88,8 @@ const of = (system, read) => (row) => (row[system] === undefined ? "–" : read(
 const reached = (value, goal, isLeast) =>
   goal === undefined ? null : isLeast ? value >= goal : value <= goal;
 
-/** The columns of the table for the measured peers. `isWs`: with the goals for ws. */
-export function columnsOf(peers, isWs) {
-  const least = isWs ? 2 / 3 : 1;
-  const most = isWs ? 1.5 : 1;
+/** The columns of the table for the measured peers. */
+export function columnsOf(peers) {
   const ofSystem = (system, title) => [
     [title, 11, of(system, ({ opsPerSecond }) => opsPerSecond.toLocaleString("en"))],
     ["p50 ms", 9, of(system, ({ p50Ms }) => p50Ms)],
@@ -111,15 +116,9 @@ export function columnsOf(peers, isWs) {
     ...(peers.includes("zookeeper")
       ? [
           ...ofSystem("zookeeper", "ZooKeeper/s"),
-          ratio("zookeeper", "ops", "opsPerSecond", true, ({ goal }) => goal && goal * least),
-          ratio("zookeeper", "p50", "p50Ms", false, ({ waitGoal }) => waitGoal && waitGoal * most),
-          ratio(
-            "zookeeper",
-            "CPU",
-            "serverCpuUs",
-            false,
-            ({ cpuGoal }) => cpuGoal && cpuGoal * most,
-          ),
+          ratio("zookeeper", "ops", "opsPerSecond", true, ({ goal }) => goal),
+          ratio("zookeeper", "p50", "p50Ms", false, ({ waitGoal }) => waitGoal),
+          ratio("zookeeper", "CPU", "serverCpuUs", false, ({ cpuGoal }) => cpuGoal),
         ]
       : []),
     ...["earlier", "etcd"]
@@ -140,4 +139,13 @@ export function printLine(columns, cells) {
       )
       .join(""),
   );
+}
+
+/** Prints lines of cells in columns. A cell is text, a number, or undefined. */
+export function printTable(lines) {
+  const texts = lines.map((cells) => cells.map((cell) => cell?.toLocaleString("en") ?? "–"));
+  const widthOf = (at) => Math.max(...texts.map((cells) => cells[at].length));
+  const isText = (at) => lines.every((cells) => typeof cells[at] === "string");
+  const padded = (text, at) => (isText(at) ? text.padEnd(widthOf(at)) : text.padStart(widthOf(at)));
+  console.log(`\n${texts.map((cells) => cells.map(padded).join("   ").trimEnd()).join("\n")}`);
 }

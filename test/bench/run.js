@@ -6,6 +6,7 @@
  *   [--size] [--history] [--subscribers] [--questions] [--edges] [--order etcd] [--rules]
  *   [--wire] [--bare]
  *   [--nats] [--instructions] [--strangers] [--scaling] [--page] [--failover] [--soak [MINUTES]]
+ *   [--pages N] [--crowds copse,TLS,…]
  *   [--clients] [--work] [--against COMMIT] [--rounds N] [--seconds N]
  *
  * `--alone` omits the others, `--install` installs them (Debian, as root). `--only none` omits the
@@ -17,15 +18,24 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { linesOfAims, measureAims } from "./aims.js";
 import { runClients } from "./clients.js";
 import { runCores } from "./cores.js";
+import { linesOfCrowds, measureCrowds, pagesMax } from "./crowd.js";
 import { buildEarlier } from "./earlier-build.js";
-import { runBare } from "./limits.js";
-import { hasNats, runNats } from "./nats.js";
-import { columnsOf, printLine, rows } from "./rows.js";
+import { measureHandOvers } from "./hand-overs.js";
+import { runNats } from "./nats.js";
+import { columnsOf, printLine, printTable, rows } from "./rows.js";
 import { runRules } from "./rules.js";
 import { runScaling } from "./scaling.js";
-import { hasEtcd, hasZooKeeper, startCopse, startEtcd, startZooKeeper } from "./systems.js";
+import {
+  hasEtcd,
+  hasNats,
+  hasZooKeeper,
+  startCopse,
+  startEtcd,
+  startZooKeeper,
+} from "./systems.js";
 import { runWire } from "./wire.js";
 
 const here = dirname(fileURLToPath(import.meta.url));
@@ -115,7 +125,8 @@ async function compare(members, columns) {
   const wanted = rows.filter(
     (row) => row.members === members && (only === null || only.includes(row.name)),
   );
-  if (wanted.length === 0) return;
+  const hasLock = members === 3 && (only?.includes("lock") ?? true);
+  if (wanted.length === 0 && !hasLock) return;
   console.log(`\n${members === 1 ? "one member" : `${members} members`}`);
   const started = [...Object.keys(builds), ...peers].map(async (system, at) => [
     system,
@@ -135,7 +146,20 @@ async function compare(members, columns) {
       columns.map(([, , read]) => read(result)),
     );
   }
+  if (hasLock) await compareHandOvers(systems);
   for (const { end } of systems.values()) await end();
+}
+
+async function compareHandOvers(systems) {
+  report.lock = await measureHandOvers(systems, { seconds, warmSeconds: 2 * warmSeconds, rounds });
+  const titles = {
+    opsPerSecond: "hand-overs a second",
+    serverCpuUs: "µs of the members for each",
+    clientCpuUs: "µs of the contenders for each",
+  };
+  const line = ([name, title]) => [title, ...Object.values(report.lock).map((one) => one[name])];
+  const head = ["a lock with ten contenders", ...Object.keys(report.lock)];
+  printTable([head, ...Object.entries(titles).map(line)]);
 }
 
 function printFigures(title, figures) {
@@ -160,13 +184,25 @@ function measured(name, task, title = name) {
 }
 
 console.log(`clients are carried by ${carrier}\n`);
-const columns = columnsOf([...Object.keys(builds), ...peers], carrier === "ws");
-if (only?.[0] !== "none") {
+const columns = columnsOf([...Object.keys(builds), ...peers]);
+if (rows.some(({ name }) => only?.includes(name) ?? true))
   printLine(
     columns,
     columns.map(([title]) => title),
   );
-  for (const members of [1, 3]) await compare(members, columns);
+for (const members of [1, 3]) await compare(members, columns);
+if (only?.includes("crowd") ?? !isQuick) {
+  const pages = Number(after("--pages") ?? pagesMax());
+  report.crowd = await measureCrowds({
+    builds,
+    hasBare: given.includes("--bare"),
+    isAlone,
+    names: after("--crowds")?.split(",") ?? null,
+    pages,
+    flags: ["--transport", transport],
+    port: port + 1_100,
+  });
+  printTable(linesOfCrowds(pages, report.crowd));
 }
 const minutes = Number(after("--soak")) || (isQuick ? 1 : 10);
 if (given.includes("--size")) {
@@ -204,15 +240,9 @@ if (given.includes("--wire") && hasZooKeeper(given.includes("--install"))) {
   printFigures("beside ZooKeeper, for its own clients", report.wire);
 }
 if (given.includes("--bare")) {
-  report.bare = await runBare({
-    begin,
-    load,
-    medians,
-    isWs: carrier === "ws",
-    port: port + 400,
-    seconds,
-  });
-  printFigures("beside bare carriers", report.bare);
+  const measuring = { begin, load, medians, seconds, port: port + 400 };
+  report.aims = await measureAims({ ...measuring, builds: Object.keys(builds) });
+  printTable(linesOfAims(report));
 }
 if (given.includes("--nats") && hasNats()) {
   report.nats = await runNats({ command, isQuick, port: port + 700 });

@@ -3,21 +3,23 @@
  * data in a folder of its own.
  */
 import { spawn, spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import http from "node:http";
+import https from "node:https";
 import { createConnection } from "node:net";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-const jars = ["zookeeper", "zookeeper-jute", "slf4j-nop", "slf4j-api"].map(
+export const zookeeperJars = ["zookeeper", "zookeeper-jute", "slf4j-nop", "slf4j-api"].map(
   (name) => `/usr/share/java/${name}.jar`,
 );
 const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** @param install tries to install Debian's packages */
 export function hasZooKeeper(install) {
-  if (!existsSync(jars[0]) && install)
+  if (!existsSync(zookeeperJars[0]) && install)
     spawnSync("apt-get", ["install", "-y", "-q", "zookeeper"], { stdio: "inherit" });
-  return existsSync(jars[0]) && spawnSync("java", ["-version"]).status === 0;
+  return existsSync(zookeeperJars[0]) && spawnSync("java", ["-version"]).status === 0;
 }
 
 export function hasEtcd(install) {
@@ -69,8 +71,13 @@ export async function startCopse(
     child.stdout.resume();
     return child;
   });
-  const isReady = async (port) =>
-    (await fetch(`http://127.0.0.1:${port}/readyz`).catch(() => ({ status: 0 }))).status === 200;
+  const { get } = more.includes("--tls-cert") ? https : http;
+  const asked = { host: "127.0.0.1", path: "/readyz", agent: false, rejectUnauthorized: false };
+  const isReady = (port) =>
+    new Promise((resolve) => {
+      const answered = (response) => resolve(response.resume().statusCode === 200);
+      get({ ...asked, port }, answered).on("error", () => resolve(false));
+    });
   return running(children, ports, isReady);
 }
 
@@ -99,7 +106,7 @@ export async function startZooKeeper(members, folder, firstPort) {
     ];
     writeFileSync(join(data, "zoo.cfg"), `${settings.join("\n")}\n`);
     const main = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
-    return spawn("java", ["-Xmx2g", "-cp", jars.join(":"), main, join(data, "zoo.cfg")], {
+    return spawn("java", ["-Xmx2g", "-cp", zookeeperJars.join(":"), main, join(data, "zoo.cfg")], {
       stdio: "ignore",
     });
   });
@@ -136,24 +143,52 @@ export async function startEtcd(members, folder, firstPort) {
   return running(children, ports, isHealthy);
 }
 
-export function startBare(kind, firstPort) {
+export function startBare(firstPort) {
   const port = firstPort + 1;
   const child = spawn(
     process.execPath,
-    [join(dirname(fileURLToPath(import.meta.url)), "bare.js"), kind, String(port)],
+    [join(dirname(fileURLToPath(import.meta.url)), "bare.js"), String(port)],
     {
       stdio: "inherit",
     },
   );
-  const accepts = () =>
-    new Promise((resolve) => {
-      const socket = createConnection(port, "127.0.0.1", () => {
-        socket.destroy();
-        resolve(true);
-      });
-      socket.once("error", () => resolve(false));
-    });
   return running([child], [port], accepts);
+}
+
+export function hasNats() {
+  return spawnSync("sh", ["-c", "command -v nats-server"]).status === 0;
+}
+
+/** @param tls the files `cert` and `key`, or null */
+export function startNats(folder, firstPort, tls = null) {
+  const port = firstPort + 1;
+  const security =
+    tls === null ? "no_tls: true" : `tls { cert_file: "${tls.cert}", key_file: "${tls.key}" }`;
+  const settings = [
+    `listen: "127.0.0.1:${port + 1}"`,
+    `websocket { listen: "127.0.0.1:${port}", ${security} }`,
+    `jetstream { store_dir: "${folder}/data" }`,
+  ];
+  const file = join(folder, "nats.conf");
+  writeFileSync(file, `${settings.join("\n")}\n`);
+  return running([spawn("nats-server", ["-c", file], { stdio: "ignore" })], [port], accepts);
+}
+
+export function accepts(port) {
+  return new Promise((resolve) => {
+    const socket = createConnection(port, "127.0.0.1", () => {
+      socket.destroy();
+      resolve(true);
+    });
+    socket.once("error", () => resolve(false));
+  });
+}
+
+/** The CPU time of a process's present threads. `stat` counts in steps of 10 ms. */
+export function cpuUs(pid) {
+  const nsOf = (thread) =>
+    Number.parseInt(readFileSync(`/proc/${pid}/task/${thread}/schedstat`, "utf8"), 10);
+  return readdirSync(`/proc/${pid}/task`).reduce((sum, thread) => sum + nsOf(thread) / 1_000, 0);
 }
 
 /** Waits until each port serves. @throws Error if a process ends before */

@@ -1,0 +1,199 @@
+/**
+ * What a crowd of pages costs its server: to connect, to stay, to get a change, and to come back
+ * after `kill -9`. The pages share the machine with the server, so only CPU time is comparable.
+ */
+import { execFileSync, fork } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { setTimeout as after } from "node:timers/promises";
+import { connect, hostPorts } from "@copse/client";
+import { exportJWK, generateKeyPair, SignJWT } from "jose";
+import { residentBytes } from "./memory.js";
+import { origin, pageSocket } from "./page-socket.js";
+import { cpuUs, hasNats, startBare, startCopse, startNats } from "./systems.js";
+
+const path = "/shown";
+/** A page pings this often, so each is counted once. */
+const pingMs = 10_000;
+/** The process of the pages may be too slow for all to come back. */
+const returnMsMax = 110_000;
+/** Pages before the measurement, so that the server's code is compiled. */
+const warmShare = 1 / 16;
+
+/** As many as one process may have files, and one address ports. */
+export function pagesMax() {
+  const files = Number(
+    /^Max open files\s+(\d+)/m.exec(readFileSync("/proc/self/limits", "utf8"))[1],
+  );
+  return Math.min(27_000, Math.floor(files / 1_000 - 1) * 1_000);
+}
+
+/** Returns the function that calls the process of `pages.js`. */
+export function startPages(settings) {
+  const child = fork(
+    new URL("pages.js", import.meta.url),
+    [JSON.stringify({ path, pingMs, ...settings })],
+    {
+      execArgv: ["--max-semi-space-size=64"],
+    },
+  );
+  const ended = once(child, "exit").then(([code]) => {
+    if (code !== null) throw new Error(`the pages ended with ${code}`);
+  });
+  const call = async (name, given = {}) => {
+    child.send({ call: name, ...given });
+    return (await Promise.race([once(child, "message"), ended]))[0].result;
+  };
+  const end = () => {
+    child.kill("SIGKILL");
+    return ended;
+  };
+  return { call, end };
+}
+
+/** Returns a certificate, the flags of a hub with it, and a function that signs tokens. */
+async function secured(folder) {
+  const [cert, key, keys, identity] = ["cert", "key", "keys", "id"].map((one) => join(folder, one));
+  const curve = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes"];
+  const files = ["-keyout", key, "-out", cert, "-subj", "/CN=localhost"];
+  execFileSync("openssl", ["req", "-x509", ...curve, ...files], { stdio: "ignore" });
+  const { publicKey, privateKey } = await generateKeyPair("ES256");
+  writeFileSync(keys, JSON.stringify({ keys: [await exportJWK(publicKey)] }));
+  const issuer = { name: "shop", issuer: origin, audience: "copse", keys: { jwksFile: keys } };
+  writeFileSync(identity, JSON.stringify({ issuers: [issuer], admins: ["token shop:admin"] }));
+  const sign = (sub) =>
+    new SignJWT({ sub, iss: origin, aud: "copse" })
+      .setProtectedHeader({ alg: "ES256" })
+      .setIssuedAt()
+      .setExpirationTime("1h")
+      .sign(privateKey);
+  return { cert, key, flags: ["--tls-cert", cert, "--tls-key", key, "--identity", identity], sign };
+}
+
+/** Each changes the value over a connection of its own. */
+export const writers = {
+  async copse(url, value, token) {
+    const auth = token && (() => [{ scheme: "token", credential: token }]);
+    const ports = { ...hostPorts, transport: pageSocket };
+    const client = await connect(url, { ports, auth, connectTimeoutMs: 120_000 });
+    await ((await client.exists(path)) ? client.set(path, value) : client.create(path, value));
+    await client.close();
+  },
+  nats: (url, value) =>
+    new Promise((closed) => {
+      const lines = `CONNECT {"verbose":false}\r\nPUB x ${value.length}\r\n${value}\r\nPING\r\n`;
+      const received = (text) => (text.includes("PONG") ? socket.close() : socket.send(lines));
+      const socket = pageSocket(url, { opened: () => {}, received, closed });
+    }),
+};
+
+/**
+ * @param system "copse", "nats" or "bare"
+ * @param isSecure with TLS, and an address and a token for each page. NATS gets no tokens
+ * @param around is called with the name of each phase and the server's pid, and runs the phase
+ */
+export async function measureCrowd({ system, command, port, pages, ...more }) {
+  const { isSecure = false, isReadOnly = true, isKilled = true, flags = [], node = [] } = more;
+  const { around = (_phase, _pid, run) => run() } = more;
+  const folder = mkdtempSync(join(tmpdir(), "copse-crowd-"));
+  const security = isSecure ? await secured(folder) : null;
+  const start = {
+    copse: () => startCopse(command, 1, folder, port, [...flags, ...(security?.flags ?? [])], node),
+    nats: () => startNats(folder, port, security),
+    bare: () => startBare(port),
+  }[system];
+  let server = await start();
+  const url = `${isSecure ? "wss" : "ws"}://127.0.0.1:${port + 1}`;
+  const { call, end } = startPages({ system, url, isReadOnly, isApart: isSecure });
+  const measure = async (phase, run) => {
+    const [pid] = server.pids;
+    const from = { us: cpuUs(pid), ms: performance.now() };
+    await around(phase, pid, run);
+    return { us: cpuUs(pid) - from.us, ms: performance.now() - from.ms };
+  };
+  const token = await security?.sign("admin");
+  const tokens = [];
+  for (let at = 0; isSecure && at < pages; at++) tokens.push(await security.sign(`user${at}`));
+  let changes = 0;
+  const change = async () => {
+    const value = `change ${++changes} `.padEnd(1_024, "x");
+    await Promise.all([call("show", { value }), writers[system](url, value, token)]);
+  };
+  try {
+    if (system === "copse") await writers.copse(url, "first".padEnd(1_024, "x"), token);
+    const warm = Math.round(pages * warmShare);
+    const emptyBytes = residentBytes(server.pids[0]);
+    await call("open", { pages: warm, tokens: tokens.splice(0, warm) });
+    const opened = await measure("connect", () => call("open", { pages: pages - warm, tokens }));
+    const figures = { connectUs: Math.round(opened.us / (pages - warm)) };
+    await after(pingMs);
+    const idle = await measure("idle", () => after(pingMs));
+    figures.bytesEach = Math.round((residentBytes(server.pids[0]) - emptyBytes) / pages);
+    figures.idlePercent = Math.round(idle.us / idle.ms) / 10;
+    if (system === "bare") return figures;
+    await change();
+    const changed = await measure("change", change);
+    figures.changeUs = Math.round(changed.us / pages);
+    figures.changeMs = Math.round(changed.ms);
+    if (system === "nats" || !isKilled) return figures;
+    const killedAt = performance.now();
+    await server.stop();
+    server = await start();
+    const isBack = change().then(
+      () => true,
+      () => false,
+    );
+    const late = after(returnMsMax, false, { ref: false });
+    if (!(await around("return", server.pids[0], () => Promise.race([isBack, late]))))
+      return figures;
+    // The process is new, so this includes its start.
+    figures.returnUs = Math.round(cpuUs(server.pids[0]) / pages);
+    figures.returnMs = Math.round(performance.now() - killedAt);
+    return figures;
+  } finally {
+    await server.stop();
+    await end();
+    rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+  }
+}
+
+/**
+ * Measures one crowd after the other, and returns their figures by name.
+ * @param builds the command of each build
+ * @param names of the crowds; null for all
+ */
+export async function measureCrowds({ builds, hasBare, isAlone, names, ...shared }) {
+  const copse = { system: "copse", command: builds.copse };
+  const hasPeer = !isAlone && hasNats();
+  const crowds = {
+    copse,
+    earlier: builds.earlier && { ...copse, command: builds.earlier },
+    bare: hasBare && { system: "bare" },
+    sessions: { ...copse, isReadOnly: false, isKilled: false },
+    TLS: { ...copse, isSecure: true },
+    NATS: hasPeer && { system: "nats" },
+    "NATS-TLS": hasPeer && { system: "nats", isSecure: true },
+  };
+  const figures = {};
+  for (const [name, crowd] of Object.entries(crowds))
+    if (crowd && (names?.includes(name) ?? true))
+      figures[name] = await measureCrowd({ ...shared, ...crowd });
+  return figures;
+}
+
+export function linesOfCrowds(pages, figures) {
+  const titles = {
+    connectUs: "a page connects and subscribes, µs",
+    idlePercent: "all are idle, % of a core",
+    bytesEach: "bytes of the process for each",
+    changeUs: "1 KiB to each, µs",
+    changeMs: "  ms until all have it",
+    returnUs: "kill -9 and start, µs for each",
+    returnMs: "  ms until all are back",
+  };
+  const line = ([name, title]) => [title, ...Object.values(figures).map((one) => one[name])];
+  const head = [`${pages.toLocaleString("en")} pages`, ...Object.keys(figures)];
+  return [head, ...Object.entries(titles).map(line)];
+}
