@@ -1,7 +1,9 @@
 /** The command reads files as Windows, spreadsheets, editors and formatters save them. */
+
 import { generateKeyPairSync } from "node:crypto";
 import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { connect } from "@copse/client";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
 import {
@@ -13,6 +15,7 @@ import {
   Process,
   type ServedHub,
   serve,
+  until,
 } from "../support/processes.ts";
 
 let hub: ServedHub;
@@ -170,9 +173,10 @@ describe("an import", () => {
     const file = saved(text.join("\n"));
     const args = ["--url", hub.url, "import", "/stopped", "--unchecked", "--file", file];
     const started = new Process(command, args);
-    const seen = new Process(command, ["--url", hub.url, "watch", "/stopped/n0", "-n", "1"]);
-    await seen.printed(/created/);
+    const watcher = await connect(hub.url);
+    await until(async () => (await watcher.exists("/stopped/n0")) !== null);
     started.child.kill("SIGINT");
+    await watcher.close();
     expect(await started.exited).toBe(130);
     const [, count] = /stopped after (\d+) of 600 znodes; what was imported stays/.exec(
       started.err,
