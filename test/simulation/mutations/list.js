@@ -273,8 +273,8 @@ export const mutations = [
     patches: [
       {
         file: `${tree}/operations/write-identities.ts`,
-        from: "removeEphemerals(work, session.ephemerals.after(null));",
-        to: "removeEphemerals(work, [...session.ephemerals.after(null)].slice(1));",
+        from: "removeEphemerals(work, paths);",
+        to: "removeEphemerals(work, paths.slice(1));",
       },
     ],
   },
