@@ -194,15 +194,19 @@ describe("[C19] a long value", () => {
     await own.destroy();
   });
 
-  it("is compressed for the client package, after a PUT and after a restart", async () => {
+  it("is compressed for a store in Node, not for its get, after a PUT and after a restart", async () => {
     let own = await startHub({ uws: null });
     await fetch(`${own.page}/v1/znodes/shop`, { method: "PUT", body: shop });
     for (let starts = 0; starts < 2; starts++) {
       const relay = new Relay();
       relay.to = own.port;
       const copse = await connect(`ws://127.0.0.1:${await relay.listen()}`);
-      expect((await copse.get("/shop")).data).toBe(shop);
+      const store = copse.store("/shop");
+      await store.ready();
+      expect(store.get()).toBe(shop);
       expect(relay.downloadedBytes).toBeLessThan(20_000);
+      expect((await copse.get("/shop")).data).toBe(shop);
+      expect(relay.downloadedBytes).toBeGreaterThan(shop.length);
       await copse.close();
       relay.close();
       await own.stop();

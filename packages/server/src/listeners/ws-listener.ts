@@ -179,7 +179,8 @@ export class WsListener extends ClientSockets implements ClientListener {
     const upgrades = values === null ? this.#upgrades : this.#compressingUpgrades;
     this.#leave(socket);
     upgrades.handleUpgrade(request, socket, head, (webSocket) => {
-      new WsSocket(this.#host, webSocket, socket, { address, certificate }, values);
+      const from = { address, certificate, isPage: origin !== undefined };
+      new WsSocket(this.#host, webSocket, socket, from, values);
     });
   }
 

@@ -80,6 +80,12 @@ export class WsMessage {
     this.#parts = parts;
   }
 
+  /** True if it has a long value, and the text before that belongs to a subscription. */
+  get isOfSubscription(): boolean {
+    const first = this.#parts?.[0];
+    return first !== undefined && bytesOf(first).includes('"sub":');
+  }
+
   /** Returns a promise while a value is being compressed; then call it again. */
   compressed(values: CompressedValues): FrameBytes | Promise<unknown> {
     const parts = this.#parts;

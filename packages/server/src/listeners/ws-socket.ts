@@ -65,6 +65,7 @@ export class WsSocket implements MessageSocket, InflatedClient {
   readonly #client: ClientSocket;
   /** Null if the client gets nothing compressed. */
   readonly #values: CompressedValues | null;
+  readonly #isPage: boolean;
   /** The parts of an incomplete message. Empty if they have left as fragments. */
   #begun: MessagePart[] | null = null;
   #waiting: WsMessage[] | null = null;
@@ -77,13 +78,18 @@ export class WsSocket implements MessageSocket, InflatedClient {
     host: WsHost,
     webSocket: WebSocket,
     stream: Duplex,
-    from: { readonly address: string; readonly certificate: Proof | null },
+    from: {
+      readonly address: string;
+      readonly certificate: Proof | null;
+      readonly isPage: boolean;
+    },
     values: CompressedValues | null,
   ) {
     this.#host = host;
     this.#webSocket = webSocket;
     this.#stream = stream;
     this.#values = values;
+    this.#isPage = from.isPage;
     this.#client = host.sockets.add(this, from.address, from.certificate);
     // The one private field of `ws` that we use: its reader finds the extension there.
     if (values !== null)
@@ -138,17 +144,24 @@ export class WsSocket implements MessageSocket, InflatedClient {
   }
 
   #send(message: WsMessage): void {
-    const frames = this.#values === null ? message.plain : message.compressed(this.#values);
+    const frames = this.#framesOf(message);
     if (this.#waiting === null && !(frames instanceof Promise)) return this.#write(frames);
     this.#waitingBytes += message.bytes;
     this.#waiting ??= [];
     if (this.#waiting.push(message) === 1) this.#resume();
   }
 
+  /** A program waits for its reads, usually on a network that is quicker than zlib. */
+  #framesOf(message: WsMessage): FrameBytes | Promise<unknown> {
+    const values = this.#values;
+    const isWanted = values !== null && (this.#isPage || message.isOfSubscription);
+    return isWanted ? message.compressed(values) : message.plain;
+  }
+
   #resume(): void {
     const waiting = this.#waiting ?? [];
     for (let message = waiting[0]; message !== undefined; message = waiting[0]) {
-      const frames = message.compressed(this.#values!);
+      const frames = this.#framesOf(message);
       if (frames instanceof Promise)
         return void frames.then(() => this.#host.outlet.resume(() => this.#resume()));
       waiting.shift();
