@@ -121,15 +121,17 @@ long(
   },
 );
 
-it("restores a deleted znode", async () => {
+it("restores a deleted znode, and shows what else comes back", async () => {
   await ann.create("/copse/history/gone", "{}", { parents: true });
   await ann.create("/gone", "precious");
-  await ann.delete("/gone");
+  await ann.create("/gone/below");
+  await ann.delete("/gone", { recursive: true });
   const opened = await open("n/gone");
   const { page } = opened;
   await page.getByText("There is no such znode now").waitFor();
   const dialog = await askUndo(change(page, "Deleted"));
   await dialog.getByText("precious").waitFor();
+  await dialog.getByRole("heading", { name: "/gone/below" }).waitFor();
   await dialog.getByRole("button", { name: "Undo the change" }).click();
   await expect.poll(async () => (await ann.exists("/gone")) !== null).toBe(true);
   expect((await ann.get("/gone")).data).toBe("precious");

@@ -123,6 +123,8 @@ it("shows and withdraws the rollout of another driver", async () => {
   const opened = await open("/n/config/other");
   const result = rollout(copse, [{ path: "/config/other", data: bad }]);
   await opened.page.getByText(/Rollout: step 1/).waitFor();
+  await opened.page.getByRole("button", { name: "Edit" }).click();
+  await opened.page.getByText("A rollout of this value is running. A save ends it.").waitFor();
   await opened.page.getByRole("button", { name: "Withdraw" }).click();
   expect((await result).outcome).toBe("withdrawn");
   await opened.page.getByRole("region", { name: "Rollout" }).waitFor({ state: "detached" });

@@ -60,6 +60,7 @@ describe("a value with a schema", () => {
     for (const note of ["Shown on every page", "1 to 100", "Not set, default true"])
       await page.getByText(note).waitFor();
     expect(await page.getByRole("region", { name: "Review" }).count()).toBe(0);
+    await page.getByRole("switch", { name: "Accept orders", checked: true }).waitFor();
     await page.getByRole("textbox", { name: "Name" }).fill('Fern & "Moss"');
     await page.getByLabel("Currency").selectOption("USD");
     await page.getByLabel("columns").selectOption("0");
@@ -135,6 +136,22 @@ describe("flags", () => {
     });
     await end(opened);
   });
+});
+
+it("at 200 % zoom, a button leads from a switch to its review", async () => {
+  const opened = await open("n/config/flags");
+  const { page } = opened;
+  await page.setViewportSize({ width: 720, height: 450 });
+  await page.getByRole("switch", { name: "new-checkout" }).click();
+  const bottomOf = (name: string): Promise<number> =>
+    button(page, name).evaluate((element) => element.getBoundingClientRect().bottom);
+  expect([(await bottomOf("Go to the review")) <= 450, (await bottomOf("Save")) <= 450]).toEqual([
+    true,
+    false,
+  ]);
+  await button(page, "Go to the review").click();
+  await expect.poll(() => bottomOf("Save")).toBeLessThanOrEqual(450);
+  await end(opened);
 });
 
 describe("who you are", () => {
@@ -229,7 +246,14 @@ it("a cron job floods neither Overview nor Changes, and shows its runs", async (
   await admin.set("/config/shop", shop.replace("EUR", "USD"), { why: "For the new market" });
   const report = (): Promise<unknown> =>
     admin.create(`/reports/${"revenue-".repeat(8)}`, "ok", { sequential: true, parents: true });
-  await Promise.all(Array.from({ length: 150 }, report));
+  await report();
+  // More than the page reads from the history at once, and than a member remembers.
+  const creation = {
+    op: "create",
+    path: `/reports/${"revenue-".repeat(8)}`,
+    sequential: true,
+  } as const;
+  for (let txn = 0; txn < 11; txn++) await admin.multi(Array(500).fill(creation));
   const held = await lock(admin, "/locks/billing");
   const job = schedule(admin, "/cron/report", "* * * * * *", report);
   const opened = await open("overview", "admin");

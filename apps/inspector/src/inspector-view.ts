@@ -104,9 +104,9 @@ export class InspectorView extends PageElement {
       html`<a href=${viewHash(name, model.selectedPath)} aria-current=${name === view ? "page" : nothing}>${icon(name)}${views[name].title}</a>`;
     return html`<nav aria-label="Views">${(model.standing?.isAdmin ? forAdmins : forOthers).map(link)}</nav>
       <copse-find .text=${sought}></copse-find>
-      <span class="state" role="status">${this.#state()}</span>
+      <div class="own"><span class="state" role="status">${this.#state()}</span>
       <a class="button quiet guide" href=${viewHash("guide")} aria-label="Guide" title="Guide">${icon("guide")}</a>
-      <copse-account .login=${this.login}></copse-account>`;
+      <copse-account .login=${this.login}></copse-account></div>`;
   }
 
   /** One word. The banner below the header explains a bad one. */
@@ -132,7 +132,7 @@ export class InspectorView extends PageElement {
 
   #login(): TemplateResult {
     this.need(import("./login/login-view.ts"));
-    return html`<copse-login .login=${this.login} .why=${this.#refusal} @stay=${() => (this.isAsking = false)}></copse-login>`;
+    return html`<copse-login .login=${this.login} .provider=${this.login.provider} .why=${this.#refusal} @stay=${() => (this.isAsking = false)}></copse-login>`;
   }
 
   #view(): TemplateResult {

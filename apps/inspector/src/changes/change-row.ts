@@ -65,7 +65,7 @@ export class ChangeRow extends PageElement {
     const { time, by, why, kept } = entry;
     const parts = mainPartsOf(entry);
     const version = versions === null ? undefined : kept[0]!.is?.version;
-    const facts = [version !== undefined && `Version ${version}`, by.person, `${ageOf(time)} ago`];
+    const facts = [version !== undefined && `Version ${version}`, by.person];
     const toggle = (): unknown => (this.isOpen = !isOpen);
     return html`<div class="change" @click=${(event: MouseEvent) => isBeside(event) && toggle()}>
         ${avatar(by.person)}
@@ -78,7 +78,7 @@ export class ChangeRow extends PageElement {
           ${kept.length === 0 || this.model.copse.isReadOnly ? nothing : html`<button class="undo" ?disabled=${this.isOff} @click=${() => this.emit("undo", kept)}>${icon("undo")}<span>Undo</span></button>`}
           <button class="quiet opener" aria-label="Show" title="Show the details" aria-expanded=${isOpen} @click=${toggle}>${icon("next")}</button>
         </div>
-        <p class="facts empty" title=${timeOf(time)}>${facts.filter(Boolean).join(" · ")}${count < 2 ? nothing : html` · <a href=${kept.length === 0 ? `${viewHash("changes")}?show=all` : znodeHash(parts[0]!.path, "history")}>${countOf(count - 1, "earlier change")}</a>`}</p>
+        <p class="facts empty" title=${timeOf(time)}>${facts.filter(Boolean).map((fact) => `${fact} · `)}<time datetime=${new Date(time).toISOString()}>${ageOf(time)} ago</time>${count < 2 ? nothing : html` · <a href=${kept.length === 0 ? `${viewHash("changes")}?show=all` : znodeHash(parts[0]!.path, "history")}>${countOf(count - 1, "earlier change")}</a>`}</p>
       </div>
       ${isOpen ? this.#details() : nothing}`;
   }

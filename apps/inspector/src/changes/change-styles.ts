@@ -29,6 +29,7 @@ export const changeStyles: CSSResult = css`
   .facts {
     overflow-wrap: anywhere;
   }
+  time,
   .facts a {
     color: inherit;
     white-space: nowrap;

@@ -17,7 +17,8 @@ import { type ChangeEntry, entriesOfHistory, entriesOfLog, mainPartsOf } from ".
 /** Changes that are read from the history at once, and that are kept. */
 const readMax = 5_000;
 const keptMax = 2_000;
-/** Parts of the tree that are asked if the root is hidden. */
+const olderMax = 200;
+/** Children of the root that are asked one by one. */
 const topsMax = 20;
 /** Znodes that one look examines, and kinds of znodes that are remembered. */
 const examinedMax = 200;
@@ -64,9 +65,25 @@ export class ChangeFeed {
   }
 
   get #tops(): readonly string[] {
-    if (!this.#model.isRootHidden) return ["/"];
-    const tops = this.#model.childrenOf("/").map(({ path }) => path);
-    return tops.filter((path) => path !== "/copse").slice(0, topsMax);
+    return this.#model.isRootHidden ? this.#folders : ["/"];
+  }
+
+  get #folders(): readonly string[] {
+    const folders = this.#model.childrenOf("/").map(({ path }) => path);
+    return folders.filter((path) => path !== "/copse").slice(0, topsMax);
+  }
+
+  /**
+   * If one busy folder fills the reply, the older changes of each folder are read by themselves.
+   */
+  async #readSince(top: string, since: number): Promise<readonly HistoryChange[]> {
+    const changes = await this.#read(top, { since, limit: readMax });
+    if (top !== "/" || changes.length < readMax) return changes;
+    const older = { since, until: changes.at(-1)!.zxid - 1, limit: olderMax };
+    return [
+      changes,
+      ...(await Promise.all(this.#folders.map((one) => this.#read(one, older)))),
+    ].flat();
   }
 
   async #read(
@@ -85,12 +102,13 @@ export class ChangeFeed {
   }
 
   async #look(): Promise<readonly ChangeEntry[]> {
+    await this.#model.listed;
     // Taken first, so the history has each of these changes that it will ever have.
     const log = this.#model.changes.kept.toReversed();
     const pages = await Promise.all(
       this.#tops.map(async (top) => {
         const since = this.#readUntil.get(top) ?? 0;
-        return [top, await this.#read(top, { since, limit: readMax })] as const;
+        return [top, await this.#readSince(top, since)] as const;
       }),
     );
     for (const [top, [newest]] of pages) if (newest) this.#readUntil.set(top, newest.zxid);

@@ -34,8 +34,20 @@ export interface Reversal {
   } | null;
 }
 
-/** @param changes those of one txn */
-export async function planUndo(copse: Copse, changes: readonly HistoryChange[]): Promise<Reversal> {
+/** @param listed changes of one txn */
+export async function planUndo(copse: Copse, listed: readonly HistoryChange[]): Promise<Reversal> {
+  // The hub undoes all that the txn changed below this path, which may be more than a list has.
+  const top = commonPathOf(listed);
+  const until = listed[0]!.zxid;
+  const txn = {
+    scope: "tree",
+    since: until - 1,
+    until,
+    data: false,
+    limit: Number.MAX_SAFE_INTEGER,
+  } as const;
+  const { changes } = await history(copse, top, txn);
+  if (changes.length === 0) throw "The history no longer has this change.";
   const full = await Promise.all(changes.slice(0, shownMax).map((one) => withData(copse, one)));
   const first = full[0]!;
   const { path, zxid, was, is } = first;
@@ -54,7 +66,7 @@ export async function planUndo(copse: Copse, changes: readonly HistoryChange[]):
   const newest = isOne ? await newestOf(copse, path) : first;
   if (isOne && textOf(newest.is) !== textOf(is)) return planLateUndo(copse, first, newest, title);
   const run = async (why: string): Promise<string> => {
-    const { znodes } = await undo(copse, zxid, { path: commonPathOf(changes), why });
+    const { znodes } = await undo(copse, zxid, { path: top, why });
     return znodes === 1 ? "The change was undone." : `Undone: ${znodes} znodes have been reverted.`;
   };
   const action = { title: "Undo the change", why: `undid ${name}`, run };

@@ -8,7 +8,7 @@ import type { Login } from "./login.ts";
 const ways = { token: "With a token", password: "With a user and a password" } as const;
 
 export class LoginView extends PageElement {
-  static override properties = reactive("login", "why", "way");
+  static override properties = reactive("login", "provider", "why", "way");
   static override styles = [
     formStyles,
     css`
@@ -39,13 +39,13 @@ export class LoginView extends PageElement {
   ];
 
   declare login: Login;
+  provider: Login["provider"] = null;
   /** Null if a log-in is optional. */
   why: string | null = null;
   way: keyof typeof ways | null = null;
 
   override render(): TemplateResult {
-    const { login, why } = this;
-    const { provider } = login;
+    const { login, provider, why } = this;
     const problem = login.problem ?? (login.isIn ? why : null);
     const way = this.way ?? login.way ?? (provider === null ? "token" : null);
     return html`<div class="card stack">

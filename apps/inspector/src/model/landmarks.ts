@@ -16,9 +16,16 @@ export interface Landmark {
   readonly cron: CronState | null;
 }
 
-/** Flags come first, then the rest of `/config`. */
-export async function findLandmarks(model: Model): Promise<readonly Landmark[]> {
+/**
+ * Flags come first, then the rest of `/config`.
+ * @param known the last result; its unchanged values are not read again
+ */
+export async function findLandmarks(
+  model: Model,
+  known: readonly Landmark[],
+): Promise<readonly Landmark[]> {
   const { copse } = model;
+  await model.listed;
   const isOwn = ({ path, stat }: Pick<Landmark, "path" | "stat">): boolean =>
     path !== "/copse" &&
     !isNumbered(path) &&
@@ -43,22 +50,18 @@ export async function findLandmarks(model: Model): Promise<readonly Landmark[]> 
     level = (await Promise.all(lists)).flat().filter(isOwn);
   }
   const nearest = found.sort((one, other) => rankOf(one) - rankOf(other)).slice(0, readMax);
-  const ops = nearest.map(
-    ({ path, stat }) => ({ op: stat.dataLength > valueBytesMax ? "exists" : "get", path }) as const,
-  );
-  const read: readonly unknown[] = ops.length === 0 ? [] : await copse.read(ops as never);
-  return nearest
-    .flatMap(({ path, stat }, at): Landmark[] => {
-      if (read[at] instanceof Error) return [];
-      const value = parsed((read[at] as { data?: string | null } | null)?.data ?? null);
-      return [
-        {
-          path,
-          stat,
-          kind: hasFlags(path, value) ? "flag" : "value",
-          cron: isCronState(value) ? value : null,
-        },
-      ];
-    })
+  const described = async ({ path, stat }: (typeof nearest)[number]): Promise<Landmark[]> => {
+    const same = known.find((one) => one.path === path && one.stat.mzxid === stat.mzxid);
+    if (same !== undefined) return [{ ...same, stat }];
+    if (stat.dataLength > valueBytesMax) return [{ path, stat, kind: "value", cron: null }];
+    // A value that may not be read is no landmark.
+    const znode = await copse.get(path).catch(() => null);
+    if (znode === null) return [];
+    const value = parsed(znode.data);
+    const kind = hasFlags(path, value) ? "flag" : "value";
+    return [{ path, stat, kind, cron: isCronState(value) ? value : null }];
+  };
+  return (await Promise.all(nearest.map(described)))
+    .flat()
     .sort((one, other) => Number(other.kind === "flag") - Number(one.kind === "flag"));
 }

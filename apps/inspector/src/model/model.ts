@@ -137,10 +137,9 @@ export class Model {
   /** The ACL or the rules hide the root itself. Children that may be read are still listed. */
   isRootHidden: boolean = false;
 
-  /** True once the children of the root are known. */
-  get isListed(): boolean {
-    return this.#lists.get("/")?.children != null;
-  }
+  #noteListed = (): void => {};
+  /** Resolves when the children of the root are known. */
+  readonly listed: Promise<void> = new Promise((resolve) => (this.#noteListed = resolve));
 
   get missed(): number {
     return this.#pausedAt === null ? 0 : this.changes.total - this.#pausedAt;
@@ -205,7 +204,10 @@ export class Model {
       { scope: "children", data: false },
       {
         state: (znodes) => {
-          if (path === "/") this.isRootHidden = !znodes.has("/");
+          if (path === "/") {
+            this.isRootHidden = !znodes.has("/");
+            this.#noteListed();
+          }
           list.applyState(znodes, this.isPaused && list.isWhole);
           if (path === "/" && !this.isPaused) this.#rootStat = znodes.get("/")?.stat ?? null;
           this.#scheduleNotification();

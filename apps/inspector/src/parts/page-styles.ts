@@ -67,7 +67,10 @@ export const pageStyles: CSSResult = css`
     position: absolute;
     inset-inline-start: -100vw;
   }
-  .state {
+  .own {
+    display: flex;
+    gap: var(--s2);
+    align-items: center;
     margin-inline-start: auto;
   }
   .state > * {
@@ -94,7 +97,7 @@ export const pageStyles: CSSResult = css`
     color: var(--bad);
   }
   .guide.button {
-    margin-inline: calc(-1 * var(--s2));
+    margin-inline: calc(-1 * var(--s1));
     padding-inline: var(--s2);
     color: var(--muted);
   }
@@ -117,6 +120,11 @@ export const pageStyles: CSSResult = css`
   }
   .stale > * {
     filter: grayscale(1);
+  }
+  @media (44rem < width <= 76rem) {
+    nav .icon {
+      display: none;
+    }
   }
   @media (max-width: 44rem) {
     :host {

@@ -316,6 +316,9 @@ export const controls: CSSResult = css`
     min-width: 0;
     white-space: pre;
   }
+  .cut > :first-child:not(:only-child) {
+    min-width: 2em;
+  }
   .cut > :first-child {
     overflow: hidden;
     text-overflow: ellipsis;

@@ -5,6 +5,7 @@ export const treeStyles: CSSResult = css`
   :host {
     gap: 0;
     overflow: hidden;
+    container-type: inline-size;
   }
   .bar {
     display: flex;
@@ -81,6 +82,11 @@ export const treeStyles: CSSResult = css`
     color: var(--muted);
     font-size: var(--tiny);
     font-weight: 400;
+  }
+  @container (max-width: 17rem) {
+    .age {
+      display: none;
+    }
   }
   .mark {
     flex: none;

@@ -128,7 +128,11 @@ export class FormView extends PageElement {
     if (type === "boolean")
       return this.#row(
         field,
-        this.#switch(field, node?.value === true, (isOn) => this.#set(place, String(isOn))),
+        this.#switch(
+          field,
+          (node === undefined ? shape.keywords["default"] : node.value) === true,
+          (isOn) => this.#set(place, String(isOn)),
+        ),
         "switched",
       );
     if (type === "number") return this.#row(field, this.#number(field), "", boundsOf(shape));
@@ -184,7 +188,7 @@ export class FormView extends PageElement {
     return html`<div class="field ${style}">
       <div>
         <label for=${id}>${title}</label>
-        ${this.#isChanged(field) ? html`<span class="badge">changed</span>` : nothing}
+        ${this.#isChanged(field) ? html`<span class="badge">not saved</span>` : nothing}
         <div id="${id}-notes">${notes === "" ? nothing : html`<p class="empty">${notes}</p>`}${this.#problem(place)}</div>
       </div>
       <div class="control">${control}${this.#remover(field)}</div>

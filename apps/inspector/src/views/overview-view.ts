@@ -43,7 +43,7 @@ export class OverviewView extends PageElement {
   );
   readonly #landmarks: Poll<readonly Landmark[]> = new Poll(
     this,
-    () => findLandmarks(this.model),
+    () => findLandmarks(this.model, this.#landmarks.value ?? []),
     landmarksMs,
   );
   /** The first steps stay after the first value, until the user leaves. */
@@ -78,7 +78,7 @@ export class OverviewView extends PageElement {
     return this.#mayCreate && !hasContent && this.#tops.length <= topMax;
   }
 
-  /** Both lists begin at the children of the root, which may arrive after the first look. */
+  /** A new child of the root is shown without waiting for the next look. */
   override updated(): void {
     const known = this.#tops.length + Number(this.#isEmpty);
     if (known === this.#knownTops) return;
@@ -112,14 +112,17 @@ export class OverviewView extends PageElement {
       </div>
       ${this.#wasEmpty ? html`<copse-welcome .path=${this.#landmarks.value?.find(({ cron }) => cron === null)?.path ?? null}></copse-welcome>` : nothing}
       ${this.#facts.show("Shown as soon as a member responds.", (facts) => this.#attention(facts))}
-      ${this.feedbackNotice} ${isEmpty || !this.model.isListed ? nothing : this.#content()}
+      ${this.feedbackNotice} ${this.#tops.length === 0 ? nothing : isEmpty ? this.#top() : this.#content()}
     </div>`;
   }
 
-  #attention(facts: AttentionFacts): TemplateResult {
+  #attention(facts: AttentionFacts): Markup {
     const problems = problemsOf(facts);
     const [health, level] = [healthOf(facts.members), levelOf(facts.members)];
     const isPart = facts.queues === null;
+    const { state, isStale } = this.model.copse.status.get();
+    // Old facts must not give the all-clear.
+    if (problems.length === 0 && (state !== "connected" || isStale)) return nothing;
     if (problems.length === 0)
       return html`<p class="calm" role="status">${icon("good")}<span><b>${isPart ? "All members are up." : "Nothing needs attention."}</b> <span class="empty">${health}</span></span></p>`;
     return html`<section class="stack">
@@ -168,7 +171,7 @@ export class OverviewView extends PageElement {
           "Cron jobs",
           jobs.map((job) => this.#job(job)),
         )}
-        <section class="stack"><h3>In the tree</h3>${this.#top()}</section>
+        ${this.#top()}
       </div>
     </div>`;
   }
@@ -196,11 +199,11 @@ export class OverviewView extends PageElement {
 
   #top(): TemplateResult {
     const tops = this.#tops;
-    return html`<ul class="row">
+    return html`<section class="stack"><h3>In the tree</h3><ul class="row">
         ${tops.slice(0, topMax).map(({ path, stat: { numChildren } }) => html`<li class="top card">${znodeLink(path, nameOf(path))}${numChildren === 0 ? nothing : html`<span class="empty">${numberOf(numChildren)}</span>`}</li>`)}
       </ul>
       ${tops.length > topMax ? html`<p class="empty"><a href=${viewHash("tree")}>${countOf(tops.length - topMax, "more znode")}</a></p>` : nothing}
-      ${this.model.isRootHidden ? html`<p class="empty">Your identity may not read the root, so these are the parts that it may see.</p>` : nothing}`;
+      ${this.model.isRootHidden ? html`<p class="empty">Your identity may not read the root, so these are the parts that it may see.</p>` : nothing}</section>`;
   }
 }
 

@@ -167,7 +167,7 @@ export class TreeView extends PageElement {
         <span class="value">${value}</span>
         ${hidden > 0 ? html`<span class="badge" title="Changes below, since it was last expanded">${numberOf(hidden)} new</span>` : nothing}
         ${flash !== null ? html`<span class="mark" role="img" aria-label=${flash}>${glyph[flash]}</span>` : nothing}
-        <span class="note" title="Time since the last change">${hasChildren && stat.dataLength === 0 ? "" : ageOf(stat.mtime)}</span>
+        <span class="note age" title="Time since the last change">${hasChildren && stat.dataLength === 0 ? "" : ageOf(stat.mtime)}</span>
       </div>
     `;
   }

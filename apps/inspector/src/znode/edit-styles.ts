@@ -1,6 +1,7 @@
 /**
- * The styles of a value and its review. The review is beside the value if there is room, and
- * otherwise stays at the bottom edge, unless the window is so low that it would hide the value.
+ * The styles of a value and its review. The review is beside the value if there is room. Otherwise
+ * that of a form stays at the bottom edge. It would hide too much of a text or of a low window, so
+ * there only a button stays.
  */
 import { type CSSResult, css } from "lit";
 
@@ -32,10 +33,21 @@ export const editStyles: CSSResult = css`
   .buttons .primary {
     flex: 1;
   }
+  .shortcut {
+    position: sticky;
+    inset-block-end: var(--s2);
+    z-index: 2;
+    align-self: flex-end;
+    border-color: var(--accent);
+    box-shadow: var(--float);
+  }
   @container (min-width: 46rem) {
+    .shortcut {
+      display: none;
+    }
     .parts {
       display: grid;
-      grid-template-columns: minmax(0, 1fr) minmax(20rem, 36%);
+      grid-template-columns: minmax(0, 1fr) minmax(22rem, 36%);
       gap: var(--s5);
       align-items: start;
     }
@@ -53,11 +65,17 @@ export const editStyles: CSSResult = css`
     }
   }
   @container (max-width: 45.99rem) {
+    .parts {
+      --covered: 4rem;
+    }
     .locked {
       order: -1;
     }
     @media (min-height: 36rem) {
-      .review {
+      .form .shortcut {
+        display: none;
+      }
+      .form .review {
         position: sticky;
         inset-block-end: 0;
         z-index: 2;
@@ -65,14 +83,13 @@ export const editStyles: CSSResult = css`
         padding: var(--s3) var(--gutter);
         border-inline: 0;
         border-block-end-color: var(--line);
-        border-end-start-radius: 0;
-        border-end-end-radius: 0;
+        border-radius: 0;
         box-shadow: var(--float);
       }
       .review form {
         gap: var(--s2);
       }
-      .findings {
+      .form .findings {
         max-height: 18dvh;
       }
       label.why {
@@ -84,7 +101,7 @@ export const editStyles: CSSResult = css`
         flex: 1;
       }
       /* A field with the focus is scrolled above the review. */
-      .parts:has(.review) {
+      .form:has(.review) {
         --covered: calc(18dvh + 13rem);
       }
     }

@@ -86,9 +86,9 @@ export class EditView extends PageElement {
   override render(): TemplateResult {
     const edit = this.#edit;
     return html`${this.feedbackNotice}
-      <div class="parts">
+      <div class="parts ${this.isForm ? "form" : ""}">
         ${this.isForm ? this.#form() : html`<div class="editor"></div>`}
-        ${edit === undefined ? this.#invitation() : this.#review(edit)}
+        ${edit === undefined ? this.#invitation() : html`${this.#shortcut()}${this.#review(edit)}`}
       </div>`;
   }
 
@@ -108,6 +108,15 @@ export class EditView extends PageElement {
     return copse.identities.get().length === 0
       ? "Visitors may read this value, but not change it."
       : "You may read this value, but not change it.";
+  }
+
+  /** For windows in which the review is out of view. */
+  #shortcut(): TemplateResult {
+    const show = (): void => {
+      this.find(".review")!.scrollIntoView({ block: "nearest" });
+      this.find(".findings")!.focus();
+    };
+    return html`<button class="shortcut" @click=${show}>${this.#misfit === null ? "Go to the review" : "See what is wrong"}</button>`;
   }
 
   #invitation(): TemplateResult {
@@ -149,6 +158,7 @@ export class EditView extends PageElement {
         </div>
         <label class="why">Why<input name="why" maxlength="1000" autocomplete="off" placeholder="A note for your team" .value=${edit.why} @input=${(event: Event) => (edit.why = (event.target as HTMLInputElement).value.replace(/\p{Cc}/gu, " "))} /></label>
         ${audienceOf(this.model.subscribers)}
+        ${this.model.subscribers?.canary ? notice("note", "A rollout of this value is running. A save ends it.") : nothing}
         <div class="row buttons">
           ${theirs === null ? this.#buttons(edit) : this.#choices(edit, theirs)}
           <button type="button" class="quiet" @click=${() => this.#end(edit, null)}>Cancel</button>

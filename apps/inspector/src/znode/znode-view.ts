@@ -260,9 +260,9 @@ export class ZnodeView extends PageElement {
   }
 
   /** The outcome of an action stays in view, wherever the page is scrolled to. */
-  #toast(): TemplateResult {
+  #toast(): Markup {
     const { feedback, saved } = this;
-    if (feedback === null) return html`<div role="status"></div>`;
+    if (feedback === null) return nothing;
     const dismiss = (): void => {
       this.feedback = null;
       this.focus();
@@ -285,7 +285,7 @@ export class ZnodeView extends PageElement {
   /** The button that had the focus is gone. */
   async #focusToast(): Promise<void> {
     await this.updateComplete;
-    (this.find(".toast") ?? this.find("h2"))?.focus({ preventScroll: true });
+    (this.find(".toast") ?? this.find("h2"))?.focus();
   }
 
   async #undo(saved: SavedEdit): Promise<void> {
