@@ -151,6 +151,17 @@ describe("[C19] a long value", () => {
     expect([bytes[0], bytes.includes(client.frames.at(-1)!)]).toEqual([0x81, true]);
   });
 
+  it("leaves a long message of short values as it is, for each subscriber", async () => {
+    await writer.ask({ op: "create", path: "/tree" });
+    const clients = [writer, (await openPage()).client, (await openPage()).client];
+    for (const one of clients) await one.ask({ op: "subscribe", path: "/tree", scope: "tree" });
+    const data = "é😀".repeat(1_000);
+    const ops = ["a", "b", "c"].map((name) => ({ op: "create", path: `/tree/${name}`, data }));
+    await writer.ask({ op: "multi", ops });
+    for (const one of clients)
+      expect(await one.until(({ path }) => path === "/tree/c")).toMatchObject({ data });
+  });
+
   it("keeps its place among short messages, and before a close", async () => {
     const texts = Array.from({ length: 24 }, (_, at) =>
       at % 2 === 0 ? `${at}` : `${catalog(5_000 * at * (at % 5), at)}😀`,

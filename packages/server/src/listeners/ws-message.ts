@@ -4,7 +4,7 @@
  * In its compressed form (RFC 7692), each long value has its own blocks of DEFLATE, and all other
  * text is in stored blocks. That form is one frame, because Safari fails on compressed fragments.
  */
-import { BufferText, BufferWriter } from "@copse/buffers";
+import { BufferText, BufferWriter, textOf } from "@copse/buffers";
 import { hasBytes, type Piece } from "@copse/protocol";
 import { keptUnitsMin } from "@copse/protocol/internal";
 import type { CompressedValues } from "../compression/compressed-values.ts";
@@ -17,7 +17,7 @@ const storedBytesMax = 65_535;
 const lastByte: Buffer = Buffer.alloc(1);
 
 /** Immutable. They are written together. */
-export type FrameBytes = readonly Buffer[];
+export type FrameBytes = readonly (Buffer | string)[];
 
 /** Bytes of text, or a long value. */
 export type MessagePart = Buffer | BufferText;
@@ -26,9 +26,11 @@ export type MessagePart = Buffer | BufferText;
 class PartWriter extends BufferWriter {
   #parts: MessagePart[] = [];
 
-  partsOf(piece: Piece): MessagePart[] {
-    this.piece(piece).#cut();
-    const parts = this.#parts;
+  /** Without a long value, it returns the bytes, which are valid only until the next call. */
+  split(piece: Piece): MessagePart[] | Buffer {
+    const parts = this.piece(piece).#parts;
+    if (parts.length === 0) return this.release();
+    this.#cut();
     this.#parts = [];
     return parts;
   }
@@ -45,11 +47,11 @@ class PartWriter extends BufferWriter {
   }
 }
 
-const partWriter = new PartWriter();
-const writer = new BufferWriter();
+const writer = new PartWriter();
 
 export function partsOf(piece: Piece): MessagePart[] {
-  return hasBytes(piece) ? partWriter.partsOf(piece) : [Buffer.from(String(piece))];
+  const parts = writer.split(piece);
+  return Array.isArray(parts) ? parts : [Buffer.from(parts)];
 }
 
 export function bytesOf(part: MessagePart): Buffer {
@@ -59,14 +61,22 @@ export function bytesOf(part: MessagePart): Buffer {
 export class WsMessage {
   /** Of the plain form. */
   readonly bytes: number;
-  readonly plain: FrameBytes;
+  plain: FrameBytes;
   /** Null without a long value. */
   readonly #parts: readonly MessagePart[] | null;
   #compressed: FrameBytes | Promise<unknown> | null = null;
 
+  /** Long text stays a string, because a buffer outside of Node's pool costs more. */
   static of(text: Piece): WsMessage {
-    if (text.length < keptUnitsMin || !hasBytes(text)) return new WsMessage([joinedFrame(text)]);
-    return WsMessage.ofParts(partsOf(text));
+    if (text.length >= keptUnitsMin && !hasBytes(text)) return WsMessage.#ofString(String(text));
+    const parts = writer.split(text);
+    if (Array.isArray(parts)) return WsMessage.ofParts(parts);
+    if (parts.length >= keptUnitsMin) return WsMessage.#ofString(textOf(parts), parts.length);
+    return new WsMessage([joinedFrame(parts)]);
+  }
+
+  static #ofString(text: string, bytes: number = Buffer.byteLength(text)): WsMessage {
+    return new WsMessage([headOf(wholeText, bytes), text]);
   }
 
   static ofParts(parts: readonly MessagePart[]): WsMessage {
@@ -78,6 +88,12 @@ export class WsMessage {
     this.plain = plain;
     this.bytes = lengthOf(plain);
     this.#parts = parts;
+  }
+
+  /** Call it if a second socket gets the message: each would encode a string again. */
+  share(): void {
+    const text = this.plain[1];
+    if (typeof text === "string") this.plain = [joinedFrame(Buffer.from(text))];
   }
 
   /** True if it has a long value, and the text before that belongs to a subscription. */
@@ -110,15 +126,17 @@ export class WsMessage {
 }
 
 export function frameOf(firstByte: number, payload: readonly Buffer[]): FrameBytes {
-  const length = lengthOf(payload);
+  return [headOf(firstByte, lengthOf(payload)), ...payload];
+}
+
+function headOf(firstByte: number, length: number): Buffer {
   const head = Buffer.allocUnsafe(headBytesFor(length));
   writeHead(head, firstByte, length);
-  return [head, ...payload];
+  return head;
 }
 
 /** One buffer is quicker to send than two. */
-function joinedFrame(text: Piece): Buffer {
-  const bytes = writer.piece(text).release();
+function joinedFrame(bytes: Buffer): Buffer {
   const start = headBytesFor(bytes.length);
   const frame = Buffer.allocUnsafe(start + bytes.length);
   writeHead(frame, wholeText, bytes.length);
@@ -149,7 +167,8 @@ function storedBlocks(bytes: Buffer): Buffer[] {
   return blocks;
 }
 
-export function lengthOf(buffers: readonly Buffer[]): number {
+/** Counts a string in units, as a stream does. */
+export function lengthOf(buffers: FrameBytes): number {
   let bytes = 0;
   for (const { length } of buffers) bytes += length;
   return bytes;

@@ -22,7 +22,11 @@ export class WsOutlet {
 
   /** Returns the same messages for the same chunks, if they are among the last ones. */
   messagesOf(chunks: readonly Chunk[]): readonly WsMessage[] {
-    for (const recent of this.#recent) if (areSame(recent.chunks, chunks)) return recent.messages;
+    for (const recent of this.#recent) {
+      if (!areSame(recent.chunks, chunks)) continue;
+      for (const message of recent.messages) message.share();
+      return recent.messages;
+    }
     const messages = framesOf(chunks, changeFrameBytesMax).map(WsMessage.of);
     this.#recent[this.#oldest] = { chunks, messages };
     this.#oldest = (this.#oldest + 1) % recentMax;
