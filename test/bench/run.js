@@ -263,7 +263,7 @@ if (given.includes("--scaling"))
     begin,
     peers,
     isQuick,
-    folder: join(root, "apps/docs/measured"),
+    folder: join(root, "test/.artifacts/scaling"),
   });
 if (given.includes("--clients")) report.clients = await runClients({ isQuick });
 mkdirSync(join(root, "test/.artifacts"), { recursive: true });
