@@ -1,5 +1,5 @@
 /**
- * What a crowd of pages costs its server: to connect, to stay, to get a change, and to come back
+ * The costs of a crowd of pages for its server: to connect, to stay, to get a change, and to return
  * after `kill -9`. The pages share the machine with the server, so only CPU time is comparable.
  */
 import { execFileSync, fork } from "node:child_process";

@@ -1,4 +1,4 @@
-/** How long all clients stand still when a session with many ephemerals ends, with a subscriber. */
+/** The stall of all clients when a session with many ephemerals ends, with a subscriber. */
 import { frame, RawConnection } from "./raw-connection.js";
 
 const perMulti = 1_000;
