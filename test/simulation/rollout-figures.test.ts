@@ -40,7 +40,7 @@ async function trial(
   let saw = 0;
   const open = (): Promise<void> => {
     const copse = ensemble.client({ readOnly: true });
-    // The page's next reports have the error, as those of a client that has heard it from its host.
+    // The page's next reports have the error, like those of a client after an error of its host.
     const { read } = copse.calls;
     let last: Record<string, unknown> | null = null;
     let failure = {};

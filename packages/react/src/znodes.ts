@@ -21,7 +21,7 @@ export interface NodeOptions<T> extends StoreOptions<T> {
 }
 
 export interface NodeState<T> extends StoreState<T> {
-  /** For an error boundary: returns to the last good value, and tells the hub. */
+  /** For an error boundary: returns to the last good value, and reports it. */
   readonly reject: NodeStore<T>["reject"];
   /** True while `value` is on trial. */
   readonly isCanary: boolean;

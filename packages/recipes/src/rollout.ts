@@ -143,7 +143,7 @@ async function resultOf(
   if (error instanceof Withdrawal) return { outcome, reason: error.message };
   if (signal?.aborted === true && error === signal.reason)
     return { outcome, reason: "the driver was stopped" };
-  // A promotion whose reply was lost may have happened.
+  // If its reply was lost, a promotion may have happened.
   if (isCopseError(error, "SESSION_EXPIRED") && error.outcome !== "unknown")
     return { outcome, reason: "the driver's session has expired" };
   if (!(error instanceof CanaryGone)) return null;

@@ -1,2 +1,2 @@
-/** What only copse's own packages need. These names may change in any release. */
+/** Exports for copse's own packages. These names may change in any release. */
 export { type ForeignTree, type ForeignZnode, foreignState } from "./snapshots/foreign-state.ts";

@@ -37,7 +37,7 @@ export function canaryPaths(path: string): { readonly value: string; readonly st
   return { value: `${canaryRoot}/${name}`, step: `${rolloutRoot}/${name}` };
 }
 
-/** The znode that a path below one of the two roots stands for; null for a root itself. */
+/** The znode that a path below one of the two roots concerns; null for a root itself. */
 export function triedAt(path: string, root: string): string | null {
   if (path === root) return null;
   const tried = pathOfCanary(path.slice(root.length + 1));

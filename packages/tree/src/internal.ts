@@ -1,4 +1,4 @@
-/** What only copse's own packages need. These names may change in any release. */
+/** Exports for copse's own packages. These names may change in any release. */
 export { mayWrite } from "./access/single-write.ts";
 export { type Canary, canaryOf } from "./canaries.ts";
 export {

@@ -1,4 +1,4 @@
-/** What subscribers say about their values (SPEC.md, part Y). None of it is a txn. */
+/** The reports of subscribers about their values (SPEC.md, part Y). None of it is a txn. */
 import { buckets } from "./canary.ts";
 import type { FieldReader } from "./field-reader.ts";
 

@@ -41,7 +41,7 @@ export class Canaries {
     this.#why = why;
   }
 
-  /** Nobody shows them before the first `widen`. */
+  /** No client shows them before the first `widen`. */
   async begin(values: readonly RolloutValue[], salt: string): Promise<void> {
     const copse = this.#copse;
     for (const value of values) {

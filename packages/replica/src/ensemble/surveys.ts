@@ -37,7 +37,7 @@ export type Answerer = (question: object, give: (answer: unknown) => void) => vo
 export interface SurveyResult<Answer> {
   /** By the id of the member or edge, this one first if it has answered. */
   readonly answers: ReadonlyMap<string, Answer>;
-  /** Those that answered, each with a mark of its present run. */
+  /** The members and edges that answered, each with a mark of its run. */
   readonly runs: readonly string[];
   readonly missing: readonly string[];
 }

@@ -94,7 +94,7 @@ export class Followers {
     return subscription;
   }
 
-  /** Those with the scope "node". */
+  /** The subscriptions with the scope "node". */
   at(path: string): Iterable<Subscription> {
     return this.#byPath.node.get(path) ?? [];
   }

@@ -21,7 +21,7 @@ export type SurveyMessage =
       readonly of: string;
       /** A new value at each start of `of`. */
       readonly boot: string;
-      /** Those to whom `of` has passed the question. */
+      /** The peers to which `of` has passed the question. */
       readonly asked: readonly string[];
       readonly answer: unknown;
     });

@@ -55,7 +55,7 @@ export class LongReads {
           const below = edges === undefined ? {} : { edges: edges.map(hashed) };
           answer({ ...rest, members: members.map(hashed), ...below, comparedAt: result.zxid });
         };
-        // Members tell each other their hashes without being asked, for their alarm. Edges do not.
+        // Members send each other their hashes without being asked, for their alarm. Edges do not.
         if (ensemble.shown(true).edges === undefined) return show(new Map());
         const question: Question = { about: "hash", index: result.index };
         surveys.ask<string>(question, edgeHashMs, ({ answers }) => show(answers));

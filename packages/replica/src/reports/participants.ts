@@ -3,7 +3,7 @@
  *
  * Invariants:
  * - A participant stays after its connection has ended, until the hold ends: a crash is the trouble
- *   that matters most. Only all members together can tell whether it is lost or has moved.
+ *   that matters most. Only all members together know whether it is lost or has moved.
  * - A participant that is refused here shows no canary, so the limits hide no crash.
  */
 import { type Refusal, refuse } from "@copse/protocol";
@@ -42,7 +42,7 @@ interface KnownParticipant {
   report: ParticipantReport;
   reportedAt: number;
   connection: Connection | null;
-  /** When its connection ended, or it said goodbye. */
+  /** The time at which it left, or its connection ended. */
   goneAt: number | null;
   readonly voter: string;
   readonly client: string;

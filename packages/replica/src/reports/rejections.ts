@@ -43,7 +43,7 @@ export class Rejections {
     return this.#present().reduce((sum, { count }) => sum + count, 0);
   }
 
-  /** Those with the most subscribers first. */
+  /** The values with the most subscribers first. */
   get values(): readonly RejectedValue[] {
     return this.#present()
       .sort((a, b) => b.count - a.count)

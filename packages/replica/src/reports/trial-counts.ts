@@ -14,7 +14,7 @@ import { Reasons } from "./reasons.ts";
 export interface TrialCounts {
   readonly shown: ShownCanary;
   readonly trial: Omit<ShownTrial, "answered" | "reasons">;
-  /** Those of the canary group. */
+  /** The reasons of the canary group. */
   readonly reasons: Reasons;
 }
 
@@ -82,7 +82,7 @@ function* merged(lists: Iterable<readonly ParticipantLine[]>): Steps<Iterable<Pa
 
 function bothOf(one: ParticipantLine, other: ParticipantLine): ParticipantLine {
   const [id, bucket, , voter, ...reason] = one[4] === undefined ? other : one;
-  // It is lost only if the member that saw it last says so.
+  // It is lost only if the member that saw it last reports that.
   const lost = one[2] & other[2] & mark.lost;
   return [id, bucket, ((one[2] | other[2]) & ~mark.lost) | lost, voter, ...reason];
 }

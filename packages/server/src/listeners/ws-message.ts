@@ -167,7 +167,7 @@ function storedBlocks(bytes: Buffer): Buffer[] {
   return blocks;
 }
 
-/** Counts a string in units, as a stream does. */
+/** Counts a string in units, like a stream. */
 export function lengthOf(buffers: FrameBytes): number {
   let bytes = 0;
   for (const { length } of buffers) bytes += length;
