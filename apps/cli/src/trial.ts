@@ -7,11 +7,17 @@ import { type Copse, isCopseError, type MultiOp } from "@copse/client";
 /** It is reserved, so it never exists. The audit log shows it as the reason of the failure. */
 const never = "/copse/dry-run";
 
-/** @throws CopseError as `copse.multi(ops)` would */
-export async function tryMulti(copse: Copse, ops: readonly MultiOp[]): Promise<void> {
+/**
+ * @param top is created with its ancestors, as by `restoreSubtree`
+ * @throws CopseError as the real write would
+ */
+export async function tryMulti(copse: Copse, ops: readonly MultiOp[], top?: string): Promise<void> {
   if (ops.length === 0) return;
+  const tried = ops.map((op) =>
+    op.op === "create" && op.path === top ? { ...op, parents: true } : op,
+  );
   try {
-    await copse.multi([...ops, { op: "check", path: never }]);
+    await copse.multi([...tried, { op: "check", path: never }]);
   } catch (error) {
     if (!isCopseError(error, "NO_NODE") || error.index !== ops.length) throw error;
   }

@@ -52,11 +52,7 @@ export async function planRestore(
       created.push(path);
       const { kind, data, defaultAcl } = znode;
       const counter = counterStarts.get(znode.path) ?? 0;
-      const more = {
-        ...(counter === 0 ? {} : { counter }),
-        ...(path === top && { parents: true }),
-      };
-      ops.push({ op: "create", path, data, ...kind, ...more });
+      ops.push({ op: "create", path, data, ...kind, ...(counter === 0 ? {} : { counter }) });
       if (defaultAcl !== undefined) ops.push({ op: "setAcl", path, default: defaultAcl });
       continue;
     }
@@ -98,11 +94,13 @@ export async function planRestore(
  */
 export async function restoreSubtree(
   copse: Copse,
-  _top: string,
+  top: string,
   { ops }: RestorePlan,
 ): Promise<void> {
   if (ops.length === 0) return;
-  await copse.multi(ops);
+  const withParents = (op: MultiOp): MultiOp =>
+    op.op === "create" && op.path === top ? { ...op, parents: true } : op;
+  await copse.multi(ops.map(withParents));
 }
 
 /** Parents first. */

@@ -73,7 +73,7 @@ export async function applyFolder(
       const ops = plan.ops.map((op) =>
         "data" in op && isJudgedHere(op.path) ? { ...op, data: null } : op,
       );
-      await tryMulti(copse, ops).catch(nameFile);
+      await tryMulti(copse, ops, to).catch(nameFile);
       for (const path of schemas?.paths ?? []) note(`would store the schema of ${path}`);
       if (lines.length > 0) note(`would change ${lines.length} znodes`);
     } else {

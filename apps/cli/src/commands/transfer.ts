@@ -226,7 +226,7 @@ async function replaceTree(
     ] as const) {
       for (const one of paths) print(`${sign} ${one}`);
     }
-    await tryMulti(copse, plan.ops);
+    await tryMulti(copse, plan.ops, path);
   } else await restoreSubtree(copse, path, plan);
   note(
     `${dryRun ? "would create" : "created"} ${created.length}, ${dryRun ? "change" : "changed"} ${changed.length}, ${dryRun ? "delete" : "deleted"} ${deleted.length}`,
