@@ -1,5 +1,5 @@
 /** Finds the canary of a znode. `operations/canary` has its invariants. */
-import { nameOf, reservedRoot, textOf } from "@copse/protocol";
+import { textOf } from "@copse/protocol";
 import {
   type CanaryStep,
   canaryName,
@@ -9,8 +9,8 @@ import {
 } from "@copse/protocol/internal";
 import type { Znode } from "./znode.ts";
 
-interface Rooted {
-  readonly root: Znode;
+interface WithRollouts {
+  readonly rollouts: Znode | null;
 }
 
 export interface Canary extends CanaryStep {
@@ -18,16 +18,12 @@ export interface Canary extends CanaryStep {
   readonly znode: Znode;
 }
 
-const reservedName = nameOf(reservedRoot);
-const rolloutName = nameOf(rolloutRoot);
-
-/** Every txn asks, so this makes no path. */
-export function hasCanaries(tree: Rooted): boolean {
-  return (stepsOf(tree)?.numChildren ?? 0) > 0;
+export function hasCanaries({ rollouts }: WithRollouts): boolean {
+  return rollouts !== null && rollouts.numChildren > 0;
 }
 
-export function canaryOf(tree: Rooted, path: string): Canary | null {
-  const znode = stepsOf(tree)?.child(canaryName(path));
+export function canaryOf({ rollouts }: WithRollouts, path: string): Canary | null {
+  const znode = rollouts?.child(canaryName(path));
   if (znode === undefined) return null;
   return { ...(JSON.parse(textOf(znode.value!)!) as CanaryStep), znode };
 }
@@ -42,8 +38,4 @@ export function triedAt(path: string, root: string): string | null {
   if (path === root) return null;
   const tried = pathOfCanary(path.slice(root.length + 1));
   return tried.startsWith("/") ? tried : "/";
-}
-
-function stepsOf({ root }: Rooted): Znode | undefined {
-  return root.child(reservedName)?.child(rolloutName);
 }

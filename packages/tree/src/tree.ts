@@ -18,7 +18,7 @@ import {
   type TextKeeper,
   type Value,
 } from "@copse/protocol";
-import { assert, besideHeap, heapTexts } from "@copse/protocol/internal";
+import { assert, besideHeap, heapTexts, rolloutRoot } from "@copse/protocol/internal";
 import { type Acl, open } from "./access/acl.ts";
 import { AclTable } from "./access/acl-table.ts";
 import type { Identities } from "./access/identities.ts";
@@ -49,6 +49,7 @@ export interface TreeLimits {
 }
 
 const [reservedName, rulesName] = rulesPath.slice(1).split("/") as [string, string];
+const rolloutName = nameOf(rolloutRoot);
 
 /** The bit of the permission to read in `Acl.world`. */
 const readBit = 1;
@@ -65,6 +66,7 @@ const replaced = [
   "sessions",
   "restricted",
   "reapable",
+  "rollouts",
   "acls",
   "revocations",
   "creators",
@@ -84,6 +86,8 @@ export class Tree {
   /** The number of znodes that not all callers may read. */
   restricted = 0;
   reapable: Set<Znode> = new Set();
+  /** The znode at `rolloutRoot`, which every txn needs. */
+  rollouts: Znode | null = null;
   acls: AclTable = new AclTable();
   readonly quotas: QuotaTable = new QuotaTable(this);
   revocations: Revocations = new Revocations();
@@ -169,6 +173,7 @@ export class Tree {
     this.quotas.forget();
     this.restricted = 0;
     this.#rules = null;
+    this.rollouts = null;
     this.acls = new AclTable();
     this.creators = new Creators();
     this.reapable.clear();
@@ -182,8 +187,9 @@ export class Tree {
     children.insert(znode.name, znode);
     countAbove(znode, 1);
     this.#count(znode, 1);
-    if (znode.name === rulesName && parent.parent === this.root)
-      this.#noteRules(parent.name, znode.value);
+    if (parent.parent !== this.root || parent.name !== reservedName) return;
+    if (znode.name === rulesName) this.#noteRules(znode.value);
+    else if (znode.name === rolloutName) this.rollouts = znode;
   }
 
   attach(znode: Znode, path: string, zxid: number): void {
@@ -202,8 +208,7 @@ export class Tree {
     return () => this.#unlink(znode, path);
   }
 
-  #noteRules(parent: string, value: Value | null): void {
-    if (parent !== reservedName) return;
+  #noteRules(value: Value | null): void {
     const document = documentOf(value);
     this.#rules = document === null || typeof document === "string" ? null : new Rules(document);
   }
@@ -226,7 +231,7 @@ export class Tree {
     znode.mtime = this.time;
     znode.version = nextVersion(znode.version);
     this.#noteQuota(path, value);
-    if (path === rulesPath) this.#noteRules(reservedName, value);
+    if (path === rulesPath) this.#noteRules(value);
   }
 
   setAcl(znode: Znode, path: string, acl: Acl): void {
@@ -359,7 +364,8 @@ export class Tree {
     znode.parent!.parentState!.children.delete(nameOf(path));
     countAbove(znode, -1);
     this.#count(znode, -1);
-    if (path === rulesPath) this.#noteRules(reservedName, null);
+    if (path === rulesPath) this.#noteRules(null);
+    if (znode === this.rollouts) this.rollouts = null;
     const { owner } = znode.kind;
     if (owner !== null) this.sessions.get(owner)?.ephemerals.delete(path);
   }

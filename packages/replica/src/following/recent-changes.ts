@@ -35,6 +35,8 @@ export class RecentChanges {
   readonly #persistent: ChangeRing;
   readonly #ephemeral: ChangeRing;
   #newest: Author = nobody;
+  /** Of the newest author. It determines the name. */
+  #connection: string | null = null;
 
   /**
    * @param time the state's: earlier changes are unknown
@@ -78,14 +80,17 @@ export class RecentChanges {
     const session = "session" in txn ? txn.session : null;
     const address = txn.kind === "write" ? txn.address : null;
     const identities = asking?.identities ?? none;
-    const name = asking === null ? "" : this.#nameOf(asking);
+    const connection = asking?.connection ?? null;
     const newest = this.#newest;
     const isSame =
       newest.session === session &&
       newest.address === address &&
       newest.identities === identities &&
-      newest.name === name;
-    if (!isSame) this.#newest = { session, address, name, identities };
+      this.#connection === connection;
+    if (isSame) return newest;
+    const name = asking === null ? "" : this.#nameOf(asking);
+    this.#connection = connection;
+    this.#newest = { session, address, name, identities };
     return this.#newest;
   }
 }
