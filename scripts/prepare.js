@@ -2,21 +2,25 @@
  * `prepare` and `prepack` of the root package, for its installation from git: builds everything,
  * and copies the packages with an API into `dist`. There they import each other by relative paths.
  *
- * `npm install` and `pnpm install` in a clone also run `prepare`, and must not build. When npm
- * packs the clone, it sets `npm_package_resolved`.
+ * `npm install` and `pnpm install` in a clone also run `prepare`, and must not build. Otherwise npm
+ * sets `npm_package_resolved`: to the clone's path if it packs it. If it only links the clone, as
+ * the first `npx copse` does, `dist` must stay, because the clone's own `copse/client` is there.
  */
 import { mkdirSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { dirname, join, relative } from "node:path";
+import { dirname, isAbsolute, join, relative } from "node:path";
 import { prepare, root, showProgressOn } from "./bootstrap.js";
 import { exported, writeModules } from "./short-names.js";
 
 /** The packages that the exported ones import. */
 const imported = ["protocol", "buffers", "raft", "tree", "log", "replica"];
 
-const { npm_lifecycle_event: script, npm_package_resolved: packed } = process.env;
-if (script !== "prepare" || packed !== undefined) {
+const { npm_lifecycle_event: script, npm_package_resolved: resolved } = process.env;
+const isPacked = script !== "prepare" || isAbsolute(resolved ?? "");
+if (isPacked || resolved !== undefined) {
   showProgressOnTerminal();
   prepare();
+}
+if (isPacked) {
   rmSync(join(root, "dist"), { recursive: true, force: true });
   for (const name of [...exported, ...imported]) copyPackage(name);
   writeModules(join(root, "dist/modules"), ({ name, file, at }) =>

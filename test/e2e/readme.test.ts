@@ -44,6 +44,17 @@ it("the commands work, line by line", async () => {
   expect(printed.join("")).toContain("only one of us at a time\n");
 });
 
+it("the first `npx copse` in a clone leaves its modules as they are", async () => {
+  // With an empty cache, npx links the clone and runs its `prepare`.
+  const env = { ...process.env, npm_config_cache: temporaryFolder("npx") };
+  expect(await new Process("npx", ["copse", "--version"], { cwd: root, env }).exited).toBe(0);
+  const code = `import { Copse } from "copse/client"; import * as own from "@copse/client";
+    console.log(Copse === own.Copse);`;
+  const cwd = join(root, "test");
+  const run = new Process(process.execPath, ["--input-type=module", "--eval", code], { cwd });
+  expect([await run.exited, run.out]).toEqual([0, "true\n"]);
+});
+
 it("the code runs at the top of a clone", async () => {
   const hub = await serve(temporaryFolder("code"), await freePort());
   const code = block("In code", "js").replace("ws://127.0.0.1:7181", hub.url);
