@@ -15,10 +15,18 @@ import { origin, pageSocket } from "./page-socket.js";
 import { cpuUs, hasNats, startBare, startCopse, startNats } from "./systems.js";
 
 const path = "/shown";
-/** A page pings this often, so each is counted once. */
+/** Of the bare server's pages, like those of `df677e91`. */
 const pingMs = 10_000;
-/** The process of the pages may be too slow for all to come back. */
+/** Two pings, or about two events `alive`, for each page. */
+const idleMs = 2 * pingMs;
 const returnMsMax = 110_000;
+/** The process of the pages can't make more handshakes at once within a client's 10 s. */
+const securedReturnsMax = 4_000;
+const keyTypes = {
+  ec: ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1"],
+  // Costs only the server, so that it is slower than the pages, as it is for a real crowd.
+  rsa: ["-newkey", "rsa:4096"],
+};
 /** Pages before the measurement, so that the server's code is compiled. */
 const warmShare = 1 / 16;
 
@@ -54,11 +62,10 @@ export function startPages(settings) {
 }
 
 /** Returns a certificate, the flags of a hub with it, and a function that signs tokens. */
-async function secured(folder) {
+async function secured(folder, keyType) {
   const [cert, key, keys, identity] = ["cert", "key", "keys", "id"].map((one) => join(folder, one));
-  const curve = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes"];
-  const files = ["-keyout", key, "-out", cert, "-subj", "/CN=localhost"];
-  execFileSync("openssl", ["req", "-x509", ...curve, ...files], { stdio: "ignore" });
+  const files = ["-nodes", "-keyout", key, "-out", cert, "-subj", "/CN=localhost"];
+  execFileSync("openssl", ["req", "-x509", ...keyTypes[keyType], ...files], { stdio: "ignore" });
   const { publicKey, privateKey } = await generateKeyPair("ES256");
   writeFileSync(keys, JSON.stringify({ keys: [await exportJWK(publicKey)] }));
   const issuer = { name: "shop", issuer: origin, audience: "copse", keys: { jwksFile: keys } };
@@ -98,7 +105,7 @@ export async function measureCrowd({ system, command, port, pages, ...more }) {
   const { isSecure = false, isReadOnly = true, isKilled = true, flags = [], node = [] } = more;
   const { around = (_phase, _pid, run) => run() } = more;
   const folder = mkdtempSync(join(tmpdir(), "copse-crowd-"));
-  const security = isSecure ? await secured(folder) : null;
+  const security = isSecure ? await secured(folder, more.keyType ?? "ec") : null;
   const start = {
     copse: () => startCopse(command, 1, folder, port, [...flags, ...(security?.flags ?? [])], node),
     nats: () => startNats(folder, port, security),
@@ -106,7 +113,8 @@ export async function measureCrowd({ system, command, port, pages, ...more }) {
   }[system];
   let server = await start();
   const url = `${isSecure ? "wss" : "ws"}://127.0.0.1:${port + 1}`;
-  const { call, end } = startPages({ system, url, isReadOnly, isApart: isSecure });
+  const client = command && join(command, "../../../../packages/client/dist/index.js");
+  const { call, end } = startPages({ system, client, url, isReadOnly, isApart: isSecure });
   const measure = async (phase, run) => {
     const [pid] = server.pids;
     const from = { us: cpuUs(pid), ms: performance.now() };
@@ -129,7 +137,7 @@ export async function measureCrowd({ system, command, port, pages, ...more }) {
     const opened = await measure("connect", () => call("open", { pages: pages - warm, tokens }));
     const figures = { connectUs: Math.round(opened.us / (pages - warm)) };
     await after(pingMs);
-    const idle = await measure("idle", () => after(pingMs));
+    const idle = await measure("idle", () => after(idleMs));
     figures.bytesEach = Math.round((residentBytes(server.pids[0]) - emptyBytes) / pages);
     figures.idlePercent = Math.round(idle.us / idle.ms) / 10;
     if (system === "bare") return figures;
@@ -163,24 +171,37 @@ export async function measureCrowd({ system, command, port, pages, ...more }) {
  * Measures one crowd after the other, and returns their figures by name.
  * @param builds the command of each build
  * @param names of the crowds; null for all
+ * @param rounds the crowds of the aims alternate this often, and each figure is their median
  */
-export async function measureCrowds({ builds, hasBare, isAlone, names, ...shared }) {
+export async function measureCrowds({ builds, hasBare, isAlone, names, rounds, ...shared }) {
   const copse = { system: "copse", command: builds.copse };
   const hasPeer = !isAlone && hasNats();
+  const mayReturn = shared.pages <= securedReturnsMax;
   const crowds = {
     copse,
     earlier: builds.earlier && { ...copse, command: builds.earlier },
     bare: hasBare && { system: "bare" },
     sessions: { ...copse, isReadOnly: false, isKilled: false },
-    TLS: { ...copse, isSecure: true },
+    TLS: { ...copse, isSecure: true, isKilled: mayReturn },
+    RSA: mayReturn && { ...copse, isSecure: true, keyType: "rsa" },
     NATS: hasPeer && { system: "nats" },
     "NATS-TLS": hasPeer && { system: "nats", isSecure: true },
   };
-  const figures = {};
-  for (const [name, crowd] of Object.entries(crowds))
-    if (crowd && (names?.includes(name) ?? true))
-      figures[name] = await measureCrowd({ ...shared, ...crowd });
-  return figures;
+  const wanted = Object.keys(crowds).filter((one) => crowds[one] && (names?.includes(one) ?? true));
+  const samples = new Map(wanted.map((name) => [name, []]));
+  for (let round = 0; round < rounds; round++)
+    for (const name of wanted.filter((one) => round === 0 || compared.includes(one)))
+      samples.get(name).push(await measureCrowd({ ...shared, ...crowds[name] }));
+  return Object.fromEntries([...samples].map(([name, all]) => [name, mediansOf(all)]));
+}
+
+/** The crowds of the aims. */
+const compared = ["copse", "earlier", "bare"];
+
+function mediansOf(samples) {
+  const median = (name) =>
+    samples.map((one) => one[name]).sort((one, other) => one - other)[samples.length >> 1];
+  return Object.fromEntries(Object.keys(samples[0]).map((name) => [name, median(name)]));
 }
 
 export function linesOfCrowds(pages, figures) {

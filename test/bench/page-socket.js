@@ -13,7 +13,10 @@ const flushed = { finishFlush: constants.Z_SYNC_FLUSH };
 const small = { ...flushed, memLevel: 1, windowBits: 9, chunkSize: 1_024 };
 const flushEnd = Buffer.from([0, 0, 255, 255]);
 const [isFinal, isCompressed, close, ping, pong] = [0x80, 0x40, 8, 9, 10];
-const secureContext = createSecureContext();
+/** A machine's settings of OpenSSL may prefer P-384, which costs four times as much. */
+const secureContext = createSecureContext({ ecdhCurve: "X25519" });
+const frames = new Map();
+const framesMax = 256;
 
 /**
  * A `Transport` of the client package.
@@ -81,12 +84,21 @@ export function pageSocket(url, events, from) {
   return {
     send: (text) => {
       if (!compresses) return void socket.write(frame(text));
-      const payload = deflateRawSync(text, small).subarray(0, -flushEnd.length);
-      socket.write(frame(payload, isFinal | isCompressed | 1));
+      socket.write(compressedFrame(text));
     },
     close: () => socket.destroy(),
     receivedBytes: () => socket.bytesRead,
   };
+}
+
+/** Most pages send the same texts, and zlib would take a third of their process. */
+function compressedFrame(text) {
+  if (!frames.has(text)) {
+    if (frames.size === framesMax) frames.clear();
+    const payload = deflateRawSync(text, small).subarray(0, -flushEnd.length);
+    frames.set(text, frame(payload, isFinal | isCompressed | 1));
+  }
+  return frames.get(text);
 }
 
 /** The place of the first frame's payload; null until it is complete. */

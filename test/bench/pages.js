@@ -2,13 +2,13 @@
  * The pages of a crowd, in a process of their own. Each follows one value. The parent sends
  * `{ call, … }`, and gets the result when all pages are done.
  *
- * A page of copse is a client of the client package, with a store. A page of NATS only subscribes
- * to a subject, and one of the bare server opens its WebSocket and pings.
+ * A page of copse is a client of its build's client package, with a store. A page of NATS only
+ * subscribes to a subject, and one of the bare server opens its WebSocket and pings.
  */
-import { hostPorts, open } from "@copse/client";
 import { pageSocket } from "./page-socket.js";
 
-const { system, url, path, isReadOnly, isApart, pingMs } = JSON.parse(process.argv[2]);
+const { system, client, url, path, isReadOnly, isApart, pingMs } = JSON.parse(process.argv[2]);
+const { hostPorts, open } = await import(client ?? "@copse/client");
 /** Pages that connect at the same time. */
 const opening = 64;
 const sockets = [];
@@ -21,21 +21,27 @@ const heard = (at, text) => {
   onShown(at);
 };
 
-/** All addresses of 127.0.0.0/8 are local. */
-const addressOf = (at) => (isApart ? `127.1.${at >> 7}.${1 + (at & 127)}` : undefined);
+/**
+ * All addresses of 127.0.0.0/8 are local. With only one, the search for a free port would take a
+ * quarter of this process.
+ */
+const addressOf = (at) => `127.1.${isApart ? at >> 7 : 0}.${1 + (at & 127)}`;
 const ignored = { opened: () => {}, received: () => {}, closed: () => {} };
 const dial = (at, to, events) => {
   sockets[at] = pageSocket(to, { ...ignored, ...events }, addressOf(at));
   return sockets[at];
 };
-const portsOf = (at) => ({ ...hostPorts, transport: (to, events) => dial(at, to, events) });
+const portsOf = (at) => ({
+  ...hostPorts,
+  transport: Object.assign((to, events) => dial(at, to, events), { isDirect: true }),
+});
 
 /** Each opens a page, and calls `ready` when it follows the value. */
 const pageOf = {
   copse: (at, ready, token) => {
     const auth = token && (() => [{ scheme: "token", credential: token }]);
-    const client = open(url, { readOnly: isReadOnly, ports: portsOf(at), auth });
-    client.store(path).subscribe((value) => {
+    const copse = open(url, { readOnly: isReadOnly, ports: portsOf(at), auth });
+    copse.store(path).subscribe((value) => {
       if (value === "") return;
       ready();
       heard(at, value);

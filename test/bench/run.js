@@ -4,7 +4,7 @@
  *
  *   pnpm bench [--transport auto|ws|uws] [--quick] [--alone] [--install] [--only get,set,…]
  *   [--size] [--history] [--subscribers] [--questions] [--edges] [--order etcd] [--rules]
- *   [--wire] [--bare]
+ *   [--wire] [--bare] [--equal-work]
  *   [--nats] [--instructions] [--strangers] [--scaling] [--page] [--failover] [--soak [MINUTES]]
  *   [--pages N] [--crowds copse,TLS,…]
  *   [--clients] [--work] [--against COMMIT] [--rounds N] [--seconds N]
@@ -23,6 +23,7 @@ import { runClients } from "./clients.js";
 import { runCores } from "./cores.js";
 import { linesOfCrowds, measureCrowds, pagesMax } from "./crowd.js";
 import { buildEarlier } from "./earlier-build.js";
+import { compareEqualWork } from "./equal-work.js";
 import { measureHandOvers } from "./hand-overs.js";
 import { runNats } from "./nats.js";
 import { columnsOf, printLine, printTable, rows } from "./rows.js";
@@ -199,6 +200,7 @@ if (only?.includes("crowd") ?? !isQuick) {
     isAlone,
     names: after("--crowds")?.split(",") ?? null,
     pages,
+    rounds,
     flags: ["--transport", transport],
     port: port + 1_100,
   });
@@ -257,6 +259,10 @@ for (const name of ["work", "instructions"].filter((one) => given.includes(`--${
       { port: port + 800, transport, command: path },
       build === "copse" ? name : `${name}, ${build}`,
     );
+if (given.includes("--equal-work") && "earlier" in builds) {
+  report.equalWork = await compareEqualWork({ begin, rounds, port: port + 1_200 });
+  printTable(report.equalWork);
+}
 if (given.includes("--soak")) measured("soak", { port: port + 320, minutes });
 if (given.includes("--scaling"))
   report.scaling = await runScaling({
