@@ -38,8 +38,12 @@ export const headerBytesMax: number = 16_384;
 const headersMsMax = 10_000;
 /** A slow uplink needs a minute for a large frame. */
 const requestMsMax = 120_000;
-/** Enough for a burst of 2 000 new connections. */
-const backlogMax = 4_096;
+/**
+ * Connections that wait in the kernel. It drops further attempts, which costs the process nothing.
+ * The last one must get its turn well within a client's 10 s, or a returning crowd would spend the
+ * process on handshakes for clients that have given up. One with TLS takes 2 to 10 ms.
+ */
+const backlogMax = { plain: 4_096, tls: 256 } as const;
 /**
  * A socket that requests pages and reads nothing this long is cut; headers may not take as long.
  */
@@ -101,7 +105,8 @@ export class WsListener extends ClientSockets implements ClientListener {
       this.#web.on("error", (error: NodeJS.ErrnoException) =>
         reject(addressRefused("listen", { host, port }, error.code)),
       );
-      this.#web.listen({ port, host, backlog: backlogMax }, () =>
+      const backlog = this.#options.tls === null ? backlogMax.plain : backlogMax.tls;
+      this.#web.listen({ port, host, backlog }, () =>
         resolve((this.#web.address() as AddressInfo).port),
       );
     });
