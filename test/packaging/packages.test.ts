@@ -353,7 +353,7 @@ describe("the size, minified and gzipped, in bytes", () => {
     external: string[],
     budget: number,
   ])[] = [
-    ["the client", 'export * from "@copse/client";', [], 18_300],
+    ["the client", 'export * from "@copse/client";', [], 18_500],
     ["canaries", 'export * from "@copse/client/canary";', [], 2_400],
     [
       "lock and election",
@@ -365,7 +365,7 @@ describe("the size, minified and gzipped, in bytes", () => {
       "everything, immer and croner apart",
       `export * from "@copse/client";\n${lines.join("\n")}`,
       ["immer", "croner"],
-      29_800,
+      30_000,
     ],
     [
       "the hooks for React",

@@ -144,6 +144,7 @@ export class Dispatch {
     if (now - this.#lookedAt < lookMs) return;
     this.#lookedAt = now;
     parts.sessions.tick();
+    parts.aliveEvents.tick(now);
     parts.connections.closeUnconnected();
     parts.availability.look(parts.readiness.behindMs);
     parts.admission.giveUp();
@@ -184,6 +185,7 @@ export class Dispatch {
     this.#parts.subscriptions.forget(connection);
     this.#parts.reports.forget(connection);
     this.#parts.sessions.forget(connection);
+    this.#parts.aliveEvents.forget(connection);
     this.#parts.lapses.forget(connection);
     this.#parts.admission.forget(connection);
     this.#parts.requests.forget(connection);

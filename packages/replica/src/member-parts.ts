@@ -45,6 +45,7 @@ import { SessionRequests } from "./requests/session-requests.ts";
 import { WriteTxns } from "./requests/write-txns.ts";
 import { Writes } from "./requests/writes.ts";
 import { Admission } from "./sessions/admission.ts";
+import { AliveEvents } from "./sessions/alive-events.ts";
 import { Applicants } from "./sessions/applicant.ts";
 import { Availability } from "./sessions/availability.ts";
 import { Lapses } from "./sessions/lapses.ts";
@@ -74,6 +75,7 @@ export interface MemberParts {
   readonly sessions: Sessions;
   readonly availability: Availability;
   readonly admission: Admission;
+  readonly aliveEvents: AliveEvents;
   readonly requests: Requests;
   readonly authentication: Authentication;
   readonly recent: RecentChanges;
@@ -126,6 +128,7 @@ export function connectedParts(
     watches,
     watchEvents: new WatchEvents({ ...base, watches }),
     subscriptions: new Subscriptions(base),
+    aliveEvents: new AliveEvents(base),
   };
   const { ephemerals, recursiveDeletes, identities } = limits;
   const table = { ...options, limits: { ephemerals, recursiveDeletes, identities } };

@@ -41,12 +41,14 @@ export class ClientNetwork {
 
   ports(speed: number, memberOf: (host: string) => SimulatedMember): ClientPorts {
     const world = this.#world;
+    const dial: ClientPorts["transport"] = (url, events) =>
+      this.#dial(memberOf(new URL(url).hostname), ports, events);
     const ports: ClientPorts = {
       now: () => world.now * speed,
       after: (ms, run) => world.after(ms / speed, run),
       random: () => world.random.next(),
       onWake: () => () => {},
-      transport: (url, events) => this.#dial(memberOf(new URL(url).hostname), ports, events),
+      transport: Object.assign(dial, { isDirect: true }),
     };
     return ports;
   }

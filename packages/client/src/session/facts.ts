@@ -63,7 +63,7 @@ export class SessionFacts {
       ...(credentials && { session: credentials }),
       ...(cluster !== null && { cluster, lastZxid: zxid }),
       ...(auth.length > 0 && { auth }),
-      ...(options.isReadOnly && { readOnly: true }),
+      ...(options.isReadOnly && { readOnly: true, alive: true }),
     };
   }
 

@@ -50,6 +50,11 @@ export class Liveness {
     this.#deadline = { steady: Math.max(steady, sentAt + this.#lifeMs), wall };
   }
 
+  /** Not for a session, whose time on the server an event does not extend. */
+  proveByEvent(): void {
+    this.proveByWrite(this.#clock.now());
+  }
+
   get isPinging(): boolean {
     return this.#ping !== null;
   }

@@ -96,7 +96,8 @@ export class Outbox {
     return ++this.#lastId;
   }
 
-  flush(now: number, limits: WireLimits): string[] {
+  /** @param isEarly before the connect's reply: stops at a call that is no subscription */
+  flush(now: number, limits: WireLimits, isEarly = false): string[] {
     const frames: string[] = [];
     let batch: object[] = [];
     let bytes = 2;
@@ -110,7 +111,8 @@ export class Outbox {
       this.#inFlight < Math.max(1, limits.requests - requestsSpare) &&
       (this.#inFlight === 0 || this.#bytesInFlight < bytesMax)
     ) {
-      const pending = this.#restoring.shift() ?? this.#unsent.shift();
+      const mustWait = isEarly && this.#unsent[0]?.message["op"] !== "subscribe";
+      const pending = this.#restoring.shift() ?? (mustWait ? undefined : this.#unsent.shift());
       if (pending === undefined) break;
       if (!this.#pending.has(pending.id)) continue;
       const ack = pending.kind === "write" && this.#ack > 0 ? { ack: this.#ack } : {};

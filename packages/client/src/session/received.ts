@@ -22,14 +22,6 @@ const watchEvents: ReadonlySet<unknown> = new Set([
   "childrenChanged",
   "resync",
 ]);
-const sessionEvents: ReadonlySet<unknown> = new Set([
-  "ping",
-  "session",
-  "auth",
-  "fresh",
-  "stalled",
-  "report",
-]);
 const changeKinds: ReadonlySet<unknown> = new Set([
   "created",
   "changed",
@@ -214,14 +206,14 @@ function fits(message: unknown): message is UncheckedMessage {
     return isPath(path) && isValue(message) && (change === "deleted" || isStat(message["stat"]));
   }
   if (watchEvents.has(event)) return isPath(path) && zxid !== undefined;
+  if (event === "alive") return zxid !== undefined;
   if (event === "auth") return isText(message["identity"]) && isCount(message["expiresAt"]);
   return isText(event);
 }
 
-function isKnown({ id, sub, nodes, change, event }: UncheckedMessage): boolean {
-  if (id !== undefined) return true;
-  if (sub !== undefined) return nodes !== undefined || changeKinds.has(change);
-  return watchEvents.has(event) || sessionEvents.has(event);
+/** Unknown events find no handler. */
+function isKnown({ id, sub, nodes, change }: UncheckedMessage): boolean {
+  return id !== undefined || sub === undefined || nodes !== undefined || changeKinds.has(change);
 }
 
 function isResults(results: unknown, ops: readonly UncheckedMessage[]): boolean {

@@ -17,8 +17,10 @@ import type { Outbox } from "./outbox.ts";
 import {
   isConnectRefusal,
   isConnectReply,
+  isOfSubscription,
   isReply,
   isReplyTo,
+  isWatchEvent,
   lastingRefusals,
   messagesOf,
 } from "./received.ts";
@@ -52,6 +54,8 @@ export class ClientSession {
   readonly life: Lifetime = new Lifetime(() => this.look());
   readonly connection: Lifetime = new Lifetime(() => this.look());
   readonly #attempts: Attempts = new Attempts();
+  /** True from a connect with subscriptions behind it until one is granted. */
+  #isEarly = false;
   #cancelLook: () => void = () => {};
   #cancelConnect: () => void = () => {};
   readonly #stopWaking: () => void;
@@ -100,10 +104,11 @@ export class ClientSession {
   }
 
   flush(): void {
-    if (this.#phase.kind !== "open") return;
+    const phase = this.#phase;
+    if (phase.kind !== "open" && !(phase.kind === "greeting" && this.#isEarly)) return;
     if (this.renewal.isHolding) return;
-    for (const frame of this.#outbox.flush(this.#ports.now(), this.facts.limits))
-      this.#phase.socket.send(frame);
+    for (const frame of this.#outbox.flush(this.#ports.now(), this.facts.limits, this.#isEarly))
+      phase.socket.send(frame);
   }
 
   end(): void {
@@ -177,6 +182,16 @@ export class ClientSession {
     this.renewal.spend(auth);
     this.#phase = { kind: "greeting", socket, connectId, sent: this.#liveness.now, hasToken };
     socket.send(JSON.stringify(message));
+    // If the last connect failed with requests behind it, they may have been too many.
+    this.#isEarly = !this.#isEarly && this.#mayBeEarly;
+    if (this.#isEarly) this.#events.restore(false);
+    this.flush();
+  }
+
+  /** Other clients need the connect's reply: the session may have ended, or the cluster changed. */
+  get #mayBeEarly(): boolean {
+    const { isReadOnly, allowsClusterChange } = this.#options;
+    return isReadOnly && !allowsClusterChange && this.#ports.transport.isDirect === true;
   }
 
   /**
@@ -279,6 +294,8 @@ export class ClientSession {
     // Accepted only if there is no better member.
     const isStale = reply.stale === true;
     if (isStale && !this.#endpoints.haveAllFailed) return this.#lost(withoutQuorum);
+    const wasEarly = this.#isEarly;
+    this.#isEarly = false;
     this.#outbox.raise(reply.lastId);
     this.facts.welcome(reply);
     this.#liveness.begin(this.facts.timeoutMs, sent);
@@ -290,7 +307,7 @@ export class ClientSession {
     this.#attempts.succeeded();
     this.#attempts.isStale = isStale;
     if (isStale) this.#seekFresh(socket);
-    this.#events.restore(this.facts.restore());
+    if (!wasEarly) this.#events.restore(this.facts.restore());
     this.#enter("connected");
     this.flush();
     this.#scheduleLook();
@@ -303,8 +320,9 @@ export class ClientSession {
   }
 
   #event(message: Record<string, unknown>): void {
-    if (typeof message["zxid"] === "number") this.facts.note(message["zxid"]);
+    if (isOfSubscription(message) || isWatchEvent(message)) this.facts.note(message.zxid);
     if (message["event"] === "ping") this.#sendPing();
+    else if (message["event"] === "alive") this.#onAlive(message["zxid"] as number);
     else if (message["event"] === "auth") this.renewal.expiring();
     else if (message["event"] === "session") this.#expire("the session has expired");
     else if (message["event"] === "fresh") {
@@ -315,6 +333,15 @@ export class ClientSession {
       this.#attempts.stalled(typeof why === "string" ? why : null);
       this.#events.status();
     } else this.#events.message(message);
+  }
+
+  /** It replaces a ping, unless a request waits: only a reply shows that requests arrive. */
+  #onAlive(zxid: number): void {
+    if (this.#phase.kind !== "open" || !this.#options.isReadOnly || !this.#outbox.isEmpty) return;
+    this.#liveness.proveByEvent();
+    this.facts.note(zxid);
+    this.facts.saw(zxid);
+    this.#scheduleLook();
   }
 
   #misfit(): void {

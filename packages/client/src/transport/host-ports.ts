@@ -31,7 +31,10 @@ const timerMsMax = 2 ** 31 - 1;
 
 /** Each client probes WebSockets separately. */
 export const hostTransport = (): Transport =>
-  transportBy(WebSocket, () => import("./http-transport.ts"));
+  Object.assign(
+    transportBy(WebSocket, () => import("./http-transport.ts")),
+    { isDirect: true },
+  );
 
 export const hostPorts: ClientPorts = {
   transport: hostTransport(),

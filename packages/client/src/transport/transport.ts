@@ -13,7 +13,10 @@ export interface SocketEvents {
 }
 
 /** It must not call an event synchronously. */
-export type Transport = (url: string, events: SocketEvents) => Socket;
+export type Transport = ((url: string, events: SocketEvents) => Socket) & {
+  /** True if its messages go straight to a hub, so that requests may follow the connect at once. */
+  readonly isDirect?: boolean;
+};
 
 export interface Clock {
   /** In milliseconds. It never jumps, but may stop while the machine sleeps. */

@@ -18,6 +18,8 @@ export interface Connect {
   readonly isReadOnly: boolean;
   /** Accepts changes of long data as differences. */
   readonly takesDeltas: boolean;
+  /** Asks for the event `alive`. */
+  readonly wantsAlive?: boolean;
   /** True if it answers the event `report`; false if it is no subscriber; null if it can't. */
   readonly reports: boolean | null;
   readonly name: string;
@@ -76,7 +78,8 @@ export function decodeConnect(message: Record<string, unknown>, limits: Limits):
     }
   }
   const reports = reader.optional("reports") === null ? null : reader.flag("reports");
-  const flags = { isReadOnly, takesDeltas, reports };
+  const wantsAlive = reader.flag("alive");
+  const flags = { isReadOnly, takesDeltas, wantsAlive, reports };
   return reader.fault ?? { timeoutMs, session, lastZxid, cluster, auth, ...flags, name };
 }
 

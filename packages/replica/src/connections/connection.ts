@@ -76,6 +76,7 @@ export class Connection {
   #allowance: Rates | null = null;
   readonly openedAt: number;
   heardAt: number;
+  /** When it got the last event `ping` or `alive`. */
   askedAt = 0;
   watches = 0;
   subscriptions = 0;

@@ -25,6 +25,7 @@ import { type AuthOutcome, authFailed, isNotLetIn } from "../connections/proof.t
 import type { Roster } from "../ensemble/roster.ts";
 import type { Clock, Gateway } from "../ports.ts";
 import type { Trace } from "../trace.ts";
+import type { AliveEvents } from "./alive-events.ts";
 import type { Applicants } from "./applicant.ts";
 import { type Availability, noCoordinator } from "./availability.ts";
 import { expired, type Opening, type Openings, type TurnedAway } from "./openings.ts";
@@ -47,6 +48,7 @@ export interface AdmissionState {
   readonly applicants: Applicants;
   readonly openings: Openings;
   readonly sessions: Pick<Sessions, "admitted">;
+  readonly aliveEvents: Pick<AliveEvents, "add">;
   readonly tree: Tree;
   readonly waits: Waits;
   readonly authenticate: Gateway["authenticate"];
@@ -193,6 +195,8 @@ export class Admission {
     const { replies } = connection;
     const welcome = replies.result("connect", { ...rest, ...readOnly, ...stale, ...proved });
     connection.reply(id, replies.body(tree.zxid, welcome));
+    const wantsAlive = this.#connecting.get(connection)?.connect.wantsAlive === true;
+    if (wantsAlive && session === null) this.#state.aliveEvents.add(connection);
     this.#connecting.delete(connection);
     answers.answered("connect", connection);
     connection.release();

@@ -6,15 +6,16 @@
  */
 import { BufferText, BufferWriter, textOf } from "@copse/buffers";
 import { hasBytes, type Piece } from "@copse/protocol";
-import { keptUnitsMin } from "@copse/protocol/internal";
+import { isAliveEvent, keptUnitsMin } from "@copse/protocol/internal";
 import type { CompressedValues } from "../compression/compressed-values.ts";
 
 /** Bits of a frame's first byte. */
-export const frameBits = { final: 0x80, compressed: 0x40, text: 0x01 } as const;
+export const frameBits = { final: 0x80, compressed: 0x40, text: 0x01, ping: 0x09 } as const;
 const wholeText = frameBits.final | frameBits.text;
 const storedBytesMax = 65_535;
 /** The start of an empty stored block, which ends every compressed message. */
 const lastByte: Buffer = Buffer.alloc(1);
+const pingFrame: Buffer = Buffer.from([frameBits.final | frameBits.ping, 0]);
 
 /** Immutable. They are written together. */
 export type FrameBytes = readonly (Buffer | string)[];
@@ -72,7 +73,9 @@ export class WsMessage {
     const parts = writer.split(text);
     if (Array.isArray(parts)) return WsMessage.ofParts(parts);
     if (parts.length >= keptUnitsMin) return WsMessage.#ofString(textOf(parts), parts.length);
-    return new WsMessage([joinedFrame(parts)]);
+    const frame = joinedFrame(parts);
+    // Its client sends nothing, so the ping of C15 would follow, and cost another write.
+    return new WsMessage([isAliveEvent(text) ? Buffer.concat([frame, pingFrame]) : frame]);
   }
 
   static #ofString(text: string, bytes: number = Buffer.byteLength(text)): WsMessage {

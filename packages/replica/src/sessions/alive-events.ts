@@ -1,0 +1,49 @@
+/**
+ * Sends the event `alive` to the readers that have asked for it (SPEC.md, S17), so that they need
+ * no pings. Each ping wakes the process for one client; these events are one message for hundreds.
+ *
+ * Invariant: a tick visits only the connections that are due.
+ */
+import { type Chunk, chunk } from "@copse/protocol";
+import { encodeAliveEvent } from "@copse/protocol/internal";
+import type { Tree } from "@copse/tree";
+import type { Connection } from "../connections/connection.ts";
+import type { Clock } from "../ports.ts";
+
+/** The client package pings after 10 s without one. */
+const periodMs = 9_000;
+
+export interface AliveEventsState {
+  readonly tree: Tree;
+  readonly clock: Clock;
+}
+
+export class AliveEvents {
+  readonly #state: AliveEventsState;
+  /** In the order of their `askedAt`. */
+  readonly #readers: Set<Connection> = new Set();
+
+  constructor(state: AliveEventsState) {
+    this.#state = state;
+  }
+
+  add(connection: Connection, now: number = this.#state.clock.now()): void {
+    connection.askedAt = now;
+    this.#readers.add(connection);
+  }
+
+  forget(connection: Connection): void {
+    this.#readers.delete(connection);
+  }
+
+  tick(now: number): void {
+    let event: Chunk | null = null;
+    for (const connection of this.#readers) {
+      if (now - connection.askedAt < periodMs) return;
+      this.forget(connection);
+      this.add(connection, now);
+      event ??= chunk(encodeAliveEvent(this.#state.tree.zxid));
+      connection.send(event);
+    }
+  }
+}
