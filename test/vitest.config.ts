@@ -46,6 +46,7 @@ const measuring = [
 const slow = [
   "test/browser/first-glance.test.ts",
   "test/browser/hidden-page.test.ts",
+  "test/browser/quiet-page.test.ts",
   "test/browser/team.test.ts",
   "test/browser/transfer.test.ts",
   "test/browser/views.test.ts",

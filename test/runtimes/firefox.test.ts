@@ -7,6 +7,7 @@ import { startHub, temporaryFolder } from "../support/hub.ts";
 import { serveModulePage } from "../support/module-page.ts";
 import { checksInSuite } from "../support/packs.ts";
 import { freePort, killAll, serve } from "../support/processes.ts";
+import { expectQuietPage } from "../support/quiet-page.ts";
 import { flags, shop, startTeam } from "../support/team.ts";
 
 /** The code of WebDriver for this key. */
@@ -39,6 +40,10 @@ it("passes the suite in a page", async () => {
 
 it("receives less than 20 kB while it follows 100 kB of JSON", async () => {
   if (firefox !== null) await expectCompressedPage(firefox);
+});
+
+it("sends nothing while it is idle, and notices a dead link", async () => {
+  if (firefox !== null) await expectQuietPage(firefox);
 });
 
 it("shows the tree in the inspector, and each change of it", async () => {
