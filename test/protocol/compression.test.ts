@@ -85,6 +85,17 @@ describe("[C4] the offer", () => {
     expect(await offer("permessage-deflate; server_no_context_takeover")).toBe(accepted);
   });
 
+  const webKit = "AppleWebKit/605.1.15 (KHTML, like Gecko)";
+  it.each([
+    [`(Macintosh; Intel Mac OS X 10_15_7) ${webKit} Version/18.5 Safari/605.1.15`, undefined],
+    [`(iPhone; CPU iPhone OS 18_5 like Mac OS X) ${webKit} CriOS/137.0 Safari/604.1`, undefined],
+    [`(iPhone; CPU iPhone OS 18_5 like Mac OS X) ${webKit} Mobile/15E148`, undefined],
+    ["(Macintosh) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/137.0 Safari/537.36", accepted],
+    ["(Macintosh; Intel Mac OS X 10.15; rv:140.0) Gecko/20100101 Firefox/140.0", accepted],
+  ])("is declined only for WebKit: %s", async (agent, answer) => {
+    expect(await extensionsFor({ ...asPage, "User-Agent": `Mozilla/5.0 ${agent}` })).toBe(answer);
+  });
+
   it("is declined with `compression: off`, and so is gzip", async () => {
     const plain = await startHub({ compression: "off", uws: null });
     expect(await extensionsFor(asPage, plain.port)).toBe(undefined);

@@ -18,6 +18,7 @@ const acceptable =
 
 /** An offer that is invalid or unacceptable is declined, and the connection opens without it. */
 export function offersDeflate(headers: IncomingHttpHeaders): boolean {
+  if (isWebKit(headers["user-agent"] ?? "")) return false;
   const offers = headers["sec-websocket-extensions"]?.split(",") ?? [];
   return offers.some((offer) => {
     const [name, ...parameters] = offer.split(";").map((part) => part.trim());
@@ -26,4 +27,12 @@ export function offersDeflate(headers: IncomingHttpHeaders): boolean {
     const isWanted = headers.origin !== undefined || names.has(withoutContext);
     return isWanted && names.size === parameters.length;
   });
+}
+
+/**
+ * Safari, and every browser on iOS. By the reports of other servers, versions 15 to 18 may end a
+ * connection with the extension: uWebSockets issue 1347, libwebsockets 3065, Bun 25673.
+ */
+function isWebKit(agent: string): boolean {
+  return agent.includes("AppleWebKit/") && !agent.includes("Chrome/");
 }

@@ -2,7 +2,7 @@
  * One message as the bytes of WebSocket frames, which are made once for all sockets that get it.
  *
  * In its compressed form (RFC 7692), each long value has its own blocks of DEFLATE, and all other
- * text is in stored blocks. That form is one frame, because Safari fails on compressed fragments.
+ * text is in stored blocks. That form is one frame (SPEC.md, C19).
  */
 import { BufferText, BufferWriter, textOf } from "@copse/buffers";
 import { hasBytes, type Piece } from "@copse/protocol";
