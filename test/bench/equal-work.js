@@ -20,6 +20,7 @@ const restMs = 500;
 const works = {
   get: { op: "get", path: "/q" },
   set: { op: "set", path: "/q", data },
+  "set 10 kB": { op: "set", path: "/q", data: data.repeat(100) },
   create: { op: "create", path: "/q/n-", sequential: true, data },
 };
 
@@ -45,10 +46,13 @@ async function openHub(begin, build, port) {
 
 /** Returns the CPU of the first hub, as a multiple of the second's. */
 async function ratioOf(hubs, work) {
-  for (const { load } of hubs) await load(work, warming);
+  // A tenth of the long values already fills the log several times.
+  const share = work.data?.length > data.length ? 0.1 : 1;
+  for (const { load } of hubs) await load(work, share * warming);
   const from = hubs.map((hub) => hub.cpuUs());
   for (let slice = 0; slice < slices; slice++)
-    for (const { load } of slice % 2 === 0 ? hubs : hubs.toReversed()) await load(work, inSlice);
+    for (const { load } of slice % 2 === 0 ? hubs : hubs.toReversed())
+      await load(work, share * inSlice);
   await after(restMs);
   const [now, earlier] = hubs.map((hub, at) => hub.cpuUs() - from[at]);
   return now / earlier;

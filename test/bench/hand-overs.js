@@ -62,18 +62,26 @@ export function startContenders(system, { ports, pids }, node = []) {
   };
 }
 
+/** Seconds. A longer turn could end the sessions of the others' stopped contenders. */
+const warmingTurn = 2;
+
 /**
- * Returns each system's round with the median rate.
+ * Returns each system's round with the median rate. Rounds alternate between systems.
  * @param systems by name, each with three members
  */
 export async function measureHandOvers(systems, { seconds, warmSeconds, rounds }) {
-  const figures = {};
+  const running = new Map();
   for (const [system, members] of systems) {
     if (system === "etcd" || (system === "zookeeper" && !hasCurator())) continue;
-    const { run, end } = startContenders(system, members);
-    await run(warmSeconds);
-    const results = [];
-    for (let round = 0; round < rounds; round++) results.push(await run(seconds));
+    running.set(system, { ...startContenders(system, members), results: [] });
+    await running.get(system).run(warmingTurn);
+  }
+  for (let warmed = warmingTurn; warmed < warmSeconds; warmed += warmingTurn)
+    for (const { run } of running.values()) await run(warmingTurn);
+  for (let round = 0; round < rounds; round++)
+    for (const { run, results } of running.values()) results.push(await run(seconds));
+  const figures = {};
+  for (const [system, { end, results }] of running) {
     await end();
     figures[system] = results.sort((a, b) => a.opsPerSecond - b.opsPerSecond)[rounds >> 1];
   }
