@@ -31,6 +31,9 @@ const lightUnits = 4_096;
 
 const heavyFirstEvery = 4;
 
+/** Waiting connections that one turn sorts. A whole crowd would leave no time to serve any. */
+const sortedMax = 1_024;
+
 export interface MessageHandlers {
   readonly admission: { connect(connection: Connection, message: RawMessage): void };
   readonly requests: {
@@ -82,6 +85,7 @@ export class Intake {
       // Decoding a long frame takes as long as starting it.
       const isLong = frame?.isUnread === true && frame.bytes > longFrameUnits;
       (!isLong && this.#isLight(frame) ? light : heavy).push(connection);
+      if (light.length + heavy.length === sortedMax) break;
     }
     const isHeavyFirst = ++this.#works % heavyFirstEvery === 0;
     for (const connection of isHeavyFirst ? [...heavy, ...light] : [...light, ...heavy]) {
