@@ -50,7 +50,7 @@ export class Liveness {
     this.#deadline = { steady: Math.max(steady, sentAt + this.#lifeMs), wall };
   }
 
-  /** Not for a session, whose time on the server an event does not extend. */
+  /** Not for a session: an event does not extend its time on the server. */
   proveByEvent(): void {
     this.proveByWrite(this.#clock.now());
   }
