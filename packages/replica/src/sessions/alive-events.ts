@@ -2,7 +2,7 @@
  * Sends the event `alive` to the readers that have asked for it (SPEC.md, S17), so that they need
  * no pings. Each ping wakes the process for one client; these events are one message for hundreds.
  *
- * Invariant: a tick visits only the connections that are due.
+ * Invariant: a tick visits only connections that are due, and a limited number of them.
  */
 import { type Chunk, chunk } from "@copse/protocol";
 import { encodeAliveEvent } from "@copse/protocol/internal";
@@ -12,6 +12,11 @@ import type { Clock } from "../ports.ts";
 
 /** The client package pings after 10 s without one. */
 const periodMs = 9_000;
+/**
+ * After a pause of the process a whole crowd is due, and would stay in step. This is enough for
+ * 70 000 readers; one that gets its event late pings.
+ */
+const eventsPerTickMax = 2_048;
 
 export interface AliveEventsState {
   readonly tree: Tree;
@@ -38,8 +43,9 @@ export class AliveEvents {
 
   tick(now: number): void {
     let event: Chunk | null = null;
+    let left = eventsPerTickMax;
     for (const connection of this.#readers) {
-      if (now - connection.askedAt < periodMs) return;
+      if (now - connection.askedAt < periodMs || left-- === 0) return;
       this.forget(connection);
       this.add(connection, now);
       event ??= chunk(encodeAliveEvent(this.#state.tree.zxid));
