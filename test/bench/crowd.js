@@ -24,7 +24,7 @@ const returnMsMax = 110_000;
 const securedReturnsMax = 4_000;
 const keyTypes = {
   ec: ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1"],
-  // Costs only the server, so that it is slower than the pages, as it is for a real crowd.
+  // Costs only the server. A real crowd is quicker than its server, too.
   rsa: ["-newkey", "rsa:4096"],
 };
 /** Pages before the measurement, so that the server's code is compiled. */

@@ -44,7 +44,7 @@ async function openHub(begin, build, port) {
   return { load, cpuUs: () => cpuUs(pids[0]), end };
 }
 
-/** Returns the CPU of the first hub, as a multiple of the second's. */
+/** Returns the first hub's CPU divided by the second's. */
 async function ratioOf(hubs, work) {
   // A tenth of the long values already fills the log several times.
   const share = work.data?.length > data.length ? 0.1 : 1;
