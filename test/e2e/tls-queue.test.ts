@@ -21,3 +21,11 @@ it.runIf(mayUse("the queue of a port", ["ss", "iproute2"]))(
     expect(await queueOf()).toBeGreaterThan(256);
   },
 );
+
+it("the log names the shorter queue at the start", async () => {
+  const { cert, key } = new CertificateAuthority().sign("localhost");
+  const flags = ["--tls-cert", cert, "--tls-key", key];
+  const hub = await serve(temporaryFolder("queue"), await freePort(), ...flags);
+  await hub.process.printed(/"msg":"serving"/);
+  expect(hub.process.out + hub.process.err).toMatch(/"waitingMax":256,.*TLS handshake/);
+});

@@ -1,6 +1,7 @@
 /** The log's lines at a start. */
 import type { Member } from "@copse/replica";
 import type { IdentitySource } from "./credentials/identity-source.ts";
+import { backlogMax } from "./listeners/ws-listener.ts";
 import { exposureOf, type ServerConfig } from "./settings/config.ts";
 
 export function logAccess(
@@ -14,6 +15,11 @@ export function logAccess(
       "this member advertises no address, and no page may connect: set `advertise`, or `origin` for pages",
     );
   if (config.shared !== null) return;
+  if (config.tls !== null && config.uws === null)
+    logger.info(
+      { waitingMax: backlogMax.tls },
+      "so many connections may wait for their TLS handshake: in a larger burst, the others connect with their next attempt",
+    );
   if (config.trustProxy.length > 0)
     logger.info(
       { proxyHeader: config.proxyHeader },

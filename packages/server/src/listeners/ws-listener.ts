@@ -43,7 +43,7 @@ const requestMsMax = 120_000;
  * The last one must get its turn well within a client's 10 s, or a returning crowd would spend the
  * process on handshakes for clients that have given up. One with TLS takes 2 to 10 ms.
  */
-const backlogMax = { plain: 4_096, tls: 256 } as const;
+export const backlogMax = { plain: 4_096, tls: 256 } as const;
 /**
  * A socket that requests pages and reads nothing this long is cut; headers may not take as long.
  */
