@@ -127,7 +127,7 @@ describe("a page", () => {
     await shows(page, english);
     await page.addScriptTag({ content: code });
     await counts().toMatchObject({ canary: { failed: 1, rejected: 0 } });
-    expect(uncaught).toEqual(["no cart"]);
+    await expect.poll(() => uncaught).toEqual(["no cart"]);
     expect((await subscribers(copse, path)).reasons).toMatchObject([{ reason: "Error: no cart" }]);
     stop.abort();
     await result;

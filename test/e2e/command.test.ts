@@ -387,11 +387,13 @@ describe("lock and elect", () => {
         ...[command, "--url", hub.url, "lock", "/locks/shell", "--", "sh", "-c", script],
       ]);
       const pid = Number((await holding.printed(/^\d+$/m))[0]);
+      // `exited` would also wait for the shell's child, which shares the output.
+      const exit = once(holding.child, "exit");
       if (how === "lost") {
         const [{ places }] = JSON.parse(await run("-o", "json", "locks", "/locks/shell"));
         await run("unlock", "/locks/shell", "--token", String(places[0].czxid));
       } else holding.child.kill("SIGTERM");
-      await once(holding.child, "exit");
+      await exit;
       const { stdout } = spawnSync("ps", ["-o", "stat=", "-p", String(pid)], { encoding: "utf8" });
       // The system may not have removed it yet.
       expect(stdout).toMatch(/^(Z.*\n)?$/);

@@ -30,6 +30,8 @@ export class Process {
   err = "";
   readonly exited: Promise<number | null>;
   #look: (() => void)[] = [];
+  /** Output may still arrive after the exit. */
+  #isOutputOver = false;
 
   constructor(program: string, args: readonly string[], options: SpawnOptions = {}) {
     const given = options.env ?? process.env;
@@ -40,7 +42,7 @@ export class Process {
     this.child.stderr?.on("data", (chunk) => this.#take(() => (this.err += String(chunk))));
     this.exited = once(this.child, "close").then(([code]) => {
       started.delete(this.child);
-      this.#take(() => {});
+      this.#take(() => (this.#isOutputOver = true));
       return code as number | null;
     });
   }
@@ -50,7 +52,7 @@ export class Process {
     for (;;) {
       const found = pattern.exec(this.out) ?? pattern.exec(this.err);
       if (found !== null) return found;
-      if (this.child.exitCode !== null || performance.now() > deadline)
+      if (this.#isOutputOver || performance.now() > deadline)
         throw new Error(`never printed ${pattern}:\n${this.out}\n${this.err}`);
       await new Promise<void>((resolve) => {
         const timer = setTimeout(resolve, 1_000);
