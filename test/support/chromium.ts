@@ -7,6 +7,7 @@ import {
 } from "playwright";
 import { expect } from "vitest";
 import { afterFile } from "./after-file.ts";
+import { delayEvents } from "./lag.ts";
 
 /** Chromium's sandbox does not start for root. */
 const withoutSandbox = process.getuid?.() === 0 ? ["--no-sandbox"] : [];
@@ -43,6 +44,7 @@ async function patientBrowser(): Promise<Browser> {
   browser.newContext = async (given) => {
     const context = await newContext(given);
     context.setDefaultTimeout(waitMs);
+    context.on("page", delayEvents);
     return context;
   };
   return browser;

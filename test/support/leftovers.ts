@@ -8,6 +8,7 @@ import { mkdirSync, readdirSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll } from "vitest";
+import "./lag.ts";
 import { afterFile } from "./after-file.ts";
 
 const name = `copse-tests-${process.pid}`;
