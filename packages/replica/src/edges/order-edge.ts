@@ -252,6 +252,7 @@ export class EdgeOrder implements Engine {
   ): void {
     const { restorer, send, defer } = this.#options;
     if (index <= this.#given) return send(from, { kind: "wanted", index, number: -1 });
+    if (this.#receiving?.outdates(from, index)) return;
     const present = this.#receivingOf(index);
     if (present !== null && !present.isOver) return present.ask();
     this.#receiving?.abandon();

@@ -90,6 +90,7 @@ export class SnapshotExchange {
 
   lost(member: MemberId): void {
     this.#sending.get(member)?.end(false);
+    if (this.#receiving?.from === member) this.#receiving.wasInterrupted = true;
   }
 
   stopSending(): void {
@@ -109,6 +110,7 @@ export class SnapshotExchange {
   ): void {
     const { store, restorer, send, defer } = this.#options;
     if (index <= committed) return send(from, { kind: "wanted", index, number: -1 });
+    if (this.#receiving?.outdates(from, index)) return;
     const present = this.#from(from, index);
     if (present !== undefined && present.place.term === term && !present.isOver)
       return present.ask();

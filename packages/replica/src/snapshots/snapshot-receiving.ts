@@ -33,6 +33,8 @@ export class SnapshotReceiving<From = number> {
   #next = 0;
   #isWriting = false;
   #isOver = false;
+  /** The sender may have restarted since, and may now have only an older snapshot. */
+  wasInterrupted = false;
 
   constructor(
     from: From,
@@ -59,6 +61,14 @@ export class SnapshotReceiving<From = number> {
   /** True if it is complete or cancelled. */
   get isOver(): boolean {
     return this.#isOver;
+  }
+
+  /**
+   * True for a late offer: on one link, a sender's snapshots only get newer. To accept it would
+   * lose the pieces of this one, which the sender can't read again.
+   */
+  outdates(from: From, index: number): boolean {
+    return !this.#isOver && !this.wasInterrupted && from === this.from && index < this.place.index;
   }
 
   add(number: number, text: string): void {
