@@ -7,7 +7,7 @@ import { localCache, type ValueStorage } from "@copse/client/cache";
 import { textOf } from "@copse/protocol";
 import { SimulatedEnsemble, World } from "@copse/testing/simulation";
 import { Invariants, Violation, violate } from "./checkers/invariants.ts";
-import { insisting } from "./insisting.ts";
+import { insistingInOrder } from "./insisting.ts";
 import { Nemesis } from "./nemesis.ts";
 import { chooseFaults } from "./run.ts";
 
@@ -115,8 +115,8 @@ class Browser {
 
   async #write(): Promise<void> {
     const { random } = this.#world;
-    const until = insisting(() => this.#pause(100));
     const client = this.#client(false, null);
+    const until = insistingInOrder(client, () => this.#pause(100));
     const acl = (user: User): AclItem[] => [
       { perms: ["read"], scheme: "token", id: `sim:${user}` },
       { perms: ["write", "create", "delete", "admin"], scheme: "world", id: "anyone" },

@@ -5,7 +5,7 @@
 import { type AclItem, Copse, type Credential } from "@copse/client";
 import type { ClientConnection, Prng, SimulatedEnsemble, World } from "@copse/testing/simulation";
 import { violate } from "./checkers/invariants.ts";
-import { insisting } from "./insisting.ts";
+import { insistingInOrder } from "./insisting.ts";
 
 const path = "/named";
 const rulesPath = "/copse/rules";
@@ -75,11 +75,11 @@ export class Names {
 
   /** Each step waits for the previous one. */
   async keep(): Promise<void> {
-    const until = insisting(() => this.#pause());
     const client = new Copse(this.#urls, {
       sessionTimeoutMs: 5_000,
       ports: this.#ensemble.clientPorts(1),
     });
+    const until = insistingInOrder(client, () => this.#pause());
     await until(
       () => client.create(path, `${namedMark}0`, { acl: named, parents: true }),
       "NODE_EXISTS",

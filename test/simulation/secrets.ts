@@ -2,7 +2,7 @@
 import { type AclItem, type Copse, isCopseError } from "@copse/client";
 import type { Prng, World } from "@copse/testing/simulation";
 import { violate } from "./checkers/invariants.ts";
-import { insisting } from "./insisting.ts";
+import { insistingInOrder } from "./insisting.ts";
 
 const path = "/gate";
 const secretMark = "secret-";
@@ -37,7 +37,7 @@ export class Secrets {
   /** Each step waits for the previous one. */
   async keep(): Promise<void> {
     const client = this.#client();
-    const until = insisting(() => this.#pause());
+    const until = insistingInOrder(client, () => this.#pause());
     for (let count = 1; !this.#isOver; count++) {
       await until(() => client.create(path, "open-0", { parents: true }), "NODE_EXISTS");
       await until(() => client.setAcl(path, closed));
