@@ -36,7 +36,7 @@ const withoutNetwork = ["test/simulation/**/*.test.ts"];
 const measuring = [
   "test/browser/bars.test.ts",
   "test/hostile/fuzz.test.ts",
-  ...(isFull ? largeTrees : []),
+  ...(isFull ? [...largeTrees, "test/e2e/etcd/time.test.ts"] : []),
 ];
 
 /**

@@ -6,7 +6,7 @@ import { ops } from "@copse/protocol";
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
-import { freePort, killAll, type ServedHub, serve } from "../support/processes.ts";
+import { freePort, killAll, type ServedHub, serve, until } from "../support/processes.ts";
 import { type Message, RawClient } from "../support/raw-client.ts";
 import { isFull } from "../support/sizes.ts";
 
@@ -213,6 +213,8 @@ it("[P3] no op of a stranger fails inside, changes a hidden znode, or reveals it
     const property = fc.asyncProperty(single(fc.constant(op)), parts, async (request, more) => {
       // `data` is a switch for these.
       const fields = /^(subscribe|history|restoreWatches)$/.test(op) ? { data: null } : {};
+      // Reads do not keep a session, and only a silent client is asked for a ping (SPEC S8, S9).
+      stranger.sendAll([{ op: "ping" }]);
       const { error } = await stranger.ask({ ...request, ops: more, ...fields });
       expect(error?.code).not.toBe("INTERNAL");
       expect(JSON.stringify(stranger.received.splice(0))).not.toContain("classified");
@@ -227,6 +229,8 @@ it("[M14] another client was served all the time, and the last policy survives a
   expect(await witnessing).toBeGreaterThan(10);
   await hub.process.kill9();
   hub = await serve(data, await freePort(), "--log-level", "error");
+  // The port opens first. Thousands of policies in the log take seconds to apply.
+  await until(async () => (await fetch(`${hub.page}/readyz`)).ok);
   admin = await connect("admin");
   const { error } = await admin.ask({ op: "set", path: "/a", data: "1" });
   expect([undefined, "SCHEMA"]).toContain(error?.code);

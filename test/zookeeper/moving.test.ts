@@ -284,16 +284,13 @@ describe.runIf(isHere)("a program that used ZooKeeper", () => {
 
   it("gets the reason if a source can't be read", async () => {
     const hub = await serve(temporaryFolder("moved"), await freePort());
-    const web = createServer((socket) => socket.end("HTTP/1.1 400 Bad Request\r\n\r\n"));
-    await once(web.listen(0, "127.0.0.1"), "listening");
+    const mute = createServer((socket) => socket.resume().end());
+    await once(mute.listen(0, "127.0.0.1"), "listening");
     const nobody = `zookeeper://127.0.0.1:${await freePort()}`;
     for (const [from, why] of [
       [nobody, "ECONNREFUSED"],
-      [hub.url.replace("ws:", "zookeeper:"), "does not answer"],
-      [
-        `zookeeper://127.0.0.1:${(web.address() as AddressInfo).port}`,
-        "does not speak ZooKeeper's",
-      ],
+      [`zookeeper://127.0.0.1:${(mute.address() as AddressInfo).port}`, "does not answer"],
+      [hub.url.replace("ws:", "zookeeper:"), "does not speak ZooKeeper's"],
       ["127.0.0.1:2181", "--from must be zookeeper://HOST:PORT/PATH"],
       [temporaryFolder("empty"), "there is no intact snapshot"],
     ] as const)
@@ -301,6 +298,6 @@ describe.runIf(isHere)("a program that used ZooKeeper", () => {
         code: 2,
         err: expect.stringContaining(why),
       });
-    web.close();
+    mute.close();
   });
 });
