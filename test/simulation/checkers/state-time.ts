@@ -18,6 +18,8 @@ export class StateTimeCheck {
    * an older term may have an earlier stamp and still be committed.
    */
   #bound: { readonly time: number; readonly at: number; readonly term: number } | null = null;
+  /** Of the newest committed entry. A member that has learnt an earlier time jumps to it. */
+  #committed = 0;
 
   /** The time may restart unless each quorum has a member that knows it. */
   look({ nodes }: SimulatedEnsemble, now: number): void {
@@ -37,7 +39,8 @@ export class StateTimeCheck {
       this.#bound = null;
     else if (knowing.length > 0)
       this.#bound ??= {
-        time: Math.max(...knowing.map(({ member }) => member.time.peek())) + gainMsMax,
+        time:
+          Math.max(this.#committed, ...knowing.map(({ member }) => member.time.peek())) + gainMsMax,
         at: now,
         term: Math.max(...knowing.map(({ member }) => member.term)),
       };
@@ -45,6 +48,7 @@ export class StateTimeCheck {
 
   /** @returns milliseconds, or 0 */
   excess({ time, term }: { readonly time: number; readonly term: number }, now: number): number {
+    this.#committed = Math.max(this.#committed, time);
     if (this.#bound === null) return 0;
     const excess = Math.max(0, time - this.#bound.time - (now - this.#bound.at) * rateMax);
     if (excess === 0 || term >= this.#bound.term) return excess;
