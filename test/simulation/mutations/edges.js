@@ -12,18 +12,23 @@ export const edgeMutations = [
         from: "entry.index !== this.#given + 1",
         to: "entry.index <= this.#given",
       },
+      {
+        file: `${edges}/order-edge.ts`,
+        from: "batch[0]!.index <= this.#given + 1",
+        to: "true",
+      },
     ],
   },
   {
     name: "E2",
     what: "what was lost on the way to an edge is not sent again",
-    seed: 2,
+    seed: 26,
     patches: [{ file: `${edges}/feed.ts`, from: "this.#sent = this.#match!;\n    }", to: "}" }],
   },
   {
     name: "E3",
     what: "an edge confirms a barrier before it has the entries that go with it",
-    seed: 2,
+    seed: 10,
     patches: [
       { file: `${edges}/feeder.ts`, from: "index: this.#options.tree.index", to: "index: 0" },
     ],
@@ -31,7 +36,7 @@ export const edgeMutations = [
   {
     name: "E4",
     what: "the sessions that live on an edge are not counted",
-    seed: 82,
+    seed: 2,
     patches: [
       {
         file: `${edges}/order-edge.ts`,

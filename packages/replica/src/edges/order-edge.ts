@@ -10,7 +10,7 @@
 import { type Configuration, emptyConfiguration, type Payload } from "@copse/raft";
 import type { Engine, OrderHost } from "../engine.ts";
 import { Barriers } from "../order/barriers.ts";
-import type { OrderEvent } from "../order/order.ts";
+import type { OrderEvent, OrderedEntry } from "../order/order.ts";
 import type { StateTime } from "../order/state-time.ts";
 import { SyncTimes } from "../order/sync-times.ts";
 import { type EnsembleFacts, nothingRelayed } from "../peers/edge-message.ts";
@@ -48,6 +48,8 @@ const followMs = 250;
  */
 const orphanMsMin = 3_000;
 const orphanMsMax = 60_000;
+/** Messages that wait for an earlier one. A feeder waits long before it repeats many bytes. */
+const earlyMessagesMax = 32;
 
 export class EdgeOrder implements Engine {
   readonly #options: EdgeOrderOptions;
@@ -60,6 +62,7 @@ export class EdgeOrder implements Engine {
   #feeder: string | null = null;
   #host: OrderHost | null = null;
   #given = 0;
+  #early: (readonly OrderedEntry[])[] = [];
   #newest = 0;
   #reported: { readonly coordinator: string | null; readonly term: number } = {
     coordinator: null,
@@ -127,6 +130,7 @@ export class EdgeOrder implements Engine {
   lost(peer: string): void {
     if (peer !== this.#feeder) return;
     this.#feeder = null;
+    this.#early = [];
     this.#receiving?.abandon();
     this.#receiving = null;
     this.#reported = { coordinator: null, term: this.#reported.term };
@@ -227,6 +231,16 @@ export class EdgeOrder implements Engine {
     if (relayed !== null) this.relayed = { ...relayed, stats: relayed.stats ?? this.relayed.stats };
     // A late message may name an old coordinator.
     if (term >= this.#reported.term) this.#reported = { coordinator, term };
+    if (entries.length === 0) return;
+    const batches = [...this.#early, entries].sort((one, other) => one[0]!.index - other[0]!.index);
+    this.#early = [];
+    for (const batch of batches) {
+      if (batch[0]!.index <= this.#given + 1) this.#give(batch);
+      else if (this.#early.length < earlyMessagesMax) this.#early.push(batch);
+    }
+  }
+
+  #give(entries: readonly OrderedEntry[]): void {
     for (const entry of entries) {
       if (entry.index !== this.#given + 1) continue;
       this.#given = entry.index;
