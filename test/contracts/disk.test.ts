@@ -2,7 +2,7 @@ import { pbkdf2 } from "node:crypto";
 import fs, { readFileSync, writeFileSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
-import type { Disk, MemoryDisk } from "@copse/log";
+import { type Disk, type MemoryDisk, recover, Wal } from "@copse/log";
 import { FileDisk } from "@copse/server";
 import { FaultDisk, World } from "@copse/testing/simulation";
 import { describe, expect, it, vi } from "vitest";
@@ -112,4 +112,26 @@ describe("a crash of the disk in memory", () => {
     disk.crash();
     expect(disk.decode(disk.read("a", 0, 100))).toBe("kept");
   });
+});
+
+it("a log that was read after a failed sync survives a power cut", async () => {
+  const world = new World(1);
+  const disk = new FaultDisk(world, { latencyMsMax: 1, stalls: 0, errors: 0 });
+  const onError = vi.fn();
+  const wal = new Wal(disk, [], 0, { directory: "d", segmentBytesMax: 1e5, nextIndex: 1, onError });
+  const indexes = (from: Disk): number[] =>
+    recover(from, "d", () => {}).entries.map(({ index }) => index);
+  const append = (index: number): void =>
+    wal.append([{ index, term: 1, kind: "normal", payload: "a", change: null }], null, () => {});
+  append(1);
+  await world.run(100);
+  disk.faults = { ...disk.faults, errors: 1 };
+  append(2);
+  await world.run(200);
+  expect(onError).toHaveBeenCalled();
+  disk.faults = { ...disk.faults, errors: 0 };
+  expect(indexes(disk.durableCopy())).toEqual([1]);
+  // The member will acknowledge all that it reads here.
+  expect(indexes(disk)).toEqual([1, 2]);
+  expect(indexes(disk.durableCopy())).toEqual([1, 2]);
 });

@@ -30,7 +30,7 @@ export const identityMutations = [
   {
     name: "M33",
     what: "a member shows what an identity gave after that has ended by its clock",
-    seed: 39,
+    seed: 15,
     patches: [
       {
         file: `${replica}/sessions/lapses.ts`,

@@ -16,7 +16,7 @@ export const mutations = [
   {
     name: "M1",
     what: "a vote leaves before it is synced",
-    seed: 12,
+    seed: 14,
     patches: [
       {
         file: `${raft}/core.ts`,
@@ -89,7 +89,7 @@ export const mutations = [
   {
     name: "M7",
     what: "a vote does not look at how new the candidate's log is",
-    seed: 3,
+    seed: 14,
     patches: [
       {
         file: `${raft}/raft.ts`,
@@ -101,7 +101,8 @@ export const mutations = [
   {
     name: "M8",
     what: "a higher term in a reply is ignored",
-    seed: 37,
+    // None of 500 seeds finds it; packages/raft/test/terms.test.ts always does.
+    seed: null,
     patches: [
       {
         file: `${raft}/raft.ts`,
@@ -147,7 +148,7 @@ export const mutations = [
   {
     name: "M11",
     what: "a new leader answers reads before its term has committed",
-    seed: 7,
+    seed: 3,
     patches: [
       {
         file: `${raft}/roles/leader.ts`,
@@ -159,7 +160,7 @@ export const mutations = [
   {
     name: "M12",
     what: "two membership changes are under way at once",
-    seed: 16,
+    seed: 68,
     patches: [
       {
         file: `${raft}/roles/leader.ts`,
@@ -201,7 +202,7 @@ export const mutations = [
   {
     name: "M13",
     what: "taking a snapshot keeps a tail that conflicts with it",
-    seed: 165,
+    seed: 19,
     patches: [
       {
         file: `${raft}/raft-log.ts`,
@@ -218,7 +219,7 @@ export const mutations = [
   {
     name: "M14",
     what: "damage in the middle of the log is taken for a torn tail",
-    seed: 25,
+    seed: 1,
     patches: [
       {
         file: "packages/log/src/recovery.ts",
@@ -377,7 +378,7 @@ export const mutations = [
   {
     name: "M25",
     what: "a session keeps the replies that its client has",
-    seed: 1,
+    seed: 3,
     patches: [
       {
         file: `${tree}/session-table.ts`,
@@ -389,7 +390,7 @@ export const mutations = [
   {
     name: "M26",
     what: "a signal says what it was told last, and does not look",
-    seed: 110,
+    seed: 294,
     patches: [
       {
         file: `${client}/session/looking-signal.ts`,
@@ -413,7 +414,7 @@ export const mutations = [
   {
     name: "M28",
     what: "what a peer sends is believed",
-    seed: 174,
+    seed: 14,
     patches: [
       {
         file: `${client}/session/received.ts`,
@@ -425,7 +426,7 @@ export const mutations = [
   {
     name: "M29",
     what: "entries are stamped with the leader's wall clock",
-    seed: 7,
+    seed: 8,
     patches: [
       {
         file: `${replica}/consensus/order-raft.ts`,
@@ -502,7 +503,8 @@ export const mutations = [
   {
     name: "M38",
     what: "the last write that is found counts, durable or not",
-    seed: 569,
+    // None of 800 seeds finds it; test/contracts/disk.test.ts always does.
+    seed: null,
     patches: [
       {
         file: "packages/log/src/recovery.ts",
@@ -526,7 +528,7 @@ export const mutations = [
   {
     name: "M40",
     what: "data is not checked again after a schema has changed",
-    seed: 41,
+    seed: 9,
     patches: [
       {
         file: `${tree}/operations/schema-check.ts`,
@@ -537,6 +539,6 @@ export const mutations = [
   },
   ...identityMutations,
   ...edgeMutations,
-  ...recipeMutations({ R1: 39, R2: 2, R3: 4, R4: 8, R5: 63, R6: 13, R7: 1, R8: 183 }),
+  ...recipeMutations({ R1: 39, R2: 3, R3: 4, R4: 14, R5: 63, R6: 13, R7: 1, R8: 46 }),
   ...canaryMutations,
 ];

@@ -1,0 +1,25 @@
+/** A reply with a higher term ends a leader's term, like a request (paper, section 5.1). */
+import { expect, it } from "vitest";
+import { emptyConfiguration } from "../src/entry.ts";
+import { message } from "../src/message.ts";
+import { Raft } from "../src/raft.ts";
+import { options } from "./options.ts";
+
+const configuration = { ...emptyConfiguration, voters: [1, 2, 3] };
+const base = { index: 1, term: 1 };
+
+it.each(["append-reply", "heartbeat-reply", "vote-reply"] as const)(
+  "a leader steps down for a higher term in %s",
+  (kind) => {
+    const raft = new Raft(
+      { ...options, id: 1, preVotes: false, snapshot: () => ({ ...base, configuration }) },
+      { hardState: { term: 1, vote: 1, commit: 1 }, base, configuration, entries: [] },
+    );
+    raft.campaign();
+    for (; raft.hasReady; raft.advance()) raft.ready();
+    raft.step(message("vote-reply", { from: 2, to: 1, term: 2 }));
+    expect([raft.role, raft.term]).toEqual(["leader", 2]);
+    raft.step(message(kind, { from: 3, to: 1, term: 5 }));
+    expect([raft.role, raft.term]).toEqual(["follower", 5]);
+  },
+);
