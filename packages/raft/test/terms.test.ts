@@ -12,7 +12,13 @@ it.each(["append-reply", "heartbeat-reply", "vote-reply"] as const)(
   "a leader steps down for a higher term in %s",
   (kind) => {
     const raft = new Raft(
-      { ...options, id: 1, preVotes: false, snapshot: () => ({ ...base, configuration }) },
+      {
+        ...options,
+        id: 1,
+        checksQuorum: false,
+        preVotes: false,
+        snapshot: () => ({ ...base, configuration }),
+      },
       { hardState: { term: 1, vote: 1, commit: 1 }, base, configuration, entries: [] },
     );
     raft.campaign();
