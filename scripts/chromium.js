@@ -2,12 +2,12 @@
  * Finds a Chromium for the browser tests, or installs one: Debian's packages if root is on Debian,
  * else Playwright's.
  */
-import { spawn } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { root, run } from "./bootstrap.js";
+import { root } from "./bootstrap.js";
 
 const known = [
   "/usr/bin/chromium",
@@ -37,27 +37,24 @@ export async function installDebianChromium() {
   await once(apt, "close");
 }
 
-/** Returns the path of the headless shell, or else of Chromium. */
-export function findHeadlessChromium() {
-  if (process.env.COPSE_CHROMIUM !== undefined) return findChromium();
-  return existsSync(shell) ? shell : findChromium();
-}
-
-/** Ends the process if there is none: browser tests are never skipped. */
+/** Returns the variables that tell the tests its paths, which are empty if there is none. */
 export function findChromium() {
   const named = process.env.COPSE_CHROMIUM;
-  if (named !== undefined) return named;
+  const path = named ?? known.find((one) => existsSync(one)) ?? playwrightChromium();
+  const headless = named === undefined && existsSync(shell) ? shell : path;
+  return { COPSE_CHROMIUM: path, COPSE_HEADLESS_CHROMIUM: headless };
+}
+
+/** The download can fail, and so can the start, if the system lacks its libraries. */
+function playwrightChromium() {
   const require = createRequire(join(root, "test/package.json"));
-  const own = require("playwright").chromium.executablePath();
-  const found = [...known, own].find((path) => existsSync(path));
-  if (found !== undefined) return found;
-  console.error("copse: installing Chromium for the browser tests …");
-  run(process.execPath, [
-    join(require.resolve("playwright/package.json"), "../cli.js"),
-    "install",
-    "chromium",
-  ]);
-  return own;
+  const path = require("playwright").chromium.executablePath();
+  if (!existsSync(path)) {
+    console.error("copse: installing Chromium for the browser tests …");
+    const command = join(require.resolve("playwright/package.json"), "../cli.js");
+    spawnSync(process.execPath, [command, "install", "chromium"], { stdio: "ignore" });
+  }
+  return spawnSync(path, ["--version"]).status === 0 ? path : "";
 }
 
 function isRootOnDebian() {

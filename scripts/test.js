@@ -1,95 +1,120 @@
 /**
- * `npm test`: all tests, from a fresh clone. `--full` runs the large sizes. Other arguments go to
- * vitest.
+ * `npm test`: installs, builds and tests, from a fresh clone.
  *
- * The last line is `N passed, N failed`; formatting counts as one test, and so do the types of the
- * tests, of the page and of the scripts.
+ *     --full        also the tests and sizes of `test:full`
+ *     --shard NAME  one part of the tests (`shards.js`)
+ *     --no-skips    a skipped test counts as failed
+ *
+ * Other arguments go to vitest. The last line is `N passed, N failed`, followed by `, N skipped` if
+ * tests were skipped. Formatting counts as one test, and so does each of the three type checks.
  */
 import { spawn } from "node:child_process";
-import { mkdirSync, readFileSync, rmSync } from "node:fs";
-import { join } from "node:path";
+import { once } from "node:events";
+import { existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
+import { delimiter, join } from "node:path";
 import { prepare, root } from "./bootstrap.js";
-import { findChromium, findHeadlessChromium, installDebianChromium } from "./chromium.js";
+import { findChromium, installDebianChromium } from "./chromium.js";
+import { pathsOf, shards } from "./shards.js";
+
+const given = process.argv.slice(2);
+const isFull = take("--full", 1) !== undefined;
+const areSkipsFailures = take("--no-skips", 1) !== undefined;
+const shard = take("--shard", 2);
+if (shard !== undefined && !shards.includes(shard)) {
+  console.error(`copse: --shard must be one of ${shards.join(", ")}`);
+  process.exit(2);
+}
+const isPart = given.some((argument) => !argument.startsWith("--"));
+const startedAt = Date.now();
+/** @type {{ passed: number, failed: string[], skipped: Record<string, number> }} */
+const summary = { passed: 0, failed: [], skipped: {} };
 
 const chromium = installDebianChromium();
 prepare();
-const given = process.argv.slice(2).filter((argument) => argument !== "--full");
-const isFull = process.argv.includes("--full");
-const isPart = given.length > 0;
-const isByName = given.some((argument) => /^(-t|--testNamePattern)(=|$)/.test(argument));
-let passed = 0;
-let failed = 0;
+await chromium;
+await Promise.all([runTests(), isPart || (shard ?? "core") !== "core" ? null : runChecks()]);
+process.exit(printSummary() ? 0 : 1);
 
 /**
- * Runs a check beside the tests, and prints its output in one piece.
+ * Removes a flag of this script from the arguments, and returns its last word.
+ * @type {(flag: string, words: number) => string | undefined}
+ */
+function take(flag, words) {
+  return given.includes(flag) ? given.splice(given.indexOf(flag), words).at(-1) : undefined;
+}
+
+async function runChecks() {
+  await check("format and lint", "biome", ["check", "."]);
+  await check("types of the tests", "tsc", ["-p", "test"]);
+  await check("types of the inspector", "tsc", ["-p", "apps/inspector"]);
+  await check("types of the scripts", "tsc", ["-p", "scripts"]);
+}
+
+/**
+ * Prints the program's output in one piece, and only if it fails.
  * @type {(name: string, program: string, args: readonly string[]) => Promise<void>}
  */
-function check(name, program, args) {
-  const child = spawn(join(root, program), args, { cwd: root });
+async function check(name, program, args) {
+  const child = spawn(join(root, "node_modules/.bin", program), args, { cwd: root });
   let printed = "";
   for (const stream of [child.stdout, child.stderr])
     stream.setEncoding("utf8").on("data", (text) => {
       printed += text;
     });
-  return new Promise((resolve) => {
-    child.once("close", (code) => {
-      console.log(`${printed}${code === 0 ? "✓" : "✗"} ${name}`);
-      if (code === 0) passed++;
-      else failed++;
-      resolve();
-    });
-  });
+  const [code] = await once(child, "close");
+  if (code === 0) summary.passed++;
+  else {
+    summary.failed.push(name);
+    console.log(`\nFAILED: ${name}\n${printed}`);
+  }
 }
 
-const checks = isPart
-  ? []
-  : [
-      check("format and lint", "node_modules/.bin/biome", ["check", "."]),
-      check("types of the tests", "node_modules/.bin/tsc", ["-p", "test"]),
-      check("types of the inspector", "node_modules/.bin/tsc", ["-p", "apps/inspector"]),
-      check("types of the scripts", "node_modules/.bin/tsc", ["-p", "scripts"]),
-    ];
-if (!isPart && !isFull)
-  console.log(
-    "copse: `pnpm test:full` has the large sizes, the length of turns, an upgrade, Firefox, Bun, Deno, workerd and Next.js too",
-  );
-const artifacts = join(root, "test/.artifacts");
-const report = join(artifacts, "report.json");
-mkdirSync(artifacts, { recursive: true });
-rmSync(report, { force: true });
-await chromium;
-const tests = spawn(
-  join(root, "node_modules/.bin/vitest"),
-  ["run", "--config", "test/vitest.config.ts", ...given],
-  {
-    cwd: root,
-    stdio: "inherit",
-    env: {
-      ...process.env,
-      COPSE_TEST_REPORT: report,
-      COPSE_HEADLESS_CHROMIUM: findHeadlessChromium(),
-      COPSE_CHROMIUM: findChromium(),
-      ...(isFull ? { COPSE_FULL: "1" } : {}),
+async function runTests() {
+  const artifacts = join(root, "test/.artifacts");
+  const counts = join(artifacts, `summary-${process.pid}.json`);
+  mkdirSync(artifacts, { recursive: true });
+  const paths = shard === undefined ? [] : pathsOf(shard);
+  const tests = spawn(
+    join(root, "node_modules/.bin/vitest"),
+    ["run", "--config", "test/vitest.config.ts", ...paths, ...given],
+    {
+      cwd: root,
+      stdio: "inherit",
+      env: {
+        ...process.env,
+        // Debian puts nginx and others there, and leaves them out of an ordinary user's PATH.
+        PATH: [process.env.PATH, "/usr/sbin", "/sbin"].join(delimiter),
+        COPSE_TEST_REPORT: join(artifacts, "report.json"),
+        COPSE_TEST_SUMMARY: counts,
+        ...findChromium(),
+        ...(isPart ? {} : { COPSE_TEST_BRIEF: "1" }),
+        ...(isFull ? { COPSE_FULL: "1" } : {}),
+      },
     },
-  },
-);
-const status = await new Promise((resolve) => tests.once("close", resolve));
-await Promise.all(checks);
-try {
-  const { numPassedTests, numFailedTests, numTotalTests, numFailedTestSuites } = JSON.parse(
-    readFileSync(report, "utf8"),
   );
-  passed += numPassedTests;
-  // Files that do not load and tests that did not run count as failed, unless `-t` left them out.
-  failed += Math.max(
-    isByName ? 0 : numTotalTests - numPassedTests,
-    numFailedTests,
-    numFailedTestSuites > 0 ? 1 : 0,
-  );
-} catch {
-  console.error("copse: the tests did not report");
-  failed++;
+  await once(tests, "close");
+  if (!existsSync(counts)) return void summary.failed.push("the tests did not report");
+  const { passed, failed, skipped } = JSON.parse(readFileSync(counts, "utf8"));
+  rmSync(counts);
+  if (passed + failed.length + Object.keys(skipped).length === 0) failed.push("no test ran");
+  summary.passed += passed;
+  summary.failed.push(...failed);
+  summary.skipped = skipped;
 }
-if (status !== 0 && failed === 0) failed++;
-console.log(`\n${passed} passed, ${failed} failed`);
-process.exit(failed === 0 && passed > 0 ? 0 : 1);
+
+/** Returns true if the run is green. */
+function printSummary() {
+  const { passed, failed, skipped } = summary;
+  const skips = Object.values(skipped).reduce((sum, count) => sum + count, 0);
+  const failures = failed.length + (areSkipsFailures ? skips : 0);
+  const seconds = Math.round((Date.now() - startedAt) / 1_000);
+  console.log();
+  for (const name of failed) console.log(`failed: ${name}`);
+  for (const [need, count] of Object.entries(skipped))
+    console.log(`${count} skipped, ${count === 1 ? "which needs" : "which need"} ${need}`);
+  const more = isFull || isPart ? "" : "; `npm run test:full` runs the long tests, too";
+  console.log(`took ${Math.floor(seconds / 60)} min ${seconds % 60} s${more}`);
+  const third = skips === 0 || areSkipsFailures ? "" : `, ${skips} skipped`;
+  console.log(`${passed} passed, ${failures} failed${third}`);
+  return failures === 0;
+}

@@ -2,7 +2,14 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { arrowsOf, findFaults, missingFiles, readSources, type SourceFile } from "./tidy.ts";
+import {
+  arrowsOf,
+  citedRules,
+  findFaults,
+  missingFiles,
+  readSources,
+  type SourceFile,
+} from "./tidy.ts";
 
 const root = join(import.meta.dirname, "..");
 const arrows = arrowsOf(readFileSync(join(root, "ARCHITECTURE.md"), "utf8"));
@@ -36,20 +43,16 @@ describe("the documents", () => {
 });
 
 describe("the specification", () => {
-  it("has a test for each rule, and tests cite only existing rules", () => {
+  it("has a test in `npm test` for each rule, and tests cite only existing rules", () => {
     const specs = ["protocol", "raft", "zookeeper"]
       .map((name) => readFileSync(join(root, `packages/${name}/SPEC.md`), "utf8"))
       .join("\n");
-    const rules = [...specs.matchAll(/^- \*\*([A-Z]\d+)\*\*/gm)].map((found) => found[1]);
-    const tests = readSources(root).filter(
-      ({ path }) => path.endsWith(".test.ts") && !path.startsWith("test/tidy"),
-    );
-    const cited = new Set(
-      tests.flatMap(({ text }) => [...text.matchAll(/\[([A-Z]\d+)\]/g)].map((found) => found[1])),
-    );
+    const rules = [...specs.matchAll(/^- \*\*([A-Z]\d+)\*\*/gm)].map((found) => found[1]!);
+    const sources = readSources(root);
+    const tested = citedRules(sources, false);
     expect(rules.length).toBeGreaterThan(60);
-    expect(rules.filter((rule) => !cited.has(rule))).toEqual([]);
-    expect([...cited].filter((rule) => !rules.includes(rule ?? ""))).toEqual([]);
+    expect(rules.filter((rule) => !tested.has(rule))).toEqual([]);
+    expect([...citedRules(sources, true)].filter((rule) => !rules.includes(rule))).toEqual([]);
   });
 });
 
@@ -146,6 +149,16 @@ describe("the rules find", () => {
       text: `it.${"skip"}("x", () => {});\n`,
     };
     expect(faultsWith(headless, fallback, junk, skipping)).toHaveLength(4);
+  });
+
+  it("a test with an unknown mark, and a rule that only test:full tests", () => {
+    expect(faultsWith({ path: "test/e2e/x.ful.test.ts", text: "" })).toHaveLength(1);
+    const tests = [
+      { path: "test/e2e/x.test.ts", text: 'it("[A1] a", f);\nlong(\n  "[A2] [A3] b", f);' },
+      { path: "test/e2e/y.full.timed.test.ts", text: 'it("[A4] c", f);' },
+    ];
+    expect([...citedRules(tests, false)]).toEqual(["A1"]);
+    expect(citedRules(tests, true).size).toBe(4);
   });
 
   it("JSON that is joined by hand, outside protocol", () => {

@@ -235,10 +235,31 @@ function joinedJsonFaults({ path, text }: SourceFile): string[] {
     .map((template) => `${path} joins JSON by hand: ${template.slice(0, 40)}`);
 }
 
+/** The parts of a test's name that `vitest.config.ts` reads. */
+const marks = ["full", "alone", "network", "timed"];
+
+/** The rules of a SPEC.md that tests of `npm test` cite, or tests of `test:full` as well. */
+export function citedRules(files: readonly SourceFile[], isFull: boolean): Set<string> {
+  const texts = files
+    .filter(({ path }) => path.endsWith(".test.ts") && !path.startsWith("test/tidy"))
+    .filter(({ path }) => isFull || !path.includes(".full."))
+    .map(({ text }) => (isFull ? text : text.replace(/\blong\(\s*(["`]).*?\1/g, "")));
+  return new Set(texts.flatMap((text) => text.match(/(?<=\[)[A-Z]\d+(?=\])/g) ?? []));
+}
+
 function testFaults({ path, text }: SourceFile): string[] {
   if (!path.endsWith(".test.ts")) return [];
   const silent = /\b(?:it|test|describe)\.(?:skip|todo|only|fails)\b/.exec(codeOf(text));
-  return silent === null ? [] : [`${path} has ${silent[0]}: no test is skipped silently`];
+  const unknown = path
+    .split("/")
+    .pop()!
+    .split(".")
+    .slice(1, -2)
+    .filter((mark) => !marks.includes(mark));
+  return [
+    ...(silent === null ? [] : [`${path} has ${silent[0]}: no test is skipped silently`]),
+    ...unknown.map((mark) => `${path} has the mark ${mark}, which test/README.md does not list`),
+  ];
 }
 
 /** A single long word, such as a URL, is allowed. */

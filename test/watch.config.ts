@@ -15,6 +15,7 @@ export default defineConfig({
   test: {
     root,
     include: ["packages/*/test/**/*.test.ts", "test/contracts/*.test.ts"],
+    exclude: ["**/node_modules/**", "**/*.full.*"],
     setupFiles: [join(root, "test/support/leftovers.ts")],
     testTimeout: 120_000,
     hookTimeout: 120_000,

@@ -23,7 +23,10 @@ await new Promise((resolve) => start.stdout.once("data", resolve));
 const secondStartMs = performance.now() - from;
 const args =
   "--headless --disable-gpu --disable-quic --no-first-run --disable-background-networking --disable-component-update --disable-sync";
-const browser = await chromium.launch({ executablePath: findChromium(), args: args.split(" ") });
+const browser = await chromium.launch({
+  executablePath: findChromium().COPSE_CHROMIUM,
+  args: args.split(" "),
+});
 const page = await browser.newPage();
 const copse = await connect(`ws://127.0.0.1:${port}`);
 await copse.create("/shown", "0");

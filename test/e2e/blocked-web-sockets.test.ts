@@ -1,9 +1,11 @@
 /** A client uses HTTP in a network that blocks WebSockets, and later a WebSocket again. */
+
 import { type Copse, connect, type SessionState } from "@copse/client";
 import { withLock } from "@copse/recipes/lock";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { HttpProxy } from "../support/http-proxy.ts";
 import { type Hub, startHub } from "../support/hub.ts";
+import { isFull, long } from "../support/sizes.ts";
 
 let hub: Hub;
 beforeAll(async () => {
@@ -22,35 +24,40 @@ async function behind(settings: Partial<HttpProxy>): Promise<{ proxy: HttpProxy;
   return { proxy, url: `ws://127.0.0.1:${await proxy.listen()}` };
 }
 
-it.each<[string, Partial<HttpProxy>]>([
+const proxies: [string, Partial<HttpProxy>][] = [
   ["refuses them", { upgrades: "refuse" }],
   ["never answers them", { upgrades: "swallow" }],
   ["refuses them and holds answers back", { upgrades: "refuse", isBuffering: true }],
-])("through a proxy that %s, everything works", async (what, settings) => {
-  const { proxy, url } = await behind(settings);
-  const copse = await connect(url, { sessionTimeoutMs: 15_000, connectTimeoutMs: 60_000 });
-  const other = await connect(hub.url);
-  const path = `/${what.replaceAll(" ", "-")}`;
-  await copse.create(path, "0");
-  const seen: string[] = [];
-  const stop = copse.store(path).subscribe((value) => seen.push(value));
-  await expect.poll(() => seen.at(-1)).toBe("0");
-  for (let value = 1; value <= 50; value++) await other.set(path, String(value));
-  await expect.poll(() => seen.at(-1)).toBe("50");
-  expect(seen.map(Number)).toEqual([...seen].map(Number).sort((a, b) => a - b));
-  const token = await withLock(copse, `${path}/lock`, {}, async (lock) => {
-    expect((await other.children(`${path}/lock`)).children).toHaveLength(1);
-    return lock.token;
-  });
-  expect(token).toBeGreaterThan(0);
-  expect(proxy.passed).toBe(0);
-  stop();
-  await copse.close();
-  await other.close();
-  proxy.close();
-});
+];
 
-it("a new client does not wait for WebSockets that an earlier one had", async () => {
+it.each(isFull ? proxies : proxies.slice(0, 1))(
+  "through a proxy that %s, everything works",
+  async (what, settings) => {
+    const { proxy, url } = await behind(settings);
+    const copse = await connect(url, { sessionTimeoutMs: 15_000, connectTimeoutMs: 60_000 });
+    const other = await connect(hub.url);
+    const path = `/${what.replaceAll(" ", "-")}`;
+    await copse.create(path, "0");
+    const seen: string[] = [];
+    const stop = copse.store(path).subscribe((value) => seen.push(value));
+    await expect.poll(() => seen.at(-1)).toBe("0");
+    for (let value = 1; value <= 50; value++) await other.set(path, String(value));
+    await expect.poll(() => seen.at(-1)).toBe("50");
+    expect(seen.map(Number)).toEqual([...seen].map(Number).sort((a, b) => a - b));
+    const token = await withLock(copse, `${path}/lock`, {}, async (lock) => {
+      expect((await other.children(`${path}/lock`)).children).toHaveLength(1);
+      return lock.token;
+    });
+    expect(token).toBeGreaterThan(0);
+    expect(proxy.passed).toBe(0);
+    stop();
+    await copse.close();
+    await other.close();
+    proxy.close();
+  },
+);
+
+long("a new client does not wait for WebSockets that an earlier one had", async () => {
   const { proxy, url } = await behind({});
   await (await connect(url)).close();
   proxy.upgrades = "refuse";
@@ -62,35 +69,38 @@ it("a new client does not wait for WebSockets that an earlier one had", async ()
   proxy.close();
 });
 
-it("a short proxy error costs no connection, and during a long one the client waits between requests", async () => {
-  const { proxy, url } = await behind({ upgrades: "refuse" });
-  const copse = await connect(url, { sessionTimeoutMs: 60_000 });
-  await copse.create("/moment", "0");
-  const { opened } = proxy;
-  // The client repeats a request twice before it asks whether the server has received it.
-  for (const failures of [2, 3, 4]) {
-    proxy.failures = failures;
-    for (let value = 1; value <= 5; value++) await copse.set("/moment", String(value));
-    expect([proxy.failures, proxy.opened]).toEqual([0, opened]);
-    expect((await copse.get("/moment")).data).toBe("5");
-  }
-  proxy.failures = Number.POSITIVE_INFINITY;
-  const written = copse.set("/moment", "6");
-  const lost = new Promise<void>((resolve) => {
-    copse.onState((state) => state === "suspended" && resolve());
-  });
-  await lost;
-  const { failed } = proxy;
-  await new Promise((resolve) => setTimeout(resolve, 3_000));
-  expect(proxy.failed - failed).toBeLessThan(60);
-  proxy.failures = 0;
-  await written;
-  expect((await copse.get("/moment")).stat.version).toBe(16);
-  await copse.close();
-  proxy.close();
-});
+long(
+  "a short proxy error costs no connection, and during a long one the client waits between requests",
+  async () => {
+    const { proxy, url } = await behind({ upgrades: "refuse" });
+    const copse = await connect(url, { sessionTimeoutMs: 60_000 });
+    await copse.create("/moment", "0");
+    const { opened } = proxy;
+    // The client repeats a request twice before it asks whether the server has received it.
+    for (const failures of [2, 3, 4]) {
+      proxy.failures = failures;
+      for (let value = 1; value <= 5; value++) await copse.set("/moment", String(value));
+      expect([proxy.failures, proxy.opened]).toEqual([0, opened]);
+      expect((await copse.get("/moment")).data).toBe("5");
+    }
+    proxy.failures = Number.POSITIVE_INFINITY;
+    const written = copse.set("/moment", "6");
+    const lost = new Promise<void>((resolve) => {
+      copse.onState((state) => state === "suspended" && resolve());
+    });
+    await lost;
+    const { failed } = proxy;
+    await new Promise((resolve) => setTimeout(resolve, 3_000));
+    expect(proxy.failed - failed).toBeLessThan(60);
+    proxy.failures = 0;
+    await written;
+    expect((await copse.get("/moment")).stat.version).toBe(16);
+    await copse.close();
+    proxy.close();
+  },
+);
 
-it("a proxy that refuses large bodies fails only those requests", async () => {
+long("a proxy that refuses large bodies fails only those requests", async () => {
   const { proxy, url } = await behind({ upgrades: "refuse", bodyBytesMax: 1_000_000 });
   const copse = await connect(url);
   await copse.create("/bodies", "0");
@@ -107,7 +117,7 @@ it("a proxy that refuses large bodies fails only those requests", async () => {
   proxy.close();
 });
 
-it("two clients use WebSockets, also after a restart of the server", async () => {
+long("two clients use WebSockets, also after a restart of the server", async () => {
   const { proxy, url } = await behind({});
   const clients = await Promise.all([connect(url), connect(url), connect(url)]);
   proxy.pause();
@@ -142,7 +152,7 @@ it("when WebSockets work again, the client uses one, and keeps its session", asy
   proxy.close();
 });
 
-it("a proxy that closes silent connections after 20 s closes none", async () => {
+long("a proxy that closes silent connections after 20 s closes none", async () => {
   const { proxy, url } = await behind({ idleMs: 20_000 });
   // By default, it sends a ping after 40 s.
   const copse = await connect(url, { sessionTimeoutMs: 120_000 });

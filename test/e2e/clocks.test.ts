@@ -2,6 +2,7 @@
  * The hubs' wall clocks change while they run. A file and a signal change `Date.now` of the real
  * processes, so that this machine's clock stays right.
  */
+
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -10,6 +11,7 @@ import { afterEach, describe, expect, it } from "vitest";
 import { EnsembleProcesses, type MemberProcess, metric } from "../support/ensemble.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { command, copse, killAll, until } from "../support/processes.ts";
+import { long } from "../support/sizes.ts";
 
 const hourMs = 3_600_000;
 const clients: Copse[] = [];
@@ -107,29 +109,32 @@ describe("a change of the wall clock", () => {
     expect(Math.abs(await metric(hub.port, "copse_wall_offset_seconds"))).toBeLessThan(60);
   });
 
-  it("[T2] on the leader does not affect the next leader; only a start of all members uses a clock that is ahead", async () => {
-    const clock = new Clock();
-    const ensemble = await EnsembleProcesses.start(3, { command: clock.command });
-    const client = await connected(ensemble.urls);
-    const ctime = async (path: string): Promise<number> =>
-      (await client.create(path, null)).stat.ctime;
-    const first = await ctime("/first");
-    for (const member of ensemble.members) await clock.set(member, hourMs);
-    const leader = await ensemble.leader();
-    await leader.process.kill9();
-    await ensemble.restart(leader);
-    for (const member of ensemble.members.filter((one) => one !== leader)) {
+  long(
+    "[T2] on the leader does not affect the next leader; only a start of all members uses a clock that is ahead",
+    async () => {
+      const clock = new Clock();
+      const ensemble = await EnsembleProcesses.start(3, { command: clock.command });
+      const client = await connected(ensemble.urls);
+      const ctime = async (path: string): Promise<number> =>
+        (await client.create(path, null)).stat.ctime;
+      const first = await ctime("/first");
+      for (const member of ensemble.members) await clock.set(member, hourMs);
+      const leader = await ensemble.leader();
+      await leader.process.kill9();
+      await ensemble.restart(leader);
+      for (const member of ensemble.members.filter((one) => one !== leader)) {
+        await ensemble.leader();
+        expect((await ctime(`/after-${member.id}`)) - first).toBeLessThan(hourMs / 2);
+        await member.process.kill9();
+        await ensemble.restart(member);
+      }
       await ensemble.leader();
-      expect((await ctime(`/after-${member.id}`)) - first).toBeLessThan(hourMs / 2);
-      await member.process.kill9();
-      await ensemble.restart(member);
-    }
-    await ensemble.leader();
-    expect((await ctime("/once-more")) - first).toBeLessThan(hourMs / 2);
+      expect((await ctime("/once-more")) - first).toBeLessThan(hourMs / 2);
 
-    for (const member of ensemble.members) await member.process.kill9();
-    await Promise.all(ensemble.members.map((member) => ensemble.restart(member)));
-    await ensemble.leader();
-    expect((await ctime("/anew")) - first).toBeGreaterThan(hourMs - 60_000);
-  });
+      for (const member of ensemble.members) await member.process.kill9();
+      await Promise.all(ensemble.members.map((member) => ensemble.restart(member)));
+      await ensemble.leader();
+      expect((await ctime("/anew")) - first).toBeGreaterThan(hourMs - 60_000);
+    },
+  );
 });

@@ -7,7 +7,7 @@ import { mkdirSync, rmSync } from "node:fs";
 import { connect } from "@copse/client";
 import { afterEach, expect, it } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
-import { mayUse, run } from "../support/machine.ts";
+import { mayUseAsRoot, run } from "../support/machine.ts";
 import { freePort, killAll, serve } from "../support/processes.ts";
 
 const cleanUps: (() => void)[] = [];
@@ -28,7 +28,8 @@ function mounted(device: string, folder: string): string {
 }
 
 it("loses no acknowledged write, even if the power fails after the next start", async () => {
-  if (!mayUse("a disk that refuses writes", ["mkfs.ext4", "e2fsprogs"], ["mount", "mount"])) return;
+  if (!mayUseAsRoot("a disk that refuses writes", ["mkfs.ext4", "e2fsprogs"], ["mount", "mount"]))
+    return;
   const folder = temporaryFolder("write-back");
   const storage = `${folder}/storage`;
   mkdirSync(storage);

@@ -6,7 +6,7 @@ import { afterEach, describe, expect, it } from "vitest";
 import { CertificateAuthority } from "../support/certificates.ts";
 import { EnsembleProcesses, type MemberProcess } from "../support/ensemble.ts";
 import { temporaryFolder } from "../support/hub.ts";
-import { mayUse, run } from "../support/machine.ts";
+import { mayUseAsRoot, run } from "../support/machine.ts";
 import { command, killAll, Process, until } from "../support/processes.ts";
 
 const cleanUps: (() => void)[] = [];
@@ -25,7 +25,7 @@ async function write(client: Copse, path: string, count: number): Promise<number
 
 describe("a member with a failing disk", () => {
   it("stops at its first failed write, and the others lose nothing", async () => {
-    if (!mayUse("a failing disk", ["strace", "strace"])) return;
+    if (!mayUseAsRoot("a failing disk", ["strace", "strace"])) return;
     const ensemble = await EnsembleProcesses.start(3);
     const client = await connect(ensemble.urls);
     await client.create("/n", null);
@@ -55,7 +55,7 @@ describe("a member with a failing disk", () => {
   });
 
   it("stops when its disk is full, and works again when there is space", async () => {
-    if (!mayUse("a full disk", ["mount", "mount"])) return;
+    if (!mayUseAsRoot("a full disk", ["mount", "mount"])) return;
     const ensemble = await EnsembleProcesses.start(3);
     const client = await connect(ensemble.urls);
     await client.create("/n", null);
@@ -91,7 +91,7 @@ async function connectedZxid(url: string): Promise<number> {
 
 describe("a power cut", () => {
   it("at any moment loses no acknowledged write", async () => {
-    if (!mayUse("a power cut", ["mkfs.ext4", "e2fsprogs"], ["mount", "mount"])) return;
+    if (!mayUseAsRoot("a power cut", ["mkfs.ext4", "e2fsprogs"], ["mount", "mount"])) return;
     const folder = temporaryFolder("power");
     const image = `${folder}/image`;
     const mounted = `${folder}/mounted`;

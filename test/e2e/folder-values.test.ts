@@ -1,8 +1,10 @@
 /** A file gives the value that its own tools read, or a message with its place. */
-import { existsSync, readFileSync } from "node:fs";
+
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { contentFor, valueIn } from "../../apps/cli/src/folders/file-values.ts";
+import { hasOracle } from "../support/missing.ts";
 
 const suite = join(import.meta.dirname, "../../../shared/oracles/yaml/cases.ndjson");
 const yaml = { file: "a.yaml", ending: ".yaml" } as const;
@@ -26,7 +28,7 @@ function outcomeOf(text: string): { readonly json: string } | { readonly refusal
 }
 
 it("agrees with the YAML test suite, or refuses a tag", () => {
-  if (!existsSync(suite)) return console.warn(`SKIPPED: ${suite} is missing`);
+  if (!hasOracle("the YAML test suite", suite)) return;
   const counts = { agree: 0, invalid: 0, tagged: 0 };
   const wrong: unknown[] = [];
   for (const line of readFileSync(suite, "utf8").trim().split("\n")) {

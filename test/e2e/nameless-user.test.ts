@@ -5,14 +5,14 @@ import { createServer } from "node:net";
 import { join } from "node:path";
 import { afterEach, expect, it } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
-import { mayUse } from "../support/machine.ts";
+import { mayUseAsRoot } from "../support/machine.ts";
 import { freePort, killAll, Process, root } from "../support/processes.ts";
 
 afterEach(killAll);
 
 const uid = 54_321;
 
-it.runIf(mayUse("a nameless user"))(
+it.runIf(mayUseAsRoot("a nameless user"))(
   "serves, respects another user's lock, and names the secret it needs",
   async () => {
     const folder = temporaryFolder("nameless");

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
 import { freePort, killAll, Process, root } from "../support/processes.ts";
-import { transports } from "../support/transports.ts";
+import { hasUws } from "../support/transports.ts";
 
 afterAll(killAll);
 
@@ -37,10 +37,13 @@ it("auto does not load a third party's uWebSockets.js, and logs the flag that do
   expect(log).not.toContain("loaded");
 });
 
-it.runIf(transports.includes("uws"))("auto uses the makers' build, and uws any", async () => {
-  const [makers, other] = await Promise.all([
-    servedBeside("uWebSockets.js"),
-    servedBeside("@someone/uws", "--transport", "uws"),
-  ]);
-  expect([makers.used, other.used]).toEqual(["uws", "uws"]);
-});
+it.runIf(hasUws("the choice of a transport"))(
+  "auto uses the makers' build, and uws any",
+  async () => {
+    const [makers, other] = await Promise.all([
+      servedBeside("uWebSockets.js"),
+      servedBeside("@someone/uws", "--transport", "uws"),
+    ]);
+    expect([makers.used, other.used]).toEqual(["uws", "uws"]);
+  },
+);

@@ -399,3 +399,19 @@ describe("restoreWatches", () => {
     await small.destroy();
   });
 });
+
+it("[W7] a txn with too many events gives persistent watches one resync, and one-shot watches fire", async () => {
+  const crowd = await Promise.all(Array.from({ length: 20 }, () => RawClient.connect(hub.url)));
+  for (const one of crowd) await one.ask({ op: "addWatch", path: top, mode: "recursive" });
+  await watcher.ask({ op: "exists", path: `${top}/0`, watch: true });
+  const ops = Array.from({ length: 1_001 }, (_, at) => ({ op: "create", path: `${top}/${at}` }));
+  const { zxid } = await writer.ask({ op: "multi", ops });
+  for (const one of [watcher, ...crowd]) await one.ask({ op: "sync" });
+  expect(watcher.events).toEqual([{ event: "created", path: `${top}/0`, zxid }]);
+  for (const one of crowd) expect(one.events).toEqual([{ event: "resync", path: top, zxid }]);
+  // Fewer events are sent one by one.
+  await writer.ask({ op: "multi", ops: ops.slice(0, 100).map((op) => ({ ...op, op: "delete" })) });
+  await crowd[0]!.ask({ op: "sync" });
+  expect(crowd[0]!.events).toHaveLength(1 + 100);
+  for (const one of crowd) await one.cut();
+});

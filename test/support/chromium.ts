@@ -8,6 +8,7 @@ import {
 import { expect } from "vitest";
 import { afterFile } from "./after-file.ts";
 import { delayEvents } from "./lag.ts";
+import { Missing } from "./missing.ts";
 
 /** Chromium's sandbox does not start for root. */
 const withoutSandbox = process.getuid?.() === 0 ? ["--no-sandbox"] : [];
@@ -17,11 +18,14 @@ export const chromiumFlags: readonly string[] = [
   ...["--disable-background-networking", "--disable-component-update"],
 ];
 
-/** `npm test` finds or installs it, and passes its path. */
-function options(executablePath: string | undefined = process.env["COPSE_CHROMIUM"]): {
-  executablePath?: string;
-  args: string[];
-} {
+/** `npm test` finds or installs it, and passes its path, which is empty if it could do neither. */
+export function chromiumPath(variable = "COPSE_CHROMIUM"): string | undefined {
+  const path = process.env[variable];
+  if (path === "") throw new Missing("Chromium: install it, or set COPSE_CHROMIUM to its path");
+  return path;
+}
+
+function options(executablePath = chromiumPath()): { executablePath?: string; args: string[] } {
   return {
     ...(executablePath === undefined ? {} : { executablePath }),
     args: [...chromiumFlags],
@@ -39,7 +43,7 @@ async function close(): Promise<void> {
 const waitMs = 120_000;
 
 async function patientBrowser(): Promise<Browser> {
-  const browser = await chromium.launch(options(process.env["COPSE_HEADLESS_CHROMIUM"]));
+  const browser = await chromium.launch(options(chromiumPath("COPSE_HEADLESS_CHROMIUM")));
   const newContext = browser.newContext.bind(browser);
   browser.newContext = async (given) => {
     const context = await newContext(given);
@@ -52,6 +56,7 @@ async function patientBrowser(): Promise<Browser> {
 
 /** Shared by the test files of a worker, because a start takes a second. */
 export async function launch(): Promise<Browser> {
+  chromiumPath();
   if (shared === null || !(await shared).isConnected()) shared = patientBrowser();
   const browser = await shared;
   afterFile.add(close);

@@ -1,7 +1,9 @@
 /** Programs from conda-forge that Debian lacks or has only in older versions. */
+
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { missing } from "./missing.ts";
 import { root } from "./processes.ts";
 
 const isFull = process.env["COPSE_FULL"] !== undefined;
@@ -14,7 +16,7 @@ export function otherNode(version: number): string | null {
 
 /**
  * Installs these packages once for each clone, and returns their folder.
- * @returns null if micromamba is missing, which is reported
+ * @returns null if micromamba is missing, which skips like `missing`
  */
 export function condaPrograms(name: string, ...packages: readonly string[]): string | null {
   const folder = join(root, "test/.artifacts", name);
@@ -27,6 +29,6 @@ export function condaPrograms(name: string, ...packages: readonly string[]): str
       });
   if (status === 0) return folder;
   if (error === undefined) throw new Error(`${name} is not installed: ${stderr}`);
-  console.warn(`SKIPPED: ${name} needs micromamba, which installs it from conda-forge`);
+  missing(name, "micromamba, which installs programs from conda-forge");
   return null;
 }

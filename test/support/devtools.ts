@@ -7,7 +7,7 @@
 import { spawn } from "node:child_process";
 import { rmSync } from "node:fs";
 import { WebSocket } from "ws";
-import { chromiumFlags } from "./chromium.ts";
+import { chromiumFlags, chromiumPath } from "./chromium.ts";
 import { temporaryFolder } from "./hub.ts";
 
 /**
@@ -49,7 +49,7 @@ export async function openWindow(): Promise<Window> {
     `--user-data-dir=${profile}`,
     "about:blank",
   ];
-  const child = spawn(process.env["COPSE_CHROMIUM"] ?? "chromium", args, {
+  const child = spawn(chromiumPath() ?? "chromium", args, {
     stdio: ["ignore", "ignore", "pipe"],
   });
   const ended = new Promise<void>((resolve) => child.once("close", () => resolve()));

@@ -6,7 +6,7 @@ import { freePort, Process, until } from "./processes.ts";
 const program = "/usr/bin/etcd";
 const control = "/usr/bin/etcdctl";
 
-/** Installs etcd if possible. Returns false and reports it if not. */
+/** Installs etcd if possible. If not, it skips like `missing`. */
 export function hasEtcd(what: string): boolean {
   return mayInstall(what, [program], "etcd-server") && mayInstall(what, [control], "etcd-client");
 }

@@ -1,8 +1,10 @@
-/** Installs programs and changes the machine if the test is allowed to, and reports it if not. */
+/** Finds the programs that tests need. Root installs what is missing; other users skip the test. */
+
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { afterFile } from "./after-file.ts";
 import { temporaryFolder } from "./hub.ts";
+import { missing } from "./missing.ts";
 import { isFull } from "./sizes.ts";
 
 /** @throws Error with the output if the program fails */
@@ -22,38 +24,34 @@ function install(debianPackage: string): void {
   spawnSync("apt-get", ["install", ...flags, debianPackage], { stdio: "ignore" });
 }
 
-/** Installs the Debian package if a file is missing and it may. Returns true if the files exist. */
-export function mayInstall(what: string, files: readonly string[], debianPackage: string): boolean {
-  const isHere = (): boolean => files.every((file) => existsSync(file));
-  const isDebian = process.getuid?.() === 0 && has("apt-get");
-  if (!isHere() && isDebian) install(debianPackage);
-  if (!isHere() && isDebian) {
+const isRoot = process.getuid?.() === 0 && process.platform === "linux";
+
+function provide(what: string, isHere: () => boolean, debianPackage: string): boolean {
+  if (isHere()) return true;
+  if (isRoot && has("apt-get")) {
+    install(debianPackage);
+    if (isHere()) return true;
     spawnSync("apt-get", ["update", "-q"], { stdio: "ignore" });
     install(debianPackage);
   }
-  if (isHere()) return true;
-  console.warn(`SKIPPED: ${what} needs Debian's package ${debianPackage}`);
-  return false;
+  return isHere() || missing(what, `a Debian package: apt-get install ${debianPackage}`);
 }
 
-/**
- * Returns true if the test runs as root and has these programs, which are installed if they are
- * missing.
- */
-export function mayUse(
-  what: string,
-  ...programs: readonly (readonly [program: string, debianPackage: string])[]
-): boolean {
-  const isRoot = process.getuid?.() === 0 && process.platform === "linux";
-  for (const [program, debianPackage] of programs) {
-    if (!has(program) && isRoot) install(debianPackage);
-  }
-  const missing = programs.filter(([program]) => !has(program)).map(([program]) => program);
-  if (isRoot && missing.length === 0) return true;
-  console.warn(
-    `SKIPPED: ${what} needs root on Linux${missing.length > 0 ? ` and ${missing.join(", ")}` : ""}`,
-  );
-  return false;
+/** Returns true if the files of a Debian package exist. If not, it skips like `missing`. */
+export function mayInstall(what: string, files: readonly string[], debianPackage: string): boolean {
+  return provide(what, () => files.every((file) => existsSync(file)), debianPackage);
+}
+
+type Program = readonly [program: string, debianPackage: string];
+
+/** Returns true if these programs are in PATH. If not, it skips like `missing`. */
+export function mayUse(what: string, ...programs: readonly Program[]): boolean {
+  return programs.every(([program, name]) => provide(what, () => has(program), name));
+}
+
+/** `mayUse` for tests that mount disks, create namespaces or change the user. */
+export function mayUseAsRoot(what: string, ...programs: readonly Program[]): boolean {
+  return isRoot ? mayUse(what, ...programs) : missing(what, "root on Linux");
 }
 
 export function smallDisk(megabytes: number): string {

@@ -1,22 +1,49 @@
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdirSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
+import { build } from "vite";
 import { temporaryFolder } from "./hub.ts";
 import { run } from "./machine.ts";
 import { root } from "./processes.ts";
 
-const productFolders = ["packages", "apps/cli", "apps/inspector"];
+/** The last release that has a record. In a clone without history, any release. */
+export function previousCommit(): string {
+  const releases = readdirSync(join(root, "test/released/records"));
+  const list = ["-C", root, "rev-list", "--no-walk", "--ignore-missing", ...releases];
+  const newest = spawnSync("git", list, { encoding: "utf8" }).stdout ?? "";
+  return releases.find((commit) => newest.startsWith(commit)) ?? releases[0]!;
+}
 
-/** The last release. If there is none, the last commit with other product sources, or null. */
-export function previousCommit(): string | null {
-  const released = spawnSync("git", ["-C", root, "describe", "--tags", "--abbrev=0", "HEAD^"], {
-    encoding: "utf8",
+/**
+ * Returns the path of a commit's command, in seconds: it has no inspector, and uses the
+ * dependencies of this clone. `buildCommit` is exact, but takes a minute.
+ */
+export async function bundleCommit(commit: string): Promise<string> {
+  const folder = temporaryFolder("older-bundle");
+  const parts = "packages apps/cli tsconfig.json package.json";
+  run("sh", "-c", `git -C '${root}' archive ${commit} ${parts} | tar -x -C '${folder}'`);
+  const packages = readdirSync(join(folder, "packages")).map((name) => `packages/${name}`);
+  for (const part of [".", "apps/cli", ...packages])
+    symlinkSync(join(root, part, "node_modules"), join(folder, part, "node_modules"));
+  const source = (file: string): string => join(folder, "packages", file);
+  const alias = [
+    { find: /^@copse\/([a-z]+)$/, replacement: source("$1/src/index.ts") },
+    { find: /^@copse\/([a-z]+)\/([a-z-]+)$/, replacement: source("$1/src/$2.ts") },
+    { find: /^#web-socket$/, replacement: source("client/src/web-socket-node.ts") },
+  ];
+  const bundled = build({
+    root: join(folder, "apps/cli"),
+    configFile: false,
+    logLevel: "silent",
+    resolve: { alias },
+    ssr: { noExternal: true, external: ["uWebSockets.js", "bufferutil", "utf-8-validate"] },
+    build: { ssr: "src/main.ts", rolldownOptions: { output: { chunkFileNames: "[name].js" } } },
   });
-  if (released.status === 0) return released.stdout.trim();
-  const commits = run("git", "-C", root, "rev-list", "--max-count=50", "HEAD").trim().split("\n");
-  const differs = (commit: string): boolean =>
-    spawnSync("git", ["-C", root, "diff", "--quiet", commit, "--", ...productFolders]).status === 1;
-  return commits.find(differs) ?? null;
+  // It fails if the commit has a dependency that this clone has dropped.
+  return bundled.then(
+    () => join(folder, "apps/cli/bin/copse.js"),
+    () => buildCommit(commit),
+  );
 }
 
 /**

@@ -3,8 +3,7 @@ import { it } from "vitest";
 
 export const isFull = process.env["COPSE_FULL"] !== undefined;
 
-/** A test that needs its large size or its long wait. `npm test` names it, and does not run it. */
+/** A test that only `test:full` runs, in a file that also has tests for `npm test`. */
 export function long(name: string, test: () => unknown): void {
   if (isFull) it(name, test);
-  else console.log(`only in pnpm test:full: ${name}`);
 }

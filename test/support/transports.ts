@@ -1,8 +1,16 @@
 /** uWebSockets.js supports only some versions of Node. */
+
 import { findUws } from "@copse/server";
+import { missing } from "./missing.ts";
 
 const found = await findUws();
-if (typeof found === "string") console.warn(`SKIPPED: what uses uWebSockets.js: ${found}`);
 
-export const transports: readonly ("ws" | "uws")[] =
-  typeof found === "string" ? ["ws"] : ["ws", "uws"];
+export function hasUws(what: string): boolean {
+  return (
+    typeof found !== "string" || missing(what, "a version of Node that uWebSockets.js supports")
+  );
+}
+
+export const transports: readonly ("ws" | "uws")[] = hasUws("tests over uWebSockets.js")
+  ? ["ws", "uws"]
+  : ["ws"];

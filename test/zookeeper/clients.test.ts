@@ -25,6 +25,7 @@ async function serveZookeeper(...flags: string[]): Promise<ZookeeperHub> {
 
 const python = ["/usr/lib/python3/dist-packages/kazoo/client.py"];
 
+const hasJava = hasCurator();
 const hasKazoo = mayInstall("kazoo", python, "python3-kazoo");
 
 const runPython = (script: string, ...args: string[]): Process =>
@@ -57,47 +58,41 @@ describe("on a hub", () => {
     await copse.close();
   });
 
-  it.runIf(hasCurator)("Curator works with its recipes", async () => {
+  it.runIf(hasJava)("Curator works with its recipes", async () => {
     const hub = await serveZookeeper();
     const run = runJava(`${import.meta.dirname}/Recipes.java`, hub.zookeeper);
     expect([await run.exited, run.err]).toEqual([0, ""]);
     expect(run.out.match(/^works: /gm)).toHaveLength(10);
   });
 
-  it.runIf(hasCurator)(
-    "[Z13] a cache of Curator continues beside names with an emoji",
-    async () => {
-      const hub = await serveZookeeper();
-      const copse = await connect(hub.url);
-      await copse.create("/app/😀/below", null, { parents: true });
-      await copse.create("/app/a");
-      const run = runJava(`${import.meta.dirname}/Cached.java`, hub.zookeeper, "/app");
-      await run.printed(/complete\n/);
-      await copse.create("/app/b😀");
-      await copse.set("/app/b😀", "1");
-      await copse.create("/app/b");
-      await run.printed(/\/app\/b\n/);
-      run.child.stdin?.end();
-      expect([await run.exited, run.err]).toEqual([0, ""]);
-      expect(run.out).toBe("/app\n/app/a\ncomplete\n/app/b\n");
-      await copse.close();
-    },
-  );
+  it.runIf(hasJava)("[Z13] a cache of Curator continues beside names with an emoji", async () => {
+    const hub = await serveZookeeper();
+    const copse = await connect(hub.url);
+    await copse.create("/app/😀/below", null, { parents: true });
+    await copse.create("/app/a");
+    const run = runJava(`${import.meta.dirname}/Cached.java`, hub.zookeeper, "/app");
+    await run.printed(/complete\n/);
+    await copse.create("/app/b😀");
+    await copse.set("/app/b😀", "1");
+    await copse.create("/app/b");
+    await run.printed(/\/app\/b\n/);
+    run.child.stdin?.end();
+    expect([await run.exited, run.err]).toEqual([0, ""]);
+    expect(run.out).toBe("/app\n/app/a\ncomplete\n/app/b\n");
+    await copse.close();
+  });
 
-  it.runIf(hasCurator)(
-    "[Z11] a multi with each kind of znode has ZooKeeper's results",
-    async () => {
-      const [hub, real] = await Promise.all([serveZookeeper(), startZooKeeper(3_600_000)]);
-      const [own, wanted] = [hub.zookeeper, `127.0.0.1:${real.port}`].map((server) =>
-        runJava(`${import.meta.dirname}/Kinds.java`, server),
-      );
-      expect([await own!.exited, await wanted!.exited, own!.err]).toEqual([0, 0, ""]);
-      expect(own!.out).toContain("15 /container true\n");
-      expect(own!.out).toBe(wanted!.out);
-    },
-  );
+  it.runIf(hasJava)("[Z11] a multi with each kind of znode has ZooKeeper's results", async () => {
+    const [hub, real] = await Promise.all([serveZookeeper(), startZooKeeper(3_600_000)]);
+    const [own, wanted] = [hub.zookeeper, `127.0.0.1:${real.port}`].map((server) =>
+      runJava(`${import.meta.dirname}/Kinds.java`, server),
+    );
+    expect([await own!.exited, await wanted!.exited, own!.err]).toEqual([0, 0, ""]);
+    expect(own!.out).toContain("15 /container true\n");
+    expect(own!.out).toBe(wanted!.out);
+  });
 
-  it.runIf(hasCurator)("[Z20] zkCli works with its commands", async () => {
+  it.runIf(hasJava)("[Z20] zkCli works with its commands", async () => {
     const hub = await serveZookeeper();
     const main = "org.apache.zookeeper.ZooKeeperMain";
     const run = runJava(main, "-waitforconnection", "-server", hub.zookeeper);
@@ -132,7 +127,7 @@ describe("on a hub", () => {
     expect(run.err).toContain("Node does not exist: /z");
   });
 
-  it.runIf(hasKazoo && hasCurator)(
+  it.runIf(hasKazoo && hasJava)(
     "one lock queue has clients of kazoo, Curator and Chromium, with rising tokens",
     async () => {
       const hub = await serveZookeeper();

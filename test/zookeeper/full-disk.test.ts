@@ -2,14 +2,14 @@ import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "@copse/client";
 import { afterEach, expect, it } from "vitest";
-import { mayInstall, mayUse, smallDisk } from "../support/machine.ts";
+import { mayInstall, mayUseAsRoot, smallDisk } from "../support/machine.ts";
 import { freePort, killAll, oneProcess, Process, serve } from "../support/processes.ts";
 
 afterEach(killAll);
 
 const isHere =
   mayInstall("kazoo", ["/usr/lib/python3/dist-packages/kazoo/client.py"], "python3-kazoo") &&
-  mayUse("a full disk", ["mount", "mount"]);
+  mayUseAsRoot("a full disk", ["mount", "mount"]);
 
 it.runIf(isHere)(
   "kazoo keeps its session and its lock during a full disk, and writes again when there is space",

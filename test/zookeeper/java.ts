@@ -8,7 +8,7 @@ const jars = [
   ...["jackson-core", "jackson-databind", "jackson-annotations"],
 ].map((name) => `/usr/share/java/${name}.jar`);
 
-export const hasCurator =
+export const hasCurator = (): boolean =>
   mayInstall("zkCli", jars.slice(0, 2), "zookeeper") &&
   mayInstall("Curator", jars, "libcurator-recipes-java") &&
   mayUse("Curator", ["javac", "default-jdk-headless"]);

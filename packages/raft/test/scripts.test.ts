@@ -1,20 +1,15 @@
 /** The scripts of etcd's raft library give the same transcripts here. */
-import { existsSync, readFileSync } from "node:fs";
+
+import { readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { describe, expect, it } from "vitest";
 import { runScript, scriptsIn } from "../../../test/raft/scripts.js";
+import { hasOracle } from "../../../test/support/missing.ts";
 
 const folder = join(import.meta.dirname, "../../../../shared/oracles/etcd-raft");
 
 describe("etcd's scripts", () => {
-  if (!existsSync(folder)) {
-    it("are not on this machine: nothing was compared", () => {
-      console.warn(
-        `\n  !! ${folder} is missing, so no script of etcd's was run. Put the oracles beside the checkout to compare.\n`,
-      );
-    });
-    return;
-  }
+  if (!hasOracle("give the same output", folder)) return;
   it.each(scriptsIn(folder).map((file) => [relative(folder, file), file] as const))(
     "%s",
     (_name, file) => {

@@ -1,9 +1,11 @@
 /** The validator agrees with the official suite, with zod and with the host's patterns. */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { jsonSchemas } from "@copse/replica/json-schemas";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { hasOracle } from "../../../test/support/missing.ts";
 
 const folder = join(import.meta.dirname, "../../../../shared/oracles/json-schema");
 
@@ -20,12 +22,7 @@ interface Group {
 }
 
 describe("the JSON Schema Test Suite", () => {
-  if (!existsSync(folder)) {
-    it("is not on this machine: nothing was compared", () => {
-      console.warn(`\n  !! SKIPPED: ${folder} is missing. Put the oracles beside the checkout.\n`);
-    });
-    return;
-  }
+  if (!hasOracle("gets no wrong answer", folder)) return;
   it("[V22] gets no wrong answer, and only schemas that need another document are refused", () => {
     const counts = { agree: 0, refused: 0 };
     const wrong: string[] = [];

@@ -1,4 +1,5 @@
 /** Ensembles move between their own log and an etcd while clients use them. */
+
 import { connect } from "@copse/client";
 import { afterEach, describe, expect, it } from "vitest";
 import { isRegisterLinearizable } from "../../simulation/checkers/linearizability.ts";
@@ -6,6 +7,7 @@ import { EnsembleProcesses, type MemberProcess, metric } from "../../support/ens
 import { readInto, Writer } from "../../support/ensemble-clients.ts";
 import { EtcdProcesses, hasEtcd } from "../../support/etcd.ts";
 import { copse, killAll, until } from "../../support/processes.ts";
+import { isFull, long } from "../../support/sizes.ts";
 
 const isHere = hasEtcd("moves to etcd and back");
 
@@ -21,7 +23,7 @@ async function start(count: number): Promise<{ etcd: EtcdProcesses; ensemble: En
 }
 
 describe.runIf(isHere)("an ensemble that moves", () => {
-  it.each([1, 3])(
+  it.each(isFull ? [1, 3] : [1])(
     "[O24] keeps sessions, subscriptions and every acknowledged write: %i members",
     async (count) => {
       const { ensemble } = await start(count);
@@ -68,7 +70,7 @@ describe.runIf(isHere)("an ensemble that moves", () => {
     },
   );
 
-  it("stays and continues if etcd does not answer", async () => {
+  long("stays and continues if etcd does not answer", async () => {
     const { etcd, ensemble } = await start(3);
     const client = await connect(ensemble.urls);
     await client.create("/a", "before");
@@ -87,7 +89,7 @@ describe.runIf(isHere)("an ensemble that moves", () => {
     await client.close();
   });
 
-  it("includes a member that was cut off or down meanwhile", async () => {
+  long("includes a member that was cut off or down meanwhile", async () => {
     const { ensemble } = await start(3);
     const leader = await ensemble.leader();
     const [asleep, other] = ensemble.members.filter((one) => one !== leader) as [

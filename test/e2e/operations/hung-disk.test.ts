@@ -4,7 +4,7 @@ import { connect } from "@copse/client";
 import { afterEach, expect, it } from "vitest";
 import { EnsembleProcesses, metric } from "../../support/ensemble.ts";
 import { temporaryFolder } from "../../support/hub.ts";
-import { mayUse } from "../../support/machine.ts";
+import { mayUseAsRoot } from "../../support/machine.ts";
 import { freePort, killAll, oneProcess, Process, serve, until } from "../../support/processes.ts";
 
 afterEach(killAll);
@@ -24,7 +24,7 @@ async function hang({ child }: Process): Promise<Process> {
 }
 
 it("of two of three members makes the leader not ready, because it can't commit", async () => {
-  if (!mayUse("a disk that hangs", ["strace", "strace"])) return;
+  if (!mayUseAsRoot("a disk that hangs", ["strace", "strace"])) return;
   const ensemble = await EnsembleProcesses.start(3);
   const leader = await ensemble.leader();
   const followers = ensemble.members.filter((member) => member !== leader);
@@ -40,7 +40,7 @@ it("of two of three members makes the leader not ready, because it can't commit"
 });
 
 it("makes a member not ready, and does not prevent its stop", async () => {
-  if (!mayUse("a disk that hangs", ["strace", "strace"])) return;
+  if (!mayUseAsRoot("a disk that hangs", ["strace", "strace"])) return;
   const port = await freePort();
   const hub = await serve(temporaryFolder("hung"), port, "--transport", "ws", ...oneProcess);
   const copse = await connect(hub.url);

@@ -5,7 +5,7 @@ import { connect } from "@copse/client";
 import { afterEach, expect, it } from "vitest";
 import { EnsembleProcesses, metric } from "../../support/ensemble.ts";
 import { temporaryFolder } from "../../support/hub.ts";
-import { mayUse } from "../../support/machine.ts";
+import { mayUseAsRoot } from "../../support/machine.ts";
 import {
   command,
   copse,
@@ -113,7 +113,7 @@ it("the secret of the peers changes member by member, and the old one is refused
 });
 
 it("a hub takes its id from the host's name, as in a pod", async () => {
-  if (!mayUse("a host of another name", ["unshare", "util-linux"])) return;
+  if (!mayUseAsRoot("a host of another name", ["unshare", "util-linux"])) return;
   const folder = temporaryFolder("hostname");
   const started = async (name: string): Promise<Process> => {
     const flags = `--id hostname --data ${folder}/${name} --listen 127.0.0.1:${await freePort()}`;

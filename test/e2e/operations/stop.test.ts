@@ -5,7 +5,7 @@ import { afterEach, expect, it } from "vitest";
 import { WebSocket } from "ws";
 import { EnsembleProcesses } from "../../support/ensemble.ts";
 import { temporaryFolder } from "../../support/hub.ts";
-import { mayUse } from "../../support/machine.ts";
+import { mayUse, mayUseAsRoot } from "../../support/machine.ts";
 import { command, freePort, killAll, Process, root, until } from "../../support/processes.ts";
 import { RawClient } from "../../support/raw-client.ts";
 
@@ -84,7 +84,7 @@ while True: print(s.recv(4096).decode(), flush=True)`;
 });
 
 it("stops as process 1 of a container with a read-only root", async () => {
-  if (!mayUse("a container", ["unshare", "util-linux"])) return;
+  if (!mayUseAsRoot("a container", ["unshare", "util-linux"])) return;
   const data = temporaryFolder("container");
   const port = await freePort();
   const serve = `exec ${process.execPath} ${join(root, "apps/cli/bin/copse.js")} serve --data ${data}/data --listen 127.0.0.1:${port}`;

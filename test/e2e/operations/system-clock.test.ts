@@ -18,7 +18,6 @@ function library(): string {
 }
 
 it("a clock that jumps ahead ends no session or TTL early, and one that jumps back does not stop the time", async () => {
-  if (process.platform !== "linux") return console.warn("SKIPPED: a system clock needs Linux");
   if (!mayInstall("a system clock that is set", [library()], "faketime")) return;
   const clock = join(temporaryFolder("system-clock"), "offset");
   writeFileSync(clock, "+0");

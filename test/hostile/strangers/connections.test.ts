@@ -3,6 +3,7 @@
  *
  * The hubs trust a proxy at 127.0.0.1, so that a test can use any address.
  */
+
 import { connect as dial } from "node:net";
 import { hashPassword } from "@copse/server";
 import { afterEach, describe, expect, it } from "vitest";
@@ -18,6 +19,7 @@ import {
 import { command, freePort, killAll, Process, serve } from "../../support/processes.ts";
 import { type Message, RawClient } from "../../support/raw-client.ts";
 import { frame, upgraded } from "../../support/raw-socket.ts";
+import { long } from "../../support/sizes.ts";
 import { transports } from "../../support/transports.ts";
 
 const hubs: Hub[] = [];
@@ -205,7 +207,7 @@ describe("a connection", () => {
       expect((await quiet.ask({ op: "exists", path: "/" }))["error"]).toBeUndefined();
     });
 
-    it(`is closed if it sends endless frames without a request (${transport})`, async () => {
+    long(`is closed if it sends endless frames without a request (${transport})`, async () => {
       const hub = await behindProxy({ uws: transport === "uws" ? await nativeUws() : null });
       const [text, ping, pong] = [1, 9, 10];
       for (const one of [
@@ -292,7 +294,7 @@ describe("behind a proxy", () => {
 });
 
 describe("plain HTTP sockets", () => {
-  it("[C13] count for their address, and are closed if they don't read answers", async () => {
+  long("[C13] count for their address, and are closed if they don't read answers", async () => {
     const data = temporaryFolder("plain");
     const flags = [
       "--log-level",

@@ -13,7 +13,7 @@ import { EnsembleProcesses, metric } from "../../support/ensemble.ts";
 import { killAll, serve } from "../../support/processes.ts";
 import { type Message, RawClient } from "../../support/raw-client.ts";
 import { frame, upgraded } from "../../support/raw-socket.ts";
-import { isFull } from "../../support/sizes.ts";
+import { isFull, long } from "../../support/sizes.ts";
 import { transports } from "../../support/transports.ts";
 import { expectServed, heapMiB, MiB, small } from "../small-hub.ts";
 
@@ -31,7 +31,7 @@ function refusalOf(client: RawClient, id: number): Promise<unknown> {
 }
 
 describe("requests after a connect that waits", () => {
-  it("count with their received size, and close the connection past its limit", async () => {
+  long("count with their received size, and close the connection past its limit", async () => {
     // As objects, they would take twice the heap.
     const world = await small({ limits: { receivedBytes: 16 * MiB } });
     const padding = "[".repeat(20).concat("]".repeat(20)).concat(",").repeat(6_000).slice(0, -1);
@@ -102,7 +102,7 @@ describe("a reply", () => {
     await expectServed(world);
   });
 
-  it("[C13] [C15] waits a limited time for a reader, which is then closed", async () => {
+  long("[C13] [C15] waits a limited time for a reader, which is then closed", async () => {
     const world = await small({ budgets: { unsentBytes: 32 * MiB, stallMs: 6_000 } });
     await world.witness.ask({ op: "create", path: "/large", data: "x".repeat(MiB) });
     const readers = await Promise.all(
@@ -142,7 +142,7 @@ describe("a reply", () => {
       asked: { op: "subscribe", path: "/large/value", scope: "node", data: true },
     },
   ];
-  it.each(isFull ? requests : requests.slice(-1))(
+  it.each(isFull ? requests : [])(
     "[C13] of $name is not sent to many clients that don't read, however small their requests are",
     async ({ names, asked }) => {
       const world = await small({ budgets: { unsentBytes: 32 * MiB, stallMs: 6_000 } });
@@ -180,7 +180,7 @@ describe("a reply", () => {
     },
   );
 
-  it("that waits for room does not show later writes", async () => {
+  long("that waits for room does not show later writes", async () => {
     const world = await small({ budgets: { unsentBytes: 8 * MiB, stallMs: 1_000 } });
     const data = "x".repeat(MiB);
     await world.witness.ask({ op: "create", path: "/large", data });

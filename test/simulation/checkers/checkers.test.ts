@@ -1,6 +1,7 @@
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { hasOracle } from "../../support/missing.ts";
 import { parseJepsenHistory } from "./jepsen-history.ts";
 import { isRegisterLinearizable, type RegisterOperation } from "./linearizability.ts";
 
@@ -58,10 +59,7 @@ describe("the linearizability checker", () => {
   });
 
   it("agrees with every verdict on Jepsen's histories of etcd", () => {
-    if (!existsSync(oracles)) {
-      console.warn(`SKIPPED: ${oracles} is missing; the verdicts of others were not compared`);
-      return;
-    }
+    if (!hasOracle("the verdicts of others", oracles)) return;
     const verdicts = JSON.parse(readFileSync(join(oracles, "verdicts.json"), "utf8")) as Record<
       string,
       boolean

@@ -2,6 +2,7 @@
  * The systemd unit, the image, the Kubernetes manifests, the alerts and the dashboard are valid for
  * their tools.
  */
+
 import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -11,7 +12,8 @@ import { Service } from "kubernetes-models/v1/Service";
 import { afterEach, describe, expect, it } from "vitest";
 import { parseAllDocuments } from "yaml";
 import { startHub, temporaryFolder } from "../../support/hub.ts";
-import { mayUse, run } from "../../support/machine.ts";
+import { mayUse, mayUseAsRoot, run } from "../../support/machine.ts";
+import { missing } from "../../support/missing.ts";
 import { command, freePort, killAll, Process, root, until } from "../../support/processes.ts";
 
 afterEach(killAll);
@@ -105,7 +107,7 @@ describe("the image", () => {
     // `info` fails if the engine does not run.
     (one) => spawnSync(one, ["info"]).status === 0,
   );
-  if (process.env["COPSE_FULL"] === "1" && builder !== undefined) {
+  if (builder !== undefined) {
     it(`is built by ${builder}`, { timeout: 1_200_000 }, () => {
       const file = join(folder, "container/Containerfile");
       // Only docker reads a .dockerignore beside the file by itself.
@@ -115,8 +117,7 @@ describe("the image", () => {
       const { status, stderr } = spawnSync(builder, asked, { encoding: "utf8" });
       expect([status, stderr.slice(-2_000)]).toEqual([0, expect.anything()]);
     });
-  } else
-    console.warn("SKIPPED: building the image needs podman, docker or buildah, and pnpm test:full");
+  } else missing("is built", "podman, docker or buildah");
 });
 
 interface Manifest {
@@ -199,7 +200,7 @@ describe("the manifests of Kubernetes", () => {
   });
 
   it("start three members that found an ensemble, by the names of their pods", async () => {
-    if (!mayUse("hosts of other names", ["unshare", "util-linux"])) return;
+    if (!mayUseAsRoot("hosts of other names", ["unshare", "util-linux"])) return;
     const set = manifests().pop()!;
     const { replicas, template } = set.spec;
     const secrets = temporaryFolder("secrets");

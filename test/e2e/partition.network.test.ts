@@ -6,7 +6,7 @@ import { afterEach, expect, it } from "vitest";
 import { metric } from "../support/ensemble.ts";
 import { type Host, Hosts } from "../support/hosts.ts";
 import { temporaryFolder } from "../support/hub.ts";
-import { mayUse } from "../support/machine.ts";
+import { mayUseAsRoot } from "../support/machine.ts";
 import { command, killAll, Process, until } from "../support/processes.ts";
 
 let hosts: Hosts | null = null;
@@ -43,7 +43,7 @@ async function startMembers(): Promise<readonly Host[]> {
 const urlOf = ({ address }: Host): string => `ws://${address}:${ports.clients}`;
 
 it("sessions, locks and readers leave an isolated leader, which later receives the missed writes", async () => {
-  if (!mayUse("a network that breaks", ["ip", "iproute2"])) return;
+  if (!mayUseAsRoot("a network that breaks", ["ip", "iproute2"])) return;
   const all = await startMembers();
   const coordinates = ({ address }: Host): Promise<number> =>
     metric(ports.clients, "copse_coordinates", address).catch(() => 0);
@@ -81,7 +81,7 @@ it("sessions, locks and readers leave an isolated leader, which later receives t
 });
 
 it("a leader that only clients can reach has no effect, until it learns of the new one", async () => {
-  if (!mayUse("a network that parts", ["ip", "iproute2"])) return;
+  if (!mayUseAsRoot("a network that parts", ["ip", "iproute2"])) return;
   const all = await startMembers();
   const client = await connect(all.map(urlOf));
   await client.create("/n", "before");

@@ -16,7 +16,7 @@ it(`on Node ${newest}: ${parts.join(", ")}`, { timeout: 1_800_000 }, async () =>
   const folder = otherNode(newest);
   if (folder === null) return;
   const own = Object.entries(process.env).filter(
-    ([name]) => !/^(VITEST|COPSE_FULL|COPSE_TEST_REPORT)/.test(name),
+    ([name]) => !/^(VITEST|COPSE_FULL|COPSE_TEST_)/.test(name),
   );
   const PATH = [join(folder, "bin"), process.env["PATH"]].join(delimiter);
   const vitest = join(root, "node_modules/vitest/vitest.mjs");

@@ -2,12 +2,14 @@
  * Released tests, clients, examples and data work with this version's hub, except for the
  * differences listed here.
  */
+
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
 import { run } from "../support/machine.ts";
+import { hasCommit } from "../support/missing.ts";
 import { buildCommit } from "../support/older-build.ts";
 import {
   copse,
@@ -72,14 +74,10 @@ function repairAll(tests: string, commit: string): void {
   repair(tests, "inspection", /\.toEqual\((?=[[{])/g, ".toMatchObject(");
 }
 
-const exists = (commit: string): boolean =>
-  spawnSync("git", ["-C", root, "cat-file", "-e", commit]).status === 0;
-
 afterEach(killAll);
 
 describe.each(Object.keys(differences))("release %s", { timeout: 900_000 }, (commit) => {
-  const isHere = exists(commit);
-  if (!isHere) console.warn(`SKIPPED: this clone is shallow and lacks the release ${commit}`);
+  const isHere = hasCommit("is built", commit);
   let command = "";
   let folder = "";
 
@@ -105,7 +103,7 @@ describe.each(Object.keys(differences))("release %s", { timeout: 900_000 }, (com
     repairAll(tests, commit);
     const report = join(tests, "report.json");
     const env = Object.entries(process.env).filter(
-      ([name]) => !name.startsWith("VITEST") && name !== "COPSE_FULL",
+      ([name]) => !name.startsWith("VITEST") && !/^COPSE_(FULL|TEST_)/.test(name),
     );
     const options = ["--config", "test/vitest.config.ts", "--project", "of a release", ignored];
     spawnSync(join(root, "node_modules/.bin/vitest"), ["run", ...options, "--reporter=json"], {

@@ -28,7 +28,7 @@ async function startEnsemble(count: number): Promise<[EnsembleProcesses, number[
   return [await EnsembleProcesses.start(count, { flagsOf }), ports];
 }
 
-it.runIf(hasCurator)(
+it.runIf(hasCurator())(
   "[Z21] [Z22] Curator outlives the one member that it was given, and the last member reports no quorum",
   async () => {
     const [{ members }, ports] = await startEnsemble(3);

@@ -11,13 +11,13 @@ import { CertificateAuthority } from "../support/certificates.ts";
 import { chromiumFlags } from "../support/chromium.ts";
 import { blocksIn } from "../support/guide-code.ts";
 import { temporaryFolder } from "../support/hub.ts";
-import { mayUse, run } from "../support/machine.ts";
+import { mayUseAsRoot, run } from "../support/machine.ts";
 import { installPacks, packInto } from "../support/packs.ts";
 import { command, killAll, Process, root, until } from "../support/processes.ts";
 import { type Site, startSite } from "../support/site.ts";
 import { isFull } from "../support/sizes.ts";
 
-const isHere = mayUse(
+const isHere = mayUseAsRoot(
   "the guide's way to production",
   ["nginx", "nginx"],
   ["ip", "iproute2"],

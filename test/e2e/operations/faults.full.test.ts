@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
 import { EnsembleProcesses, metric } from "../../support/ensemble.ts";
 import { temporaryFolder } from "../../support/hub.ts";
-import { mayUse, smallDisk } from "../../support/machine.ts";
+import { mayUseAsRoot, smallDisk } from "../../support/machine.ts";
 import {
   command,
   copse,
@@ -35,7 +35,7 @@ async function exitCodeOf(process: Process, ms = 10_000): Promise<number | null 
 
 describe("a full disk", () => {
   it("ends the process, with data and audit log on one disk, and does not block a stop", async () => {
-    if (!mayUse("a full disk", ["mount", "mount"])) return;
+    if (!mayUseAsRoot("a full disk", ["mount", "mount"])) return;
     const disk = smallDisk(3);
     const hub = await serve(
       join(disk, "data"),
@@ -51,7 +51,7 @@ describe("a full disk", () => {
   });
 
   it("refuses larger writes in time, allows others, and allows all when there is space", async () => {
-    if (!mayUse("a full disk", ["mount", "mount"])) return;
+    if (!mayUseAsRoot("a full disk", ["mount", "mount"])) return;
     const disk = smallDisk(32);
     const hub = await serve(join(disk, "data"), await freePort(), ...oneProcess);
     const client = await RawClient.connect(`${hub.url}/v1`);
@@ -82,7 +82,7 @@ describe("a full disk", () => {
   });
 
   it("of the audit log stops the hub, or loses counted lines, depending on the setting", async () => {
-    if (!mayUse("a full disk", ["mount", "mount"])) return;
+    if (!mayUseAsRoot("a full disk", ["mount", "mount"])) return;
     const write = async (url: string): Promise<void> => {
       const client = await RawClient.connect(`${url}/v1`);
       for (let at = 0; at < 20; at++)

@@ -1,5 +1,4 @@
 /** The tests of an ensemble pass on etcd, too. */
-import { it } from "vitest";
 import { hasEtcd } from "../../support/etcd.ts";
 
 process.env["COPSE_ORDER"] = "etcd";
@@ -7,4 +6,3 @@ process.env["COPSE_ORDER"] = "etcd";
 // The query makes it another module, because a worker may have loaded it before.
 const suite = "../ensemble.test.ts?on-etcd";
 if (hasEtcd("an ensemble on etcd")) await import(suite);
-else it("needs etcd", () => {});

@@ -8,12 +8,13 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { otherNode } from "../support/conda.ts";
 import { temporaryFolder } from "../support/hub.ts";
-import { mayUse, run } from "../support/machine.ts";
+import { mayUseAsRoot, run } from "../support/machine.ts";
 import { copse, killAll, Process, root } from "../support/processes.ts";
 
 const node = otherNode(22);
 const isHere =
-  node !== null && mayUse("the image", ["buildah", "buildah"], ["debootstrap", "debootstrap"]);
+  node !== null &&
+  mayUseAsRoot("the image", ["buildah", "buildah"], ["debootstrap", "debootstrap"]);
 const base = "docker.io/library/node:22-bookworm-slim";
 const folder = temporaryFolder("image");
 const flags = [

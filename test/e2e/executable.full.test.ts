@@ -1,10 +1,12 @@
 /** The single executable runs without Node. The test prints its size, and the time of its start. */
+
 import { execFileSync } from "node:child_process";
 import { readFileSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { expectNoComplaints, launch, openPage } from "../support/chromium.ts";
 import { temporaryFolder } from "../support/hub.ts";
+import { Missing } from "../support/missing.ts";
 import { freePort, killAll, Process, root } from "../support/processes.ts";
 
 const folder = temporaryFolder("executable");
@@ -12,6 +14,9 @@ const program = join(folder, "copse");
 const options = { cwd: temporaryFolder("empty"), env: { PATH: "/nowhere" } };
 
 beforeAll(() => {
+  const variables: Readonly<Record<string, unknown>> = { ...process.config.variables };
+  // Such a Node needs a library beside it, and so would the executable.
+  if (String(variables["node_shared"]) === "true") throw new Missing("a statically linked Node");
   execFileSync(process.execPath, [join(root, "scripts/executable.js"), folder]);
 });
 afterAll(() => {

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Hub, startHub, temporaryFolder } from "../support/hub.ts";
 import { mayUse } from "../support/machine.ts";
 import { freePort, killAll, Process, until } from "../support/processes.ts";
-import { isFull, long } from "../support/sizes.ts";
+import { long } from "../support/sizes.ts";
 
 let hub: Hub;
 let adminPort: number;
@@ -68,9 +68,7 @@ const proxies = {
 };
 const names = [
   ...(mayUse("znodes behind nginx", ["nginx", "nginx"]) ? (["nginx"] as const) : []),
-  ...(isFull && mayUse("znodes behind varnish", ["varnishd", "varnish"])
-    ? (["varnish"] as const)
-    : []),
+  ...(mayUse("znodes behind varnish", ["varnishd", "varnish"]) ? (["varnish"] as const) : []),
 ];
 
 describe.each(names)("behind %s", (name) => {

@@ -11,12 +11,12 @@ import { connect } from "@copse/client";
 import { afterEach, expect, it } from "vitest";
 import { EnsembleProcesses } from "../support/ensemble.ts";
 import { temporaryFolder } from "../support/hub.ts";
-import { mayInstall, mayUse, run } from "../support/machine.ts";
+import { mayInstall, mayUseAsRoot, run } from "../support/machine.ts";
 import { freePort, killAll, Process, root, until } from "../support/processes.ts";
 
 const programs = "/usr/lib/postgresql/15/bin";
 const isHere =
-  mayUse("Patroni", ["patroni", "patroni"]) &&
+  mayUseAsRoot("Patroni", ["patroni", "patroni"]) &&
   mayInstall("Patroni", [`${programs}/postgres`], "postgresql-15");
 const guide = readFileSync(join(root, "apps/docs/operating/zookeeper.md"), "utf8");
 const config = /```text\n(scope:[\s\S]*?)```/.exec(guide)![1]!;

@@ -1,0 +1,121 @@
+/**
+ * Reports a run: a progress line, each failure at once (a stopped run never reaches its end), and
+ * the counts for the summary of `npm test`, in the file that `COPSE_TEST_SUMMARY` names.
+ */
+import { writeFileSync } from "node:fs";
+import type { SerializedError, UserConsoleLog } from "vitest";
+import type { Reporter, TestCase, TestModule, TestSpecification, Vitest } from "vitest/node";
+
+const outputCharactersMax = 4_000;
+/** Without a terminal, each update is a new line. */
+const updateMs = process.stdout.isTTY ? 1_000 : 30_000;
+const clearLine = process.stdout.isTTY ? "\r\x1b[K" : "";
+
+/** A failed property has its reason in `cause`. */
+function textOf({ message, stacks, cause, diff }: SerializedError): string {
+  const places = (stacks ?? []).map(({ file, line }) => `    ${file}:${line}`);
+  const because = cause ? [`because ${textOf(cause)}`] : [];
+  return [message, ...(typeof diff === "string" ? [diff] : []), ...places, ...because].join("\n");
+}
+
+function needIn(errors: readonly SerializedError[] = []): string | undefined {
+  return errors.find(({ name }) => name === "Missing")?.message;
+}
+
+function noteOf(test: TestCase): string | undefined {
+  const result = test.result();
+  return result.state === "skipped" ? result.note : needIn(result.errors);
+}
+
+export class Progress implements Reporter {
+  readonly #isBrief: boolean;
+  readonly #startedAt = Date.now();
+  readonly #failed: string[] = [];
+  /** The number of tests for each reason. */
+  readonly #skipped: Record<string, number> = {};
+  /** The end of each running test's console output, which is shown only if the test fails. */
+  readonly #output = new Map<string, string>();
+  #passed = 0;
+  #files = 0;
+  #filesDone = 0;
+  #isByName = false;
+  #timer: NodeJS.Timeout | undefined;
+
+  /** @param isBrief true if no other reporter prints */
+  constructor(isBrief: boolean) {
+    this.#isBrief = isBrief;
+  }
+
+  onInit({ config }: Vitest): void {
+    this.#isByName = config.testNamePattern !== undefined;
+  }
+
+  onTestRunStart(files: readonly TestSpecification[]): void {
+    this.#files = files.length;
+    if (this.#isBrief) this.#timer = setInterval(() => this.#showProgress(), updateMs).unref();
+  }
+
+  onUserConsoleLog({ taskId, content }: UserConsoleLog): void {
+    if (!this.#isBrief || taskId === undefined) return;
+    const text = (this.#output.get(taskId) ?? "") + content;
+    this.#output.set(taskId, text.slice(-outputCharactersMax));
+  }
+
+  onTestCaseResult(test: TestCase): void {
+    const { state, errors } = test.result();
+    if (state === "passed") this.#passed++;
+    if (state === "failed" && needIn(errors) === undefined)
+      this.#fail(`${test.module.relativeModuleId} > ${test.fullName}`, errors, test.id);
+    this.#output.delete(test.id);
+  }
+
+  onTestModuleEnd(file: TestModule): void {
+    this.#filesDone++;
+    const name = file.relativeModuleId;
+    const tests = [...file.children.allTests()];
+    const errors = [file, ...file.children.allSuites()].flatMap((suite) => suite.errors());
+    const need = needIn(errors);
+    if (need === undefined && errors.length > 0) {
+      this.#fail(name, errors, file.id);
+      return;
+    }
+    if (need !== undefined && tests.length === 0) this.#skip(need);
+    // `runIf` leaves no note, but the `missing` call before it does.
+    let latest = need;
+    for (const test of tests) {
+      const note = noteOf(test);
+      latest = note ?? latest;
+      const isLeftOut = test.result().state === "skipped" && !this.#isByName;
+      if (note !== undefined || isLeftOut) this.#skip(latest ?? `a reason: ${name} gives none`);
+    }
+  }
+
+  onTestRunEnd(_: readonly TestModule[], unhandled: readonly SerializedError[]): void {
+    clearInterval(this.#timer);
+    for (const error of unhandled) this.#fail("an error outside the tests", [error]);
+    if (this.#filesDone < this.#files)
+      this.#fail(`${this.#files - this.#filesDone} files did not finish`, []);
+    process.stdout.write(clearLine);
+    const file = process.env["COPSE_TEST_SUMMARY"];
+    const summary = { passed: this.#passed, failed: this.#failed, skipped: this.#skipped };
+    if (file !== undefined) writeFileSync(file, JSON.stringify(summary));
+  }
+
+  #skip(need: string): void {
+    this.#skipped[need] = (this.#skipped[need] ?? 0) + 1;
+  }
+
+  #fail(name: string, errors: readonly SerializedError[], id = ""): void {
+    this.#failed.push(name);
+    const lines = [`FAILED: ${name}`, ...errors.map(textOf), this.#output.get(id) ?? ""];
+    process.stdout.write(`${clearLine}${lines.join("\n")}\n`);
+  }
+
+  #showProgress(): void {
+    const seconds = Math.round((Date.now() - this.#startedAt) / 1_000);
+    const time = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
+    const counts = `${this.#passed} tests, ${this.#failed.length} failures`;
+    const line = `${time}  ${this.#filesDone} of ${this.#files} files, ${counts}`;
+    process.stdout.write(process.stdout.isTTY ? clearLine + line : `${line}\n`);
+  }
+}
