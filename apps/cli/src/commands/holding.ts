@@ -2,8 +2,11 @@
  * lock and elect. The command gets the fencing token in COPSE_TOKEN and the znode in COPSE_ZNODE,
  * and SIGTERM if the lock or term is lost.
  */
+
 import { spawn } from "node:child_process";
+import { existsSync } from "node:fs";
 import { constants } from "node:os";
+import { delimiter, join } from "node:path";
 import { isCopseError } from "@copse/client";
 import { election } from "@copse/recipes/election";
 import { lock } from "@copse/recipes/lock";
@@ -115,7 +118,7 @@ async function whileHeld(
   signal.addEventListener("abort", stop, { once: true });
   await new Promise<void>((resolve, reject) => {
     child.once("error", (error: NodeJS.ErrnoException) =>
-      reject(error.code === "ENOENT" ? new UsageError(`${program}: no such command`) : error),
+      reject(isUnknown(program, error) ? new UsageError(`${program}: no such command`) : error),
     );
     child.once("exit", (code, killed) => {
       isChildRunning = false;
@@ -129,4 +132,11 @@ async function whileHeld(
 
 function signalCode(signal: NodeJS.Signals | null): number {
   return signal === null ? exitCode.done : 128 + constants.signals[signal];
+}
+
+/** If PATH has a folder that the user may not read, a failed search ends with EACCES. */
+function isUnknown(program: string, { code }: NodeJS.ErrnoException): boolean {
+  if (code !== "EACCES" || program.includes("/")) return code === "ENOENT";
+  const folders = (process.env["PATH"] ?? "").split(delimiter);
+  return !folders.some((folder) => existsSync(join(folder, program)));
 }
