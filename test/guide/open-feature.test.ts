@@ -198,8 +198,12 @@ it("returns the caller's default for a flag that is disabled, or has keys that a
     [{ ...on, state: "ENABLED", targeting: {}, metadata: { team: "web" } }, { value: true }],
     [{ ...on, state: "ENABLED", targeting }, refused],
     [{ ...on, state: "disabled" }, refused],
-    [{ ...on, disabled: true }, refused],
-    [{ ...on, ...all }, refused],
+    [{ ...all, owner: "ann" }, { value: true }],
+    [{ ...on, owner: "ann", ticket: 7 }, { value: true }],
+    [{ ...on, ...all, share: 0 }, { value: true }],
+    ...["rules", "segments", "conditions", "strategies", "enabled"].map(
+      (key) => [{ ...all, [key]: false }, refused] as const,
+    ),
     [{ ...all, targeting }, refused],
   ];
   await copse.set("/flags", JSON.stringify({ ...cases.map(([flag]) => flag) }));

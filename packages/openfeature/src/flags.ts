@@ -1,8 +1,9 @@
 /**
  * Feature flags in one znode. Users keep their side of a share.
  *
- * Variants have the form of flagd's definitions. A key that is not evaluated here, such as
- * `targeting`, may be meant to restrict the flag, so the caller gets an error and its default.
+ * Variants have the form of flagd's definitions. Keys with which other products restrict a flag,
+ * such as `targeting`, are not evaluated here, so the caller gets an error and its default. All
+ * other keys are notes.
  */
 import {
   type Copse,
@@ -40,10 +41,7 @@ interface Share {
 
 type FlagSet = Readonly<Record<string, JsonValue | Variants | Share>>;
 
-/** Keys of both kinds of definition. `description` and `metadata` do not affect the value. */
-const commonKeys = ["state", "description", "metadata"];
-const variantsKeys = [...commonKeys, "variants", "defaultVariant"];
-const shareKeys = [...commonKeys, "share", "on", "off"];
+const restrictingKeys = ["targeting", "rules", "segments", "conditions", "strategies", "enabled"];
 
 export interface FlagOptions {
   /** Default 15 000. */
@@ -155,7 +153,7 @@ function resolveFlag(
   const { STATIC, SPLIT, DISABLED, DEFAULT } = StandardResolutionReasons;
   if (!hasVariants(flag) && !isShare(flag)) return { value: flag, reason: STATIC };
   if (!isEnabled(name, flag)) return { value: otherwise, reason: DISABLED };
-  checkKeys(name, flag, hasVariants(flag) ? variantsKeys : shareKeys);
+  checkKeys(name, flag);
   if (hasVariants(flag)) {
     const variant = flag.defaultVariant;
     if (typeof variant !== "string") return { value: otherwise, reason: DEFAULT };
@@ -175,11 +173,11 @@ function isEnabled(name: string, flag: object): boolean {
 }
 
 /** @throws ParseError */
-function checkKeys(name: string, flag: object, known: readonly string[]): void {
+function checkKeys(name: string, flag: object): void {
   for (const [key, value] of Object.entries(flag)) {
     // Tools for flagd write an empty rule for a flag without one.
     const isEmptyRule = key === "targeting" && JSON.stringify(value) === "{}";
-    if (!known.includes(key) && !isEmptyRule)
+    if (restrictingKeys.includes(key) && !isEmptyRule)
       throw new ParseError(`flag ${name} has "${key}", which copse does not evaluate`);
   }
 }
