@@ -1,7 +1,9 @@
 /** The sources keep the rules of CONTRIBUTING.md, and broken rules are found. */
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { shards } from "../scripts/shards.js";
 import {
   arrowsOf,
   citedRules,
@@ -40,6 +42,11 @@ describe("the documents", () => {
       "tree/gone",
     ]);
   });
+});
+
+it("the nightly workflow runs every shard of test:full", () => {
+  const workflow = readFileSync(join(root, ".github/workflows/nightly.yml"), "utf8");
+  expect(workflow).toContain(`shard: [${shards.join(", ")}]`);
 });
 
 describe("the specification", () => {

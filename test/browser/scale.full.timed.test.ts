@@ -2,19 +2,21 @@
  * The inspector is fast with 100 000 siblings and 1 000 changes a second. It prints its times next
  * to the goals; a busy machine may take five times as long.
  */
+
 import { type Copse, connect } from "@copse/client";
 import type { Browser, Page } from "playwright";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { expectNoComplaints, launch, openPage, watchLongTasks } from "../support/chromium.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { freePort, killAll, type ServedHub, serve } from "../support/processes.ts";
+import { sized } from "../support/sizes.ts";
 
 const siblings = 100_000;
-/** More parents of the same size, for a million znodes in total. */
-const otherParents = process.env["COPSE_FULL"] === "1" ? 9 : 0;
+/** More parents of the same size. `COPSE_SCALE=4.5` makes it a million znodes. */
+const otherParents = sized(0, 2);
 const allowance = 5;
 const changesPerSecond = 1_000;
-const busySeconds = process.env["COPSE_FULL"] === "1" ? 10 : 4;
+const busySeconds = 10;
 
 let browser: Browser;
 let hub: ServedHub;

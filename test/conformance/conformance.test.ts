@@ -3,9 +3,11 @@
  *
  * COPSE_SEED repeats a run. A failing script is shortened as far as possible.
  */
+
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { killAll } from "../support/processes.ts";
+import { sized } from "../support/sizes.ts";
 import { CopseStore } from "./copse-store.ts";
 import { play } from "./play.ts";
 import { scriptsOf } from "./script.ts";
@@ -13,7 +15,7 @@ import type { Store } from "./store.ts";
 import { hasZooKeeper, startZooKeeper } from "./zookeeper-server.ts";
 import { ZooKeeperStore } from "./zookeeper-store.ts";
 
-const operationsMin = process.env["COPSE_FULL"] === "1" ? 200_000 : 1_200;
+const operationsMin = sized(1_200, 20_000);
 const stepsMin = 150;
 /** After this time, the script is shown as it is. */
 const shrinkMs = 60_000;

@@ -2,17 +2,19 @@
  * Random scripts of a ZooKeeper client get the same replies, errors, stats and events from
  * ZooKeeper 3.8 and copse.
  */
+
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { startHub, zookeeperOn } from "../support/hub.ts";
 import { freePort, killAll } from "../support/processes.ts";
+import { sized } from "../support/sizes.ts";
 import { play } from "./play.ts";
 import { scriptsOf } from "./script.ts";
 import type { Store } from "./store.ts";
 import { hasZooKeeper, startZooKeeper } from "./zookeeper-server.ts";
 import { ZooKeeperStore } from "./zookeeper-store.ts";
 
-const operationsMin = process.env["COPSE_FULL"] === "1" ? 200_000 : 900;
+const operationsMin = sized(900, 20_000);
 const stepsMin = 150;
 const reapMs = 3_600_000;
 const isHere = hasZooKeeper();

@@ -2,13 +2,15 @@
  * A snapshot of a large tree delays no client, and a restart loads it all. The bench reports the
  * times.
  */
+
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
 import { command, freePort, root } from "../support/processes.ts";
+import { sized } from "../support/sizes.ts";
 
-const znodes = process.env["COPSE_FULL"] === "1" ? 1_000_000 : 100_000;
+const znodes = sized(100_000, 250_000);
 /** The goal is 20 ms per turn, but a test's machine may be busy. */
 const turnMsMax = 100;
 

@@ -2,10 +2,12 @@
  * A random stream of writes survives a cut at every point: each write runs once, in order, with the
  * same replies. [S11] [S2] [M2]
  */
+
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Hub, startHub } from "../support/hub.ts";
 import { type Message, RawClient } from "../support/raw-client.ts";
+import { sized } from "../support/sizes.ts";
 
 let hub: Hub;
 let streams = 0;
@@ -137,7 +139,7 @@ async function play(
 
 describe("exactly once", () => {
   it("applies each write once if the stream is cut at any point and resumed", async () => {
-    const runs = process.env["COPSE_FULL"] === "1" ? 200 : 8;
+    const runs = sized(8, 60);
     let cuts = 0;
     await fc.assert(
       fc.asyncProperty(stream, async (writes) => {

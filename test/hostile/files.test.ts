@@ -2,6 +2,7 @@
  * A member with random damage in its files refuses to start and names the file, or begins with the
  * data before the damage. It never serves wrong data.
  */
+
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { CorruptLogError, type MemoryDisk, recover } from "@copse/log";
@@ -10,8 +11,9 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { startHub } from "../support/hub.ts";
 import { memoryDisk } from "../support/memory-disk.ts";
 import { RawClient } from "../support/raw-client.ts";
+import { sized } from "../support/sizes.ts";
 
-const rounds = process.env["COPSE_FULL"] === "1" ? 20_000 : 300;
+const rounds = sized(300, 3_000);
 let files: Map<string, Buffer>;
 let directory: string;
 let destroy: () => Promise<void>;

@@ -1,4 +1,5 @@
 /** A client treats a server that is not copse as an endpoint that failed. */
+
 import { type Copse, connect, isCopseError } from "@copse/client";
 import { Prng } from "@copse/testing/simulation";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -6,9 +7,10 @@ import { type Hub, startHub } from "../support/hub.ts";
 import type { Message } from "../support/raw-client.ts";
 import { Relay } from "../support/relay.ts";
 import { type Answer, rubbishAnswers } from "../support/rubbish.ts";
+import { sized } from "../support/sizes.ts";
 import { ForeignPeer } from "./foreign-peer.ts";
 
-const answersWanted = process.env["COPSE_FULL"] === "1" ? 100_000 : 4_000;
+const answersWanted = sized(4_000, 30_000);
 const clients = 16;
 let hub: Hub;
 

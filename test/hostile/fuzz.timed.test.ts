@@ -1,11 +1,13 @@
 /** Random frames neither stop a hub nor slow down its other clients. */
+
 import { afterEach, describe, expect, it } from "vitest";
 import { killAll } from "../support/processes.ts";
+import { sized } from "../support/sizes.ts";
 import { fuzz } from "./fuzz.ts";
 
 afterEach(killAll);
 
-const frames = process.env["COPSE_FULL"] === "1" ? 1_000_000 : 30_000;
+const frames = sized(30_000, 200_000);
 /** The goal is twice as slow; a test allows more. */
 const slowerMax = 10;
 /** A smaller p99 in milliseconds may come from other tests on the same cores. */

@@ -36,7 +36,7 @@ const env = {
 const pnpm = ["pnpm@10", "add", `--allow-build=copse@${url}`];
 const installers: readonly (readonly [name: string, program: string, args: readonly string[]])[] = [
   ["npm", "npm", ["install", "--no-audit", "--no-fund"]],
-  ...(process.env["COPSE_FULL"] === undefined ? [] : [["pnpm", "npx", ["-y", ...pnpm]] as const]),
+  ["pnpm", "npx", ["-y", ...pnpm]],
 ];
 
 describe.each(installers)("installed from git by %s", (name, program, args) => {

@@ -28,7 +28,6 @@ import { startHub, temporaryFolder } from "../support/hub.ts";
 import { serveFolder, serveModulePage } from "../support/module-page.ts";
 import { checksInSuite, installPacks, packInto } from "../support/packs.ts";
 import { freePort, killAll, Process, root, type ServedHub } from "../support/processes.ts";
-import { isFull } from "../support/sizes.ts";
 
 const names = [
   "protocol",
@@ -98,7 +97,7 @@ describe("installed in an empty folder", () => {
       "@openfeature/server-sdk@1",
       "@openfeature/web-sdk@1",
       "@types/react@19",
-      ...(isFull ? ["tsx@4", "zod@4", "jose@6", "node-cron@4", "@openfeature/core@1"] : []),
+      ...["tsx@4", "zod@4", "jose@6", "node-cron@4", "@openfeature/core@1"],
     ]);
     cpSync(join(import.meta.dirname, "suite.js"), join(installed, "suite.js"));
     writeFileSync(
@@ -294,7 +293,7 @@ describe("installed in an empty folder", () => {
       .map((name) => `apps/docs/${name}`);
     let count = 0;
     // Each start of tsx takes a second, and test/guide runs the same blocks.
-    for (const page of ["README.md", ...(isFull ? pages : ["apps/docs/start.md"])]) {
+    for (const page of ["README.md", ...pages]) {
       const text = readFileSync(join(root, page), "utf8");
       const language = text.includes("```js") ? "js" : "ts";
       if (pastedFrom(text, language, "") === null) continue;
@@ -307,7 +306,7 @@ describe("installed in an empty folder", () => {
       await fresh.destroy();
       count++;
     }
-    expect(count).toBeGreaterThanOrEqual(isFull ? 25 : 2);
+    expect(count).toBeGreaterThanOrEqual(25);
   });
 
   it("CommonJS can require both names, and gets the same classes", async () => {

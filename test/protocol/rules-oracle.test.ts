@@ -1,15 +1,14 @@
-/**
- * Random rules, ACLs, callers and operations give the results of a simple model. `COPSE_FULL=1`
- * runs 20 000 operations.
- */
+/** Random rules, ACLs, callers and operations give the results of a simple model. */
+
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { type Hub, startHub, temporaryFolder } from "../support/hub.ts";
 import { Issuer } from "../support/issuer.ts";
 import { type Message, RawClient } from "../support/raw-client.ts";
+import { sized } from "../support/sizes.ts";
 
-const operations = process.env["COPSE_FULL"] === "1" ? 20_000 : 1_500;
+const operations = sized(1_500, 10_000);
 const seed = Number(process.env["COPSE_SEED"] ?? Math.floor(Math.random() * 2 ** 31));
 
 type Perm = "read" | "write" | "create" | "delete" | "admin";

@@ -6,7 +6,7 @@ import { type ClientPorts, Copse, isCopseError, type SocketEvents } from "@copse
 import { lock } from "@copse/recipes/lock";
 import type { Prng, World } from "@copse/testing/simulation";
 import { noJson, rubbishAnswers } from "../support/rubbish.ts";
-import { violate } from "./checkers/invariants.ts";
+import { Violation, violate } from "./checkers/invariants.ts";
 
 const clients = 3;
 const path = "/bad-hosts";
@@ -157,11 +157,19 @@ export class BadHosts {
     let isOpen = true;
     const later = (run: () => void): void =>
       void world.after(this.#random.between(1, 20), () => isOpen && run());
+    const deliver = (text: string): void => {
+      try {
+        events.received(text);
+      } catch (error) {
+        if (error instanceof Violation) throw error;
+        violate("S24", `a client threw ${String(error)} at ${text.slice(0, 200)}`);
+      }
+    };
     later(() =>
       kind === "refuses" ? events.closed(1006, "Unexpected server response: 421") : events.opened(),
     );
     if (kind === "is no server" && this.#random.chance(0.5))
-      later(() => events.received(this.#random.pick(noJson)));
+      later(() => deliver(this.#random.pick(noJson)));
     return {
       send: (text) => {
         for (const request of [JSON.parse(text) as { id: number; op: string }].flat()) {
@@ -171,7 +179,7 @@ export class BadHosts {
             kind === "is no server"
               ? rubbish(request)
               : [JSON.stringify({ id: request.id, ...greeting })];
-          for (const answer of answers) later(() => events.received(answer));
+          for (const answer of answers) later(() => deliver(answer));
         }
       },
       close: () => {

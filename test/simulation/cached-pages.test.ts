@@ -1,7 +1,8 @@
 import { expect, it } from "vitest";
+import { sized } from "../support/sizes.ts";
 import { runCachedPages } from "./cached-pages.ts";
 
-const seeds = process.env["COPSE_FULL"] === "1" ? 500 : 4;
+const seeds = sized(4, 30);
 
 it(`pages with a cache show true data, and only to users who may read it: seeds 1 to ${seeds}`, async () => {
   let [fromCache, fromHub] = [0, 0];

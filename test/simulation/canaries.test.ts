@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { isFull } from "../support/sizes.ts";
+import { sized } from "../support/sizes.ts";
 import { runCanaries } from "./canaries.ts";
 
 it("[Y10] [Y12] [Y13] under faults, a canary ends everywhere and reaches no stranger", async () => {
-  for (let seed = 1; seed <= (isFull ? 20 : 1); seed++) {
+  for (let seed = 1; seed <= sized(1, 10); seed++) {
     const { failure, shown } = await runCanaries(seed);
     expect(failure, `seed ${seed}`).toBeNull();
     expect(shown, `seed ${seed}`).toBeGreaterThan(0);

@@ -1,7 +1,8 @@
 /**
  * A change reaches very many browsers through levels of edges, with the numbers of messages of the
- * capacity page. `COPSE_FULL` makes it a million browsers.
+ * capacity page. `COPSE_SCALE=20` makes it a million browsers in `test:full`.
  */
+
 import type { ClientPorts, SocketEvents } from "@copse/client";
 import {
   noFaults,
@@ -10,10 +11,11 @@ import {
   World,
 } from "@copse/testing/simulation";
 import { describe, expect, it } from "vitest";
+import { isFull, sized } from "../support/sizes.ts";
 
-const isFull = process.env.COPSE_FULL !== undefined;
 /** Browsers in total, and at most per edge. */
-const [browsers, perEdge] = isFull ? [1_000_000, 10_000] : [2_000, 80];
+const browsers = sized(2_000, 50_000);
+const perEdge = sized(80, 500);
 const fanOut = 6;
 const membersCount = 3;
 const changes = 10;

@@ -2,10 +2,12 @@
  * The recipes keep their promises under faults. `pnpm simulate --recipes --seeds N` runs other
  * seeds.
  */
+
 import { describe, expect, it } from "vitest";
+import { sized } from "../support/sizes.ts";
 import { runRecipes } from "./recipes.ts";
 
-const seedsMax = process.env["COPSE_FULL"] === "1" ? 1_000 : 5;
+const seedsMax = sized(5, 60);
 const batch = 5;
 
 describe("recipes under faults", () => {

@@ -1,13 +1,14 @@
 /**
  * After a revocation, clients receive nothing that only the revoked identity may read.
- * `COPSE_FULL=1` makes a thousand runs.
  */
+
 import type { Copse, Credential } from "@copse/client";
 import { TestEnsemble } from "@copse/testing";
 import { type ClientConnection, Prng } from "@copse/testing/simulation";
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { sized } from "../support/sizes.ts";
 
-const runs = process.env["COPSE_FULL"] === "1" ? 1_000 : 40;
+const runs = sized(40, 200);
 const seed = Number(process.env["COPSE_SEED"] ?? Math.floor(Math.random() * 2 ** 31));
 const path = "/named";
 const members = ["1", "2", "3"];

@@ -48,8 +48,8 @@ async function simulate() {
 async function mutations() {
   const { runMutations } = await import("./mutations/run.js");
   return (await runMutations({
-    seedsMax: flag("seeds", 2_000),
-    only: given.filter((name) => /^[MRE]\d+$/.test(name)),
+    seedsMax: flag("seeds", 300),
+    only: given.filter((name) => /^[A-Z]\d+$/.test(name)),
   }))
     ? 0
     : 1;

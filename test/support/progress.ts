@@ -61,6 +61,11 @@ export class Progress implements Reporter {
     this.#output.set(taskId, text.slice(-outputCharactersMax));
   }
 
+  /** A figure that a test wants everyone to see. */
+  onTestCaseAnnotate(_: TestCase, { message }: { readonly message: string }): void {
+    process.stdout.write(`${clearLine}${message}\n`);
+  }
+
   onTestCaseResult(test: TestCase): void {
     const { state, errors } = test.result();
     if (state === "passed") this.#passed++;

@@ -1,9 +1,10 @@
 import { expect, it } from "vitest";
 import { startHub, zookeeperOn } from "../support/hub.ts";
 import { freePort } from "../support/processes.ts";
+import { sized } from "../support/sizes.ts";
 import { RawZookeeper, reading } from "./raw.ts";
 
-const packetsMin = process.env["COPSE_FULL"] === "1" ? 100_000 : 4_000;
+const packetsMin = sized(4_000, 30_000);
 /** Few, because malformed bytes end a connection. */
 const perConnection = 10;
 const operations = [

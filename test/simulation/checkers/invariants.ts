@@ -67,6 +67,7 @@ export class Invariants implements EnsembleWatcher {
   readonly reference: Tree = new Tree();
   readonly happened: Happened[] = [];
   #digest: { readonly index: number; readonly text: string } = { index: 0, text: "" };
+  readonly #compared: WeakMap<Tree, number> = new WeakMap();
   readonly #seen: Map<string, { life: number; index: number }> = new Map();
   readonly leaders: Map<number, string> = new Map();
   readonly #ends: Map<number, { readonly index: number; readonly term: number }> = new Map();
@@ -120,8 +121,11 @@ export class Invariants implements EnsembleWatcher {
 
   #compareSometimes(node: SimulatedMember): void {
     const { tree } = node.member!;
-    if (tree.index === this.reference.index && this.#world.random.chance(digestShare))
-      this.compare(node);
+    if (tree.index !== this.reference.index || !this.#world.random.chance(digestShare)) return;
+    // Most turns apply nothing, and comparing the same state again took a tenth of a run.
+    if (this.#compared.get(tree) === tree.index) return;
+    this.#compared.set(tree, tree.index);
+    this.compare(node);
   }
 
   compare(node: SimulatedMember): void {

@@ -3,7 +3,7 @@ export const canaryMutations = [
   {
     name: "M42",
     what: "a participant keeps a canary that was withdrawn",
-    seed: 1,
+    violates: /^canary:/,
     runs: "runCanaries",
     patches: [
       {
@@ -16,7 +16,7 @@ export const canaryMutations = [
   {
     name: "M43",
     what: "everyone may read a canary",
-    seed: 1,
+    violates: /^canary:/,
     runs: "runCanaries",
     patches: [
       {

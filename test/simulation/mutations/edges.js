@@ -5,7 +5,8 @@ export const edgeMutations = [
   {
     name: "E1",
     what: "an edge takes entries over a gap",
-    seed: 2,
+    violates: /^(S6|L3):/,
+    among: [2, 8],
     patches: [
       {
         file: `${edges}/order-edge.ts`,
@@ -22,13 +23,15 @@ export const edgeMutations = [
   {
     name: "E2",
     what: "what was lost on the way to an edge is not sent again",
-    seed: 26,
+    violates: /^L3:/,
+    among: [2, 8],
     patches: [{ file: `${edges}/feed.ts`, from: "this.#sent = this.#match!;\n    }", to: "}" }],
   },
   {
     name: "E3",
     what: "an edge confirms a barrier before it has the entries that go with it",
-    seed: 10,
+    violates: /^S9:/,
+    among: [2, 8],
     patches: [
       { file: `${edges}/feeder.ts`, from: "index: this.#options.tree.index", to: "index: 0" },
     ],
@@ -36,7 +39,8 @@ export const edgeMutations = [
   {
     name: "E4",
     what: "the sessions that live on an edge are not counted",
-    seed: 2,
+    violates: /^S13:/,
+    among: [2, 8],
     patches: [
       {
         file: `${edges}/order-edge.ts`,

@@ -6,7 +6,8 @@ export const identityMutations = [
   {
     name: "M31",
     what: "a revocation misses the subscriptions that are open",
-    seed: 15,
+    violates: /^S17:/,
+    among: [7, 8],
     patches: [
       {
         file: `${replica}/sessions/sessions.ts`,
@@ -18,7 +19,8 @@ export const identityMutations = [
   {
     name: "M32",
     what: "whether an identity has ended is judged by the clock where the write is applied",
-    seed: 7,
+    violates: /^S6:/,
+    among: [7, 8],
     patches: [
       {
         file: `${tree}/apply.ts`,
@@ -30,7 +32,8 @@ export const identityMutations = [
   {
     name: "M33",
     what: "a member shows what an identity gave after that has ended by its clock",
-    seed: 15,
+    violates: /^S17:/,
+    among: [7, 8],
     patches: [
       {
         file: `${replica}/sessions/lapses.ts`,
@@ -42,7 +45,7 @@ export const identityMutations = [
   {
     name: "M41",
     what: "a renewal gives subscriptions their state again",
-    seed: 1,
+    violates: /^renewal:/,
     runs: "runRenewals",
     patches: [
       {

@@ -1,7 +1,14 @@
 export interface Mutation {
   readonly name: string;
   readonly what: string;
-  readonly seed: number | null;
+  /** The failure that catches it, which begins with the name of an invariant. */
+  readonly violates?: RegExp;
+  /** In place of `violates`, if the simulator almost never finds it: a test that always does. */
+  readonly foundBy?: string;
+  /** The seeds that have the situation that it needs (`run.ts`). Default: all. */
+  readonly among?: readonly [first: number, step: number];
+  /** A new search may take minutes, so only `test:full` tries it. */
+  readonly isRare?: boolean;
   /** The function of the bundle that runs a seed; `runSeed` if absent. */
   readonly runs?: string;
   readonly patches: readonly {

@@ -1,5 +1,5 @@
 /**
- * Known bugs that the simulator must find. The test run tries `seed` first. A patch fails if its
+ * Known bugs that the simulator must find. `list.d.ts` explains the fields. A patch fails if its
  * text is missing in the source.
  */
 import { canaryMutations } from "./canaries.js";
@@ -16,7 +16,8 @@ export const mutations = [
   {
     name: "M1",
     what: "a vote leaves before it is synced",
-    seed: 14,
+    violates: /^(S1|S7):/,
+    isRare: true,
     patches: [
       {
         file: `${raft}/core.ts`,
@@ -28,7 +29,7 @@ export const mutations = [
   {
     name: "M2",
     what: "an append is acknowledged before it is synced",
-    seed: 1,
+    violates: /^S4:/,
     patches: [
       {
         file: `${raft}/core.ts`,
@@ -40,7 +41,7 @@ export const mutations = [
   {
     name: "M3",
     what: "a quorum is half of the members",
-    seed: 1,
+    violates: /^(S3|S4|S5):/,
     patches: [
       {
         file: `${raft}/quorum/quorum.ts`,
@@ -52,8 +53,8 @@ export const mutations = [
   {
     name: "M4",
     what: "entries of older terms are committed by counting",
-    // One seed in thousands finds it; packages/raft/test/commit.test.ts always does.
-    seed: null,
+    // One seed in thousands finds it.
+    foundBy: "packages/raft/test/commit.test.ts",
     patches: [
       {
         file: `${raft}/core.ts`,
@@ -65,7 +66,7 @@ export const mutations = [
   {
     name: "M5",
     what: "the entry before is not checked",
-    seed: 12,
+    violates: /^(S3|S6):/,
     patches: [
       {
         file: `${raft}/raft-log.ts`,
@@ -77,7 +78,7 @@ export const mutations = [
   {
     name: "M6",
     what: "an append that matches cuts what is after it",
-    seed: 2,
+    violates: /^S[345]:|is beyond the log's/,
     patches: [
       {
         file: `${raft}/raft-log.ts`,
@@ -89,7 +90,8 @@ export const mutations = [
   {
     name: "M7",
     what: "a vote does not look at how new the candidate's log is",
-    seed: 14,
+    violates: /^S5:/,
+    isRare: true,
     patches: [
       {
         file: `${raft}/raft.ts`,
@@ -101,8 +103,8 @@ export const mutations = [
   {
     name: "M8",
     what: "a higher term in a reply is ignored",
-    // None of 500 seeds finds it; packages/raft/test/terms.test.ts always does.
-    seed: null,
+    // None of 500 seeds finds it.
+    foundBy: "packages/raft/test/terms.test.ts",
     patches: [
       {
         file: `${raft}/raft.ts`,
@@ -114,7 +116,7 @@ export const mutations = [
   {
     name: "M9",
     what: "entries are applied before they are committed",
-    seed: 1,
+    violates: /^S3:/,
     patches: [
       {
         file: `${raft}/raft-log.ts`,
@@ -136,7 +138,7 @@ export const mutations = [
   {
     name: "M10",
     what: "a read index is given without asking a quorum",
-    seed: 3,
+    violates: /^S9:/,
     patches: [
       {
         file: `${raft}/roles/leader.ts`,
@@ -148,7 +150,7 @@ export const mutations = [
   {
     name: "M11",
     what: "a new leader answers reads before its term has committed",
-    seed: 3,
+    violates: /^S9:/,
     patches: [
       {
         file: `${raft}/roles/leader.ts`,
@@ -160,7 +162,8 @@ export const mutations = [
   {
     name: "M12",
     what: "two membership changes are under way at once",
-    seed: 68,
+    violates: /^(S3|S4|S5):/,
+    isRare: true,
     patches: [
       {
         file: `${raft}/roles/leader.ts`,
@@ -202,7 +205,9 @@ export const mutations = [
   {
     name: "M13",
     what: "taking a snapshot keeps a tail that conflicts with it",
-    seed: 19,
+    violates: /^S3:/,
+    among: [3, 8],
+    isRare: true,
     patches: [
       {
         file: `${raft}/raft-log.ts`,
@@ -219,7 +224,7 @@ export const mutations = [
   {
     name: "M14",
     what: "damage in the middle of the log is taken for a torn tail",
-    seed: 1,
+    violates: /^L3:/,
     patches: [
       {
         file: "packages/log/src/recovery.ts",
@@ -236,7 +241,7 @@ export const mutations = [
   {
     name: "M15",
     what: "the applied index is kept apart from the state it belongs to",
-    seed: 1,
+    violates: /^(S4|S6):/,
     patches: [
       {
         file: `${replica}/snapshots/compaction.ts`,
@@ -248,7 +253,7 @@ export const mutations = [
   {
     name: "M16",
     what: "every member decides on expiry by its own clock",
-    seed: 2,
+    violates: /^S13:/,
     patches: [
       {
         file: `${replica}/sessions/timing.ts`,
@@ -270,7 +275,7 @@ export const mutations = [
   {
     name: "M17",
     what: "expiry leaves an ephemeral behind",
-    seed: 1,
+    violates: /^S12:/,
     patches: [
       {
         file: `${tree}/operations/write-identities.ts`,
@@ -282,7 +287,7 @@ export const mutations = [
   {
     name: "M18",
     what: "an event leaves after the reply that shows its change",
-    seed: 4,
+    violates: /^S14:/,
     patches: [
       {
         file: `${replica}/order/applier.ts`,
@@ -299,7 +304,7 @@ export const mutations = [
   {
     name: "M19",
     what: "what is caught up on after a reconnect begins one too late",
-    seed: 2,
+    violates: /^S15:/,
     patches: [
       {
         file: `${replica}/following/change-buffer.ts`,
@@ -311,7 +316,7 @@ export const mutations = [
   {
     name: "M20",
     what: "a write that comes again is done again",
-    seed: 2,
+    violates: /^S8:|a session's writes have rising ids/,
     patches: [
       { file: `${tree}/apply.ts`, from: "if (kept !== undefined) {", to: "if (kept === null) {" },
       {
@@ -329,7 +334,7 @@ export const mutations = [
   {
     name: "M21",
     what: "a ping is answered by the member it reached",
-    seed: 2,
+    violates: /^S13:/,
     patches: [
       {
         file: `${replica}/requests/session-requests.ts`,
@@ -342,7 +347,8 @@ export const mutations = [
   {
     name: "M22",
     what: "whoever asks may read",
-    seed: 5,
+    violates: /^S17:/,
+    among: [5, 8],
     patches: [
       {
         file: `${tree}/access/acl.ts`,
@@ -354,7 +360,7 @@ export const mutations = [
   {
     name: "M23",
     what: "a child's end is not counted in its parent's cversion",
-    seed: 1,
+    violates: /^S16:/,
     patches: [
       {
         file: `${tree}/tree.ts`,
@@ -366,7 +372,8 @@ export const mutations = [
   {
     name: "M24",
     what: "who hears no leader stands without asking first",
-    seed: 5,
+    violates: /^L2:/,
+    among: [1, 4],
     patches: [
       {
         file: `${raft}/roles/follower.ts`,
@@ -378,7 +385,7 @@ export const mutations = [
   {
     name: "M25",
     what: "a session keeps the replies that its client has",
-    seed: 3,
+    violates: /^S18:/,
     patches: [
       {
         file: `${tree}/session-table.ts`,
@@ -390,7 +397,9 @@ export const mutations = [
   {
     name: "M26",
     what: "a signal says what it was told last, and does not look",
-    seed: 294,
+    violates: /^S21:/,
+    among: [6, 8],
+    isRare: true,
     patches: [
       {
         file: `${client}/session/looking-signal.ts`,
@@ -402,7 +411,8 @@ export const mutations = [
   {
     name: "M27",
     what: "another cluster where a member was said to be is a new beginning",
-    seed: 14,
+    violates: /^S20:/,
+    among: [6, 8],
     patches: [
       {
         file: `${client}/session/session.ts`,
@@ -414,7 +424,8 @@ export const mutations = [
   {
     name: "M28",
     what: "what a peer sends is believed",
-    seed: 14,
+    violates: /^S24:/,
+    among: [6, 8],
     patches: [
       {
         file: `${client}/session/received.ts`,
@@ -426,7 +437,7 @@ export const mutations = [
   {
     name: "M29",
     what: "entries are stamped with the leader's wall clock",
-    seed: 8,
+    violates: /^S22:/,
     patches: [
       {
         file: `${replica}/consensus/order-raft.ts`,
@@ -438,7 +449,8 @@ export const mutations = [
   {
     name: "M30",
     what: "a new leader begins at its own clock, whatever the time was",
-    seed: 81,
+    violates: /^S22:/,
+    isRare: true,
     patches: [
       {
         file: `${replica}/order/state-time.ts`,
@@ -450,8 +462,8 @@ export const mutations = [
   {
     name: "M34",
     what: "a vote does not say the time",
-    // One seed in a thousand finds it; packages/replica/test/peer-outbox.test.ts always does.
-    seed: null,
+    // One seed in a thousand finds it.
+    foundBy: "packages/replica/test/peer-outbox.test.ts",
     patches: [
       {
         file: `${replica}/ensemble/peer-outbox.ts`,
@@ -463,9 +475,8 @@ export const mutations = [
   {
     name: "M35",
     what: "a leader that leaves hands over to another that leaves",
-    // It needs a removal of two members while the third is far behind;
-    // packages/replica/test/upkeep.test.ts always finds it.
-    seed: null,
+    // It needs a removal of two members while the third is far behind.
+    foundBy: "packages/replica/test/upkeep.test.ts",
     patches: [
       {
         file: `${replica}/ensemble/upkeep.ts`,
@@ -477,8 +488,8 @@ export const mutations = [
   {
     name: "M36",
     what: "a proposal that was dropped alone is waited for while others are settled",
-    // One seed in hundreds finds it; packages/replica/test/proposals.test.ts always does.
-    seed: null,
+    // One seed in hundreds finds it.
+    foundBy: "packages/replica/test/proposals.test.ts",
     patches: [
       {
         file: `${replica}/order/proposals.ts`,
@@ -490,7 +501,7 @@ export const mutations = [
   {
     name: "M37",
     what: "a kept reply to a resent write counts as a sign of life",
-    seed: 1,
+    violates: /^S19:/,
     runs: "runLateGreetings",
     patches: [
       {
@@ -503,8 +514,8 @@ export const mutations = [
   {
     name: "M38",
     what: "the last write that is found counts, durable or not",
-    // None of 800 seeds finds it; test/contracts/disk.test.ts always does.
-    seed: null,
+    // None of 800 seeds finds it.
+    foundBy: "test/contracts/disk.test.ts",
     patches: [
       {
         file: "packages/log/src/recovery.ts",
@@ -516,7 +527,8 @@ export const mutations = [
   {
     name: "M39",
     what: "a member drops a change of the history alone",
-    seed: 1,
+    violates: /^S6:/,
+    among: [1, 8],
     patches: [
       {
         file: `${tree}/history/history-store.ts`,
@@ -528,7 +540,7 @@ export const mutations = [
   {
     name: "M40",
     what: "data is not checked again after a schema has changed",
-    seed: 9,
+    violates: /^S23:/,
     patches: [
       {
         file: `${tree}/operations/schema-check.ts`,
@@ -539,6 +551,6 @@ export const mutations = [
   },
   ...identityMutations,
   ...edgeMutations,
-  ...recipeMutations({ R1: 39, R2: 3, R3: 4, R4: 14, R5: 63, R6: 13, R7: 1, R8: 46 }),
+  ...recipeMutations,
   ...canaryMutations,
 ];

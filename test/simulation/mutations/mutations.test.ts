@@ -1,28 +1,46 @@
 /**
- * The simulator finds each known bug, with the seed that found it before or one of the next. If the
- * product's timing has changed, `pnpm mutations` finds new seeds for the list. `pnpm test:full`
- * tries all bugs, `npm test` every 25th, except those that need many seeds.
+ * The simulator catches each known bug. `npm test` tries a sample that changes daily, so each bug
+ * that is not rare has its turn within about a week. `test:full` tries all.
  */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { root } from "../../support/processes.ts";
+import { isFull } from "../../support/sizes.ts";
 import { mutations } from "./list.js";
-import { fitsSources, tryMutation } from "./run.js";
+import { catchMutation, fitsSources } from "./run.js";
 
-const neighbours = 70;
-const isFull = process.env["COPSE_FULL"] !== undefined;
+const rotationDays = 7;
+const day = Math.floor(Date.now() / 86_400_000);
+const triesMax = 300;
 
-it("each known bug has its own name, and fits the sources", () => {
+it("each known bug has its own name, fits the sources, and says what catches it", () => {
   expect(mutations.filter((one) => !fitsSources(one)).map(({ name }) => name)).toEqual([]);
   expect(new Set(mutations.map(({ name }) => name)).size).toBe(mutations.length);
+  const unguarded = mutations.filter(({ violates, foundBy }) =>
+    foundBy === undefined ? violates === undefined : !existsSync(join(root, foundBy)),
+  );
+  expect(unguarded.map(({ name }) => name)).toEqual([]);
+});
+
+it("a crash of the process does not count as a catch", async () => {
+  const from = "const world = new World(seed);";
+  const patches = [{ file: "test/simulation/run.ts", from, to: `process.exit(1); ${from}` }];
+  const crash = { name: "crash", what: "", violates: /^S1:/, patches };
+  expect(await catchMutation(crash, 2)).toEqual({
+    seed: null,
+    failure: expect.stringContaining("crashed"),
+  });
 });
 
 describe("the simulator", () => {
-  for (const [at, mutation] of mutations.entries()) {
-    const { name, what, seed } = mutation;
-    if (seed === null || (!isFull && (at % 25 !== 0 || seed > neighbours))) continue;
-    it(`finds ${name}: ${what}`, async () => {
-      const caught =
-        (await tryMutation(mutation, seed, 1)) ?? (await tryMutation(mutation, 1, neighbours));
-      expect(caught).toMatchObject({ seed: expect.any(Number), failure: expect.any(String) });
+  const simulated = mutations.filter(({ foundBy }) => foundBy === undefined);
+  const sample = simulated
+    .filter(({ isRare }) => isRare !== true)
+    .filter((_, at) => (at + day) % rotationDays === 0);
+  for (const mutation of isFull ? simulated : sample)
+    it(`catches ${mutation.name}: ${mutation.what}`, { timeout: 1_200_000 }, async () => {
+      const { seed, failure } = await catchMutation(mutation, triesMax);
+      expect(seed, `no seed broke ${mutation.violates}; last failure: ${failure}`).not.toBeNull();
     });
-  }
 });

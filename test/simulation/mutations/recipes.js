@@ -6,6 +6,8 @@ const list = [
   {
     name: "R1",
     what: "a waiter that wakes does not look who else is before it",
+    violates: /^S19:/,
+    isRare: true,
     patches: [
       {
         file: `${recipes}/waiting/place.ts`,
@@ -17,6 +19,7 @@ const list = [
   {
     name: "R2",
     what: "a place that is given up is not deleted",
+    violates: /^recipes:/,
     patches: [
       {
         file: `${recipes}/waiting/place.ts`,
@@ -28,6 +31,7 @@ const list = [
   {
     name: "R3",
     what: "a reader does not wait for writers",
+    violates: /^S19:/,
     patches: [
       {
         file: `${recipes}/read-write-lock.ts`,
@@ -39,6 +43,7 @@ const list = [
   {
     name: "R4",
     what: "leases of a semaphore are made without the turn",
+    violates: /^S19:/,
     patches: [
       {
         file: `${recipes}/semaphore.ts`,
@@ -50,6 +55,8 @@ const list = [
   {
     name: "R5",
     what: "the client expires itself too late",
+    violates: /^S19:/,
+    isRare: true,
     patches: [
       {
         file: `${client}/session/liveness.ts`,
@@ -61,6 +68,7 @@ const list = [
   {
     name: "R6",
     what: "who leaves a double barrier waits for nobody",
+    violates: /^recipes:/,
     patches: [
       {
         file: `${recipes}/double-barrier.ts`,
@@ -72,6 +80,7 @@ const list = [
   {
     name: "R7",
     what: "who is kept present is not made again in the next session",
+    violates: /^recipes:/,
     patches: [
       {
         file: `${recipes}/persistent-ephemeral.ts`,
@@ -83,6 +92,8 @@ const list = [
   {
     name: "R8",
     what: "a job is done without its lease",
+    violates: /^recipes:/,
+    isRare: true,
     patches: [
       {
         file: `${recipes}/work-queue.ts`,
@@ -98,5 +109,4 @@ const list = [
   },
 ];
 
-export const recipeMutations = (seeds) =>
-  list.map((mutation) => ({ ...mutation, runs: "runRecipes", seed: seeds[mutation.name] ?? null }));
+export const recipeMutations = list.map((mutation) => ({ runs: "runRecipes", ...mutation }));

@@ -1,14 +1,8 @@
 import type { Mutation } from "./list.js";
 
-export interface Caught {
-  readonly seed: number;
-  readonly failure: string;
-}
-
-export function tryMutation(
-  mutation: Mutation | null,
-  first: number,
-  count: number,
-): Promise<Caught | null>;
+export function catchMutation(
+  mutation: Mutation,
+  triesMax: number,
+): Promise<{ readonly seed: number | null; readonly failure: string | null }>;
 
 export function fitsSources(mutation: Mutation): boolean;

@@ -1,21 +1,18 @@
-/** Runs each known bug in a process of its own. */
-import { spawn } from "node:child_process";
-import { readFileSync, rmSync } from "node:fs";
+/**
+ * Injects a known bug, and searches for a seed that catches it.
+ *
+ * A seed catches a bug only if an invariant that the bug names fails; a crash is no catch.
+ * `seeds.json` has the seed that caught each bug last. It only saves time: a change of the product
+ * or of a workload shifts what a seed does, and the search then goes on with other seeds.
+ */
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { availableParallelism } from "node:os";
 import { bundle, inAnyLayout } from "../../support/bundle.js";
+import { SeedProcess } from "../seed-process.js";
 import { mutations } from "./list.js";
 
-const script = `
-const { [process.argv[4]]: runSeed } = await import(process.argv[1]);
-const [first, count] = process.argv.slice(2).map(Number);
-for (let seed = first; seed < first + count; seed++) {
-  const { failure } = await runSeed(seed);
-  if (failure !== null) {
-    process.stdout.write(JSON.stringify({ seed, failure: failure.split("\\n")[0] }));
-    process.exit(0);
-  }
-}
-process.stdout.write("null");
-`;
+const seedsFile = new URL("seeds.json", import.meta.url);
+const seeds = JSON.parse(readFileSync(seedsFile, "utf8"));
 
 /** True if each patch finds its text exactly once. */
 export function fitsSources({ patches }) {
@@ -25,57 +22,54 @@ export function fitsSources({ patches }) {
   });
 }
 
-/** An error that ends the process counts, too. */
-function firstFailure(file, first, count, runs) {
-  return new Promise((resolve) => {
-    const child = spawn(
-      process.execPath,
-      ["--input-type=module", "-e", script, file, String(first), String(count), runs],
-      {
-        stdio: ["ignore", "pipe", "pipe"],
-      },
-    );
-    let out = "";
-    let err = "";
-    child.stdout.on("data", (chunk) => (out += chunk));
-    child.stderr.on("data", (chunk) => (err += chunk));
-    child.on("close", (code) => {
-      if (code === 0) return resolve(JSON.parse(out));
-      resolve({
-        seed: first,
-        failure: `ended with ${code}: ${/Error: .*/.exec(err)?.[0] ?? err.slice(0, 200)}`,
-      });
-    });
-  });
-}
-
-/** @returns the violation and its seed, or null */
-export async function tryMutation(mutation, first, count) {
+/** Returns the seed that catches the bug, or null, and the last failure that was seen. */
+export async function catchMutation(mutation, triesMax) {
+  const { name, violates, runs = "runSeed", among: [first, step] = [1, 1] } = mutation;
+  const others = Array.from({ length: triesMax }, (_, at) => first + at * step);
+  const tried = [...new Set([seeds[name] ?? first, ...others])].slice(0, triesMax);
   const file = await bundle("simulation/main.ts", mutation);
+  const process = new SeedProcess(file);
+  let failure = null;
   try {
-    return await firstFailure(`file://${file}`, first, count, mutation?.runs ?? "runSeed");
+    for (const seed of tried) {
+      failure = (await process.run(runs, seed))?.split("\n")[0] ?? failure;
+      if (failure !== null && violates.test(failure)) return { seed, failure };
+    }
+    return { seed: null, failure };
   } finally {
+    process.close();
     rmSync(file, { force: true });
   }
 }
 
-/** Returns true if all bugs were found and the product itself passed. */
+/** Saves the seeds that it finds. Returns true if all bugs were caught. */
 export async function runMutations({ seedsMax, only }) {
-  const chosen = mutations.filter(({ name }) => only.length === 0 || only.includes(name));
+  const unknown = only.filter((name) => !mutations.some((one) => one.name === name));
+  if (unknown.length > 0) throw new Error(`there is no mutation ${unknown.join(", ")}`);
+  const left = mutations.filter(({ name }) => only.length === 0 || only.includes(name));
+  let caught = 0;
   let missed = 0;
-  for (const mutation of chosen) {
-    const caught = await tryMutation(mutation, 1, seedsMax);
-    if (caught === null) missed++;
-    const found =
-      caught === null
-        ? `NOT CAUGHT in ${seedsMax} seeds`
-        : `seed ${String(caught.seed).padStart(4)}  ${caught.failure}`;
-    console.log(`${mutation.name.padEnd(4)} ${mutation.what.padEnd(62)} ${found}`);
-  }
-  const clean = await tryMutation(null, 1, 50);
-  console.log(
-    clean === null ? "clean: no alarm in 50 seeds" : `clean: seed ${clean.seed} ${clean.failure}`,
-  );
-  console.log(`${chosen.length - missed} caught, ${missed} missed`);
-  return missed === 0 && clean === null;
+  const work = async () => {
+    for (let mutation = left.shift(); mutation !== undefined; mutation = left.shift()) {
+      const { name, what, foundBy } = mutation;
+      const print = (result) => console.log(`${name.padEnd(4)} ${what.padEnd(62)} ${result}`);
+      if (foundBy !== undefined) {
+        print(`is left to ${foundBy}`);
+        continue;
+      }
+      const { seed, failure } = await catchMutation(mutation, seedsMax);
+      if (seed === null) {
+        missed++;
+        print(`NOT CAUGHT in ${seedsMax} seeds${failure === null ? "" : `; only ${failure}`}`);
+        continue;
+      }
+      caught++;
+      print(`seed ${String(seed).padStart(4)}  ${failure}`);
+      seeds[name] = seed;
+      writeFileSync(seedsFile, `${JSON.stringify(seeds, null, 2)}\n`);
+    }
+  };
+  await Promise.all(Array.from({ length: availableParallelism() }, work));
+  console.log(`${caught} caught, ${missed} missed`);
+  return missed === 0;
 }

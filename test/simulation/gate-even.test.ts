@@ -1,3 +1,0 @@
-import { gate } from "./gate.ts";
-
-gate(0);

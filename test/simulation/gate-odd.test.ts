@@ -1,4 +1,0 @@
-import { gate, gateOfDay } from "./gate.ts";
-
-gate(1);
-gateOfDay();

@@ -1,0 +1,5 @@
+export class SeedProcess {
+  constructor(bundle: string);
+  run(runs: string, seed: number): Promise<string | null>;
+  close(): void;
+}
