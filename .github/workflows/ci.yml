@@ -26,20 +26,23 @@ jobs:
   all:
     name: Node ${{ matrix.node }}
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
         node: [20, 22, 24, 26]
     steps:
       - uses: actions/checkout@v6
+        with:
+          # A test mixes an ensemble with the last release.
+          fetch-depth: 0
       - uses: actions/setup-node@v6
         with:
           node-version: ${{ matrix.node }}
       - name: What the tests drive besides copse
-        run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends zookeeper python3-kazoo strace
-      - name: Everything
-        run: bash .ci/run
+        run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends zookeeper libcurator-recipes-java python3-kazoo etcd-server etcd-client faketime
+      # Without root, so some tests are skipped. The nightly workflow runs them.
+      - run: npm test
 
   macos:
     name: macOS
@@ -51,4 +54,4 @@ jobs:
         with:
           node-version: 24
       - name: What needs neither Linux nor ZooKeeper
-        run: npm test -- packages test/contracts test/protocol test/exactly-once test/packaging
+        run: npm test -- packages test/contracts test/protocol test/exactly-once

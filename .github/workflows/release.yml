@@ -14,7 +14,27 @@ permissions:
 concurrency: release
 
 jobs:
+  plan:
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    outputs:
+      publishes: ${{ steps.changesets.outputs.publishes }}
+    steps:
+      - uses: actions/checkout@v6
+      - name: While there is a changeset, only the release's pull request is updated
+        id: changesets
+        run: |
+          pending=$(find .changeset -name '*.md' ! -name README.md)
+          if [ -z "$pending" ]; then echo publishes=true >> "$GITHUB_OUTPUT"; fi
+
+  tests:
+    needs: plan
+    if: needs.plan.outputs.publishes == 'true'
+    uses: ./.github/workflows/nightly.yml
+
   release:
+    needs: [plan, tests]
+    if: ${{ !cancelled() && !failure() }}
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
@@ -38,7 +58,7 @@ jobs:
         uses: changesets/action@v1
         with:
           version: npx --yes pnpm@10 version-packages
-          publish: .github/publish.sh
+          publish: ${{ needs.tests.result == 'success' && '.github/publish.sh' || '' }}
         env:
           GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}
       - name: Publish the executable and the image of a release

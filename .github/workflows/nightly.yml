@@ -1,0 +1,32 @@
+name: nightly
+
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+  # release.yml runs it before it publishes.
+  workflow_call:
+
+permissions:
+  contents: read
+
+jobs:
+  full:
+    name: ${{ matrix.shard }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [core, simulation, processes, pages, zookeeper, packaging, releases]
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          # The tests build earlier releases.
+          fetch-depth: 0
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 20
+      - uses: mamba-org/setup-micromamba@v2
+      # Root installs the programs that the tests need, mounts disks and creates networks.
+      - run: sudo env "PATH=$PATH" npm run test:full -- --shard ${{ matrix.shard }}
