@@ -1,1 +1,2 @@
 export const shards: readonly string[];
+export function pathsOf(shard: string): string[];
