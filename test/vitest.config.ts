@@ -73,7 +73,7 @@ export default defineConfig({
       ...(releasedTests === undefined
         ? []
         : [
-            project("of a release", [`${releasedTests}/{protocol,exactly-once}/*.test.ts`], {
+            project("of a release", [`${releasedTests}/**/*.test.ts`], {
               exclude: ["**/node_modules/**", "**/*.full.*"],
             }),
           ]),

@@ -21,7 +21,9 @@ afterAll(killAll);
 const json = <T>(commit: string, name: string): T => JSON.parse(recorded(commit, name)) as T;
 
 it("all releases have a record", () => {
-  expect(releases()).toEqual(expect.arrayContaining(["2fcb366", "632986d", "df677e91"]));
+  expect(releases()).toEqual(
+    expect.arrayContaining(["2fcb366", "632986d", "df677e91", "fb1369bf"]),
+  );
 });
 
 describe("the exports", () => {

@@ -10,7 +10,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } 
 import { temporaryFolder } from "../support/hub.ts";
 import { run } from "../support/machine.ts";
 import { hasCommit } from "../support/missing.ts";
-import { buildCommit } from "../support/older-build.ts";
+import { buildCommit, previousCommit } from "../support/older-build.ts";
 import {
   copse,
   freePort,
@@ -21,6 +21,7 @@ import {
   serve,
   until,
 } from "../support/processes.ts";
+import { releases } from "./record/records.ts";
 
 const credential = "a hub that `origins` exposes refuses clients without a credential";
 /** Tests of releases that fail on purpose, with the reason. */
@@ -46,6 +47,47 @@ const differences: Readonly<Record<string, Readonly<Record<string, string>>>> = 
     "[N5] has the permissions of the caller": "a caller without a credential gets 401, not 403",
   },
 };
+/** The same for the previous release's tests of programs. Empty it with each new record. */
+const programDifferences: Readonly<Record<string, string>> = {};
+/** Its tests that use only what programs use, by the start of their paths. */
+const ofPrograms = [
+  ...[
+    "cached-stores",
+    "client",
+    "coordination",
+    "failures",
+    "many-listeners",
+    "recipes",
+    "registries",
+    "signals",
+    "stale-readers",
+    "testing",
+    "typed",
+    "waits",
+  ].map((name) => `contracts/${name}.`),
+  ...[
+    "access-command",
+    "brought-files",
+    "client-",
+    "command",
+    "config-in-git",
+    "cron",
+    "denied",
+    "folder",
+    "foreign-text",
+    "given-url",
+    "history-command",
+    "http-programs",
+    "identity-files",
+    "init.",
+    "renewal",
+    "rollouts",
+    "sealed",
+    "typed",
+    "workers",
+  ].map((name) => `e2e/${name}`),
+  ...["members", "snapshots", "transfer"].map((name) => `e2e/operations/${name}.`),
+];
 /** One test fills the disk of an audit log, which stops a hub by default. */
 const ignored = "--dangerouslyIgnoreUnhandledErrors";
 
@@ -69,14 +111,61 @@ function repairAll(tests: string, commit: string): void {
     let left = past.length;
     hub.member.tally.listener = () => --left === 0 && resolve();
   });`;
-  if (commit !== "2fcb366") repair(tests, "limits", /for \(let turn = 0; turn < 50;.*/, answered);
+  if (["632986d", "df677e91"].includes(commit))
+    repair(tests, "limits", /for \(let turn = 0; turn < 50;.*/, answered);
   // Replies may have more members than in the release, but none less and no other values.
   repair(tests, "inspection", /\.toEqual\((?=[[{])/g, ".toMatchObject(");
 }
 
+/** Runs tests of a release with this build, and returns the titles of those that fail. */
+function failuresOf(commit: string, paths: readonly string[]): string[] {
+  // Below the tests, so that their packages and this version's sources are found.
+  const tests = join(root, "test/.artifacts/released", commit);
+  // Later runs would take them for tests of this version.
+  onTestFinished(() => rmSync(tests, { recursive: true, force: true }));
+  mkdirSync(tests, { recursive: true });
+  const parts = "test tsconfig.json apps/docs";
+  run("sh", "-c", `git -C '${root}' archive ${commit} ${parts} | tar -x -C '${tests}'`);
+  for (const part of ["apps/cli", "apps/examples", "packages"])
+    symlinkSync(join(root, part), join(tests, part));
+  repairAll(tests, commit);
+  const report = join(tests, "report.json");
+  const env = Object.entries(process.env).filter(
+    ([name]) => !name.startsWith("VITEST") && !/^COPSE_(FULL|TEST_)/.test(name),
+  );
+  const options = ["--config", "test/vitest.config.ts", "--project", "of a release", ignored];
+  const files = paths.map((path) => `${commit}/test/${path}`);
+  spawnSync(
+    join(root, "node_modules/.bin/vitest"),
+    ["run", ...options, "--reporter=json", ...files],
+    {
+      cwd: root,
+      env: {
+        ...Object.fromEntries(env),
+        COPSE_TEST_REPORT: report,
+        COPSE_RELEASED_TESTS: `test/.artifacts/released/${commit}/test`,
+      },
+    },
+  );
+  const { testResults } = JSON.parse(readFileSync(report, "utf8")) as {
+    testResults: {
+      message: string;
+      assertionResults: { title: string; status: string; failureMessages: string[] }[];
+    }[];
+  };
+  const results = testResults.flatMap(({ assertionResults }) => assertionResults);
+  expect(results.filter(({ status }) => status === "passed").length).toBeGreaterThan(100);
+  const failed = results.filter(({ status }) => status === "failed");
+  for (const { title, failureMessages } of failed)
+    console.log(title, failureMessages[0]?.slice(0, 600));
+  // A file whose set-up fails has its error here, and none in its tests.
+  expect(testResults.flatMap(({ message }) => message || [])).toEqual([]);
+  return [...new Set(failed.map(({ title }) => title))].sort();
+}
+
 afterEach(killAll);
 
-describe.each(Object.keys(differences))("release %s", { timeout: 900_000 }, (commit) => {
+describe.each(releases())("release %s", { timeout: 900_000 }, (commit) => {
   const isHere = hasCommit("is built", commit);
   let command = "";
   let folder = "";
@@ -92,38 +181,17 @@ describe.each(Object.keys(differences))("release %s", { timeout: 900_000 }, (com
   });
 
   it.runIf(isHere)("its tests of the protocol pass, except for listed differences", () => {
-    // Below the tests, so that their packages and this version's sources are found.
-    const tests = join(root, "test/.artifacts/released", commit);
-    // Later runs would take them for tests of this version.
-    onTestFinished(() => rmSync(tests, { recursive: true, force: true }));
-    mkdirSync(tests, { recursive: true });
-    const parts = "test tsconfig.json apps/docs";
-    run("sh", "-c", `git -C '${root}' archive ${commit} ${parts} | tar -x -C '${tests}'`);
-    for (const part of ["apps/cli", "packages"]) symlinkSync(join(root, part), join(tests, part));
-    repairAll(tests, commit);
-    const report = join(tests, "report.json");
-    const env = Object.entries(process.env).filter(
-      ([name]) => !name.startsWith("VITEST") && !/^COPSE_(FULL|TEST_)/.test(name),
-    );
-    const options = ["--config", "test/vitest.config.ts", "--project", "of a release", ignored];
-    spawnSync(join(root, "node_modules/.bin/vitest"), ["run", ...options, "--reporter=json"], {
-      cwd: root,
-      env: {
-        ...Object.fromEntries(env),
-        COPSE_TEST_REPORT: report,
-        COPSE_RELEASED_TESTS: `test/.artifacts/released/${commit}/test`,
-      },
-    });
-    const { testResults } = JSON.parse(readFileSync(report, "utf8")) as {
-      testResults: { message: string; assertionResults: { title: string; status: string }[] }[];
-    };
-    const results = testResults.flatMap(({ assertionResults }) => assertionResults);
-    expect(results.length).toBeGreaterThan(100);
-    const failed = results.filter(({ status }) => status !== "passed").map(({ title }) => title);
-    // A file whose set-up fails has its error here, and none in its tests.
-    expect(testResults.flatMap(({ message }) => message || [])).toEqual([]);
-    expect([...new Set(failed)].sort()).toEqual(Object.keys(differences[commit]!).sort());
+    const failed = failuresOf(commit, ["protocol/", "exactly-once/"]);
+    expect(failed).toEqual(Object.keys(differences[commit] ?? {}).sort());
   });
+
+  // They find changes of behaviour that recorded names can't show.
+  it.runIf(isHere && commit === previousCommit())(
+    "so do those of its client, recipes and command",
+    () => {
+      expect(failuresOf(commit, ofPrograms)).toEqual(Object.keys(programDifferences).sort());
+    },
+  );
 
   it.runIf(isHere)("its client, recipes and example run on this hub", async () => {
     const hub = await serve(temporaryFolder("released"), await freePort());

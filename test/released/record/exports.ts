@@ -1,5 +1,5 @@
 /**
- * Writes the exports of a build as names, and the types of its packages for programs as a module of
+ * Writes the exports of a build's documented entry points as names, and their types as a module of
  * assertions. The module compiles only against a build that keeps those types.
  *
  * In each recorded declaration, other exported names refer to the build under test. So a changed
@@ -15,7 +15,7 @@ import { root } from "../../support/processes.ts";
 /** The guide's compiler: that of the build has no API. */
 const ts = createRequire(join(root, "apps/docs/package.json"))("typescript") as typeof TS;
 
-/** Of all other packages only the names are recorded: the guide does not describe them. */
+/** The entry points of the guide's API reference. All others may change, and are not recorded. */
 const forPrograms = /^@copse\/(client|recipes|react|openfeature|testing$)/;
 
 /** By module, separated by spaces. */
@@ -49,7 +49,7 @@ export function exportsOf(build: string): { names: ExportedNames; types: string 
         .flatMap((symbol) => (existsAtRunTime(symbol) === wanted ? [symbol.name] : []))
         .sort()
         .join(" ");
-    names[entry] = { values: list(true), types: list(false) };
+    if (forPrograms.test(entry)) names[entry] = { values: list(true), types: list(false) };
     // The types of the protocol are those of the client's results, so they are recorded in full.
     if (entry !== "@copse/protocol") writer.add(entry, exported);
   }
@@ -80,6 +80,8 @@ type Exact<Now, Was> = 0 extends 1 & Now ? (0 extends 1 & Was ? Now : unknown) :
 class AssertionWriter {
   readonly #checker: TS.TypeChecker;
   readonly #imports: Set<string> = new Set();
+  /** Entry points by their local name. Only those that a documented type refers to are imported. */
+  readonly #modules: Map<string, string> = new Map();
   readonly #exported: { label: string; now: string; symbol: TS.Symbol }[] = [];
   /** The name of each exported symbol in the build under test. */
   readonly #now: Map<TS.Symbol, string> = new Map();
@@ -94,7 +96,7 @@ class AssertionWriter {
   add(entry: string, exported: readonly TS.Symbol[]): void {
     const short = entry.replace("@copse/", "");
     const module = `$${short.replace(/\W/g, "_")}`;
-    this.#imports.add(`import type * as ${module} from "${entry}";`);
+    this.#modules.set(module, entry);
     for (const alias of exported) {
       const { name } = alias;
       const symbol = this.#resolved(alias);
@@ -113,7 +115,11 @@ class AssertionWriter {
     const declarations: string[] = [];
     for (const [symbol] of this.#was)
       for (const node of symbol.declarations!) declarations.push(this.#print(node));
+    const used = [...declarations, ...assertions].join("\n");
     const all = [
+      ...[...this.#modules]
+        .filter(([module]) => used.includes(`${module}.`))
+        .map(([module, entry]) => `import type * as ${module} from "${entry}";`),
       ...this.#imports,
       preamble,
       ...declarations,

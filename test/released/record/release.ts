@@ -5,6 +5,7 @@ import { gzipSync } from "node:zlib";
 import { buildCommit } from "../../support/older-build.ts";
 import { killAll } from "../../support/processes.ts";
 import { exportsOf } from "./exports.ts";
+import { initSamplesOf } from "./init.ts";
 import { records } from "./records.ts";
 import { storeSamples } from "./stored.ts";
 import { surfaceOf } from "./surface.ts";
@@ -25,6 +26,7 @@ export async function record(commit: string): Promise<string> {
       "surface.json": json(await surfaceOf(command)),
       "stored.json.gz": gzipSync(json(stored)),
       "directory.json.gz": gzipSync(json(files)),
+      "init.json.gz": gzipSync(json(initSamplesOf(command))),
     };
     mkdirSync(folder, { recursive: true });
     for (const [name, text] of Object.entries(texts)) writeFileSync(join(folder, name), text);
