@@ -15,6 +15,9 @@ export function proxyFileOf(
 /**
  * Clients without WebSockets need `ip_hash`, `http2` and the size of bodies: their connection is
  * several requests, which must reach one member at the same time.
+ *
+ * In both blocks, a failed request never marks a member as down, because any client can make its
+ * own request fail. nginx tries the next member instead, and Caddy checks them by itself.
  */
 function nginxBlockOf({ url, members, certificate }: HubPlan): string {
   const live = `/etc/letsencrypt/live/${url.hostname}`;
@@ -22,9 +25,11 @@ function nginxBlockOf({ url, members, certificate }: HubPlan): string {
     cert: `${live}/fullchain.pem`,
     key: `${live}/privkey.pem`,
   };
-  return `upstream copse {
+  return `# Each client needs two of nginx's connections, and Debian allows a worker only 768. So set
+# these in /etc/nginx/nginx.conf: worker_rlimit_nofile 65536; events { worker_connections 65536; }
+upstream copse {
   ip_hash;
-${members.map(({ address }) => `  server ${address};`).join("\n")}
+${members.map(({ address }) => `  server ${address} max_fails=0;`).join("\n")}
 }
 server {
   listen ${url.port || 443} ssl http2;
@@ -45,14 +50,19 @@ server {
 `;
 }
 
+/** `/readyz` is on the operators' port, and every member answers a plain GET of `/v1` with 426. */
+const caddyChecks = `    health_uri /v1
+    health_status 426
+    health_interval 2s
+`;
+
 function caddyBlockOf({ url, members, certificate }: HubPlan): string {
   const tls = certificate && `  tls ${quoted(certificate.cert)} ${quoted(certificate.key)}\n`;
   return `${url.host} {
 ${tls ?? ""}  reverse_proxy ${members.map(({ address }) => address).join(" ")} {
     lb_policy ip_hash
-    lb_try_duration 5s
-    fail_duration 10s
-  }
+    lb_try_duration 10s
+${members.length > 1 ? caddyChecks : ""}  }
 }
 `;
 }

@@ -32,6 +32,8 @@ export function placeOf(plan: HubPlan, member: PlannedMember): GivenSettings {
     origin: origins,
     adminListen,
     ...(trustProxy.length > 0 && { trustProxy }),
+    // The proxy of `init` replaces the header, so its one address is always the client's.
+    ...((front === "nginx" || front === "caddy") && { proxyHops: 1 }),
     ...(front === "certificate" && { tlsCert: certificate!.cert, tlsKey: certificate!.key }),
     ...(peer && { peers, peerListen: peer.listen }),
   };

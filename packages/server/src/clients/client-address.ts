@@ -10,13 +10,16 @@ const hopsMax = 32;
 export class TrustedProxies {
   readonly #list: BlockList = new BlockList();
   readonly #isEmpty: boolean;
+  readonly #hops: number;
   readonly header: string;
 
   /**
    * @param networks addresses, with or without a prefix length
+   * @param hops how many proxies a request passes; 0 if only `networks` tells them from clients
    * @throws TypeError with the first invalid network
    */
-  constructor(networks: readonly string[], header: string) {
+  constructor(networks: readonly string[], header: string, hops = 0) {
+    this.#hops = hops;
     this.header = header.toLowerCase();
     this.#isEmpty = networks.length === 0;
     for (const network of networks) {
@@ -44,10 +47,10 @@ export class TrustedProxies {
     if (!this.trusts(from)) return from;
     const hops =
       this.header === "forwarded" ? hopsOf(value ?? "") : (value ?? "").split(",").map(bareAddress);
-    // From the nearest proxy back, until one is not trusted.
-    for (const hop of hops.slice(-hopsMax).reverse()) {
+    // From the nearest proxy back, until one is not trusted or there can be no further proxy.
+    for (const [at, hop] of hops.slice(-hopsMax).reverse().entries()) {
       if (isIP(hop) === 0) return "";
-      if (!this.trusts(hop)) return hop;
+      if (at + 1 === this.#hops || !this.trusts(hop)) return hop;
     }
     return "";
   }

@@ -22,9 +22,8 @@ export class OriginList {
   allows(origin: string | undefined, isOperators = false): boolean {
     if (origin === undefined) return true;
     if (this.#origins.has(origin)) return true;
-    if (!URL.canParse(origin)) return false;
+    if (!webOrigin.test(origin) || !URL.canParse(origin)) return false;
     const { hostname, protocol } = new URL(origin);
-    if (protocol !== "http:" && protocol !== "https:") return false;
     const host = canonicalHost(hostname);
     const [own, advertised] = [this.#own(), this.#advertised];
     if (host !== hostOf(own) && !advertised.has(host)) return false;
@@ -45,8 +44,24 @@ export class OriginList {
   }
 }
 
+/**
+ * Scheme, host and port, and the slash that some programs add. Answers repeat an allowed origin in
+ * their headers, and a proxy takes a long header for a fault of the member.
+ */
+const webOrigin = /^https?:\/\/(?:[\w.-]{1,253}|\[[\da-f:.]{2,45}\])(?::\d{1,5})?\/?$/i;
+
+/** Returns the origin that a host name without a scheme most likely means, or null. */
+export function completedOrigin(text: string): string | null {
+  if (text === "null" || !webOrigin.test(`https://${text}`) || !URL.canParse(`https://${text}`))
+    return null;
+  const isLocal = hostOf(`https://${text}`) === "localhost";
+  return new URL(`${isLocal ? "http" : "https"}://${text}`).origin;
+}
+
 /** The origin as browsers send it. */
 export function normalOrigin(text: string): string {
+  const completed = completedOrigin(text);
+  if (completed !== null) return completed;
   const origin = URL.canParse(text) ? new URL(text).origin : "null";
   // Origins of apps have schemes that `URL` does not know.
   return origin === "null" ? text.replace(/\/$/, "") : origin;

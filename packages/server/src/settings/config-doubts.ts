@@ -4,6 +4,7 @@
  */
 import { X509Certificate } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
+import { completedOrigin } from "../clients/origin.ts";
 import { decodeText } from "../text-file.ts";
 import { faultOfAddress } from "./address.ts";
 import type { ServerConfig } from "./config.ts";
@@ -12,7 +13,9 @@ export function* doubtsOf(config: ServerConfig): Generator<string> {
   const { member, origins, advertise, peers, tls, peerTls, identityFile } = config;
   for (const origin of origins) {
     const why = faultOfOrigin(origin);
-    if (why !== null) yield `origin: ${JSON.stringify(origin)} ${why}, so it matches no page`;
+    const completed = completedOrigin(origin);
+    const effect = completed === null ? "it matches no page" : `a start takes it as ${completed}`;
+    if (why !== null) yield `origin: ${JSON.stringify(origin)} ${why}, so ${effect}`;
   }
   if (advertise !== null && !/^wss?:\/\/[^/]/i.test(advertise))
     yield `advertise: ${advertise} does not begin with ws:// or wss://, so no client can use it`;
@@ -39,6 +42,8 @@ export function* doubtsOf(config: ServerConfig): Generator<string> {
 function faultOfOrigin(text: string): string | null {
   if (!/^[a-z][a-z0-9+.-]*:\/\/./i.test(text))
     return "is not an origin such as https://app.example.com";
+  if (text.includes("*")) return "has a wildcard";
+  if (/^wss?:/i.test(text)) return "is the address of a WebSocket, not of a page";
   const { pathname, search, hash } = URL.canParse(text) ? new URL(text) : new URL("http://a");
   return /^\/?$/.test(pathname) && search === "" && hash === ""
     ? null

@@ -63,6 +63,8 @@ function* faultsOfDoors(config: ServerConfig): Generator<string> {
   } catch (error) {
     yield `trust-proxy: ${(error as Error).message} is not an address or network`;
   }
+  if (!Number.isInteger(config.proxyHops) || config.proxyHops < 0)
+    yield "proxy-hops: must be a whole number, such as 1";
   if (!/^[\w!#$%&'*+.^`|~-]+$/.test(proxyHeader))
     yield `proxy-header: ${proxyHeader} is not the name of a header, such as X-Forwarded-For`;
 }

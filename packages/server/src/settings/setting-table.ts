@@ -68,6 +68,16 @@ export const settingTable = {
     default: "X-Forwarded-For",
     field: "proxyHeader",
   },
+  proxyHops: {
+    group: "place",
+    kind: "number",
+    value: "<n>",
+    words:
+      "how many proxies a request passes; set it if clients have addresses within --trust-proxy, because they would count as proxies",
+    default: 0,
+    defaultWords: "any number",
+    field: "proxyHops",
+  },
   adminListen: {
     group: "place",
     kind: "text",

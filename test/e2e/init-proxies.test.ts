@@ -1,0 +1,143 @@
+/** Three members behind real nginx and Caddy, with the files that `copse init` writes. */
+import { readFileSync, writeFileSync } from "node:fs";
+import type { IncomingMessage } from "node:http";
+import { request } from "node:https";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { WebSocket } from "ws";
+import { CertificateAuthority } from "../support/certificates.ts";
+import { temporaryFolder } from "../support/hub.ts";
+import { mayUse } from "../support/machine.ts";
+import { command, copse, freePort, killAll, Process, until } from "../support/processes.ts";
+import { RawClient } from "../support/raw-client.ts";
+
+const isHere = mayUse("the proxies of init", ["nginx", "nginx"], ["caddy", "caddy"]);
+const { cert, key, ca: caFile } = new CertificateAuthority().sign("localhost", "localhost");
+const ca = readFileSync(caFile);
+
+function startProxy(proxy: string, top: string): Process {
+  if (proxy === "caddy") {
+    const file = join(top, "Caddyfile");
+    const quiet = "{\n  admin off\n  auto_https disable_redirects\n  default_bind 127.0.0.1\n}\n";
+    writeFileSync(file, quiet + readFileSync(file, "utf8"));
+    return new Process("caddy", ["run", "--config", file], { env: { ...process.env, HOME: top } });
+  }
+  const block = readFileSync(join(top, "nginx.conf"), "utf8").replace(
+    "listen ",
+    "listen 127.0.0.1:",
+  );
+  const folders = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"].map(
+    (name) => `${name}_temp_path ${top}/${name};`,
+  );
+  const main = `daemon off; master_process off; pid ${top}/pid; error_log stderr; events {}`;
+  writeFileSync(
+    join(top, "all"),
+    `${main} http { access_log off; ${folders.join(" ")}\n${block} }`,
+  );
+  return new Process("nginx", ["-e", "stderr", "-c", join(top, "all")]);
+}
+
+describe.runIf(isHere).each(["nginx", "caddy"])("behind %s", (proxy) => {
+  const top = join(temporaryFolder("proxied"), "hub");
+  const members = new Map<number, Process>();
+  let port = 0;
+  let token = "";
+
+  /** Clients have addresses of the network that the members trust, as in a private network. */
+  const via = (last: number) => ({ ca, family: 4, localAddress: `127.0.7.${last}` });
+
+  function ask(last: number, method: string, headers: object = {}) {
+    const target = { host: "localhost", port, path: "/v1/znodes/config", method, agent: false };
+    const sent = request({ ...target, ...via(last), headers: { ...headers } });
+    const status = new Promise<number | undefined>((resolve) => {
+      sent.on("response", (response: IncomingMessage) => resolve(response.resume().statusCode));
+      sent.on("error", () => resolve(undefined));
+    });
+    return { sent, status };
+  }
+
+  function get(last: number, headers: object = {}): Promise<number | undefined> {
+    const { sent, status } = ask(last, "GET", headers);
+    sent.end();
+    return status;
+  }
+
+  async function open(last: number, headers: Record<string, string> = {}): Promise<RawClient> {
+    const socket = new WebSocket(`wss://localhost:${port}/v1`, { ...via(last), headers });
+    const client = await RawClient.over(socket);
+    await client.ask({ op: "connect", readOnly: true });
+    return client;
+  }
+
+  beforeAll(async () => {
+    port = await freePort();
+    // Each member also uses the port 100 above its own.
+    const ports = [await freePort(), await freePort(), await freePort()];
+    const written = await copse(
+      "ws://127.0.0.1:9",
+      ...["init", top, "--advertise", `wss://localhost:${port}`, "--proxy", proxy],
+      ...["--members", ports.map((one) => `127.0.0.1:${one}`).join(",")],
+      ...["--tls-cert", cert, "--tls-key", key, "--trust-proxy", "127.0.0.0/8", "--output", "json"],
+    );
+    const { configs } = JSON.parse(written.out) as { configs: string[] };
+    for (const [at, config] of configs.entries()) {
+      const flags = ["--config", config, "--admin-listen", "127.0.0.1:0"];
+      members.set(ports[at]!, new Process(process.execPath, [command, "serve", ...flags]));
+    }
+    const create = ["token", "create", "ci", "--role", "editor", "--config", configs[0]!];
+    token = (await copse("ws://127.0.0.1:9", ...create)).out.trim();
+    for (const one of ports)
+      await until(() =>
+        fetch(`http://127.0.0.1:${one}/v1/znodes/config`).then(
+          ({ ok }) => ok,
+          () => false,
+        ),
+      );
+    startProxy(proxy, top);
+    await until(async () => (await get(1)) === 200);
+  });
+  afterAll(killAll);
+
+  it("no request of a visitor makes the proxy consider a member dead", async () => {
+    const follower = await open(2);
+    const faults: Record<string, () => Promise<unknown>> = {
+      "an upload of 20 MB": () => {
+        const { sent, status } = ask(1, "PUT");
+        sent.end(Buffer.alloc(20_000_000));
+        return status;
+      },
+      "an upload that breaks off": async () => {
+        const headers = { Authorization: `Bearer ${token}`, "Content-Length": 900_000 };
+        const { sent, status } = ask(1, "PUT", headers);
+        await new Promise((resolve) => sent.write(Buffer.alloc(300_000), resolve));
+        await follower.ask({ op: "sync" });
+        sent.destroy();
+        return status;
+      },
+      "a long origin": async () =>
+        expect(await get(1, { Origin: `https://localhost/${"a".repeat(5_000)}` })).toBe(403),
+    };
+    for (const [what, fault] of Object.entries(faults))
+      for (let times = 0; times < 3; times++) {
+        await fault();
+        expect([what, await get(1), await get(2)]).toEqual([what, 200, 200]);
+      }
+    expect(await follower.ask({ op: "exists", path: "/config" })).toHaveProperty("stat.czxid");
+  });
+
+  it("[A10] clients in a trusted network have their own addresses, and can't choose them", async () => {
+    for (const last of [5, 6]) {
+      const client = await open(last, { "X-Forwarded-For": "203.0.113.9" });
+      const { identities } = await client.ask({ op: "whoami" });
+      expect(identities).toEqual([{ scheme: "ip", id: `127.0.7.${last}` }]);
+    }
+  });
+
+  it("the clients of a dead member reach another", async () => {
+    const client = await open(1);
+    const { member } = client.received[0]!;
+    await [...members.values()][Number(member) - 1]!.kill9();
+    await client.closed;
+    await until(async () => (await get(1)) === 200);
+  });
+});
