@@ -4,6 +4,8 @@ import { compileSchema } from "./schemas/compile.ts";
 import { faultIn } from "./schemas/evaluate.ts";
 import { finished, type Steps } from "./steps.ts";
 
+export { ignoredConstraintsIn, withoutAnnotations } from "./schemas/inert.ts";
+
 export const jsonSchemas: SchemaCompiler = {
   compile: (schema) => {
     const check = finished(compileInSteps(schema));

@@ -67,8 +67,17 @@ describe("a schema", () => {
 
   it("[V22] has the meaning of its draft", () => {
     const draft = (name: string): object => ({ $schema: `http://json-schema.org/${name}/schema#` });
-    const below = checkOf({ ...draft("draft-04"), maximum: 3, exclusiveMaximum: true, const: 9 });
-    expect([2, 3].map(below)).toEqual([null, "the value must be < 3"]);
+    const below = checkOf({
+      ...draft("draft-04"),
+      maximum: 3,
+      exclusiveMaximum: true,
+      not: { const: 1 },
+    });
+    expect([1, 2, 3].map(below)).toEqual([
+      "the value must NOT be valid",
+      null,
+      "the value must be < 3",
+    ]);
     const beside = { definitions: { any: true }, $ref: "#/definitions/any", type: "string" };
     expect(checkOf({ ...draft("draft-07"), ...beside })(1)).toBeNull();
     expect(checkOf(beside)(1)).toBe("the value must be string");

@@ -2,6 +2,7 @@
 import { setTimeout as after } from "node:timers/promises";
 import { Member } from "@copse/replica";
 import { OpenRoot } from "./alarms/open-root.ts";
+import { SchemaWatch } from "./alarms/schema-watch.ts";
 import type { SpaceWatch } from "./alarms/space-watch.ts";
 import { type AuditLog, denialLog, openAuditLog } from "./audit-log.ts";
 import { forgetLoneCopy, refuseLoneCopy } from "./backup/lone-copy.ts";
@@ -250,6 +251,7 @@ function startTicks(
   member: Member,
 ): { stop(): void } {
   const openRoot = new OpenRoot();
+  const schemas = new SchemaWatch();
   const timer = setInterval(() => {
     member.submit({ kind: "tick" });
     loop.look(performance.now());
@@ -258,6 +260,7 @@ function startTicks(
     const refused = doors.report(performance.now());
     if (refused !== null) logger.warn({ refused }, "refused new connections, by reason");
     openRoot.look(member, trusts, identity.policy.anonymous, logger);
+    schemas.look(member, logger);
   }, times.tickMs);
   return { stop: () => clearInterval(timer) };
 }

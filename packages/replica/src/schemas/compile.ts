@@ -114,6 +114,8 @@ class Compilation {
       const target = this.#resources.target(keywords.subschema, reference);
       if (target === null)
         throw keywords.fault(keyword, `leads to nothing in this schema: ${quoted(reference)}`);
+      part.isLinked = true;
+      this.#partOf(target).isLinked = true;
       const [, anchor] = partsOfUri(reference);
       const isDynamic = keyword !== "$ref" && target.resource.dynamicAnchors.get(anchor) === target;
       if (isDynamic) part.dynamic = { anchor, fallback: this.#partOf(target) };

@@ -3,12 +3,16 @@
  *
  * Invariants: the value is never changed; only own keys count, so `{}` has no `constructor`; every
  * loop over the value or the schema yields, so that `task.ts` can pause and limit it.
+ *
+ * Below `anyOf` and `oneOf`, a misfit does not end the check, so its cost counts. There the order
+ * of a value's keys has no effect, and a recursive part judges each array or object only once.
  */
 import type { SchemaEffort } from "../ports.ts";
 import type { Steps } from "../steps.ts";
 import { Comparer } from "./comparing.ts";
 import {
   type Choices,
+  isComposite,
   isJsonObject,
   type JsonRecord,
   type Misfit,
@@ -28,6 +32,11 @@ const beyond = {
 const placeUnitsMax = 160;
 /** Creating a task takes about as long as this many steps. */
 const stepsOfTask = 2;
+/** Branches with only assertions, such as constants, that are tried in the time of one step. */
+const branchesPerStep = 4;
+const branchesPerYield = 64;
+/** Results that one check keeps: about 10 MB. */
+const keptMax = 100_000;
 
 /** Returns the fault with its place in the value, or null. */
 export function* faultIn(
@@ -63,6 +72,10 @@ const matchesNot = misfit("must NOT be valid");
 class Evaluation {
   readonly #effort: SchemaEffort;
   readonly #comparer: Comparer;
+  /** The `anyOf` and `oneOf` around the present part. */
+  #unions = 0;
+  readonly #kept: Map<SchemaPart, Map<unknown, readonly [DynamicScope, Misfit | null]>> = new Map();
+  #keptCount = 0;
 
   constructor(effort: SchemaEffort) {
     this.#effort = effort;
@@ -84,12 +97,24 @@ class Evaluation {
       if (!assertion.holds(value, this.#effort)) return assertion.misfit;
     if (!part.needsTask) return null;
     this.#effort.steps += stepsOfTask;
-    return this.#applyAll(part, value, this.#entered(scope, part), judged);
+    const inner = this.#entered(scope, part);
+    if (this.#unions === 0 || !part.isLinked || judged !== null || !isComposite(value))
+      return this.#applyAll(part, value, inner, judged);
+    const kept = this.#kept.get(part)?.get(value);
+    return kept?.[0] === inner ? kept[1] : this.#applyAndKeep(part, value, inner);
+  }
+
+  *#applyAndKeep(part: SchemaPart, value: object, scope: DynamicScope): MisfitTask {
+    const found = yield* this.#applyAll(part, value, scope, null);
+    if (++this.#keptCount <= keptMax)
+      this.#kept.set(part, (this.#kept.get(part) ?? new Map()).set(value, [scope, found]));
+    return found;
   }
 
   #entered(scope: DynamicScope, { dynamicAnchors }: SchemaPart): DynamicScope {
     if (dynamicAnchors === null) return scope;
     this.#effort.steps += 2 * (scope.size + dynamicAnchors.size);
+    if ([...dynamicAnchors.keys()].every((anchor) => scope.has(anchor))) return scope;
     return new Map([...dynamicAnchors, ...scope]);
   }
 
@@ -160,13 +185,20 @@ class Evaluation {
   ): MisfitTask {
     let deepest = isOnlyOne ? notOneOfOneOf : noneOfAnyOf;
     let fitting = 0;
-    for (const branch of branches) {
-      const found: Misfit | null = yield this.#attempt(branch, value, scope, judged);
+    this.#unions++;
+    for (let at = 0; at < branches.length; at++) {
+      const branch = branches[at]!;
+      const isQuick = !branch.needsTask && at % branchesPerYield > 0;
+      if (isQuick) this.#effort.steps += 1 / branchesPerStep;
+      const found: Misfit | null = isQuick
+        ? (this.#apply(branch, value, scope, null) as Misfit | null)
+        : yield this.#attempt(branch, value, scope, judged);
       if (found === null) fitting++;
       else if (found.depth > deepest.depth) deepest = found;
-      if (isOnlyOne && fitting > 1) return notOneOfOneOf;
-      if (!isOnlyOne && fitting > 0 && judged === null) return null;
+      if (isOnlyOne ? fitting > 1 : fitting > 0 && judged === null) break;
     }
+    this.#unions--;
+    if (isOnlyOne && fitting > 1) return notOneOfOneOf;
     return fitting > 0 ? null : deepest;
   }
 
@@ -201,13 +233,22 @@ class Evaluation {
       part.patternProperties.length > 0;
     // The shorter list finds the same keys: a condition often names one of a hundred.
     const looked = isForAll || keys.length <= part.properties.size ? keys : part.properties.keys();
-    for (const key of looked) {
+    for (const key of this.#unions === 0 ? looked : this.#quickFirst(part, looked)) {
       const found: Misfit | null = yield looked === keys || Object.hasOwn(value, key)
         ? this.#property(part, key, value[key], scope, judged)
         : null;
       if (found !== null) return misfitAt(key, found);
     }
     return null;
+  }
+
+  /** A key such as `op` or `kind` usually decides whether a branch is meant. */
+  #quickFirst({ properties }: SchemaPart, keys: Iterable<string>): readonly string[] {
+    const sorted = [...keys].sort();
+    // Sorting takes less than a step for a few keys, and several for each of thousands.
+    this.#effort.steps += (sorted.length * Math.log2(sorted.length + 1)) / 8;
+    const isQuick = (key: string): boolean => properties.get(key)?.needsTask === false;
+    return [...sorted.filter(isQuick), ...sorted.filter((key) => !isQuick(key))];
   }
 
   #property(

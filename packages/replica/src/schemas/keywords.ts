@@ -2,9 +2,12 @@
 import { isJsonObject, type JsonRecord } from "./part.ts";
 import { type Draft, SchemaFault, type Subschema } from "./resources.ts";
 
-/** The draft that introduced a keyword. Earlier drafts ignore it, like every unknown keyword. */
-const introduced: ReadonlyMap<string, Draft> = new Map([
-  ["const", 6],
+/**
+ * The draft that introduced a keyword. Earlier drafts ignore it, like every unknown keyword.
+ * `const` is not listed, because many schemas use it under draft-04 and other validators honour it
+ * there.
+ */
+export const introduced: ReadonlyMap<string, Draft> = new Map([
   ["contains", 6],
   ["propertyNames", 6],
   ["if", 7],

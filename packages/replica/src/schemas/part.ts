@@ -62,6 +62,8 @@ export class SchemaPart {
   assertions: Assertion[] = [];
   /** False if the assertions decide, so that no task is needed. */
   needsTask = false;
+  /** True at both ends of a reference. Only there can several branches reach one part. */
+  isLinked = false;
   /** Those of the resource that contains this part, by their names. */
   dynamicAnchors: ReadonlyMap<string, SchemaPart> | null = null;
 

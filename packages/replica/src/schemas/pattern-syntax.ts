@@ -3,6 +3,7 @@
  * read differently. RE2's own additions, such as `(?i)`, pass, because Helm's schemas have them.
  */
 import type { Steps } from "../steps.ts";
+import { CountedPattern, repeatsMax } from "./pattern-counts.ts";
 
 /** First and last code point. */
 type CodeRange = readonly [number, number];
@@ -10,9 +11,9 @@ type CodeRange = readonly [number, number];
 const codePointMax = 0x10ffff;
 const codePointsPerPause = 8_192;
 
-/** An escape, the start of a group with a mark, `[:name:]`, or one character. */
+/** An escape, a count, the start of a group with a mark, `[:name:]`, or one character. */
 const tokens =
-  /\\Q.*?\\E|\\u[dD][89abAB]\w\w\\u[dD][c-fC-F]\w\w|\\[pP]\{[\w=]+\}|\\k<|\\.|\(\?<?[=!]|\[:\^?[a-z]+:\]|./gsu;
+  /\\Q.*?\\E|\\u[dD][89abAB]\w\w\\u[dD][c-fC-F]\w\w|\\[pPux]\{[\w=]+\}|\\u[\da-fA-F]{4}|\\x[\da-fA-F]{2}|\\[cpP][A-Z]|\{\d+(?:,\d*)?\}\??|\\k<|\\.|\(\?<?[=!]|\[:\^?[a-z]+:\]|./gsu;
 
 interface PatternToken {
   readonly text: string;
@@ -55,20 +56,22 @@ export function* inRe2Syntax(
 ): Steps<{ readonly source: string } | { readonly fault: string }> {
   // With RE2's flag `s`, the dot has the meaning that its author knows from there.
   const hasOwnDot = /\(\?[imU]*s[imU]*[:)]/.test(source);
-  let written = "";
+  const pattern = new CountedPattern();
   for (const { text, isInClass } of tokensOf(source)) {
     if (!isInClass && /^\(\?<?[=!]$/.test(text))
       return { fault: "has look-around, which is supported only as look-ahead right after ^" };
     if (!isInClass && /^\\([1-9]|k<)$/.test(text))
       return { fault: "has a back-reference, which can't be checked in linear time" };
     const ranges = /^\\([sS]$|[pP]\{)/.test(text) ? yield* rangesOf(text) : null;
-    if (ranges !== null) written += isInClass ? classOf(ranges) : `[${classOf(ranges)}]`;
-    else if (text === "." && !isInClass && !hasOwnDot) written += "[^\\n\\r\\x{2028}\\x{2029}]";
-    else if (text === "\\b" && isInClass) written += "\\x08";
-    else if (/^\\u\w{4}\\u/.test(text)) written += joinedSurrogates(text);
-    else written += text;
+    let written = text;
+    if (ranges !== null) written = isInClass ? classOf(ranges) : `[${classOf(ranges)}]`;
+    else if (text === "." && !isInClass && !hasOwnDot) written = "[^\\n\\r\\x{2028}\\x{2029}]";
+    else if (text === "\\b" && isInClass) written = "\\x08";
+    else if (/^\\u\w{4}\\u/.test(text)) written = joinedSurrogates(text);
+    if (!pattern.add(written, isInClass))
+      return { fault: `has counts that repeat a part over ${repeatsMax} times` };
   }
-  return { source: written };
+  return { source: pattern.source };
 }
 
 function joinedSurrogates(text: string): string {

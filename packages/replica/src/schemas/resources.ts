@@ -39,7 +39,7 @@ const subschemasPerPause = 256;
 const rootUri = "copse:/schema";
 
 /** Keywords with a schema or a list of schemas, and those with schemas by name. */
-const unnamed: ReadonlySet<string> = new Set([
+export const unnamed: ReadonlySet<string> = new Set([
   "additionalItems",
   "additionalProperties",
   "allOf",
@@ -105,6 +105,11 @@ export class SchemaResources {
       if (this.#byJson.size % subschemasPerPause === 0) yield;
     }
     return this.#byJson.get(root) ?? { json: root, place: "", resource };
+  }
+
+  /** After `read`: also those that no reference reaches. */
+  get all(): Iterable<Subschema> {
+    return this.#byJson.values();
   }
 
   /** The subschema at one or two keys below another. */
@@ -187,7 +192,9 @@ function idOf(json: JsonRecord, draft: Draft): string {
   return typeof id === "string" && (draft > 7 || json["$ref"] === undefined) ? id : "";
 }
 
-function* subschemasOf(json: JsonRecord): Generator<readonly [place: string, json: unknown]> {
+export function* subschemasOf(
+  json: JsonRecord,
+): Generator<readonly [place: string, json: unknown]> {
   for (const [keyword, value] of Object.entries(json)) {
     const isList = unnamed.has(keyword) && Array.isArray(value);
     if (isList || (named.has(keyword) && isJsonObject(value))) {
