@@ -9,7 +9,7 @@ const lookMs = 1_000;
 
 export class ReloadedFiles {
   readonly #what: string;
-  readonly #files: readonly string[];
+  #files: readonly string[] = [];
   readonly #read: () => void | Promise<void>;
   /** A read that waits for a check. The next one follows it, so that the newest files win. */
   #pending: Promise<unknown> | null = null;
@@ -27,11 +27,19 @@ export class ReloadedFiles {
     logger: Logger,
   ) {
     this.#what = what;
-    this.#files = files;
     this.#read = read;
     this.#logger = logger;
-    for (const file of files)
-      watchFile(file, { interval: lookMs, persistent: false }, this.#onFileChange);
+    this.watch(files);
+  }
+
+  /** Replaces the list of files. Those that stay in it miss no change. */
+  watch(files: readonly string[]): void {
+    for (const file of this.#files)
+      if (!files.includes(file)) unwatchFile(file, this.#onFileChange);
+    for (const file of new Set(files))
+      if (!this.#files.includes(file))
+        watchFile(file, { interval: lookMs, persistent: false }, this.#onFileChange);
+    this.#files = files;
   }
 
   reload(): void {

@@ -15,7 +15,13 @@ import {
 import { txnFormat } from "@copse/tree/internal";
 import type { Connection } from "../connections/connection.ts";
 import type { Holder, Holders } from "../connections/holders.ts";
-import { identitiesOf, needsIdentitiesFormat, notLetIn, split } from "../connections/proof.ts";
+import {
+  authFailed,
+  identitiesOf,
+  needsIdentitiesFormat,
+  notLetIn,
+  split,
+} from "../connections/proof.ts";
 import type { Roster } from "../ensemble/roster.ts";
 import type { Sight } from "../following/sight.ts";
 import type { Clock, Hash, Random } from "../ports.ts";
@@ -98,6 +104,8 @@ export class Applicant {
     const subject = session === null ? null : (tree.sessions.get(session.id)?.subject ?? null);
     const refusal = proofRefusal(tree, subject, { identities: plain, proofs: more });
     if (refusal !== null) return refusal;
+    // A session keeps its identities, so a client could resume it without showing its old token.
+    if (policy.disowns(this.#proved.proofs)) return authFailed("refused");
     if (this.#connection.isTrusted) return null;
     return policy.admits(this.#proved.all, isReadOnly) ? null : notLetIn(policy.anonymous);
   }

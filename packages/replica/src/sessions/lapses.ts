@@ -8,6 +8,8 @@
  *   `ping`, for `lapsedMsMax` at most.
  * - A connection without the identities that the policy requires closes at the end of the turn,
  *   after its replies.
+ * - So does one that relies on a key which this member has lost. Its session ends, unless the
+ *   client returns with another token within `disownedMsMax`.
  */
 
 import { closeCode, identityText } from "@copse/protocol";
@@ -38,6 +40,7 @@ export interface LapsesState {
 }
 
 const lapsedMsMax = 2_000;
+const disownedMsMax = 3_000;
 /** Milliseconds before the coordinator repeats a txn. */
 const patienceMs = 1_000;
 /** Milliseconds from the notice to the expiry; a fifth of the identity's life if that is more. */
@@ -60,6 +63,9 @@ export class Lapses {
   readonly #sessions: Map<string, { readonly endsAt: number; proposedAt: number }> = new Map();
   /** Revoked sessions that have not ended, with the last proposal. */
   readonly #evicted: Map<string, number> = new Map();
+  /** Sessions that rely on a removed key, with the time at which they end. */
+  readonly #disowned: Map<string, { readonly generation: number; readonly endsAt: number }> =
+    new Map();
   /** Connections to check against the policy, or to continue. */
   readonly #concerned: Set<Connection> = new Set();
   readonly #list: () => void;
@@ -136,6 +142,13 @@ export class Lapses {
       if (lapsedAt === null || now - lapsedAt < lapsedMsMax) continue;
       connection.close(closeCode.authenticationFailed, "the client's credentials have expired");
     }
+    for (const [session, { generation, endsAt }] of this.#disowned) {
+      if (now < endsAt) break;
+      this.#disowned.delete(session);
+      // A session that was resumed has another generation. If the txn is lost, the timeout ends it.
+      if (this.#state.tree.sessions.get(session)?.generation === generation)
+        proposals.add({ kind: "expire", session, generation }, nothing);
+    }
     if (!coordinator.isHere) return;
     const { term } = coordinator;
     const isStillDue = (): boolean => coordinator.isHereIn(term);
@@ -167,14 +180,24 @@ export class Lapses {
     this.#concerned.clear();
     for (const connection of concerned) {
       if (connection.isClosed || !connection.isAdmitted) continue;
-      const { isTrusted, caller, isReadOnly } = connection;
-      if (isTrusted || policy.admits(caller.identities, isReadOnly)) connection.pump();
+      const { isTrusted, caller, isReadOnly, identities } = connection;
+      if (policy.disowns([...identities.held.proofs, identities.certificate]))
+        this.#disown(connection);
+      else if (isTrusted || policy.admits(caller.identities, isReadOnly)) connection.pump();
       else
         connection.close(
           closeCode.authenticationFailed,
           "the client has no credential that allows this connection",
         );
     }
+  }
+
+  #disown(connection: Connection): void {
+    const { session } = connection;
+    const endsAt = this.#state.clock.now() + disownedMsMax;
+    if (session !== null)
+      this.#disowned.set(session.id, { generation: session.generation, endsAt });
+    connection.close(closeCode.authenticationFailed, "the hub no longer accepts this credential");
   }
 
   #checkExpiry(connection: Connection, wall: number): void {

@@ -2,7 +2,8 @@
  * The configured policy for clients, which may change at any time. Txns contain the part that
  * affects them.
  */
-import type { Caller, Identities } from "@copse/tree";
+import { identityText } from "@copse/protocol";
+import type { Caller, Identities, Proof } from "@copse/tree";
 import type { HolderKey } from "../connections/holders.ts";
 
 /**
@@ -20,6 +21,10 @@ export interface PolicySettings {
    * one.
    */
   readonly retentionMs: ReadonlyMap<string, number>;
+  /** The fingerprints of each issuer's keys, by its name. Without it, every proof stays valid. */
+  readonly keys?: ReadonlyMap<string, ReadonlySet<string>>;
+  /** The identities that make an admin, as text. Without it, every admin stays one. */
+  readonly admins?: ReadonlySet<string>;
 }
 
 export const retentionMsDefault = 86_400_000;
@@ -61,6 +66,24 @@ export class AccessPolicy {
   admits(identities: Caller["identities"], isReadOnly: boolean): boolean {
     if (this.anonymous === "session" || (this.anonymous === "follow" && isReadOnly)) return true;
     return identities.some(({ scheme }) => vouched.has(scheme));
+  }
+
+  /** True if a proof relies on an issuer, a key or an admin that the settings do not have. */
+  disowns(proofs: readonly (Proof | null)[]): boolean {
+    return proofs.some((proof) => proof !== null && !this.#backs(proof));
+  }
+
+  #backs({ identities, subject, key }: Proof): boolean {
+    const { keys, admins } = this.#settings;
+    // The member's own client, which writes the first rules, is an admin and nothing else.
+    const isNamedAdmin =
+      identities.length > 1 && identities.some(({ scheme }) => scheme === "admin");
+    if (isNamedAdmin && !identities.some((one) => admins?.has(identityText(one)) ?? true))
+      return false;
+    if (keys === undefined || subject === undefined) return true;
+    const known = keys.get(subject.slice(0, subject.indexOf(":")));
+    // An older build has not noted the key.
+    return known !== undefined && (key === undefined || known.has(key));
   }
 
   retentionMsOf(identity: string): number {

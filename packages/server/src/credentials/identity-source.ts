@@ -1,4 +1,4 @@
-/** Loads the identity file, and reloads it after changes. */
+/** Loads the identity file, and reloads it after a change of it or of a file with keys. */
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import type { Anonymous, PolicySettings } from "@copse/replica";
@@ -38,7 +38,6 @@ export class IdentitySource {
     this.#isTrusting = options.isTrusting;
     this.#prover = options.prover;
     this.#changed = options.changed;
-    if (file !== null) this.#read();
     const again = (): void => {
       this.#read();
       this.#changed(this.policy);
@@ -49,6 +48,12 @@ export class IdentitySource {
       again,
       options.logger,
     );
+    try {
+      if (file !== null) this.#read();
+    } catch (error) {
+      this.stop();
+      throw error;
+    }
   }
 
   get settings(): IdentitySettings {
@@ -56,12 +61,14 @@ export class IdentitySource {
   }
 
   get policy(): PolicySettings {
-    const { anonymous, issuers } = this.#settings;
+    const { anonymous, issuers, admins } = this.#settings;
     return {
       anonymous: anonymous ?? this.#default,
       isTrusting: this.#isTrusting,
       // A revocation also refuses tokens that claim to be issued up to `leewayMs` after it.
       retentionMs: new Map(issuers.map((one) => [one.name, one.lifetimeMsMax + leewayMs])),
+      keys: this.#prover.fingerprints,
+      admins,
     };
   }
 
@@ -72,6 +79,12 @@ export class IdentitySource {
 
   #read(): void {
     const settings = readIdentityFile(this.#file!);
+    // Also those that are still missing: a key may be copied after the file that names it.
+    const keyFiles = settings.issuers.flatMap(({ keys }) =>
+      "secretFiles" in keys ? keys.secretFiles : "jwksFile" in keys ? [keys.jwksFile] : [],
+    );
+    const places = (name: string): string[] => [resolve(name), resolve(dirname(this.#file!), name)];
+    this.#files.watch([this.#file!, ...keyFiles.flatMap(places)]);
     this.#prover.become(settings);
     this.#settings = settings;
   }

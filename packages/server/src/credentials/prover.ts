@@ -51,6 +51,10 @@ export class CredentialProver {
     this.#settings = settings;
   }
 
+  get fingerprints(): TokenProver["fingerprints"] {
+    return this.#tokens.fingerprints;
+  }
+
   prove(proving: ProofRequest): void {
     const { credentials, isWanted, done } = proving;
     const proofs: Proof[] = [];

@@ -2,7 +2,7 @@
  * Tokens (JWT). Each is checked by the issuer that it names, with one of that issuer's algorithms.
  * Only the log has the reason of a refusal.
  */
-import { createHash } from "node:crypto";
+import { createHash, createPublicKey, type JsonWebKey, KeyObject } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { nestingMax, nestsWithin, tokenBytesMax } from "@copse/protocol";
 import type { Proof } from "@copse/replica";
@@ -14,6 +14,7 @@ import {
   decodeProtectedHeader,
 } from "jose";
 import { ConfigError } from "../config-error.ts";
+import { decodeText } from "../text-file.ts";
 import type { ClaimMapping, IssuerSettings } from "./identity-file.ts";
 import { discover, fileKeySet, type KeyFinder, RemoteKeySet } from "./key-set.ts";
 
@@ -29,9 +30,18 @@ const identitiesMax = 64;
 const loneSurrogate = /\p{Surrogate}/u;
 const latest = Number.MAX_SAFE_INTEGER;
 
+interface VerifiedToken {
+  readonly payload: Record<string, unknown>;
+  /** Its fingerprint. */
+  readonly key: string;
+}
+
 export class TokenIssuer {
   readonly settings: IssuerSettings;
   readonly key: string;
+  /** Of all keys that may verify a token. Published keys share one, because they rotate often. */
+  readonly fingerprints: ReadonlySet<string>;
+  readonly #byKey: WeakMap<object, string> = new WeakMap();
   readonly #secrets: readonly Uint8Array[] | null;
   readonly #find: KeyFinder;
   readonly #published: RemoteKeySet | null = null;
@@ -44,18 +54,22 @@ export class TokenIssuer {
     this.settings = settings;
     const { keys, issuer, name } = settings;
     let held = "";
+    let known: readonly (Uint8Array | KeyObject | string)[] = [JSON.stringify(keys)];
     try {
       if ("secretFiles" in keys) {
         this.#secrets = keys.secretFiles.map(secretIn);
         held = this.#secrets
           .map((secret) => createHash("sha256").update(secret).digest("hex"))
           .join(" ");
+        known = this.#secrets;
         this.#find = () => Promise.resolve([]);
       } else {
         this.#secrets = null;
-        if ("jwksFile" in keys) held = readFileSync(keys.jwksFile, "utf8");
-        if ("jwksFile" in keys) this.#find = fileKeySet(keys.jwksFile);
-        else {
+        if ("jwksFile" in keys) {
+          held = decodeText(readFileSync(keys.jwksFile));
+          this.#find = fileKeySet(keys.jwksFile);
+          known = publicKeysIn(held);
+        } else {
           this.#published = new RemoteKeySet(() => keysUrl(keys, issuer), clock);
           this.#find = this.#published.find;
         }
@@ -65,6 +79,7 @@ export class TokenIssuer {
         `identity: the keys of ${name} can't be used: ${(error as Error).message}`,
       );
     }
+    this.fingerprints = new Set(known.map((key) => fingerprintOf(issuer, key)));
     this.key = JSON.stringify([
       settings,
       [...settings.claims].map(({ values }) => [...(values ?? [])]),
@@ -77,22 +92,22 @@ export class TokenIssuer {
     const header = decodeProtectedHeader(token) as CompactJWSHeaderParameters;
     if (typeof header.alg !== "string" || !this.settings.algorithms.includes(header.alg))
       return refusal(`the algorithm ${String(header.alg)} is not allowed`);
-    const payload = await this.#verifyPayload(token, header);
-    if (payload === "unavailable")
+    const verified = await this.#verifyPayload(token, header);
+    if (verified === "unavailable")
       return { unavailable: `the keys of ${this.settings.name}: ${this.#published!.fault}` };
-    if (payload === null)
+    if (verified === null)
       return refusal(
         this.#secrets === null
           ? "the signature is wrong, its key is unknown, or the claims are nested too deep"
           : `the signature is wrong, or the claims are nested too deep. ${secretRule}`,
       );
-    return this.#judge(payload, now);
+    return this.#judge(verified, now);
   }
 
   async #verifyPayload(
     token: string,
     header: CompactJWSHeaderParameters,
-  ): Promise<Record<string, unknown> | null | "unavailable"> {
+  ): Promise<VerifiedToken | null | "unavailable"> {
     const keys = this.#secrets ?? (await this.#find({ ...header, alg: header.alg! }));
     if (keys === null) return "unavailable";
     const payload = await this.#verifiedBy(keys, token);
@@ -107,13 +122,17 @@ export class TokenIssuer {
   async #verifiedBy(
     keys: readonly (CryptoKey | Uint8Array)[],
     token: string,
-  ): Promise<Record<string, unknown> | null> {
+  ): Promise<VerifiedToken | null> {
     const { algorithms } = this.settings;
     for (const key of keys) {
       try {
         const { payload } = await compactVerify(token, key, { algorithms: [...algorithms] });
         const text = new TextDecoder("utf-8", { fatal: true }).decode(payload);
-        return nestsWithin(text, nestingMax) ? (JSON.parse(text) as Record<string, unknown>) : null;
+        if (!nestsWithin(text, nestingMax)) return null;
+        return {
+          payload: JSON.parse(text) as Record<string, unknown>,
+          key: this.#fingerprintOf(key),
+        };
       } catch {
         // The next key may fit.
       }
@@ -121,7 +140,19 @@ export class TokenIssuer {
     return null;
   }
 
-  #judge(payload: Record<string, unknown>, now: number): TokenOutcome {
+  #fingerprintOf(key: CryptoKey | Uint8Array): string {
+    if (this.#published !== null) return [...this.fingerprints][0]!;
+    const fingerprint =
+      this.#byKey.get(key) ??
+      fingerprintOf(
+        this.settings.issuer,
+        key instanceof Uint8Array ? key : KeyObject.from(key as never),
+      );
+    this.#byKey.set(key, fingerprint);
+    return fingerprint;
+  }
+
+  #judge({ payload, key }: VerifiedToken, now: number): TokenOutcome {
     const { name, issuer, audience, claims, lifetimeMsMax } = this.settings;
     const { iss, aud, sub, exp, iat, nbf } = payload;
     if (iss !== issuer) return refusal("iss: it does not match the issuer");
@@ -162,7 +193,7 @@ export class TokenIssuer {
       Buffer.byteLength(id) <= idBytesMax && !loneSurrogate.test(id);
     if (!identities.every(isUsable))
       return refusal(`an id is over ${idBytesMax} bytes, or has a lone surrogate`);
-    return { proof: { identities, subject, issuedAt, expiresAt } };
+    return { proof: { identities, subject, issuedAt, expiresAt, key } };
   }
 }
 
@@ -180,6 +211,13 @@ export class TokenProver {
     );
   }
 
+  /** By the name of the issuer. */
+  get fingerprints(): ReadonlyMap<string, ReadonlySet<string>> {
+    return new Map(
+      [...this.#byIssuer.values()].map((one) => [one.settings.name, one.fingerprints]),
+    );
+  }
+
   async prove(token: string, now: number): Promise<TokenOutcome> {
     if (Buffer.byteLength(token) > tokenBytesMax)
       return refusal(`it is over ${tokenBytesMax} bytes`);
@@ -193,6 +231,23 @@ export class TokenProver {
       return refusal("it is not a token");
     }
   }
+}
+
+/** Reveals no more about a secret than a token that it has signed. */
+export function fingerprintOf(issuer: string, key: Uint8Array | KeyObject | string): string {
+  const bytes = key instanceof KeyObject ? key.export({ type: "spki", format: "der" }) : key;
+  return createHash("sha256").update(`${issuer}\n`).update(bytes).digest("hex").slice(0, 12);
+}
+
+function publicKeysIn(keySet: string): KeyObject[] {
+  return (JSON.parse(keySet) as { keys: JsonWebKey[] }).keys.flatMap((key) => {
+    try {
+      return [createPublicKey({ key, format: "jwk" })];
+    } catch {
+      // A key that can't be read verifies no token.
+      return [];
+    }
+  });
 }
 
 async function keysUrl(keys: IssuerSettings["keys"], issuer: string): Promise<string> {

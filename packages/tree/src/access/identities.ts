@@ -17,6 +17,11 @@ export interface Proof {
   readonly issuedAt?: number;
   readonly expiresAt?: number;
   readonly provedAt?: number;
+  /**
+   * A fingerprint of the key that verified a token. The state only stores it, and so do older
+   * builds, because they copy a proof whole.
+   */
+  readonly key?: string;
 }
 
 /** Can't be proved by a credential or named by an ACL. */
