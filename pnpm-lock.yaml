@@ -90,9 +90,6 @@ catalogs:
     dotenv:
       specifier: 18.0.10
       version: 18.0.10
-    fflate:
-      specifier: 0.8.3
-      version: 0.8.3
     immer:
       specifier: 11.2.10
       version: 11.2.10
@@ -600,9 +597,6 @@ importers:
       '@opentelemetry/api':
         specifier: 1.9.0
         version: 1.9.0
-      fflate:
-        specifier: 'catalog:'
-        version: 0.8.3
       jose:
         specifier: 'catalog:'
         version: 6.2.18

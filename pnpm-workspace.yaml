@@ -34,7 +34,6 @@ catalog:
   croner: 11.2.0
   diff: 10.0.1
   dotenv: 18.0.10
-  fflate: 0.8.3
   immer: 11.2.10
   jose: 6.2.18
   jsonc-parser: 3.3.1

@@ -1,5 +1,6 @@
 /** Frames: one JSON message or an array of them. Faults found here close the connection. */
 import { commasMax, containersMax, namesMax, nestingMax } from "./limits.ts";
+import type { ChunkKind } from "./replies/chunk-kind.ts";
 import { isWireInteger } from "./requests/field-reader.ts";
 import { isMessage } from "./requests/write.ts";
 import { CutFrame } from "./text/cut-frame.ts";
@@ -74,6 +75,7 @@ export interface Chunk {
   readonly messages: number;
   /** Null for whole messages. */
   readonly piece: "more" | "last" | null;
+  readonly kind?: ChunkKind;
 }
 
 export function chunk(text: Piece): Chunk {

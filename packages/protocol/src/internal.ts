@@ -1,6 +1,7 @@
 /** What only copse's own packages need. These names may change in any release. */
 export { assert } from "./assert.ts";
 export * from "./replies/alive.ts";
+export * from "./replies/chunk-kind.ts";
 export * from "./requests/canary.ts";
 export * from "./requests/report.ts";
 export { keptUnitsMin, longFrameUnits } from "./text/thresholds.ts";

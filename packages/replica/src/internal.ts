@@ -1,2 +1,3 @@
 /** Exports for copse's own packages. These names may change in any release. */
+export { FairQueue } from "./fair-queue.ts";
 export { type ForeignTree, type ForeignZnode, foreignState } from "./snapshots/foreign-state.ts";

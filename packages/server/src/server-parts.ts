@@ -181,9 +181,10 @@ export function openListeners(
     submit: startup.submit,
     prover,
     doors,
-    proxies: new TrustedProxies(config.trustProxy, config.proxyHeader),
+    proxies: new TrustedProxies(config.trustProxy, config.proxyHeader, config.proxyHops),
     silenceMs: config.silenceMs,
     stallMs: budgets.stallMs,
+    inflation: { perSecond: budgets.bytesPerSecond, burst: budgets.bytesBurst },
     http: createHttp(pages, {
       hasHealth: config.adminListen === null && config.shared?.hasHealth !== false,
       hasPage: config.inspector === "public",

@@ -22,6 +22,7 @@ import {
   type Text,
   type Wire,
 } from "@copse/protocol";
+import { type ChunkKind, withKind } from "@copse/protocol/internal";
 import type { Caller, Identities } from "@copse/tree";
 import type { Trace, Who } from "../trace.ts";
 import { Backlog } from "./backlog.ts";
@@ -187,6 +188,11 @@ export class Connection {
     return { session: this.session?.id ?? null, name: this.name, address: this.address };
   }
 
+  /** Connections with the same owner share one turn in the member's queues. */
+  get owner(): Holder | AddressAccount {
+    return this.holder ?? this.addressAccount;
+  }
+
   get allowance(): Rates | null {
     return this.#allowance;
   }
@@ -278,9 +284,9 @@ export class Connection {
   }
 
   /** Sends a reply before those in the queue. */
-  reply(id: number, body: Body): void {
+  reply(id: number, body: Body, kind?: ChunkKind): void {
     this.unanswered.answered(id);
-    this.sendMessage(this.wire.replies.reply(id, body));
+    this.sendMessage(this.wire.replies.reply(id, body), kind);
   }
 
   sendEvent(write: (events: EventWriter) => Chunk | null): void {
@@ -288,9 +294,10 @@ export class Connection {
     if (message !== null) this.send(message);
   }
 
-  sendMessage(message: Text | Piece): void {
-    if (message instanceof LongText) for (const piece of chunksOf(message)) this.send(piece);
-    else this.send(chunk(message));
+  sendMessage(message: Text | Piece, kind?: ChunkKind): void {
+    if (message instanceof LongText)
+      for (const piece of chunksOf(message)) this.send(withKind(piece, kind));
+    else this.send(withKind(chunk(message), kind));
   }
 
   send(message: Chunk): void {
@@ -416,7 +423,7 @@ export class Connection {
     this.#slots[this.#head++] = answered;
     if (slot.holdsWrites) this.#holding--;
     if (before !== undefined) for (const message of before) this.send(message);
-    if (answer !== separately) this.reply(slot.id, body);
+    if (answer !== separately) this.reply(slot.id, body, answer.kind);
     after?.();
     if (aside !== null) for (const message of aside) this.#give(message);
     if (close !== undefined) this.close(close.code, close.reason);

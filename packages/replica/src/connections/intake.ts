@@ -2,11 +2,13 @@
  * Counts received frames, and passes on their messages one by one.
  *
  * Invariants: the messages of a connection are handled in order. One that must wait, for a connect,
- * an auth or the next turn, counts for its connection and delays no other.
+ * an auth or the next turn, counts for its connection and delays no other. Identities and addresses
+ * take turns, however many connections each has.
  */
 
 import { closeCode, type Frame, type Limits, type RawMessage } from "@copse/protocol";
 import { longFrameUnits } from "@copse/protocol/internal";
+import { FairQueue } from "../fair-queue.ts";
 import type { Clock } from "../ports.ts";
 import type { Budgets } from "./budgets.ts";
 import type { Connection } from "./connection.ts";
@@ -48,8 +50,7 @@ export interface MessageHandlers {
 export class Intake {
   readonly #state: IntakeState;
   #handlers: MessageHandlers | null = null;
-  /** Connections, the longest waiting first. */
-  readonly #waiting: Set<Connection> = new Set();
+  readonly #waiting: FairQueue<object, Connection> = new FairQueue();
   /** A look at all connections would cost an idle crowd a tenth of its CPU. */
   readonly #backlogged: Set<Connection> = new Set();
   #works = 0;
@@ -67,7 +68,7 @@ export class Intake {
   }
 
   later(connection: Connection): void {
-    this.#waiting.add(connection);
+    this.#waiting.add(connection.owner, connection);
   }
 
   forget(connection: Connection): void {
@@ -75,22 +76,23 @@ export class Intake {
   }
 
   /**
-   * Continues short requests before long ones, and the longest waiting first. Some turns begin with
-   * long ones, so that they end too.
+   * Continues light requests first, and those in long frames last. Some turns begin with the heavy
+   * ones, so that they end too.
    */
   work(): void {
-    const [light, heavy]: [Connection[], Connection[]] = [[], []];
+    const isHeavyFirst = ++this.#works % heavyFirstEvery === 0;
+    const [light, heavy, long]: [Connection[], Connection[], Connection[]] = [[], [], []];
     for (const connection of this.#waiting) {
       const frame = connection.unanswered.inbox[0];
       // Decoding a long frame takes as long as starting it.
       const isLong = frame?.isUnread === true && frame.bytes > longFrameUnits;
-      (!isLong && this.#isLight(frame) ? light : heavy).push(connection);
-      if (light.length + heavy.length === sortedMax) break;
+      if (isLong) (isHeavyFirst ? heavy : long).push(connection);
+      else (this.#isLight(frame) ? light : heavy).push(connection);
+      if (light.length + heavy.length + long.length === sortedMax) break;
     }
-    const isHeavyFirst = ++this.#works % heavyFirstEvery === 0;
-    for (const connection of isHeavyFirst ? [...heavy, ...light] : [...light, ...heavy]) {
+    for (const connection of isHeavyFirst ? [...heavy, ...light] : [...light, ...heavy, ...long]) {
       if (this.#state.turn.isOver) return;
-      this.#waiting.delete(connection);
+      this.#waiting.take(connection);
       connection.pump();
       this.handle(connection);
     }
@@ -113,9 +115,9 @@ export class Intake {
     if (connection.phase.kind === "holding") this.#hold(connection, frame);
     else if (connection.unanswered.inbox.length > 1) return;
     // Decoding it may take this turn, so its requests begin in the next, except light ones.
-    else if (text.length > longFrameUnits && turn.isOver) this.#waiting.add(connection);
+    else if (text.length > longFrameUnits && turn.isOver) this.later(connection);
     else if ((this.#waiting.size > 0 || text.length > longFrameUnits) && !this.#isLight(frame))
-      this.#waiting.add(connection);
+      this.later(connection);
     else this.handle(connection, now);
   }
 
@@ -160,7 +162,7 @@ export class Intake {
       if (frame.hasNext && this.#state.turn.isOverAt(lookedAt)) {
         const beyond = unanswered.tooManyWith(frame);
         if (beyond !== null) return connection.close(beyond.code, beyond.reason);
-        this.#waiting.add(connection);
+        this.later(connection);
         return;
       }
       const message = frame.next();

@@ -3,11 +3,13 @@
  * which a slot can ask to run again.
  */
 import type { Body, Chunk, CloseCode } from "@copse/protocol";
+import type { ChunkKind } from "@copse/protocol/internal";
 
 export interface Answer {
   readonly before?: readonly Chunk[];
   /** A reply without its id. */
   readonly body: Body;
+  readonly kind?: ChunkKind;
   readonly close?: { readonly code: CloseCode; readonly reason: string };
   readonly after?: () => void;
 }

@@ -50,8 +50,6 @@ interface OpenSurvey {
   readonly done: (result: SurveyResult<never>) => void;
 }
 
-/** Surveys that this member has begun and not ended. */
-const openMax = 256;
 /** Links that a question crosses. Feeders that follow each other must not pass it on for ever. */
 const hopsMax = 32;
 const goneMs = 30_000;
@@ -70,10 +68,6 @@ export class Surveys {
 
   connect(answerer: Answerer): void {
     this.#answerer = answerer;
-  }
-
-  get hasRoom(): boolean {
-    return this.#open.size < openMax;
   }
 
   /** @param done may be called within this call */

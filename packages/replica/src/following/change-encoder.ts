@@ -16,6 +16,7 @@ import {
   type TextKeeper,
   type Value,
 } from "@copse/protocol";
+import { withKind } from "@copse/protocol/internal";
 import { type Caller, type Change, configPath, mayDo, nobody } from "@copse/tree";
 import { deltaOf, type ReplacedData } from "./deltas.ts";
 import { publicValue, statBeside } from "./shown-config.ts";
@@ -108,7 +109,7 @@ export class ChangeEncoder {
     let chunks = encoding.chunks.get(number);
     if (chunks === undefined) {
       chunks = encoding.frames.flatMap((frame, at, { length }) =>
-        encodeChanges(number, frame, at < length - 1),
+        encodeChanges(number, frame, at < length - 1).map((one) => withKind(one, "subscription")),
       );
       encoding.chunks.set(number, chunks);
     }

@@ -7,7 +7,7 @@
 import { parentOf, type Subscribe } from "@copse/protocol";
 import { type Change, PathTrie, ShardedMap } from "@copse/tree";
 import type { Connection } from "../connections/connection.ts";
-import { bytesOf, type Subscription } from "./subscription.ts";
+import { bytesOf, type Subscription, waitingBytes } from "./subscription.ts";
 
 interface ConnectionSubscriptions {
   readonly byNumber: Map<number, Subscription>;
@@ -78,10 +78,26 @@ export class Followers {
     return subscription;
   }
 
-  remove(connection: Connection, number: number): Subscription | null {
-    const followed = this.#byConnection.get(connection);
-    const subscription = followed?.byNumber.get(number);
-    if (followed === undefined || subscription === undefined) return null;
+  find(connection: Connection, number: number): Subscription | null {
+    return this.#byConnection.get(connection)?.byNumber.get(number) ?? null;
+  }
+
+  /**
+   * A suspended subscription waits for its state, so changes skip it: thousands of them must not
+   * slow a write. It counts for more against its budgets.
+   */
+  suspend(subscription: Subscription, isSuspended: boolean): void {
+    const { connection, path, scope } = subscription;
+    // The subscribers of one znode are counted, whatever their state.
+    if (scope === "node") return;
+    (isSuspended ? removeFrom : addTo)(this.#byPath[scope], path, subscription);
+    connection.account.addFollowed(isSuspended ? waitingBytes : -waitingBytes);
+  }
+
+  /** It must not be suspended. */
+  remove(subscription: Subscription): void {
+    const { connection, number } = subscription;
+    const followed = this.#byConnection.get(connection)!;
     const { byNumber, alike } = followed;
     byNumber.delete(number);
     followed.lowest = Math.min(number, followed.lowest);
@@ -91,7 +107,6 @@ export class Followers {
     removeFrom(this.#byPath[scope], path, subscription);
     if (path !== "/") removeFrom(this.#byParent, parentOf(path), subscription);
     this.#count(subscription, -1);
-    return subscription;
   }
 
   /** The subscriptions with the scope "node". */

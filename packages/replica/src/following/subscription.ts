@@ -68,6 +68,11 @@ export function isSlow(subscription: Subscription, tree: Tree): boolean {
   );
 }
 
+/** True if it holds a view, and its client receives nothing. */
+export function isStuck({ state, connection }: Subscription): boolean {
+  return state.kind === "streaming" && connection.isCongested;
+}
+
 /** True if the client has received the earlier pieces or, for a new state, has room. */
 export function canGoOn(subscription: Subscription, tree: Tree, hasRoom: boolean): boolean {
   const { state } = subscription;
@@ -112,6 +117,9 @@ export function missedBy(
 
 /** Bytes besides the path. */
 const subscriptionBytes = 1_000;
+
+/** More for one that waits for its state: a reader of the tree, and its place in the queues. */
+export const waitingBytes = 2_000;
 
 export function bytesOf(path: string): number {
   return subscriptionBytes + 2 * path.length;

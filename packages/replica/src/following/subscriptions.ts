@@ -9,6 +9,7 @@
  * - The buffer of changes fills the gap between streaming and live.
  * - At most `viewsMax` states are being read, and a client that does not read never delays the
  *   others.
+ * - A client that is behind gets no piece of a long state, so its backlog stays near the low mark.
  */
 
 import {
@@ -29,6 +30,7 @@ import type { Budgets } from "../connections/budgets.ts";
 import type { Connection } from "../connections/connection.ts";
 import type { Answer } from "../connections/slot.ts";
 import type { Turn } from "../connections/turn.ts";
+import { backlogBytesLow } from "../ports.ts";
 import type { ChangeBuffer } from "./change-buffer.ts";
 import { ChangeEncoder, changesSight, seenData } from "./change-encoder.ts";
 import { FormerValues, nothingReplaced } from "./deltas.ts";
@@ -41,6 +43,7 @@ import {
   canGoOn,
   isInScope,
   isSlow,
+  isStuck,
   isTooMuch,
   mayHaveSeenLess,
   missedBy,
@@ -48,10 +51,13 @@ import {
   type SubscriptionState,
   wantsData,
 } from "./subscription.ts";
+import { Unsettled } from "./unsettled.ts";
 
 const levelsOf: Record<Scope, number> = { node: 0, children: 1, tree: Number.POSITIVE_INFINITY };
 /** UTF-16 units of a piece, and znodes checked for it: one or two ms. */
 const pieceUnits = 65_536;
+/** About what the path and the stat of a znode take in a piece. */
+const znodeUnits = 200;
 const pieceLooksMax = 1_024;
 /** Limit for all subscriptions. */
 const piecesPerTurn = 4;
@@ -77,18 +83,17 @@ export class Subscriptions {
   readonly #state: SubscriptionsState;
   readonly #followers: Followers = new Followers();
   readonly #formerValues: FormerValues = new FormerValues();
-  /** Subscriptions that are not live. */
-  readonly #unsettled: Set<Subscription> = new Set();
+  readonly #unsettled: Unsettled = new Unsettled();
   readonly #list: () => void;
 
   constructor(state: SubscriptionsState) {
     this.#state = state;
     this.#list = state.agenda.register("subscriptions", {
       run: () => {
-        if (this.#isReady) this.#sendPieces();
-        if (this.#unsettled.size > 0) this.#list();
+        this.#sendPieces();
+        if (!this.#unsettled.isEmpty) this.#list();
       },
-      isReady: () => this.#isReady,
+      isReady: () => this.#next() !== null,
     });
   }
 
@@ -100,12 +105,11 @@ export class Subscriptions {
     return this.#followers;
   }
 
-  get #isReady(): boolean {
-    if (this.#unsettled.size === 0) return false;
+  /** Returns the subscription that gets the next piece, or that must give up its view. */
+  #next(): Subscription | null {
+    if (this.#unsettled.isEmpty) return null;
     const hasRoom = this.#hasRoom || this.#slowest() !== null;
-    for (const subscription of this.#unsettled)
-      if (canGoOn(subscription, this.#state.tree, hasRoom)) return true;
-    return false;
+    return this.#unsettled.find((one) => isStuck(one) || canGoOn(one, this.#state.tree, hasRoom));
   }
 
   get #hasRoom(): boolean {
@@ -114,10 +118,8 @@ export class Subscriptions {
 
   /** Returns a streaming subscription of a client that does not receive. */
   #slowest(): Subscription | null {
-    for (const subscription of this.#unsettled)
-      if (subscription.state.kind === "streaming" && isSlow(subscription, this.#state.tree))
-        return subscription;
-    return null;
+    const { tree } = this.#state;
+    return this.#unsettled.find((one) => one.state.kind === "streaming" && isSlow(one, tree));
   }
 
   #makeRoom(): boolean {
@@ -161,18 +163,33 @@ export class Subscriptions {
     const body = replies.body(zxid, replies.subscribed(number, null));
     if (missed !== null) return { body, after: () => this.#replay(subscription, missed) };
     const isHidden = this.#isHidden(subscription);
-    if (isTooMuch(subscription, this.#state.tree)) {
+    if (this.#mustWait(subscription)) {
       this.#settle(subscription, { kind: "dropped" });
       const none = { nodes: [], isHidden, isLast: false };
       return { body: replies.body(zxid, replies.subscribed(number, none)) };
     }
     this.#stream(subscription, false);
     return {
+      kind: "subscription",
       body: replies.body(
         zxid,
         replies.subscribed(number, { ...this.#piece(subscription), isHidden }),
       ),
     };
+  }
+
+  #mustWait(subscription: Subscription): boolean {
+    return isTooMuch(subscription, this.#state.tree) || this.#mustWaitForTurn(subscription);
+  }
+
+  /** True for a state of several pieces, if its client is busy with earlier messages or states. */
+  #mustWaitForTurn({ connection, path, scope, state }: Subscription): boolean {
+    const hasPlace = state.kind === "streaming" || this.#unsettled.mayStream(connection);
+    if (scope === "node" || (hasPlace && connection.unsentBytes <= backlogBytesLow)) return false;
+    const top = this.#state.tree.find(path);
+    if (top === undefined) return false;
+    const znodes = scope === "tree" ? top.descendants : top.numChildren;
+    return znodes * znodeUnits + top.subtreeBytes > pieceUnits;
   }
 
   #missedSince(subscription: Subscription, since: number): readonly TxnChanges[] | null {
@@ -181,9 +198,11 @@ export class Subscriptions {
   }
 
   unsubscribe(connection: Connection, number: number): boolean {
-    const subscription = this.#followers.remove(connection, number);
-    if (subscription !== null) this.#settle(subscription, { kind: "live" });
-    return subscription !== null;
+    const subscription = this.#followers.find(connection, number);
+    if (subscription === null) return false;
+    this.#settle(subscription, { kind: "live" });
+    this.#followers.remove(subscription);
+    return true;
   }
 
   forget(connection: Connection): void {
@@ -224,17 +243,16 @@ export class Subscriptions {
   }
 
   #sendPieces(): void {
-    let pieces = 0;
-    for (const subscription of [...this.#unsettled]) {
-      const { connection, state } = subscription;
-      if (state.kind === "streaming" && connection.isCongested)
+    for (let pieces = 0; pieces < piecesPerTurn; pieces++) {
+      const subscription = pieces > 0 && this.#state.turn.isOver ? null : this.#next();
+      if (subscription === null) return;
+      const { state } = subscription;
+      if (isStuck(subscription)) {
         this.#settle(subscription, { kind: "dropped" });
-      if (!canGoOn(subscription, this.#state.tree, this.#hasRoom || this.#makeRoom())) continue;
-      if (++pieces > piecesPerTurn || (pieces > 1 && this.#state.turn.isOver)) break;
-      const isLost =
-        subscription.state.kind === "dropped" ||
-        (subscription.state.kind === "streaming" && subscription.state.reader.isOverrun);
-      if (isLost) this.#stream(subscription, true);
+        continue;
+      }
+      if (state.kind === "dropped" && !this.#hasRoom) this.#makeRoom();
+      if (state.kind !== "streaming" || state.reader.isOverrun) this.#stream(subscription, true);
       this.#sendPiece(subscription);
     }
   }
@@ -244,7 +262,8 @@ export class Subscriptions {
    * the client believe that it saw the dropped changes.
    */
   #reset(subscription: Subscription): void {
-    if (subscription.connection.isCongested) this.#drop(subscription);
+    const isBehind = subscription.connection.isCongested || this.#mustWaitForTurn(subscription);
+    if (isBehind) this.#drop(subscription);
     else {
       this.#stream(subscription, true);
       this.#sendPiece(subscription);
@@ -268,9 +287,10 @@ export class Subscriptions {
     const isHidden = this.#isHidden(subscription);
     const { nodes, isLast } = this.#piece(subscription);
     const { connection, number: sub } = subscription;
-    connection.sendMessage(encodePiece({ sub, isReset, zxid, nodes, isHidden, isLast }));
+    const piece = encodePiece({ sub, isReset, zxid, nodes, isHidden, isLast });
+    connection.sendMessage(piece, "subscription");
     if (isLast) this.#catchUp(subscription, zxid);
-    else this.#yieldPlace(subscription);
+    this.#unsettled.endTurnOf(subscription);
   }
 
   /** True if its own znode exists but is hidden: an empty state would mean that there is none. */
@@ -283,12 +303,6 @@ export class Subscriptions {
       this.#state.sight.of(path, znode.acl, znode.parent?.acl ?? null, connection.caller) ===
         "nothing"
     );
-  }
-
-  /** Lets the others send a piece first. */
-  #yieldPlace(subscription: Subscription): void {
-    this.#unsettled.delete(subscription);
-    this.#unsettled.add(subscription);
   }
 
   /** Returns false if the subscription gets the resulting state instead. */
@@ -308,12 +322,12 @@ export class Subscriptions {
 
   #settle(subscription: Subscription, state: SubscriptionState): void {
     if (subscription.state.kind === "streaming") subscription.state.reader.close();
+    const wasDropped = subscription.state.kind === "dropped";
+    if (wasDropped !== (state.kind === "dropped"))
+      this.#followers.suspend(subscription, !wasDropped);
     subscription.state = state;
-    if (state.kind === "live") this.#unsettled.delete(subscription);
-    else {
-      this.#unsettled.add(subscription);
-      this.#list();
-    }
+    this.#unsettled.place(subscription);
+    if (state.kind !== "live") this.#list();
   }
 
   #stream(subscription: Subscription, isReset: boolean): void {

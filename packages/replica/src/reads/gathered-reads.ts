@@ -8,6 +8,7 @@
 
 import {
   type Body,
+  isReserved,
   type Read,
   type Refusal,
   type RejectedValue,
@@ -81,10 +82,17 @@ interface Gathering {
 const wayMs = 500;
 export const answerMs = 1_500;
 
+/** Open questions on this member. Beyond that, each caller may still have `openMin`. */
+const openMax = 256;
+const openMin = 16;
+
 const busy = refuse("THROTTLED", "too many questions to all members are open");
 
 export class GatheredReads {
   readonly #state: GatheredReadsState;
+  /** Numbers of open questions, by the owner of their connections. */
+  readonly #open: Map<object, number> = new Map();
+  #openInAll = 0;
 
   constructor(state: GatheredReadsState) {
     this.#state = state;
@@ -94,14 +102,18 @@ export class GatheredReads {
   answer(connection: Connection, id: number, read: GatheredRead, waits: AnswerConditions): void {
     const { answers, surveys, tree, denied } = this.#state;
     const begin = (give: (make: () => Body) => void): void => {
-      const refusal = this.#refusal(connection, read) ?? (surveys.hasRoom ? null : busy);
+      const { owner } = connection;
+      const hasRoom = this.#openInAll < openMax || (this.#open.get(owner) ?? 0) < openMin;
+      const refusal = this.#refusal(connection, read) ?? (hasRoom ? null : busy);
       if (refusal?.code === "NO_AUTH")
         denied?.(() => denialOf(connection, read.op, refusal.path ?? "/", "read", false, tree));
       if (refusal !== null) return give(() => answers.refusal(connection, refusal));
       const { question, resultOf } = this.#gathering(connection, read);
       const withinMs = question.about === "subscribers" ? reportMs + wayMs : answerMs;
       const { replies } = connection;
+      this.#count(owner, 1);
       surveys.ask<never>(question, withinMs, (survey) => {
+        this.#count(owner, -1);
         const steps = (function* (): Steps<GatheredResult> {
           const result = resultOf(survey);
           return Symbol.iterator in result ? yield* result : result;
@@ -115,15 +127,23 @@ export class GatheredReads {
     answers.later(connection, id, read.op, waits, begin, read.op === "subscribers");
   }
 
+  #count(owner: object, step: 1 | -1): void {
+    const open = (this.#open.get(owner) ?? 0) + step;
+    if (open === 0) this.#open.delete(owner);
+    else this.#open.set(owner, open);
+    this.#openInAll += step;
+  }
+
   #refusal({ caller }: Connection, read: GatheredRead): Refusal | null {
     const { tree, sight } = this.#state;
-    if (read.op === "subscribers")
+    // The ACL of a reserved znode may let everyone write, although only admins or nobody can.
+    if (read.op === "subscribers" && !isReserved(read.path))
       return sight.isShown(read.path, caller)
         ? driverRefusal(tree, read.path, caller)
         : refuse("NO_AUTH", "needs the permission to read", read.path);
-    return sight.isAdmin(caller)
-      ? null
-      : refuse("NO_AUTH", "needs the permission to administer the root", "/");
+    if (!sight.isAdmin(caller))
+      return refuse("NO_AUTH", "needs the permission to administer the root", "/");
+    return read.op === "subscribers" ? driverRefusal(tree, read.path, caller) : null;
   }
 
   #gathering(connection: Connection, read: GatheredRead): Gathering {

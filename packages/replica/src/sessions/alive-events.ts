@@ -5,7 +5,7 @@
  * Invariant: a tick visits only connections that are due, and a limited number of them.
  */
 import { type Chunk, chunk } from "@copse/protocol";
-import { encodeAliveEvent } from "@copse/protocol/internal";
+import { encodeAliveEvent, withKind } from "@copse/protocol/internal";
 import type { Tree } from "@copse/tree";
 import type { Connection } from "../connections/connection.ts";
 import type { Clock } from "../ports.ts";
@@ -48,7 +48,7 @@ export class AliveEvents {
       if (now - connection.askedAt < periodMs || left-- === 0) return;
       this.forget(connection);
       this.add(connection, now);
-      event ??= chunk(encodeAliveEvent(this.#state.tree.zxid));
+      event ??= withKind(chunk(encodeAliveEvent(this.#state.tree.zxid)), "alive");
       connection.send(event);
     }
   }

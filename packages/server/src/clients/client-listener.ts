@@ -11,6 +11,7 @@ import type { CredentialProver } from "../credentials/prover.ts";
 import type { ClientTls } from "../endpoint.ts";
 import type { FailureLog } from "../http/failure.ts";
 import { endpoint, type Http } from "../http/http.ts";
+import type { Rate } from "../rates.ts";
 import type { TrustedProxies } from "./client-address.ts";
 import type { Carrier } from "./client-socket.ts";
 import type { Doors, UpgradeReason } from "./doors.ts";
@@ -28,6 +29,8 @@ export interface ListenerOptions {
   /** A connection that is silent this long is pinged, and closed after the same time again. */
   readonly silenceMs: number;
   readonly stallMs?: number;
+  /** Bytes that the long compressed messages of one address may inflate to. */
+  readonly inflation?: Rate;
   readonly http: Http;
   readonly logFailure?: FailureLog;
   readonly sharesPort?: boolean;

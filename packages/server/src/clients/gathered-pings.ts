@@ -4,12 +4,14 @@
  *
  * Invariants: inputs keep their order, only pings wait, and only on a listener with many clients.
  */
+import { decodeFrame } from "@copse/protocol";
 import type { Input } from "@copse/replica";
 
 /** A client waits a sixth of its timeout for the answer: by default 666 ms at least. */
 const gatheredMs = 25;
 /** Fewer clients would rarely have two pings in that time. */
 const crowdMin = 1_000;
+/** Longer frames are not decoded here. */
 const pingUnitsMax = 40;
 
 export class GatheredPings {
@@ -40,8 +42,9 @@ export class GatheredPings {
   }
 }
 
-/** Knows the form that the client package sends. Any other is answered at once. */
 function isPing(input: Input): boolean {
   if (input.kind !== "frame" || typeof input.text !== "string") return false;
-  return input.text.length <= pingUnitsMax && input.text.endsWith(',"op":"ping"}');
+  if (input.text.length > pingUnitsMax) return false;
+  const { messages } = decodeFrame(input.text);
+  return messages.length === 1 && messages[0]!.members["op"] === "ping";
 }

@@ -6,8 +6,8 @@
 import { createHash, createHmac, randomBytes, scrypt, timingSafeEqual } from "node:crypto";
 import type { Credential, Identity } from "@copse/protocol";
 import { type AuthOutcome, accountKey, type Trace } from "@copse/replica";
+import { FairQueue } from "@copse/replica/internal";
 import { Failures } from "./failures.ts";
-import { Turns } from "./turns.ts";
 
 const scryptBytes = 32;
 const scryptCost = { N: 16_384, r: 8, p: 1 } as const;
@@ -60,8 +60,8 @@ const rememberedMax = 10_000;
 export class PasswordProver {
   superHash: string | null;
   readonly #limits: ProverLimits;
-  readonly #resuming: Turns<Derivation> = new Turns();
-  readonly #waiting: Turns<Derivation> = new Turns();
+  readonly #resuming: FairQueue<string, Derivation> = new FairQueue();
+  readonly #waiting: FairQueue<string, Derivation> = new FairQueue();
   #running = 0;
   /** By a keyed hash of password and salt; the key exists only in this process. */
   readonly #remembered: Map<string, Buffer> = new Map();

@@ -19,6 +19,7 @@ import {
 } from "../clients/client-listener.ts";
 import { ClientSockets } from "../clients/client-sockets.ts";
 import type { CompressedValues } from "../compression/compressed-values.ts";
+import { Inflations } from "../compression/inflations.ts";
 import { acceptance, offersDeflate } from "../compression/offer.ts";
 import { ConfigError } from "../config-error.ts";
 import { certificateProof } from "../credentials/certificate.ts";
@@ -31,9 +32,9 @@ import { OpenSockets, withEmitter } from "../open-sockets.ts";
 import { HttpConnections } from "../over-http/http-connections.ts";
 import { requestsFor, ZnodeRequests } from "../over-http/znode-requests.ts";
 import { WsOutlet } from "./ws-outlet.ts";
-import { closeWithin, type WsHost, WsSocket } from "./ws-socket.ts";
+import { closeWithin, fragmentsMaxOf, type WsHost, WsSocket } from "./ws-socket.ts";
 
-const fragmentsMax = 64;
+const noRate = { perSecond: Number.POSITIVE_INFINITY, burst: Number.POSITIVE_INFINITY };
 export const headerBytesMax: number = 16_384;
 const headersMsMax = 10_000;
 /** A slow uplink needs a minute for a large frame. */
@@ -76,7 +77,8 @@ export class WsListener extends ClientSockets implements ClientListener {
   constructor(options: ListenerOptions, values: CompressedValues | null) {
     super(options);
     this.#values = values;
-    this.#host = { sockets: this, outlet: new WsOutlet(), frameBytes: options.limits.frameBytes };
+    const inflations = new Inflations(options.limits.frameBytes, options.inflation ?? noRate);
+    this.#host = { sockets: this, outlet: new WsOutlet(), inflations };
     this.#options = options;
     this.#http = new HttpConnections(options, this);
     this.#znodes = new ZnodeRequests(options, this, values);
@@ -220,7 +222,7 @@ function newUpgrades(frameBytes: number): WebSocketServer {
     perMessageDeflate: false,
     autoPong: false,
     maxPayload: frameBytes,
-    maxFragments: fragmentsMax,
+    maxFragments: fragmentsMaxOf(frameBytes),
     handleProtocols: (offered) => (offered.has(subprotocol) ? subprotocol : false),
   });
   return upgrades.on("wsClientError", (_error, socket) => refuseUpgrade(socket, 400));

@@ -6,7 +6,7 @@
  */
 import { BufferText, BufferWriter, textOf } from "@copse/buffers";
 import { hasBytes, type Piece } from "@copse/protocol";
-import { isAliveEvent, keptUnitsMin } from "@copse/protocol/internal";
+import { type ChunkKind, keptUnitsMin } from "@copse/protocol/internal";
 import type { CompressedValues } from "../compression/compressed-values.ts";
 
 /** Bits of a frame's first byte. */
@@ -63,31 +63,37 @@ export class WsMessage {
   /** Of the plain form. */
   readonly bytes: number;
   plain: FrameBytes;
+  readonly isOfSubscription: boolean;
   /** Null without a long value. */
   readonly #parts: readonly MessagePart[] | null;
   #compressed: FrameBytes | Promise<unknown> | null = null;
 
   /** Long text stays a string, because a buffer outside of Node's pool costs more. */
-  static of(text: Piece): WsMessage {
+  static of(text: Piece, kind?: ChunkKind): WsMessage {
     if (text.length >= keptUnitsMin && !hasBytes(text)) return WsMessage.#ofString(String(text));
     const parts = writer.split(text);
-    if (Array.isArray(parts)) return WsMessage.ofParts(parts);
+    if (Array.isArray(parts)) return WsMessage.ofParts(parts, kind);
     if (parts.length >= keptUnitsMin) return WsMessage.#ofString(textOf(parts), parts.length);
     const frame = joinedFrame(parts);
     // Its client sends nothing, so the ping of C15 would follow, and cost another write.
-    return new WsMessage([isAliveEvent(text) ? Buffer.concat([frame, pingFrame]) : frame]);
+    return new WsMessage([kind === "alive" ? Buffer.concat([frame, pingFrame]) : frame]);
   }
 
   static #ofString(text: string, bytes: number = Buffer.byteLength(text)): WsMessage {
     return new WsMessage([headOf(wholeText, bytes), text]);
   }
 
-  static ofParts(parts: readonly MessagePart[]): WsMessage {
+  static ofParts(parts: readonly MessagePart[], kind?: ChunkKind): WsMessage {
     const hasValue = parts.some((part) => part instanceof BufferText);
-    return new WsMessage(frameOf(wholeText, parts.map(bytesOf)), hasValue ? parts : null);
+    return new WsMessage(frameOf(wholeText, parts.map(bytesOf)), hasValue ? parts : null, kind);
   }
 
-  private constructor(plain: FrameBytes, parts: readonly MessagePart[] | null = null) {
+  private constructor(
+    plain: FrameBytes,
+    parts: readonly MessagePart[] | null = null,
+    kind?: ChunkKind,
+  ) {
+    this.isOfSubscription = kind === "subscription";
     this.plain = plain;
     this.bytes = lengthOf(plain);
     this.#parts = parts;
@@ -97,12 +103,6 @@ export class WsMessage {
   share(): void {
     const text = this.plain[1];
     if (typeof text === "string") this.plain = [joinedFrame(Buffer.from(text))];
-  }
-
-  /** True if it has a long value, and the text before that belongs to a subscription. */
-  get isOfSubscription(): boolean {
-    const first = this.#parts?.[0];
-    return first !== undefined && bytesOf(first).includes('"sub":');
   }
 
   /** Returns a promise while a value is being compressed; then call it again. */

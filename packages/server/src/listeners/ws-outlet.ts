@@ -27,7 +27,9 @@ export class WsOutlet {
       for (const message of recent.messages) message.share();
       return recent.messages;
     }
-    const messages = framesOf(chunks, changeFrameBytesMax).map(WsMessage.of);
+    // Frames join the chunks, so they all get one kind.
+    const kind = chunks.find((one) => one.kind === "subscription")?.kind ?? chunks[0]?.kind;
+    const messages = framesOf(chunks, changeFrameBytesMax).map((text) => WsMessage.of(text, kind));
     this.#recent[this.#oldest] = { chunks, messages };
     this.#oldest = (this.#oldest + 1) % recentMax;
     return messages;

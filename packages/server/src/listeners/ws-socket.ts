@@ -16,7 +16,8 @@ import type { ClientSocket, MessageSocket } from "../clients/client-socket.ts";
 import type { ClientSockets } from "../clients/client-sockets.ts";
 import type { CompressedValues } from "../compression/compressed-values.ts";
 import { type InflatedClient, Inflater } from "../compression/inflater.ts";
-import { extensionName } from "../compression/offer.ts";
+import type { Inflations } from "../compression/inflations.ts";
+import { unfinishedMessageOf, useInflater } from "./ws-internals.ts";
 import {
   bytesOf,
   type FrameBytes,
@@ -33,10 +34,20 @@ export const closeMsMax = 5_000;
 /** The head and mask of a ping or pong. */
 const controlBytes = 6;
 
+const policyViolation = 1008;
+
+/**
+ * Each fragment costs memory beyond its bytes, so a long message may have more of them. Java's
+ * `HttpClient` sends fragments of 16 KiB, and Go's gorilla/websocket of 4 KiB.
+ */
+export function fragmentsMaxOf(messageBytes: number): number {
+  return 64 + Math.floor(messageBytes / 512);
+}
+
 export interface WsHost {
   readonly sockets: Pick<ClientSockets, "add">;
   readonly outlet: WsOutlet;
-  readonly frameBytes: number;
+  readonly inflations: Inflations;
 }
 
 const owner: unique symbol = Symbol("the WsSocket");
@@ -91,11 +102,7 @@ export class WsSocket implements MessageSocket, InflatedClient {
     this.#values = values;
     this.#isPage = from.isPage;
     this.#client = host.sockets.add(this, from.address, from.certificate);
-    // The one private field of `ws` that we use: its reader finds the extension there.
-    if (values !== null)
-      (webSocket as unknown as { _extensions: Record<string, Inflater> })._extensions[
-        extensionName
-      ] = new Inflater(this);
+    if (values !== null) useInflater(webSocket, new Inflater(this, host.inflations));
     Object.assign(webSocket as EventEmitter, { [owner]: this })
       .on("message", WsSocket.#onMessage)
       .on("ping", WsSocket.#onPing)
@@ -110,8 +117,8 @@ export class WsSocket implements MessageSocket, InflatedClient {
     return "websocket";
   }
 
-  get frameBytes(): number {
-    return this.#host.frameBytes;
+  get address(): string {
+    return this.#client.address;
   }
 
   get isOpen(): boolean {
@@ -129,7 +136,7 @@ export class WsSocket implements MessageSocket, InflatedClient {
     return this.unsentBytes;
   }
 
-  #sendPiece({ text, piece }: Chunk): void {
+  #sendPiece({ text, piece, kind }: Chunk): void {
     const parts = partsOf(text);
     const isLast = piece === "last";
     const firstByte = (this.#begun === null ? frameBits.text : 0) | (isLast ? frameBits.final : 0);
@@ -140,7 +147,7 @@ export class WsSocket implements MessageSocket, InflatedClient {
     this.#waitingBytes += lengthOf(parts.map(bytesOf));
     if (!isLast) return;
     this.#waitingBytes -= lengthOf(begun.map(bytesOf));
-    this.#send(WsMessage.ofParts(begun));
+    this.#send(WsMessage.ofParts(begun, kind));
   }
 
   #send(message: WsMessage): void {
@@ -216,6 +223,13 @@ export class WsSocket implements MessageSocket, InflatedClient {
       this.#ended === 0 ? this.#arriving + length : Math.max(0, length - this.#ended);
     this.#ended = 0;
     this.#client.arriving(this.#arriving);
+    this.checkFragments();
+  }
+
+  checkFragments(): void {
+    const { fragments, bytes } = unfinishedMessageOf(this.#webSocket);
+    if (fragments > fragmentsMaxOf(bytes))
+      this.#client.close(policyViolation, "too many fragments");
   }
 
   #controlled(data: Buffer, isPing: boolean): void {

@@ -9,6 +9,8 @@ export const znodesEndpoint = "/v1/znodes";
 /** Proxies such as nginx end a silent request after 60 s. */
 export const waitMsMax = 55_000;
 const waitMsDefault = 30_000;
+/** From here on, a number without a unit means milliseconds: as seconds it would be cut anyway. */
+const bareMsMin = 500;
 
 export interface ZnodeCall {
   readonly path: string;
@@ -61,7 +63,7 @@ function credentialsOf(header: string | undefined): ZnodeCall["auth"] {
 
 function waitMsOf(text: string | null): number {
   if (text === null) return 0;
-  const ms = text === "" ? waitMsDefault : durationMs(text, "s");
+  const ms = text === "" ? waitMsDefault : durationMs(text, Number(text) >= bareMsMin ? "ms" : "s");
   if (ms === null) throw new RequestFault("wait must be a time such as 30s or 500ms");
   return Math.min(ms, waitMsMax);
 }
