@@ -11,12 +11,15 @@ import {
   connect,
   defineNode,
   type LiveZnode,
+  liveStore,
   type Observer,
   SessionEvent,
+  type Store,
   type StoreStatus,
   textNode,
 } from "@copse/client";
 import { edit } from "@copse/client/immer";
+import type { useNode } from "@copse/react";
 import { presence } from "@copse/recipes/presence";
 import { expect, expectTypeOf, it } from "vitest";
 import { startHub } from "../support/hub.ts";
@@ -60,6 +63,28 @@ export async function follow(copse: Copse): Promise<void> {
   console.log(words[store.status]);
 }
 
+export function replaceStores(copse: Copse, other: Store<number>): void {
+  let ofZnode = copse.store("/a");
+  ofZnode = liveStore("", () => () => {});
+  let own = liveStore(0, () => () => {});
+  own = other;
+  console.log(ofZnode, own);
+}
+
+type UsedNode = ReturnType<typeof useNode>;
+const stub = { value: 1, status: "live", error: null, stat: null } as const;
+export const stubs: readonly UsedNode[] = [
+  stub,
+  { ...stub, isCanary: false, reject: (error) => console.log(error) },
+];
+export const rejectCanary = ({ isCanary, reject }: UsedNode): unknown => isCanary && reject("no");
+
+/** A program of fb1369bf that would not compile if `id` were text in every item. */
+export async function granteesOf(copse: Copse): Promise<string[]> {
+  const { acl } = await copse.getAcl("/a");
+  return acl.flatMap((item) => (item.id === undefined ? item.all.map(({ id }) => id) : item.id));
+}
+
 it("the types are exact", () => {
   type Yielded = ReturnType<Copse["changes"]> extends AsyncIterable<infer Item> ? Item : never;
   expectTypeOf<Yielded["kind"]>().toEqualTypeOf<
@@ -78,6 +103,7 @@ it("a program of the first release runs", async () => {
   // @ts-expect-error without `initial`, the value may be undefined
   await copse.update(web, (value) => ({ ...value, limit: value.limit + 1 }));
   await copse.update(web, (value: Web) => value);
+  // A program of fb1369bf that would not compile if the value were always there.
   await copse.update(web, (value) => ({ theme: "light", ...value, limit: 2 }));
   await copse.update(
     web,

@@ -40,6 +40,14 @@ export function useNode<T>(
   node: NodeDefinition<T>,
   options?: NodeOptions<T>,
 ): NodeState<T | undefined>;
+/**
+ * No call selects this form. It lets a stub of `ReturnType<typeof useNode>` omit the newer members.
+ */
+export function useNode(
+  node: NodeDefinition<unknown>,
+  options?: NodeOptions<unknown>,
+  // biome-ignore lint/suspicious/noExplicitAny: absent in a stub, and usable without a check
+): NodeState<unknown> | (StoreState<unknown> & { readonly reject?: any; readonly isCanary?: any });
 export function useNode(
   node: string | NodeDefinition<unknown>,
   options: NodeOptions<unknown> = {},

@@ -66,8 +66,12 @@ export interface StoreJudge {
  * const states = liveStore("connecting", ({ live }) => copse.onState(live));
  * states.subscribe((state) => console.log(state))();
  */
-export function liveStore<T>(initial: T, follow: (sink: StoreSink<T>) => () => void): Store<T> {
-  return new LiveStore(initial, follow);
+export function liveStore<T, Wanted extends Store<T> = Store<T>>(
+  initial: T,
+  follow: (sink: StoreSink<T>) => () => void,
+): Wanted {
+  // It also fits a variable that holds a znode's store. Elsewhere its type is a plain `Store`.
+  return new LiveStore(initial, follow) as Store<T> as Wanted;
 }
 
 export class LiveStore<T> implements NodeStore<T> {
