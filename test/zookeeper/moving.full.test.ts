@@ -201,6 +201,39 @@ describe.runIf(isHere)("a program that used ZooKeeper", () => {
     }
   });
 
+  it("gets logs without a snapshot, and the way to digests that ZooKeeper hides", async () => {
+    const zookeeper = await startZooKeeper(3_600_000);
+    const raw = await patientSession(zookeeper.port);
+    const id = `ann:${"A".repeat(27)}=`;
+    await raw.ask(1, (output) => {
+      output.text("/shared");
+      output.text("read by all");
+      output.int(2);
+      for (const [perms, ...identity] of [
+        [1, "world", "anyone"],
+        [31, "digest", id],
+      ] as const) {
+        output.int(perms);
+        for (const part of identity) output.text(part);
+      }
+      output.int(0);
+    });
+    raw.socket.destroy();
+    const hub = await serve(temporaryFolder("moved"), await freePort());
+    const from = ["--from", `zookeeper://127.0.0.1:${zookeeper.port}/`];
+    const masked = { code: 1, err: expect.stringContaining("ZOOKEEPER_AUTH=ann:PASSWORD") };
+    expect(await copse(hub.url, "import", "/a", ...from)).toMatchObject(masked);
+    expect(await copse(hub.url, "import", "--data", temporaryFolder("new"), ...from)).toMatchObject(
+      masked,
+    );
+
+    const folder = temporaryFolder("only-logs");
+    const isLog = (path: string): boolean => !path.includes("snapshot.");
+    cpSync(join(zookeeper.data, "version-2"), folder, { recursive: true, filter: isLog });
+    expect((await copse(hub.url, "import", "/a", "--from", folder)).code).toBe(0);
+    expect((await copse(hub.url, "get", "/a/shared")).out).toContain("read by all");
+  });
+
   it("gets the logs of dataLogDir without expired znodes, and no state with a gap", async () => {
     const logs = temporaryFolder("logs");
     const zookeeper = await startZooKeeper(50, { dataLogDir: logs });

@@ -12,14 +12,22 @@ export interface DiffSide {
 const editsMax = 2_000;
 
 export function printDifference(was: DiffSide, is: DiffSide): void {
-  const parts = diffArrays([...was.lines], [...is.lines], { maxEditLength: editsMax }) ?? [
-    { value: was.lines, added: false, removed: true },
-    { value: is.lines, added: true, removed: false },
+  printAll([`--- ${was.title}`, `+++ ${is.title}`, ...markedLines(was.lines, is.lines)]);
+}
+
+/** Only the added and removed lines. */
+export function changedLines(was: readonly string[], is: readonly string[]): string[] {
+  return markedLines(was, is).filter((line) => !line.startsWith(" "));
+}
+
+function markedLines(was: readonly string[], is: readonly string[]): string[] {
+  const parts = diffArrays([...was], [...is], { maxEditLength: editsMax }) ?? [
+    { value: was, added: false, removed: true },
+    { value: is, added: true, removed: false },
   ];
-  const lines = parts.flatMap(({ value, added, removed }) =>
+  return parts.flatMap(({ value, added, removed }) =>
     value.map((line) => `${added ? "+" : removed ? "-" : " "} ${line}`),
   );
-  printAll([`--- ${was.title}`, `+++ ${is.title}`, ...lines]);
 }
 
 /** JSON on one line is formatted. */

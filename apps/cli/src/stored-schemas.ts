@@ -3,10 +3,14 @@
  *
  * Invariant: a new schema hides no other, and changes no history. It joins the nearest policy with
  * schemas, or else the nearest policy; only without any is one made, and that keeps no versions.
+ *
+ * A policy has a limited length, and most of a long schema is documentation. So the longest schemas
+ * are stored without their annotations if the policy would not fit otherwise.
  */
 import { type Copse, isCopseError, type MultiOp } from "@copse/client";
-import { parentOf, relativePath } from "@copse/client/path";
+import { absolutePath, parentOf, relativePath } from "@copse/client/path";
 import { policyAt, policyPathOf, type StoredPolicy } from "./commands/history-policy.ts";
+import { note } from "./terminal.ts";
 
 export type JsonSchema = object | boolean;
 
@@ -22,6 +26,39 @@ export interface SchemaChanges {
   readonly ops: readonly MultiOp[];
   /** Puts the former policies back, unless another client has changed them since. */
   revert(): Promise<void>;
+}
+
+/** Of a policy, as a JSON string (SPEC.md, V20). */
+export const policyUnitsMax = 65_536;
+
+export function policyUnitsOf(
+  settings: object,
+  schemas: ReadonlyMap<string, JsonSchema | undefined>,
+): number {
+  return JSON.stringify(JSON.stringify({ ...settings, schema: Object.fromEntries(schemas) }))
+    .length;
+}
+
+/**
+ * Shortens `schemas` until they fit into a policy, or nothing more can go.
+ * @param keys those that may be changed
+ * @returns the keys of the shortened schemas
+ */
+export async function shortenToFit(
+  settings: object,
+  schemas: Map<string, JsonSchema | undefined>,
+  keys: Iterable<string>,
+): Promise<ReadonlySet<string>> {
+  const unitsOf = (key: string): number => JSON.stringify(schemas.get(key) ?? null).length;
+  const shortened = new Set<string>();
+  for (const key of [...keys].sort((one, other) => unitsOf(other) - unitsOf(one))) {
+    const schema = schemas.get(key);
+    if (typeof schema !== "object" || policyUnitsOf(settings, schemas) <= policyUnitsMax) break;
+    // Lazy: the validator loads slowly.
+    schemas.set(key, (await import("@copse/replica/json-schemas")).withoutAnnotations(schema));
+    shortened.add(key);
+  }
+  return shortened;
 }
 
 export function beforeWildcard(path: string): string {
@@ -53,17 +90,34 @@ export async function planSchemas(
   copse: Copse,
   wanted: ReadonlyMap<string, JsonSchema | undefined>,
 ): Promise<SchemaChanges> {
-  const edits = new Map<string, SchemaPlace & { schemas: Map<string, JsonSchema | undefined> }>();
-  const paths: string[] = [];
+  type SchemaEdit = SchemaPlace & { schemas: Map<string, JsonSchema | undefined>; keys: string[] };
+  const edits = new Map<string, SchemaEdit>();
   for (const [path, schema] of wanted) {
     const place = await schemaPlaceOf(copse, path);
     const stored = Object.entries(place.policy?.settings?.schema ?? {});
-    const edit = edits.get(place.top) ?? { ...place, schemas: new Map(stored) };
+    const edit = edits.get(place.top) ?? {
+      ...place,
+      schemas: new Map(stored),
+      keys: [] as string[],
+    };
     const key = relativePath(place.top, path);
-    if (JSON.stringify(edit.schemas.get(key)) === JSON.stringify(schema)) continue;
     edit.schemas.set(key, schema);
+    edit.keys.push(key);
     edits.set(place.top, edit);
-    paths.push(path);
+  }
+  const paths: string[] = [];
+  for (const { top, policy, schemas, keys } of edits.values()) {
+    const shortened = await shortenToFit(policy?.settings ?? { versions: 0 }, schemas, keys);
+    const stored = new Map(Object.entries(policy?.settings?.schema ?? {}));
+    const changed = keys.filter(
+      (key) => JSON.stringify(stored.get(key)) !== JSON.stringify(schemas.get(key)),
+    );
+    if (changed.length === 0) edits.delete(top);
+    paths.push(...changed.map((key) => absolutePath(top, key)));
+    for (const key of changed.filter((one) => shortened.has(one)))
+      note(
+        `the schema of ${absolutePath(top, key)} is long, so the hub gets it without its descriptions`,
+      );
   }
   const writes = [...edits.values()].map(({ top, policy, schemas }): [MultiOp, MultiOp] => {
     const path = policyPathOf(top);

@@ -74,9 +74,17 @@ export function progress(line: string): void {
   if (process.stderr.isTTY) process.stderr.write(`\r\u001b[K${printable(line)}`);
 }
 
+export interface ClientTerms {
+  readonly readOnly?: boolean;
+  /** Falls back to `readOnly` if the hub gives the caller no session. */
+  readonly mayOnlyRead?: boolean;
+  readonly sessionTimeoutMs?: number;
+  readonly name?: string;
+}
+
 export async function withClient(
   shared: SharedFlags,
-  options: { readOnly?: boolean; sessionTimeoutMs?: number; name?: string },
+  { mayOnlyRead = false, ...options }: ClientTerms,
   work: (copse: Copse) => Promise<void>,
 ): Promise<void> {
   const { url, credentials, tokenFile, waitMs, why } = shared;
@@ -91,13 +99,10 @@ export async function withClient(
       ? credentials
       : [...credentials, { scheme: "token", credential: tokenIn(tokenFile) }];
   const auth = all().length === 0 ? {} : { auth: all };
-  const copse = await connect(url.split(","), {
-    name: commandName,
-    ...options,
-    ...auth,
-    why,
-    connectTimeoutMs: waitMs,
-  }).catch(async (error: unknown) => {
+  const terms = { name: commandName, ...options, ...auth, why, connectTimeoutMs: waitMs };
+  const copse = await connect(url.split(","), terms).catch(async (error: unknown) => {
+    if (mayOnlyRead && isCopseError(error, "AUTH_FAILED") && all().length === 0)
+      return connect(url.split(","), { ...terms, readOnly: true });
     if (!isCopseError(error, "TIMEOUT")) throw error;
     const why = error.message.replace(/^TIMEOUT: /, "");
     throw new CopseError("UNAVAILABLE", `${why}. ${await readinessOf(url)}`);

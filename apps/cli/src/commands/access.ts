@@ -1,11 +1,10 @@
-/** rules, explain, whoami, revoke, revoked. */
+/** rules, explain, whoami. */
 import { type Copse, isCopseError, type Permission } from "@copse/client";
 import { parentOf } from "@copse/client/path";
 import { formatJson } from "@copse/client/subtree-text";
 import { ruleRoots } from "@copse/server/rule-roots";
 import { UsageError } from "../exit-code.ts";
-import { ownIssuer } from "../setup/roles.ts";
-import { note, print, printLines, printTable, type SharedFlags, withClient } from "../terminal.ts";
+import { note, print, printLines, type SharedFlags, withClient } from "../terminal.ts";
 import { jsonIn, textOf } from "../text-files.ts";
 
 const rulesPath = "/copse/rules";
@@ -136,55 +135,6 @@ export async function whoAmI(shared: SharedFlags): Promise<void> {
     if (shared.output === "json") return print(JSON.stringify({ identities, admin: isAdmin }));
     for (const { scheme, id } of identities) print(`${scheme} ${id}`);
     print(isAdmin ? "an admin" : "not an admin");
-  });
-}
-
-export interface RevokeFlags {
-  readonly before?: string;
-  readonly keepSessions?: boolean;
-  readonly lift?: boolean;
-}
-
-export async function revoke(
-  given: string,
-  { before, keepSessions, lift }: RevokeFlags,
-  shared: SharedFlags,
-): Promise<void> {
-  const time = before === undefined ? undefined : Date.parse(before);
-  if (time !== undefined && Number.isNaN(time))
-    throw new UsageError(`${before} is not a time such as 2026-01-31T12:00:00Z`);
-  await withClient(shared, {}, async (copse: Copse) => {
-    const identity = given.includes(" ") ? given : await ownTokenOf(copse, given);
-    const when = lift === true ? { before: 0 } : time === undefined ? {} : { before: time };
-    await copse.revoke(identity, {
-      ...when,
-      ...(keepSessions === undefined ? {} : { keepSessions }),
-    });
-    if (shared.output === "text")
-      print(lift === true ? `${identity} is no longer revoked` : `${identity} is revoked`);
-    if (identity !== given && lift !== true && time === undefined)
-      note("so are its tokens of the next 60 s, because clocks differ: wait, or take a new name");
-  });
-}
-
-/** On a hub without that issuer, the revocation would succeed and end nothing. */
-async function ownTokenOf(copse: Copse, name: string): Promise<string> {
-  const identities = await copse.whoami();
-  if (name !== "" && identities.some(({ scheme, id }) => scheme === "issuer" && id === ownIssuer))
-    return `token ${ownIssuer}:${name}`;
-  throw new UsageError(`name an identity, such as "token ${ownIssuer}:${name || "deploy"}"`);
-}
-
-export async function listRevoked(shared: SharedFlags): Promise<void> {
-  await withClient(shared, { readOnly: true }, async (copse) => {
-    const list = await copse.revoked();
-    if (shared.output === "json") return print(JSON.stringify(list));
-    if (list.length === 0) return print("nothing is revoked");
-    const time = (ms: number): string => new Date(ms).toISOString();
-    printTable([
-      ["identity", "issued before", "revoked at"],
-      ...list.map(({ identity, before, at }) => [identity, time(before), time(at)]),
-    ]);
   });
 }
 

@@ -2,7 +2,8 @@
  * apply: gives a subtree the values of a folder, in one txn.
  *
  * Invariant: `--dry-run` takes the same steps up to the write, and asks the hub for its verdict on
- * that write. So it ends with the error and the exit code of the real run.
+ * that write. So it ends with the error and the exit code of the real run. A caller that may only
+ * read gets the differences, and a note that there is no verdict.
  */
 import { type Copse, isCopseError, type MultiOp } from "@copse/client";
 import { absolutePath, relativePath } from "@copse/client/path";
@@ -11,15 +12,14 @@ import { planRestore, type RestorePlan, restoreSubtree } from "@copse/client/sub
 import type { RolloutValue } from "@copse/recipes/rollout";
 import { type DiffSide, linesOfValue, printDifference } from "../differences.ts";
 import { HeldError, UsageError } from "../exit-code.ts";
+import { applierName, driftOf, type PlannedApply, withoutDrifted } from "../folders/drift.ts";
+import { isReordered, isSameValue } from "../folders/file-values.ts";
 import {
-  applierName,
-  driftInWords,
-  driftOf,
-  type PlannedApply,
-  withoutDrifted,
-} from "../folders/drift.ts";
-import { isSameValue } from "../folders/file-values.ts";
-import { type FolderContent, type GivenSchema, readFolder } from "../folders/folder-reading.ts";
+  type FolderContent,
+  type GivenSchema,
+  readFolder,
+  valuesFor,
+} from "../folders/folder-reading.ts";
 import { GitFolder } from "../folders/git-folder.ts";
 import { planSchemas, type SchemaChanges } from "../stored-schemas.ts";
 import { note, print, type SharedFlags, withClient } from "../terminal.ts";
@@ -47,7 +47,8 @@ export async function applyFolder(
   const content = readFolder(folder);
   const checked = await checkedValues(content);
   const shared = { ...given, why: given.why ?? new GitFolder(folder).subject };
-  await withClient(shared, { ...clientFor(flags), name: applierName }, async (copse) => {
+  const options = { ...clientFor(flags), name: applierName };
+  await withClient(shared, { ...options, mayOnlyRead: dryRun }, async (copse) => {
     const planned = await planFolder(copse, folder, content, flags);
     const plan = await settleDrift(copse, planned, flags);
     const schemas = await changedSchemas(copse, to, content);
@@ -66,7 +67,7 @@ export async function applyFolder(
     ];
     if (dryRun) {
       for (const [, path] of lines) printChange(path, planned);
-      await tryMulti(copse, schemas?.ops ?? []);
+      await tryMulti(copse, schemas?.ops ?? [], to);
       // The hub would judge these values by the former schemas.
       const isJudgedHere = (path: string): boolean =>
         schemas !== null && checked.has(relativePath(to, path));
@@ -102,7 +103,7 @@ async function checkedValues(content: FolderContent): Promise<ReadonlyMap<string
 async function planFolder(
   copse: Copse,
   folder: string,
-  { values }: FolderContent,
+  content: FolderContent,
   { to, prune = false, allowEmpty = false }: ApplyFlags,
 ): Promise<ApplyPlan> {
   const carried = await carrySubtree(copse, to).catch((error: unknown) => {
@@ -110,11 +111,18 @@ async function planFolder(
     throw error;
   });
   const present = new Map(carried.znodes.map((znode) => [znode.path, znode]));
-  const wanted = new Map<string, CarriedZnode>();
+  const { values, spared } = valuesFor(folder, content, present);
+  const isSpared = (path: string): boolean =>
+    spared.some((top) => `${path}/`.startsWith(`${top}/`));
+  const wanted = new Map([...present].filter(([path]) => isSpared(path)));
   for (const [path, given] of values) {
     const now = present.get(path);
     const was = now?.data ?? null;
     const isSame = given === null || isSameValue(given.data, was, given.ending);
+    if (isSame && /ya?ml$/.test(given?.ending ?? "") && isReordered(given!.data, was))
+      note(
+        `${absolutePath(to, path)} stays as it is: ${given!.file} differs only in the order of keys`,
+      );
     if (!isSame && path === "." && to === "/")
       throw new UsageError(`${given.file} would be the data of /, which apply does not write`);
     wanted.set(path, { ...now, path, data: isSame ? was : given.data });
@@ -141,7 +149,7 @@ async function settleDrift(
 ): Promise<RestorePlan> {
   const drifted = await driftOf(copse, planned, onDrift === "keep" || onDrift === "fail");
   if (drifted.length === 0) return planned.plan;
-  for (const change of drifted) note(driftInWords(change));
+  for (const { words } of drifted) note(words);
   const them = drifted.length === 1 ? "this change" : `these ${drifted.length} changes`;
   if (onDrift === "fail")
     throw new HeldError(

@@ -2,6 +2,7 @@
 import { carrySubtree } from "@copse/client/subtree";
 import { listFolder } from "../folders/folder-listing.ts";
 import { writeFolder } from "../folders/folder-writing.ts";
+import { lostChangesOf } from "../folders/lost-changes.ts";
 import { note, type SharedFlags, withClient } from "../terminal.ts";
 
 export async function exportFolder(
@@ -12,15 +13,16 @@ export async function exportFolder(
   await withClient(shared, { readOnly: true }, async (copse) => {
     const { znodes, ephemerals } = await carrySubtree(copse, path);
     const kept = znodes.filter(({ kind }) => kind?.ttl === undefined && kind?.container !== true);
+    const lost = await lostChangesOf(copse, path, folder, kept);
     const remarks = writeFolder(folder, kept);
     note(`exported ${kept.length} znodes from ${path} to ${folder}`);
-    for (const remark of remarks) note(remark);
+    for (const remark of [...remarks, ...lost]) note(remark);
     if (kept.length < znodes.length)
       note(`left out ${znodes.length - kept.length} containers and znodes with a TTL`);
     if (ephemerals.length > 0)
       note(`left out ${ephemerals.length} ephemerals: they belong to sessions`);
-    const { files, folders } = listFolder(folder);
     const names = new Set(znodes.map((znode) => znode.path));
+    const { files, folders } = listFolder(folder, names);
     for (const [name, file] of [...folders, ...[...files].map(([at, one]) => [at, one.file])])
       if (!names.has(name!)) note(`${file} has no matching znode in ${path}`);
   });

@@ -63,6 +63,11 @@ export async function isHistoryOff(copse: Copse, path: string): Promise<boolean>
   return policy?.settings?.versions === 0;
 }
 
+/** Returns the zxid at which the policy was created, or 0 if it may not be read. */
+export async function historyStartOf(copse: Copse, path: string): Promise<number> {
+  return (await copse.exists(policyPathOf(path)).catch(() => null))?.czxid ?? 0;
+}
+
 export function policyPathOf(path: string): string {
   return path === "/" ? "/copse/history" : `/copse/history${path}`;
 }

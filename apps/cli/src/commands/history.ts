@@ -1,5 +1,5 @@
 /** history, diff, undo, restore, forget. */
-import { CopseError } from "@copse/client";
+import { type Copse, CopseError } from "@copse/client";
 import {
   asOf,
   forget,
@@ -14,8 +14,9 @@ import { linesOfValue, printDifference } from "../differences.ts";
 import { UsageError } from "../exit-code.ts";
 import { pathOf } from "../settings/flags.ts";
 import { note, print, type SharedFlags, withClient } from "../terminal.ts";
-import { isHistoryOff, turnHistoryOff, turnHistoryOn } from "./history-policy.ts";
-import { momentOf, shownTimes } from "./when.ts";
+import { mayDo } from "../trial.ts";
+import { historyStartOf, isHistoryOff, turnHistoryOff, turnHistoryOn } from "./history-policy.ts";
+import { momentOf, pastMomentOf, shownTimes, zxidIn } from "./when.ts";
 
 export interface PolicyFlags {
   readonly versions?: number;
@@ -62,12 +63,28 @@ async function list(
       const shownTime = shownTimes(changes.map(({ time }) => time));
       for (const change of found.changes) print(lineOf(change, shownTime(change.time)));
     }
+    const isOff = found.policy === null || (await isHistoryOff(copse, found.policy));
+    if (!isOff && (await hasLostChanges(copse, path, found)))
+      return note(
+        `the history is incomplete: changes up to zxid ${found.complete} may be missing. To keep more: copse history on ${found.policy} --bytes N --versions N`,
+      );
     if (found.changes.length > 0 || shared.output === "json") return;
-    if (found.policy === null || (await isHistoryOff(copse, found.policy)))
-      note(`no history is kept here; to keep one: copse history on ${path}`);
+    if (isOff) note(`no history is kept here; to keep one: copse history on ${path}`);
     else if (contains !== undefined) note("no change contains this text");
+    else if (tree === true && !(await mayDo(copse, "write", path)))
+      note("you see only the changes of znodes that you may write, and there are none");
     else note("nothing has changed since the history was turned on");
   });
+}
+
+async function hasLostChanges(
+  copse: Copse,
+  path: string,
+  { policy, complete }: Awaited<ReturnType<typeof history>>,
+): Promise<boolean> {
+  const stat = await copse.exists(path);
+  const began = Math.max(await historyStartOf(copse, policy!), (stat?.czxid ?? 0) - 1);
+  return complete !== null && complete > began;
 }
 
 function lineOf(change: HistoryChange, time: string): string {
@@ -94,7 +111,8 @@ export async function diff(path: string, flags: DiffFlags, shared: SharedFlags):
     const [last] = (await history(copse, path, { scope, limit: 1, data: false })).changes;
     if (last === undefined)
       throw new CopseError("NO_HISTORY", `the history has no change of ${path}`);
-    const from = flags.from === undefined ? last.zxid - 1 : await momentOf(copse, path, flags.from);
+    const from =
+      flags.from === undefined ? last.zxid - 1 : await pastMomentOf(copse, path, flags.from);
     const to = flags.to === undefined ? copse.zxid : await momentOf(copse, path, flags.to);
     const [before, after] = [
       await asOf(copse, path, from, { scope }),
@@ -140,15 +158,15 @@ export interface RevertFlags {
 }
 
 export async function undoTxn(
-  zxid: string,
+  given: string,
   path: string | undefined,
   flags: RevertFlags,
   shared: SharedFlags,
 ): Promise<void> {
-  if (!/^\d+$/.test(zxid))
-    throw new UsageError(`${zxid} is not a zxid: copse history PATH lists them`);
+  const zxid = zxidIn(given);
+  if (zxid === null) throw new UsageError(`${given} is not a zxid: copse history PATH lists them`);
   await withClient(shared, {}, async (copse) =>
-    printReverted(await undo(copse, Number(zxid), { path, ...flags }), flags, shared),
+    printReverted(await undo(copse, zxid, { path, ...flags }), flags, shared),
   );
 }
 
@@ -159,7 +177,7 @@ export async function restoreZnodes(
 ): Promise<void> {
   await withClient(shared, {}, async (copse) => {
     const scope = tree === true ? "tree" : "node";
-    const when = await momentOf(copse, path, at);
+    const when = await pastMomentOf(copse, path, at);
     printReverted(await restore(copse, path, when, { scope, ...flags }), flags, shared);
   });
 }

@@ -3,10 +3,17 @@ import { CopseError, isCopseError } from "@copse/client";
 import { absolutePath } from "@copse/client/path";
 import { carrySubtree } from "@copse/client/subtree";
 import { schemaFor } from "@copse/tree";
-import { exitCode } from "../exit-code.ts";
-import { readFolder, schemaIn } from "../folders/folder-reading.ts";
+import { exitCode, UsageError } from "../exit-code.ts";
+import { type FolderContent, readFolder, schemaIn } from "../folders/folder-reading.ts";
 import { checkOf, checkValues } from "../folders/schema-check.ts";
-import { beforeWildcard, planSchemas, schemaPlaceOf } from "../stored-schemas.ts";
+import {
+  beforeWildcard,
+  planSchemas,
+  policyUnitsMax,
+  policyUnitsOf,
+  schemaPlaceOf,
+  shortenToFit,
+} from "../stored-schemas.ts";
 import { note, print, printLines, type SharedFlags, withClient } from "../terminal.ts";
 
 export async function getSchema(path: string, shared: SharedFlags): Promise<void> {
@@ -48,10 +55,22 @@ export async function removeSchema(path: string, shared: SharedFlags): Promise<v
   });
 }
 
+/** The schemas of a folder usually join one policy. @throws UsageError */
+async function refuseTooLong(content: FolderContent): Promise<void> {
+  const schemas = new Map([...content.schemas].map(([path, { schema }]) => [path, schema]));
+  await shortenToFit({}, schemas, schemas.keys());
+  const units = policyUnitsOf({}, schemas);
+  if (units > policyUnitsMax)
+    throw new UsageError(
+      `the hub would refuse the schemas: even without descriptions they have ${units} characters, and a policy has at most ${policyUnitsMax}, with quotes counted twice`,
+    );
+}
+
 /** Exit code 1 if a value does not fit. */
-export function checkFolder(folder: string, { output }: SharedFlags): void {
+export async function checkFolder(folder: string, { output }: SharedFlags): Promise<void> {
   const content = readFolder(folder);
   const { checked, faults } = checkValues(content);
+  await refuseTooLong(content);
   const used = new Set(checked.values());
   for (const given of content.schemas.values())
     if (!used.has(given)) note(`${given.file} concerns no value of this folder`);

@@ -96,6 +96,7 @@ export async function restore(
   if (peers === undefined) {
     if (clusterId !== undefined) throw new ConfigError("cluster-id: needs --peers");
     const beginning = await restoreSnapshot(file, data, id);
+    warnOfLostRevocations(file);
     return show(
       beginning,
       shared,
@@ -114,6 +115,7 @@ export async function restore(
     peers: all,
     cluster: clusterId ?? null,
   });
+  warnOfLostRevocations(file);
   const others = ids.filter((other) => other !== id).join(" and ");
   const then =
     clusterId === undefined
@@ -136,11 +138,19 @@ export async function restoreToEtcd(
   const { beginCluster, prepareCluster } = await import("@copse/etcd");
   const ticket = await prepareCluster(access, cluster, state);
   await beginCluster(access, cluster, ticket);
+  warnOfLostRevocations(file);
   const then = `Start its members: copse serve --order ${flags.order} --cluster ${cluster} --id 1 …\nIt is a new cluster: restart the clients, too.`;
   show(
     begun,
     shared,
     `restored ${file} to ${cluster} in etcd: ${describeBeginning(begun)}\n\n${then}`,
+  );
+}
+
+function warnOfLostRevocations(file: string): void {
+  const time = new Date(describeSnapshot(file).time).toISOString();
+  note(
+    `warning: tokens that were revoked after ${time} work again, and rules and ACLs are those of that time. Repeat each copse revoke before clients can reach the hub, or replace the signing key`,
   );
 }
 
@@ -152,6 +162,7 @@ export async function recover(
   const { uncommitted } = beginning;
   const lost =
     "Writes that a majority of the other members had acknowledged, and that this member had not received, are lost. " +
+    "That includes revocations: check copse revoked. " +
     `${uncommitted} ${uncommitted === 1 ? "entry" : "entries"} at the end of its log may never have been acknowledged, and count now.`;
   show(
     { ...beginning, warning: lost },

@@ -3,6 +3,7 @@
 import { createReadStream, createWriteStream } from "node:fs";
 import { pipeline } from "node:stream/promises";
 import { type Copse, CopseError, isCopseError } from "@copse/client";
+import { absolutePath } from "@copse/client/path";
 import {
   type CarriedZnode,
   carrySubtree,
@@ -19,6 +20,7 @@ import {
 } from "@copse/client/subtree-text";
 import { exitCode, UsageError } from "../exit-code.ts";
 import { etcdTree } from "../imported/etcd-tree.ts";
+import { refuseMaskedDigests } from "../imported/masked-digests.ts";
 import type { SourceFlags } from "../imported/zookeeper-tree.ts";
 import {
   interruptSignal,
@@ -148,6 +150,8 @@ async function importOnce(
     );
   const left = text.znodes.filter(({ isEphemeral }) => isEphemeral === true).length;
   const znodes = acls ? text.znodes : text.znodes.map(withoutAcls);
+  for (const { path: own, kind, isEphemeral } of flags.from === undefined ? [] : znodes)
+    if (isEphemeral !== true) refuseMaskedDigests(absolutePath(path, own), kind?.acl ?? []);
   if (dryRun && !replace)
     return note(`would import ${znodes.length - left} znodes and leave out ${left} ephemerals`);
   if (path === "/" && znodes.some((znode) => znode.path === "." && znode.data?.length))

@@ -11,9 +11,35 @@ const secondMs = 1_000;
 
 const wanted = "a zxid, a time such as 2026-12-31T18:00, how long ago (10m, 2h, 3d), or v3";
 
+/** Clocks differ, and a time with whole seconds means the end of that second. */
+const aheadMsMax = 60_000;
+
+/** Returns null unless the text is a zxid, or an ETag of `/v1/znodes`, which begins with one. */
+export function zxidIn(text: string): number | null {
+  const [, zxid] = /^(?:W\/)?"?(\d+)(?:-[\da-z]{8,9})?"?$/.exec(text.trim()) ?? [];
+  return zxid === undefined ? null : Number(zxid);
+}
+
+/**
+ * Like `momentOf`, for a command that would find nothing after a moment in the future.
+ * @throws UsageError
+ */
+export async function pastMomentOf(copse: Copse, path: string, text: string): Promise<When> {
+  const when = await momentOf(copse, path, text);
+  if (typeof when !== "number") {
+    const { time } = await history(copse, path, { limit: 1, data: false });
+    if (when.getTime() <= Math.max(time, Date.now()) + aheadMsMax) return when;
+    throw new UsageError(`${text} is in the future: expected ${wanted}`);
+  }
+  if (when > copse.zxid) await copse.sync();
+  if (when <= copse.zxid) return when;
+  throw new UsageError(`${text} is beyond the newest zxid, ${copse.zxid}: expected ${wanted}`);
+}
+
 /** "Ago" is by the state's time; `v3` is the newest state with version 3. */
 export async function momentOf(copse: Copse, path: string, text: string): Promise<When> {
-  if (/^\d+$/.test(text)) return Number(text);
+  const zxid = zxidIn(text);
+  if (zxid !== null) return zxid;
   const agoMs = durationMs(text, null);
   if (agoMs !== null) {
     const { time } = await history(copse, path, { limit: 1, data: false });

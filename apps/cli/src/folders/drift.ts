@@ -3,14 +3,15 @@
  *
  * The history shows who made that change. An apply that finds a value equal writes nothing, so the
  * history can't show that a hotfix was copied into the folder; git shows that. In doubt a znode
- * counts as drifted, because a false alarm costs less than a lost hotfix.
+ * counts as drifted, because a false alarm costs less than a lost hotfix. So does a znode whose
+ * last change has left the history, unless a commit has its value.
  */
 import { type Copse, CopseError, isCopseError } from "@copse/client";
 import { type HistoryChange, history } from "@copse/client/history";
 import { parentOf, relativePath } from "@copse/client/path";
 import type { CarriedZnode } from "@copse/client/subtree";
 import type { RestorePlan } from "@copse/client/subtree-restore";
-import { isHistoryOff } from "../commands/history-policy.ts";
+import { historyStartOf, isHistoryOff } from "../commands/history-policy.ts";
 import { commandName } from "../terminal.ts";
 import { GitFolder } from "./git-folder.ts";
 
@@ -25,8 +26,15 @@ export interface PlannedApply {
   readonly present: ReadonlyMap<string, CarriedZnode>;
 }
 
+export interface Drift {
+  readonly path: string;
+  readonly isDeleted: boolean;
+  /** A line for the user. */
+  readonly words: string;
+}
+
 /**
- * Returns the newest change of each drifted znode. Call it after planning: the plan's versions
+ * Returns the drifted znodes. Call it after planning: the plan's versions
  * then refuse any later change.
  * @param isDemanded false to return none if there is no history
  * @throws CopseError NO_HISTORY
@@ -35,7 +43,7 @@ export async function driftOf(
   copse: Copse,
   { folder, to, plan, present }: PlannedApply,
   isDemanded: boolean,
-): Promise<readonly HistoryChange[]> {
+): Promise<readonly Drift[]> {
   const touched = new Set([...plan.created, ...plan.changed, ...plan.deleted]);
   if (touched.size === 0) return [];
   const all = { scope: "tree", data: false, limit: Number.MAX_SAFE_INTEGER } as const;
@@ -46,7 +54,7 @@ export async function driftOf(
     throw error;
   });
   if (isDemanded && present.size > 0) await demandHistory(copse, to, found?.policy ?? null);
-  const drifted: HistoryChange[] = [];
+  const drifted: Drift[] = [];
   const git = new GitFolder(folder);
   for (const change of found?.changes ?? []) {
     const { path, was, is, time } = change;
@@ -55,9 +63,34 @@ export async function driftOf(
     const relative = relativePath(to, path);
     const data = present.get(relative)?.data ?? null;
     const isEmptyParent = was === null && is !== null && data === null;
-    if (!isEmptyParent && !git.hadSince(time, relative, data)) drifted.push(change);
+    if (!isEmptyParent && !git.hadSince(time, relative, data))
+      drifted.push({ path, isDeleted: is === null, words: inWords(change) });
+  }
+  for (const path of found === null ? [] : touched) {
+    const relative = relativePath(to, path);
+    const data = present.get(relative)?.data ?? null;
+    const lost = data === null ? null : await lostChangeOf(copse, path);
+    if (lost === null || git.hadSince(0, relative, data)) continue;
+    const words = `${path} was changed at ${timeOf(lost)}, perhaps outside apply: that change has left the history, and no commit has its value`;
+    drifted.push({ path, isDeleted: false, words });
   }
   return drifted.sort((one, other) => (one.path < other.path ? -1 : 1));
+}
+
+/**
+ * For a znode without a change in the history: returns the time of one that was dropped, or null.
+ */
+async function lostChangeOf(copse: Copse, path: string): Promise<number | null> {
+  const [stat, own] = await Promise.all([
+    copse.exists(path),
+    history(copse, path, { limit: 1, data: false }).catch((error: unknown) => {
+      if (isCopseError(error, "NO_AUTH") || isCopseError(error, "NO_NODE")) return null;
+      throw error;
+    }),
+  ]);
+  if (stat === null || own?.policy == null || stat.mzxid > (own.complete ?? 0)) return null;
+  if (await isHistoryOff(copse, own.policy)) return null;
+  return stat.mzxid > (await historyStartOf(copse, own.policy)) ? stat.mtime : null;
 }
 
 async function demandHistory(copse: Copse, to: string, policy: string | null): Promise<void> {
@@ -66,23 +99,26 @@ async function demandHistory(copse: Copse, to: string, policy: string | null): P
 }
 
 /** In released builds, `apply` has the name of all commands, and writes a multi. */
-function isByApply({ by, op }: HistoryChange): boolean {
+export function isByApply({ by, op }: HistoryChange): boolean {
   return by.name === applierName || (by.name === commandName && op === "multi");
 }
 
-export function driftInWords({ path, was, is, by, why, time }: HistoryChange): string {
+function inWords({ path, was, is, by, why, time }: HistoryChange): string {
   const verb = was === null ? "created" : is === null ? "deleted" : "changed";
   const author = by.identities[0] ?? by.name ?? "anonymous";
-  const at = new Date(time).toISOString().replace(/\.\d+/, "");
-  return `${path} was ${verb} outside apply, by ${author} at ${at}: ${why ?? "no reason given"}`;
+  return `${path} was ${verb} outside apply, by ${author} at ${timeOf(time)}: ${why ?? "no reason given"}`;
+}
+
+function timeOf(ms: number): string {
+  return new Date(ms).toISOString().replace(/\.\d+/, "");
 }
 
 /** A kept znode keeps its ancestors, and one that stays deleted gets no children. */
-export function withoutDrifted(plan: RestorePlan, drifted: readonly HistoryChange[]): RestorePlan {
+export function withoutDrifted(plan: RestorePlan, drifted: readonly Drift[]): RestorePlan {
   const kept = new Set(drifted.map(({ path }) => path));
-  const gone = new Set(drifted.filter(({ is }) => is === null).map(({ path }) => path));
+  const gone = new Set(drifted.filter(({ isDeleted }) => isDeleted).map(({ path }) => path));
   const above = new Set(
-    drifted.filter(({ is }) => is !== null).flatMap(({ path }) => lineOf(path)),
+    drifted.filter(({ isDeleted }) => !isDeleted).flatMap(({ path }) => lineOf(path)),
   );
   const mayCreate = (path: string): boolean => !lineOf(path).some((at) => gone.has(at));
   const mayDo = {

@@ -1,5 +1,7 @@
 /** An object of strings as the text of a `.env` file. The caller checks the results. */
-import { parse } from "dotenv";
+import { readEnv } from "./env-reading.ts";
+
+const parse = (text: string): Readonly<Record<string, string>> => readEnv(text).variables;
 
 /** The former text with changed lines, then a new text. */
 export function* envTextsOf(object: object, former: string): Generator<string> {

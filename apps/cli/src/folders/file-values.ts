@@ -4,11 +4,12 @@
  */
 import { isUtf8 } from "node:buffer";
 import { readFileSync } from "node:fs";
+import { isDeepStrictEqual } from "node:util";
 import type { CarriedZnode } from "@copse/client/subtree";
 import { formatJson } from "@copse/client/subtree-text";
-import { parse as parseEnv } from "dotenv";
 import { UsageError } from "../exit-code.ts";
 import { decodeFile, jsonIn } from "../text-files.ts";
+import { readEnv } from "./env-reading.ts";
 import { envTextsOf } from "./env-writing.ts";
 import type { Ending, ValueFile } from "./folder-listing.ts";
 import { readYaml } from "./yaml-reading.ts";
@@ -36,7 +37,11 @@ export function valueIn(bytes: Buffer, { file, ending }: ValueFile): FileValue {
   if (ending === ".bin" || (ending === "" && !isText(bytes))) return { data: bytes, remarks: [] };
   const text = decodeFile(bytes, file);
   if (ending === ".yaml" || ending === ".yml") return readYaml(text, file);
-  if (ending === ".env") return { data: JSON.stringify(parseEnv(text)), remarks: [] };
+  if (ending === ".env") {
+    const { variables, faults } = readEnv(text);
+    const remarks = faults.map(([line, words]) => `warning: ${file}, line ${line}: ${words}`);
+    return { data: JSON.stringify(variables), remarks };
+  }
   if (ending === ".json") jsonIn(text, file);
   // Editors append a final newline.
   return { data: text.replace(/\r?\n$/, ""), remarks: [] };
@@ -67,13 +72,16 @@ export function contentFor(data: FileData, place: ValueFile, former: Buffer | nu
   return null;
 }
 
-/** The layout of JSON does not count, nor does a spelling that the file's format lacks. */
+/**
+ * The layout of JSON does not count. For YAML and `.env`, neither does a spelling that the format
+ * lacks, or the order of keys: parsers differ in it.
+ */
 export function isSameValue(one: FileData, other: FileData | null, ending: Ending): boolean {
   if (other === null) return false;
   if (one === other || Buffer.from(one).equals(Buffer.from(other))) return true;
   if (typeof one !== "string" || typeof other !== "string") return false;
   if (ending === ".yaml" || ending === ".yml" || ending === ".env")
-    return isJson(other) && inOneSpelling(one) === inOneSpelling(other);
+    return isJson(other) && isDeepStrictEqual(inOneSpelling(one), inOneSpelling(other));
   return isDocument(one) && isDocument(other) && formatJson(one, 0) === formatJson(other, 0);
 }
 
@@ -105,12 +113,19 @@ function isText(bytes: Buffer): boolean {
 
 const stringOrNumber = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 
-/** Integers keep each digit. */
-function inOneSpelling(json: string): string {
-  return formatJson(json, 0).replace(stringOrNumber, (token) => {
-    if (token.startsWith('"')) return JSON.stringify(JSON.parse(token));
-    return /^-?\d+$/.test(token) ? token : String(Number(token));
+/** Parses it with numbers as strings, so that integers keep each digit. */
+function inOneSpelling(json: string): unknown {
+  const marked = json.replace(stringOrNumber, (token) => {
+    if (token.startsWith('"')) return `"s${token.slice(1)}`;
+    return `"n${/^-?\d+$/.test(token) ? token : Number(token)}"`;
   });
+  return JSON.parse(marked);
+}
+
+/** For two values that are the same: true if their keys have another order. */
+export function isReordered(one: FileData, other: FileData | null): boolean {
+  if (typeof one !== "string" || typeof other !== "string" || !isDocument(one)) return false;
+  return JSON.stringify(inOneSpelling(one)) !== JSON.stringify(inOneSpelling(other));
 }
 
 function isDocument(text: string): boolean {

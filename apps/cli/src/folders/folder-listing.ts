@@ -4,6 +4,9 @@
  * The `endings` are not part of a znode's name, in any case of letters. A file that has only an
  * ending, like `.env`, has the data of its folder. `.web.schema.json` is the schema of `web`, and
  * `.schema.json` that of the folder. All other names with a leading dot are skipped.
+ *
+ * Release df677e91 made znodes of some of those, and kept an ending in capitals. Where the hub has
+ * such a znode, it stays: `NOTES.TXT` is its file, and a skipped file protects it from `--prune`.
  */
 import { readdirSync, type Stats, statSync } from "node:fs";
 import { join } from "node:path";
@@ -24,7 +27,11 @@ export interface FolderListing {
   /** In their paths, `*` is any name. */
   readonly schemas: Map<string, ValueFile>;
   readonly skipped: string[];
+  /** The znodes that skipped files and schemas were in that release. */
+  readonly formerPaths: string[];
 }
+
+export type KnownPaths = Pick<ReadonlySet<string>, "has">;
 
 /** Git keeps no empty folder. */
 export const placeholder = ".gitkeep";
@@ -36,13 +43,17 @@ const schemaName = /^\.(?:(.+)\.)?schema\.(?:json|ya?ml)$/i;
 const escaped = /[%\\:*?"<>|]|^\./g;
 const codes = /%(25|5C|3A|2A|3F|22|3C|3E|7C|2E)/g;
 
-/** @throws UsageError with the file */
-export function listFolder(top: string): FolderListing {
+/**
+ * @param present the paths of the hub's znodes, if they are known
+ * @throws UsageError with the file
+ */
+export function listFolder(top: string, present: KnownPaths = new Set()): FolderListing {
   const listing: FolderListing = {
     files: new Map(),
     folders: new Map(),
     schemas: new Map(),
     skipped: [],
+    formerPaths: [],
   };
   const list = (path: string, folder: string, above: readonly Stats[]): void => {
     const own = statOf(folder);
@@ -53,6 +64,9 @@ export function listFolder(top: string): FolderListing {
       const file = join(folder, name);
       const { stem, ending } = partsOf(name);
       const [isSchema, of = ""] = schemaName.exec(name) ?? [];
+      // A file has lost its ending, and a folder has kept it.
+      if (name.startsWith(".") && ending !== "" && name.endsWith(ending))
+        listing.formerPaths.push(pathBelow(path, name), pathOfStem(path, stem || name));
       if (isSchema !== undefined) {
         add(listing.schemas, pathOfStem(path, of), { file, ending }, "schema");
         continue;
@@ -63,11 +77,17 @@ export function listFolder(top: string): FolderListing {
         if (name !== placeholder) listing.skipped.push(file);
       } else if (stats.isDirectory()) list(pathBelow(path, name), file, [...above, own]);
       else if (!stats.isFile()) throw new UsageError(`${file} is neither a file nor a folder`);
+      else if (!name.endsWith(ending) && keepsEnding(path, name, stem, present))
+        add(listing.files, pathBelow(path, name), { file, ending: "" }, "znode");
       else add(listing.files, pathOfStem(path, stem), { file, ending }, "znode");
     }
   };
   list(".", top, []);
   return listing;
+}
+
+function keepsEnding(folder: string, name: string, stem: string, present: KnownPaths): boolean {
+  return present.has(pathBelow(folder, name)) && !present.has(pathOfStem(folder, stem));
 }
 
 function add(all: Map<string, ValueFile>, path: string, place: ValueFile, what: string): void {
@@ -83,9 +103,12 @@ function add(all: Map<string, ValueFile>, path: string, place: ValueFile, what: 
  */
 export function valueFileOf(file: string): readonly (readonly [path: string, ValueFile])[] {
   const folders = file.split("/");
-  const { stem, ending } = partsOf(folders.pop()!);
-  if ([...folders, stem].some((name) => name.startsWith("."))) return [];
-  return [[pathOfStem(folders.reduce(pathBelow, "."), stem), { file, ending }]];
+  const name = folders.pop()!;
+  const { stem, ending } = partsOf(name);
+  if ([...folders, stem].some((one) => one.startsWith("."))) return [];
+  const folder = folders.reduce(pathBelow, ".");
+  const own = [pathOfStem(folder, stem), { file, ending }] as const;
+  return name.endsWith(ending) ? [own] : [own, [pathBelow(folder, name), { file, ending: "" }]];
 }
 
 function partsOf(name: string): { readonly stem: string; readonly ending: Ending } {

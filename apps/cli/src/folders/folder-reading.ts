@@ -3,7 +3,7 @@ import { UsageError } from "../exit-code.ts";
 import { note } from "../terminal.ts";
 import { jsonIn } from "../text-files.ts";
 import { bytesIn, type FileData, valueIn } from "./file-values.ts";
-import { listFolder, type ValueFile } from "./folder-listing.ts";
+import { type KnownPaths, listFolder, type ValueFile } from "./folder-listing.ts";
 
 export type GivenValue = ValueFile & { readonly data: FileData };
 
@@ -28,6 +28,19 @@ export function readFolder(folder: string): FolderContent {
     values: new Map([...found].sort(([one], [other]) => (one < other ? -1 : 1))),
     schemas: new Map([...schemas].map(([path, place]) => [path, schemaIn(place)])),
   };
+}
+
+/** The values for a hub with these znodes, and the znodes that `--prune` must spare. */
+export function valuesFor(
+  folder: string,
+  { values }: FolderContent,
+  present: KnownPaths,
+): Pick<FolderContent, "values"> & { readonly spared: readonly string[] } {
+  const { files, folders, formerPaths } = listFolder(folder, present);
+  const found = new Map([...values].filter(([path]) => files.has(path) || folders.has(path)));
+  for (const [path, place] of files)
+    if (!found.has(path)) found.set(path, { ...place, data: dataIn(place) });
+  return { values: found, spared: formerPaths.filter((path) => !found.has(path)) };
 }
 
 /** @throws UsageError */

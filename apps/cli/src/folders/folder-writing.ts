@@ -42,8 +42,8 @@ interface FolderPlan {
  */
 export function writeFolder(top: string, znodes: readonly CarriedZnode[]): readonly string[] {
   const listing = existsSync(top)
-    ? listFolder(top)
-    : { files: new Map(), folders: new Map(), schemas: new Map(), skipped: [] };
+    ? listFolder(top, new Set(znodes.map(({ path }) => path)))
+    : { files: new Map(), folders: new Map(), schemas: new Map(), skipped: [], formerPaths: [] };
   const { removed, folders, written, links, remarks } = planOf(top, listing, znodes);
   for (const file of removed) rmSync(file);
   for (const folder of folders.values()) mkdirSync(folder, { recursive: true });

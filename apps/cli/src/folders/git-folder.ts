@@ -25,7 +25,14 @@ export class GitFolder {
 
   /** Of the newest commit that changed the folder. */
   get subject(): string | undefined {
-    const subject = String(this.#git("log", "-1", "--format=%s", "--", ".") ?? "").trim();
+    return this.subjectOf(".");
+  }
+
+  /** Of the newest commit that changed this file. */
+  subjectOf(file: string): string | undefined {
+    const subject = String(
+      this.#git("--literal-pathspecs", "log", "-1", "--format=%s", "--", file) ?? "",
+    ).trim();
     return subject === "" ? undefined : subject.slice(0, whyUnitsMax);
   }
 
@@ -42,6 +49,16 @@ export class GitFolder {
       if (place !== undefined) return this.#holds(commit.id, place, data);
       return data === null && ![...commit.files.keys()].some((at) => at.startsWith(`${path}/`));
     });
+  }
+
+  /** Returns the file that the znode had in the newest commit that has one, or null. */
+  formerFileOf(path: string): string | null {
+    this.#commits ??= this.#log();
+    for (const commit of this.#commits) {
+      commit.files ??= this.#filesIn(commit.id);
+      if (commit.files.has(path)) return commit.files.get(path)!.file;
+    }
+    return null;
   }
 
   /** Commits of merged branches do not count: they were made without knowing the hub's value. */

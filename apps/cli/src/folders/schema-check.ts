@@ -1,8 +1,9 @@
 /** Checks values by schemas without a hub, with the hub's own validator. */
 import { CopseError } from "@copse/client";
-import { jsonSchemas } from "@copse/replica/json-schemas";
+import { ignoredConstraintsIn, jsonSchemas } from "@copse/replica/json-schemas";
 import { schemaFor } from "@copse/tree";
 import { UsageError } from "../exit-code.ts";
+import { note } from "../terminal.ts";
 import type { FileData } from "./file-values.ts";
 import type { FolderContent, GivenSchema } from "./folder-reading.ts";
 
@@ -13,6 +14,8 @@ export type DataCheck = (data: FileData) => string | null;
 export function checkOf({ file, schema }: GivenSchema): DataCheck {
   const check = typeof schema === "boolean" ? schema : jsonSchemas.compile(schema);
   if (typeof check === "string") throw new UsageError(`${file}: ${check}`);
+  for (const words of typeof schema === "boolean" ? [] : ignoredConstraintsIn(schema))
+    note(`warning: ${file}: ${words}`);
   return (data) => {
     let document: unknown;
     try {

@@ -4,6 +4,7 @@ import { parentOf } from "@copse/client/path";
 import type { saveForeignTree } from "@copse/server";
 import { UsageError } from "../exit-code.ts";
 import { note } from "../terminal.ts";
+import { refuseMaskedDigests } from "./masked-digests.ts";
 import { grantsOf, type ZookeeperTree } from "./zookeeper-tree.ts";
 
 type SavedTree = Parameters<typeof saveForeignTree>[0];
@@ -19,6 +20,7 @@ export function savedTreeOf({ znodes, quotas, zxid: last, isOneMoment }: Zookeep
   if (!isOneMoment)
     note("warning: ZooKeeper changed while it was read: stop its clients, or read its dataDir");
   const kept = znodes.filter(({ isEphemeral }) => !isEphemeral);
+  for (const { path, acl } of kept) refuseMaskedDigests(path, acl);
   const ephemerals = znodes.filter(({ isEphemeral }) => isEphemeral);
   if (ephemerals.length > 0)
     note(`left out ${ephemerals.length} ephemerals: they belonged to sessions`);

@@ -4,15 +4,13 @@ import {
   checkRules,
   explain as explainAccess,
   getRules,
-  listRevoked,
-  type RevokeFlags,
   removeRules,
-  revoke,
   type SetRulesFlags,
   setRules,
   whoAmI,
 } from "../commands/access.ts";
 import { getAcl, type SetAclFlags, setAcl } from "../commands/acls.ts";
+import { listRevoked, type RevokeFlags, revoke } from "../commands/revocations.ts";
 import { collect, integer } from "../settings/flags.ts";
 import { type FlagSource, whyOption } from "./common-options.ts";
 

@@ -26,12 +26,12 @@ export interface FileTree {
 /**
  * @param folder `dataDir` of the server, or its `version-2`
  * @param logFolder its `dataLogDir`, or the `version-2` of that
- * @throws Error if there is no intact snapshot
+ * @throws Error if there is no intact snapshot, and the logs do not begin with the first txn
  */
 export function readDataFiles(folder: string, logFolder: string = folder): FileTree {
-  const [state, since] = newestSnapshot(filesIn(folder));
   const inner = filesIn(logFolder);
   const logs = listByZxid(inner, /^log\.([\da-f]+)$/);
+  const [state, since] = newestSnapshot(filesIn(folder)) ?? beginning(logs[0]?.[1]);
   const result = (zxid: bigint, fault: string | null): FileTree => ({
     znodes: state.znodes(),
     zxid,
@@ -79,14 +79,23 @@ function listByZxid(folder: string, pattern: RegExp): (readonly [name: string, z
     .sort(([, one], [, other]) => (one < other ? -1 : 1));
 }
 
-function newestSnapshot(folder: string): readonly [FileState, bigint] {
+/**
+ * Up to 3.4, a server wrote no snapshot before its first 50 000 txns. The first txn of a single
+ * server has the epoch 0, and that of an ensemble the epoch 1.
+ */
+function beginning(firstLogged: bigint | undefined): readonly [FileState, bigint] {
+  if (firstLogged === 1n || firstLogged === (1n << epochShift) + 1n) return [FileState.empty(), 0n];
+  throw new Error("there is no intact snapshot.* file, and no log that begins with the first txn");
+}
+
+function newestSnapshot(folder: string): readonly [FileState, bigint] | null {
   const snapshots = listByZxid(folder, /^snapshot\.([\da-f]+)(?:\.gz|\.snappy)?$/);
   for (const [name, zxid] of snapshots.reverse()) {
     const bytes = unpack(name, readFileSync(join(folder, name)));
     const state = bytes === null ? null : readSnapshot(bytes);
     if (state !== null) return [state, zxid];
   }
-  throw new Error("there is no intact snapshot.* file");
+  return null;
 }
 
 /** Returns null if the file is damaged. */

@@ -52,6 +52,16 @@ export class FileState {
   /** Paths by owner. */
   readonly #owned: Map<bigint, Set<string>> = new Map();
 
+  /** The state of a new server. */
+  static empty(): FileState {
+    const state = new FileState();
+    for (const path of ["/", "/zookeeper", "/zookeeper/quota", "/zookeeper/config"]) {
+      const stat = { czxid: 0, mzxid: 0, pzxid: 0, ctime: 0, mtime: 0, version: 0, aversion: 0 };
+      state.#add(path, { data: Buffer.alloc(0), acl: everyone, stat, owner: 0n, counter: 0 });
+    }
+    return state;
+  }
+
   load(input: JuteReader): void {
     input.list(() => [input.long(), input.int()]); // Sessions and their timeouts.
     const acls = new Map(input.list(() => [input.long(), readAcl(input)] as const));

@@ -1,0 +1,99 @@
+/**
+ * revoke and revoked.
+ *
+ * The hub revokes any name, because a token may never have been used. So a typo would succeed and
+ * end nothing, and the command warns about a name that the hub has not seen.
+ */
+import { type Copse, isCopseError } from "@copse/client";
+import { history } from "@copse/client/history";
+import { UsageError } from "../exit-code.ts";
+import { ownIssuer } from "../setup/roles.ts";
+import { note, print, printTable, type SharedFlags, withClient } from "../terminal.ts";
+
+export interface RevokeFlags {
+  readonly before?: string;
+  readonly keepSessions?: boolean;
+  readonly lift?: boolean;
+}
+
+/** The newest changes with a name in their text, among which its author is sought. */
+const changesMax = 1_000;
+
+export async function revoke(
+  given: string,
+  { before, keepSessions, lift = false }: RevokeFlags,
+  shared: SharedFlags,
+): Promise<void> {
+  const time = before === undefined ? undefined : Date.parse(before);
+  if (time !== undefined && Number.isNaN(time))
+    throw new UsageError(`${before} is not a time such as 2026-01-31T12:00:00Z`);
+  await withClient(shared, {}, async (copse) => {
+    const known = new Set(await knownIdentities(copse, given, lift));
+    const identity = given.includes(" ") ? given : await tokenNamed(copse, given, known);
+    const when = lift ? { before: 0 } : time === undefined ? {} : { before: time };
+    await copse.revoke(identity, {
+      ...when,
+      ...(keepSessions === undefined ? {} : { keepSessions }),
+    });
+    if (shared.output === "text") print(`${identity} is ${lift ? "no longer revoked" : "revoked"}`);
+    // Most users of another issuer have never been here.
+    const isName = identity !== given || identity.startsWith(`token ${ownIssuer}:`);
+    if (lift && !known.has(identity))
+      note(`warning: ${identity} was not revoked; copse revoked lists what is`);
+    else if (isName && !known.has(identity))
+      note(
+        `warning: this name is unknown: ${identity} has no session, and no change in the history. If it is a typo, the token that you meant still works`,
+      );
+    if (identity !== given && !lift && time === undefined)
+      note("so are its tokens of the next 60 s, because clocks differ: wait, or take a new name");
+  });
+}
+
+/** To lift: those that are revoked. Else those of all clients, and the authors with this name. */
+async function knownIdentities(copse: Copse, given: string, lift: boolean): Promise<string[]> {
+  const seen: string[] = [];
+  try {
+    if (lift) return (await copse.revoked()).map(({ identity }) => identity);
+    let after: string | undefined;
+    do {
+      const page = await copse.sessions(after === undefined ? {} : { after });
+      for (const { identities } of [...page.sessions, ...page.readers])
+        seen.push(...identities.map(({ scheme, id }) => `${scheme} ${id}`));
+      after = page.more ? page.sessions.at(-1)?.id : undefined;
+    } while (after !== undefined);
+    const wanted = { scope: "tree", contains: given, data: false, limit: changesMax } as const;
+    for (const { by } of (await history(copse, "/", wanted)).changes) seen.push(...by.identities);
+  } catch (error) {
+    // Nothing may keep a revocation back. The hub reports a missing permission for that, too.
+    if (!isCopseError(error)) throw error;
+  }
+  return seen;
+}
+
+/** Accepts NAME, for a token of `copse token create`, and ISSUER:NAME, as the history prints it. */
+async function tokenNamed(copse: Copse, name: string, known: ReadonlySet<string>): Promise<string> {
+  const [own, full] = [`token ${ownIssuer}:${name}`, `token ${name}`];
+  const found = [own, full].find((identity) => known.has(identity));
+  if (found !== undefined) return found;
+  const issuers = (await copse.whoami()).flatMap(({ scheme, id }) =>
+    scheme === "issuer" ? id : [],
+  );
+  if ([ownIssuer, ...issuers].some((issuer) => name.startsWith(`${issuer}:`))) return full;
+  // On a hub without that issuer, the revocation would succeed and end nothing.
+  if (name !== "" && issuers.includes(ownIssuer)) return own;
+  const example = name.includes(":") ? full : `token ${ownIssuer}:${name || "deploy"}`;
+  throw new UsageError(`name an identity, such as "${example}"`);
+}
+
+export async function listRevoked(shared: SharedFlags): Promise<void> {
+  await withClient(shared, { readOnly: true }, async (copse) => {
+    const list = await copse.revoked();
+    if (shared.output === "json") return print(JSON.stringify(list));
+    if (list.length === 0) return print("nothing is revoked");
+    const time = (ms: number): string => new Date(ms).toISOString();
+    printTable([
+      ["identity", "issued before", "revoked at"],
+      ...list.map(({ identity, before, at }) => [identity, time(before), time(at)]),
+    ]);
+  });
+}

@@ -1,0 +1,119 @@
+/** Access that an operator ends is over: by a name, a key, an issuer or a line of `admins`. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { connect } from "@copse/client";
+import { decodeJwt, decodeProtectedHeader, SignJWT } from "jose";
+import { afterAll, expect, it } from "vitest";
+import { restoreInitSamples } from "../released/record/init.ts";
+import { temporaryFolder } from "../support/hub.ts";
+import { command, copse, freePort, killAll, Process, until } from "../support/processes.ts";
+import { RawClient } from "../support/raw-client.ts";
+
+afterAll(killAll);
+
+/** A hub from the folder that `copse init` of fb1369bf wrote. */
+async function startFolder() {
+  const { top, token: recorded } = restoreInitSamples("fb1369bf");
+  const [folder, port] = [join(top, "single"), await freePort()];
+  const config = ["--config", join(folder, "copse.json")];
+  const places = ["--listen", `127.0.0.1:${port}`, "--admin-listen", "127.0.0.1:0"];
+  const url = `ws://127.0.0.1:${port}/v1`;
+  const hub = new Process(process.execPath, [
+    command,
+    "serve",
+    ...config,
+    ...places,
+    "--advertise",
+    url,
+  ]);
+  await hub.printed(/set up a new hub/);
+  const tokenOf = async (name: string, role: string): Promise<string> =>
+    (await copse(url, "token", "create", name, "--role", role, ...config)).out.trim();
+  const file = join(folder, "identity.json");
+  const edit = (change: (identity: ReturnType<typeof JSON.parse>) => unknown): void => {
+    const identity = JSON.parse(readFileSync(file, "utf8"));
+    change(identity);
+    writeFileSync(file, JSON.stringify(identity));
+  };
+  return { folder, url, hub, recorded, tokenOf, edit };
+}
+
+const withToken = (credential: string) => ({ auth: [{ scheme: "token" as const, credential }] });
+
+it.concurrent("[A15] revoke accepts the name that the history prints, and warns of an unknown one", async () => {
+  const { url, tokenOf, recorded, folder } = await startFolder();
+  const [admin, billing] = await Promise.all([
+    tokenOf("ada", "admin"),
+    tokenOf("billing", "editor"),
+  ]);
+  const asAdmin = (...args: string[]) => copse(url, "--token", admin, ...args);
+  // The recorded token with fresh times: it would expire one day.
+  const deploy = await new SignJWT(decodeJwt(recorded))
+    .setProtectedHeader(decodeProtectedHeader(recorded) as { alg: string })
+    .setIssuedAt()
+    .setExpirationTime("1h")
+    .sign(Buffer.from(readFileSync(join(folder, "token-secret"), "utf8").trim()));
+  expect((await copse(url, "--token", deploy, "create", "/config/a")).code).toBe(0);
+  expect((await copse(url, "--token", billing, "set", "/config/a", "1")).code).toBe(0);
+  const snapshot = join(folder, "snapshot");
+  expect((await asAdmin("snapshot", "save", snapshot)).code).toBe(0);
+
+  const [typo, named, lifted, restored] = await Promise.all([
+    asAdmin("revoke", "biling"),
+    asAdmin("revoke", "hub:billing"),
+    asAdmin("revoke", "nobody", "--lift"),
+    copse(url, "snapshot", "restore", snapshot, "--data", temporaryFolder("restored")),
+  ]);
+  expect(typo).toMatchObject({ code: 0, err: expect.stringContaining("this name is unknown") });
+  expect([named.out, named.err.includes("warning")]).toEqual([
+    "token hub:billing is revoked\n",
+    false,
+  ]);
+  expect(lifted.err).toContain("was not revoked");
+  expect(restored.err).toMatch(/warning: tokens that were revoked after 20.* work again/);
+  expect((await copse(url, "--token", billing, "set", "/config/a", "2")).code).toBe(6);
+});
+
+it.concurrent("[A13] removing a key ends the sessions that rely on it, and no others", async () => {
+  const { url, hub, folder, tokenOf, edit } = await startFolder();
+  const old = await tokenOf("worker", "worker");
+  let token = old;
+  const renewing = await connect(url, { auth: () => withToken(token).auth });
+  await renewing.create("/locks/renewed", null, { ephemeral: true });
+  // The thief resumes its session without the token, so that no connection has shown it.
+  const { session } = (await RawClient.connect(url, withToken(old))).session;
+  const thief = await RawClient.connect(url, { session, id: 10 });
+  await thief.ask({ op: "create", path: "/locks/stolen", ephemeral: true });
+  const reader = await RawClient.connect(url, { readOnly: true, ...withToken(old) });
+
+  // The identity file arrives before its new key.
+  edit(({ issuers }) => issuers[0].keys.secretFiles.unshift("new-secret"));
+  await hub.printed(/can't be used/);
+  writeFileSync(join(folder, "new-secret"), "n".repeat(40));
+  await hub.printed(/read the identity file/);
+  token = await tokenOf("worker", "worker");
+  const fresh = await RawClient.connect(url, withToken(token));
+  expect(await thief.ask({ op: "set", path: "/locks/stolen", data: "1" })).toHaveProperty("stat");
+
+  edit(({ issuers }) => issuers[0].keys.secretFiles.pop());
+  expect([(await thief.closed).code, (await reader.closed).code]).toEqual([4401, 4401]);
+  expect((await RawClient.connect(url, { session, id: 20 })).session).toMatchObject({
+    error: { code: "AUTH_FAILED" },
+  });
+  await until(
+    async () => (await fresh.ask({ op: "exists", path: "/locks/stolen" }))["stat"] === null,
+  );
+  expect((await renewing.exists("/locks/renewed"))?.ephemeralOwner).toBe(renewing.sessionId);
+  await renewing.close();
+});
+
+it.concurrent("[A13] so does removing an admin, or an issuer", async () => {
+  const { url, tokenOf, edit } = await startFolder();
+  const tokens = await Promise.all([tokenOf("ada", "admin"), tokenOf("bob", "editor")]);
+  const [ada, bob] = await Promise.all(tokens.map((one) => RawClient.connect(url, withToken(one))));
+  edit((identity) => identity.admins.pop());
+  expect((await ada!.closed).code).toBe(4401);
+  expect(await bob!.ask({ op: "create", path: "/config/a" })).toHaveProperty("stat");
+  edit((identity) => identity.issuers.pop());
+  expect((await bob!.closed).code).toBe(4401);
+});
