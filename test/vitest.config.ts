@@ -36,6 +36,8 @@ function project(name: string, include: string[], others: object = {}): object {
       root,
       include,
       exclude: excluded,
+      // A suite may have only `long` tests. A run without any test fails in scripts/test.js.
+      passWithNoTests: true,
       // Files share only modules.
       isolate: false,
       setupFiles: [join(root, "test/support/leftovers.ts")],
@@ -57,8 +59,6 @@ export default defineConfig({
     // More than there are cores, because many tests wait for a real process.
     maxWorkers: Math.min(availableParallelism() + 3, 12),
     reporters: [...(isBrief ? [] : ["default" as const]), new Progress(isBrief), ...json],
-    // A suite may have only `long` tests. A run without any test fails in scripts/test.js.
-    passWithNoTests: true,
     projects: [
       project("all", ["{test,packages/*/test}/**/*.test.ts"], {
         exclude: [...excluded, ...simulation, ...["alone", "network", "timed"].flatMap(marked)],
