@@ -67,6 +67,7 @@ export default defineConfig({
       // A change of the machine's network aborts page loads (ERR_NETWORK_CHANGED), so these tests
       // run after the pages, beside the simulator, which needs no network.
       project("after pages", [...marked("network"), ...simulation], {
+        exclude: [...excluded, ...marked("timed")],
         sequence: { groupOrder: 1 },
       }),
       project("timed", marked("timed"), { sequence: { groupOrder: 2 }, maxWorkers: 1 }),
