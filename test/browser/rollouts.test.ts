@@ -159,7 +159,7 @@ describe("a page", () => {
       await shows(page, german);
       expect(await tryOut("en-US", { holdMs: 1_000 })).toMatchObject({
         outcome: "withdrawn",
-        reason: expect.stringContaining("without trouble"),
+        reason: expect.stringMatching(/^1 page (was lost|had an uncaught error) while it had/),
       });
       expect((await copse.get(path)).data).toBe(dataOf("de-DE"));
     });
@@ -192,14 +192,14 @@ describe.each(holders)("tabs that share a connection in %s", (holder) => {
     return tabs;
   };
 
-  it("are one subscriber and several participants, and a closed one is lost", async () => {
+  it("are one subscriber and several participants, and a closed one is not lost", async () => {
     const tabs = await openTabs();
     expect(await subscribers(copse, path)).toMatchObject({ total: 1, current: 1 });
     const result = tryOut("en-US");
     for (const tab of tabs) await shows(tab, english);
     await counts().toMatchObject({ total: 1, canary: { showing: 3, lost: 0 } });
     await tabs[2].close();
-    await counts().toMatchObject({ total: 1, current: 1, canary: { showing: 2, lost: 1 } });
+    await counts().toMatchObject({ total: 1, current: 1, canary: { showing: 2, lost: 0 } });
     stop.abort();
     await result;
     await shows(tabs[1], german);
@@ -210,7 +210,7 @@ describe.each(holders)("tabs that share a connection in %s", (holder) => {
     const result = tryOut("en-US");
     await counts().toMatchObject({ canary: { showing: 3 } });
     await tabs[0].close();
-    await counts().toMatchObject({ total: 1, current: 1, canary: { showing: 2, lost: 1 } });
+    await counts().toMatchObject({ total: 1, current: 1, canary: { showing: 2 } });
     stop.abort();
     await result;
   });

@@ -353,7 +353,7 @@ describe("the size, minified and gzipped, in bytes", () => {
     budget: number,
   ])[] = [
     ["the client", 'export * from "@copse/client";', [], 18_500],
-    ["canaries", 'export * from "@copse/client/canary";', [], 2_400],
+    ["canaries", 'export * from "@copse/client/canary";', [], 3_000],
     [
       "lock and election",
       'export * from "@copse/recipes/lock";\nexport * from "@copse/recipes/election";',

@@ -1,4 +1,5 @@
 /** Subscribers and canaries, on the wire and in stores. */
+
 import { type ConnectOptions, type Copse, connect, defineNode, textNode } from "@copse/client";
 import { sealed } from "@copse/client/sealed";
 import { rejectedValues, subscribers } from "@copse/client/subscribers";
@@ -7,6 +8,7 @@ import { metric } from "../support/ensemble.ts";
 import { type Hub, startHub } from "../support/hub.ts";
 import { until } from "../support/processes.ts";
 import { type Message, RawClient } from "../support/raw-client.ts";
+import { asSuper, forVisitors } from "../support/visitors.ts";
 
 let hub: Hub;
 let admin: Copse;
@@ -380,6 +382,35 @@ describe("a canary", () => {
       rejected: 1,
       control: { total: 1 },
     });
+    await exposed.destroy();
+  });
+
+  test("[Y22] [Y7] gives the subscribers of one address one vote, and marks their reasons", async () => {
+    const exposed = await startHub({ ...forVisitors, advertise: "wss://copse.example" });
+    const url = `ws://127.0.0.1:${exposed.port}/v1`;
+    const clients = await Promise.all(
+      [asSuper, asSuper, asSuper, ...Array(5).fill({ readOnly: true })].map((options) =>
+        connect(url, options),
+      ),
+    );
+    const [first] = clients as [Copse];
+    await first.create("/flag", "1");
+    const stores = clients.map((one) => one.store("/flag"));
+    for (const store of stores) store.subscribe(() => {});
+    await Promise.all(stores.map((store) => store.ready()));
+    for (const [at, store] of [...stores.entries()].reverse())
+      if (at > 0) store.reject(at < 3 ? "real" : "a lie");
+    expect(await subscribers(first, "/flag")).toMatchObject({
+      total: 8,
+      rejected: 7,
+      votes: { current: 1, reporting: 4 },
+      reasons: [
+        { reason: "real", count: 2 },
+        { reason: "a lie", count: 5, anonymous: 5 },
+      ],
+    });
+    expect(await rejectedValues(first)).toMatchObject([{ count: 3, anonymous: 1, reason: "real" }]);
+    await Promise.all(clients.map((one) => one.close()));
     await exposed.destroy();
   });
 });

@@ -1,130 +1,287 @@
 /**
- * The right verdicts of rollouts among 1 000 real clients on simulated time. In each hold 5 % have
- * an error of their own, and 20 % leave and are replaced.
+ * How often the verdict is right, for fleets of all sizes: the real driver with its default options
+ * and a real member, on simulated time. In each hold, 5 % of the pages have one of 200 unrelated
+ * errors, and 20 % leave and are replaced, a quarter of them without a goodbye.
+ *
+ * The participants are scripts that share connections, as tabs do, so that a thousand are cheap and
+ * each can have errors of its own. `rollouts.test.ts` has real ones. `COPSE_SEEDS=100` gives the
+ * figures of the guide.
  */
 import type { Copse } from "@copse/client";
-import { canaries } from "@copse/client/canary";
+import { bucketOf } from "@copse/client/canary";
 import { rollout } from "@copse/recipes/rollout";
-import { testEnsemble } from "@copse/testing";
+import { type TestEnsemble, testEnsemble } from "@copse/testing";
+import { Prng } from "@copse/testing/simulation";
 import { expect, test } from "vitest";
-import { isFull } from "../support/sizes.ts";
+import { sized } from "../support/sizes.ts";
 
-const seeds = Number(process.env["COPSE_SEEDS"] ?? (isFull ? 100 : 1));
-const participants = 1_000;
-/**
- * Short, because the driver looks each second. The counts of a hold do not depend on its length.
- */
-const holdMs = 8_000;
+const holdMs = 60_000;
+const tickMs = 1_000;
+const path = "/shop";
+const stepPath = "/copse/rollout/%2Fshop";
+const perConnection = 200;
 
-interface Page {
-  readonly copse: Copse;
-  /** An uncaught error of this page alone, although all share one process. */
-  fail(reason: string): void;
+interface Step {
+  readonly rollout: number;
+  readonly hold: number;
+  readonly salt: string;
+  readonly share: number;
 }
 
-type Effect = (
-  page: Page,
-  after: (ms: number, run: () => void) => void,
-  chance: () => number,
-) => void;
+interface Row {
+  readonly pages?: number;
+  readonly workers?: number;
+  /** Of the workers, in each hold. */
+  readonly killed?: number;
+  readonly hasHarmlessError?: boolean;
+  /** What the new value does to a participant that shows it. */
+  readonly effect?: (one: Participant, after: TestEnsemble["after"]) => void;
+}
 
-async function trial(
-  seed: number,
-  effect: Effect,
-): Promise<{ outcome: string; steps: number; saw: number }> {
+class Participant {
+  readonly fleet: Fleet;
+  readonly copse: Copse;
+  readonly id: string;
+  readonly isPage: boolean;
+  /** From 0 to 1, evenly spread. A replacement inherits it. */
+  readonly place: number;
+  shownAt: number | null = null;
+  isAlive = true;
+  #rejected: string | undefined;
+
+  constructor(fleet: Fleet, copse: Copse, id: string, isPage: boolean, place: number) {
+    this.fleet = fleet;
+    this.copse = copse;
+    this.id = id;
+    this.isPage = isPage;
+    this.place = place;
+  }
+
+  follow(): void {
+    const { step, ensemble, row } = this.fleet;
+    const isChosen = step !== null && bucketOf(step.salt, this.id) < step.share;
+    const isNew = isChosen && this.isAlive && this.shownAt === null && !this.#rejected;
+    if (isNew) this.shownAt = ensemble.now();
+    this.report();
+    if (!isNew) return;
+    this.fleet.saw.add(this.isPage ? this.id : this.place);
+    row.effect?.(this, ensemble.after);
+  }
+
+  report(more: object = {}): void {
+    const { step, ensemble } = this.fleet;
+    if (step === null || !this.isAlive) return;
+    const who = { participant: this.id, bucket: bucketOf(step.salt, this.id), page: this.isPage };
+    const shownMs = this.shownAt === null ? null : Math.floor(ensemble.now() - this.shownAt);
+    const state = { rollout: step.rollout, shownMs, rejected: this.#rejected, ...more };
+    this.copse.calls.read({ op: "participate", path, ...who, ...state }, {}).catch(() => {});
+  }
+
+  fail(failed: string): void {
+    this.report({ failed, failedIn: this.fleet.step?.hold });
+  }
+
+  reject(): void {
+    this.#rejected = "RangeError";
+    this.shownAt = null;
+    this.report();
+  }
+
+  /** Another participant takes its place. */
+  leave(isGoodbye: boolean): void {
+    if (!this.isAlive) return;
+    this.report({ gone: true, lost: !isGoodbye });
+    this.isAlive = false;
+    this.fleet.replace(this);
+  }
+}
+
+class Fleet {
+  step: Step | null = null;
+  /** A worker that was restarted is the same. */
+  readonly saw: Set<string | number> = new Set();
+  readonly ensemble: TestEnsemble;
+  readonly row: Row;
+  readonly #all: Set<Participant> = new Set();
+  readonly #random: Prng;
+  #count = 0;
+
+  constructor(ensemble: TestEnsemble, row: Row, seed: number) {
+    this.ensemble = ensemble;
+    this.row = row;
+    this.#random = new Prng(seed);
+  }
+
+  async start(): Promise<void> {
+    const { pages = 0, workers = 0 } = this.row;
+    for (let first = 0; first < pages + workers; first += perConnection) {
+      const copse = await this.#connect();
+      for (let at = first; at < Math.min(first + perConnection, pages + workers); at++)
+        this.#add(copse, at < pages, at < pages ? at / pages : (at - pages) / workers);
+    }
+    this.#tick();
+  }
+
+  replace(one: Participant): void {
+    this.#all.delete(one);
+    this.ensemble.after(500, () => this.#add(one.copse, one.isPage, one.place).follow());
+  }
+
+  async #connect(): Promise<Copse> {
+    const copse = await this.ensemble.connect({ readOnly: true });
+    const own = (): Participant[] => [...this.#all].filter((one) => one.copse === copse);
+    const steps = copse.store(stepPath);
+    steps.subscribe((data) => {
+      const { stat } = steps;
+      this.step = stat && { ...JSON.parse(data), rollout: stat.czxid, hold: stat.version };
+      for (const one of own()) one.follow();
+    });
+    copse.store(path).subscribe(() => {});
+    copse.addEventListener(`report ${path}`, () => {
+      for (const one of own()) one.report();
+    });
+    await this.ensemble.until(steps.ready());
+    return copse;
+  }
+
+  #add(copse: Copse, isPage: boolean, place: number): Participant {
+    const one = new Participant(this, copse, `p${this.#count++}`, isPage, place);
+    this.#all.add(one);
+    return one;
+  }
+
+  #tick(): void {
+    const { killed = 0, hasHarmlessError = false } = this.row;
+    const happens = (perHold: number): boolean => this.#random.chance((perHold * tickMs) / holdMs);
+    for (const one of [...this.#all]) {
+      if (!one.isPage) {
+        if (happens(killed)) one.leave(false);
+        continue;
+      }
+      if (hasHarmlessError && happens(6)) one.fail(`no ad at https://ads.example/${one.id}`);
+      // Letters, because digits do not tell causes apart.
+      const letter = String.fromCharCode(0x4e00 + Math.floor(this.#random.next() * 200));
+      if (happens(0.05)) one.fail(`Error: ${letter}`);
+      if (happens(0.2)) one.leave(!this.#random.chance(0.25));
+    }
+    this.ensemble.after(tickMs, () => this.#tick());
+  }
+}
+
+interface Result {
+  readonly outcome: string;
+  readonly holds: number;
+  readonly steps: number;
+  readonly saw: number;
+}
+
+async function trial(seed: number, row: Row): Promise<Result> {
   await using ensemble = await testEnsemble({ seed });
   const driver = await ensemble.connect();
-  const { random } = driver.clock as unknown as { random: () => number };
-  await ensemble.until(driver.create("/shop", "old"));
-  const pages = new Set<Page>();
-  let saw = 0;
-  const open = (): Promise<void> => {
-    const copse = ensemble.client({ readOnly: true });
-    // The page's next reports have the error, like those of a client after an error of its host.
-    const { read } = copse.calls;
-    let last: Record<string, unknown> | null = null;
-    let failure = {};
-    copse.calls.read = (message, options) => {
-      if (message.op !== "participate") return read(message, options);
-      last = message;
-      return read({ ...message, ...failure }, options);
-    };
-    const fail = (failed: string): void => {
-      const failedIn = ensemble.member().tree.find("/copse/rollout/%2Fshop")?.version ?? 0;
-      failure = { failed, failedIn };
-      if (last !== null) read({ ...last, op: "participate", ...failure }, {}).catch(() => {});
-    };
-    const page = { copse, fail };
-    pages.add(page);
-    const store = copse.store("/shop", { rollout: canaries({ errors: false }) });
-    store.subscribe(() => {
-      if (!store.isCanary) return;
-      saw++;
-      failure = {};
-      effect(page, ensemble.after, random);
-    });
-    return store.ready().catch(() => {});
-  };
-  await ensemble.until(Promise.all(Array.from({ length: participants }, open)));
-  const everyMs = 200;
-  const weather = (): void => {
-    for (const page of [...pages]) {
-      if (random() < (0.05 * everyMs) / holdMs) page.fail("an ad has failed");
-      if (random() >= (0.2 * everyMs) / holdMs) continue;
-      pages.delete(page);
-      void page.copse.close();
-      void open();
-    }
-    ensemble.after(everyMs, weather);
-  };
-  weather();
-  const percents = new Set<number>();
-  const { outcome } = await ensemble.until(
-    rollout(driver, [{ path: "/shop", data: "new" }], {
-      holdMs,
-      onStep: ({ percent }) => percents.add(percent),
-    }),
-  );
-  return { outcome, steps: percents.size, saw };
+  await ensemble.until(driver.create(path, "old"));
+  const fleet = new Fleet(ensemble, row, seed);
+  await fleet.start();
+  const holds: number[] = [];
+  let outcome: string | null = null;
+  const onStep = ({ percent }: { percent: number }): void => void holds.push(percent);
+  const over = rollout(driver, [{ path, data: "new" }], { onStep }).then((result) => {
+    ({ outcome } = result);
+  });
+  over.catch(() => {
+    outcome = "failed";
+  });
+  while (outcome === null) await ensemble.advance(5_000);
+  await over;
+  return { outcome, holds: holds.length, steps: new Set(holds).size, saw: fleet.saw.size };
 }
 
-const crash = ({ copse }: Page): void => void copse.close();
+const crash = (one: Participant): void => one.leave(false);
+const promoted = ({ outcome }: Result): boolean => outcome === "promoted";
+const withdrawn = ({ outcome }: Result): boolean => outcome === "withdrawn";
 
-type Result = Awaited<ReturnType<typeof trial>>;
-
-const cases: [string, number, Effect, (result: Result) => boolean][] = [
-  ["is good is promoted", 0.95, () => {}, ({ outcome }) => outcome === "promoted"],
+const rows: [name: string, row: Row, percent: number, isRight: (result: Result) => boolean][] = [
+  ["3 workers: a good value is promoted", { workers: 3 }, 100, promoted],
+  ["40 workers, 1 % killed: a good value is promoted", { workers: 40, killed: 0.01 }, 80, promoted],
+  ...[4, 20, 100].map((pages): (typeof rows)[number] => [
+    `${pages} pages with one harmless error: a good value is promoted`,
+    { pages, hasHarmlessError: true },
+    93,
+    promoted,
+  ]),
+  ["1 000 pages: a good value is promoted", { pages: 1_000 }, 95, promoted],
   [
-    "crashes all is withdrawn in the first step, and at most 25 see it",
-    1,
-    crash,
-    ({ outcome, steps, saw }) => outcome === "withdrawn" && steps === 1 && saw <= 25,
+    "1 000 pages and 5 workers: a good value is promoted",
+    { pages: 1_000, workers: 5 },
+    95,
+    promoted,
   ],
   [
-    "causes an error in one of five is withdrawn before the third step",
-    0.97,
-    (page, _after, chance) => chance() < 0.2 && page.fail("TypeError"),
-    ({ outcome, steps }) => outcome === "withdrawn" && steps < 3,
+    "3 workers: a crash is withdrawn in the first hold, and one died",
+    { workers: 3, effect: crash },
+    100,
+    (result) => withdrawn(result) && result.holds === 1 && result.saw === 1,
   ],
   [
-    "crashes all after half of the hold is withdrawn in the first step",
-    1,
-    (page, after) => after(holdMs / 2, () => crash(page)),
-    ({ outcome, steps }) => outcome === "withdrawn" && steps === 1,
+    "40 workers, 1 % killed: an uncaught error that ends 8 is withdrawn",
+    {
+      workers: 40,
+      killed: 0.01,
+      effect: (one) => {
+        if (one.place >= 0.2) return;
+        one.fail("TypeError: no pool");
+        crash(one);
+      },
+    },
+    95,
+    withdrawn,
+  ],
+  [
+    "12 workers: a crash after 2.5 holds is withdrawn",
+    { workers: 12, effect: (one, after) => after(2.5 * holdMs, () => crash(one)) },
+    100,
+    withdrawn,
+  ],
+  [
+    "1 000 pages and 5 workers: a crash of the workers is withdrawn",
+    { pages: 1_000, workers: 5, effect: (one) => one.isPage || crash(one) },
+    100,
+    withdrawn,
+  ],
+  [
+    "40 pages: a rejection by a fifth is withdrawn",
+    { pages: 40, effect: (one) => one.place < 0.2 && one.reject() },
+    95,
+    withdrawn,
+  ],
+  [
+    "4 pages: a new error in each is withdrawn in the first hold",
+    { pages: 4, effect: (one) => one.fail("TypeError") },
+    100,
+    (result) => withdrawn(result) && result.holds === 1,
+  ],
+  [
+    "1 000 pages: a new error in a fifth is withdrawn before the third step",
+    { pages: 1_000, effect: (one) => one.place < 0.2 && one.fail("TypeError") },
+    97,
+    (result) => withdrawn(result) && result.steps < 3,
+  ],
+  [
+    "1 000 pages: a hang is withdrawn in the first step, and at most 25 saw it",
+    { pages: 1_000, effect: (one) => void Object.assign(one, { isAlive: false }) },
+    100,
+    (result) => withdrawn(result) && result.steps === 1 && result.saw <= 25,
   ],
 ];
 
-/** `npm test` has the shortest one. */
-test.each(isFull ? cases : cases.slice(1, 2))(
-  "[Y18] [Y19] a value that %s",
-  async (name, share, effect, isRight) => {
-    const results: Result[] = [];
-    for (let seed = 1; seed <= seeds; seed++) results.push(await trial(seed, effect));
-    const right = results.filter(isRight).length;
-    console.log(
-      `${name}: ${right} of ${seeds}; at most ${Math.max(...results.map(({ saw }) => saw))} saw it`,
-    );
-    expect(right).toBeGreaterThanOrEqual(Math.ceil(share * seeds));
-  },
-  seeds * 60_000,
-);
+test.each(rows)("[Y18] [Y19] %s", { timeout: 1_800_000 }, async (name, row, percent, isRight) => {
+  const seeds = Number(
+    process.env["COPSE_SEEDS"] ?? (row.pages === 1_000 ? sized(2, 5) : sized(2, 20)),
+  );
+  const wrong: object[] = [];
+  for (let seed = 1; seed <= seeds; seed++) {
+    const result = await trial(seed, row);
+    if (!isRight(result)) wrong.push({ seed, ...result });
+  }
+  console.log(`${name}: ${seeds - wrong.length} of ${seeds}`);
+  expect(wrong.slice(Math.ceil((seeds * (100 - percent)) / 100))).toEqual([]);
+});

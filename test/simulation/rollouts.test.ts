@@ -240,13 +240,13 @@ describe("a bad value", () => {
     async (seed) => {
       await start(1, seed);
       const all = await pages(3, {
-        listener: (value, { copse }) => value === "new" && void copse.close(),
+        listener: (value, { copse }) => value === "new" && ensemble.cutOff(copse),
       });
       expect(await run()).toMatchObject({
         outcome: "withdrawn",
-        reason: expect.stringContaining("0 of the 1 needed"),
+        reason: "1 worker was lost while it had the value, and none of the 2 others",
       });
-      expect([saw(all), steps.map(({ repeat }) => repeat)]).toEqual([1, [0, 1, 2, 3]]);
+      expect([saw(all), steps.map(({ repeat }) => repeat)]).toEqual([1, [0]]);
     },
   );
 
@@ -257,12 +257,130 @@ describe("a bad value", () => {
     });
     expect(await run({ holdMs: 3_000 })).toMatchObject({
       outcome: "withdrawn",
-      reason: "10 of 10 were lost, and 0 of 90 others",
+      reason: "10 workers were lost while they had the value, and none of the 90 others",
     });
     // [Y10] They can't learn of the withdrawal, and give up by themselves.
     expect(showing(all)).toHaveLength(10);
     await ensemble.advance(75_000);
     expect(showing(all)).toHaveLength(0);
+  });
+});
+
+describe("the znodes of a rollout", () => {
+  const both = ["/a", "/b"];
+
+  /** The only client, with a store of each znode. Each listener notes what both show. */
+  async function pair(check: (value: string) => unknown): Promise<[Copse, string[]]> {
+    const copse = await ensemble.connect();
+    const a = copse.store("/a", { rollout: canaries() });
+    const b = copse.store("/b", { rollout: canaries({ check }) });
+    const seen: string[] = [];
+    const stores = [a, b];
+    for (const store of stores) store.subscribe(() => seen.push(`${a.get()} ${b.get()}`));
+    await ensemble.until(Promise.all(stores.map((store) => store.ready())));
+    seen.length = 0;
+    return [copse, seen];
+  }
+
+  test("[Y23] appear together after the slowest check, and go together", async () => {
+    await start();
+    const [, seen] = await pair(
+      () => new Promise<void>((resolve) => ensemble.after(2_000, resolve)),
+    );
+    const result = begin({}, both);
+    await ensemble.advance(1_500);
+    expect(seen).toEqual([]);
+    await ensemble.advance(1_500);
+    await ensemble.until(withdraw(await ensemble.connect({ name: "ann" }), "/a", { why: "no" }));
+    expect(await ensemble.until(result)).toMatchObject({
+      reason: "someone else has withdrawn it (ann: no)",
+    });
+    expect(seen).toEqual(["new new", "new new", "old old", "old old"]);
+  });
+
+  test("[Y23] never appear if one is rejected", async () => {
+    await start();
+    const [, seen] = await pair(() => false);
+    expect((await run({}, both)).outcome).toBe("withdrawn");
+    expect(seen).toEqual([]);
+  });
+
+  test("[Y23] let a later store join, and do not switch back for it", async () => {
+    await start();
+    const [first] = await pages(1);
+    const result = begin({ min: 0 }, both);
+    await ensemble.advance(3_000);
+    const late = first!.copse.store("/b", { rollout: canaries() });
+    late.subscribe(() => {});
+    await ensemble.advance(1_000);
+    expect([late.get(), first!.seen]).toEqual(["new", ["old", "new"]]);
+    expect((await ensemble.until(result)).outcome).toBe("promoted");
+  });
+
+  test("[Y20] are not promoted if a rival has replaced the 17th", async () => {
+    await start();
+    const paths = Array.from({ length: 17 }, (_, at) => `/z${at}`);
+    await ensemble.until(Promise.all(paths.map((path) => driver.create(path, "old"))));
+    const rival = await ensemble.connect();
+    const path = "/z16";
+    // After the driver's last look at the counts.
+    const onHeld = (): void => {
+      void withdraw(rival, path);
+      void rival.calls.write({ op: "rollout", path, data: "rival", salt: "s" }, {});
+    };
+    expect((await run({ min: 0, steps: [50], onHeld }, paths)).outcome).toBe("withdrawn");
+    expect([await dataOf(path), await dataOf("/z0")]).toEqual(["old", "old"]);
+  });
+});
+
+describe("the evidence", () => {
+  test("[Y17] [Y19] a goodbye is no trouble, and an empty group is refilled in its hold", async () => {
+    await start();
+    const all = await pages(5);
+    const plain = await ensemble.connect();
+    plain.store("/a").subscribe(() => {});
+    const result = begin({ steps: [1] });
+    await ensemble.advance(1_000);
+    await ensemble.until(showing(all)[0]!.copse.close());
+    expect(await ensemble.until(result)).toMatchObject({
+      outcome: "promoted",
+      reason: "every step has passed; 1 subscriber could not take part",
+    });
+    expect(steps).toHaveLength(1);
+  });
+
+  test("[Y17] a participant that rejects both values neither stops nor passes a step", async () => {
+    await start();
+    const check = (): boolean => false;
+    for (const { store } of await pages(2, { check })) store.reject("too old");
+    expect(await run({ steps: [1] })).toMatchObject({
+      outcome: "withdrawn",
+      reason: expect.stringMatching(/for 0 s of the 4 s needed, in the last of 4 holds$/),
+    });
+  });
+
+  test("[Y16] min 0 excuses only a znode without participants, and half of min must exist", async () => {
+    await start();
+    await pages(3, { listener: (value, { copse }) => value === "new" && ensemble.cutOff(copse) });
+    expect((await run({ min: 7 })).reason).toBe(
+      "/a has 3 participants, fewer than half of min (7)",
+    );
+    expect((await run({ min: 0 }, ["/a", "/b"])).reason).toMatch(/^\/a: 1 worker was lost/);
+  });
+
+  test("[Y17] stays when the member that had it restarts", async () => {
+    await start(3);
+    const all = await pages(3, { member: "2" });
+    const result = begin({ holdMs: 30_000 });
+    await ensemble.advance(1_000);
+    const [{ copse }] = showing(all) as [Page];
+    ensemble.dropConnections(copse);
+    ensemble.cutOff(copse);
+    await ensemble.advance(4_000);
+    ensemble.kill("2");
+    ensemble.start("2");
+    expect((await ensemble.until(result)).reason).toMatch(/^1 worker was lost/);
+    expect(steps).toHaveLength(1);
   });
 });
 

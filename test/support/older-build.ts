@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, readdirSync, symlinkSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { build } from "vite";
 import { temporaryFolder } from "./hub.ts";
@@ -18,20 +18,43 @@ export function previousCommit(): string {
  * Returns the path of a commit's command, in seconds: it has no inspector, and uses the
  * dependencies of this clone. `buildCommit` is exact, but takes a minute.
  */
-export async function bundleCommit(commit: string): Promise<string> {
+export function bundleCommit(commit: string): Promise<string> {
+  const folder = sourcesOf(commit);
+  // It fails if the commit has a dependency that this clone has dropped.
+  return bundleMain(folder).then(
+    () => join(folder, "apps/cli/bin/copse.js"),
+    () => buildCommit(commit),
+  );
+}
+
+/** Returns the path of a module with a commit's client, its `canaries` and its `rollout`. */
+export async function bundleClient(commit: string): Promise<string> {
+  const folder = sourcesOf(commit);
+  const names = ["client", "client/canary", "recipes/rollout"];
+  const lines = names.map((name) => `export * from "@copse/${name}";`);
+  writeFileSync(join(folder, "apps/cli/src/main.ts"), lines.join("\n"));
+  await bundleMain(folder);
+  return join(folder, "apps/cli/dist/main.js");
+}
+
+function sourcesOf(commit: string): string {
   const folder = temporaryFolder("older-bundle");
   const parts = "packages apps/cli tsconfig.json package.json";
   run("sh", "-c", `git -C '${root}' archive ${commit} ${parts} | tar -x -C '${folder}'`);
   const packages = readdirSync(join(folder, "packages")).map((name) => `packages/${name}`);
   for (const part of [".", "apps/cli", ...packages])
     symlinkSync(join(root, part, "node_modules"), join(folder, part, "node_modules"));
+  return folder;
+}
+
+function bundleMain(folder: string): Promise<unknown> {
   const source = (file: string): string => join(folder, "packages", file);
   const alias = [
     { find: /^@copse\/([a-z]+)$/, replacement: source("$1/src/index.ts") },
     { find: /^@copse\/([a-z]+)\/([a-z-]+)$/, replacement: source("$1/src/$2.ts") },
     { find: /^#web-socket$/, replacement: source("client/src/web-socket-node.ts") },
   ];
-  const bundled = build({
+  return build({
     root: join(folder, "apps/cli"),
     configFile: false,
     logLevel: "silent",
@@ -39,11 +62,6 @@ export async function bundleCommit(commit: string): Promise<string> {
     ssr: { noExternal: true, external: ["uWebSockets.js", "bufferutil", "utf-8-validate"] },
     build: { ssr: "src/main.ts", rolldownOptions: { output: { chunkFileNames: "[name].js" } } },
   });
-  // It fails if the commit has a dependency that this clone has dropped.
-  return bundled.then(
-    () => join(folder, "apps/cli/bin/copse.js"),
-    () => buildCommit(commit),
-  );
 }
 
 /**

@@ -51,11 +51,14 @@ function canaryStore<T>(
   const listeners = new Set<() => void>();
   let canary: { readonly value: T; readonly czxid: number } | null = null;
   const get = (): T => (canary === null ? stable.get() : canary.value);
-  const become = (next: typeof canary): void => {
-    if (next === canary) return;
+  const become = (next: typeof canary): (() => void) => {
+    const isSame = next === canary;
     canary = next;
-    // A listener that throws has changed it again, and all have been called.
-    for (const listener of [...listeners]) if (next === canary) callListener(listener);
+    return () => {
+      // A listener that throws has changed it again, and all have been called.
+      for (const listener of isSame ? [] : [...listeners])
+        if (next === canary) callListener(listener);
+    };
   };
   /** A write to the znode has ended the rollout, or the right to read is gone. */
   const isOutdated = (czxid: number): boolean =>
@@ -66,7 +69,7 @@ function canaryStore<T>(
     prepare: async (data, czxid) => {
       const value = deepFreeze(node.parse(data));
       if ((await check?.(value)) === false) throw "the check has returned false";
-      return () => isOutdated(czxid) || listeners.size === 0 || become({ value, czxid });
+      return () => become(isOutdated(czxid) || listeners.size === 0 ? canary : { value, czxid });
     },
     hide: () => become(null),
   };

@@ -81,7 +81,10 @@ export class Copse extends Operations {
       restore: (isNewCluster) => this.#restore(isNewCluster),
       message: (message) => this.#dispatch(message),
       frameEnded: () => this.#subscriptions.frameEnded(),
-      leaving: () => options.keep === undefined && void this.close(),
+      leaving: (mayReturn) => {
+        this.dispatchEvent(new Event("leaving"));
+        if (!mayReturn && options.keep === undefined) void this.close();
+      },
       refused: (error) => {
         this.#refusal = error;
         this.#end();

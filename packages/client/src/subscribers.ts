@@ -1,5 +1,5 @@
 /** Who has a value, and the rollouts that run (SPEC.md, part Y). */
-import type { RejectedValue, ShownSubscribers } from "@copse/protocol";
+import type { RejectedValue, RolloutAuthor, ShownSubscribers } from "@copse/protocol";
 import { type CallOptions, resultOf, type WriteOptions } from "./calls/call.ts";
 import { pathOfCanary, rolloutRoot } from "./canaries/names.ts";
 import type { Copse } from "./client.ts";
@@ -7,8 +7,13 @@ import { isCopseError } from "./errors.ts";
 
 export type {
   GroupCounts,
+  ParticipantKind,
   RejectedValue,
+  RolloutAuthor,
+  RolloutStory,
   ShownCanary,
+  ShownCause,
+  ShownEvidence,
   ShownReason,
   ShownSubscribers,
   ShownTrial,
@@ -51,6 +56,12 @@ export interface RunningRollout {
   /** The driver's session. */
   readonly session: string;
   readonly canary: NonNullable<ShownSubscribers["canary"]>;
+  /** Milliseconds since the epoch: when the present hold ends. Absent before the first. */
+  readonly holdEndsAt?: number;
+  /** Absent if all members have restarted since. */
+  readonly author?: RolloutAuthor;
+  /** Such as "step 1 of 3". */
+  readonly step?: string;
 }
 
 /**
@@ -74,18 +85,24 @@ export async function rollouts(
   for (const child of listed?.children ?? []) {
     if (typeof child === "string") continue;
     const path = pathOfCanary(child.name);
-    const { ctime: startedAt, mtime: holdAt, ephemeralOwner } = child.stat;
-    const shown = await copse.calls
-      .read({ op: "subscribers", path, ask: false }, options)
-      .catch(none);
-    if (shown?.canary)
-      running.push({
-        path,
-        startedAt,
-        holdAt,
-        session: ephemeralOwner ?? "",
-        canary: shown.canary,
-      });
+    const [shown, step] = await Promise.all([
+      copse.calls.read({ op: "subscribers", path, ask: false, shownMs: 0 }, options).catch(none),
+      copse.get(`${rolloutRoot}/${child.name}`, options).catch(none),
+    ]);
+    if (!shown?.canary || !step?.data) continue;
+    const { ctime: startedAt, mtime: holdAt, czxid, ephemeralOwner } = step.stat;
+    const { holdMs } = JSON.parse(step.data) as { holdMs?: number };
+    const story = shown.story?.rollout === czxid ? shown.story : undefined;
+    running.push({
+      path,
+      startedAt,
+      holdAt,
+      session: ephemeralOwner ?? "",
+      canary: shown.canary,
+      ...(holdMs === undefined ? {} : { holdEndsAt: holdAt + holdMs }),
+      ...(story === undefined ? {} : { author: story.begun }),
+      ...(story?.step ? { step: story.step } : {}),
+    });
   }
   return running;
 }

@@ -1,35 +1,20 @@
 /**
- * Tries new values on a few subscribers first, and withdraws them if those are in more trouble than
- * the others (SPEC.md, part Y). The caller's session holds the canaries, so they end with it.
+ * Tries new values on a few subscribers first, and withdraws them if those have trouble that the
+ * others lack (SPEC.md, part Y). The caller's session holds the canaries, so they end with it.
  *
- * Invariants:
- * - A step passes only at the end of its hold, and only on positive answers.
- * - However this function ends, it has promoted all values in one txn, or none.
+ * Invariant: however this function ends, it has promoted all values in one txn, or none.
  */
 
-import {
-  type ClientPorts,
-  type Copse,
-  CopseError,
-  isCopseError,
-  type MultiOp,
-} from "@copse/client";
-import type { GroupCounts, ShownReason } from "@copse/client/subscribers";
-import { Canaries, type CanaryCounts, CanaryGone, type RolloutValue } from "./rollouts/canaries.ts";
-import {
-  answersNeeded,
-  buckets,
-  type CountedZnode,
-  clearTrouble,
-  defaultMin,
-  defaultMinMax,
-  hasOwnTrouble,
-  shareFor,
-} from "./rollouts/verdict.ts";
+import { type Copse, CopseError, isCopseError, type MultiOp } from "@copse/client";
+import type { ShownReason } from "@copse/client/subscribers";
+import { Canaries, CanaryGone, type RolloutValue } from "./rollouts/canaries.ts";
+import { Driver, type RolloutStep, Withdrawal } from "./rollouts/driver.ts";
+import { authorInWords, spaced } from "./rollouts/wording.ts";
 import { joined } from "./waiting/joined.ts";
-import { sleep } from "./waiting/sleep.ts";
 
 export type { RolloutValue } from "./rollouts/canaries.ts";
+export type { RolloutStep } from "./rollouts/driver.ts";
+export { authorInWords, participantsInWords } from "./rollouts/wording.ts";
 
 export interface RolloutOptions {
   /** Rising percentages. Default: 1, 10, 50. */
@@ -38,7 +23,7 @@ export interface RolloutOptions {
   readonly holdMs?: number | undefined;
   /**
    * Participants that the canary group of each znode must have. Default: a tenth of them, at least
-   * 1 and at most 10. With 0, a znode without participants passes.
+   * 1 and at most 10. With 0, a znode without participants passes; others have the default.
    */
   readonly min?: number | undefined;
   readonly why?: string | undefined;
@@ -46,22 +31,10 @@ export interface RolloutOptions {
   readonly signal?: AbortSignal | undefined;
   /** Called early in each hold. */
   readonly onStep?: ((step: RolloutStep) => void) | undefined;
+  /** Called at the end of each hold, also of one that a withdrawal cuts short. */
+  readonly onHeld?: ((step: RolloutStep) => void) | undefined;
   /** Further ops for the txn of the promotion. */
   readonly atPromotion?: readonly MultiOp[] | undefined;
-}
-
-export interface RolloutStep {
-  /** The step's. The groups are larger if `min` needs it. */
-  readonly percent: number;
-  /** 0, unless the step holds again. */
-  readonly repeat: number;
-  /** Why it holds again. */
-  readonly because: string | null;
-  readonly znodes: readonly {
-    readonly path: string;
-    readonly canary: GroupCounts;
-    readonly control: GroupCounts;
-  }[];
 }
 
 export interface RolloutResult {
@@ -69,18 +42,11 @@ export interface RolloutResult {
   readonly reason: string;
   /** The canary group's own texts, the most frequent first. */
   readonly reasons: readonly ShownReason[];
+  /** After a promotion: the subscribers that could not take part, if there were any. */
+  readonly outside?: number;
 }
 
-const repeatsMax = 3;
-/** Milliseconds between looks at the counts, and until the first one of a hold. */
-const lookMs = 1_000;
-const firstLookMs = 250;
-/** Milliseconds that a participant may need to fetch and check the canary. */
-const slackMsMax = 2_000;
-const saltsMax = 6;
 const minMax = 10_000;
-
-class Withdrawal extends Error {}
 
 /**
  * @throws CopseError what a `set` of the values would throw; NODE_EXISTS if another rollout runs
@@ -99,18 +65,24 @@ export async function rollout(
   await copse.connected(signal);
   const { signal: ended, stop } = joined(copse.sessionSignal, signal);
   const canaries = new Canaries(copse, options.why);
-  const driver = new Driver(copse, canaries, { ...options, holdMs }, ended);
+  const driver = new Driver(copse, canaries, { ...options, steps, holdMs }, ended);
   try {
     await driver.begin(values);
-    for (const percent of values.length === 0 ? [] : steps) await driver.pass(percent);
+    for (const step of values.length === 0 ? [] : steps.keys()) await driver.pass(step);
     ended.throwIfAborted();
     await canaries.promote(atPromotion);
-    return { outcome: "promoted", reason: "every step has passed", reasons: [] };
+    const { reasons, outside } = driver;
+    const promoted = { outcome: "promoted", reason: "every step has passed", reasons } as const;
+    if (outside === 0) return promoted;
+    const others = `${spaced(outside)} subscriber${outside === 1 ? "" : "s"} could not take part`;
+    return { ...promoted, reason: `${promoted.reason}; ${others}`, outside };
   } catch (error) {
     const result = await resultOf(error, canaries, signal).catch(() => null);
     await canaries.withdraw(`withdrawn: ${whyOf(result?.reason ?? "the driver has failed")}`);
     if (result === null) throw error;
-    return { ...result, reasons: driver.reasons };
+    const uncaught =
+      error instanceof Withdrawal && error.uncaught !== "" ? `: ${error.uncaught}` : "";
+    return { ...result, reason: result.reason + uncaught, reasons: driver.reasons };
   } finally {
     stop();
   }
@@ -148,148 +120,8 @@ async function resultOf(
     return { outcome, reason: "the driver's session has expired" };
   if (!(error instanceof CanaryGone)) return null;
   const path = await canaries.overwritten();
-  return path === null
-    ? { outcome, reason: "someone else has withdrawn it" }
-    : { outcome: "overwritten", reason: `${path} was written directly` };
-}
-
-class Driver {
-  readonly #copse: Copse;
-  readonly #canaries: Canaries;
-  readonly #options: RolloutOptions & { readonly holdMs: number };
-  readonly #signal: AbortSignal;
-  /** The newest, for each znode. */
-  #counts: readonly CanaryCounts[] = [];
-  #share = 0;
-  #mayWiden = true;
-  /** The last that there were: a crashed participant is forgotten with its hold. */
-  reasons: readonly ShownReason[] = [];
-
-  constructor(
-    copse: Copse,
-    canaries: Canaries,
-    options: RolloutOptions & { readonly holdMs: number },
-    signal: AbortSignal,
-  ) {
-    this.#copse = copse;
-    this.#canaries = canaries;
-    this.#options = options;
-    this.#signal = signal;
-  }
-
-  async begin(values: readonly RolloutValue[]): Promise<void> {
-    const { random } = this.#copse.clock as ClientPorts;
-    for (let salts = 1; ; salts++) {
-      await this.#canaries.begin(values, random().toString(36).slice(2, 14) || "0");
-      await this.#count(true);
-      const znodes = this.#znodes();
-      const empty = this.#counts.filter(
-        ({ trial }, at) => trial.present === 0 && znodes[at]!.min > 0,
-      );
-      if (empty.length > 0)
-        throw new Withdrawal(`${empty.map(({ path }) => path).join(", ")} has no participants`);
-      // All znodes have one share. The control group of one may leave another without canaries.
-      const share = shareFor(0, znodes, true);
-      const fits = znodes.every(({ lowest, min }) => min === 0 || lowest[0]! < share);
-      if (fits || salts === saltsMax) return;
-      await this.#canaries.withdraw("begins again with other groups");
-    }
-  }
-
-  async pass(percent: number): Promise<void> {
-    let because: string | null = null;
-    for (let repeat = 0; repeat <= repeatsMax; repeat++) {
-      because = await this.#hold({ percent, repeat, because });
-      if (because === null) return;
-    }
-    throw new Withdrawal(`${because}, in the last of ${repeatsMax + 1} holds`);
-  }
-
-  /** Returns why the step has not passed, or null. */
-  async #hold(step: Omit<RolloutStep, "znodes">): Promise<string | null> {
-    const { holdMs, onStep } = this.#options;
-    const { clock } = this.#copse;
-    const znodes = this.#znodes();
-    const least = Math.max(this.#share, Math.round((step.percent / 100) * buckets));
-    this.#share = shareFor(least, znodes, this.#mayWiden);
-    const before = this.#counts;
-    await this.#canaries.widen(this.#share, Math.ceil(holdMs));
-    const end = clock.now() + holdMs;
-    let gone: string | undefined;
-    for (let looks = 0, isLast = false; !isLast; looks++) {
-      const leftMs = Math.max(0, end - clock.now());
-      const pauseMs = looks === 0 ? Math.min(firstLookMs, holdMs / 2) : lookMs;
-      isLast = looks > 0 && leftMs <= pauseMs;
-      await sleep(clock, Math.min(pauseMs, leftMs), this.#signal);
-      await this.#count(isLast);
-      gone ??= goneSince(before, this.#counts);
-      if (looks === 0) onStep?.({ ...step, znodes: this.#counts.map(groupsOf) });
-      this.#judge();
-    }
-    for (const { canary, control } of this.#counts.map(groupsOf))
-      if (hasOwnTrouble(canary, control)) this.#mayWiden = false;
-    if (gone !== undefined) return `${gone} went missing`;
-    for (const [at, counts] of this.#counts.entries()) {
-      const { content, canary } = counts.trial;
-      const needed = answersNeeded(znodes[at]!.min);
-      const lost = canary.lost > 0 ? `; ${canary.lost} lost` : "";
-      if (content < needed)
-        return `${this.#about(counts)}${content} of the ${needed} needed have shown it for a whole hold without trouble${lost}`;
-    }
-    return null;
-  }
-
-  #judge(): void {
-    for (const counts of this.#counts) {
-      const { canary, control } = groupsOf(counts);
-      const kind = clearTrouble(canary, control);
-      if (kind === null) continue;
-      const verb = { rejected: "rejected it", failed: "failed", lost: "were lost" }[kind];
-      const own = `${spaced(canary[kind])} of ${spaced(canary.total)} ${verb}`;
-      const others = `${spaced(control[kind])} of ${spaced(control.total)} others`;
-      throw new Withdrawal(`${this.#about(counts)}${own}, and ${others}`);
-    }
-  }
-
-  #about({ path }: CanaryCounts): string {
-    return this.#counts.length > 1 ? `${path}: ` : "";
-  }
-
-  /** @param ask false uses only what the participants have reported by themselves */
-  async #count(ask: boolean): Promise<void> {
-    const { holdMs, min = defaultMinMax } = this.#options;
-    const shownMs = Math.floor(holdMs - Math.min(slackMsMax, holdMs / 2));
-    this.#counts = await this.#canaries.count(
-      { ask, shownMs, lowest: Math.max(1, min) },
-      this.#signal,
-    );
-    const reasons = this.#counts.flatMap(({ trial }) => trial.reasons);
-    if (reasons.length > 0) this.reasons = reasons.sort((a, b) => b.count - a.count);
-  }
-
-  #znodes(): readonly CountedZnode[] {
-    const { min } = this.#options;
-    return this.#counts.map(({ trial }) => ({ ...trial, min: min ?? defaultMin(trial.present) }));
-  }
-}
-
-function groupsOf({ path, trial, canary }: CanaryCounts): RolloutStep["znodes"][number] {
-  return { path, canary: trial.canary, control: canary.control };
-}
-
-/** Returns a member or edge that has stopped answering or has restarted: its counts are lost. */
-function goneSince(
-  before: readonly CanaryCounts[],
-  now: readonly CanaryCounts[],
-): string | undefined {
-  for (const [at, { trial, missing }] of now.entries()) {
-    const run = before[at]!.trial.answered.find((one) => !trial.answered.includes(one));
-    const id = run?.split(" ")[0] ?? missing.find((one) => !before[at]!.missing.includes(one));
-    if (id !== undefined) return /^\d/.test(id) ? `member ${id}` : id;
-  }
-  return undefined;
-}
-
-function spaced(count: number): string {
-  return String(count).replace(/\B(?=(\d{3})+$)/g, " ");
+  if (path !== null) return { outcome: "overwritten", reason: `${path} was written directly` };
+  const by = await canaries.withdrawer();
+  const who = by === null ? "" : ` (${authorInWords(by)}: ${by.why || "no reason given"})`;
+  return { outcome, reason: `someone else has withdrawn it${who}` };
 }

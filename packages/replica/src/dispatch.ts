@@ -43,6 +43,7 @@ export class Dispatch {
     this.#feeder = feeder;
     const onApplied: TxnReceivers["onApplied"] = (txn, applied) => {
       parts.recent.note(txn, applied, state.tree.time);
+      parts.reports.authors.note(txn, applied);
       parts.sessions.applied(txn, applied);
       parts.ensemble.applied(txn);
     };

@@ -1,6 +1,8 @@
 /** A crowd is counted in steps, so that no turn is long. */
+
 import { expect, it } from "vitest";
 import { mark, type ParticipantLine } from "../src/reports/participants.ts";
+import { sightingsOf } from "../src/reports/sightings.ts";
 import { countTrial, type TrialCounts } from "../src/reports/trial-counts.ts";
 import { inSteps, type Steps } from "../src/steps.ts";
 
@@ -21,8 +23,11 @@ function run<Result>(steps: Steps<Result>): { result: () => Result; inputs: numb
 it("counts each of 10 000 participants once, although two members report them", () => {
   const lines = (marks: number): ParticipantLine[] =>
     Array.from({ length: 10_000 }, (_, at) => [`p${at}`, at, marks, ""]);
+  const lists = [mark.lost, mark.present].map((marks) => ({ participants: lines(marks) }));
   const { result, inputs } = run<TrialCounts>(
-    countTrial([lines(mark.lost), lines(mark.present)], 100, 2),
+    (function* () {
+      return yield* countTrial(yield* sightingsOf(lists, 100, 0), 100, 2);
+    })(),
   );
   expect(result().trial).toMatchObject({
     canary: { total: 100, lost: 0 },

@@ -8,7 +8,7 @@ export const canaryMutations = [
     patches: [
       {
         file: "packages/client/src/canaries/participant.ts",
-        from: "if (!znode?.data) return void end();",
+        from: "if (!znode?.data) return void this.#end();",
         to: "if (!znode?.data) return;",
       },
     ],

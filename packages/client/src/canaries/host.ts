@@ -4,6 +4,7 @@ type Listen = (name: string, listener: (event: never) => void) => unknown;
 
 interface PageOrProcess {
   readonly document?: unknown;
+  readonly navigator?: { readonly product?: string };
   readonly localStorage?: Record<string, string | undefined>;
   readonly addEventListener?: Listen;
   readonly removeEventListener?: Listen;
@@ -15,6 +16,11 @@ interface PageOrProcess {
 }
 
 const host = globalThis as unknown as PageOrProcess;
+
+/** Pages and apps come and go with their users, unlike processes. */
+export function isPage(): boolean {
+  return host.document !== undefined || host.navigator?.product === "ReactNative";
+}
 
 /** Returns the same key in all tabs of a browser profile, and `fresh` elsewhere. */
 export function profileKey(fresh: string): string {

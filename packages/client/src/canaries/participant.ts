@@ -4,15 +4,22 @@
  *
  * Invariants:
  * - A canary is shown only after the hub has acknowledged this participant, so a crash is counted.
- * - It is shown by all stores or by none, and never again once it was rejected.
- * - Each report has the whole state, so any of them may be lost.
+ * - The participants of one client and rollout, its *siblings*, show all their canaries or none,
+ *   and never again after one was rejected. A store that is opened later joins when it is ready.
+ * - Each report has the whole state and the latest error, so repeating one does no harm.
  */
 import type { Copse } from "../client.ts";
 import type { LiveZnode } from "../following/subscriptions.ts";
 import type { ClientPorts } from "../transport/transport.ts";
 import { bucketOf } from "./bucket.ts";
-import { profileKey, watchErrors } from "./host.ts";
+import { isPage, profileKey, watchErrors } from "./host.ts";
 import { canaryName, rolloutRoot } from "./names.ts";
+
+/**
+ * Changes what a store shows, and returns the function that calls its listeners. All stores change
+ * first, so that no listener sees a mixture.
+ */
+type Switch = () => () => void;
 
 export interface TrialSeat {
   readonly countsErrors: boolean;
@@ -21,220 +28,323 @@ export interface TrialSeat {
     readonly stat: { readonly mzxid: number } | null;
     ready(): Promise<void>;
   };
-  /** Rejects if the store can't use it. Resolves to the function that shows it. */
-  prepare(data: string | null, czxid: number): Promise<() => unknown>;
-  hide(): void;
+  /** Rejects if the store can't use the canary. */
+  prepare(data: string | null, czxid: number): Promise<Switch>;
+  readonly hide: Switch;
 }
 
-export interface RolloutParticipant {
-  join(seat: TrialSeat): void;
-  leave(seat: TrialSeat): void;
-  reject(error: unknown): void;
-  /** True until the work in progress has ended. */
-  readonly hasJustRejected: boolean;
-}
+/** A seat's switch is null while it is being prepared. */
+type PreparedSeats = Map<TrialSeat, Switch | null>;
+
+type TrialPhase =
+  | { readonly kind: "control" }
+  | { readonly kind: "preparing"; readonly seats: PreparedSeats }
+  | { readonly kind: "showing"; readonly seats: PreparedSeats; readonly since: number }
+  | { readonly kind: "rejected"; readonly reason: string }
+  /** A sibling has rejected its canary, or its rollout has ended. */
+  | { readonly kind: "stopped" };
 
 interface OwnTrial {
   readonly czxid: number;
+  readonly salt: string;
   readonly bucket: number;
   hold: number;
-  isChosen: boolean;
-  /** Stands for one attempt to show the canary. */
-  taking: Set<TrialSeat> | null;
-  shownAt: number | null;
-  rejected?: string;
+  phase: TrialPhase;
+  /** The errors that were reported in this hold, without their digits and URLs. */
+  readonly causes: Set<string>;
   failed?: { readonly failed: string; readonly failedIn: number } | undefined;
 }
 
 /** Milliseconds without a current connection after which a withdrawal may have been missed. */
 const aloneMs = 30_000;
+/** Different errors that are reported in one hold. */
+const causesMax = 16;
 
 const clients: WeakMap<
   Copse,
-  { readonly key: string; readonly all: Map<string, RolloutParticipant> }
+  { readonly key: string; readonly byKey: Map<string, Map<string, RolloutParticipant>> }
 > = new WeakMap();
 
 const ignore = (): void => {};
 const reasonOf = (error: unknown): string => `${error}`.slice(0, 200);
+const tokenOf = ({ clock }: Copse): string =>
+  (clock as ClientPorts).random().toString(36).slice(2, 14) || "0";
+const preparing = (): TrialPhase => ({ kind: "preparing", seats: new Map() });
 
-export function participantOf(copse: Copse, path: string, key?: string): RolloutParticipant {
-  const { random } = copse.clock as ClientPorts;
-  const token = (): string => random().toString(36).slice(2, 14) || "0";
-  const client = clients.get(copse) ?? { key: profileKey(token()), all: new Map() };
-  clients.set(copse, client);
-  const own = key ?? client.key;
-  const place = `${path}\0${own}`;
-  if (!client.all.has(place)) client.all.set(place, participate(copse, path, own, token()));
-  return client.all.get(place)!;
+function switchAll(switches: readonly Switch[]): void {
+  for (const notify of switches.map((one) => one())) notify();
 }
 
-function participate(
-  copse: Copse,
-  path: string,
-  key: string,
-  participant: string,
-): RolloutParticipant {
-  const name = canaryName(path);
-  const stepPath = `${rolloutRoot}/${name}`;
-  const { clock } = copse;
-  const seats = new Set<TrialSeat>();
-  /** Stays while no store listens, so that a component that is mounted again does not retry. */
-  let trial: OwnTrial | null = null;
-  let hasJustRejected = false;
-  let stop = ignore;
-  let stopErrors: (() => void) | null = null;
+export function participantOf(copse: Copse, path: string, key?: string): RolloutParticipant {
+  const client = clients.get(copse) ?? { key: profileKey(tokenOf(copse)), byKey: new Map() };
+  clients.set(copse, client);
+  const own = key ?? client.key;
+  const byPath: Map<string, RolloutParticipant> = client.byKey.get(own) ?? new Map();
+  client.byKey.set(own, byPath);
+  if (!byPath.has(path)) byPath.set(path, new RolloutParticipant(copse, path, own, byPath));
+  return byPath.get(path)!;
+}
 
-  const report = (of: OwnTrial, gone?: true): Promise<unknown> => {
-    const { czxid: rollout, bucket, shownAt, failed } = of;
-    const rejected = of.isChosen
-      ? of.rejected
-      : [...seats].find(({ stable }) => stable.reason)?.stable.reason;
-    const shownMs = shownAt === null ? null : Math.floor(clock.now() - shownAt);
-    const state = { rollout, participant, bucket, shownMs, rejected, ...failed, gone };
-    return copse.calls.read({ op: "participate", path, ...state }, {});
-  };
-  const hide = (): void => {
-    if (trial !== null) trial.taking = trial.shownAt = null;
-    for (const seat of seats) seat.hide();
-  };
-  const reject = (error: unknown): void => {
-    hasJustRejected = true;
+export class RolloutParticipant {
+  /** True until the work in progress has ended. */
+  hasJustRejected = false;
+  readonly #copse: Copse;
+  readonly #path: string;
+  readonly #key: string;
+  readonly #id: string;
+  /** All of this client with the same key, by path. */
+  readonly #others: ReadonlyMap<string, RolloutParticipant>;
+  readonly #seats: Set<TrialSeat> = new Set();
+  /** Stays while no store listens, so that a component that is mounted again does not retry. */
+  #trial: OwnTrial | null = null;
+  #stopFollowing = ignore;
+  #stopErrors: (() => void) | null = null;
+
+  constructor(
+    copse: Copse,
+    path: string,
+    key: string,
+    others: ReadonlyMap<string, RolloutParticipant>,
+  ) {
+    this.#copse = copse;
+    this.#path = path;
+    this.#key = key;
+    this.#id = tokenOf(copse);
+    this.#others = others;
+  }
+
+  join(seat: TrialSeat): void {
+    if (this.#seats.has(seat)) return;
+    if (this.#seats.add(seat).size === 1) this.#stopFollowing = this.#follow();
+    else if (this.#prepared !== null) void this.#advance();
+  }
+
+  leave(seat: TrialSeat): void {
+    this.#seats.delete(seat);
+    this.#prepared?.delete(seat);
+    if (this.#seats.size === 0) {
+      this.#stopFollowing();
+      this.#sayGoodbye();
+      this.#restart();
+    }
+    // The others may have waited for it.
+    this.#showIfReady();
+  }
+
+  reject(error: unknown): void {
+    const siblings = this.#siblings();
+    for (const one of [this, ...siblings]) one.hasJustRejected = true;
     queueMicrotask(() => {
-      hasJustRejected = false;
+      for (const one of [this, ...siblings]) one.hasJustRejected = false;
     });
-    if (trial !== null) trial.rejected ??= reasonOf(error);
-    hide();
-    void advance();
-  };
-  /** Reports, and lets the stores that have not got the canary show it. */
-  const advance = async (): Promise<void> => {
-    const of = trial;
-    if (of === null || seats.size === 0) return;
-    if (of.isChosen && of.rejected === undefined) of.taking ??= new Set();
-    const { taking } = of;
-    const fresh = taking === null ? [] : [...seats].filter((seat) => !taking.has(seat));
-    for (const seat of fresh) taking!.add(seat);
-    const isWanted = (): boolean => of === trial && of.taking === taking;
-    let data: string | null;
-    try {
-      await report(of);
-      if (fresh.length === 0) return;
-      for (const { stable } of fresh) await stable.ready();
-      const canary = await copse.get(`/copse/canary/${name}`);
-      if (canary.stat.czxid !== of.czxid || !isWanted()) return;
-      ({ data } = canary);
-    } catch {
-      // The next step, question or connection tries again.
-      for (const seat of fresh) taking!.delete(seat);
-      return;
-    }
-    try {
-      const shows = await Promise.all(fresh.map((seat) => seat.prepare(data, of.czxid)));
-      for (const show of shows) if (isWanted()) show();
-      if (!isWanted()) return;
-      of.shownAt ??= clock.now();
-      report(of).catch(ignore);
-    } catch (error) {
-      if (isWanted()) reject(error);
-    }
-  };
-  const onError = (error: unknown): void => {
-    if (trial === null || trial.failed?.failedIn === trial.hold) return;
-    if (![...seats].some(({ countsErrors }) => countsErrors)) return;
-    trial.failed = { failed: reasonOf(error), failedIn: trial.hold };
-    report(trial).catch(ignore);
-  };
-  const quiet = (): void => {
-    stopErrors?.();
-    stopErrors = null;
-  };
-  /**
-   * After a promotion the new stable value may come later than this. Its arrival ends the canary,
-   * so that the old value is not shown in between.
-   */
-  const end = async (): Promise<void> => {
-    const wasShown = trial?.shownAt != null;
-    trial = null;
-    quiet();
-    const stat = wasShown ? await copse.exists(path).catch(ignore) : null;
-    for (const seat of seats) {
-      const { reason, stat: own } = seat.stable;
-      const isComing = !reason && (own?.mzxid ?? 0) < (stat?.mzxid ?? 0);
-      if (trial === null && !isComing) seat.hide();
-    }
-  };
-  const onStep = (znode?: LiveZnode | null): void => {
-    if (!znode?.data) return void end();
-    const { salt, share } = JSON.parse(znode.data) as { salt: string; share: number };
-    const { czxid, version: hold } = znode.stat;
-    if (trial?.czxid !== czxid) {
-      hide();
-      trial = {
-        czxid,
-        bucket: bucketOf(salt, key),
-        hold,
-        isChosen: false,
-        taking: null,
-        shownAt: null,
-      };
-    }
-    const isChosen = trial.bucket < share;
-    // Errors in the other group say nothing about the value of this one.
-    if (isChosen !== trial.isChosen) trial.failed = undefined;
-    trial.hold = hold;
-    trial.isChosen = isChosen;
-    if (!isChosen) hide();
-    stopErrors ??= watchErrors(onError);
-    void advance();
-  };
-  const follow = (): (() => void) => {
+    if (this.#trial !== null && this.#trial.phase.kind !== "rejected")
+      this.#trial.phase = { kind: "rejected", reason: reasonOf(error) };
+    for (const one of siblings) one.#stop();
+    switchAll([this, ...siblings].flatMap((one) => one.#hides()));
+    for (const one of siblings) void one.#advance();
+  }
+
+  get #prepared(): PreparedSeats | null {
+    const phase = this.#trial?.phase;
+    return phase !== undefined && "seats" in phase ? phase.seats : null;
+  }
+
+  /** Includes this participant, unless no rollout runs. */
+  #siblings(): RolloutParticipant[] {
+    const salt = this.#trial?.salt;
+    return [...this.#others.values()].filter(
+      (one) => one.#trial !== null && one.#trial.salt === salt,
+    );
+  }
+
+  #hides(): Switch[] {
+    return [...this.#seats].map(({ hide }) => hide);
+  }
+
+  #stop(): void {
+    if (this.#prepared !== null) this.#trial!.phase = { kind: "stopped" };
+  }
+
+  /** The next `#advance` fetches the canary again. */
+  #restart(): void {
+    if (this.#prepared !== null) this.#trial!.phase = preparing();
+  }
+
+  #follow(): () => void {
+    const copse = this.#copse;
+    const stepPath = `${rolloutRoot}/${canaryName(this.#path)}`;
+    const advance = (): void => void this.#advance();
+    const listeners = [
+      [`report ${this.#path}`, advance],
+      ["leaving", () => this.#sayGoodbye()],
+    ] as const;
+    const hideAll = (): void => {
+      const all = [this, ...this.#siblings()];
+      for (const one of all) one.#restart();
+      switchAll(all.flatMap((one) => one.#hides()));
+    };
     let cancel: (() => void) | null = null;
     const stops = [
       copse.observe(
         stepPath,
         {},
         {
-          state: (znodes) => onStep(znodes.get(stepPath)),
-          changes: (changes) => onStep(changes.at(-1)!.znode),
+          state: (znodes) => this.#onStep(znodes.get(stepPath)),
+          changes: (changes) => this.#onStep(changes.at(-1)!.znode),
           failed: () => {
-            hide();
-            void end();
+            hideAll();
+            void this.#end();
           },
         },
       ),
       copse.status.subscribe(({ state, isStale }) => {
         if (state === "closed") cancel?.();
-        else if (state !== "connected" || isStale) cancel ??= clock.after(aloneMs, hide);
+        else if (state !== "connected" || isStale) cancel ??= copse.clock.after(aloneMs, hideAll);
         else if (cancel !== null) {
           cancel();
           cancel = null;
-          void advance();
+          advance();
         }
       }),
     ];
-    copse.addEventListener(`report ${path}`, advance);
+    for (const [name, listener] of listeners) copse.addEventListener(name, listener);
     return () => {
-      for (const one of [...stops, cancel, quiet]) one?.();
-      copse.removeEventListener(`report ${path}`, advance);
+      for (const one of [...stops, cancel]) one?.();
+      this.#ignoreErrors();
+      for (const [name, listener] of listeners) copse.removeEventListener(name, listener);
     };
-  };
-  return {
-    join: (seat) => {
-      if (seats.has(seat)) return;
-      if (seats.add(seat).size === 1) stop = follow();
-      else if (trial?.taking) void advance();
-    },
-    leave: (seat) => {
-      seats.delete(seat);
-      trial?.taking?.delete(seat);
-      if (seats.size > 0) return;
-      stop();
-      hide();
-      if (trial !== null) report(trial, true).catch(ignore);
-    },
-    reject,
-    get hasJustRejected(): boolean {
-      return hasJustRejected;
-    },
-  };
+  }
+
+  #onStep(znode?: LiveZnode | null): void {
+    if (!znode?.data) return void this.#end();
+    const { salt, share } = JSON.parse(znode.data) as { salt: string; share: number };
+    const { czxid, version: hold } = znode.stat;
+    if (this.#trial?.czxid !== czxid) {
+      const bucket = bucketOf(salt, this.#key);
+      this.#trial = { czxid, salt, bucket, hold, phase: { kind: "control" }, causes: new Set() };
+      switchAll(this.#hides());
+    }
+    const trial = this.#trial;
+    const isChosen = trial.bucket < share;
+    if (hold !== trial.hold) trial.causes.clear();
+    trial.hold = hold;
+    if (isChosen === (trial.phase.kind === "control") && (isChosen || this.#prepared !== null)) {
+      trial.phase = isChosen ? preparing() : { kind: "control" };
+      // Errors in the other group say nothing about the value of this one.
+      trial.failed = undefined;
+      switchAll(this.#hides());
+    }
+    this.#stopErrors ??= watchErrors((error) => this.#onError(error));
+    void this.#advance();
+  }
+
+  /** Reports, and prepares the canary for the stores that lack it. */
+  async #advance(): Promise<void> {
+    const trial = this.#trial;
+    if (trial === null || this.#seats.size === 0) return;
+    if (this.#siblings().some((one) => /^(rejected|stopped)/.test(one.#trial!.phase.kind)))
+      this.#stop();
+    const prepared = this.#prepared;
+    const fresh = prepared === null ? [] : [...this.#seats].filter((seat) => !prepared.has(seat));
+    for (const seat of fresh) prepared!.set(seat, null);
+    const isWanted = (): boolean => this.#prepared === prepared;
+    let data: string | null;
+    try {
+      await this.#report(trial);
+      if (fresh.length === 0) return;
+      for (const { stable } of fresh) await stable.ready();
+      const canary = await this.#copse.get(`/copse/canary/${canaryName(this.#path)}`);
+      if (canary.stat.czxid !== trial.czxid || !isWanted()) return;
+      ({ data } = canary);
+    } catch {
+      // The next step, question or connection tries again.
+      for (const seat of fresh) prepared!.delete(seat);
+      return;
+    }
+    try {
+      const shows = await Promise.all(fresh.map((seat) => seat.prepare(data, trial.czxid)));
+      for (const [at, seat] of fresh.entries())
+        if (prepared!.has(seat)) prepared!.set(seat, shows[at]!);
+    } catch (error) {
+      if (isWanted()) this.reject(error);
+    }
+    if (isWanted()) this.#showIfReady();
+  }
+
+  #showIfReady(): void {
+    const active = this.#siblings().filter((one) => one.#seats.size > 0);
+    const ready = active.filter((one) => [...one.#seats].every((seat) => one.#prepared?.get(seat)));
+    const isLate = active.some((one) => one.#trial!.phase.kind === "showing");
+    if (ready.length < active.length && !isLate) return;
+    const switches: Switch[] = [];
+    const changed = ready.filter((one) => one.#trial!.phase.kind === "preparing");
+    for (const one of ready)
+      for (const [seat, show] of one.#prepared!) {
+        switches.push(show!);
+        // Each store is switched once.
+        one.#prepared!.set(seat, () => ignore);
+      }
+    for (const one of changed)
+      one.#trial!.phase = {
+        kind: "showing",
+        seats: one.#prepared!,
+        since: this.#copse.clock.now(),
+      };
+    switchAll(switches);
+    for (const one of changed) if (one.#prepared !== null) one.#report(one.#trial!).catch(ignore);
+  }
+
+  /**
+   * Ends the siblings, too. After a promotion the new stable values may come later than this. Their
+   * arrival ends the canaries, so that no old value is shown in between.
+   */
+  async #end(): Promise<void> {
+    const siblings = this.#siblings();
+    const shown = siblings.filter((one) => one.#trial!.phase.kind === "showing");
+    for (const one of siblings) one.#stop();
+    this.#trial = null;
+    this.#ignoreErrors();
+    const stats = await Promise.all(
+      shown.map((one) => this.#copse.exists(one.#path).catch(ignore)),
+    );
+    const isComing = ({ stable }: TrialSeat, at: number): boolean =>
+      !stable.reason && (stable.stat?.mzxid ?? 0) < (stats[at]?.mzxid ?? 0);
+    const seats = shown.flatMap((one, at) =>
+      one.#prepared === null ? [...one.#seats].filter((seat) => !isComing(seat, at)) : [],
+    );
+    switchAll(seats.map(({ hide }) => hide));
+  }
+
+  #onError(error: unknown): void {
+    const trial = this.#trial;
+    if (trial === null || ![...this.#seats].some(({ countsErrors }) => countsErrors)) return;
+    const failed = reasonOf(error);
+    const cause = failed.replace(/\w+:\/\/\S*|\d+/g, "");
+    if (trial.causes.has(cause) || trial.causes.size >= causesMax) return;
+    trial.causes.add(cause);
+    trial.failed = { failed, failedIn: trial.hold };
+    this.#report(trial).catch(ignore);
+  }
+
+  #ignoreErrors(): void {
+    this.#stopErrors?.();
+    this.#stopErrors = null;
+  }
+
+  #sayGoodbye(): void {
+    if (this.#trial !== null) this.#report(this.#trial, true).catch(ignore);
+  }
+
+  #report({ czxid, bucket, phase, failed }: OwnTrial, gone?: true): Promise<unknown> {
+    const { calls, clock } = this.#copse;
+    const ofStable = [...this.#seats].find(({ stable }) => stable.reason)?.stable.reason;
+    const rejected =
+      phase.kind === "rejected" ? phase.reason : phase.kind === "control" ? ofStable : undefined;
+    const shownMs = phase.kind === "showing" ? Math.floor(clock.now() - phase.since) : null;
+    const who = { rollout: czxid, participant: this.#id, bucket, page: isPage() || undefined };
+    return calls.read(
+      { op: "participate", path: this.#path, ...who, shownMs, rejected, ...failed, gone },
+      {},
+    );
+  }
 }

@@ -33,7 +33,7 @@ export interface SessionEvents {
   message(message: Record<string, unknown>): void;
   frameEnded(): void;
   /** A last message spares other clients the session's timeout. */
-  leaving(): unknown;
+  leaving(mayReturn: boolean): void;
   identities(): void;
   /** A permanent refusal. */
   refused(error: CopseError): void;

@@ -80,7 +80,10 @@ export class ClientSession {
     });
     this.#stopWaking = ports.onWake(
       () => this.#wake(),
-      (mayReturn) => (mayReturn ? this.#sleep() : events.leaving()),
+      (mayReturn) => {
+        events.leaving(mayReturn);
+        if (mayReturn) this.#sleep();
+      },
     );
   }
 

@@ -81,9 +81,7 @@ export class Relay {
   leave(seat: Seat): void {
     if (!this.#seats.delete(seat)) return;
     for (const feed of this.#feeds.values()) this.#unfollow(seat, feed);
-    for (const report of this.#trials.get(seat)?.values() ?? [])
-      this.#sendRequest({ ...report, gone: true }, () => {});
-    this.#trials.delete(seat);
+    this.#leaveTrials(seat, true);
     if (this.#seats.size > 0 && this.#welcome !== null) return;
     this.#socket?.close();
     // Other tabs would wait as well.
@@ -104,7 +102,10 @@ export class Relay {
       for (const feed of this.#feeds.values()) if (feed.number === sub) this.#close(seat, feed);
       return this.#confirm(seat, id);
     }
-    if (op === "close") return this.#confirm(seat, id);
+    if (op === "close") {
+      this.#leaveTrials(seat, false);
+      return this.#confirm(seat, id);
+    }
     if (op === "participate")
       this.#trials.set(seat, (this.#trials.get(seat) ?? new Map()).set(message["path"], message));
     // Each tab answers a question of the hub.
@@ -114,6 +115,12 @@ export class Relay {
         this.#welcome = { ...this.#welcome, ...reply };
       this.#sendToTabs([seat], { ...reply, id });
     });
+  }
+
+  #leaveTrials(seat: Seat, lost: boolean): void {
+    for (const report of this.#trials.get(seat)?.values() ?? [])
+      if (!report["gone"]) this.#sendRequest({ ...report, gone: true, lost }, () => {});
+    this.#trials.delete(seat);
   }
 
   #connect(seat: Seat, message: RelayMessage): void {

@@ -34,6 +34,9 @@ export interface ParticipantReport {
   /** Its newest uncaught error, and the version of the step at that time. */
   readonly failed: { readonly reason: string; readonly hold: number } | null;
   readonly isGone: boolean;
+  /** With `isGone`: it is no goodbye, but the report of a relay about a tab that has vanished. */
+  readonly isLost: boolean;
+  readonly isPage: boolean;
 }
 
 export function decodeValueReport(reader: FieldReader): ValueReport {
@@ -61,6 +64,8 @@ export function decodeParticipantReport(reader: FieldReader): ParticipantReport 
     rejected: reasonIn(reader, "rejected"),
     failed: failed === null ? null : { reason: failed, hold: reader.integer("failedIn", null, 0) },
     isGone: reader.flag("gone"),
+    isLost: reader.flag("lost"),
+    isPage: reader.flag("page"),
   };
 }
 

@@ -5,7 +5,12 @@
  * another driver has begun meanwhile.
  */
 import { type Copse, type Guard, isCopseError, type MultiOp } from "@copse/client";
-import { canaryName, type ShownSubscribers, type ShownTrial } from "@copse/client/subscribers";
+import {
+  canaryName,
+  type RolloutAuthor,
+  type ShownSubscribers,
+  type ShownTrial,
+} from "@copse/client/subscribers";
 import { steadily } from "../waiting/steadily.ts";
 
 export interface RolloutValue {
@@ -23,6 +28,8 @@ export type CanaryCounts = ShownSubscribers & {
 interface BegunCanary extends RolloutValue {
   readonly guard: Guard;
   readonly aversion: number | undefined;
+  /** Of its step. */
+  holds: number;
 }
 
 /** The hub's limit for one write. */
@@ -50,15 +57,17 @@ export class Canaries {
       const message = { op: "rollout", path, data, version, salt } as const;
       const { stat } = await copse.calls.write(message, { why: this.#why });
       const guard = { path: `/copse/rollout/${canaryName(path)}`, czxid: stat.czxid };
-      this.#begun.push({ ...value, guard, aversion: before?.aversion });
+      this.#begun.push({ ...value, guard, aversion: before?.aversion, holds: 0 });
     }
   }
 
   /** Begins a hold. */
-  async widen(share: number, holdMs: number): Promise<void> {
-    const steps = this.#begun.map(({ path, guard }) =>
-      this.#copse.calls.write({ op: "rolloutStep", path, share, holdMs }, { guard }),
-    );
+  async widen(share: number, holdMs: number, why: string): Promise<void> {
+    const steps = this.#begun.map(async (begun) => {
+      const { path, guard } = begun;
+      const message = { op: "rolloutStep", path, share, holdMs } as const;
+      begun.holds = (await this.#copse.calls.write(message, { guard, why })).stat.version;
+    });
     await Promise.all(steps).catch(throwIfGone);
   }
 
@@ -68,19 +77,34 @@ export class Canaries {
     signal: AbortSignal,
   ): Promise<readonly CanaryCounts[]> {
     const copse = this.#copse;
-    const counts = this.#begun.map(async ({ path }) => {
+    const counts = this.#begun.map(async ({ path, guard }) => {
       const read = (): Promise<ShownSubscribers & { readonly trial?: ShownTrial }> =>
         copse.calls.read({ op: "subscribers", path, ...wish }, { signal });
       const counted = await steadily(copse, signal, read).catch(throwIfGone);
-      if (counted.trial === undefined) throw new CanaryGone();
+      const isForeign = (counted.story?.rollout ?? 0) > guard.czxid;
+      if (counted.trial === undefined || isForeign) throw new CanaryGone();
       return counted as CanaryCounts;
     });
     return Promise.all(counts);
   }
 
+  /**
+   * A write has room for few guards. Each further canary is looked at just before, and the txn
+   * checks the version of its step: a rival that replaced it since then would have had no holds
+   * yet.
+   */
   async promote(also: readonly MultiOp[]): Promise<void> {
+    const copse = this.#copse;
     const guards = this.#begun.map(({ guard }) => guard);
-    const checks = guards.slice(guardsMax).map(({ path }): MultiOp => ({ op: "check", path }));
+    const further = this.#begun.slice(guardsMax);
+    const looks = further.map(async ({ guard }) => {
+      const stat = await steadily(copse, undefined, () => copse.exists(guard.path));
+      if (stat?.czxid !== guard.czxid) throw new CanaryGone();
+    });
+    await Promise.all(looks).catch(throwIfGone);
+    const checks = further.map(
+      ({ guard, holds }): MultiOp => ({ op: "check", path: guard.path, version: holds }),
+    );
     const sets = this.#begun.map(({ path, data }): MultiOp => ({ op: "set", path, data }));
     const options = { guard: guards.slice(0, guardsMax), why: this.#why };
     await this.#copse.multi([...checks, ...sets, ...also], options).catch((error) => {
@@ -99,6 +123,18 @@ export class Canaries {
     await Promise.allSettled(calls);
   }
 
+  /** Returns who has withdrawn one of them, if a member remembers it. */
+  async withdrawer(): Promise<RolloutAuthor | null> {
+    const timeoutMs = this.#copse.sessionTimeoutMs;
+    for (const { path, guard } of this.#begun) {
+      const question = { op: "subscribers", path, ask: false, shownMs: 0 } as const;
+      const shown = await this.#copse.calls.read(question, { timeoutMs }).catch(() => null);
+      if (shown?.story?.rollout === guard.czxid && shown.story.withdrawn)
+        return shown.story.withdrawn;
+    }
+    return null;
+  }
+
   /** Returns a znode that was set or deleted, or has got another ACL, since its canary began. */
   async overwritten(): Promise<string | null> {
     const timeoutMs = this.#copse.sessionTimeoutMs;
@@ -114,7 +150,7 @@ export class Canaries {
 }
 
 function throwIfGone(error: unknown): never {
-  const codes = ["GUARD_FAILED", "NO_NODE", "NO_AUTH"] as const;
+  const codes = ["GUARD_FAILED", "BAD_VERSION", "NO_NODE", "NO_AUTH"] as const;
   throw codes.some((code) => isCopseError(error, code))
     ? new CanaryGone("", { cause: error })
     : error;

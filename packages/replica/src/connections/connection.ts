@@ -59,6 +59,7 @@ export class Connection {
   readonly newSession: SessionKey | null;
   readonly wire: Wire;
   readonly isTrusted: boolean;
+  readonly hasOrigin: boolean;
   #phase: ConnectionPhase;
   #terms: Terms = {
     isReadOnly: false,
@@ -98,7 +99,7 @@ export class Connection {
   #holding = 0;
   constructor(
     number: number,
-    from: Pick<OpenedInput, "address" | "certificate" | "newSession" | "wire" | "isTrusted">,
+    from: Omit<OpenedInput, "kind" | "connection">,
     phase: ConnectionPhase,
     now: number,
     host: ConnectionHost,
@@ -108,6 +109,7 @@ export class Connection {
     this.newSession = from.newSession ?? null;
     this.wire = from.wire ?? jsonWire;
     this.isTrusted = from.isTrusted === true;
+    this.hasOrigin = from.hasOrigin === true;
     this.addressAccount = host.budgets.open(from.address);
     this.account = new Account(this.addressAccount);
     this.#phase = phase;

@@ -24,7 +24,7 @@ import type { Connection } from "../connections/connection.ts";
 import type { Comparison } from "../ensemble/comparison.ts";
 import type { SurveyResult, Surveys } from "../ensemble/surveys.ts";
 import type { Sight } from "../following/sight.ts";
-import { rejectedValuesMax } from "../reports/rejections.ts";
+import { summed } from "../reports/rejections.ts";
 import {
   type Reports,
   reportMs,
@@ -236,13 +236,4 @@ export class GatheredReads {
 
 function named(missing: readonly string[]): { readonly missing?: readonly string[] } {
   return missing.length === 0 ? {} : { missing };
-}
-
-function summed(values: readonly RejectedValue[]): readonly RejectedValue[] {
-  const byPath = new Map<string, RejectedValue>();
-  for (const value of values) {
-    const known = byPath.get(value.path);
-    byPath.set(value.path, { ...(known ?? value), count: (known?.count ?? 0) + value.count });
-  }
-  return [...byPath.values()].sort((a, b) => b.count - a.count).slice(0, rejectedValuesMax);
 }

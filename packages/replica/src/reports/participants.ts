@@ -2,8 +2,8 @@
  * The participants of rollouts that have reported to this member, with their trouble.
  *
  * Invariants:
- * - A participant stays after its connection has ended, until the hold ends: a crash is the trouble
- *   that matters most. Only all members together know whether it is lost or has moved.
+ * - A participant stays after its connection has ended, until the rollout ends: a crash is the
+ *   trouble that matters most. Only all members together know whether it is lost or has moved.
  * - A participant that is refused here shows no canary, so the limits hide no crash.
  */
 import { type Refusal, refuse } from "@copse/protocol";
@@ -13,45 +13,32 @@ import { canaryOf } from "@copse/tree/internal";
 import type { Connection } from "../connections/connection.ts";
 import type { Clock } from "../ports.ts";
 import type { AccessPolicy } from "../sessions/policy.ts";
-import { clientName } from "./reasons.ts";
+import {
+  type ParticipantDetails,
+  type ParticipantLine,
+  ParticipantRecord,
+} from "./participant-record.ts";
+import { clientName, voterOf } from "./reasons.ts";
 
-/** Bits. */
-export const mark = {
-  present: 1,
-  showing: 2,
-  /** It has answered that it has shown the canary long enough. */
-  patient: 4,
-  rejected: 8,
-  /** In this hold. */
-  failed: 16,
-  failedBefore: 32,
-  lost: 64,
-} as const;
+export { mark, type ParticipantLine } from "./participant-record.ts";
 
-/** A list, because thousands travel between members. `voter` is "" if it counts for itself. */
-export type ParticipantLine = readonly [
-  id: string,
-  bucket: number,
-  marks: number,
-  voter: string,
-  reason?: string,
-  client?: string,
-];
-
-interface KnownParticipant {
-  report: ParticipantReport;
-  reportedAt: number;
-  connection: Connection | null;
-  /** The time at which it left, or its connection ended. */
-  goneAt: number | null;
-  readonly voter: string;
-  readonly client: string;
+/** What one member knows of a rollout. Members of older builds send only `participants`. */
+export interface ParticipantList {
+  readonly participants: readonly ParticipantLine[];
+  /** One for each line. */
+  readonly details?: readonly ParticipantDetails[];
+  /** Since the hold began. */
+  readonly heldMs?: number;
 }
 
 interface Trial {
   readonly czxid: number;
   hold: number;
-  readonly participants: Map<string, KnownParticipant>;
+  holdAt: number;
+  share: number;
+  /** For errors that are reported just after their hold has ended. */
+  shareBefore: number;
+  readonly participants: Map<string, ParticipantRecord>;
   /** How many of them each voter has. */
   readonly voters: Map<string, number>;
 }
@@ -65,40 +52,49 @@ export interface ParticipantsState {
 /** Of all rollouts on this member, and of one address of strangers in one rollout. */
 const participantsMax = 100_000;
 const perVoterMax = 1_000;
-/** Milliseconds in which a participant can reach another member. */
-const movingMs = 1_500;
 
 export class Participants {
   readonly #state: ParticipantsState;
   readonly #trials: Map<string, Trial> = new Map();
   /** By path. */
-  readonly #byConnection: Map<Connection, Map<string, Set<KnownParticipant>>> = new Map();
+  readonly #byConnection: Map<Connection, Map<string, Set<ParticipantRecord>>> = new Map();
   #size = 0;
 
   constructor(state: ParticipantsState) {
     this.#state = state;
   }
 
-  /** The caller has checked the permission to read. */
-  note(connection: Connection, report: ParticipantReport): Refusal | null {
-    const { path, participant: id } = report;
+  /**
+   * The caller has checked the permission to read.
+   * @param rejectsStable the connection has rejected the stable value
+   */
+  note(connection: Connection, report: ParticipantReport, rejectsStable: boolean): Refusal | null {
+    const { path, participant: id, bucket, failed } = report;
     const trial = this.#trialAt(path);
     if (trial?.czxid !== report.rollout) return refuse("NO_NODE", "this rollout has ended", path);
     const own = this.#byConnection.get(connection)?.get(path) ?? new Set();
     const known = trial.participants.get(id);
     const isNewHere = known === undefined || !own.has(known);
-    const participant =
+    const record =
       isNewHere && own.size >= tabsMax ? null : (known ?? this.#add(trial, connection, report));
-    if (participant === null) return refuse("QUOTA_EXCEEDED", "too many participants", path);
-    this.#leave(participant);
-    participant.report = report;
-    participant.reportedAt = this.#state.clock.now();
+    if (record === null) return refuse("QUOTA_EXCEEDED", "too many participants", path);
+    const now = this.#state.clock.now();
+    this.#detach(record);
+    record.note(report, now, trial.holdAt, bucket < trial.share, rejectsStable);
+    if (failed !== null)
+      record.fail(
+        failed.reason,
+        bucket < (failed.hold < trial.hold ? trial.shareBefore : trial.share),
+      );
     if (report.isGone) return null;
-    participant.connection = connection;
-    participant.goneAt = null;
+    record.connection = connection;
     const byPath = this.#byConnection.get(connection) ?? new Map();
-    this.#byConnection.set(connection, byPath.set(path, own.add(participant)));
+    this.#byConnection.set(connection, byPath.set(path, own.add(record)));
     return null;
+  }
+
+  takesPart(connection: Connection, path: string): boolean {
+    return this.#byConnection.get(connection)?.has(path) === true;
   }
 
   showsCanary(connection: Connection, path: string): boolean {
@@ -107,11 +103,15 @@ export class Participants {
     return [...own].some(({ report }) => report.shownMs !== null);
   }
 
-  forget(connection: Connection): void {
+  /** @param isGoodbye the client has asked to close; otherwise its connection has just ended */
+  forget(connection: Connection, isGoodbye: boolean): void {
     for (const [path, own] of this.#byConnection.get(connection) ?? []) {
       // A hold that has begun meanwhile must count this loss.
-      this.#trialAt(path);
-      for (const participant of own) this.#leave(participant);
+      const holdAt = this.#trialAt(path)?.holdAt ?? 0;
+      for (const record of own) {
+        this.#detach(record);
+        record.leave(this.#state.clock.now(), holdAt, isGoodbye);
+      }
     }
     this.#byConnection.delete(connection);
   }
@@ -120,81 +120,82 @@ export class Participants {
    * @param askedAt when all were asked to report; null if they were not
    * @param shownMs for the mark `patient`
    */
-  lines(path: string, askedAt: number | null, shownMs: number): readonly ParticipantLine[] {
+  list(path: string, askedAt: number | null, shownMs: number): ParticipantList {
     const trial = this.#trialAt(path);
-    if (trial === null) return [];
+    if (trial === null) return { participants: [] };
     const now = this.#state.clock.now();
-    const lines: ParticipantLine[] = [];
-    for (const [id, { report, reportedAt, goneAt, voter, client }] of trial.participants) {
-      const hasAnswered = askedAt !== null && reportedAt >= askedAt;
-      const isPresent = goneAt === null && (askedAt === null || hasAnswered);
-      const isLost = !isPresent && (goneAt === null || now - goneAt >= movingMs);
-      const hasFailed = report.failed?.hold === trial.hold;
-      const isShowing = isPresent && report.shownMs !== null;
-      const marks =
-        (isPresent ? mark.present : 0) |
-        (isShowing ? mark.showing : 0) |
-        (isShowing && hasAnswered && report.shownMs! >= shownMs ? mark.patient : 0) |
-        (report.rejected === null ? 0 : mark.rejected) |
-        (report.failed === null ? 0 : hasFailed ? mark.failed : mark.failedBefore) |
-        (isLost ? mark.lost : 0);
-      const reason = report.rejected ?? (hasFailed ? report.failed!.reason : null);
-      const line = [id, report.bucket, marks, voter] as const;
-      lines.push(reason === null ? line : [...line, reason, client]);
-    }
-    return lines;
+    const records = [...trial.participants.values()];
+    return {
+      participants: records.map((record) => record.line(now, trial.hold, askedAt, shownMs)),
+      details: records.map((record) => record.details(now)),
+      heldMs: Math.round(now - trial.holdAt),
+    };
   }
 
   prune(): void {
     for (const path of [...this.#trials.keys()]) this.#trialAt(path);
   }
 
-  #add(trial: Trial, connection: Connection, report: ParticipantReport): KnownParticipant | null {
-    const { holder } = connection;
-    const isStranger = this.#state.policy.isExposed && holder?.kind === "anonymous";
-    const voter = isStranger ? holder.key : "";
+  #add(trial: Trial, connection: Connection, report: ParticipantReport): ParticipantRecord | null {
+    const voter = voterOf(connection, this.#state.policy);
     const votes = trial.voters.get(voter) ?? 0;
-    if (this.#size >= participantsMax || (isStranger && votes >= perVoterMax)) return null;
-    const client = clientName(connection);
-    const participant = { report, reportedAt: 0, connection: null, goneAt: null, voter, client };
-    trial.participants.set(report.participant, participant);
+    if (this.#size >= participantsMax || (voter !== "" && votes >= perVoterMax)) return null;
+    const isPage = report.isPage || connection.hasOrigin;
+    const record = new ParticipantRecord(report, voter, clientName(connection), isPage);
+    trial.participants.set(report.participant, record);
     trial.voters.set(voter, votes + 1);
     this.#size++;
-    return participant;
+    return record;
   }
 
-  #leave(participant: KnownParticipant): void {
-    const { connection, report } = participant;
-    participant.goneAt ??= this.#state.clock.now();
-    participant.connection = null;
+  #remove(trial: Trial, record: ParticipantRecord): void {
+    this.#detach(record);
+    trial.participants.delete(record.report.participant);
+    const votes = trial.voters.get(record.voter)! - 1;
+    if (votes === 0) trial.voters.delete(record.voter);
+    else trial.voters.set(record.voter, votes);
+    this.#size--;
+  }
+
+  #detach(record: ParticipantRecord): void {
+    const { connection, report } = record;
+    record.connection = null;
     if (connection === null) return;
     const byPath = this.#byConnection.get(connection);
     const own = byPath?.get(report.path);
-    own?.delete(participant);
+    own?.delete(record);
     if (own?.size === 0) byPath!.delete(report.path);
   }
 
   /** Brings the trial up to date with the tree. Null if no rollout runs. */
   #trialAt(path: string): Trial | null {
-    const step = canaryOf(this.#state.tree, path)?.znode;
-    const known = this.#trials.get(path);
-    const hasEnded = known !== undefined && known.czxid !== step?.czxid;
-    if (known !== undefined && (hasEnded || known.hold !== step!.version)) {
-      for (const [id, participant] of known.participants) {
-        if (!hasEnded && participant.goneAt === null) continue;
-        this.#leave(participant);
-        known.participants.delete(id);
-        known.voters.set(participant.voter, known.voters.get(participant.voter)! - 1);
-        if (known.voters.get(participant.voter) === 0) known.voters.delete(participant.voter);
-        this.#size--;
-      }
-      if (hasEnded) this.#trials.delete(path);
-      else known.hold = step!.version;
+    const canary = canaryOf(this.#state.tree, path);
+    let trial = this.#trials.get(path);
+    if (trial !== undefined && trial.czxid !== canary?.znode.czxid) {
+      for (const record of trial.participants.values()) this.#remove(trial, record);
+      this.#trials.delete(path);
+      trial = undefined;
     }
-    if (step === undefined) return null;
-    const { czxid, version: hold } = step;
-    if (!this.#trials.has(path))
-      this.#trials.set(path, { czxid, hold, participants: new Map(), voters: new Map() });
-    return this.#trials.get(path)!;
+    if (canary === null) return null;
+    const { share } = canary;
+    const { czxid, version: hold } = canary.znode;
+    if (trial?.hold === hold) return trial;
+    const step = { hold, share, holdAt: this.#state.clock.now(), shareBefore: trial?.share ?? 0 };
+    const next = { czxid, participants: new Map(), voters: new Map(), ...trial, ...step };
+    this.#trials.set(path, next);
+    this.#beginHold(next);
+    return next;
+  }
+
+  /** Near a limit, those that have left make room: new ones must be able to take part. */
+  #beginHold(trial: Trial): void {
+    const now = this.#state.clock.now();
+    for (const record of trial.participants.values()) {
+      record.beginHold(now);
+      const isCrowded = record.voter !== "" && trial.voters.get(record.voter)! > perVoterMax / 2;
+      const isFull = this.#size > participantsMax / 2;
+      if (record.connection === null && (isCrowded || (isFull && !record.isEvidence)))
+        this.#remove(trial, record);
+    }
   }
 }

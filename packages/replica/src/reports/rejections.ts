@@ -6,25 +6,33 @@
  */
 import type { RejectedValue } from "@copse/protocol";
 import type { ValueReport } from "@copse/protocol/internal";
-import type { Tree } from "@copse/tree";
 import type { Connection } from "../connections/connection.ts";
+import type { ParticipantsState } from "./participants.ts";
+import { voterOf } from "./reasons.ts";
 
 interface ReportedRejection {
   readonly mzxid: number;
-  readonly reason: string;
-  readonly connections: Set<Connection>;
+  /** With the reason of each. */
+  readonly connections: Map<Connection, string>;
 }
 
+/** `count` includes one for each of `voters`, the addresses of anonymous visitors. */
+export interface CountedRejection extends RejectedValue {
+  readonly voters?: readonly string[];
+}
+
+type RejectionsState = Pick<ParticipantsState, "tree" | "policy">;
+
 /** Values in one answer. */
-export const rejectedValuesMax = 100;
+const rejectedValuesMax = 100;
 
 export class Rejections {
-  readonly #tree: Tree;
+  readonly #state: RejectionsState;
   readonly #follows: (connection: Connection, path: string) => boolean;
   readonly #byPath: Map<string, ReportedRejection> = new Map();
 
-  constructor(tree: Tree, follows: (connection: Connection, path: string) => boolean) {
-    this.#tree = tree;
+  constructor(state: RejectionsState, follows: (connection: Connection, path: string) => boolean) {
+    this.#state = state;
     this.#follows = follows;
   }
 
@@ -32,39 +40,65 @@ export class Rejections {
     const known = this.#byPath.get(path);
     // Another tab of the connection may still reject it.
     if (reason === null && of === 1) known?.connections.delete(connection);
-    if (reason === null || mzxid !== this.#tree.find(path)?.mzxid) return;
+    if (reason === null || mzxid !== this.#state.tree.find(path)?.mzxid) return;
     if (!this.#follows(connection, path)) return;
-    if (known?.mzxid === mzxid) known.connections.add(connection);
-    else this.#byPath.set(path, { mzxid, reason, connections: new Set([connection]) });
+    if (known?.mzxid === mzxid) known.connections.set(connection, reason);
+    else this.#byPath.set(path, { mzxid, connections: new Map([[connection, reason]]) });
+  }
+
+  has(connection: Connection, path: string): boolean {
+    const known = this.#byPath.get(path);
+    return (
+      known?.connections.has(connection) === true &&
+      known.mzxid === this.#state.tree.find(path)?.mzxid
+    );
   }
 
   /** Once for each value and subscriber. */
   get count(): number {
-    return this.#present().reduce((sum, { count }) => sum + count, 0);
+    this.prune();
+    return [...this.#byPath.values()].reduce((sum, { connections }) => sum + connections.size, 0);
   }
 
-  /** The values with the most subscribers first. */
-  get values(): readonly RejectedValue[] {
-    return this.#present()
-      .sort((a, b) => b.count - a.count)
-      .slice(0, rejectedValuesMax);
+  get values(): readonly CountedRejection[] {
+    this.prune();
+    const values = [...this.#byPath].map(([path, { mzxid, connections }]) => {
+      const all = [...connections].map(
+        ([one, reason]) => [voterOf(one, this.#state.policy), reason] as const,
+      );
+      const others = all.filter(([voter]) => voter === "");
+      const voters = [...new Set(all.flatMap(([voter]) => voter || []))];
+      const [, reason] = others[0] ?? all[0]!;
+      return { path, mzxid, count: others.length + voters.length, reason, voters };
+    });
+    return values.sort((a, b) => b.count - a.count).slice(0, rejectedValuesMax);
   }
 
   prune(): void {
     for (const [path, { mzxid, connections }] of this.#byPath) {
-      if (mzxid !== this.#tree.find(path)?.mzxid) connections.clear();
-      for (const one of connections) if (!this.#follows(one, path)) connections.delete(one);
+      if (mzxid !== this.#state.tree.find(path)?.mzxid) connections.clear();
+      for (const one of connections.keys()) if (!this.#follows(one, path)) connections.delete(one);
       if (connections.size === 0) this.#byPath.delete(path);
     }
   }
+}
 
-  #present(): RejectedValue[] {
-    this.prune();
-    return [...this.#byPath].map(([path, { mzxid, reason, connections }]) => ({
-      path,
-      mzxid,
-      count: connections.size,
-      reason,
-    }));
+/** Joins the answers of all members and edges. The values with the most votes come first. */
+export function summed(values: readonly CountedRejection[]): readonly RejectedValue[] {
+  const byPath = new Map<string, { value: RejectedValue; others: number; voters: Set<string> }>();
+  for (const { voters = [], ...value } of values) {
+    const known = byPath.get(value.path) ?? { value, others: 0, voters: new Set() };
+    byPath.set(value.path, known);
+    if (known.others === 0) known.value = value;
+    known.others += value.count - voters.length;
+    for (const voter of voters) known.voters.add(voter);
   }
+  return [...byPath.values()]
+    .map(({ value, others, voters: { size } }) => ({
+      ...value,
+      count: others + size,
+      ...(size === 0 ? {} : { anonymous: size }),
+    }))
+    .sort((a, b) => b.count - a.count)
+    .slice(0, rejectedValuesMax);
 }

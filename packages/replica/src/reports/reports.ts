@@ -8,15 +8,18 @@
  *   start share it, so no caller can make this member flood its clients.
  * - Nothing here enters the replicated state.
  */
-import { type Refusal, refuse } from "@copse/protocol";
+
+import { type Refusal, type RolloutStory, refuse } from "@copse/protocol";
 import type { ParticipantReport, ValueReport } from "@copse/protocol/internal";
 import type { Tree } from "@copse/tree";
 import { canaryOf } from "@copse/tree/internal";
 import type { Connection } from "../connections/connection.ts";
 import type { Sight } from "../following/sight.ts";
 import type { Subscriptions } from "../following/subscriptions.ts";
-import { type ParticipantLine, Participants, type ParticipantsState } from "./participants.ts";
+import { type ParticipantList, Participants, type ParticipantsState } from "./participants.ts";
+import { voterOf } from "./reasons.ts";
 import { Rejections } from "./rejections.ts";
+import { RolloutAuthors } from "./rollout-authors.ts";
 import { ReportRound, type RoundResult } from "./round.ts";
 
 export interface ReportsState extends ParticipantsState {
@@ -35,10 +38,10 @@ export interface SubscribersQuestion {
   readonly shownMs: number;
 }
 
-export interface SubscribersAnswer {
+export interface SubscribersAnswer extends ParticipantList {
   /** Null if the subscribers were not asked. */
   readonly round: RoundResult | null;
-  readonly participants: readonly ParticipantLine[];
+  readonly story?: RolloutStory | undefined;
 }
 
 interface PendingQuestion {
@@ -66,6 +69,7 @@ export class Reports {
   readonly #state: ReportsState;
   readonly #participants: Participants;
   readonly rejections: Rejections;
+  readonly authors: RolloutAuthors = new RolloutAuthors();
   /** By path. */
   readonly #rounds: Map<string, Set<SharedRound>> = new Map();
   /** Questions for a zxid that this member has not reached. */
@@ -75,7 +79,7 @@ export class Reports {
   constructor(state: ReportsState) {
     this.#state = state;
     this.#participants = new Participants(state);
-    this.rejections = new Rejections(state.tree, (connection, path) =>
+    this.rejections = new Rejections(state, (connection, path) =>
       state.subscriptions.followers.followsNode(connection, path),
     );
   }
@@ -102,12 +106,17 @@ export class Reports {
 
   participate(connection: Connection, report: ParticipantReport): Refusal | null {
     return this.#mayRead(connection, report.path)
-      ? this.#participants.note(connection, report)
+      ? this.#participants.note(connection, report, this.rejections.has(connection, report.path))
       : refuse("NO_AUTH", "needs the permission to read", report.path);
   }
 
+  /** The client has asked to close, so its participants are not lost. */
+  goodbye(connection: Connection): void {
+    this.#participants.forget(connection, true);
+  }
+
   forget(connection: Connection): void {
-    this.#participants.forget(connection);
+    this.#participants.forget(connection, false);
     for (const rounds of this.#rounds.values())
       for (const shared of rounds) {
         shared.round.forget(connection);
@@ -137,13 +146,9 @@ export class Reports {
   }
 
   #begin(pending: PendingQuestion): void {
-    const { path, zxid, asks, shownMs } = pending.question;
+    const { zxid, asks } = pending.question;
     if (zxid > this.#state.tree.zxid) return void this.#early.push(pending);
-    if (!asks)
-      return pending.give({
-        round: null,
-        participants: this.#participants.lines(path, null, shownMs),
-      });
+    if (!asks) return this.#give(pending, null, null);
     const shared = this.#roundFor(pending.question);
     shared.waiting.push(pending);
     if (shared.result !== null) this.#end(shared);
@@ -185,10 +190,23 @@ export class Reports {
 
   #end(shared: SharedRound): void {
     const { path, round, waiting } = shared;
-    shared.result ??= round.result();
-    for (const { question, give } of waiting.splice(0)) {
-      const participants = this.#participants.lines(path, round.startedAt, question.shownMs);
-      give({ round: shared.result, participants });
-    }
+    shared.result ??= round.result(
+      (connection) => voterOf(connection, this.#state.policy),
+      (connection) => this.#participants.takesPart(connection, path),
+    );
+    for (const pending of waiting.splice(0)) this.#give(pending, shared.result, round.startedAt);
+  }
+
+  #give(
+    { question, give }: PendingQuestion,
+    round: RoundResult | null,
+    askedAt: number | null,
+  ): void {
+    const { path, shownMs } = question;
+    give({
+      round,
+      ...this.#participants.list(path, askedAt, shownMs),
+      story: this.authors.of(path),
+    });
   }
 }

@@ -6,14 +6,18 @@
  * - The question follows all changes that this member has sent on that connection, so a report of
  *   an older value means that the client is really behind.
  */
-import type { ShownReason, SubscriberCounts } from "@copse/protocol";
+import type { SubscriberCounts } from "@copse/protocol";
 import type { ValueReport } from "@copse/protocol/internal";
 import type { Connection } from "../connections/connection.ts";
-import { clientName, Reasons } from "./reasons.ts";
+import { type CountedReason, clientName, Reasons } from "./reasons.ts";
 
 export interface RoundResult {
   readonly counts: Omit<SubscriberCounts, "total">;
-  readonly reasons: readonly ShownReason[];
+  readonly reasons: readonly CountedReason[];
+  /** The anonymous visitors among them, if the hub is exposed. Older builds send none. */
+  readonly visitors?: readonly (readonly [address: string, current: number, reporting: number])[];
+  /** Subscribers without a participant. */
+  readonly outside?: number;
 }
 
 /** From the best to the worst. */
@@ -88,14 +92,28 @@ export class ReportRound {
     this.#awaited.delete(connection);
   }
 
-  result(): RoundResult {
+  result(
+    voterOf: (connection: Connection) => string,
+    takesPart: (connection: Connection) => boolean,
+  ): RoundResult {
     const counts = { current: 0, behind: 0, rejected: 0, silent: 0, unknown: 0 };
     const reasons = new Reasons();
+    const visitors = new Map<string, readonly [string, number, number]>();
+    let outside = 0;
     for (const [connection, { verdict, reason }] of this.#asked) {
+      const voter = voterOf(connection);
       counts[verdict]++;
-      if (verdict === "rejected")
-        reasons.add({ reason, count: 1, clients: [clientName(connection)] });
+      if (!takesPart(connection)) outside++;
+      if (verdict === "rejected") reasons.addOne(reason, clientName(connection), voter);
+      if (voter === "" || verdict === "unknown") continue;
+      const [, current = 0, reporting = 0] = visitors.get(voter) ?? [];
+      visitors.set(voter, [voter, current + Number(verdict === "current"), reporting + 1]);
     }
-    return { counts, reasons: reasons.top(reasonsMax) };
+    return {
+      counts,
+      reasons: reasons.counted(reasonsMax),
+      visitors: [...visitors.values()],
+      outside,
+    };
   }
 }

@@ -1,29 +1,27 @@
 /**
- * Counts the participants of all members and edges in the two groups of a rollout.
+ * Counts the participants of a rollout in its two groups, for the present hold. `copse subscribers`
+ * shows these counts, and the drivers of released builds decide by them.
  *
- * Invariants:
- * - A participant that is present anywhere is not lost, and its trouble on any member counts.
- * - A voter counts once in each group, with the trouble of all its participants.
+ * Invariant: a voter counts once in each group, with the trouble of all its participants.
  */
 import type { GroupCounts, ShownCanary, ShownTrial } from "@copse/protocol";
 import { buckets } from "@copse/protocol/internal";
 import type { Steps } from "../steps.ts";
-import { mark, type ParticipantLine } from "./participants.ts";
+import { causeOf, mark } from "./participant-record.ts";
 import { Reasons } from "./reasons.ts";
+import { linesPerStep, type Sighting } from "./sightings.ts";
 
 export interface TrialCounts {
   readonly shown: ShownCanary;
-  readonly trial: Omit<ShownTrial, "answered" | "reasons">;
-  /** The reasons of the canary group. */
+  readonly trial: Pick<ShownTrial, "canary" | "present" | "content" | "lowest" | "highest">;
+  /** The reasons of the canary group, in the whole rollout. */
   readonly reasons: Reasons;
 }
 
-/** About one ms. */
-const linesPerStep = 1_024;
 const troubles = mark.rejected | mark.failed | mark.failedBefore | mark.lost;
 
 export function* countTrial(
-  lists: Iterable<readonly ParticipantLine[]>,
+  sightings: readonly Sighting[],
   share: number,
   lowestWanted: number,
 ): Steps<TrialCounts> {
@@ -34,17 +32,21 @@ export function* countTrial(
   const lowest = new Map<string, number>();
   const reasons = new Reasons();
   const hasReason = new Set<string>();
+  /** One message for all errors with the same cause. */
+  const examples = new Map<string, string>();
   let highest: number | null = null;
-  let lines = 0;
-  for (const [id, bucket, marks, address, reason, client] of yield* merged(lists)) {
-    if (++lines % linesPerStep === 0) yield;
+  for (const [at, { id, bucket, marks, voter: address, reason, client }] of sightings.entries()) {
+    if (at % linesPerStep === linesPerStep - 1) yield;
     const voter = address === "" ? id : address;
+    if (marks & mark.chosen && reason !== undefined && !hasReason.has(voter)) {
+      hasReason.add(voter);
+      const cause = marks & mark.rejected ? reason : causeOf(reason);
+      if (!examples.has(cause)) examples.set(cause, reason);
+      reasons.addOne(examples.get(cause)!, client, address);
+    }
+    if (marks & mark.earlier) continue;
     const group = bucket < share ? canary : control;
     group.set(voter, (group.get(voter) ?? 0) | marks);
-    if (group === canary && reason !== undefined && !hasReason.has(voter)) {
-      hasReason.add(voter);
-      reasons.add({ reason, count: 1, clients: [client ?? ""] });
-    }
     if ((marks & mark.present) === 0) continue;
     lowest.set(voter, Math.min(bucket, lowest.get(voter) ?? bucket));
     highest = Math.max(highest ?? bucket, bucket);
@@ -67,24 +69,6 @@ export function* countTrial(
     },
     reasons,
   };
-}
-
-function* merged(lists: Iterable<readonly ParticipantLine[]>): Steps<Iterable<ParticipantLine>> {
-  const byId = new Map<string, ParticipantLine>();
-  for (const list of lists)
-    for (const [at, line] of list.entries()) {
-      if (at % linesPerStep === linesPerStep - 1) yield;
-      const other = byId.get(line[0]);
-      byId.set(line[0], other === undefined ? line : bothOf(line, other));
-    }
-  return byId.values();
-}
-
-function bothOf(one: ParticipantLine, other: ParticipantLine): ParticipantLine {
-  const [id, bucket, , voter, ...reason] = one[4] === undefined ? other : one;
-  // It is lost only if the member that saw it last reports that.
-  const lost = one[2] & other[2] & mark.lost;
-  return [id, bucket, ((one[2] | other[2]) & ~mark.lost) | lost, voter, ...reason];
 }
 
 function countsOf(group: ReadonlyMap<string, number>): GroupCounts {

@@ -4,6 +4,7 @@
  *
  * Invariant: every request gets exactly one reply, unless its connection closes.
  */
+
 import {
   closeCode,
   decodeRequest,
@@ -20,6 +21,7 @@ import type { Budgets } from "../connections/budgets.ts";
 import type { Connection } from "../connections/connection.ts";
 import type { Turn } from "../connections/turn.ts";
 import { isLongList } from "../reads/reads.ts";
+import type { Reports } from "../reports/reports.ts";
 import type { Tally } from "../tally.ts";
 import type { Authentication } from "./authentication.ts";
 import type { Follows } from "./follows.ts";
@@ -38,6 +40,7 @@ export interface RequestsState {
   readonly writes: Writes;
   readonly reads: ReadRequests;
   readonly follows: Follows;
+  readonly reports: Pick<Reports, "goodbye">;
   readonly authentication: Authentication;
   readonly sessions: SessionRequests;
 }
@@ -112,6 +115,7 @@ export class Requests {
       case "auth":
         return authentication.begin(connection, request);
       case "close":
+        this.#state.reports.goodbye(connection);
         return sessions.close(connection, request.id);
       case "refused":
         return answers.refuse(connection, request.id, request.refusal);

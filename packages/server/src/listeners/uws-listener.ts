@@ -29,6 +29,7 @@ import { closeMsMax } from "./ws-socket.ts";
 
 interface SocketData {
   readonly address: string;
+  readonly hasOrigin: boolean;
   /** The reason for a page that is accepted only to be closed; else null. */
   readonly retry: string | null;
   client: ClientSocket | null;
@@ -140,7 +141,8 @@ export class UwsListener extends ClientSockets implements ClientListener {
       refusal !== null && isWellFormed && this.#leaving < leavingMax ? refusal.retry : null;
     if (refusal !== null && retry === null) return refuse(response, refusal.status);
     if (!isWellFormed) return refuse(response, 400);
-    const upgraded: SocketData = { address, retry, client: null, closed: () => {} };
+    const hasOrigin = upgrade.origin !== undefined;
+    const upgraded: SocketData = { address, hasOrigin, retry, client: null, closed: () => {} };
     response.upgrade(upgraded, key, offered === undefined ? "" : subprotocol, "", context);
   }
 
@@ -155,7 +157,8 @@ export class UwsListener extends ClientSockets implements ClientListener {
       };
       return socket.end(closeCode.tooMuch, upgraded.retry);
     }
-    const client = this.add(new OpenUwsSocket(socket), upgraded.address);
+    const { address, hasOrigin } = upgraded;
+    const client = this.add(new OpenUwsSocket(socket), address, null, { hasOrigin });
     upgraded.client = client;
     upgraded.closed = () => client.closed();
   }

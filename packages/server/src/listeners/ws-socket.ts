@@ -101,7 +101,9 @@ export class WsSocket implements MessageSocket, InflatedClient {
     this.#stream = stream;
     this.#values = values;
     this.#isPage = from.isPage;
-    this.#client = host.sockets.add(this, from.address, from.certificate);
+    this.#client = host.sockets.add(this, from.address, from.certificate, {
+      hasOrigin: from.isPage,
+    });
     if (values !== null) useInflater(webSocket, new Inflater(this, host.inflations));
     Object.assign(webSocket as EventEmitter, { [owner]: this })
       .on("message", WsSocket.#onMessage)

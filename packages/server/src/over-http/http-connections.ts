@@ -76,7 +76,9 @@ export class HttpConnections {
       },
       this.#options.stallMs,
     );
-    const client = this.#sockets.add(socket, address, certificate);
+    const client = this.#sockets.add(socket, address, certificate, {
+      hasOrigin: origin !== undefined,
+    });
     const arriving = new Set<HttpExchange>();
     const onClose = (): void => {
       client.closed();

@@ -1,0 +1,187 @@
+/**
+ * What a driver knows of one znode of its rollout: the newest counts, and what it must remember of
+ * earlier ones.
+ *
+ * Invariant: evidence that a member took with it, by a restart or a lost link, still counts.
+ */
+import type { ParticipantKind, ShownEvidence } from "@copse/client/subscribers";
+import type { CanaryCounts } from "./canaries.ts";
+import {
+  type CountedZnode,
+  minOf,
+  type Objection,
+  objectionTo,
+  remember,
+  sum,
+  type TrialHistory,
+  voting,
+  wholeHoldMs,
+} from "./verdict.ts";
+import { participantsInWords, secondsInWords } from "./wording.ts";
+
+export class ZnodeTrial {
+  counts: CanaryCounts;
+  evidence: readonly ShownEvidence[] = [];
+  /** A member or edge that has stopped answering or has restarted during this hold. */
+  gone: string | undefined;
+  readonly #holdMs: number;
+  readonly #givenMin: number | undefined;
+  #history: TrialHistory = new Map();
+  /** The last evidence before a member went missing. */
+  #kept: readonly ShownEvidence[] = [];
+  /** Healthy time with the canary: in the whole rollout, and in this hold. */
+  readonly #triedMs: Map<ParticipantKind, number> = new Map();
+  #healthyMs = 0;
+  #lostBefore = 0;
+  #min: number;
+
+  constructor(counts: CanaryCounts, holdMs: number, min: number | undefined) {
+    this.counts = counts;
+    this.#holdMs = holdMs;
+    this.#givenMin = min;
+    this.look(counts);
+    this.#min = minOf(this.evidence, min);
+  }
+
+  get present(): number {
+    return sum(voting(this.evidence), ({ present }) => present);
+  }
+
+  get min(): number {
+    return this.#min;
+  }
+
+  get objection(): Objection | null {
+    return objectionTo(this.evidence, this.#history);
+  }
+
+  /** True if a worker has just vanished, and it is too early to call it lost. */
+  get isUnsettled(): boolean {
+    return this.evidence.some(({ kind, moving }) => kind === "process" && moving > 0);
+  }
+
+  /** True if all of the canary group have said goodbye. A lost one is not replaced in its hold. */
+  get needsRefill(): boolean {
+    const isEmpty = voting(this.evidence).every(({ canary }) => canary === 0);
+    return isEmpty && this.present > 0 && this.#lost === this.#lostBefore;
+  }
+
+  get #lost(): number {
+    const causes = voting(this.evidence).flatMap((kind) => kind.causes);
+    return sum(causes, ({ kind, canary }) => (kind === "lost" ? canary : 0));
+  }
+
+  look(counts: CanaryCounts): void {
+    const gone = goneSince(this.counts, counts);
+    if (gone !== undefined) this.#kept = this.evidence;
+    this.gone ??= gone;
+    this.counts = counts;
+    const evidence = counts.trial.evidence ?? ofOlderHub(counts, this.#holdMs);
+    this.evidence = withKept(evidence, this.#kept);
+    this.#history = remember(this.#history, this.evidence);
+  }
+
+  beginHold(): void {
+    this.#min = minOf(this.evidence, this.#givenMin);
+    this.#healthyMs = 0;
+    this.#lostBefore = this.#lost;
+    this.gone = undefined;
+  }
+
+  /** Must be called before each change of the step, because the hub then counts the time anew. */
+  keepTime(): void {
+    for (const { kind, healthyMs } of voting(this.evidence)) {
+      this.#healthyMs += healthyMs;
+      this.#triedMs.set(kind, (this.#triedMs.get(kind) ?? 0) + healthyMs);
+    }
+  }
+
+  counted(isLastStep: boolean): CountedZnode {
+    const untried = isLastStep ? this.#untried().map(({ kind }) => kind) : [];
+    return { kinds: voting(this.evidence), min: this.#min, untried };
+  }
+
+  /** Returns why the hold that has just ended does not pass its step, or null. */
+  shortfall(isLastStep: boolean): string | null {
+    const neededMs = (this.#min / 2) * wholeHoldMs(this.#holdMs);
+    if (this.#healthyMs < neededMs) {
+      const lost = this.#lost - this.#lostBefore;
+      const times = `${secondsInWords(this.#healthyMs)} of the ${secondsInWords(neededMs)} needed`;
+      return `participants have shown it without trouble for ${times}${lost > 0 ? `; ${lost} lost` : ""}`;
+    }
+    const [untried] = isLastStep ? this.#untried() : [];
+    if (untried === undefined) return null;
+    return `${participantsInWords(untried.present, untried.kind)} did not try it without trouble`;
+  }
+
+  #untried(): readonly ShownEvidence[] {
+    const neededMs = wholeHoldMs(this.#holdMs) / 2;
+    return voting(this.evidence).filter(
+      ({ kind, present }) => present > 0 && (this.#triedMs.get(kind) ?? 0) < neededMs,
+    );
+  }
+}
+
+function goneSince(before: CanaryCounts, { trial, missing }: CanaryCounts): string | undefined {
+  const run = before.trial.answered.find((one) => !trial.answered.includes(one));
+  const id = run?.split(" ")[0] ?? missing.find((one) => !before.missing.includes(one));
+  return id !== undefined && /^\d/.test(id) ? `member ${id}` : id;
+}
+
+function withKept(
+  evidence: readonly ShownEvidence[],
+  kept: readonly ShownEvidence[],
+): readonly ShownEvidence[] {
+  const nobody = {
+    canary: 0,
+    control: 0,
+    present: 0,
+    moving: 0,
+    healthyMs: 0,
+    lowest: [],
+    highest: null,
+  };
+  const vanished = kept.filter(({ kind }) => !evidence.some((one) => one.kind === kind));
+  return [...evidence, ...vanished.map((one) => ({ ...one, ...nobody }))].map((now) => {
+    const causes = new Map(now.causes.map((cause) => [cause.id, cause]));
+    for (const old of kept.find(({ kind }) => kind === now.kind)?.causes ?? []) {
+      const cause = causes.get(old.id) ?? old;
+      const canary = Math.max(cause.canary, old.canary);
+      causes.set(old.id, { ...cause, canary, control: Math.max(cause.control, old.control) });
+    }
+    return { ...now, causes: [...causes.values()] };
+  });
+}
+
+/** A hub of an older build counts only the present hold, without kinds or messages. */
+function ofOlderHub(
+  { trial, canary: { control } }: CanaryCounts,
+  holdMs: number,
+): readonly ShownEvidence[] {
+  const { canary, present, content, lowest, highest } = trial;
+  const causes = (["rejected", "failed", "lost"] as const).map((kind) => ({
+    id: kind,
+    kind,
+    message: "",
+    canary: canary[kind],
+    control: control[kind],
+    spared: { canary: canary.total - canary[kind], control: control.total - control[kind] },
+  }));
+  const seen = canary.total + control.total;
+  const sizes = {
+    canary: canary.total,
+    control: control.total,
+    seen,
+    tried: canary.total,
+    present,
+  };
+  const rest = { moving: 0, healthyMs: content * holdMs, lowest, highest };
+  return [
+    {
+      kind: "page",
+      ...sizes,
+      ...rest,
+      causes: causes.filter((one) => one.canary + one.control > 0),
+    },
+  ];
+}
