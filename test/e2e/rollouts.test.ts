@@ -4,6 +4,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Copse, connect } from "@copse/client";
 import { canaries } from "@copse/client/canary";
+import { subscribers } from "@copse/client/subscribers";
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
 import { startEdge } from "../support/edge.ts";
 import { EnsembleProcesses } from "../support/ensemble.ts";
@@ -90,11 +91,13 @@ describe("all members and edges", () => {
     await ended;
 
     lower.process.child.kill("SIGSTOP");
-    const missing = await waiting("1%");
+    // At once, and not by a command: an edge is missing only until its link times out.
+    expect((await subscribers(operator, "/shop")).missing).toEqual(["edge-lower"]);
     lower.process.child.kill("SIGCONT");
-    expect(missing).toMatchObject({
+    await ensemble.members[2]!.process.kill9();
+    expect(await waiting("1%")).toMatchObject({
       code: 7,
-      err: expect.stringContaining("no answer from edge-lower"),
+      err: expect.stringMatching(/no answer from 3/),
     });
   });
 
@@ -132,7 +135,17 @@ describe("the command", () => {
   afterAll(killAll);
 
   const driving = (path: string): Process =>
-    new Process(process.execPath, [command, "--url", hub.url, "set", path, "new", "--rollout"]);
+    new Process(process.execPath, [
+      command,
+      "--url",
+      hub.url,
+      "set",
+      path,
+      "new",
+      "--rollout",
+      "--why",
+      "a try",
+    ]);
 
   /** @param effect code that runs when the worker gets the value "new" */
   async function workers(path: string, count: number, effect: string): Promise<Process[]> {
@@ -217,10 +230,12 @@ describe("the command", () => {
         "new",
         "--rollout",
         "--hold",
-        "400ms",
+        "1s",
+        "--steps",
+        "1",
       );
       expect(out).toMatch(
-        /\nwithdrawn after \d+ s: 0 of the 1 needed .*\n {2}1 × TypeError: no pool\n$/,
+        /\n {4}1 with it, 0 without: uncaught TypeError: no pool\n(.*\n)?withdrawn after \d+ s: 1 worker .* while it had the value, and none of the 2 others.*\n {2}1 × TypeError: no pool\n$/,
       );
       const reached = all.filter((worker) => worker.out.includes("new"));
       expect([code, reached.map(({ child }) => child.exitCode)]).toEqual([7, [exit]]);
@@ -238,22 +253,66 @@ describe("the command", () => {
     const store = await page(hub.url, "/title");
     const ends = [
       [130, "old", async (driver: Process) => void driver.child.kill("SIGINT")],
-      [7, "old", () => copse(hub.url, "withdraw", "/title")],
-      [4, "mine", () => copse(hub.url, "set", "/title", "mine")],
+      [7, "old", () => copse(hub.url, "withdraw", "/title", "--why", "not today")],
+      [
+        4,
+        "mine",
+        async () =>
+          expect((await copse(hub.url, "set", "/title", "mine")).err).toBe(
+            "this has ended the rollout of /title\n",
+          ),
+      ],
     ] as const;
     for (const [code, value, end] of ends) {
       const driver = driving("/title");
       await driver.printed(/1 %: 1 of 1/);
       if (code === 7) {
         expect((await copse(hub.url, "rollouts")).out).toMatch(
-          /\n\/title +[\d.]+ % +1 +no trouble/,
+          /\n\/title +[\d.]+ % +1 +no trouble .* \d+ s in step 1 of 3 +copse.* +a try\n/,
         );
         expect((await copse(hub.url, "set", "/title", "other", "--rollout")).code).toBe(4);
       }
       await end(driver);
       expect(await driver.exited).toBe(code);
+      if (code === 7) expect(driver.out).toMatch(/has withdrawn it \(copse.*: not today\)\n/);
       await until(async () => store.get() === value);
     }
+  });
+
+  it("[Y24] ends the rollout of an earlier apply if the folder is reverted, and names any other", async () => {
+    const files = join(folder, "reverted");
+    const write = (text: string): void => writeFileSync(join(files, "a.txt"), text);
+    mkdirSync(files);
+    write("old");
+    const apply = ["apply", files, "--to", "/reverted"];
+    await copse(hub.url, ...apply);
+    const store = await page(hub.url, "/reverted/a");
+    write("new");
+    const applying = new Process(process.execPath, [
+      command,
+      "--url",
+      hub.url,
+      ...apply,
+      "--rollout",
+      "--hold",
+      "60000",
+    ]);
+    await applying.printed(/1 of 1/);
+    write("old");
+    expect((await copse(hub.url, ...apply, "--why", "revert")).err).toContain(
+      "this ends the rollout of /reverted/a",
+    );
+    expect([await applying.exited, applying.err]).toEqual([
+      7,
+      expect.stringContaining("warning: --hold 60000 has no unit"),
+    ]);
+    const driver = driving("/reverted/a");
+    await driver.printed(/1 of 1/);
+    expect((await copse(hub.url, ...apply)).err).toMatch(
+      /warning: the rollout of \/reverted\/a by .*\(a try\) goes on/,
+    );
+    await until(async () => store.isCanary);
+    driver.child.kill("SIGINT");
   });
 
   long("[Y13] that is killed leaves its canary for 10 s", async () => {

@@ -24,6 +24,7 @@ import { GitFolder } from "../folders/git-folder.ts";
 import { planSchemas, type SchemaChanges } from "../stored-schemas.ts";
 import { note, print, type SharedFlags, withClient } from "../terminal.ts";
 import { tryMulti } from "../trial.ts";
+import { rolloutsBelow, settleRollouts } from "./other-rollouts.ts";
 import { canaryText, clientFor, drive, type RolloutFlags } from "./rollout.ts";
 
 export interface ApplyFlags extends RolloutFlags {
@@ -49,9 +50,13 @@ export async function applyFolder(
   const shared = { ...given, why: given.why ?? new GitFolder(folder).subject };
   const options = { ...clientFor(flags), name: applierName };
   await withClient(shared, { ...options, mayOnlyRead: dryRun }, async (copse) => {
+    const running = await rolloutsBelow(copse, to);
     const planned = await planFolder(copse, folder, content, flags);
     const plan = await settleDrift(copse, planned, flags);
     const schemas = await changedSchemas(copse, to, content);
+    await settleRollouts(copse, running, plan, flags, (path) =>
+      planned.wanted.has(relativePath(to, path)),
+    );
     const nameFile = (error: unknown): never => {
       if (!isCopseError(error)) throw error;
       const isOneMulti = flags.rollout !== true || dryRun;

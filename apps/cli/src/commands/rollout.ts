@@ -1,9 +1,11 @@
 /** The option --rollout of set and apply: the command as the driver of a rollout. */
+
 import { type Copse, type Data, isCopseError, type MultiOp } from "@copse/client";
+import type { ShownCause } from "@copse/client/subscribers";
 import type { RolloutResult, RolloutStep, RolloutValue } from "@copse/recipes/rollout";
 import { exitCode, UsageError } from "../exit-code.ts";
 import { interruptSignal, note, print, type SharedFlags } from "../terminal.ts";
-import { printReasons, spaced } from "./subscribers.ts";
+import { counted, printReasons, spaced } from "./subscribers.ts";
 
 export interface RolloutFlags {
   readonly rollout?: boolean;
@@ -45,12 +47,21 @@ export async function drive(
   { steps, hold: holdMs, min }: RolloutFlags,
   { output, why }: SharedFlags,
 ): Promise<boolean> {
-  const { rollout } = await import("@copse/recipes/rollout");
+  const { rollout, participantsInWords } = await import("@copse/recipes/rollout");
   const startedAt = performance.now();
   const signal = interruptSignal();
   const say = output === "json" ? note : print;
   const onStep = (step: RolloutStep): void => say(lineOf(step));
-  const options = { steps, holdMs, min, why, signal, onStep, atPromotion };
+  const onHeld = ({ znodes }: RolloutStep): void => {
+    for (const { path, evidence = [] } of znodes)
+      for (const { kind, canary, control, causes } of evidence) {
+        const about = znodes.length > 1 ? `${path}: ` : "";
+        const groups = `${participantsInWords(canary, kind)} with it, ${spaced(control)} without`;
+        say(`  ${about}${groups}${causes.length === 0 ? ": no trouble" : ""}`);
+        for (const line of troubleLines(causes)) say(`    ${line}`);
+      }
+  };
+  const options = { steps, holdMs, min, why, signal, onStep, onHeld, atPromotion };
   const result = await rollout(copse, values, options).catch((error: unknown) => {
     if (isCopseError(error, "NODE_EXISTS") && error.message.includes("another rollout"))
       error.message += "; copse rollouts shows it";
@@ -73,10 +84,19 @@ function lineOf({ percent, because, znodes }: RolloutStep): string {
   return `${percent} %${because === null ? "" : ` again (${because})`}: ${groups.join(", ")}`;
 }
 
-function printOutcome({ outcome, reason, reasons }: RolloutResult, ms: number): void {
+function troubleLines(causes: readonly ShownCause[]): readonly string[] {
+  const lines = causes.slice(0, reasonsMax).map(({ kind, message, canary, control }) => {
+    const what = kind === "failed" ? `uncaught ${message || "error"}` : kind;
+    return `${spaced(canary)} with it, ${spaced(control)} without: ${what}`;
+  });
+  return causes.length > reasonsMax ? [...lines, "and rarer causes"] : lines;
+}
+
+function printOutcome({ outcome, reason, reasons, outside }: RolloutResult, ms: number): void {
   const seconds = Math.round(ms / 1_000);
   const time = seconds < 120 ? `${seconds} s` : `${Math.round(seconds / 60)} min`;
   print(`${outcome} after ${time}${outcome === "promoted" ? "" : `: ${reason}`}`);
+  if (outside !== undefined) print(`  ${counted(outside, "subscriber")} could not take part`);
   printReasons(reasons.slice(0, reasonsMax), false);
   if (reason.endsWith("has no participants"))
     note("a store takes part with the option rollout: canaries(); --min 0 goes on without any");

@@ -1,6 +1,7 @@
 /** subscribers, rollouts and withdraw. */
 import { setTimeout as after } from "node:timers/promises";
 import {
+  type RunningRollout,
   rollouts,
   type ShownCanary,
   type ShownReason,
@@ -44,14 +45,15 @@ export async function showSubscribers(
 }
 
 function shortfall(
-  { total, unknown, current, missing }: ShownSubscribers,
+  { total, unknown, missing, votes, ...counts }: ShownSubscribers,
   percent: number,
 ): string | null {
-  const reporting = total - unknown;
+  const { current, reporting } = votes ?? { current: counts.current, reporting: total - unknown };
   if (missing.length > 0) return `no answer from ${missing.join(", ")}`;
   if (reporting === 0) return "no subscriber can report";
   const isReached = current > 0 && 100 * current >= percent * reporting;
-  return isReached ? null : `${spaced(current)} of ${spaced(reporting)} have this version`;
+  const how = votes === undefined ? "" : " (the anonymous visitors of one address count as one)";
+  return isReached ? null : `${spaced(current)} of ${spaced(reporting)} have this version${how}`;
 }
 
 function printSubscribers(shown: ShownSubscribers): void {
@@ -81,8 +83,11 @@ function printSubscribers(shown: ShownSubscribers): void {
 }
 
 export function printReasons(reasons: readonly ShownReason[], withClients: boolean): void {
-  for (const { reason, count, clients } of reasons) {
-    print(`  ${spaced(count)} × ${reason}`);
+  for (const { reason, count, clients, anonymous = 0 } of reasons) {
+    // Before the text, which could imitate it.
+    const from = anonymous === count ? "from" : `${spaced(anonymous)} from`;
+    const mark = anonymous === 0 ? "" : `(${from} anonymous visitors) `;
+    print(`  ${spaced(count)} × ${mark}${reason}`);
     const more = count > clients.length ? ", …" : "";
     if (withClients && clients.length > 0) print(`      ${clients.join(", ")}${more}`);
   }
@@ -98,16 +103,27 @@ export async function listRollouts(shared: SharedFlags): Promise<void> {
     const running = await rollouts(copse);
     if (shared.output === "json") return print(JSON.stringify(running));
     if (running.length === 0) return note("no rollout runs");
-    const rows = running.map(({ path, startedAt, canary }) => [
+    const { authorInWords } = await import("@copse/recipes/rollout");
+    const rows = running.map(({ path, startedAt, canary, author, ...hold }) => [
       path,
       `${canary.share} %`,
       spaced(canary.showing),
       troubleOf(canary),
       spaced(canary.control.total),
       new Date(startedAt).toISOString(),
+      timeLeft(hold),
+      author === undefined ? "unknown" : authorInWords(author),
+      author?.why ?? "",
     ]);
-    printTable([["path", "share", "showing", "trouble", "others", "since"], ...rows]);
+    const heads = ["path", "share", "showing", "trouble", "others", "since", "left", "by", "why"];
+    printTable([heads, ...rows]);
   });
+}
+
+function timeLeft({ holdEndsAt, step }: Pick<RunningRollout, "holdEndsAt" | "step">): string {
+  if (holdEndsAt === undefined) return "begins";
+  const seconds = Math.max(0, Math.ceil((holdEndsAt - Date.now()) / 1_000));
+  return `${seconds} s${step === undefined ? "" : ` in ${step}`}`;
 }
 
 export async function withdrawRollout(path: string, shared: SharedFlags): Promise<void> {

@@ -22,6 +22,7 @@ import {
   shownDataOf,
   withClient,
 } from "../terminal.ts";
+import { isOnTrial } from "./other-rollouts.ts";
 import { canaryText, clientFor, drive, type RolloutFlags } from "./rollout.ts";
 
 interface DataFlags {
@@ -64,7 +65,10 @@ export async function set(
       }
       note(`${path} is new, so it has no canary`);
     }
-    const before = await changedBy(copse, path, value);
+    const [before, wasOnTrial] = await Promise.all([
+      changedBy(copse, path, value),
+      isOnTrial(copse, path),
+    ]);
     const stat = await copse.set(path, value, version).catch(async (error: unknown) => {
       if (options.create !== true || !isCopseError(error, "NO_NODE"))
         return hint("NO_NODE", "--create creates it")(error);
@@ -72,6 +76,7 @@ export async function set(
     });
     if (shared.output === "json") print(JSON.stringify({ path, stat }));
     else print(`${path} has version ${stat.version}`);
+    if (wasOnTrial) note(`this has ended the rollout of ${path}`);
     if (before !== null) note(`warning: ${before}`);
   });
 }

@@ -1,7 +1,9 @@
 /** Commands for subscribers and rollouts, and the flags that set and apply share. */
+
 import { type Command, InvalidArgumentError } from "commander";
 import { listRollouts, showSubscribers, withdrawRollout } from "../commands/subscribers.ts";
 import { duration, integer } from "../settings/flags.ts";
+import { note } from "../terminal.ts";
 import { type FlagSource, whyOption } from "./common-options.ts";
 
 export function addRolloutCommands(program: Command, shared: FlagSource): void {
@@ -36,12 +38,26 @@ export function withRolloutFlags(command: Command): Command {
     .option("--steps <percents>", "with --rollout: the shares (default: 1,10,50)", (text) =>
       text.split(",").map(percent),
     )
-    .option("--hold <ms>", "with --rollout: the time of each step (default: 1m)", duration)
+    .option(
+      "--hold <time>",
+      "with --rollout: the time of each step, such as 30s (default: 1m)",
+      hold,
+    )
     .option(
       "--min <n>",
       "with --rollout: subscribers that must try each znode (default: a tenth, from 1 to 10)",
       integer,
     );
+}
+
+/** A bare number is milliseconds, as in all flags, but whoever types 60 means seconds. */
+function hold(text: string): number {
+  const ms = duration(text);
+  if (/^\s*\d+\s*$/.test(text))
+    note(
+      `warning: --hold ${ms} has no unit, so it means ${ms} ms; write ${ms}s for seconds, or ${ms}ms`,
+    );
+  return ms;
 }
 
 function percent(text: string): number {
