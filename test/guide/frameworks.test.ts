@@ -2,9 +2,11 @@
  * The guide's snippets for frameworks, bundled like an application, in a real Chromium with a real
  * hub.
  */
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "@copse/client";
+import { subscribers } from "@copse/client/subscribers";
 import { compile } from "svelte/compiler";
 import { type Plugin, transformWithOxc } from "vite";
 import { expect, it } from "vitest";
@@ -35,13 +37,17 @@ const main = (url: string): string => `
   const copse = await connect(${JSON.stringify(url)}, { readOnly: true });
   const config = webConfig(copse);
   const place = (id) => document.body.appendChild(Object.assign(document.createElement("div"), { id }));
-  showTheme(place("plain"), config);
-  createRoot(place("react")).render(createElement(App, { copse }));
-  mount(SvelteTheme, { target: place("svelte"), props: { config } });
   defineTheme("lit-theme", config);
-  place("lit").append(document.createElement("lit-theme"));
-  createApp(VueTheme, { config }).mount(place("vue"));
-  render(() => SolidTheme({ config }), place("solid"));
+  const views = {
+    plain: (at) => showTheme(at, config),
+    react: (at) => createRoot(at).render(createElement(App, { copse })),
+    svelte: (target) => mount(SvelteTheme, { target, props: { config } }),
+    lit: (at) => at.append(document.createElement("lit-theme")),
+    vue: (at) => createApp(VueTheme, { config }).mount(at),
+    solid: (at) => render(() => SolidTheme({ config }), at),
+  };
+  const only = new URL(location.href).searchParams.get("only");
+  for (const id of only ? [only] : Object.keys(views)) views[id](place(id));
 `;
 
 const svelte: Plugin = {
@@ -53,7 +59,7 @@ const svelte: Plugin = {
   },
 };
 
-it("each shows the value, and each change of it", async () => {
+it("each shows the value and each change, and rejects a value on which its rendering throws", async () => {
   const hub = await startHub(forVisitors);
   await expect(connect(hub.url)).rejects.toThrow("connect with { readOnly: true }");
   const copse = await connect(hub.url, asSuper);
@@ -71,6 +77,18 @@ it("each shows the value, and each change of it", async () => {
   }
   expect(hub.member.figures.subscriptions).toBe(1);
   expectNoComplaints(opened);
+  // Each snippet alone, because one rejection returns all views of a store to the good value.
+  for (const id of ["svelte", "lit", "vue", "solid"]) {
+    await copse.set("/config/web", JSON.stringify({ theme: id, limit: 1 }));
+    await opened.page.goto(`${served.url}?only=${id}`);
+    const view = opened.page.locator(`#${id}`).getByText(id, { exact: true });
+    await view.waitFor();
+    await copse.set("/config/web", '{"theme":7,"limit":1}');
+    await expect
+      .poll(() => subscribers(copse, "/config/web"))
+      .toMatchObject({ rejected: 1, reasons: [{ reason: expect.stringContaining("TypeError") }] });
+    await view.waitFor();
+  }
   await browser.close();
   await served.close();
   await copse.close();

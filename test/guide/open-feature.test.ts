@@ -242,3 +242,23 @@ it("takes part in rollouts: rejects flags that fail its check, and announces goo
   expect(await client.getBooleanValue("new-header", true)).toBe(false);
   expect(changed).toEqual([["new-header"]]);
 });
+
+it.each([
+  ["makes a flag unreadable", { share: 100, on: true, off: false, rules: [] }, /does not evaluate/],
+  ["changes the type of a flag", "yes", /is a string, not a boolean/],
+  ["fails for a caller", { share: 50, on: true, off: false }, /is on for 50 % of the users/],
+])("rejects a canary that %s, and answers with the stable flags", async (_, flag, reason) => {
+  await OpenFeature.setProviderAndWait(new CopseProvider(copse, "/flags", { rollout: canaries() }));
+  const answers: Promise<boolean>[] = [];
+  const client = OpenFeature.getClient();
+  const ask = (): void => void answers.push(client.getBooleanValue("new-header", false));
+  client.addHandler(ProviderEvents.ConfigurationChanged, ask);
+  const data = JSON.stringify({ ...flags, "new-header": flag });
+  expect(await rollout(copse, [{ path: "/flags", data }])).toMatchObject({
+    outcome: "withdrawn",
+    reasons: [{ reason: expect.stringMatching(reason) }],
+  });
+  ask();
+  client.removeHandler(ProviderEvents.ConfigurationChanged, ask);
+  expect(new Set(await Promise.all(answers))).toEqual(new Set([true]));
+});

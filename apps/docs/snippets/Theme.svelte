@@ -1,9 +1,20 @@
 <script lang="ts">
-// Svelte: a store has subscribe, which calls at once and returns a function that ends it. So `$config` works as it is.
-import type { Store } from "copse/client";
+// Svelte: a copse store is also a Svelte store, so `$config` works as it is.
+import type { NodeStore } from "copse/client";
 import type { WebConfig } from "./web-config.ts";
 
-const { config }: { config: Store<WebConfig> } = $props();
+const { config }: { config: NodeStore<WebConfig> } = $props();
+
+// If rendering throws, reject the value and render again with the last good value.
+function onerror(error: unknown, reset: () => void): void {
+  const bad = config.get();
+  setTimeout(() => {
+    config.reject(error, bad);
+    if (config.get() !== bad) reset();
+  });
+}
 </script>
 
-<p>{$config.theme}</p>
+<svelte:boundary {onerror}>
+  <p>{$config.theme.toLowerCase()}</p>
+</svelte:boundary>

@@ -1,30 +1,41 @@
 /** Angular: one client for the application, and a signal for each value that a component shows. */
 import {
   DestroyRef,
+  ErrorHandler,
   InjectionToken,
   inject,
   type Provider,
   type Signal,
   signal,
 } from "@angular/core";
-import { type Copse, open } from "copse/client";
+import { type NodeStore, open } from "copse/client";
 import { type WebConfig, webConfig } from "./web-config.ts";
 
-const COPSE = new InjectionToken<Copse>("copse");
+const WEB = new InjectionToken<NodeStore<WebConfig>>("web");
 
 /** For the `providers` of `bootstrapApplication`. */
 export function provideCopse(url: string): Provider {
-  const useFactory = (): Copse => {
+  const store = (): NodeStore<WebConfig> => {
     const copse = open(url, { readOnly: true });
     inject(DestroyRef).onDestroy(() => void copse.close());
-    return copse;
+    return webConfig(copse);
   };
-  return { provide: COPSE, useFactory };
+  // Angular catches all errors in one place, so only a value that is on trial gets the blame.
+  const errors = (web = inject(WEB)): ErrorHandler => ({
+    handleError: (error) => {
+      if (web.isCanary) web.reject(error);
+      console.error(error);
+    },
+  });
+  return [
+    { provide: WEB, useFactory: store },
+    { provide: ErrorHandler, useFactory: errors },
+  ];
 }
 
 /** In a component: `web = injectWebConfig()`, and `web().theme` in its template. */
 export function injectWebConfig(): Signal<WebConfig> {
-  const store = webConfig(inject(COPSE));
+  const store = inject(WEB);
   const value = signal(store.get());
   inject(DestroyRef).onDestroy(store.subscribe((next) => value.set(next)));
   return value.asReadonly();

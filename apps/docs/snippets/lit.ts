@@ -1,5 +1,5 @@
 /** Lit: a controller that follows a store while its element is on the page. */
-import type { Store } from "copse/client";
+import type { NodeStore } from "copse/client";
 import {
   html,
   LitElement,
@@ -11,10 +11,10 @@ import type { WebConfig } from "./web-config.ts";
 
 export class StoreController<T> implements ReactiveController {
   readonly #host: ReactiveControllerHost;
-  readonly #store: Store<T>;
+  readonly #store: NodeStore<T>;
   #stop: () => void = () => {};
 
-  constructor(host: ReactiveControllerHost, store: Store<T>) {
+  constructor(host: ReactiveControllerHost, store: NodeStore<T>) {
     this.#host = host;
     this.#store = store;
     host.addController(this);
@@ -25,7 +25,11 @@ export class StoreController<T> implements ReactiveController {
   }
 
   hostConnected(): void {
-    this.#stop = this.#store.subscribe(() => this.#host.requestUpdate());
+    this.#stop = this.#store.subscribe((value) => {
+      this.#host.requestUpdate();
+      // Lit renders later, so the store does not see an error by itself.
+      this.#host.updateComplete.catch((error) => this.#store.reject(error, value));
+    });
   }
 
   hostDisconnected(): void {
@@ -34,12 +38,12 @@ export class StoreController<T> implements ReactiveController {
 }
 
 /** Defines an element that shows the theme of this store. */
-export function defineTheme(name: string, config: Store<WebConfig>): void {
+export function defineTheme(name: string, config: NodeStore<WebConfig>): void {
   class Theme extends LitElement {
     readonly #config: StoreController<WebConfig> = new StoreController(this, config);
 
     override render(): TemplateResult {
-      return html`<p>${this.#config.value.theme}</p>`;
+      return html`<p>${this.#config.value.theme.toLowerCase()}</p>`;
     }
   }
   customElements.define(name, Theme);

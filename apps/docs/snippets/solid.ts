@@ -1,13 +1,17 @@
-/** Solid: `from` accepts a store directly. */
-import type { Store } from "copse/client";
-import { createComputed, from } from "solid-js";
+/** Solid: `from` accepts a store directly. Errors that Solid catches go to `reject`. */
+import type { NodeStore } from "copse/client";
+import { catchError, createComputed, from } from "solid-js";
 import type { WebConfig } from "./web-config.ts";
 
-export function Theme({ config }: { config: Store<WebConfig> }): HTMLElement {
+export function Theme({ config }: { config: NodeStore<WebConfig> }): HTMLElement {
   const web = from(config);
   const line = document.createElement("p");
   createComputed(() => {
-    line.textContent = web()?.theme ?? "";
+    const value = web();
+    catchError(
+      () => line.replaceChildren(value?.theme.toLowerCase() ?? ""),
+      (error) => config.reject(error, value),
+    );
   });
   return line;
 }

@@ -1,22 +1,26 @@
-/** Vue: a shallow ref that the store sets, for as long as the component is there. */
-import type { Store } from "copse/client";
-import { defineComponent, h, onScopeDispose, shallowRef } from "vue";
+/** Vue: a shallow ref that follows the store for as long as the component is mounted. */
+import type { NodeStore } from "copse/client";
+import { defineComponent, h, onErrorCaptured, onScopeDispose, shallowRef } from "vue";
 import type { WebConfig } from "./web-config.ts";
 
-function useStore<T>(store: Store<T>) {
+export function useStore<T>(store: NodeStore<T>) {
   const value = shallowRef(store.get());
   onScopeDispose(
     store.subscribe((next) => {
       value.value = next;
     }),
   );
+  // Vue catches render errors. This hook gets those of child components, so use the value there.
+  onErrorCaptured((error) => store.reject(error, value.value));
   return value;
 }
 
+const Name = ({ theme }: { theme: string }) => h("p", theme.toLowerCase());
+
 export const Theme = defineComponent({
-  props: { config: { type: Object as () => Store<WebConfig>, required: true } },
+  props: { config: { type: Object as () => NodeStore<WebConfig>, required: true } },
   setup({ config }) {
     const web = useStore(config);
-    return () => h("p", web.value.theme);
+    return () => h(Name, { theme: web.value.theme });
   },
 });

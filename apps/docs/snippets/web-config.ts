@@ -1,5 +1,5 @@
 /** The value in the snippets of all frameworks. */
-import { type Copse, defineNode, type Store } from "copse/client";
+import { type Copse, defineNode, type NodeStore } from "copse/client";
 
 export interface WebConfig {
   readonly theme: string;
@@ -8,7 +8,7 @@ export interface WebConfig {
 
 export const Web = defineNode<WebConfig>("/config/web");
 
-/** One store for the whole application: any number of views may follow it. */
-export function webConfig(copse: Copse): Store<WebConfig> {
+/** One store for the whole application. Add `rollout: canaries()` to take part in rollouts. */
+export function webConfig(copse: Copse): NodeStore<WebConfig> {
   return copse.store(Web, { initial: { theme: "light", limit: 20 } });
 }

@@ -9,6 +9,7 @@ import {
   type Copse,
   CopseError,
   type NodeDefinition,
+  type NodeStore,
   type Rollout,
   type Store,
 } from "@copse/client";
@@ -54,7 +55,9 @@ export abstract class Flags<Events extends ProviderEventEmitter<AnyProviderEvent
   readonly metadata = { name: "copse" } as const;
   readonly events: Events;
   readonly #copse: Copse;
-  readonly #store: Store<FlagSet>;
+  readonly #store: NodeStore<FlagSet>;
+  /** Below a canary. Null if the provider takes no part in rollouts. */
+  #stable: Store<FlagSet> | null = null;
   readonly #startMs: number;
   #stop: () => void = () => {};
 
@@ -67,7 +70,13 @@ export abstract class Flags<Events extends ProviderEventEmitter<AnyProviderEvent
     this.events = events;
     this.#startMs = startMs;
     this.#copse = copse;
-    this.#store = copse.store(flagSet(path), { initial: {}, rollout });
+    const wrap: Rollout<FlagSet>["wrap"] = (stable, node, client) => {
+      this.#stable = stable;
+      // The rollout parses only canaries.
+      const parse = (data: string | null) => unbroken(node.parse(data), stable.get());
+      return rollout!.wrap(stable, { ...node, parse }, client);
+    };
+    this.#store = copse.store(flagSet(path), { initial: {}, rollout: rollout && { wrap } });
   }
 
   /** @throws CopseError NO_AUTH, TIMEOUT */
@@ -134,14 +143,49 @@ export abstract class Flags<Events extends ProviderEventEmitter<AnyProviderEvent
     const { error, stat } = this.#store;
     // No valid flags were ever received.
     if (error?.code === "SCHEMA" && stat === null) throw new ParseError(error.message);
-    const flags = this.#store.get();
-    const flag = Object.hasOwn(flags, name) ? flags[name] : undefined;
-    if (flag === undefined) throw new FlagNotFoundError(`there is no flag ${name}`);
-    const { value, ...details } = resolveFlag(name, flag, like, targetingKey);
-    if (typeof value !== typeof like)
-      throw new TypeMismatchError(`flag ${name} is a ${typeof value}, not a ${typeof like}`);
-    return { value: value as T, ...details };
+    try {
+      return evaluate(this.#store.get(), name, like, targetingKey);
+    } catch (error) {
+      if (!this.#store.isCanary) throw error;
+      // The SDK catches errors, so no rollout would hear of them. This throws if both values fail.
+      const stable = evaluate(this.#stable!.get(), name, like, targetingKey);
+      this.#store.reject(error);
+      return stable;
+    }
   }
+}
+
+function evaluate<T extends JsonValue>(
+  flags: FlagSet,
+  name: string,
+  like: T,
+  targetingKey: string | undefined,
+): ResolutionDetails<T> {
+  const flag = Object.hasOwn(flags, name) ? flags[name] : undefined;
+  if (flag === undefined) throw new FlagNotFoundError(`there is no flag ${name}`);
+  const { value, ...details } = resolveFlag(name, flag, like, targetingKey);
+  if (typeof value !== typeof like)
+    throw new TypeMismatchError(`flag ${name} is a ${typeof value}, not a ${typeof like}`);
+  return { value: value as T, ...details };
+}
+
+/**
+ * Checks each flag of a canary, also those that nobody reads during the rollout.
+ * @throws if a flag that was readable is not, or has another type
+ */
+function unbroken<T extends FlagSet>(canary: T, stable: FlagSet): T {
+  for (const name of Object.keys(stable).filter((name) => Object.hasOwn(canary, name))) {
+    let before: JsonValue;
+    try {
+      before = resolveFlag(name, stable[name]!, null, "").value;
+    } catch {
+      continue; // It was broken before.
+    }
+    // A disabled flag gives the caller's default, of any type.
+    if (before === null) resolveFlag(name, canary[name]!, null, "");
+    else evaluate(canary, name, before, "");
+  }
+  return canary;
 }
 
 function resolveFlag(
