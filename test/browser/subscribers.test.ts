@@ -3,7 +3,7 @@ import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { type Copse, connect, type NodeStore } from "@copse/client";
 import { canaries } from "@copse/client/canary";
-import { rollouts } from "@copse/client/subscribers";
+import { rollouts, subscribers } from "@copse/client/subscribers";
 import { rollout } from "@copse/recipes/rollout";
 import type { Browser, Page } from "playwright";
 import { afterAll, beforeAll, expect, it } from "vitest";
@@ -96,17 +96,21 @@ it("tries a value on a few first, keeps a withdrawn edit, and warns before it is
   await page.getByRole("button", { name: "Cancel" }).click();
 
   await tryOut(page, '{"locale":"de-DE"}');
-  await page.getByText(/Rollout: step 1, [\d.]+ % · \d+ s left/).waitFor();
-  const canary = page.getByRole("group", { name: "New value" });
-  await canary.getByText("1 subscriber, no trouble").waitFor();
-  await canary.getByText("de-DE").waitFor();
-  await page.getByRole("group", { name: "Present value" }).getByText("4 subscribers").waitFor();
+  await page.getByText(/Rollout: step 1 of 3, [\d.]+ % · \d+ s left/).waitFor();
+  const rolling = page.getByRole("region", { name: "Rollout" });
+  await rolling.getByText(/locale: \S+ → de-DE/).waitFor();
+  await rolling.getByRole("row", { name: "Workers, no trouble 1 4" }).waitFor();
+  stores.find((store) => !store.isCanary)!.reject("too old");
+  await subscribers(copse, "/config/tried");
+  await rolling.getByRole("row", { name: "rejected 0 1" }).waitFor();
   await photograph(page, "rollout");
   await page.evaluate(() => void setTimeout(() => location.reload()));
   await until(async () => complaints.length > 0);
   expect(complaints).toEqual(["dialog: "]);
   await page.getByRole("button", { name: "Withdraw" }).click();
   await page.getByText("not saved: the driver was stopped").waitFor();
+  await until(async () => stores.every((store) => !store.isCanary));
+  await copse.set("/config/tried", good);
   await until(async () => stores.every((store) => store.get() === good));
   expect(await rollouts(copse)).toEqual([]);
 

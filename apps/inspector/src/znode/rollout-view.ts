@@ -1,27 +1,29 @@
 /**
- * The rollout of a znode, whoever drives it: both groups side by side. If this page was the driver,
- * it also shows how the rollout ended.
+ * The rollout of a znode, whoever drives it: the change, and the trouble of both groups. If this
+ * page was the driver, it also shows how the rollout ended.
  */
 
 import type { LiveZnode } from "@copse/client";
 import {
   canaryName,
-  type GroupCounts,
+  type ShownEvidence,
   type ShownSubscribers,
+  type ShownTrial,
   withdraw,
 } from "@copse/client/subscribers";
 import { css, html, nothing, type TemplateResult } from "lit";
 import type { DrivenRollout } from "../model/driven-rollouts.ts";
 import { Poll } from "../model/poll.ts";
-import { coloured } from "../parts/colours.ts";
-import { pretty } from "../parts/data-forms.ts";
-import { parsed } from "../parts/kinds.ts";
 import { notice } from "../parts/notice.ts";
 import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { reasonList, reasonStyles } from "../parts/reasons.ts";
 import { countOf, numberOf } from "../parts/wording.ts";
+import "../values/difference-view.ts";
 
-const shownUnitsMax = 8_192;
+type RolloutCounts = ShownSubscribers & { readonly trial?: ShownTrial };
+
+const causesMax = 5;
+const kindNames = { process: "Workers", page: "Pages", visitor: "Anonymous addresses" } as const;
 
 export class RolloutView extends PageElement {
   static override properties = reactive("znode", "step");
@@ -42,12 +44,29 @@ export class RolloutView extends PageElement {
         justify-content: space-between;
         align-items: center;
       }
-      .groups {
-        display: grid;
-        grid-template-columns: repeat(auto-fit, minmax(min(16rem, 100%), 1fr));
-        gap: var(--s3);
+      table {
+        width: 100%;
+        max-width: 44rem;
+        border-collapse: collapse;
+        font-size: var(--small);
       }
-      h4,
+      th,
+      td {
+        padding: var(--s1) 0 var(--s1) var(--s3);
+        text-align: end;
+        font-variant-numeric: tabular-nums;
+      }
+      th:first-child {
+        padding-inline-start: 0;
+        text-align: start;
+        overflow-wrap: anywhere;
+      }
+      tbody {
+        border-block-start: 1px solid var(--line);
+      }
+      tbody tr + tr th {
+        font-weight: 400;
+      }
       p {
         margin: 0;
         font-size: var(--small);
@@ -59,10 +78,6 @@ export class RolloutView extends PageElement {
       .trouble {
         color: var(--bad);
       }
-      pre {
-        margin-block-start: var(--s2);
-        max-height: 12rem;
-      }
     `,
   ];
 
@@ -71,7 +86,7 @@ export class RolloutView extends PageElement {
   step: LiveZnode | null = null;
   #canary: { readonly czxid: number; readonly data: string } | null = null;
   #stop = (): void => {};
-  readonly #poll: Poll<ShownSubscribers | null> = new Poll(this, () => this.#count());
+  readonly #poll: Poll<RolloutCounts | null> = new Poll(this, () => this.#count());
 
   /** This element is defined late, so it has no properties yet when it is connected. */
   override firstUpdated(): void {
@@ -97,7 +112,7 @@ export class RolloutView extends PageElement {
   }
 
   /** Uses what participants have reported, so it costs them nothing. */
-  async #count(): Promise<ShownSubscribers | null> {
+  async #count(): Promise<RolloutCounts | null> {
     const { copse } = this.model;
     const { path } = this.znode;
     if (this.step === null) return null;
@@ -122,12 +137,13 @@ export class RolloutView extends PageElement {
     const percent = Number(((100 * share) / 2 ** 32).toPrecision(2));
     const leftMs = holdMs === undefined ? null : step.stat.mtime + holdMs - Date.now();
     const left = leftMs === null ? "" : ` · ${Math.max(0, Math.ceil(leftMs / 1_000))} s left`;
-    const title =
-      step.stat.version === 0 ? "begins" : `step ${step.stat.version}, ${percent} %${left}`;
-    const counts = this.#poll.value as
-      | (ShownSubscribers & { trial?: { canary: GroupCounts } })
-      | null;
-    const canary = this.#canary?.czxid === step.stat.czxid ? this.#canary.data : "";
+    const counts = this.#poll.value;
+    const story = counts?.story?.rollout === step.stat.czxid ? counts.story : undefined;
+    const place = story?.step || `step ${step.stat.version}`;
+    const title = step.stat.version === 0 ? "begins" : `${place}, ${percent} %${left}`;
+    const canary = this.#canary?.czxid === step.stat.czxid ? this.#canary.data : null;
+    const { identities = [], name = "", why = "" } = story?.begun ?? {};
+    const who = identities[0] ?? name;
     const { isOff } = this;
     return html`<section class="rollout card" aria-label="Rollout">
       <div class="row">
@@ -135,10 +151,9 @@ export class RolloutView extends PageElement {
         <button class="danger" ?disabled=${isOff} @click=${() => void this.#withdraw()}>Withdraw</button>
       </div>
       ${this.feedbackNotice}
-      <div class="groups">
-        ${group("New value", counts?.trial?.canary, canary)}
-        ${group("Present value", counts?.canary?.control, this.znode.data ?? "")}
-      </div>
+      ${canary === null ? nothing : html`<copse-difference .was=${this.znode.data ?? ""} .is=${canary}></copse-difference>`}
+      ${who === "" && why === "" ? nothing : html`<p class="empty">${who && `By ${who}`}${who && why && ": "}${why}</p>`}
+      ${groups(counts?.trial?.evidence ?? [])}
       ${reasonList(counts?.reasons ?? [])}
       ${isOwn ? html`<p class="empty">This page drives it. Closing the page withdraws it.</p>` : nothing}
     </section>`;
@@ -148,10 +163,11 @@ export class RolloutView extends PageElement {
     const { rollouts, edits } = this.model;
     const { path } = this.znode;
     const dismiss = html`<button @click=${() => rollouts.dismiss(path)}>Dismiss</button>`;
+    const outside = driven.kind === "ended" ? driven.result.outside : undefined;
     if (driven.kind === "ended" && driven.result.outcome === "promoted")
       return notice(
         "good",
-        html`<p>Every step has passed, and all have the new value.</p><p>${dismiss}</p>`,
+        html`<p>Every step has passed, and all have the new value.${outside ? ` ${countOf(outside, "subscriber")} could not take part.` : ""}</p><p>${dismiss}</p>`,
       );
     const again = (): void => {
       edits.set(path, driven.edit);
@@ -176,20 +192,21 @@ export class RolloutView extends PageElement {
   }
 }
 
-function group(title: string, counts: GroupCounts | undefined, data: string): TemplateResult {
-  const troubles = (["rejected", "failed", "lost"] as const)
-    .filter((kind) => (counts?.[kind] ?? 0) > 0)
-    .map((kind) => `${numberOf(counts![kind])} ${kind}`);
-  const trouble =
-    troubles.length === 0
-      ? "no trouble"
-      : html`<span class="trouble">${troubles.join(", ")}</span>`;
-  const shown = data.length > shownUnitsMax ? `${data.slice(0, shownUnitsMax)} …` : pretty(data);
-  return html`<div role="group" aria-label=${title}>
-    <h4>${title}</h4>
-    <p>${counts === undefined ? "…" : html`${countOf(counts.total, "subscriber")}, ${trouble}`}</p>
-    <pre tabindex="0">${parsed(shown) === undefined ? shown : coloured(shown)}</pre>
-  </div>`;
+function groups(evidence: readonly ShownEvidence[]): Markup {
+  if (evidence.length === 0) return nothing;
+  const rows = ({ kind, canary, control, causes }: ShownEvidence): TemplateResult => html`<tbody>
+    <tr><th scope="row">${kindNames[kind]}${causes.length === 0 ? ", no trouble" : ""}</th><td>${numberOf(canary)}</td><td>${numberOf(control)}</td></tr>
+    ${causes.slice(0, causesMax).map(
+      (cause) => html`<tr class=${cause.control === 0 ? "trouble" : ""}>
+        <th scope="row">${cause.kind === "failed" ? html`uncaught <code>${cause.message}</code>` : cause.kind}</th>
+        <td>${numberOf(cause.canary)}</td><td>${numberOf(cause.control)}</td>
+      </tr>`,
+    )}
+  </tbody>`;
+  return html`<table aria-label="Groups">
+    <thead><tr><th scope="col">Participants</th><th scope="col">New value</th><th scope="col">Present value</th></tr></thead>
+    ${evidence.map(rows)}
+  </table>`;
 }
 
 customElements.define("copse-rollout", RolloutView);
