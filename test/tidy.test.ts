@@ -19,8 +19,11 @@ const head = "/** A file. */\n";
 
 const product = readSources(root).filter(({ path }) => path.includes("/src/"));
 
+const present = findFaults(product, arrows);
+
+/** Only the new faults, so that one fault in the sources fails one test. */
 function faultsWith(...added: SourceFile[]): string[] {
-  return findFaults([...product, ...added], arrows);
+  return findFaults([...product, ...added], arrows).filter((fault) => !present.includes(fault));
 }
 
 describe("the sources", () => {
@@ -76,7 +79,7 @@ describe("the rules find", () => {
 
   it("an arrow without an import", () => {
     const listed = new Map([...arrows, ["protocol", ["raft"]]]);
-    expect(findFaults(readSources(root), listed)).toEqual([
+    expect(findFaults(product, listed).filter((fault) => !present.includes(fault))).toEqual([
       "ARCHITECTURE.md lists protocol → raft, and nothing imports along it",
     ]);
   });
