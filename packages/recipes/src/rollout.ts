@@ -14,7 +14,6 @@ import { joined } from "./waiting/joined.ts";
 
 export type { RolloutValue } from "./rollouts/canaries.ts";
 export type { RolloutStep } from "./rollouts/driver.ts";
-export { authorInWords, participantsInWords } from "./rollouts/wording.ts";
 
 export interface RolloutOptions {
   /** Rising percentages. Default: 1, 10, 50. */

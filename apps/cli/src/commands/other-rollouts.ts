@@ -10,6 +10,7 @@ import { canaryName, type RunningRollout, rollouts } from "@copse/client/subscri
 import type { RestorePlan } from "@copse/client/subtree-restore";
 import { applierName } from "../folders/drift.ts";
 import { note } from "../terminal.ts";
+import { nameOf } from "./subscribers.ts";
 
 const rolloutRoot = "/copse/rollout";
 
@@ -45,12 +46,10 @@ export async function settleRollouts(
   flags: { readonly dryRun?: boolean; readonly rollout?: boolean },
   isSpecified: (path: string) => boolean,
 ): Promise<void> {
-  if (running.length === 0) return;
-  const { authorInWords } = await import("@copse/recipes/rollout");
   const ends = flags.dryRun === true ? "would end" : "ends";
   for (const { path, author, startedAt } of running) {
     const by =
-      author === undefined ? "" : ` by ${authorInWords(author)}${author.why && ` (${author.why})`}`;
+      author === undefined ? "" : ` by ${nameOf(author)}${author.why && ` (${author.why})`}`;
     const rollout = `the rollout of ${path}${by}`;
     if (ops.some((op) => op.path === path && op.op !== "check")) {
       // A second rollout of the znode is refused.

@@ -17,6 +17,7 @@ export interface RolloutFlags {
 /** If the command dies, its canaries end with its session. */
 const driverTimeoutMs = 10_000;
 const reasonsMax = 5;
+const nouns = { process: "worker", page: "page", visitor: "anonymous visitor" } as const;
 
 /**
  * Returns the options of the command's client.
@@ -47,7 +48,7 @@ export async function drive(
   { steps, hold: holdMs, min }: RolloutFlags,
   { output, why }: SharedFlags,
 ): Promise<boolean> {
-  const { rollout, participantsInWords } = await import("@copse/recipes/rollout");
+  const { rollout } = await import("@copse/recipes/rollout");
   const startedAt = performance.now();
   const signal = interruptSignal();
   const say = output === "json" ? note : print;
@@ -56,7 +57,7 @@ export async function drive(
     for (const { path, evidence = [] } of znodes)
       for (const { kind, canary, control, causes } of evidence) {
         const about = znodes.length > 1 ? `${path}: ` : "";
-        const groups = `${participantsInWords(canary, kind)} with it, ${spaced(control)} without`;
+        const groups = `${counted(canary, nouns[kind])} with it, ${spaced(control)} without`;
         say(`  ${about}${groups}${causes.length === 0 ? ": no trouble" : ""}`);
         for (const line of troubleLines(causes)) say(`    ${line}`);
       }

@@ -1,6 +1,7 @@
 /** subscribers, rollouts and withdraw. */
 import { setTimeout as after } from "node:timers/promises";
 import {
+  type RolloutAuthor,
   type RunningRollout,
   rollouts,
   type ShownCanary,
@@ -103,7 +104,6 @@ export async function listRollouts(shared: SharedFlags): Promise<void> {
     const running = await rollouts(copse);
     if (shared.output === "json") return print(JSON.stringify(running));
     if (running.length === 0) return note("no rollout runs");
-    const { authorInWords } = await import("@copse/recipes/rollout");
     const rows = running.map(({ path, startedAt, canary, author, ...hold }) => [
       path,
       `${canary.share} %`,
@@ -112,12 +112,16 @@ export async function listRollouts(shared: SharedFlags): Promise<void> {
       spaced(canary.control.total),
       new Date(startedAt).toISOString(),
       timeLeft(hold),
-      author === undefined ? "unknown" : authorInWords(author),
+      author === undefined ? "unknown" : nameOf(author),
       author?.why ?? "",
     ]);
     const heads = ["path", "share", "showing", "trouble", "others", "since", "left", "by", "why"];
     printTable([heads, ...rows]);
   });
+}
+
+export function nameOf({ identities, name }: RolloutAuthor): string {
+  return identities[0] ?? (name || "anonymous");
 }
 
 function timeLeft({ holdEndsAt, step }: Pick<RunningRollout, "holdEndsAt" | "step">): string {

@@ -1,4 +1,4 @@
-/** The evidence of a rollout as sentences, for its outcome, the command and the inspector. */
+/** The evidence of a rollout as sentences, for its outcome. */
 import type {
   ParticipantKind,
   RolloutAuthor,
@@ -17,20 +17,10 @@ export function spaced(count: number): string {
   return String(count).replace(/\B(?=(\d{3})+$)/g, " ");
 }
 
-/**
- * @example
- * const { participantsInWords } = await import("@copse/recipes/rollout");
- * console.log(participantsInWords(3, "process")); // 3 workers
- */
 export function participantsInWords(count: number, kind: ParticipantKind): string {
   return `${spaced(count)} ${nouns[kind][count === 1 ? 0 : 1]}`;
 }
 
-/**
- * @example
- * const { authorInWords } = await import("@copse/recipes/rollout");
- * console.log(authorInWords({ identities: [], name: "deploy", why: "" })); // deploy
- */
 export function authorInWords({ identities, name }: RolloutAuthor): string {
   return identities[0] ?? (name || "an anonymous client");
 }
