@@ -2,6 +2,7 @@
  * A new user switches a flag, sees what will change, and undoes it: on a
  * telephone, and by keyboard alone. The hub and the tokens are those of `copse init`.
  */
+
 import { join } from "node:path";
 import { type Copse, connect, type NodeStore } from "@copse/client";
 import type { Browser, Locator, Page } from "playwright";
@@ -10,6 +11,7 @@ import { complaintsOf } from "../support/axe.ts";
 import { expectNoComplaints, launch, openPage } from "../support/chromium.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { command, freePort, killAll, Process } from "../support/processes.ts";
+import { long } from "../support/sizes.ts";
 import { flags, logIn } from "../support/team.ts";
 
 const telephone = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
@@ -125,7 +127,7 @@ async function tabTo(page: Page, target: Locator): Promise<void> {
   throw new Error(`the Tab key does not reach ${target}`);
 }
 
-it("by keyboard alone, also through the history", async () => {
+long("by keyboard alone, also through the history", async () => {
   const opened = await openPage(browser, hubPage, { viewport: telephone.viewport });
   const { page } = opened;
   const use = async (target: Locator, key = "Enter"): Promise<void> => {

@@ -1,4 +1,5 @@
 /** Ten tabs of a page share one connection, also after the tab with the connection is closed. */
+
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "@copse/client";
@@ -9,6 +10,7 @@ import { metric } from "../support/ensemble.ts";
 import { type Hub, startHub, temporaryFolder } from "../support/hub.ts";
 import { importMap, type ModulePage, serveModulePage } from "../support/module-page.ts";
 import { until } from "../support/processes.ts";
+import { isFull } from "../support/sizes.ts";
 
 interface Shown {
   readonly seen: number[];
@@ -54,7 +56,9 @@ afterAll(async () => {
   await hub?.destroy();
 });
 
-describe.each(["a worker", "a tab"])("ten tabs with a connection in %s", (holder) => {
+const holders = isFull ? ["a worker", "a tab"] : ["a worker"];
+
+describe.each(holders)("ten tabs with a connection in %s", (holder) => {
   it("receive each change once, also when a tab dies", async () => {
     const writer = await connect(hub.url);
     await writer.create("/value", "0").catch(() => {});

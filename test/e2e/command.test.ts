@@ -1,4 +1,5 @@
 /** The command's output and exit codes help a newcomer. */
+
 import { spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -16,6 +17,7 @@ import {
   type ServedHub,
   serve,
 } from "../support/processes.ts";
+import { long } from "../support/sizes.ts";
 
 let hub: ServedHub;
 const folder = temporaryFolder("command");
@@ -441,7 +443,7 @@ describe("lock and elect", () => {
 });
 
 describe("npm start", () => {
-  it("starts again without a build, and prints an address and commands that work", async () => {
+  long("starts again without a build, and prints an address and commands that work", async () => {
     const port = await freePort();
     const start = new Process(process.execPath, [
       join(root, "scripts/start.js"),

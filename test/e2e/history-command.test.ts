@@ -1,4 +1,5 @@
 /** [V16] [V17] The history from the command line and through the client. */
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect, type Znode } from "@copse/client";
@@ -6,6 +7,7 @@ import { asOf, history, restore, undo } from "@copse/client/history";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
 import { copse, freePort, killAll, type ServedHub, serve, until } from "../support/processes.ts";
+import { long } from "../support/sizes.ts";
 
 let hub: ServedHub;
 const run = (...args: string[]): ReturnType<typeof copse> => copse(hub.url, ...args);
@@ -60,18 +62,21 @@ it("writes the reason of an operator's command to the audit log", async () => {
   }
 });
 
-it("accepts a path without its first slash or with one at its end, as other commands do", async () => {
-  for (const path of ["plain", "/plain/", "plain/"]) {
-    expect(await run("history", "on", path)).toMatchObject({
-      code: 0,
-      out: "/plain has a history\n",
-    });
-    await run("set", path, path, "--create");
-    expect((await run("history", path)).out).toContain("  /plain  ");
-    expect(await run("history", "off", path)).toMatchObject({ code: 0 });
-  }
-  expect(await run("history", "on")).toMatchObject({ code: 2 });
-});
+long(
+  "accepts a path without its first slash or with one at its end, as other commands do",
+  async () => {
+    for (const path of ["plain", "/plain/", "plain/"]) {
+      expect(await run("history", "on", path)).toMatchObject({
+        code: 0,
+        out: "/plain has a history\n",
+      });
+      await run("set", path, path, "--create");
+      expect((await run("history", path)).out).toContain("  /plain  ");
+      expect(await run("history", "off", path)).toMatchObject({ code: 0 });
+    }
+    expect(await run("history", "on")).toMatchObject({ code: 2 });
+  },
+);
 
 it("gives a former state also while others write, and of large bytes", async () => {
   const [client, other] = [await connect(hub.url), await connect(hub.url)];

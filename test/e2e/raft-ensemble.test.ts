@@ -1,6 +1,7 @@
 /**
  * An ensemble with its own log loses its quorum, changes its members, and refuses foreign peers.
  */
+
 import { rmSync, writeFileSync } from "node:fs";
 import { connect as connectSocket } from "node:net";
 import { connect } from "@copse/client";
@@ -10,6 +11,7 @@ import { ensembleOf, Writer } from "../support/ensemble-clients.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { copse, freePort, killAll, serve, until } from "../support/processes.ts";
 import { RawClient } from "../support/raw-client.ts";
+import { long } from "../support/sizes.ts";
 
 afterEach(killAll);
 
@@ -93,7 +95,7 @@ describe("three members", () => {
     await client.close();
   });
 
-  it("are three again after one was alone, which keeps no log for others", async () => {
+  long("are three again after one was alone, which keeps no log for others", async () => {
     const ensemble = await EnsembleProcesses.start(3);
     const leader = await ensemble.leader();
     const others = ensemble.members.filter((member) => member !== leader);

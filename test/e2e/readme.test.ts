@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { afterEach, expect, it } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
 import { freePort, killAll, Process, root, serve } from "../support/processes.ts";
+import { long } from "../support/sizes.ts";
 
 afterEach(killAll);
 
@@ -44,7 +45,7 @@ it("the commands work, line by line", async () => {
   expect(printed.join("")).toContain("only one of us at a time\n");
 });
 
-it("the first `npx copse` in a clone leaves its modules as they are", async () => {
+long("the first `npx copse` in a clone leaves its modules as they are", async () => {
   // With an empty cache, npx links the clone and runs its `prepare`.
   const env = { ...process.env, npm_config_cache: temporaryFolder("npx") };
   expect(await new Process("npx", ["copse", "--version"], { cwd: root, env }).exited).toBe(0);

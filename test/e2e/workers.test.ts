@@ -1,10 +1,12 @@
 /** The example's workers count in one file under one lock. */
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { transformWithOxc } from "vite";
 import { afterEach, describe, expect, it } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
 import { freePort, killAll, Process, root, serve, until } from "../support/processes.ts";
+import { long } from "../support/sizes.ts";
 
 afterEach(killAll);
 
@@ -43,7 +45,7 @@ function expectOneAtATime(turns: readonly Turn[], total: number): void {
 }
 
 describe("three workers under one lock", () => {
-  it("take 50 turns each, never two at once", async () => {
+  long("take 50 turns each, never two at once", async () => {
     const folder = temporaryFolder("workers");
     const hub = await serve(join(folder, "data"), await freePort());
     const file = join(folder, "counter.json");
@@ -72,14 +74,17 @@ describe("three workers under one lock", () => {
   });
 });
 
-it("the worker of the guide continues after the hub was away for longer than its session", async () => {
-  const guide = readFileSync(join(root, "apps/docs/recipes/lock.md"), "utf8");
-  const [, block = ""] = /## A worker that survives[\s\S]*?```ts\n([\s\S]*?)```/.exec(guide) ?? [];
-  const [code = ""] = block.split("const stopping");
-  const folder = temporaryFolder("survives");
-  const port = await freePort();
-  const hub = await serve(join(folder, "data"), port);
-  const script = `
+long(
+  "the worker of the guide continues after the hub was away for longer than its session",
+  async () => {
+    const guide = readFileSync(join(root, "apps/docs/recipes/lock.md"), "utf8");
+    const [, block = ""] =
+      /## A worker that survives[\s\S]*?```ts\n([\s\S]*?)```/.exec(guide) ?? [];
+    const [code = ""] = block.split("const stopping");
+    const folder = temporaryFolder("survives");
+    const port = await freePort();
+    const hub = await serve(join(folder, "data"), port);
+    const script = `
     import { connect } from "@copse/client";
     import { withLock } from "@copse/recipes/lock";
     ${code}
@@ -90,15 +95,16 @@ it("the worker of the guide continues after the hub was away for longer than its
       console.log("turn " + ++turns);
       await new Promise((resolve) => setTimeout(resolve, 50));
     });`;
-  const { code: plain } = await transformWithOxc(script, "worker.ts");
-  // In the folder of the tests, which has the packages.
-  const options = ["--input-type=module", "--eval", plain];
-  const worker = new Process(process.execPath, options, { cwd: join(root, "test") });
-  await worker.printed(/turn 3/);
-  await hub.process.kill9();
-  await worker.printed(/expired/);
-  const before = worker.out.length;
-  await serve(join(folder, "data"), port);
-  await until(async () => /turn \d+\n/.test(worker.out.slice(before)));
-  expect(worker.child.exitCode).toBeNull();
-});
+    const { code: plain } = await transformWithOxc(script, "worker.ts");
+    // In the folder of the tests, which has the packages.
+    const options = ["--input-type=module", "--eval", plain];
+    const worker = new Process(process.execPath, options, { cwd: join(root, "test") });
+    await worker.printed(/turn 3/);
+    await hub.process.kill9();
+    await worker.printed(/expired/);
+    const before = worker.out.length;
+    await serve(join(folder, "data"), port);
+    await until(async () => /turn \d+\n/.test(worker.out.slice(before)));
+    expect(worker.child.exitCode).toBeNull();
+  },
+);

@@ -13,6 +13,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Block, blocksIn, identityFile, pastedFrom } from "../support/guide-code.ts";
 import { startHub, temporaryFolder } from "../support/hub.ts";
 import { copse, copseWith, freePort, killAll, Process, root, serve } from "../support/processes.ts";
+import { long } from "../support/sizes.ts";
 
 const docs = join(root, "apps/docs");
 const pages = readdirSync(docs, { recursive: true, encoding: "utf8" })
@@ -41,7 +42,7 @@ beforeAll(() => {
 afterAll(killAll);
 
 describe("the guide", () => {
-  it("builds, without broken links, and with a reference of every public name", async () => {
+  long("builds, without broken links, and with a reference of every public name", async () => {
     const made = spawnSync("npm", ["run", "--silent", "reference"], {
       cwd: docs,
       encoding: "utf8",

@@ -13,7 +13,7 @@ import { memoryDisk } from "../support/memory-disk.ts";
 import { RawClient } from "../support/raw-client.ts";
 import { sized } from "../support/sizes.ts";
 
-const rounds = sized(300, 3_000);
+const rounds = sized(150, 3_000);
 let files: Map<string, Buffer>;
 let directory: string;
 let destroy: () => Promise<void>;

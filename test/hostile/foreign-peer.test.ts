@@ -10,7 +10,7 @@ import { type Answer, rubbishAnswers } from "../support/rubbish.ts";
 import { sized } from "../support/sizes.ts";
 import { ForeignPeer } from "./foreign-peer.ts";
 
-const answersWanted = sized(4_000, 30_000);
+const answersWanted = sized(1_500, 30_000);
 const clients = 16;
 let hub: Hub;
 

@@ -7,7 +7,7 @@ import { fuzz } from "./fuzz.ts";
 
 afterEach(killAll);
 
-const frames = sized(30_000, 200_000);
+const frames = sized(15_000, 200_000);
 /** The goal is twice as slow; a test allows more. */
 const slowerMax = 10;
 /** A smaller p99 in milliseconds may come from other tests on the same cores. */

@@ -6,7 +6,10 @@ it("[I8] members find equal trees equal during writes, and report a tree that di
   const ensemble = new TestEnsemble({ members: 3 });
   await ensemble.elected();
   const copse = await ensemble.connect({ member: "1" });
-  for (let at = 0; at < 3_000; at++) await ensemble.until(copse.create(`/n${at}`, "x".repeat(200)));
+  for (let first = 0; first < 3_000; first += 500) {
+    const paths = Array.from({ length: 500 }, (_, at) => `/n${first + at}`);
+    await ensemble.until(Promise.all(paths.map((path) => copse.create(path, "x".repeat(200)))));
+  }
   // These writes arrive between the steps of the comparison.
   const writer = await ensemble.connect({ member: "2" });
   const writing = Promise.all(

@@ -1,4 +1,5 @@
 /** Programs for ZooKeeper work on a hub of copse. */
+
 import { connect } from "@copse/client";
 import { withLock } from "@copse/recipes/lock";
 import { afterEach, describe, expect, it } from "vitest";
@@ -8,6 +9,7 @@ import { temporaryFolder } from "../support/hub.ts";
 import { mayInstall } from "../support/machine.ts";
 import { serveModulePage } from "../support/module-page.ts";
 import { freePort, killAll, Process, type ServedHub, serve, until } from "../support/processes.ts";
+import { isFull, long } from "../support/sizes.ts";
 import { hasCurator, runJava } from "./java.ts";
 
 afterEach(killAll);
@@ -25,8 +27,9 @@ async function serveZookeeper(...flags: string[]): Promise<ZookeeperHub> {
 
 const python = ["/usr/lib/python3/dist-packages/kazoo/client.py"];
 
-const hasJava = hasCurator();
 const hasKazoo = mayInstall("kazoo", python, "python3-kazoo");
+/** Only `test:full` starts Java. */
+const withJava = isFull ? it.runIf(hasKazoo && hasCurator()) : long;
 
 const runPython = (script: string, ...args: string[]): Process =>
   new Process("/usr/bin/python3", [`${import.meta.dirname}/${script}`, ...args]);
@@ -58,14 +61,14 @@ describe("on a hub", () => {
     await copse.close();
   });
 
-  it.runIf(hasJava)("Curator works with its recipes", async () => {
+  withJava("Curator works with its recipes", async () => {
     const hub = await serveZookeeper();
     const run = runJava(`${import.meta.dirname}/Recipes.java`, hub.zookeeper);
     expect([await run.exited, run.err]).toEqual([0, ""]);
     expect(run.out.match(/^works: /gm)).toHaveLength(10);
   });
 
-  it.runIf(hasJava)("[Z13] a cache of Curator continues beside names with an emoji", async () => {
+  withJava("[Z13] a cache of Curator continues beside names with an emoji", async () => {
     const hub = await serveZookeeper();
     const copse = await connect(hub.url);
     await copse.create("/app/😀/below", null, { parents: true });
@@ -82,7 +85,7 @@ describe("on a hub", () => {
     await copse.close();
   });
 
-  it.runIf(hasJava)("[Z11] a multi with each kind of znode has ZooKeeper's results", async () => {
+  withJava("[Z11] a multi with each kind of znode has ZooKeeper's results", async () => {
     const [hub, real] = await Promise.all([serveZookeeper(), startZooKeeper(3_600_000)]);
     const [own, wanted] = [hub.zookeeper, `127.0.0.1:${real.port}`].map((server) =>
       runJava(`${import.meta.dirname}/Kinds.java`, server),
@@ -92,7 +95,7 @@ describe("on a hub", () => {
     expect(own!.out).toBe(wanted!.out);
   });
 
-  it.runIf(hasJava)("[Z20] zkCli works with its commands", async () => {
+  withJava("[Z20] zkCli works with its commands", async () => {
     const hub = await serveZookeeper();
     const main = "org.apache.zookeeper.ZooKeeperMain";
     const run = runJava(main, "-waitforconnection", "-server", hub.zookeeper);
@@ -127,13 +130,13 @@ describe("on a hub", () => {
     expect(run.err).toContain("Node does not exist: /z");
   });
 
-  it.runIf(hasKazoo && hasJava)(
+  withJava(
     "one lock queue has clients of kazoo, Curator and Chromium, with rising tokens",
     async () => {
       const hub = await serveZookeeper();
       const copse = await connect(hub.url);
       await copse.create("/turn", "0");
-      const each = process.env["COPSE_FULL"] === undefined ? 30 : 100;
+      const each = 100;
       const [path, turns] = ["/shared/lock", `${each}`];
       const served = await serveModulePage(turnsOfPage(hub.url, path, each));
       const page = await (await launch()).newPage();

@@ -2,10 +2,12 @@
  * Operators can change the leader, the voters and the members that accept clients, and compare the
  * members' trees.
  */
+
 import { connect } from "@copse/client";
 import { afterEach, describe, expect, it } from "vitest";
 import { EnsembleProcesses, metric } from "../../support/ensemble.ts";
 import { copse, killAll, until } from "../../support/processes.ts";
+import { long } from "../../support/sizes.ts";
 
 afterEach(killAll);
 
@@ -32,7 +34,7 @@ describe("running members", () => {
     await expect.poll(state).toEqual([200, expect.any(String)]);
   });
 
-  it("change the leader, are drained and return, become observers and voters again", async () => {
+  long("change the leader, are drained and return, become observers and voters again", async () => {
     const ensemble = await EnsembleProcesses.start(3);
     const all = ensemble.urls.join(",");
     const first = await ensemble.leader();
