@@ -206,6 +206,54 @@ tests:
       - expr: 'count(ALERTS{alertname="CopseQuotaNearlyUsed",alertstate="firing"})'
         eval_time: 200m
         exp_samples: []
+  - name: CopseLockWaitIsLong
+    interval: 1m
+    input_series:
+      - series: 'copse_lock_wait_max_seconds{job="copse",instance="a:1"}'
+        values: "900x45 0x200"
+    promql_expr_test:
+      - expr: 'count(ALERTS{alertname="CopseLockWaitIsLong",alertstate="firing"})'
+        eval_time: 40m
+        exp_samples: [{ value: 1 }]
+      - expr: 'count(ALERTS{alertname="CopseLockWaitIsLong",alertstate="firing"})'
+        eval_time: 200m
+        exp_samples: []
+  - name: CopseCronJobFails
+    interval: 1m
+    input_series:
+      - series: 'copse_cron_failing{job="copse",instance="a:1"}'
+        values: "1x45 0x200"
+    promql_expr_test:
+      - expr: 'count(ALERTS{alertname="CopseCronJobFails",alertstate="firing"})'
+        eval_time: 40m
+        exp_samples: [{ value: 1 }]
+      - expr: 'count(ALERTS{alertname="CopseCronJobFails",alertstate="firing"})'
+        eval_time: 200m
+        exp_samples: []
+  - name: CopseJobsFailed
+    interval: 1m
+    input_series:
+      - series: 'copse_failed_jobs{job="copse",instance="a:1"}'
+        values: "3x45 0x200"
+    promql_expr_test:
+      - expr: 'count(ALERTS{alertname="CopseJobsFailed",alertstate="firing"})'
+        eval_time: 40m
+        exp_samples: [{ value: 1 }]
+      - expr: 'count(ALERTS{alertname="CopseJobsFailed",alertstate="firing"})'
+        eval_time: 200m
+        exp_samples: []
+  - name: CopseKeysWithoutOwner
+    interval: 1m
+    input_series:
+      - series: 'copse_unowned_keys{job="copse",instance="a:1"}'
+        values: "2x45 0x200"
+    promql_expr_test:
+      - expr: 'count(ALERTS{alertname="CopseKeysWithoutOwner",alertstate="firing"})'
+        eval_time: 40m
+        exp_samples: [{ value: 1 }]
+      - expr: 'count(ALERTS{alertname="CopseKeysWithoutOwner",alertstate="firing"})'
+        eval_time: 200m
+        exp_samples: []
   - name: CopseValueRejected
     interval: 1m
     input_series:

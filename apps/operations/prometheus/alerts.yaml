@@ -145,6 +145,36 @@ groups:
           description: >-
             {{ $value }} subscribers reject the present value of a znode. The inspector lists these under Needs
             attention, and copse subscribers PATH shows the reasons.
+  - name: copse-workers
+    rules:
+      - alert: CopseLockWaitIsLong
+        expr: max by (job) (copse_lock_wait_max_seconds) > 300
+        labels: { severity: warning }
+        annotations:
+          summary: A client has waited for a lock for five minutes
+          description: >-
+            A holder may hang. copse locks shows its process, and copse unlock breaks the lock.
+      - alert: CopseCronJobFails
+        expr: max by (job) (copse_cron_failing) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: The last run of a cron job has failed
+          description: >-
+            {{ $value }} cron jobs are failing. The inspector lists them under Needs attention, with their errors.
+      - alert: CopseJobsFailed
+        expr: max by (job) (copse_failed_jobs) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: Jobs have failed their last attempt
+          description: >-
+            {{ $value }} jobs wait for an operator. copse jobs PATH shows their errors.
+      - alert: CopseKeysWithoutOwner
+        expr: max by (job) (copse_unowned_keys) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: Keys have no owner
+          description: >-
+            {{ $value }} keys have had no owner for a minute. copse owners PATH shows the workers.
   - name: copse-safety
     rules:
       - alert: CopseMembersDiffer

@@ -2,7 +2,10 @@
 export { assert } from "./assert.ts";
 export * from "./replies/alive.ts";
 export * from "./replies/chunk-kind.ts";
+export * from "./replies/queue.ts";
+export type * from "./replies/shown-work.ts";
 export * from "./requests/canary.ts";
+export * from "./requests/queue.ts";
 export * from "./requests/report.ts";
 export { keptUnitsMin, longFrameUnits } from "./text/thresholds.ts";
 export { besideHeap, heapTexts } from "./text/value.ts";

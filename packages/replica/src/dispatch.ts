@@ -46,6 +46,7 @@ export class Dispatch {
       parts.reports.authors.note(txn, applied);
       parts.sessions.applied(txn, applied);
       parts.ensemble.applied(txn);
+      parts.notices.applied(applied);
     };
     this.#receivers = { ...parts, onApplied };
   }
@@ -145,6 +146,7 @@ export class Dispatch {
     if (now - this.#lookedAt < lookMs) return;
     this.#lookedAt = now;
     parts.sessions.tick();
+    parts.notices.tick();
     parts.aliveEvents.tick(now);
     parts.connections.closeUnconnected();
     parts.availability.look(parts.readiness.behindMs);
@@ -245,7 +247,6 @@ export class Dispatch {
     tree.index = index;
     applier.term = term;
     this.#parts.sessions.restored();
-    this.#parts.queues.restored();
     this.#parts.ensemble.restored();
     this.#parts.waits.look(tree.zxid);
   }

@@ -23,6 +23,7 @@ import { Surveys } from "./ensemble/surveys.ts";
 import { Upkeep } from "./ensemble/upkeep.ts";
 import { Observations } from "./figures/observed.ts";
 import { Readiness } from "./figures/readiness.ts";
+import { QueueNotices } from "./following/queue-notices.ts";
 import { RecentChanges } from "./following/recent-changes.ts";
 import { Sight } from "./following/sight.ts";
 import { Subscriptions } from "./following/subscriptions.ts";
@@ -34,7 +35,6 @@ import { changesIn } from "./order/txn-cost.ts";
 import type { PartHost, PartOptions, PartState } from "./part-options.ts";
 import { GatheredReads } from "./reads/gathered-reads.ts";
 import { LongReads } from "./reads/long-reads.ts";
-import { Queues } from "./reads/queues.ts";
 import { Reports } from "./reports/reports.ts";
 import { Authentication } from "./requests/authentication.ts";
 import { Follows } from "./requests/follows.ts";
@@ -61,7 +61,7 @@ export interface MemberParts {
   readonly policy: AccessPolicy;
   readonly proposals: Proposals;
   readonly waits: Waits;
-  readonly queues: Queues;
+  readonly notices: QueueNotices;
   readonly intake: Intake;
   readonly connections: Connections;
   readonly watches: WatchTable;
@@ -116,7 +116,6 @@ export function connectedParts(
     }),
     schemaChecks: new SchemaChecks({ tree, turn, sight, trace, schemas: options.schemas }),
     waits: new Waits(order, host.agenda),
-    queues: new Queues(tree),
     lost: new Set<string>(),
   };
   const intake = new Intake(base);
@@ -163,7 +162,12 @@ export function connectedParts(
     applicants: new Applicants(serving),
     openings: new Openings(serving),
   });
-  const writes = new Writes({ ...serving, txns: new WriteTxns(serving), host: base });
+  const notices = new QueueNotices({ tree, watches, sessions });
+  const writes = new Writes({
+    ...serving,
+    txns: new WriteTxns(serving),
+    host: { ...base, notices },
+  });
   const authentication = new Authentication({ ...serving, writes });
   const requests = new Requests({
     ...serving,
@@ -181,5 +185,5 @@ export function connectedParts(
   intake.connect({ admission, requests });
   const [reaper, shedding] = [new Reaper(base), new Shedding(serving)];
   const readiness = new Readiness(serving);
-  return { ...serving, authentication, admission, requests, reaper, shedding, readiness };
+  return { ...serving, authentication, admission, requests, reaper, shedding, readiness, notices };
 }

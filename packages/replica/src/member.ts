@@ -18,6 +18,7 @@ import type { Engine } from "./engine.ts";
 import { PeerOutbox } from "./ensemble/peer-outbox.ts";
 import type { Figures, OrderFigures } from "./figures/figures.ts";
 import type { Check } from "./figures/readiness.ts";
+import type { WorkFigures } from "./figures/work.ts";
 import type { WatchTable } from "./following/watch-table.ts";
 import type { Input } from "./input.ts";
 import { Loop, type TurnSteps } from "./loop.ts";
@@ -265,6 +266,10 @@ export class Member {
   /** Requests with an unknown outcome. */
   get pending(): number {
     return this.#parts.migration.hasLeft ? 0 : this.#parts.proposals.size;
+  }
+
+  get work(): WorkFigures {
+    return this.#parts.observed.work;
   }
 
   get figures(): Figures & OrderFigures & { readonly wal: Readonly<Wal["counts"]> } {

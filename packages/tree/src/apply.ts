@@ -33,6 +33,7 @@ import type { Change } from "./operations/change.ts";
 import { showConfig } from "./operations/reconfigure.ts";
 import { Work } from "./operations/work.ts";
 import { identified, removeSession } from "./operations/write-identities.ts";
+import type { QueuedZnode } from "./queues.ts";
 import { Session } from "./session-table.ts";
 import type { Tree } from "./tree.ts";
 import type {
@@ -59,6 +60,8 @@ export interface TxnResult {
   /** Null if overtaken. */
   readonly reply: WriteReply | null;
   readonly changes: readonly Change[];
+  /** The places in queues that it has deleted. */
+  readonly left?: readonly QueuedZnode[] | undefined;
   /** Null for txns without a client. */
   author: Session | null;
 }
@@ -123,6 +126,7 @@ function done(work: Work, result: WriteResult): TxnResult {
     zxid: work.zxid,
     reply: writeDone(work.zxid, result),
     changes,
+    left: work.left,
     author: null,
   };
 }
@@ -217,6 +221,9 @@ function execute(tree: Tree, txn: WriteTxn, session: Session, at: number): TxnRe
   if (isRefusal(result)) return work.isUnchecked ? overtaken(tree) : refused(tree, result);
   const applied = done(work, result);
   recordHistory(work, txn, caller);
+  if (work.left !== undefined)
+    for (const place of work.left)
+      if (place.znode.kind.owner !== session.id) tree.brokenLocks.note(place);
   return applied;
 }
 

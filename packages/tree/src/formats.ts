@@ -27,6 +27,8 @@ export const txnFormat = {
   canaries: 13,
   /** The op `tryUndo`, and addresses for ZooKeeper's clients in a reconfig. */
   trials: 14,
+  /** The ops of locks and work queues, and with them transient folders. */
+  queues: 15,
 } as const;
 
 type FormatNames = typeof txnFormat;

@@ -29,8 +29,9 @@ import { txnFormat } from "./formats.ts";
 import { HistoryLoader, HistoryWriter } from "./history/history-lines.ts";
 import type { TreeReader } from "./reader.ts";
 import { type KeptReply, Session } from "./session-table.ts";
+import { type BrokenLock, BrokenLocks } from "./transient.ts";
 import { Tree, type TreeLimits } from "./tree.ts";
-import { kindOf, Znode } from "./znode.ts";
+import { kindOf, transient, Znode } from "./znode.ts";
 import { column, type ZnodeLine, ZnodeLines } from "./znode-line.ts";
 
 /** The formats of snapshots, by what each one added. */
@@ -44,12 +45,14 @@ const snapshotFormat = {
   largePrints: 5,
   history: 6,
   schemas: 7,
+  transientFolders: 8,
 } as const;
 
 const snapshotFormats = [snapshotFormat.first, Math.max(...Object.values(snapshotFormat))] as const;
 
 export function snapshotFormatOf(tree: Tree): number {
   const { history, ensemble, acls } = tree;
+  if (tree.transientFolders + tree.brokenLocks.size > 0) return snapshotFormat.transientFolders;
   if (history.isOn) return history.hasSchemas ? snapshotFormat.schemas : snapshotFormat.history;
   if (hasLargePrints(tree)) return snapshotFormat.largePrints;
   const isFounded = ensemble.members.length > 0;
@@ -74,6 +77,7 @@ interface StateHead {
   readonly ensemble?: EnsembleTable;
   readonly revocations?: readonly KeptRevocation[];
   readonly forgottenIndex?: number;
+  readonly brokenLocks?: readonly BrokenLock[];
 }
 
 export class SnapshotWriter {
@@ -102,6 +106,7 @@ export class SnapshotWriter {
       ...common,
       ...(revocations.length === 0 ? {} : { revocations }),
       ...(forgottenIndex === 0 ? {} : { forgottenIndex }),
+      ...(tree.brokenLocks.size === 0 ? {} : { brokenLocks: tree.brokenLocks.all() }),
     };
     this.#acls = new AclLines(head.format);
     this.#head = JSON.stringify(head);
@@ -298,6 +303,7 @@ export class SnapshotLoader {
     this.#tree.limits = head.limits;
     this.#tree.ensemble = head.ensemble ?? noEnsemble;
     this.#tree.history.forgottenIndex = head.forgottenIndex ?? 0;
+    this.#tree.brokenLocks = new BrokenLocks(head.brokenLocks);
     for (const revocation of head.revocations ?? []) this.#tree.revocations.add(revocation);
   }
 
@@ -338,6 +344,7 @@ export class SnapshotLoader {
     const text = line[column.text];
     const owner = line[column.owner];
     const creator = line[column.creator];
+    const container = line[column.isContainer];
     while (this.#spine.length > 0 && !isParent(this.#spine[this.#spine.length - 1]!.path, path))
       this.#spine.pop();
     const parent = this.#spine[this.#spine.length - 1]?.znode ?? null;
@@ -353,7 +360,10 @@ export class SnapshotLoader {
       acl: this.#aclOf(line[column.acl]),
       zxid: line[column.czxid],
       time: line[column.ctime],
-      kind: kindOf(owner === 0 ? null : owner, line[column.ttl], line[column.isContainer] === 1),
+      kind:
+        container === 2
+          ? transient
+          : kindOf(owner === 0 ? null : owner, line[column.ttl], container === 1),
       creator: creator === undefined ? null : (this.#creators[creator] ?? null),
     });
     znode.mzxid = line[column.mzxid];
@@ -375,7 +385,7 @@ export class SnapshotLoader {
     else {
       parent.becomeParent().size++;
       this.#tree.place(znode);
-      if (owner !== 0) this.#tree.sessions.get(owner)?.ephemerals.insert(path, path);
+      if (owner !== 0) this.#tree.noteEphemeral(znode, path, null);
     }
     this.#spine.push({ path, znode });
   }

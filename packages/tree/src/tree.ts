@@ -30,14 +30,19 @@ import { type EnsembleTable, noEnsemble } from "./ensemble.ts";
 import { type TxnFormat, txnFormat } from "./formats.ts";
 import { HistoryStore } from "./history/history-store.ts";
 import { QuotaTable } from "./operations/quota.ts";
+import { Queues } from "./queues.ts";
 import { AsideBudget, copier, MomentView, TreeReader } from "./reader.ts";
 import { type Session, type SessionTable, sessionTable } from "./session-table.ts";
+import { BrokenLocks } from "./transient.ts";
 import {
   addBytes,
   bareZnode,
   countAbove,
   nextVersion,
   type ParentState,
+  pathOf,
+  persistent,
+  transient,
   type Znode,
 } from "./znode.ts";
 
@@ -66,6 +71,9 @@ const replaced = [
   "sessions",
   "restricted",
   "reapable",
+  "transientFolders",
+  "brokenLocks",
+  "queues",
   "rollouts",
   "acls",
   "revocations",
@@ -86,6 +94,9 @@ export class Tree {
   /** The number of znodes that not all callers may read. */
   restricted = 0;
   reapable: Set<Znode> = new Set();
+  transientFolders = 0;
+  brokenLocks: BrokenLocks = new BrokenLocks();
+  queues: Queues = new Queues();
   /** The znode at `rolloutRoot`, which every txn needs. */
   rollouts: Znode | null = null;
   acls: AclTable = new AclTable();
@@ -177,6 +188,8 @@ export class Tree {
     this.acls = new AclTable();
     this.creators = new Creators();
     this.reapable.clear();
+    this.transientFolders = 0;
+    this.queues = new Queues();
     this.#count(root, 1);
   }
 
@@ -246,6 +259,32 @@ export class Tree {
     znode.acl = acl;
     this.#countAcl(znode, 1);
     znode.aversion = nextVersion(aversion);
+  }
+
+  /** Makes a transient folder persistent, with its transient ancestors. */
+  persist(folder: Znode): void {
+    for (let znode = folder; znode.kind === transient; znode = znode.parent!) {
+      const changed = znode;
+      this.#keep(pathOf(changed), changed);
+      changed.kind = persistent;
+      this.transientFolders--;
+      this.#journal?.push(() => {
+        changed.kind = transient;
+        this.transientFolders++;
+      });
+    }
+  }
+
+  /** Lets the next sequential child of `parent` have this number. */
+  raiseCounter(parent: Znode, number: number): void {
+    this.#keep(pathOf(parent), parent);
+    const parentState = parent.becomeParent();
+    this.#journal?.push(undoOfCounts(parentState));
+    parentState.creations = number;
+  }
+
+  get isAtomic(): boolean {
+    return this.#journal !== null;
   }
 
   /** If `work` returns false, undoes its changes. */
@@ -356,8 +395,13 @@ export class Tree {
 
   #link(znode: Znode, path: string): void {
     this.place(znode);
-    const { owner } = znode.kind;
-    if (owner !== null) this.sessions.get(owner)?.ephemerals.insert(path, path);
+    if (znode.kind.owner !== null) this.noteEphemeral(znode, path, this.time);
+  }
+
+  /** @param time null while a snapshot is loaded */
+  noteEphemeral(znode: Znode, path: string, time: number | null): void {
+    this.sessions.get(znode.kind.owner!)?.ephemerals.insert(path, path);
+    this.queues.add(path, znode, time);
   }
 
   #unlink(znode: Znode, path: string): void {
@@ -367,15 +411,19 @@ export class Tree {
     if (path === rulesPath) this.#noteRules(null);
     if (znode === this.rollouts) this.rollouts = null;
     const { owner } = znode.kind;
-    if (owner !== null) this.sessions.get(owner)?.ephemerals.delete(path);
+    if (owner === null) return;
+    this.sessions.get(owner)?.ephemerals.delete(path);
+    this.queues.remove(znode, this.time);
   }
 
   #count(znode: Znode, step: 1 | -1): void {
     this.#countAcl(znode, step);
+    this.queues.count(znode, step);
     const { creator, kind } = znode;
     if (creator !== null) this.creators.count(creator, step, znode.dataLength, kind.owner !== null);
     if (!znode.kind.isContainer && znode.kind.ttl === 0) return;
-    if (step > 0) this.reapable.add(znode);
+    if (kind === transient) this.transientFolders += step;
+    else if (step > 0) this.reapable.add(znode);
     else this.reapable.delete(znode);
   }
 

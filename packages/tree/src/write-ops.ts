@@ -7,6 +7,7 @@
 
 import {
   type AclItem,
+  type Delete,
   demanded,
   isMasked,
   type Permission,
@@ -17,8 +18,18 @@ import {
 } from "@copse/protocol";
 import { type Caller, needsIdentitiesFormat } from "./access/acl.ts";
 import { newerFormat, type TxnFormat, txnFormat } from "./formats.ts";
+import { acquire, placeCreateOf } from "./operations/acquire.ts";
 import { setOf, startCanary, stepCanary, withdraw } from "./operations/canary.ts";
 import { forget, forgetRuleRefusal } from "./operations/forget.ts";
+import {
+  failJob,
+  foreignLeaseRefusal,
+  isLeasePath,
+  jobCreateOf,
+  jobsCheckOf,
+  putJob,
+  takeJob,
+} from "./operations/jobs.ts";
 import { operateAll } from "./operations/multi.ts";
 import { operate } from "./operations/operation.ts";
 import { reconfigure } from "./operations/reconfigure.ts";
@@ -129,6 +140,19 @@ function canaryOp<Of extends AnyWrite>(
   };
 }
 
+function queueOp<Of extends AnyWrite>(own: Pick<WriteOp<Of>, "apply" | "named">): WriteOp<Of> {
+  return {
+    ...own,
+    found: null,
+    isBudgeted: true,
+    formatNeeded: () => txnFormat.queues,
+    formatWanted: () => txnFormat.queues,
+    asksForAdmin: () => false,
+    permission: "create",
+    grantedBy: "znodes",
+  };
+}
+
 function stricterIf(isStricter: boolean): TxnFormat {
   return isStricter ? txnFormat.stricterChecks : txnFormat.first;
 }
@@ -147,6 +171,15 @@ function newestOf(ops: readonly SingleWrite[], fact: "formatNeeded" | "formatWan
   return newest;
 }
 
+const plainDelete: WriteOp<Delete> = singleOp({
+  isBudgeted: false,
+  formatNeeded: () => txnFormat.first,
+  formatWanted: ({ path, isRecursive }) =>
+    !isRecursive && isLeasePath(path) ? txnFormat.queues : stricterIf(isRecursive),
+  asksForAdmin: () => false,
+  permission: "delete",
+});
+
 const writeOps: { readonly [Op in AnyWrite["op"]]: WriteOp<Extract<AnyWrite, { op: Op }>> } = {
   create: singleOp({
     isBudgeted: true,
@@ -163,13 +196,13 @@ const writeOps: { readonly [Op in AnyWrite["op"]]: WriteOp<Extract<AnyWrite, { o
     asksForAdmin: () => false,
     permission: "write",
   }),
-  delete: singleOp({
-    isBudgeted: false,
-    formatNeeded: () => txnFormat.first,
-    formatWanted: ({ isRecursive }) => stricterIf(isRecursive),
-    asksForAdmin: () => false,
-    permission: "delete",
-  }),
+  delete: {
+    ...plainDelete,
+    apply: (work, write, origin) =>
+      (work.format >= txnFormat.queues
+        ? foreignLeaseRefusal(work.tree, write.path, origin.txn.guards, origin.session.id)
+        : null) ?? plainDelete.apply(work, write, origin),
+  },
   setAcl: singleOp({
     isBudgeted: false,
     formatNeeded: ({ acl, defaultAcl }) =>
@@ -247,6 +280,22 @@ const writeOps: { readonly [Op in AnyWrite["op"]]: WriteOp<Extract<AnyWrite, { o
     apply: (work, write, { caller }) => withdraw(work, write, caller),
     named: noWrites,
     isBudgeted: false,
+  }),
+  acquire: queueOp({
+    apply: (work, write, { caller, session }) => acquire(work, write, caller, session.id),
+    named: (write) => [placeCreateOf(write)],
+  }),
+  putJob: queueOp({
+    apply: (work, write, { caller, session }) => putJob(work, write, caller, session.id),
+    named: (write) => [jobCreateOf(write)],
+  }),
+  takeJob: queueOp({
+    apply: (work, write, { caller, session }) => takeJob(work, write, caller, session.id),
+    named: (write) => [jobsCheckOf(write)],
+  }),
+  failJob: queueOp({
+    apply: (work, write, { caller, session }) => failJob(work, write, caller, session.id),
+    named: (write) => [jobsCheckOf(write)],
   }),
   auth: stateOp({
     apply: (work, write, { session, at }) => authenticate(work, write, session, at),

@@ -14,7 +14,7 @@ import {
   phrase,
   utf8Encode,
 } from "@copse/protocol";
-import type { Znode } from "./znode.ts";
+import { transient, type Znode } from "./znode.ts";
 
 export type ZnodeLine = [
   path: string,
@@ -29,7 +29,8 @@ export type ZnodeLine = [
   creations: number,
   owner: string | 0,
   ttl: number,
-  isContainer: 0 | 1,
+  /** 2 for a transient folder. */
+  isContainer: 0 | 1 | 2,
   /** 0 for the open one, or its number; the items in the oldest formats. */
   acl: AclItem[] | number,
   text: string | null,
@@ -111,7 +112,7 @@ export class ZnodeLines {
       return void this.#writer.phrase(usual);
     this.#number(version).#number(cversion).#number(aversion).#number(creations);
     this.#writer.text(owner === null ? "0" : literal(owner)).phrase(comma);
-    this.#number(ttl).#number(isContainer ? 1 : 0);
+    this.#number(ttl).#number(kind === transient ? 2 : Number(isContainer));
     this.#writer.text(String(acl)).phrase(comma);
   }
 }

@@ -21,6 +21,9 @@ export interface Kind {
 
 export const persistent: Kind = { owner: null, ttl: 0, isContainer: false };
 
+/** A container that is deleted with its last child (`transient.ts`). Compare it by identity. */
+export const transient: Kind = { owner: null, ttl: 0, isContainer: true };
+
 export function kindOf(owner: string | null, ttl: number, isContainer: boolean): Kind {
   return owner === null && ttl === 0 && !isContainer ? persistent : { owner, ttl, isContainer };
 }
@@ -30,7 +33,7 @@ export function kindOf(owner: string | null, ttl: number, isContainer: boolean):
  * `creations` never decreases.
  */
 export class ParentState {
-  readonly kind: Kind;
+  kind: Kind;
   readonly children: SortedList<Znode> = siblings();
   pzxid: number;
   cversion = 0;
@@ -90,6 +93,11 @@ export class Znode {
 
   get kind(): Kind {
     return this.#kind instanceof ParentState ? this.#kind.kind : this.#kind;
+  }
+
+  set kind(kind: Kind) {
+    if (this.#kind instanceof ParentState) this.#kind.kind = kind;
+    else this.#kind = kind;
   }
 
   get parentState(): ParentState | null {

@@ -17,6 +17,7 @@ import type {
   ShownSession,
   ShownWatcher,
 } from "./shown.ts";
+import type { ShownWork } from "./shown-work.ts";
 import type { Stat } from "./stat.ts";
 import type { RejectedValue, ShownSubscribers, ShownTrial } from "./subscribers.ts";
 
@@ -123,6 +124,7 @@ export interface Results extends WriteResults {
       readonly readers?: readonly ShownReader[];
     };
   queues: PageFields & { readonly queues: readonly ShownQueue[] };
+  work: ShownWork;
   watchers: { readonly watchers: readonly ShownWatcher[] } & Missing;
   search: { readonly paths: readonly string[]; readonly looked: number; readonly after?: string };
   stats: {

@@ -19,7 +19,7 @@ export interface WriteReply {
 export type WriteResult =
   | StatReply
   | { readonly results: readonly WriteResult[] }
-  | Results["delete" | "reconfig" | "stepTime" | "check" | "auth"];
+  | Results["delete" | "reconfig" | "stepTime" | "check" | "auth" | "acquire" | "takeJob"];
 
 /** The reply to a create, set or setAcl. */
 export class StatReply implements WriteReply {

@@ -46,6 +46,7 @@ export const ops: Readonly<Record<Op, OpFacts>> = {
   snapshot: read,
   sessions: read,
   queues: read,
+  work: read,
   watchers: read,
   search: read,
   stats: read,

@@ -91,7 +91,13 @@ const lowestMax = 10_000;
 
 export type InspectionOp =
   | { readonly op: "sessions"; readonly after: string | null; readonly limit: number | null }
-  | { readonly op: "queues"; readonly after: string | null; readonly limit: number | null }
+  | {
+      readonly op: "queues";
+      readonly after: string | null;
+      readonly limit: number | null;
+      readonly isNotable?: boolean;
+    }
+  | { readonly op: "work" }
   | { readonly op: "watchers"; readonly path: string; readonly limit: number | null }
   /** Finds names below `path`. `after` is the last path that was checked. */
   | {
@@ -148,7 +154,8 @@ export const readDecoders: Readonly<Record<Read["op"], ReadDecoder>> = {
   sync: () => ({ op: "sync" }),
   snapshot: (reader) => ({ op: "snapshot", offset: reader.integer("offset", 0, 0) }),
   sessions: (reader) => ({ op: "sessions", ...page(reader) }),
-  queues: (reader) => ({ op: "queues", ...page(reader) }),
+  queues: (reader) => ({ op: "queues", ...page(reader), isNotable: reader.flag("notable") }),
+  work: () => ({ op: "work" }),
   watchers: (reader) => ({
     op: "watchers",
     path: reader.path(),

@@ -13,6 +13,7 @@ import { decodeValue, isValue, type Value } from "../text/value.ts";
 import { type CanaryWrite, decodeCanaryWrite, encodeCanaryWrite } from "./canary.ts";
 import { FieldReader, isWireInteger } from "./field-reader.ts";
 import { decodeIdentityWrite, encodeIdentityWrite, type IdentityWrite } from "./identity.ts";
+import { decodeQueueWrite, encodeQueueWrite, type QueueResults, type QueueWrite } from "./queue.ts";
 import { decodeReconfig, encodeReconfig, type Reconfig } from "./reconfig.ts";
 
 export interface Create {
@@ -105,11 +106,12 @@ export type Write =
   | Undo
   | TryUndo
   | Forget
-  | CanaryWrite;
+  | CanaryWrite
+  | QueueWrite;
 
 type NoFields = Readonly<Record<never, never>>;
 
-export interface WriteResults {
+export interface WriteResults extends QueueResults {
   create: { readonly path: string; readonly stat: Stat };
   set: { readonly stat: Stat };
   setAcl: { readonly stat: Stat };
@@ -144,6 +146,7 @@ export interface WriteCodec<Of extends Write = Write> {
 const decodeSingle = decodeSingleWrite as WriteCodec["decode"];
 const ofIdentities = { decode: decodeIdentityWrite, encode: encodeIdentityWrite, isQuick: false };
 const ofCanaries = { decode: decodeCanaryWrite, encode: encodeCanaryWrite, isQuick: false };
+const ofQueues = { decode: decodeQueueWrite, encode: encodeQueueWrite, isQuick: true };
 
 export const writeCodecs: {
   readonly [Op in Write["op"] | keyof WriteResults]: WriteCodec<Extract<Write, { op: Op }>>;
@@ -164,6 +167,10 @@ export const writeCodecs: {
   rollout: ofCanaries,
   rolloutStep: ofCanaries,
   withdraw: ofCanaries,
+  acquire: ofQueues,
+  putJob: ofQueues,
+  takeJob: { ...ofQueues, isQuick: false },
+  failJob: ofQueues,
 };
 
 const codecsByName: ReadonlyMap<unknown, Pick<WriteCodec, "decode">> = new Map(

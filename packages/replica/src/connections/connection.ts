@@ -80,6 +80,8 @@ export class Connection {
   heardAt: number;
   /** When it got the last event `ping` or `alive`. */
   askedAt = 0;
+  /** It has sent an op of queues, so it understands their notices. */
+  hearsQueues = false;
   watches = 0;
   subscriptions = 0;
   holder: Holder | null = null;

@@ -5,6 +5,8 @@ import type { Coordinator } from "../order/coordinator.ts";
 import type { Clock } from "../ports.ts";
 import { FigureHistory, sampleEveryMs } from "./figure-history.ts";
 import { type FigureSources, type Figures, figuresOf, statsOf } from "./figures.ts";
+import { OwnerCensus } from "./owner-census.ts";
+import { type WorkFigures, workFigures } from "./work.ts";
 
 export interface ObservedState {
   readonly counted: FigureSources;
@@ -18,11 +20,25 @@ export interface ObservedState {
 export class Observations {
   readonly #state: ObservedState;
   readonly #history: FigureHistory;
+  readonly #census: OwnerCensus;
   #committed: { readonly index: number; readonly at: number } = { index: 0, at: 0 };
 
   constructor(state: ObservedState) {
     this.#state = state;
     this.#history = new FigureHistory(state.counted.tally);
+    this.#census = new OwnerCensus(state.counted.tree);
+  }
+
+  /** Up to date. */
+  owners(): OwnerCensus {
+    this.#census.look(this.#state.counted.time.peek());
+    return this.#census;
+  }
+
+  /** Apart from `figures`, because it visits queues. */
+  get work(): WorkFigures {
+    const { tree, time } = this.#state.counted;
+    return workFigures(tree, this.#census, time.peek());
   }
 
   stats(): MemberStats {
@@ -61,6 +77,7 @@ export class Observations {
     const { committed: index, lastIndex } = order;
     if (index !== this.#committed.index || lastIndex === index)
       this.#committed = { index, at: clock.now() };
+    this.#census.tick(this.#state.counted.time.peek());
     if (this.#history.isDue(clock.now()))
       this.#history.note(this.figures, clock.now(), clock.wall());
   }

@@ -6,7 +6,7 @@
  * that includes its change (SPEC.md, M5).
  */
 import { assert } from "@copse/protocol/internal";
-import { apply, type Change, type Tree, type Txn, type TxnResult } from "@copse/tree";
+import { apply, type Tree, type Txn, type TxnResult } from "@copse/tree";
 import type { ChangeBuffer } from "../following/change-buffer.ts";
 import type { Subscriptions } from "../following/subscriptions.ts";
 import type { WatchEvents } from "../following/watch-events.ts";
@@ -17,7 +17,6 @@ import type { MatchedTxns, Proposals } from "./proposals.ts";
 const nothing: MatchedTxns = { proposals: [], settle: null };
 
 export interface TxnReceivers {
-  readonly queues: { note(changes: readonly Change[]): void };
   readonly watchEvents: Pick<WatchEvents, "fire">;
   readonly subscriptions: Pick<Subscriptions, "publish">;
   readonly onApplied: (txn: Txn, applied: TxnResult) => void;
@@ -64,7 +63,6 @@ export class Applier {
         });
       }
       if (receivers !== null) {
-        receivers.queues.note(applied.changes);
         receivers.watchEvents.fire(applied.changes, applied.zxid);
         receivers.subscriptions.publish(applied.changes, applied.zxid);
         receivers.onApplied(txn, applied);

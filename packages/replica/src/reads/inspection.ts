@@ -11,7 +11,6 @@ import {
   type Fields,
   type Identity,
   type InspectionOp,
-  joinPath,
   type Refusal,
   type ReplyWriter,
   refuse,
@@ -25,18 +24,17 @@ import {
 import type { Caller, Session, Tree } from "@copse/tree";
 import type { Connection } from "../connections/connection.ts";
 import type { Observations } from "../figures/observed.ts";
+import { notableQueues, shownWork } from "../figures/work.ts";
 import type { RecentChanges } from "../following/recent-changes.ts";
 import type { Sight } from "../following/sight.ts";
 import type { WatchTable } from "../following/watch-table.ts";
 import type { Clock } from "../ports.ts";
 import type { Sessions } from "../sessions/sessions.ts";
 import { memberOf } from "../sessions/timing.ts";
-import type { Queues } from "./queues.ts";
 import { search } from "./search.ts";
 
 export interface InspectionSources {
   readonly connections: Iterable<Connection> & { get(number: number): Connection | undefined };
-  readonly queues: Queues;
   readonly sessions: Pick<Sessions, "nameOf" | "remainingMs" | "isLost">;
   readonly watches: Pick<WatchTable, "watchersOf">;
   readonly observed: Observations;
@@ -67,7 +65,11 @@ export function answerInspection(
   switch (op.op) {
     case "queues": {
       const { items, ...more } = shownQueues(inspected, op, tree, isShown);
-      return replies.result("queues", { queues: items, total: inspected.queues.size, ...more });
+      return replies.result("queues", { queues: items, total: tree.queues.size, ...more });
+    }
+    case "work": {
+      const nameOf = (session: string): string => inspected.sessions.nameOf(session);
+      return replies.result("work", shownWork(tree, inspected.observed.owners(), isShown, nameOf));
     }
     case "search": {
       if (!isShown(op.path)) return refuse("NO_AUTH", "needs the permission to read", op.path);
@@ -237,36 +239,29 @@ function shownIdentity({ scheme, id }: Identity): Pick<Identity, "scheme" | "id"
 }
 
 function shownQueues(
-  { queues, sessions }: InspectionSources,
-  { after, limit }: PageRequest,
+  { sessions }: InspectionSources,
+  { after, limit, isNotable }: PageRequest & { readonly isNotable?: boolean },
   tree: Tree,
   isShown: (path: string) => boolean,
 ): ItemPage<ShownQueue> {
   const size = Math.min(limit ?? pageItemsMax, pageItemsMax);
   const items: ShownQueue[] = [];
   let room = placesMax;
-  for (const { path, names, heldSince } of queues.after(after)) {
+  for (const queue of isNotable === true ? notableQueues(tree) : tree.queues.after(after)) {
+    const { path, heldSince } = queue;
     if (items.length === size) return { items, more: true };
     if (!isShown(path)) continue;
-    const places: ShownQueue["places"][number][] = [];
-    for (const name of names.after(null)) {
-      if (places.length >= Math.max(1, room)) break;
-      const znode = isShown(joinPath(path, name)) ? tree.find(joinPath(path, name)) : undefined;
-      if (znode?.kind.owner == null) continue;
-      const { owner: session } = znode.kind;
-      const client = sessions.nameOf(session);
-      places.push({
-        name,
-        session,
-        ...(client === "" ? {} : { client }),
-        czxid: znode.czxid,
-        ctime: znode.ctime,
+    const places = queue
+      .places(Math.max(1, room))
+      .filter((place) => isShown(place.path))
+      .map(({ znode: { name, kind, czxid, ctime } }) => {
+        const client = sessions.nameOf(kind.owner!);
+        return { name, session: kind.owner!, ...(client === "" ? {} : { client }), czxid, ctime };
       });
-    }
     room -= places.length;
     items.push({
       path,
-      size: names.size,
+      size: queue.size,
       ...(heldSince === null ? {} : { heldSince }),
       places,
     });

@@ -144,6 +144,7 @@ function answer(
     case "ensemble":
       return replies.result("ensemble", reader.ensemble());
     case "queues":
+    case "work":
     case "search":
     case "stats":
     case "revoked":

@@ -5,7 +5,8 @@
  * So each is one object, without closures.
  */
 
-import { closeCode, type ErrorCode, MultiReply } from "@copse/protocol";
+import { type Body, closeCode, type ErrorCode, MultiReply } from "@copse/protocol";
+import { type TakeJob, withJob } from "@copse/protocol/internal";
 import type { Tree, TxnResult, WriteTxn } from "@copse/tree";
 import { singleWritesOf } from "@copse/tree/internal";
 import { type Audit, auditOf, type DenialSink, writeDenialOf } from "../answers/audit.ts";
@@ -13,6 +14,7 @@ import type { Budgets } from "../connections/budgets.ts";
 import type { Connection } from "../connections/connection.ts";
 import { type Slot, unfinished } from "../connections/slot.ts";
 import type { Turn } from "../connections/turn.ts";
+import type { QueueNotices } from "../following/queue-notices.ts";
 import type { PendingTxn } from "../order/proposals.ts";
 import type { Tally } from "../tally.ts";
 import type { Trace } from "../trace.ts";
@@ -29,7 +31,11 @@ export interface WriteHost {
   readonly turn: Pick<Turn, "isOver" | "nextTime">;
   readonly budgets: Pick<Budgets, "countReplies" | "refused">;
   readonly schemaChecks: Pick<SchemaChecks, "begin">;
+  readonly notices: Pick<QueueNotices, "addIdle">;
 }
+
+/** A worker reads longer data itself, so that its connection can push back. */
+const jobBytesMax = 65_536;
 
 export class ClientWrite implements PendingTxn {
   txn: WriteTxn;
@@ -59,12 +65,27 @@ export class ClientWrite implements PendingTxn {
     if (code !== null) this.#reportRefusal(code);
     if (code === "QUOTA_EXCEEDED") this.#reportBudget(reply!.text);
     if (reply instanceof MultiReply) return this.#answerInSlices(reply);
-    const body = this.#connection.replies.written(reply!);
+    const { write } = this.txn;
+    const body =
+      write.op === "takeJob" && outcome === "done"
+        ? this.#taken(write, applied)
+        : this.#connection.replies.written(reply!);
     // An `endSession` gets this code for another session, too.
     const hasExpired =
       code === "SESSION_EXPIRED" && tree.sessions.get(this.txn.session)?.isRevoked !== false;
     const close = hasExpired ? expired : code === "AUTH_FAILED" ? failed : undefined;
     this.#connection.answer(this.#slot, close === undefined ? { body } : { body, close });
+  }
+
+  /** Adds the job's data here, so that the reply which every member keeps stays small. */
+  #taken({ path, waits }: TakeJob, { reply, changes, zxid }: TxnResult): Body {
+    const job = changes.find(({ kind }) => kind === "changed");
+    if (job === undefined) {
+      const refusal = waits ? this.#host.notices.addIdle(this.#connection, path) : null;
+      return refusal === null ? reply!.text : this.#connection.replies.refused(zxid, refusal);
+    }
+    if ((job.value?.bytes ?? 0) > jobBytesMax) return reply!.text;
+    return withJob(reply!, job.value);
   }
 
   #reportRefusal(code: ErrorCode): void {

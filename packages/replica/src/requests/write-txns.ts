@@ -61,6 +61,9 @@ export const unread: Refusal = refuse(
   "a member of the ensemble runs a build that does not support this yet",
 );
 
+/** As from an older hub, so that the client uses plain writes, and locks work during an upgrade. */
+const unknownToSome: Refusal = refuse("UNIMPLEMENTED", unread.message);
+
 export class WriteTxns {
   readonly #state: WriteTxnsState;
   readonly #operation: ByteWriter;
@@ -82,7 +85,12 @@ export class WriteTxns {
   ): WrittenTxn | Refusal {
     const write = given.op === "reconfig" ? this.#readByAll(given) : given;
     const needed = opOf(write).formatNeeded(write);
-    if (needed > txnFormat.first && !this.#state.roster.canUse(needed)) return unread;
+    if (needed === txnFormat.queues) {
+      // If the first copy was applied, all members read its format.
+      const isApplied = this.#keptPrint(connection, request.id) !== undefined;
+      if (!isApplied && !this.#state.roster.canUse(needed)) return unknownToSome;
+      connection.hearsQueues = true;
+    } else if (needed > txnFormat.first && !this.#state.roster.canUse(needed)) return unread;
     const plain = this.#plain(write);
     const { id, ack, guards } = request;
     const { id: session, generation } = connection.session!;
@@ -170,16 +178,16 @@ export class WriteTxns {
     const op = opOf(write);
     const budget = op.isBudgeted ? (holder?.created ?? null) : null;
     const wanted = op.formatWanted(write);
+    const isRevised = wanted > txnFormat.first && roster.canUse(wanted);
+    const newest = isRevised ? newerFormat(wanted, needed) : needed;
     const usesIdentities =
       budget !== null ||
-      needed >= txnFormat.identities ||
+      newest >= txnFormat.identities ||
       held.proofs.length > 0 ||
       certificate !== null ||
       write.op === "auth";
     const hasIdentities = usesIdentities && roster.canUse(txnFormat.identities);
-    const isRevised = wanted > txnFormat.first && roster.canUse(wanted);
     if (!isRevised && !hasIdentities) return;
-    const newest = isRevised ? newerFormat(wanted, needed) : needed;
     txn.format = hasIdentities ? declaredFormat(newest) : txnFormat.stricterChecks;
     if (op.asksForAdmin(write)) txn.isWorldAdmin = policy.isWorldAdmin;
     if (!hasIdentities) return;

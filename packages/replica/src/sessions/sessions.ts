@@ -262,6 +262,11 @@ export class Sessions {
     this.#state.lapses.restart();
   }
 
+  /** Undefined if the session is not connected to this member. */
+  connectionOf(session: string): Connection | undefined {
+    return this.#bySession.get(session);
+  }
+
   /** The client's own name for itself, or "". */
   nameOf(session: string): string {
     const here = this.#bySession.get(session);

@@ -24,6 +24,14 @@ export class SortedList<T> {
     return this.#size;
   }
 
+  get first(): T | undefined {
+    return this.#chunks[0]?.[0];
+  }
+
+  get last(): T | undefined {
+    return this.#chunks.at(-1)?.at(-1);
+  }
+
   get(key: string): T | undefined {
     return this.#seek(key) ? this.#chunks[this.#where]![this.#at] : undefined;
   }

@@ -30,7 +30,7 @@ import { type Acl, type Caller, expandAcl, mayDo } from "../access/acl.ts";
 import { isAdmin, permits } from "../access/permission.ts";
 import { txnFormat } from "../formats.ts";
 import { type ReservedSetting, reservedKindAt, settingAt } from "../reserved.ts";
-import { kindOf, pathOf, persistent, statOf, type Znode } from "../znode.ts";
+import { kindOf, pathOf, persistent, statOf, transient, type Znode } from "../znode.ts";
 import { dataRefusal, ruleRefusal } from "./rule-check.ts";
 import { schemaRefusal } from "./schema-check.ts";
 import type { Work } from "./work.ts";
@@ -76,9 +76,11 @@ function create(work: Work, write: Create, caller: Caller, session: string): Wri
   if (missing.length > 0 && !write.parents)
     return refuse("NO_NODE", "the parent does not exist", parentPath);
   if (!mayDo(nearest.acl, "create", caller)) return noAuth("create", write.path);
-  const path = write.isSequential
-    ? write.path + sequenceSuffix(missing.length > 0 ? 0 : nearest.creations)
-    : write.path;
+  const number =
+    missing.length > 0
+      ? tree.brokenLocks.firstNumberOf(parentPath)
+      : nextNumberOf(work, write, nearest);
+  const path = write.isSequential ? write.path + sequenceSuffix(number) : write.path;
   if (path === "/" || (missing.length === 0 && nearest.child(nameOf(path)) !== undefined))
     return refuse("NODE_EXISTS", "the znode exists", path);
   if (nearest.kind.owner !== null)
@@ -93,14 +95,22 @@ function create(work: Work, write: Create, caller: Caller, session: string): Wri
       : settingRefusal(work, setting, path, value, caller)) ??
     dataRefusal(tree, path, "create", caller, { isEphemeral, value, bytesBefore: 0 }) ??
     creatorRefusal(work, write, path, missing.length + 1) ??
-    schemaRefusal(work, write.path, value, write.isSequential);
+    (work.isExempt ? null : schemaRefusal(work, write.path, value, write.isSequential));
   if (refusal !== null) return refusal;
+  if (missing.length === 0 && number > nearest.creations) tree.raiseCounter(nearest, number);
   const inherited = tree.acls.inherited(nearest.acl);
   const parent = missing.length > 0 ? createAncestors(work, nearest, missing, inherited) : nearest;
   const acl = given === null ? inherited : tree.acls.of(given, null);
   const kind = kindOf(isEphemeral ? session : null, ttl ?? 0, isContainer);
   const stat = work.create(path, parent, { value, acl, kind }, write.counter);
   return new StatReply(work.zxid, path, stat);
+}
+
+/** The folder of another lock may have the name that the next place would get. */
+function nextNumberOf({ skipsTakenNames }: Work, { path }: Create, parent: Znode): number {
+  let number = parent.creations;
+  while (skipsTakenNames && parent.child(nameOf(path) + sequenceSuffix(number))) number++;
+  return number;
 }
 
 /** @param path with a digit in place of the number of a sequential znode */
@@ -135,8 +145,8 @@ function limitRefusal(
     : null;
 }
 
-function quotaRefusal({ tree }: Work, path: string, znodes: number, bytes: number): Refusal | null {
-  const full = tree.quotas.exceeded(path, znodes, bytes);
+function quotaRefusal(work: Work, path: string, znodes: number, bytes: number): Refusal | null {
+  const full = work.isExempt ? null : work.tree.quotas.exceeded(path, znodes, bytes);
   return full === null ? null : refuse("QUOTA_EXCEEDED", `the quota of ${full} is used up`, path);
 }
 
@@ -155,13 +165,16 @@ function settingRefusal(
 }
 
 function creatorRefusal(
-  { tree, budget }: Work,
+  { tree, budget, isExempt }: Work,
   { value, isEphemeral }: Create,
   path: string,
   znodes: number,
 ): Refusal | null {
   if (budget === null) return null;
-  const more = { znodes, bytes: value?.bytes ?? 0, ephemerals: isEphemeral ? 1 : 0 };
+  const ephemerals = isEphemeral ? 1 : 0;
+  const more = isExempt
+    ? { znodes: 0, bytes: 0, ephemerals }
+    : { znodes, bytes: value?.bytes ?? 0, ephemerals };
   const beyond = tree.creators.exceeded(budget, more);
   return beyond === null ? null : refuse("QUOTA_EXCEEDED", `the creator has ${beyond}`, path);
 }
@@ -170,9 +183,10 @@ function creatorRefusal(
 function createAncestors(work: Work, top: Znode, names: readonly string[], acl: Acl): Znode {
   work.ancestors += names.length;
   let [parent, path] = [top, pathOf(top)];
+  const kind = work.hasTransientAncestors ? transient : persistent;
   for (const name of names) {
     path = joinPath(path, name);
-    work.create(path, parent, { value: null, acl, kind: persistent });
+    work.create(path, parent, { value: null, acl, kind });
     parent = parent.child(name)!;
   }
   return parent;

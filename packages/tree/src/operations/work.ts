@@ -7,7 +7,7 @@
  */
 
 import { isReserved, nameOf, parentOf, type Stat, type Value } from "@copse/protocol";
-import { besideHeap } from "@copse/protocol/internal";
+import { besideHeap, folderName } from "@copse/protocol/internal";
 import type { Acl } from "../access/acl.ts";
 import { canaryPaths, hasCanaries } from "../canaries.ts";
 import type { CreatorBudget } from "../creators.ts";
@@ -16,8 +16,10 @@ import { isSameState, stateOf, type ZnodeState } from "../history/change.ts";
 import type { ZnodeTransition } from "../history/history-store.ts";
 import { isPolicyPath } from "../history/policy.ts";
 import type { CheckedSchemas } from "../history/schemas.ts";
+import { besides, type QueuedZnode } from "../queues.ts";
+import { hasSettings, isAbandoned, isTransientPlace } from "../transient.ts";
 import type { Tree } from "../tree.ts";
-import { type Kind, persistent, statOf, Znode } from "../znode.ts";
+import { type Kind, persistent, statOf, transient, Znode } from "../znode.ts";
 import type { Change } from "./change.ts";
 
 /** `state` is null if there was no persistent znode. */
@@ -55,6 +57,16 @@ export class Work {
   /** A deleted znode that an undo restores. */
   revived: { readonly path: string; readonly acl: Acl; readonly creations: number } | null = null;
   #policies: Set<string> | null = null;
+  /** For `acquire`: `parents` creates transient folders. */
+  hasTransientAncestors = false;
+  /** For `acquire`: a sequential create passes over a number whose name exists. */
+  skipsTakenNames = false;
+  /** For the lease or the error of a job: quotas, budgets of znodes and schemas do not apply. */
+  isExempt = false;
+  /** The places in queues that it has deleted. */
+  left: QueuedZnode[] | undefined;
+  /** Folders that have lost their last child, by path. */
+  #emptied: string[] | null = null;
 
   constructor(
     tree: Tree,
@@ -77,6 +89,9 @@ export class Work {
     counter = 0,
   ): Stat {
     const { tree, zxid } = this;
+    const isPlace = born.kind.owner !== null;
+    if (parent.kind === transient && born.kind !== transient)
+      if (!isPlace || !isTransientPlace(nameOf(path))) tree.persist(parent);
     this.#remember(path, null);
     const creator = this.budget === null ? null : tree.creators.of(this.budget.creator);
     const revived = this.revived?.path === path ? this.revived : null;
@@ -90,7 +105,7 @@ export class Work {
       kind: born.kind,
       acl: revived === null ? born.acl : tree.acls.of(revived.acl.items, revived.acl.defaultItems),
     });
-    const creations = revived?.creations ?? counter;
+    const creations = Math.max(revived?.creations ?? counter, tree.brokenLocks.firstNumberOf(path));
     if (creations > 0) znode.becomeParent().creations = creations;
     tree.attach(znode, path, zxid);
     this.#touched(path, parent);
@@ -100,7 +115,12 @@ export class Work {
   remove(path: string, znode: Znode): void {
     this.#remember(path, znode);
     const parent = znode.parent!;
+    const place = znode.kind.owner === null ? undefined : this.tree.queues.placeOf(znode);
+    if (place !== undefined) this.left = appended(this.left, place);
     this.tree.detach(znode, path, this.zxid);
+    const mayEndFolder = parent.kind === transient || parent.name === folderName.turns;
+    if (mayEndFolder && parent.numChildren === 0)
+      this.#emptied = appended(this.#emptied, parentOf(path));
     if (this.#firstParent?.path === path) this.#firstParent = null;
     this.#parents?.delete(path);
     this.#touched(path, parent);
@@ -117,6 +137,7 @@ export class Work {
   }
 
   setValue(path: string, znode: Znode, value: Value | null): Stat {
+    this.tree.persist(znode);
     this.#remember(path, znode);
     this.tree.setValue(znode, path, value, this.zxid);
     return this.#note("changed", path, znode);
@@ -124,6 +145,7 @@ export class Work {
 
   setAcl(path: string, znode: Znode, acl: Acl): Stat {
     const before = znode.acl;
+    this.tree.persist(znode);
     this.#remember(path, znode);
     this.tree.setAcl(znode, path, acl);
     return this.#note("acl", path, znode, before);
@@ -137,6 +159,8 @@ export class Work {
   }
 
   finish(): readonly Change[] {
+    // Not earlier, because a later op of a multi may need the folder. This list grows meanwhile.
+    if (this.#emptied !== null) for (const path of this.#emptied) this.#sweep(path);
     // A direct write wins. The canary goes last, so that its subscribers have the new value first.
     if (hasCanaries(this.tree))
       for (const { path } of [...this.#changes]) if (!isReserved(path)) this.removeCanary(path);
@@ -145,6 +169,14 @@ export class Work {
     if (this.#parents !== null)
       for (const [path, parent] of this.#parents) this.#note("children", path, parent);
     return this.#changes;
+  }
+
+  #sweep(path: string): void {
+    if (nameOf(path) === folderName.turns) this.#sweep(besides(path, folderName.leases));
+    const folder = this.tree.find(path);
+    if (folder === undefined || !isAbandoned(folder)) return;
+    if (hasSettings(this.tree, path)) this.tree.persist(folder);
+    else this.remove(path, folder);
   }
 
   /** Sorted by path, without znodes that end up the same. */
@@ -225,4 +257,10 @@ export class Work {
     else if (this.#changes.length === 1) this.#changes = [this.#changes[0]!, change];
     else this.#changes.push(change);
   }
+}
+
+/** Most lists have one item, and a push to an empty one reserves space for seventeen. */
+function appended<T>(list: T[] | null | undefined, item: T): T[] {
+  list?.push(item);
+  return list ?? [item];
 }

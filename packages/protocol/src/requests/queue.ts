@@ -1,0 +1,166 @@
+/**
+ * The writes that locks and work queues need in order to take one round trip (SPEC.md, part L).
+ * Each is an op of its own, because a hub that ignores a new field would do something else.
+ */
+import { type AclItem, decodeAcl } from "../acl.ts";
+import type { Limits } from "../limits.ts";
+import { nameOf, parentOf, sequentialPathFault } from "../path.ts";
+import { isRefusal, type Refusal, refuse } from "../replies/error-code.ts";
+import { literal } from "../text/literal.ts";
+import { decodeValue, encodeData, isValue, type Value } from "../text/value.ts";
+import { FieldReader } from "./field-reader.ts";
+
+/** The folders of a work queue, a semaphore and the recipe `own`. */
+export const folderName = {
+  jobs: "jobs",
+  leases: "leases",
+  failed: "failed",
+  /** The lock that workers without `takeJob` hold while they take a job. */
+  takers: "takers",
+  /** The lock in front of a semaphore. */
+  turns: "queue",
+  workers: "workers",
+  keys: "keys",
+  owners: "owners",
+} as const;
+
+export const jobPrefix = "job-";
+
+/** Places wait only for places in certain lanes, by the name in front of their number. */
+export type QueueLane = "lock" | "candidate" | "read" | "write" | "lease";
+
+const laneName = /(?:^|-)(lock|candidate|latch)-$|^(read|write|lease)-$/;
+
+/** @param prefix the name of a place without its number */
+export function laneOf(prefix: string): QueueLane | null {
+  const [, exclusive, shared] = laneName.exec(prefix) ?? [];
+  return exclusive === "latch"
+    ? "candidate"
+    : (((exclusive ?? shared) as QueueLane | undefined) ?? null);
+}
+
+interface QueueRequest {
+  readonly path: string;
+  /** Also for the folder, if the op creates it. */
+  readonly acl: readonly AclItem[] | null;
+}
+
+/** Creates a place in a queue. `path` lacks the number, as in a sequential create. */
+export interface Acquire extends QueueRequest {
+  readonly op: "acquire";
+  readonly value: Value | null;
+  readonly lane: QueueLane;
+  /** Creates no place that would have to wait. */
+  readonly isTry: boolean;
+  /** For a lease: creates none beyond this number, or ahead of the semaphore's waiters. */
+  readonly permits: number | null;
+}
+
+export interface PutJob extends QueueRequest {
+  readonly op: "putJob";
+  readonly value: Value | null;
+  readonly jobsMax: number | null;
+}
+
+export interface TakeJob extends QueueRequest {
+  readonly op: "takeJob";
+  /** Asks for a notice if no job is free. */
+  readonly waits: boolean;
+}
+
+/** Moves the job `name` to the failed ones. */
+export interface FailJob extends QueueRequest {
+  readonly op: "failJob";
+  readonly name: string;
+  readonly error: string;
+}
+
+export type QueueWrite = Acquire | PutJob | TakeJob | FailJob;
+
+export interface QueueResults {
+  /** Empty if no place was created. `waitsFor` is absent if the place holds at once. */
+  acquire: { readonly path?: string; readonly czxid?: number; readonly waitsFor?: string };
+  putJob: { readonly path: string };
+  /** Empty if no job is free. `czxid` is the lease's. */
+  takeJob: {
+    readonly path?: string;
+    readonly czxid?: number;
+    readonly attempt?: number;
+    /** Absent if the data is long, or the reply is repeated. */
+    readonly job?: { readonly bytes: number; readonly data?: string; readonly data64?: string };
+  };
+  failJob: { readonly path: string };
+}
+
+/** UTF-16 units. */
+export const jobErrorLengthMax = 2_000;
+
+export function decodeQueueWrite(
+  message: Record<string, unknown>,
+  limits: Limits,
+): QueueWrite | Refusal {
+  const reader = new FieldReader(message, limits);
+  const op = message["op"] as QueueWrite["op"];
+  const path = op === "acquire" ? reader.text("path") : reader.path();
+  const longest = op === "acquire" ? path : `${path}/${folderName.failed}/${jobPrefix}`;
+  const fault = sequentialPathFault(longest, limits.pathBytes, limits.pathDepth);
+  if (fault !== null) return reader.fault ?? refuse("BAD_ARGUMENTS", `path: ${fault}`);
+  const items = reader.optional("acl");
+  const acl = items === null ? null : decodeAcl(items);
+  if (acl !== null && isRefusal(acl)) return acl;
+  const write =
+    op === "takeJob"
+      ? { op, path, acl, waits: reader.flag("wait") }
+      : op === "failJob"
+        ? decodeFailure(reader, path, acl)
+        : decodeWithData(reader, op, path, acl);
+  return reader.fault ?? write;
+}
+
+function decodeWithData(
+  reader: FieldReader,
+  op: "acquire" | "putJob",
+  path: string,
+  acl: QueueRequest["acl"],
+): Acquire | PutJob | Refusal {
+  const value = decodeValue(reader.message, reader.limits.dataBytes);
+  if (!isValue(value)) return value;
+  if (op === "putJob")
+    return { op, path, acl, value, jobsMax: reader.optionalInteger("jobsMax", 0) };
+  const lane = laneOf(nameOf(path));
+  if (lane === null || parentOf(path) === "/")
+    return refuse("BAD_ARGUMENTS", "path: must be a folder and a name such as lock-");
+  const permits = reader.optionalInteger("permits", 1);
+  if (permits !== null && lane !== "lease") reader.blame("permits", "is only for a lease");
+  return { op, path, acl, value, lane, isTry: reader.flag("try"), permits };
+}
+
+function decodeFailure(reader: FieldReader, path: string, acl: QueueRequest["acl"]): FailJob {
+  const [name, error] = [reader.text("name"), reader.text("error")];
+  if (name === "" || name.includes("/")) reader.blame("name", "must be the name of a job");
+  if (error.length > jobErrorLengthMax || !error.isWellFormed())
+    reader.blame("error", `must be text of at most ${jobErrorLengthMax} characters`);
+  return { op: "failJob", path, acl, name, error };
+}
+
+export function encodeQueueWrite(write: QueueWrite): string {
+  const acl = write.acl === null ? "" : `,"acl":${JSON.stringify(write.acl)}`;
+  return `{"op":"${write.op}","path":${literal(write.path)}${acl}${encodeOwn(write)}}`;
+}
+
+function encodeOwn(write: QueueWrite): string {
+  switch (write.op) {
+    case "acquire":
+      return `${encodeData(write.value)}${write.isTry ? ',"try":true' : ""}${count("permits", write.permits)}`;
+    case "putJob":
+      return encodeData(write.value) + count("jobsMax", write.jobsMax);
+    case "takeJob":
+      return write.waits ? ',"wait":true' : "";
+    case "failJob":
+      return `,"name":${JSON.stringify(write.name)},"error":${JSON.stringify(write.error)}`;
+  }
+}
+
+function count(name: string, value: number | null): string {
+  return value === null ? "" : `,"${name}":${value}`;
+}

@@ -1,0 +1,63 @@
+/**
+ * Creates a znode of a recipe, with its ancestors. If it has an ACL, a new folder gets that too:
+ * otherwise other clients could create and delete znodes there.
+ */
+import {
+  type Create,
+  isRefusal,
+  parentOf,
+  type Refusal,
+  type StatReply,
+  type WriteResult,
+} from "@copse/protocol";
+import type { Caller } from "../access/acl.ts";
+import { operate } from "./operation.ts";
+import type { Work } from "./work.ts";
+
+type CreateFields = Partial<Pick<Create, "value" | "acl" | "isEphemeral" | "isSequential">>;
+
+export function createOf(path: string, fields: CreateFields): Create {
+  const { value = null, acl = null, isEphemeral = false, isSequential = false } = fields;
+  return {
+    op: "create",
+    path,
+    value,
+    isEphemeral,
+    isSequential,
+    isContainer: false,
+    ttl: null,
+    acl,
+    parents: true,
+  };
+}
+
+export function createOwned(
+  work: Work,
+  create: Create,
+  caller: Caller,
+  session: string,
+): StatReply | Refusal {
+  const { acl } = create;
+  const folder = parentOf(create.path);
+  const own = (): StatReply | Refusal =>
+    operate(work, create, caller, session) as StatReply | Refusal;
+  if (acl === null || work.tree.find(folder) !== undefined) return own();
+  return allOrNothing(work, () => {
+    const made = operate(work, createOf(folder, { acl }), caller, session);
+    return isRefusal(made) ? made : own();
+  });
+}
+
+/** Takes back the changes of `steps` if it refuses. It may be nested. */
+export function allOrNothing<Result extends WriteResult | Refusal>(
+  { tree }: Work,
+  steps: () => Result,
+): Result {
+  if (tree.isAtomic) return steps();
+  let result: Result | undefined;
+  tree.atomically(() => {
+    result = steps();
+    return !isRefusal(result);
+  });
+  return result!;
+}

@@ -1,0 +1,230 @@
+/**
+ * The queues of locks, elections and leases: the ephemerals that have the name of a place, by their
+ * parent. This index follows from the znodes, so snapshots do not contain it.
+ *
+ * Invariants:
+ * - Only ephemerals are places. So the folder of one lock never blocks another, whatever its name.
+ * - Each lane of a queue is in the order of the numbers, and the queues are sorted by path.
+ * - No question visits the places that it does not return, because every member asks it.
+ */
+import { joinPath, parentOf } from "@copse/protocol";
+import { folderName, jobPrefix, laneOf, type QueueLane } from "@copse/protocol/internal";
+import { SortedList } from "./collections/sorted-list.ts";
+import type { Znode } from "./znode.ts";
+
+/** `job` is the lease of a job. `foreign` is a place of kazoo, which shares no queue with ours. */
+type ListedLane = QueueLane | "job" | "foreign";
+
+export interface QueuedZnode {
+  readonly path: string;
+  readonly znode: Znode;
+  readonly queue: Queue;
+  readonly lane: ListedLane;
+  /** Sorts as the number does. */
+  readonly order: string;
+}
+
+const blockers: Readonly<Record<QueueLane, readonly QueueLane[]>> = {
+  lock: ["lock"],
+  candidate: ["candidate"],
+  read: ["write"],
+  write: ["write", "read"],
+  lease: [],
+};
+
+const orderDigits = 16;
+const numbered = /^(.*[-_])(\d{10}|[1-9]\d{10,15})$/;
+const foreignPrefix =
+  /^(?:_c_[\da-f-]{36}-|[\da-f]{32}(?:-|__))?(?:r?lock|read|write|lease)(?:-|__)$/;
+
+export class Queue {
+  readonly path: string;
+  readonly folder: Znode;
+  size = 0;
+  /** The time since which the first place is the first; null if that was before the snapshot. */
+  heldSince: number | null;
+  readonly #lanes: Map<ListedLane, SortedList<QueuedZnode>> = new Map();
+
+  constructor(path: string, folder: Znode, heldSince: number | null) {
+    this.path = path;
+    this.folder = folder;
+    this.heldSince = heldSince;
+  }
+
+  count(lane: ListedLane): number {
+    return this.#lanes.get(lane)?.size ?? 0;
+  }
+
+  first(lane: ListedLane): QueuedZnode | undefined {
+    return this.#lanes.get(lane)?.first;
+  }
+
+  /** The first places of all lanes, in order. */
+  places(most: number): QueuedZnode[] {
+    return [...this.#lanes.values()]
+      .flatMap((lane) => lane.copyAfter(null, most))
+      .sort((one, other) => compareOrder(one.order, other))
+      .slice(0, most);
+  }
+
+  /** The nearest place for which a new place of this lane waits. */
+  blockerOf(lane: QueueLane): QueuedZnode | undefined {
+    let nearest: QueuedZnode | undefined;
+    for (const blocking of blockers[lane]) {
+      const last = this.#lanes.get(blocking)?.last;
+      if (last !== undefined && !isBefore(last, nearest)) nearest = last;
+    }
+    return nearest;
+  }
+
+  /** The places that waited for `left`, which is gone, and have no other place to wait for. */
+  grantedBy(left: QueuedZnode): QueuedZnode[] {
+    const { lane } = left;
+    if (lane === "lock" || lane === "candidate") {
+      const next = this.first(lane);
+      return next !== undefined && isBefore(left, next) ? [next] : [];
+    }
+    const writer = this.first("write");
+    if ((lane !== "read" && lane !== "write") || isBefore(writer, left)) return [];
+    if (writer !== undefined && !isBefore(this.first("read"), writer)) return [writer];
+    const readers: QueuedZnode[] = [];
+    if (lane === "read") return readers;
+    for (const reader of this.#lanes.get("read")?.after(left.order) ?? []) {
+      if (isBefore(writer, reader)) break;
+      readers.push(reader);
+    }
+    return readers;
+  }
+
+  /** The client that has waited longest for a lock or a permit. Candidates wait by design. */
+  get longestWaiter(): QueuedZnode | undefined {
+    const { name, parent: top } = this.folder;
+    if (name === folderName.takers) return undefined;
+    const [head, next] = this.#lanes.get("lock")?.copyAfter(null, 2) ?? [];
+    // The head of the lock in front of a semaphore waits for a permit.
+    if (name === folderName.turns && top?.child(folderName.leases) !== undefined) return head;
+    const writer = this.first("write");
+    if (writer === undefined) return next;
+    return isBefore(this.first("read"), writer) ? writer : this.places(2)[1];
+  }
+
+  add(place: QueuedZnode): void {
+    const lane = this.#lanes.get(place.lane) ?? new SortedList(compareOrder);
+    this.#lanes.set(place.lane, lane);
+    lane.insert(place.order, place);
+    this.size++;
+  }
+
+  /** Returns true if it was the first place. */
+  remove(place: QueuedZnode): boolean {
+    this.#lanes.get(place.lane)!.delete(place.order);
+    this.size--;
+    for (const lane of this.#lanes.values()) if (isBefore(lane.first, place)) return false;
+    return true;
+  }
+}
+
+export class Queues {
+  readonly #queues: SortedList<Queue> = new SortedList((path, { path: other }) =>
+    compareText(path, other),
+  );
+  readonly #places: Map<Znode, QueuedZnode> = new Map();
+  /** Only these can have a waiter. */
+  readonly contended: Set<Queue> = new Set();
+  readonly elections: Set<Queue> = new Set();
+  /** The znodes that may belong to a work queue or to owners. Operators find those by them. */
+  readonly jobFolders: Set<Znode> = new Set();
+  readonly workerFolders: Set<Znode> = new Set();
+
+  get size(): number {
+    return this.#queues.size;
+  }
+
+  at(path: string): Queue | undefined {
+    return this.#queues.get(path);
+  }
+
+  after(path: string | null): Generator<Queue, undefined> {
+    return this.#queues.after(path);
+  }
+
+  placeOf(znode: Znode): QueuedZnode | undefined {
+    return this.#places.get(znode);
+  }
+
+  /** The time at which the longest wait for a lock began, or null if nobody waits. */
+  get waitingSince(): number | null {
+    let since = Number.POSITIVE_INFINITY;
+    for (const { longestWaiter } of this.contended)
+      since = Math.min(since, longestWaiter?.znode.ctime ?? since);
+    return Number.isFinite(since) ? since : null;
+  }
+
+  /** @param time null while a snapshot is loaded */
+  add(path: string, ephemeral: Znode, time: number | null): void {
+    const { name, parent } = ephemeral;
+    const [, prefix, number] = numbered.exec(name) ?? [];
+    const lane = prefix === undefined ? null : listedLaneOf(prefix, parent!);
+    if (lane === null || parent!.parent === null) return;
+    const folder = parentOf(path);
+    let queue = this.#queues.get(folder);
+    if (queue === undefined) {
+      queue = new Queue(folder, parent!, time);
+      this.#queues.insert(folder, queue);
+    }
+    const order = number!.padStart(orderDigits, "0") + prefix;
+    const place = { path, znode: ephemeral, queue, lane, order };
+    this.#places.set(ephemeral, place);
+    queue.add(place);
+    if (queue.size > 1 || parent!.name === folderName.turns) this.contended.add(queue);
+    if (lane === "candidate") this.elections.add(queue);
+  }
+
+  remove(ephemeral: Znode, time: number): void {
+    const place = this.#places.get(ephemeral);
+    if (place === undefined) return;
+    this.#places.delete(ephemeral);
+    const { queue } = place;
+    if (queue.remove(place)) queue.heldSince = time;
+    if (queue.size > 0) return;
+    this.#queues.delete(queue.path);
+    this.contended.delete(queue);
+    this.elections.delete(queue);
+  }
+
+  /** Called for every znode that enters or leaves the tree. */
+  count(znode: Znode, step: 1 | -1): void {
+    const { name } = znode;
+    const folders =
+      name === folderName.jobs
+        ? this.jobFolders
+        : name === folderName.workers
+          ? this.workerFolders
+          : null;
+    if (step > 0) folders?.add(znode);
+    else folders?.delete(znode);
+  }
+}
+
+/** The path of the folder with this name beside `folder`. */
+export function besides(folder: string, name: string): string {
+  return joinPath(parentOf(folder), name);
+}
+
+function listedLaneOf(prefix: string, folder: Znode): ListedLane | null {
+  if (prefix === jobPrefix) return folder.name === folderName.leases ? "job" : null;
+  return laneOf(prefix) ?? (foreignPrefix.test(prefix) ? "foreign" : null);
+}
+
+/** False unless both exist. */
+function isBefore(one: QueuedZnode | undefined, other: QueuedZnode | undefined): boolean {
+  return one !== undefined && other !== undefined && one.order < other.order;
+}
+
+function compareOrder(order: string, place: QueuedZnode): number {
+  return compareText(order, place.order);
+}
+
+function compareText(one: string, other: string): number {
+  return one < other ? -1 : one === other ? 0 : 1;
+}

@@ -1,0 +1,158 @@
+/** SPEC.md, part L, on the wire. `contracts/lock-per-key` and `contracts/jobs` have the rest. */
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { type Hub, startHub } from "../support/hub.ts";
+import { type Message, RawClient } from "../support/raw-client.ts";
+
+let hub: Hub;
+let a: RawClient;
+let b: RawClient;
+
+beforeAll(async () => {
+  hub = await startHub();
+  a = (await RawClient.connect(hub.url)).answering();
+  b = (await RawClient.connect(hub.url, { name: "worker b" })).answering();
+});
+afterAll(() => hub.destroy());
+
+const nameOf = ({ path }: Message): string => path.split("/").pop();
+const codeOf = async (client: RawClient, request: Message) =>
+  (await client.ask(request))["error"]?.code;
+
+async function noticesOf(client: RawClient): Promise<unknown[]> {
+  await client.ask({ op: "sync" });
+  return client.received
+    .splice(0)
+    .filter(({ event }) => event === "queue")
+    .map(({ what, path }) => [what, path]);
+}
+
+describe("acquire", () => {
+  it("[L1] names the nearest place that blocks, and a try or a full semaphore creates nothing", async () => {
+    const join = (prefix: string, more = {}) =>
+      a.ask({ op: "acquire", path: `/one/${prefix}`, ...more });
+    const first = await join("read-", { data: "mine" });
+    const [second, writer, late] = [await join("read-"), await join("write-"), await join("read-")];
+    expect([first, second, writer, late].map(({ waitsFor }) => waitsFor)).toEqual([
+      undefined,
+      undefined,
+      nameOf(second),
+      nameOf(writer),
+    ]);
+    expect(await a.ask({ op: "get", path: first["path"] })).toMatchObject({
+      data: "mine",
+      stat: { czxid: first["czxid"] },
+    });
+    const curators = await join("_c_1-lock-");
+    expect([curators["waitsFor"], (await join("lock-"))["waitsFor"]]).toEqual([
+      undefined,
+      nameOf(curators),
+    ]);
+    const lease = () => join("leases/lease-", { permits: 1 });
+    const tries = [await join("lock-", { try: true }), await lease(), await lease()];
+    expect(tries.map((reply) => Object.keys(reply).length)).toEqual([2, 4, 2]);
+  });
+
+  it("[L1] refuses bad input, and tells a client without the permissions nothing", async () => {
+    const bad = [
+      { path: "/x/other-" },
+      { path: "/lock-" },
+      { path: "x/lock-" },
+      { path: "/copse/x/lock-" },
+      { path: "/x/lock-", permits: 1 },
+      { path: "/x/lease-", permits: 0 },
+      {},
+    ];
+    for (const fields of bad)
+      expect([fields, await codeOf(a, { op: "acquire", ...fields })]).toEqual([
+        fields,
+        "BAD_ARGUMENTS",
+      ]);
+    for (const perm of ["read", "create"]) {
+      const path = `/only-${perm}`;
+      await a.ask({ op: "acquire", path: `${path}/lock-` });
+      await a.ask({ op: "setAcl", path, acl: [{ perms: [perm], scheme: "world", id: "anyone" }] });
+      expect(await codeOf(b, { op: "acquire", path: `${path}/lock-`, try: true })).toBe("NO_AUTH");
+    }
+  });
+
+  it("[L3] tells a waiter when all before it are gone, and a holder that another has deleted", async () => {
+    const join = (client: RawClient, prefix: string) =>
+      client.ask({ op: "acquire", path: `/three/${prefix}` });
+    const remove = ({ path }: Message) => a.ask({ op: "delete", path });
+    const [writer, other] = [await join(a, "write-"), await join(a, "write-")];
+    const [one, two, last] = [
+      await join(b, "read-"),
+      await join(b, "read-"),
+      await join(b, "write-"),
+    ];
+    await remove(other);
+    expect(await noticesOf(b)).toEqual([]);
+    await remove(writer);
+    expect(await noticesOf(b)).toEqual([
+      ["granted", one["path"]],
+      ["granted", two["path"]],
+    ]);
+    await remove(two);
+    await b.ask({ op: "delete", path: one["path"] });
+    expect(await noticesOf(b)).toEqual([
+      ["removed", two["path"]],
+      ["granted", last["path"]],
+    ]);
+  });
+});
+
+describe("a work queue", () => {
+  it("[L6] [L7] [L8] gives jobs in order, tells an idle worker once, and moves a failed job", async () => {
+    const [put, take] = [
+      { op: "putJob", path: "/q", jobsMax: 2 },
+      { op: "takeJob", path: "/q", wait: true },
+    ];
+    expect(Object.keys(await b.ask(take))).toEqual(["id", "zxid"]);
+    for (const data of ["first", "second"]) await a.ask({ ...put, data });
+    expect([await codeOf(a, put), await noticesOf(b)]).toEqual([
+      "QUOTA_EXCEEDED",
+      [["job", "/q/jobs"]],
+    ]);
+    const taken = await b.ask(take);
+    expect(taken).toMatchObject({
+      path: "/q/jobs/job-0000000000",
+      attempt: 1,
+      job: { bytes: 5, data: "first" },
+    });
+    expect((await b.ask(take))["job"].data).toBe("second");
+    const fail = { op: "failJob", path: "/q", name: nameOf(taken), error: "broken" };
+    for (const bad of [{ name: "../x" }, { error: "x".repeat(2_001) }, { error: null }])
+      expect(await codeOf(b, { ...fail, ...bad })).toBe("BAD_ARGUMENTS");
+    const { path } = await b.ask(fail);
+    expect([(await a.ask({ op: "get", path }))["data"], await codeOf(b, fail)]).toEqual([
+      "first",
+      "NO_NODE",
+    ]);
+  });
+
+  it("[L12] [I3] is shown to operators, apart from the locks", async () => {
+    await a.ask({ op: "putJob", path: "/q" });
+    expect((await a.ask({ op: "work" }))["workQueues"]).toEqual([
+      {
+        path: "/q",
+        waiting: 1,
+        running: 1,
+        retrying: 0,
+        failed: 1,
+        waitingSince: expect.any(Number),
+      },
+    ]);
+    const listed = async (notable: boolean) =>
+      (await a.ask({ op: "queues", notable }))["queues"] as Message[];
+    expect(
+      (await listed(false)).find(({ path }) => path === "/q/leases")?.["places"],
+    ).toMatchObject([{ name: "job-0000000001", client: "worker b" }]);
+    expect((await listed(true)).map(({ path }) => path)).toEqual([
+      "/one",
+      "/one/leases",
+      "/only-create",
+      "/only-read",
+      "/three",
+    ]);
+  });
+});
