@@ -1,6 +1,7 @@
 /** The client. */
 /// <reference lib="esnext.disposable" preserve="true" />
 import type { Identity, Reply, ReplyOf, Scope, WatchEvent } from "@copse/protocol";
+import { expectListeners } from "#web-socket";
 import { bounded } from "./calls/bounded.ts";
 import type { CallOptions, UpdateResult } from "./calls/call.ts";
 import { Operations } from "./calls/operations.ts";
@@ -9,6 +10,7 @@ import { CopseError, closedError, settle } from "./errors.ts";
 import { changesObserver, nothing } from "./following/changes.ts";
 import type { NodeStore } from "./following/live-store.ts";
 import { type NodeDefinition, textNode } from "./following/node-schema.ts";
+import type { QueueNotice } from "./following/queue-notices.ts";
 import { StoreReports } from "./following/reports.ts";
 import { createStore, type StoreOptions, type StorePlace } from "./following/store.ts";
 import { Stream, Streams } from "./following/stream.ts";
@@ -52,6 +54,8 @@ export class Copse extends Operations {
       options.acl,
       options.why,
     );
+    // Each call that waits for a connection listens.
+    expectListeners(this);
     const requestHere = (message: Record<string, unknown>): void => {
       if (this.state !== "connected") return;
       this.#outbox.add(message, "restoring", ignoreAnswer);
@@ -314,11 +318,12 @@ export class Copse extends Operations {
   }
 
   /**
-   * Ends the session, which deletes its ephemerals.
+   * Ends the session, which deletes its ephemerals. The signals of its locks abort first.
    * @example await (await connect(url)).close();
    */
   async close(): Promise<void> {
     if (this.state === "closed") return;
+    this.#session.life.finish(closedError());
     if (this.state === "connected")
       await this.#call({ op: "close" }, { timeoutMs: 2_000 }).catch(ignoreAnswer);
     this.#end();
@@ -372,6 +377,8 @@ export class Copse extends Operations {
 
   #dispatch(message: Record<string, unknown>): void {
     if (isOfSubscription(message)) this.#subscriptions.dispatch(message);
+    else if (message["event"] === "queue")
+      this.calls.queues.dispatch(message as unknown as QueueNotice);
     else if (message["event"] === "report") {
       const path = String(message["path"]);
       // The stores must have all changes of this frame, and participants report first.
@@ -385,12 +392,25 @@ export class Copse extends Operations {
     }
   }
 
+  /** A write that may end this client's locks aborts their signals first. */
+  #announce(message: Record<string, unknown>): void {
+    const { op, session, identity, sessions, before } = message;
+    const isOwn = ({ scheme, id }: Identity): boolean => `${scheme} ${id}` === identity;
+    const endsSession =
+      op === "revoke"
+        ? sessions !== "keep" && before !== 0 && this.identities.get().some(isOwn)
+        : op === "endSession" && session === this.sessionId;
+    if (endsSession) this.calls.queues.removeAll("/");
+    else this.calls.queues.announce(message);
+  }
+
   #call(
     message: Record<string, unknown>,
     options: CallOptions = {},
     isWrite = false,
   ): Promise<Reply> {
     if (this.state === "closed") return Promise.reject(this.#why);
+    if (isWrite && options.signal?.aborted !== true) this.#announce(message);
     let pending: PendingRequest | undefined;
     const late = (): CopseError => {
       const outcome = isWrite && pending?.sentAt !== undefined ? "unknown" : "none";

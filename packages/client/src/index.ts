@@ -57,6 +57,7 @@ export {
   type StandardSchema,
   textNode,
 } from "./following/node-schema.ts";
+export type { QueueNotice } from "./following/queue-notices.ts";
 export type { CachedValue, Rollout, StoreOptions, ValueCache } from "./following/store.ts";
 export type { Change, ChangeItem, LiveZnode, Observer } from "./following/subscriptions.ts";
 export type { WatchMode } from "./following/watches.ts";

@@ -1,5 +1,6 @@
 /** OpenTelemetry spans for calls. */
 import { SpanKind, SpanStatusCode, type Tracer, trace } from "@opentelemetry/api";
+import type { Calls } from "./calls/call.ts";
 import type { Copse } from "./client.ts";
 import { isCopseError } from "./errors.ts";
 
@@ -20,6 +21,7 @@ export function traced(copse: Copse, tracer: Tracer = trace.getTracer("@copse/cl
   return new Proxy(copse, {
     get: (target, name) => {
       const value: unknown = Reflect.get(target, name, target);
+      if (name === "calls") return tracedCalls(target.calls, tracer);
       if (typeof value !== "function") return value;
       const place = calls.findIndex((names) => names.includes(name));
       if (place < 0) return value.bind(target) as unknown;
@@ -31,6 +33,17 @@ export function traced(copse: Copse, tracer: Tracer = trace.getTracer("@copse/cl
         });
     },
   });
+}
+
+/** Recipes send the ops of locks and queues through these. */
+function tracedCalls({ read, write, ...others }: Calls, tracer: Tracer): Calls {
+  const inSpan =
+    (call: Calls["read"] & Calls["write"]): typeof call =>
+    (message, options) =>
+      runInSpan(tracer, message.op, [message], (traceparent) =>
+        call(message, { ...options, traceparent }),
+      ) as Promise<never>;
+  return { ...others, read: inSpan(read), write: inSpan(write) };
 }
 
 async function runInSpan(

@@ -26,6 +26,28 @@ export function joinPath(parent: string, name: string): string {
 }
 
 /**
+ * Returns a valid name for any string, such as a URL or an e-mail address. Different strings get
+ * different names, and the result never changes between releases. Letters, digits and `._@:+=-`
+ * stay. All else is written as in a URL, so `decodeURIComponent` reverses it, except for the empty
+ * string (`%`) and lone surrogates (`%uD800`). A whole path has at most 4 096 bytes.
+ * @example encodeName("https://example.com/a"); // "https:%2F%2Fexample.com%2Fa"
+ */
+export function encodeName(text: string): string {
+  if (/^\.{0,2}$/.test(text)) return "%2E".repeat(text.length) || "%";
+  return (
+    text
+      .replace(/[^\w.@:+=-]/gu, (character) => {
+        const code = character.codePointAt(0)!;
+        const hex = code.toString(16).toUpperCase();
+        if (code < 0x80) return `%${hex.padStart(2, "0")}`;
+        return code >= 0xd800 && code <= 0xdfff ? `%u${hex}` : encodeURIComponent(character);
+      })
+      // Released clients would take such a name for a waiter of the lock above it.
+      .replace(/(?<=^read|^write)-|(?<=(?:^|-)(?:lock|candidate|latch|lease))-(?=\d+$)/g, "%2D")
+  );
+}
+
+/**
  * Returns a path relative to `top`; "." for `top` itself.
  * @example relativePath("/app", "/app/web/title"); // "web/title"
  */
@@ -51,7 +73,7 @@ export function standingOf(
   at: number,
 ): "holds" | "leads" | "reads" | "waits" {
   const kind = kindOf(names[at]!);
-  if (kind === "lease") return "holds";
+  if (kind === "lease" || kind === "job") return "holds";
   if (kind === "read")
     return names.slice(0, at).some((name) => ["write", "lock"].includes(kindOf(name)))
       ? "waits"
@@ -62,7 +84,7 @@ export function standingOf(
 
 const foreignKinds: Readonly<Record<string, QueueKind>> = { latch: "candidate", rlock: "read" };
 
-function kindOf(name: string): QueueKind {
+function kindOf(name: string): QueueKind | "job" {
   const [, kind = ""] = /([a-z]+)(?:-|__)\d+$/.exec(name) ?? [];
   return foreignKinds[kind] ?? (kind as QueueKind);
 }

@@ -4,7 +4,7 @@ const hostWebSocket: typeof globalThis.WebSocket = globalThis.WebSocket;
 export { hostWebSocket as WebSocket };
 
 /** Browsers don't limit listeners. */
-export function expectListeners(_signal: AbortSignal | undefined): void {}
+export function expectListeners(_signal: EventTarget | undefined): void {}
 
 export function hostName(): string | undefined {
   return globalThis.document?.title;

@@ -1,8 +1,13 @@
 /** The WebSocket of `ws`, because Node 20 has none. */
 import { setMaxListeners } from "node:events";
+import { hostname } from "node:os";
+import { pid } from "node:process";
 import { WebSocket as PlainWebSocket } from "ws";
 
-export { hostname as hostName } from "node:os";
+/** With the process id, so that an operator can tell the workers of one machine apart. */
+export function hostName(): string {
+  return `${hostname()} (pid ${pid})`;
+}
 
 /** Accepts compressed values, and compresses nothing: a compressor would keep 300 kB. */
 const perMessageDeflate = { serverNoContextTakeover: true, threshold: Number.POSITIVE_INFINITY };
@@ -14,7 +19,7 @@ export class WebSocket extends PlainWebSocket {
 }
 
 /** Node warns above ten listeners, but a worker may have eleven locks. */
-export function expectListeners(signal: AbortSignal | undefined): void {
+export function expectListeners(signal: EventTarget | undefined): void {
   try {
     if (signal !== undefined) setMaxListeners(0, signal);
   } catch {

@@ -1,9 +1,11 @@
 /** Types of calls. Times are in milliseconds. */
 import type { Op, ReplyOf, Stat } from "@copse/protocol";
 import { type CopseError, isCopseError } from "../errors.ts";
+import { QueueListeners } from "../following/queue-notices.ts";
 import type { AclItem } from "./acl.ts";
+import { type Data, decodeData, encodeData } from "./data.ts";
 
-export type Data = string | Uint8Array | null;
+export type { Data };
 
 export interface CallOptions {
   /** A write that was sent may still happen. */
@@ -121,7 +123,11 @@ export type Call = <O extends Op>(
   isWrite: boolean,
 ) => Promise<ReplyOf<O>>;
 
+/** What the recipes need for the ops that have no method. */
 export interface Calls {
+  readonly queues: QueueListeners;
+  readonly encodeData: typeof encodeData;
+  readonly decodeData: typeof decodeData;
   read<O extends Op>(message: RequestBody<O>, options: ReadOptions): Promise<ReplyOf<O>>;
   write<O extends Op>(message: RequestBody<O>, options: WriteOptions): Promise<ReplyOf<O>>;
 }
@@ -137,6 +143,9 @@ export function callsOf(call: Call, whyDefault: string | undefined): Calls {
     }
   };
   return {
+    queues: new QueueListeners(),
+    encodeData,
+    decodeData,
     read: (message, { linearizable, atLeast, ...options }) =>
       traced({ ...message, linearizable, atLeast }, options, false),
     write: (message, { guard, why = whyDefault, ...options }) =>

@@ -3,7 +3,6 @@ import type { Credential, Explanation, Identity, NamedStat, Results, Stat } from
 import { errorOf, isCopseError } from "../errors.ts";
 import type { NodeDefinition } from "../following/node-schema.ts";
 import type { AclItem, Permission, StoredAclItem } from "./acl.ts";
-import { decodeBase64, encodeBase64 } from "./base64.ts";
 import {
   type Call,
   type CallOptions,
@@ -19,6 +18,7 @@ import {
   type WriteOptions,
   type Znode,
 } from "./call.ts";
+import { decodeData, encodeData } from "./data.ts";
 import { OperatorCalls } from "./operator-calls.ts";
 
 const pageItems = 10_000;
@@ -351,8 +351,8 @@ function nextPage({ children, more, after }: Results["children"]): {
   return next === undefined ? { more: true } : { more: true, after: next };
 }
 
-function znodeOf({ data, data64, stat }: Results["get"]): Znode {
-  return { data: data ?? null, bytes: data64 === undefined ? null : decodeBase64(data64), stat };
+function znodeOf(result: Results["get"]): Znode {
+  return { ...decodeData(result), stat: result.stat };
 }
 
 function readResult(
@@ -364,12 +364,4 @@ function readResult(
   if (op === "exists") return { stat: (result as Results["exists"]).stat ?? null };
   const { children, stat, more } = result as Results["children"];
   return { children: [...(children as string[])], stat, more: more === true };
-}
-
-function encodeData(data: Data): { data?: string; data64?: string } {
-  if (data === null) return {};
-  if (typeof data === "string") return { data };
-  // An object would be stored as no data.
-  if (data?.BYTES_PER_ELEMENT !== 1) throw new TypeError("data must be text, Uint8Array or null");
-  return { data64: encodeBase64(data) };
 }

@@ -10,7 +10,7 @@ export interface ConnectOptions {
   readonly sessionTimeoutMs?: number;
   /** @deprecated Use `sessionTimeoutMs`: `timeoutMs` is the option of a call. */
   readonly timeoutMs?: number;
-  /** For operators. Default: the title of the page or the name of the machine. */
+  /** For operators. Default: the title of the page or the machine and the process id. */
   readonly name?: string;
   readonly readOnly?: boolean;
   /** False for a tool that only looks: `copse subscribers` does not count it. */

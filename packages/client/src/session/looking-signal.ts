@@ -40,6 +40,7 @@ export class Lifetime {
   readonly #check: () => void;
   #controller: AbortController = new AbortController();
   #signal: AbortSignal;
+  #isFinished = false;
 
   constructor(check: () => void) {
     this.#check = check;
@@ -54,8 +55,14 @@ export class Lifetime {
     this.#controller.abort(reason);
   }
 
+  /** Ends it for good, although a reconnect may still follow. */
+  finish(reason: unknown): void {
+    this.#isFinished = true;
+    this.end(reason);
+  }
+
   renew(): void {
-    if (!this.#signal.aborted) return;
+    if (this.#isFinished || !this.#signal.aborted) return;
     this.#controller = new AbortController();
     this.#signal = lookingSignal(this.#controller, this.#check);
   }

@@ -195,9 +195,11 @@ export class Outbox {
   }
 }
 
-function createsEphemeral({ ephemeral, ops }: Record<string, unknown>): boolean {
+function createsEphemeral({ op, ephemeral, ops }: Record<string, unknown>): boolean {
   return (
     ephemeral === true ||
+    op === "acquire" ||
+    op === "takeJob" ||
     (ops as Record<string, unknown>[] | undefined)?.some(createsEphemeral) === true
   );
 }

@@ -113,6 +113,8 @@ function areLimits(limits: unknown): boolean {
 type ReplyCheck = (result: UncheckedMessage, request: UncheckedMessage) => boolean;
 
 const hasStat: ReplyCheck = ({ stat }) => isStat(stat);
+const isPlaceOrNone: ReplyCheck = ({ path, czxid }) =>
+  path === undefined || (isPath(path) && isCount(czxid));
 const hasMembers: ReplyCheck = ({ members }) =>
   isListOf(members, (member) => isObject(member) && isText(member["id"]));
 const holds =
@@ -152,6 +154,7 @@ const checks: Readonly<
   snapshot: ({ data64 }) => isText(data64),
   sessions: holds("sessions"),
   queues: holds("queues"),
+  work: holds("owners"),
   watchers: holds("watchers"),
   search: holds("paths", isText),
   stats: ({ stats }) => isObject(stats),
@@ -160,6 +163,10 @@ const checks: Readonly<
   tryUndo: () => true,
   rollout: hasStat,
   rolloutStep: hasStat,
+  acquire: isPlaceOrNone,
+  putJob: ({ path }) => isPath(path),
+  takeJob: isPlaceOrNone,
+  failJob: ({ path }) => isPath(path),
   subscribers: holds("reasons"),
   rejected: holds("values"),
   revoked: holds("list"),
@@ -206,6 +213,7 @@ function fits(message: unknown): message is UncheckedMessage {
     return isPath(path) && isValue(message) && (change === "deleted" || isStat(message["stat"]));
   }
   if (watchEvents.has(event)) return isPath(path) && zxid !== undefined;
+  if (event === "queue") return isPath(path);
   if (event === "alive") return zxid !== undefined;
   if (event === "auth") return isText(message["identity"]) && isCount(message["expiresAt"]);
   return isText(event);

@@ -1,0 +1,55 @@
+/**
+ * Passes the hub's notices about queues to the recipes, by folder (SPEC.md, part L).
+ *
+ * Invariant: if this client asks to delete its own ephemerals, the listeners hear `removed` before
+ * the request is sent. So a holder's signal aborts before the hub can admit the next holder.
+ */
+import { parentOf } from "../path.ts";
+import { callListener } from "./listener.ts";
+
+export interface QueueNotice {
+  /** `removed` also concerns all znodes below `path`. `job`: a job in the folder `path` is free. */
+  readonly what: "granted" | "removed" | "job";
+  readonly path: string;
+  /** If present, it concerns only the znode with this czxid. */
+  readonly czxid?: number | undefined;
+}
+
+export type QueueListener = (notice: QueueNotice) => void;
+
+export class QueueListeners {
+  readonly #byFolder: Map<string, Set<QueueListener>> = new Map();
+
+  add(folder: string, listener: QueueListener): () => void {
+    const listeners = this.#byFolder.get(folder) ?? new Set();
+    this.#byFolder.set(folder, listeners.add(listener));
+    return () => {
+      if (listeners.delete(listener) && listeners.size === 0) this.#byFolder.delete(folder);
+    };
+  }
+
+  dispatch(notice: QueueNotice): void {
+    const { what, path } = notice;
+    tell(this.#byFolder.get(what === "job" ? path : parentOf(path)), notice);
+  }
+
+  /** Call it before a write is sent. */
+  announce({ op, path, ops, recursive, guard }: Record<string, unknown>): void {
+    if (op === "multi") for (const one of ops as object[]) this.announce({ ...one, guard });
+    if (op !== "delete" || typeof path !== "string") return;
+    if (recursive === true) return this.removeAll(path);
+    const own = [guard as Omit<QueueNotice, "what"> | undefined]
+      .flat()
+      .find((one) => one?.path === path);
+    this.dispatch({ what: "removed", path, czxid: own?.czxid });
+  }
+
+  removeAll(path: string): void {
+    for (const listeners of [...this.#byFolder.values()])
+      tell(listeners, { what: "removed", path });
+  }
+}
+
+function tell(listeners: ReadonlySet<QueueListener> | undefined, notice: QueueNotice): void {
+  for (const listener of [...(listeners ?? [])]) callListener(() => listener(notice));
+}
