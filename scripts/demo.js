@@ -1,6 +1,6 @@
 /**
  * `npm run demo`: a hub, a wall of shops with two rollouts, a page that follows its config, and
- * three workers that share one lock, each a process. Ctrl-C ends them all.
+ * three workers that share one lock and some bots, each a process. Ctrl-C ends them all.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -102,7 +102,8 @@ console.log(`
 
     npx copse${flags} set /config/web '{"title":"Hello","theme":"dark","limit":7,"banner":"from the command line"}'
 
-  Three workers count in one file, under the lock /locks/counter. Kill one with kill -9 and see what the others do.
+  Three workers count in one file, under the lock /locks/counter, and share nine bots.
+  Kill one with kill -9: the others go on counting, and take over its bots.
   Ctrl-C ends the demo.
 `);
 let isWallOpen = false;
@@ -120,6 +121,8 @@ for (const name of ["ash", "birch", "cedar"]) {
     "1000000",
     "--pause-ms",
     "1500",
+    "--bots",
+    "9",
   ]);
   // Their lines would push the rollouts off the screen.
   worker.stdout.on("data", (lines) => isWallOpen || process.stdout.write(lines));
@@ -127,7 +130,9 @@ for (const name of ["ash", "birch", "cedar"]) {
     "exit",
     (_code, signal) =>
       signal !== null &&
-      console.log(`${name} was ended by ${signal}; its lock is released when its session expires`),
+      console.log(
+        `${name} was ended by ${signal}; its lock and its bots move when its session expires`,
+      ),
   );
 }
 

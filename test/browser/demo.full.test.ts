@@ -50,6 +50,12 @@ it("npm run demo shows a value, workers that count without a gap, and two rollou
   expect(counts).toEqual(counts.map((_, at) => at + 1));
   expect(new Set([...demo.out.matchAll(/^(\w+): turn/gm)].map((found) => found[1])).size).toBe(3);
   expectNoComplaints(opened);
+  const botsOf = (name: string): number =>
+    [...demo.out.matchAll(new RegExp(`^${name} runs the bots (.*)`, "gm"))].at(-1)?.[1]?.split(" ")
+      .length ?? 0;
+  await expect.poll(() => botsOf("ash")).toBe(3);
+  process.kill(Number(/ash is process (\d+)/.exec(demo.out)![1]), "SIGKILL");
+  await expect.poll(() => botsOf("birch") + botsOf("cedar")).toBe(9);
 
   const wall = await openPage(browser, /http:\S+wall\S+/.exec(demo.out)![0]);
   await demo.printed(/Close the wall/);

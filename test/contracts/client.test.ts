@@ -393,7 +393,7 @@ describe("locks and elections", () => {
     const second = await waiting[0]!;
     for (const copse of clients) await copse.sync();
     await settled();
-    expect(looks() - before).toBe(1);
+    expect(looks() - before).toBe(0);
     expect(second.token).toBeGreaterThan(first.token);
     expect(hub.member().tree.find("/herd")?.numChildren).toBe(1_000);
   });

@@ -168,8 +168,7 @@ describe("an election with observers", () => {
     const before = looks();
     const others = clients.slice(1, 4).map((copse) => election(copse, "/e").next());
     await quiet(clients);
-    // Only the candidates look at the queue.
-    expect(looks() - before).toBe(3);
+    expect(looks() - before).toBe(0);
     await held.return();
     await Promise.all(pending);
     await others[0];

@@ -192,5 +192,14 @@ it("the record has each op that the release wrote", () => {
   const written = Object.entries(ops).filter(([, { kind }]) => /write|auth|part/.test(kind));
   const missing = written.filter(([op]) => !entries.some((line) => line.includes(`"op":"${op}"`)));
   // No release has these.
-  expect(missing.map(([op]) => op)).toEqual(["tryUndo", "rollout", "rolloutStep", "withdraw"]);
+  expect(missing.map(([op]) => op)).toEqual([
+    "tryUndo",
+    "rollout",
+    "rolloutStep",
+    "withdraw",
+    "acquire",
+    "putJob",
+    "takeJob",
+    "failJob",
+  ]);
 });

@@ -34,7 +34,7 @@ describe("a read-write lock", () => {
     await writer.close();
     await (await late).close();
     await quiet(clients);
-    expect((await a.children("/rw")).children).toEqual([]);
+    expect(await a.exists("/rw")).toBeNull();
   });
 
   it("wakes all readers after a writer, and only the next writer after a reader", async () => {
@@ -50,15 +50,15 @@ describe("a read-write lock", () => {
     await writer.close();
     const held = await Promise.all(readers);
     await quiet(clients);
-    expect(looks() - before).toBe(4);
+    const writers = waiting.map(peek);
+    const holding = (): boolean[] => writers.map((look) => look() !== null);
     for (const reader of held.slice(0, 3)) await reader.close();
     await quiet(clients);
-    // The first writer waits only for the reader before it.
-    expect(looks() - before).toBe(4);
+    expect(holding()).toEqual([false, false, false, false]);
     await held[3]!.close();
     await waiting[0];
     await quiet(clients);
-    expect(looks() - before).toBe(5);
+    expect([holding(), looks() - before]).toEqual([[true, false, false, false], 0]);
   });
 });
 
@@ -81,8 +81,7 @@ describe("a semaphore", () => {
     }
     const tokens = (await Promise.all(leases)).map(({ token }) => token);
     expect(tokens).toEqual([...new Set(tokens)].sort((a, b) => a - b));
-    expect((await clients[0]!.children("/s/leases")).children).toEqual([]);
-    expect((await clients[0]!.children("/s/queue")).children).toEqual([]);
+    expect(await clients[0]!.exists("/s")).toBeNull();
   });
 
   it("wakes only the first in the queue after a release", async () => {
@@ -109,7 +108,7 @@ describe("a semaphore", () => {
     });
     await expect(semaphore(two, "/s", { permits: 0 })).rejects.toThrow(RangeError);
     await quiet([one, two]);
-    expect((await one.children("/s/queue")).children).toEqual([]);
+    expect(await one.exists("/s/queue")).toBeNull();
     await lease.close();
     await (await semaphore(two, "/s", { permits: 1 })).close();
   });

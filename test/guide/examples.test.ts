@@ -65,7 +65,7 @@ const tested = sources
 function moduleOf({ module, examples }: (typeof tested)[number], url: string): string {
   const imports = [
     'import * as client from "@copse/client";',
-    `import * as own from ${JSON.stringify(module)};`,
+    `import * as ofModule from ${JSON.stringify(module)};`,
   ];
   const isTesting = module === "@copse/testing";
   const names = new Set(examples.map(({ name }) => name));
@@ -80,7 +80,7 @@ function moduleOf({ module, examples }: (typeof tested)[number], url: string): s
       : [...new Set([...names, "testEnsemble"])].filter((name) => isExported(module, name));
   const clients = isTesting
     ? [
-        "const ensemble = await own.testEnsemble({ members: 3 });",
+        "const ensemble = await ofModule.testEnsemble({ members: 3 });",
         "const copse = await ensemble.connect();",
         "void copse;",
       ]
@@ -96,10 +96,10 @@ function moduleOf({ module, examples }: (typeof tested)[number], url: string): s
       ];
   return [
     ...imports,
-    "void client; void own;",
+    "void client; void ofModule;",
     "const unlessOver = (error: unknown): void => { if (!(error instanceof DOMException)) throw error; };",
     taken("client", clientNames),
-    taken("own", ownNames),
+    taken("ofModule", ownNames),
     ...clients,
     ...examples.map(
       ({ name, code }) =>

@@ -1,6 +1,8 @@
 /** The worker of the guide survives a stop, a kill, and a missing hub. */
 
+import { once } from "node:events";
 import { readFileSync } from "node:fs";
+import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
 import { transformWithOxc } from "vite";
 import { afterEach, beforeEach, expect, it } from "vitest";
@@ -27,11 +29,11 @@ beforeEach(async () => {
 });
 afterEach(killAll);
 
-async function startWorker(): Promise<Process> {
+async function startWorker(url = hub.url): Promise<Process> {
   const file = join(docs, "snippets/worker.ts");
   const { code } = await transformWithOxc(readFileSync(file, "utf8"), file);
   // Only the folder of the tests has the packages.
-  const options = { cwd: join(root, "test"), env: { ...process.env, COPSE_URL: hub.url } };
+  const options = { cwd: join(root, "test"), env: { ...process.env, COPSE_URL: url } };
   return new Process(process.execPath, ["--input-type=module", "--eval", code], options);
 }
 
@@ -50,6 +52,20 @@ it("hands over at SIGTERM, and is replaced after kill -9", async () => {
   await second.kill9();
   tokens.push(await tokenOf(third));
   expect(tokens).toEqual([...new Set(tokens)].sort((a, b) => a - b));
+});
+
+it("ends at SIGTERM while the hub is down, also if it was never reachable", async () => {
+  const leader = await startWorker();
+  await leader.printed(leading);
+  await hub.process.kill9();
+  // Its first attempt shows that it is listening for the signal.
+  const refusing = createServer((socket) => socket.destroy()).listen(await freePort(), "127.0.0.1");
+  await once(refusing, "listening");
+  const waiting = await startWorker(`ws://127.0.0.1:${(refusing.address() as AddressInfo).port}`);
+  await once(refusing, "connection");
+  refusing.close();
+  for (const { child } of [leader, waiting]) child.kill("SIGTERM");
+  expect(await Promise.all([leader.exited, waiting.exited])).toEqual([0, 0]);
 });
 
 long("leads again after the hub was away for longer than its session", async () => {

@@ -1,16 +1,18 @@
 /** Clients use the recipes while members crash, links break and sessions are lost (README.md). */
-import { Copse, isCopseError } from "@copse/client";
+import { Copse, type Guard, isCopseError } from "@copse/client";
 import { counter } from "@copse/recipes/counter";
 import { doubleBarrier } from "@copse/recipes/double-barrier";
 import { election } from "@copse/recipes/election";
-import { lock } from "@copse/recipes/lock";
+import { lock, tryLock } from "@copse/recipes/lock";
 import { multiLock } from "@copse/recipes/multi-lock";
 import { readLock, writeLock } from "@copse/recipes/read-write-lock";
 import { semaphore } from "@copse/recipes/semaphore";
 import { type Job, workQueue } from "@copse/recipes/work-queue";
 import { type Prng, SimulatedEnsemble, World } from "@copse/testing/simulation";
+import { type ClientBuild, releasedClient } from "../support/released-client.js";
 import { Violation, violate } from "./checkers/invariants.ts";
 import { Nemesis } from "./nemesis.ts";
+import { Owners } from "./owners.ts";
 import { Registries } from "./registries.ts";
 import { chooseFaults, type RunReport } from "./run.ts";
 
@@ -22,6 +24,16 @@ interface Holding {
     : never;
   close(): Promise<void>;
 }
+
+type Build = Pick<
+  ClientBuild,
+  "Copse" | "lock" | "semaphore" | "readLock" | "writeLock" | "election" | "workQueue"
+>;
+type Work = (copse: Copse, name: string, build: Build) => Promise<void>;
+
+const present: Build = { Copse, lock, semaphore, readLock, writeLock, election, workQueue };
+/** In these, one client in three is of the last release. */
+const sharedKinds = ["lock", "semaphore", "read-write lock", "election", "work queue"];
 
 const faultsMs = 14_000;
 const healedMs = 90_000;
@@ -38,7 +50,7 @@ export async function runRecipes(seed: number): Promise<RunReport> {
   const nobody = { turned: () => {}, sent: () => {}, toServer: () => {}, toClient: () => {} };
   const ensemble = new SimulatedEnsemble(world, 3, chooseFaults(world), nobody);
   const nemesis = new Nemesis(world, ensemble, false);
-  const run = new Run(world, ensemble);
+  const run = new Run(world, ensemble, (await releasedClient()) ?? present);
   let failure: string | null = null;
   try {
     for (const node of ensemble.nodes) ensemble.start(node);
@@ -80,6 +92,7 @@ class Run {
   readonly #world: World;
   readonly #random: Prng;
   readonly #ensemble: SimulatedEnsemble;
+  readonly #released: Build;
   readonly #holders: Map<string, Set<AbortSignal>> = new Map();
   readonly #writers: Map<string, AbortSignal> = new Map();
   readonly #tokens: Map<string, number> = new Map();
@@ -93,7 +106,8 @@ class Run {
   grants = 0;
   failure: Error | null = null;
 
-  constructor(world: World, ensemble: SimulatedEnsemble) {
+  constructor(world: World, ensemble: SimulatedEnsemble, released: Build) {
+    this.#released = released;
     this.#world = world;
     this.#random = world.random;
     this.#ensemble = ensemble;
@@ -108,16 +122,31 @@ class Run {
       repeat: (work) => this.#repeat(work),
       granted: () => this.grants++,
     });
-    const kinds: Record<string, (copse: Copse, name: string) => Promise<void>> = {
-      lock: (copse) => this.#contend("lock", 1, () => lock(copse, "/lock"), copse),
+    const owners = new Owners({
+      isOver: () => this.#isOver,
+      now: () => this.#world.now,
+      pause: (least, most) => this.#pause(least, most),
+      chance: (share) => this.#random.chance(share),
+      grant: (name, held) => this.#grant(name, 1, held, true),
+      fail: (error) => this.#fail(error),
+    });
+    const kinds: Record<string, Work> = {
+      lock: (copse, _, build) => this.#contend("lock", 1, () => build.lock(copse, "/lock"), copse),
+      "a lock for each key": (copse) => this.#lockKeys(copse),
+      owners: (copse) => owners.work(copse),
       "multi-lock": (copse) =>
         this.#contend("multi-lock", 1, () => multiLock(copse, ["/m/b", "/m/a"]), copse),
-      semaphore: (copse) =>
-        this.#contend("semaphore", 2, () => semaphore(copse, "/semaphore", { permits: 2 }), copse),
-      "read-write lock": (copse) => this.#shareOrWrite(copse),
-      election: (copse) => this.#campaign(copse),
+      semaphore: (copse, _, build) =>
+        this.#contend(
+          "semaphore",
+          2,
+          () => build.semaphore(copse, "/semaphore", { permits: 2 }),
+          copse,
+        ),
+      "read-write lock": (copse, _, build) => this.#shareOrWrite(copse, build),
+      election: (copse, _, build) => this.#campaign(copse, build),
       "double barrier": (copse) => this.#meet(copse),
-      "work queue": (copse) => this.#work(copse),
+      "work queue": (copse, _, build) => this.#work(copse, build),
       counter: (copse) => this.#add(copse),
       group: (copse, name) => registries.join(copse, name),
       service: (copse, name) => registries.register(copse, name),
@@ -129,8 +158,10 @@ class Run {
     const names = Object.keys(kinds);
     for (let count = 0; count < 3; count++) {
       const [name] = names.splice(this.#random.below(names.length), 1) as [string];
-      for (let number = 0; number < clientsOfEach; number++)
-        this.#run(`${name} ${number}`, kinds[name]!);
+      for (let number = 0; number < clientsOfEach; number++) {
+        const isReleased = number === 1 && sharedKinds.includes(name);
+        this.#run(`${name} ${number}`, kinds[name]!, isReleased ? this.#released : present);
+      }
     }
   }
 
@@ -146,6 +177,8 @@ class Run {
       const paths = [...session.ephemerals.after(null)];
       if (paths.length > 0) violate("recipes", `ghosts: ${paths.join(", ")}`);
     }
+    if (tree.transientFolders > 0 || tree.find("/keys") !== undefined)
+      violate("folders", `${tree.transientFolders} folders of locks are left`);
     const left = tree.find("/queue/jobs")?.numChildren ?? 0;
     if (left > this.#unknown) violate("recipes", `${left} jobs are left`);
     if (this.#done.size < this.#put - this.#unknown)
@@ -156,11 +189,15 @@ class Run {
       violate("recipes", `the counter is at ${sum}, not ${least} to ${most}`);
   }
 
-  #run(name: string, work: (copse: Copse, name: string) => Promise<void>): void {
+  #fail(error: unknown): void {
+    this.failure ??= error instanceof Error ? error : new Error(String(error));
+  }
+
+  #run(name: string, work: Work, build: Build): void {
     this.running.add(name);
     const ports = this.#ensemble.clientPorts(this.#random.between(0.92, 1.08));
     const urls = this.#ensemble.nodes.map(({ id }) => `ws://member-${id}`);
-    const copse = new Copse(urls, {
+    const copse = new build.Copse(urls, {
       sessionTimeoutMs: this.#random.pick([3_000, 4_000, 6_000]),
       ports,
     });
@@ -172,13 +209,13 @@ class Run {
       this.#world.after(this.#random.between(3_000, 12_000), silence);
     };
     this.#world.after(this.#random.between(2_000, 12_000), silence);
-    work(copse, name)
-      .catch((error: unknown) => {
-        this.failure ??= error instanceof Error ? error : new Error(String(error));
-      })
+    work(copse, name, build)
+      .catch((error: unknown) => this.#fail(error))
       .finally(async () => {
         await copse.close();
         this.running.delete(name);
+        // A client that has closed itself comes back as a new process.
+        if (!this.#isOver && this.failure === null) this.#run(name, work, build);
       });
   }
 
@@ -189,8 +226,8 @@ class Run {
   }
 
   /** Also repeats `work` after errors of the client. */
-  async #repeat(work: () => Promise<void>): Promise<void> {
-    while (!this.#isOver) {
+  async #repeat(work: () => Promise<void>, copse?: Copse): Promise<void> {
+    while (!this.#isOver && copse?.state !== "closed") {
       try {
         await work();
       } catch (error) {
@@ -226,7 +263,30 @@ class Run {
     take: () => Promise<Holding>,
     copse: Copse,
   ): Promise<void> {
-    await this.#repeat(async () => this.#hold(name, most, await take(), copse));
+    await this.#repeat(async () => this.#hold(name, most, await take(), copse), copse);
+  }
+
+  async #lockKeys(copse: Copse): Promise<void> {
+    await this.#repeat(async () => {
+      const path = `/keys/user/${this.#random.below(2)}/cart`;
+      const options = { holdMs: this.#random.pick([100, 1_000, 60_000]) };
+      const held = this.#random.chance(0.3)
+        ? await tryLock(copse, path, options)
+        : await lock(copse, path, { ...options, waitMs: this.#random.pick([50, 5_000]) });
+      if (held !== null) await this.#hold(path, 1, held, copse);
+    }, copse);
+  }
+
+  /** Ends the holding without its handle. The holder still counts until its signal aborts. */
+  async #endOtherwise({ guard }: Holding, copse: Copse): Promise<void> {
+    const [own] = [guard as Guard | Guard[]].flat() as [Guard];
+    const ways = [
+      () => copse.close(),
+      () => copse.endSession(copse.sessionId ?? ""),
+      () => copse.delete(own.path, { guard: own }),
+      () => copse.multi([{ op: "delete", path: own.path }], { guard: own }),
+    ];
+    await this.#random.pick(ways)().catch(unlessCopse);
   }
 
   async #hold(name: string, most: number, held: Holding, copse: Copse): Promise<void> {
@@ -237,11 +297,13 @@ class Run {
       await copse
         .create("/guarded", null, { guard: held.guard, timeoutMs: 2_000 })
         .catch(unlessCopse);
+    // Released clients abort too late then.
+    if (copse instanceof Copse && this.#random.chance(0.15)) await this.#endOtherwise(held, copse);
     leave();
     const wasLost = held.signal.aborted;
     await held.close();
     const isLost = wasLost || session.aborted;
-    if (this.#isOver || this.#random.chance(0.7)) return;
+    if (this.#isOver || copse.state === "closed" || this.#random.chance(0.7)) return;
     await this.#pause(1, 2_000);
     // A released or lost lock is refused. The session may outlive the client's signal.
     if (isLost && (most > 1 || this.#tokens.get(name) === held.token)) return;
@@ -252,7 +314,7 @@ class Run {
       violate("recipes", `a guard of ${name} held after its end: ${JSON.stringify(error)}`);
   }
 
-  async #shareOrWrite(copse: Copse): Promise<void> {
+  async #shareOrWrite(copse: Copse, { readLock, writeLock }: Build): Promise<void> {
     const name = "read-write lock";
     await this.#repeat(async () => {
       if (this.#random.chance(0.6)) {
@@ -274,10 +336,10 @@ class Run {
         throw error;
       });
       await this.#hold(name, clientsOfEach, reader, copse);
-    });
+    }, copse);
   }
 
-  async #campaign(copse: Copse): Promise<void> {
+  async #campaign(copse: Copse, { election }: Build): Promise<void> {
     const controller = new AbortController();
     const look = (): void => {
       if (this.#isOver) controller.abort();
@@ -309,31 +371,42 @@ class Run {
     });
   }
 
-  async #work(copse: Copse): Promise<void> {
-    const queue = workQueue(copse, "/queue");
+  async #work(copse: Copse, build: Build): Promise<void> {
+    const queue = build.workQueue(copse, "/queue");
     for (let number = 0; number < jobsOfEach; number++) {
       this.#put++;
       await queue.put(`job ${this.#put}`).catch(() => this.#unknown++);
     }
-    const take = async (waitMs: number): Promise<boolean> => {
-      const job: Job = await queue.take({ waitMs });
+    const finish = async (job: Job, giveBack: () => unknown): Promise<void> => {
       const leave = this.#grant(job.path, 1, job, true);
-      await this.#pause(1, 200);
+      await this.#pause(1, this.#random.chance(0.1) ? 5_000 : 200);
       leave();
-      if (!this.#isOver && this.#random.chance(0.2)) await job.close();
-      else {
-        await job.done().catch((error: unknown) => {
-          // The op may have succeeded although the reply was lost.
-          if (isCopseError(error) && error.outcome === "unknown") this.#unknown++;
-          throw error;
-        });
-        const times = (this.#done.get(job.path) ?? 0) + 1;
-        if (times > 1) violate("recipes", `${job.path} was done ${times} times`);
-        this.#done.set(job.path, times);
-      }
+      if (!this.#isOver && this.#random.chance(0.6)) return void (await giveBack());
+      await job.done().catch((error: unknown) => {
+        // The op may have succeeded although the reply was lost.
+        if (isCopseError(error) && error.outcome === "unknown") this.#unknown++;
+        throw error;
+      });
+      const times = (this.#done.get(job.path) ?? 0) + 1;
+      if (times > 1) violate("recipes", `${job.path} was done ${times} times`);
+      this.#done.set(job.path, times);
+    };
+    const take = async (waitMs: number): Promise<boolean> => {
+      const job = await queue.take({ waitMs });
+      await finish(job, job.close).finally(job.close);
       return true;
     };
-    await this.#repeat(async () => void (await take(3_000)));
+    if (build === present && this.#random.chance(0.5)) {
+      const failure = new Error("try again");
+      const onError = (error: unknown): void =>
+        void (error === failure || isCopseError(error) || this.#fail(error));
+      const options = { concurrency: 2, attemptsMax: 10_000, retryMs: 1, onError };
+      const worker = queue.work((job) => finish(job, () => Promise.reject(failure)), options);
+      while (!this.#isOver) await this.#pause(200, 200);
+      await worker.close();
+    }
+    // A released worker that gives up a take deletes a lease.
+    await this.#repeat(async () => void (await take(this.#random.pick([5, 20, 3_000]))));
     for (let hasMore = true; hasMore; ) {
       hasMore = await take(lastJobsWaitMs).catch((error: unknown) => {
         if (isCopseError(error, "TIMEOUT")) return false;

@@ -3,13 +3,14 @@
  * with an old fencing token.
  *
  *   node lock-worker.js --name a --file counter.json [--url URL] [--turns 50] [--pause-ms 0]
- *   [--hold-at N]
+ *   [--hold-at N] [--bots N]
  */
 import { appendFileSync, existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { setTimeout as pause } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { connect, isCopseError } from "@copse/client";
 import { withLock } from "@copse/recipes/lock";
+import { runBots } from "./bots.ts";
 
 const { values } = parseArgs({
   options: {
@@ -20,6 +21,8 @@ const { values } = parseArgs({
     "pause-ms": { type: "string", default: "0" },
     /** The turn at which it hangs. */
     "hold-at": { type: "string" },
+    /** Also shares this many bots with the other workers. */
+    bots: { type: "string" },
   },
 });
 
@@ -43,6 +46,7 @@ function writeCounter(file: string, counter: CounterFile): void {
 
 console.log(`${values.name} is process ${process.pid}`);
 const copse = await connect(values.url, { sessionTimeoutMs: 4_000 });
+const bots = values.bots === undefined ? null : runBots(copse, values.name, Number(values.bots));
 for (let turn = 1; turn <= Number(values.turns); turn++) {
   try {
     await withLock(copse, "/locks/counter", { data: values.name }, async (lock) => {
@@ -67,4 +71,5 @@ for (let turn = 1; turn <= Number(values.turns); turn++) {
   }
   await pause(Number(values["pause-ms"]));
 }
+await bots?.close();
 await copse.close();

@@ -3,9 +3,9 @@
  * ephemeral.
  */
 import { type Copse, isCopseError } from "@copse/client";
-import { type WaitOptions, withinTime } from "./waiting/acquire.ts";
+import { notFree, triesOnce, type WaitOptions, withinTime } from "./waiting/acquire.ts";
+import { vanished } from "./waiting/own-znode.ts";
 import type { OwnedOptions } from "./waiting/owned.ts";
-import { vanished } from "./waiting/place.ts";
 import { steadily } from "./waiting/steadily.ts";
 
 export interface Barrier {
@@ -33,7 +33,10 @@ export function barrier(copse: Copse, path: string, { acl }: OwnedOptions = {}):
     passed: (options = {}) =>
       withinTime(copse, path, options, async (signal) => {
         await steadily(copse, signal, () => copse.sync({ signal }));
-        await vanished(copse, path, signal ?? neverAborts);
+        await vanished(copse, path, signal ?? neverAborts, () => {
+          if (triesOnce(options)) throw notFree(path, 0);
+          return true;
+        });
       }),
   };
 }

@@ -11,10 +11,14 @@
 import { type Clock, type Copse, CopseError, isCopseError } from "@copse/client";
 import { Cron } from "croner";
 import { election, type Term } from "./election.ts";
+import type { Extendable } from "./waiting/handle.ts";
+import { heeded } from "./waiting/heeded.ts";
 import { joined, whileNone } from "./waiting/joined.ts";
 import type { PlaceOptions } from "./waiting/place.ts";
+import { messageOf, report, throwToHost } from "./waiting/report.ts";
 import { sleep } from "./waiting/sleep.ts";
 import { pause, steadily } from "./waiting/steadily.ts";
+import { checkHold, Tenure } from "./waiting/tenure.ts";
 
 const lookMsMax = 60_000;
 const lateMsMax = 60_000;
@@ -29,7 +33,13 @@ export interface ScheduleOptions extends PlaceOptions {
    * most once, and none over a minute late.
    */
   readonly missed?: "run" | "skip" | undefined;
+  /** Ends the schedule, and aborts the signal of a run. */
   readonly signal?: AbortSignal | undefined;
+  /**
+   * A run that takes longer has failed: its signal aborts with TIMEOUT, and then the next run can
+   * begin. `extend()` starts the time again. Default: no limit.
+   */
+  readonly holdMs?: number | undefined;
   /**
    * Receives errors of the job, and one that ends the schedule. Default: they are thrown, which
    * ends a process of Node.
@@ -65,9 +75,24 @@ export function schedule(
   copse: Copse,
   path: string,
   expression: string,
+  job: (run: Run & Extendable) => unknown,
+  options: ScheduleOptions & { readonly holdMs: number },
+): Schedule;
+export function schedule(
+  copse: Copse,
+  path: string,
+  expression: string,
   job: (run: Run) => unknown,
+  options?: ScheduleOptions,
+): Schedule;
+export function schedule(
+  copse: Copse,
+  path: string,
+  expression: string,
+  job: CronJob,
   options: ScheduleOptions = {},
 ): Schedule {
+  checkHold(options);
   const { timeZone: timezone = "UTC" } = options;
   const checked = Cron.validate(expression, { timezone });
   if (!checked.valid) throw new CopseError("BAD_ARGUMENTS", checked.message, { path });
@@ -100,6 +125,11 @@ export function runCoordinator(copse: Copse, path: string): RunCoordinator {
   };
 }
 
+type CronJob = (run: Run & Extendable) => unknown;
+
+/** A run has ended, or was interrupted and is repeated. */
+type RunOutcome = "done" | "interrupted" | { readonly error: unknown };
+
 interface Timetable {
   readonly expression: string;
   readonly timeZone: string;
@@ -112,6 +142,13 @@ interface CronProgress extends Partial<Timetable> {
   readonly ended: string;
   readonly begun: string;
   readonly attempt: number;
+  /** For operators. Workers of older versions keep it as it is, so it has its own time. */
+  readonly lastRun?: {
+    readonly at: string;
+    readonly outcome: "done" | "failed";
+    readonly durationMs: number;
+    readonly error?: string;
+  };
 }
 
 class Scheduler implements Schedule {
@@ -120,7 +157,7 @@ class Scheduler implements Schedule {
   readonly #timetable: Timetable;
   readonly #times: Cron;
   readonly #startedMs: number;
-  readonly #job: (run: Run) => unknown;
+  readonly #job: CronJob;
   readonly #options: ScheduleOptions;
   readonly #closing: AbortController = new AbortController();
   readonly #ended: Promise<void>;
@@ -129,7 +166,7 @@ class Scheduler implements Schedule {
     copse: Copse,
     path: string,
     timetable: Timetable,
-    job: (run: Run) => unknown,
+    job: CronJob,
     options: ScheduleOptions,
   ) {
     this.#copse = copse;
@@ -179,20 +216,44 @@ class Scheduler implements Schedule {
     const begun = at.toISOString();
     const attempt = last.ended === last.begun ? 1 : last.attempt + 1;
     await this.#write(term, { ...last, begun, attempt });
-    const { signal, stop } = joined(term.signal, this.#options.signal);
+    const { clock } = this.#copse;
+    const startedAt = clock.now();
+    const outcome = await this.#call(term, { at, since: new Date(last.ended), attempt });
+    if (outcome === "interrupted") return;
+    const lastRun = {
+      at: begun,
+      durationMs: Math.round(clock.now() - startedAt),
+      ...(outcome === "done"
+        ? { outcome }
+        : { outcome: "failed" as const, error: messageOf(outcome.error) }),
+    };
+    await this.#write(term, { ...last, ended: begun, begun, attempt, lastRun });
+    if (outcome !== "done") this.#report(outcome.error);
+  }
+
+  /** Does not wait for a job that has exceeded `holdMs`. */
+  async #call(term: Term, facts: Pick<Run, "at" | "since" | "attempt">): Promise<RunOutcome> {
+    const { signal: stopping, holdMs } = this.#options;
+    const running = new Tenure();
+    running.endWith(term.signal);
+    const cause = joined(running.signal, stopping);
+    const watched = heeded(cause.signal);
     const { token, guard } = term;
-    let failure: { readonly error: unknown } | null = null;
+    const run = { ...facts, token, guard, signal: watched.signal, extend: () => running.extend() };
     try {
-      await this.#job({ at, since: new Date(last.ended), attempt, token, guard, signal });
-    } catch (error) {
-      // An interrupted run has not ended.
-      if (signal.aborted) return;
-      failure = { error };
+      return await new Promise<RunOutcome>((resolve) => {
+        const late = (): void => resolve({ error: running.signal.reason });
+        running.limit(this.#copse.clock, holdMs, this.#path, late);
+        // Each read of `cause` checks the limit first.
+        (async () => this.#job(run))().then(
+          () => resolve(cause.signal.aborted && watched.isHeeded ? "interrupted" : "done"),
+          (error: unknown) => resolve(cause.signal.aborted ? "interrupted" : { error }),
+        );
+      });
     } finally {
-      stop();
+      cause.stop();
+      running.fail("CLOSED", "the run has ended", this.#path);
     }
-    await this.#write(term, { ...last, ended: begun, begun, attempt });
-    if (failure !== null) this.#report(failure.error);
   }
 
   async #due({ ended, begun, from = ended }: CronProgress, signal: AbortSignal): Promise<Date> {
@@ -251,11 +312,8 @@ class Scheduler implements Schedule {
   }
 
   #report(error: unknown): void {
-    const { onError } = this.#options;
-    if (onError !== undefined) return onError(error);
-    queueMicrotask(() => {
-      throw error;
-    });
+    const { onError = throwToHost } = this.#options;
+    report((given) => onError(given), error, undefined);
   }
 }
 

@@ -8,10 +8,10 @@
 /// <reference lib="esnext.disposable" preserve="true" />
 
 import { type Copse, type Guard, isCopseError } from "@copse/client";
-import { type WaitOptions, withinTime } from "./waiting/acquire.ts";
+import { triesOnce, type WaitOptions, withinTime } from "./waiting/acquire.ts";
 import { unlessAborted, whileNone } from "./waiting/joined.ts";
+import { ignoreFailure, removeOwn, vanished } from "./waiting/own-znode.ts";
 import { createOwned, type OwnedOptions } from "./waiting/owned.ts";
-import { ignoreFailure, removeOwn, vanished } from "./waiting/place.ts";
 import { steadily } from "./waiting/steadily.ts";
 import { untilSeen } from "./waiting/until-seen.ts";
 import { checkedList } from "./waiting/whole-list.ts";
@@ -51,7 +51,7 @@ export async function doubleBarrier(
   if (!Number.isSafeInteger(count) || count < 1)
     throw new RangeError("count must be a positive integer");
   const round = new Round(copse, path, options.acl);
-  return withinTime(copse, path, options, async (signal) => {
+  return withinTime(copse, path, brief(options), async (signal) => {
     for (;;) {
       await round.prepare(signal);
       const gathering = await round.gathering(signal);
@@ -73,6 +73,11 @@ export async function doubleBarrier(
   });
 }
 
+/** A barrier can't be tried, because it always waits for the others. */
+function brief<Options extends Pick<WaitOptions, "waitMs">>(options: Options): Options {
+  return triesOnce(options) ? { ...options, waitMs: 1 } : options;
+}
+
 function inside(
   copse: Copse,
   round: Round,
@@ -90,7 +95,7 @@ function inside(
     round: version,
     signal: session,
     leave: (options = {}) =>
-      withinTime(copse, own.path, options, (signal) =>
+      withinTime(copse, own.path, brief(options), (signal) =>
         whileNone([signal, session], async (ended) => {
           for (;;) {
             const { participants, version: now } = await round.look(ended);

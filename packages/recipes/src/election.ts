@@ -4,16 +4,11 @@
  * A term's signal aborts before another candidate can lead. A crashed leader leads until its
  * session expires.
  */
-import { type Copse, isCopseError } from "@copse/client";
+import { type Copse, compareSequences, isCopseError } from "@copse/client";
 import { acquire } from "./waiting/acquire.ts";
 import { exclusive, type Naming } from "./waiting/naming.ts";
-import {
-  firstOf,
-  type HeldPlace,
-  ignoreFailure,
-  type PlaceOptions,
-  vanished,
-} from "./waiting/place.ts";
+import { ignoreFailure, vanished } from "./waiting/own-znode.ts";
+import { childrenOf, type HeldPlace, type PlaceOptions } from "./waiting/place.ts";
 import { steadily } from "./waiting/steadily.ts";
 import { untilSeen } from "./waiting/until-seen.ts";
 
@@ -49,14 +44,14 @@ export async function* election(
   path: string,
   options: ElectionOptions = {},
 ): AsyncGenerator<Term, void> {
-  const { signal } = options;
+  const { acl, data, naming, policy, signal } = options;
   const isWithdrawn = (): boolean => signal?.aborted === true;
   while (!isWithdrawn()) {
     let held: HeldPlace;
     try {
       // Throws the reason.
       if (copse.state === "closed") await copse.connected();
-      held = await acquire(copse, path, kindOf(options.naming), options);
+      held = await acquire(copse, path, kindOf(naming), { acl, data, policy, signal });
     } catch (error) {
       if (isWithdrawn() || isCopseError(error, "CLOSED")) return;
       if (!isCopseError(error) || !error.retryable) throw error;
@@ -98,14 +93,17 @@ export async function* observeLeader(
 }
 
 async function leaderAt(copse: Copse, path: string, signal: AbortSignal): Promise<Leader | null> {
-  for (;;) {
-    const first = await firstOf(copse, path, kindOf(), signal);
-    if (first === null) return null;
+  const names = (await childrenOf(copse, path, signal)).filter(kindOf().waitsFor);
+  for (const name of names.sort(compareSequences)) {
+    const first = `${path}/${name}`;
     try {
       const { data, stat } = await steadily(copse, signal, () => copse.get(first, { signal }));
-      return { path: first, data, token: stat.czxid };
+      // The folder of a lock may have the name of a candidate.
+      if (stat.ephemeralOwner !== null) return { path: first, data, token: stat.czxid };
     } catch (error) {
       if (!isCopseError(error, "NO_NODE")) throw error;
+      return leaderAt(copse, path, signal);
     }
   }
+  return null;
 }

@@ -5,16 +5,23 @@
  * differ by ten percent. A holder that crashes keeps the lock until its session expires.
  */
 import type { Copse } from "@copse/client";
-import { acquire, type WaitOptions } from "./waiting/acquire.ts";
+import { acquire, reach, type WaitOptions } from "./waiting/acquire.ts";
+import type { Extendable } from "./waiting/handle.ts";
 import { exclusive, type Naming } from "./waiting/naming.ts";
-import { type HeldPlace, ignoreFailure, joinQueue, type PlaceOptions } from "./waiting/place.ts";
+import type { HeldPlace } from "./waiting/place.ts";
+import type { HoldOptions } from "./waiting/tenure.ts";
 
 export type { Naming };
 export type Lock = HeldPlace;
+/** A lock with `holdMs`. */
+export type TimedLock = Lock & Extendable;
 
-export interface LockOptions extends WaitOptions {
+export interface LockOptions extends WaitOptions, HoldOptions {
   readonly naming?: Naming | undefined;
 }
+
+type TryOptions = Omit<LockOptions, "waitMs">;
+type WithHold = { readonly holdMs: number };
 
 const kindOf = exclusive("lock");
 
@@ -25,47 +32,66 @@ const kindOf = exclusive("lock");
  * await using held = await lock(copse, "/locks/billing", { waitMs: 30_000 });
  * await copse.set("/app/title", "Mine", { guard: held.guard });
  */
+export function lock(
+  copse: Copse,
+  path: string,
+  options: LockOptions & WithHold,
+): Promise<TimedLock>;
+export function lock(copse: Copse, path: string, options?: LockOptions): Promise<Lock>;
 export function lock(copse: Copse, path: string, options: LockOptions = {}): Promise<Lock> {
   return acquire(copse, path, kindOf(options.naming), options);
 }
 
 /**
- * Acquires the lock if it is free, or returns null.
+ * Acquires the lock if it is free, or returns null. It never joins the queue.
+ * @throws CopseError TIMEOUT if the hub is unreachable for the session timeout
  * @example
  * const held = await tryLock(copse, "/locks/nightly");
  * await held?.close();
  */
+export function tryLock(
+  copse: Copse,
+  path: string,
+  options: TryOptions & WithHold,
+): Promise<TimedLock | null>;
+export function tryLock(copse: Copse, path: string, options?: TryOptions): Promise<Lock | null>;
 export async function tryLock(
   copse: Copse,
   path: string,
-  options: PlaceOptions & Pick<LockOptions, "naming"> = {},
+  options: TryOptions = {},
 ): Promise<Lock | null> {
-  const place = await joinQueue(copse, path, kindOf(options.naming), options);
-  try {
-    if ((await place.before(options.signal)).length === 0) return place.hold();
-  } catch (error) {
-    // Without a connection, this lasts until the session ends.
-    place.leave().catch(ignoreFailure);
-    throw error;
-  }
-  await place.leave();
-  return null;
+  const once = { ...options, waitMs: 0 };
+  const place = await reach(copse, path, kindOf(options.naming), once, { isTry: true });
+  return place?.hold(options.holdMs) ?? null;
 }
 
 /**
- * Runs `work` with the lock, and releases it.
+ * Runs `work` with the lock, and releases it. It returns the result of `work` even if the lock was
+ * lost meanwhile: end with `held.check()` if that must be an error.
  * @example
  * await withLock(copse, "/locks/billing", { waitMs: 30_000 }, async ({ token, guard }) => {
  *   await copse.set("/app/title", `Written under ${token}`, { guard });
  * });
  */
-export async function withLock<T>(
+export function withLock<T>(
+  copse: Copse,
+  path: string,
+  options: LockOptions & WithHold,
+  work: (lock: TimedLock) => Promise<T>,
+): Promise<T>;
+export function withLock<T>(
   copse: Copse,
   path: string,
   options: LockOptions,
   work: (lock: Lock) => Promise<T>,
+): Promise<T>;
+export async function withLock<T>(
+  copse: Copse,
+  path: string,
+  options: LockOptions,
+  work: (lock: TimedLock) => Promise<T>,
 ): Promise<T> {
-  const held = await lock(copse, path, options);
+  const held = await acquire(copse, path, kindOf(options.naming), options);
   try {
     return await work(held);
   } finally {

@@ -4,10 +4,12 @@
  */
 import type { Copse, Guard } from "@copse/client";
 import { lock } from "./lock.ts";
-import { type WaitOptions, withinTime } from "./waiting/acquire.ts";
-import { type Handle, heldBy } from "./waiting/handle.ts";
-import { joined, whileNone } from "./waiting/joined.ts";
-import { type HeldPlace, ignoreFailure } from "./waiting/place.ts";
+import { triesOnce, type WaitOptions, withinTime } from "./waiting/acquire.ts";
+import { type Extendable, type Handle, heldBy } from "./waiting/handle.ts";
+import { whileNone } from "./waiting/joined.ts";
+import { ignoreFailure } from "./waiting/own-znode.ts";
+import type { HeldPlace } from "./waiting/place.ts";
+import { checkHold, type HoldOptions, Tenure } from "./waiting/tenure.ts";
 
 export interface MultiLock extends Handle {
   /** In the order of locking. */
@@ -33,8 +35,20 @@ const pathsMax = 16;
 export function multiLock(
   copse: Copse,
   paths: readonly string[],
-  options: WaitOptions = {},
+  options: WaitOptions & { readonly holdMs: number },
+): Promise<MultiLock & Extendable>;
+export function multiLock(
+  copse: Copse,
+  paths: readonly string[],
+  options?: WaitOptions & HoldOptions,
+): Promise<MultiLock>;
+export function multiLock(
+  copse: Copse,
+  paths: readonly string[],
+  options: WaitOptions & HoldOptions = {},
 ): Promise<MultiLock> {
+  checkHold(options);
+  const waitMs = triesOnce(options) ? 0 : undefined;
   const sorted = [...new Set(paths)].sort();
   if (sorted.length === 0 || sorted.length > pathsMax)
     throw new RangeError(`a multi-lock needs 1 to ${pathsMax} paths`);
@@ -48,7 +62,9 @@ export function multiLock(
         const { acl, data, policy } = options;
         const ends = [signal, ...held.map((one) => one.signal)];
         held.push(
-          await whileNone(ends, (ended) => lock(copse, path, { acl, data, policy, signal: ended })),
+          await whileNone(ends, (ended) =>
+            lock(copse, path, { acl, data, policy, waitMs, signal: ended }),
+          ),
         );
       }
     } catch (error) {
@@ -60,7 +76,6 @@ export function multiLock(
     const facts = {
       paths: sorted,
       token: Math.max(...tokens.values()),
-      signal: joined(...held.map((one) => one.signal)).signal,
       guard: held.map((one) => one.guard),
       tokenOf: (path: string): number => {
         const token = tokens.get(path);
@@ -68,6 +83,11 @@ export function multiLock(
         return token;
       },
     };
-    return heldBy(facts, close);
+    const tenure = new Tenure();
+    for (const one of held) tenure.endWith(one.signal);
+    tenure.limit(copse.clock, options.holdMs, sorted.join(", "), () =>
+      close().catch(ignoreFailure),
+    );
+    return heldBy(tenure, facts, close);
   });
 }

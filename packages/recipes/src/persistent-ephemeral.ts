@@ -7,8 +7,8 @@
 
 import { type Copse, CopseError, type Data, type Guard, isCopseError } from "@copse/client";
 import { unlessAborted, whileNone } from "./waiting/joined.ts";
+import { ignoreFailure, removeOwn, vanished } from "./waiting/own-znode.ts";
 import { createOwned, type OwnedOptions } from "./waiting/owned.ts";
-import { ignoreFailure, removeOwn, vanished } from "./waiting/place.ts";
 import { pause, steadily } from "./waiting/steadily.ts";
 
 export interface PersistentEphemeral {

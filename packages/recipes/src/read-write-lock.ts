@@ -5,7 +5,9 @@
  */
 import type { Copse } from "@copse/client";
 import { acquire, acquirePlace, type WaitOptions } from "./waiting/acquire.ts";
+import type { Extendable } from "./waiting/handle.ts";
 import type { HeldPlace, PlaceKind } from "./waiting/place.ts";
+import type { HoldOptions } from "./waiting/tenure.ts";
 
 export interface WriteLock extends HeldPlace {
   /**
@@ -14,6 +16,8 @@ export interface WriteLock extends HeldPlace {
    */
   downgrade(): Promise<HeldPlace>;
 }
+
+type TimedOptions = WaitOptions & { readonly holdMs: number };
 
 const isWriter = (name: string): boolean => name.startsWith("write-");
 const isReader = (name: string): boolean => name.startsWith("read-");
@@ -33,7 +37,17 @@ const writer: PlaceKind = {
 export function readLock(
   copse: Copse,
   path: string,
-  options: WaitOptions = {},
+  options: TimedOptions,
+): Promise<HeldPlace & Extendable>;
+export function readLock(
+  copse: Copse,
+  path: string,
+  options?: WaitOptions & HoldOptions,
+): Promise<HeldPlace>;
+export function readLock(
+  copse: Copse,
+  path: string,
+  options: WaitOptions & HoldOptions = {},
 ): Promise<HeldPlace> {
   return acquire(copse, path, reader, options);
 }
@@ -46,13 +60,24 @@ export function readLock(
  * const reading = await held.downgrade();
  * await reading.close();
  */
+export function writeLock(
+  copse: Copse,
+  path: string,
+  options: TimedOptions,
+): Promise<WriteLock & Extendable>;
+export function writeLock(
+  copse: Copse,
+  path: string,
+  options?: WaitOptions & HoldOptions,
+): Promise<WriteLock>;
 export async function writeLock(
   copse: Copse,
   path: string,
-  options: WaitOptions = {},
+  options: WaitOptions & HoldOptions = {},
 ): Promise<WriteLock> {
   const place = await acquirePlace(copse, path, writer, options);
-  return Object.assign(place.hold(), {
-    downgrade: async () => (await place.turnInto(reader)).hold(),
+  const held = place.hold(options.holdMs);
+  return Object.assign(held, {
+    downgrade: async () => (await place.turnInto(reader)).hold(options.holdMs, held.token),
   });
 }

@@ -2,24 +2,28 @@
  * A fair semaphore: at most `permits` clients have a lease at once. All must pass the same
  * `permits`.
  *
- * A client keeps a lock until a lease is free, so a release wakes one client. One that crashes
- * keeps its lease until its session expires.
+ * If a permit is free and nobody waits, the hub grants it at once. Otherwise a client keeps a lock
+ * until a permit is free, so a release wakes one client. One that crashes keeps its lease until its
+ * session expires.
  */
-import type { Copse } from "@copse/client";
+import { type Copse, isCopseError } from "@copse/client";
 import { lock } from "./lock.ts";
-import { type WaitOptions, withinTime } from "./waiting/acquire.ts";
+import { notFree, reach, triesOnce, type WaitOptions, withinTime } from "./waiting/acquire.ts";
+import type { Extendable } from "./waiting/handle.ts";
 import { whileNone } from "./waiting/joined.ts";
-import { exclusive } from "./waiting/naming.ts";
-import { type HeldPlace, ignoreFailure, joinQueue } from "./waiting/place.ts";
+import { ignoreFailure } from "./waiting/own-znode.ts";
+import type { HeldPlace, JoinTerms, Place, PlaceKind } from "./waiting/place.ts";
+import { lacksQueueOps } from "./waiting/queue-ops.ts";
+import type { HoldOptions } from "./waiting/tenure.ts";
 import { untilSeen } from "./waiting/until-seen.ts";
-import { wholeList } from "./waiting/whole-list.ts";
+import { checkedList } from "./waiting/whole-list.ts";
 
-export interface SemaphoreOptions extends WaitOptions {
+export interface SemaphoreOptions extends WaitOptions, HoldOptions {
   /** A positive integer. */
   readonly permits: number;
 }
 
-const kind = exclusive("lease")();
+const kind: PlaceKind = { prefix: "lease-", waitsFor: () => false };
 
 /**
  * Waits for a lease at `path`.
@@ -28,35 +32,60 @@ const kind = exclusive("lease")();
  * const lease = await semaphore(copse, "/locks/downloads", { permits: 3 });
  * await lease.close();
  */
+export function semaphore(
+  copse: Copse,
+  path: string,
+  options: SemaphoreOptions & { readonly holdMs: number },
+): Promise<HeldPlace & Extendable>;
+export function semaphore(
+  copse: Copse,
+  path: string,
+  options: SemaphoreOptions,
+): Promise<HeldPlace>;
 export async function semaphore(
   copse: Copse,
   path: string,
   options: SemaphoreOptions,
 ): Promise<HeldPlace> {
-  const { acl, permits } = options;
+  const { acl, data, permits, holdMs } = options;
   if (!Number.isSafeInteger(permits) || permits < 1)
     throw new RangeError("permits must be a positive integer");
+  const isOnce = triesOnce(options);
+  const leases = `${path}/leases`;
   return withinTime(copse, path, options, async (signal) => {
-    const turn = await lock(copse, `${path}/queue`, { acl, signal });
+    const join = (terms: JoinTerms): Promise<Place | null> =>
+      reach(copse, leases, kind, { ...options, signal, waitMs: undefined }, terms);
+    const free = await join({ permits });
+    if (free !== null) return free.hold(holdMs);
+    if (isOnce && !lacksQueueOps(copse)) throw notFree(path, 0);
+    const turn = await lock(copse, `${path}/queue`, {
+      acl,
+      data,
+      signal,
+      waitMs: isOnce ? 0 : undefined,
+    });
     try {
       await whileNone([signal, turn.signal], (ended) =>
-        hasRoom(copse, `${path}/leases`, permits, ended),
+        untilSeen(copse, [leases], ended, async () => {
+          if ((await leaseCount(copse, leases, ended)) < permits) return true;
+          if (isOnce) throw notFree(path, 0);
+          return null;
+        }),
       );
-      const lease = await joinQueue(copse, `${path}/leases`, kind, {
-        ...options,
-        signal,
-        guard: turn.guard,
-      });
-      return lease.hold();
+      return (await join({ guard: turn.guard }))!.hold(holdMs);
     } finally {
       turn.close().catch(ignoreFailure);
     }
   });
 }
 
-function hasRoom(copse: Copse, path: string, permits: number, signal: AbortSignal): Promise<true> {
-  return untilSeen(copse, [path], signal, async () => {
-    if ((await copse.exists(path, { signal })) === null) return true;
-    return (await wholeList(copse, path, { signal })).length < permits ? true : null;
-  });
+/** Other children are the folders of other locks. */
+async function leaseCount(copse: Copse, leases: string, signal: AbortSignal): Promise<number> {
+  try {
+    const children = checkedList(leases, await copse.childrenWithStats(leases, { signal }));
+    return children.filter(({ stat }) => stat.ephemeralOwner !== null).length;
+  } catch (error) {
+    if (isCopseError(error, "NO_NODE")) return 0;
+    throw error;
+  }
 }

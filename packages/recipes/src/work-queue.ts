@@ -1,52 +1,33 @@
 /**
  * A work queue: each job is processed at least once, by one worker at a time.
  *
- * A job is deleted together with its lease, so a worker that has lost its lease can't finish it. If
- * a worker crashes, another gets the job when its session expires: pass `token` to the resources
+ * If a worker crashes, another gets the job when its session expires: pass `token` to the resources
  * that the job changes, or make the job safe to repeat.
  */
-/// <reference lib="esnext.disposable" preserve="true" />
-
 import {
+  type AclItem,
   type CallOptions,
   type Copse,
   CopseError,
   type Data,
-  type Guard,
-  isCopseError,
-  lookingSignal,
+  isMasked,
 } from "@copse/client";
-import { lock } from "./lock.ts";
-import { type WaitOptions, withinTime } from "./waiting/acquire.ts";
-import { joined, whileNone } from "./waiting/joined.ts";
+import type { Job } from "./jobs/lease.ts";
+import { Taker } from "./jobs/taker.ts";
+import { type QueueWorker, WorkLoops, type WorkOptions } from "./jobs/worker.ts";
+import { triesOnce, type WaitOptions, withinTime } from "./waiting/acquire.ts";
+import { unlessAborted } from "./waiting/joined.ts";
+import { ignoreFailure } from "./waiting/own-znode.ts";
 import { createOwned, type OwnedOptions } from "./waiting/owned.ts";
-import { ignoreFailure, removeOwn, vanished } from "./waiting/place.ts";
-import { steadily } from "./waiting/steadily.ts";
-import { untilSeen } from "./waiting/until-seen.ts";
-import { wholeList } from "./waiting/whole-list.ts";
+import { ifSupported } from "./waiting/queue-ops.ts";
+
+export type { Job, QueueWorker, WorkOptions };
 
 export interface WorkQueueOptions extends OwnedOptions {
-  /** Default 10 000. Parallel calls of `put` may exceed it. */
+  /** Waiting and running jobs. Default 10 000. */
   readonly jobsMax?: number;
   /** After this time a worker loses its job. Default: no limit. */
   readonly leaseMs?: number;
-}
-
-export interface Job {
-  readonly path: string;
-  readonly data: string | null;
-  readonly bytes: Uint8Array | null;
-  readonly attempt: number;
-  readonly token: number;
-  /** Aborts before another worker can get the job. */
-  readonly signal: AbortSignal;
-  /** Writes succeed only while the lease is held. */
-  readonly guard: Guard;
-  /** Deletes the job. @throws CopseError GUARD_FAILED if the lease was lost */
-  done(): Promise<void>;
-  /** Returns the job to the queue. */
-  close(): Promise<void>;
-  [Symbol.asyncDispose](): Promise<void>;
 }
 
 export interface WorkQueue {
@@ -56,6 +37,15 @@ export interface WorkQueue {
   take(options?: Pick<WaitOptions, "signal" | "waitMs">): Promise<Job>;
   /** Waiting and running jobs. */
   size(options?: CallOptions): Promise<number>;
+}
+
+export interface Workable {
+  /**
+   * Calls `run` for each job. The job is done when it returns. If it throws, the job is tried again
+   * later, and moves to `PATH/failed` after the last attempt.
+   * @throws RangeError
+   */
+  work(run: (job: Job) => unknown, options?: WorkOptions): QueueWorker;
 }
 
 /**
@@ -70,141 +60,73 @@ export function workQueue(
   copse: Copse,
   path: string,
   { jobsMax = 10_000, leaseMs, acl = copse.acl }: WorkQueueOptions = {},
-): WorkQueue {
-  const jobs = `${path}/jobs`;
+): WorkQueue & Workable {
+  const taker = new Taker({ copse, path, leaseMs, acl });
   const size = async (options: CallOptions = {}): Promise<number> =>
-    (await copse.exists(jobs, options))?.numChildren ?? 0;
+    (await copse.exists(`${path}/jobs`, options))?.numChildren ?? 0;
+  const putByCreate = async (data: Data, options: CallOptions): Promise<{ path: string }> => {
+    if ((await size(options)) < jobsMax)
+      return createOwned(copse, `${path}/jobs/job-`, data, { ...options, acl, sequential: true });
+    const why = `the queue is full: ${jobsMax} jobs are waiting or running`;
+    throw new CopseError("QUOTA_EXCEEDED", why, { path });
+  };
+  // The wire has only integers, and no bound means any number of jobs.
+  const bound = jobsMax > Number.MAX_SAFE_INTEGER ? undefined : Math.max(0, Math.ceil(jobsMax));
   return {
     size,
     put: async (data, options = {}) => {
-      if ((await size(options)) >= jobsMax)
-        throw new CopseError(
-          "QUOTA_EXCEEDED",
-          `the queue is full: ${jobsMax} jobs are waiting or running`,
-          { path },
-        );
-      return (await createOwned(copse, `${jobs}/job-`, data, { ...options, acl, sequential: true }))
-        .path;
+      const request = {
+        op: "putJob",
+        path,
+        ...copse.calls.encodeData(data ?? null),
+        acl,
+        jobsMax: bound,
+      } as const;
+      const put = await ifSupported(copse, () => copse.calls.write(request, options));
+      return (put ?? (await putByCreate(data, options))).path;
     },
     take: (options = {}) =>
       withinTime(copse, path, options, async (signal) => {
-        for (const parent of [jobs, `${path}/leases`])
-          await steadily(copse, signal, () =>
-            createOwned(copse, parent, null, { acl, signal }).catch(unlessThere),
-          );
-        const turn = await lock(copse, `${path}/takers`, { acl, signal });
-        try {
-          const tryLease = (ended: AbortSignal) => (): Promise<Job | null> =>
-            leaseFirst(copse, path, { leaseMs, acl }, turn.guard, ended);
-          return await whileNone([signal, turn.signal], (ended) =>
-            untilSeen(copse, [jobs, `${path}/leases`], ended, tryLease(ended)),
-          );
-        } finally {
-          turn.close().catch(ignoreFailure);
-        }
+        const taking = taker.take(signal, triesOnce(options));
+        const lease = await unlessAborted(signal, taking).catch((error: unknown) => {
+          // A job that arrives after the abort must go to another worker.
+          taking.then((late) => late?.release()).catch(ignoreFailure);
+          throw error;
+        });
+        if (lease === null) throw new CopseError("TIMEOUT", "no job is free", { path });
+        return lease.job;
       }),
+    work: (run, options = {}) => new WorkLoops(copse, taker, run, options),
   };
 }
 
-async function leaseFirst(
-  copse: Copse,
-  path: string,
-  options: { readonly leaseMs: number | undefined; readonly acl: WorkQueueOptions["acl"] },
-  turn: Guard,
-  signal: AbortSignal,
-): Promise<Job | null> {
-  const { leaseMs, acl } = options;
-  const leased = new Set(await wholeList(copse, `${path}/leases`, { signal }));
-  // Includes a free job if one exists.
-  const { children } = await copse.children(`${path}/jobs`, { signal, limit: leased.size + 1 });
-  const name = children.find((candidate) => !leased.has(candidate));
-  if (name === undefined) return null;
-  const [job, lease] = [`${path}/jobs/${name}`, `${path}/leases/${name}`];
-  const session = copse.sessionSignal;
-  try {
-    const { data, bytes, stat } = await copse.get(job, { signal });
-    // The job's version counts the attempts.
-    const ops = [
-      { op: "create", path: lease, ephemeral: true, ...(acl && { acl }) },
-      { op: "set", path: job, data: bytes ?? data, version: stat.version },
-    ] as const;
-    const [leasing] = await copse.multi(ops, { signal, guard: turn });
-    const held = {
-      path: job,
-      data,
-      bytes,
-      attempt: stat.version + 1,
-      guard: { path: lease, czxid: leasing.stat.czxid },
-    };
-    return hold(copse, held, session, leaseMs);
-  } catch (error) {
-    if (
-      (["NO_NODE", "BAD_VERSION", "NODE_EXISTS"] as const).some((code) => isCopseError(error, code))
-    ) {
-      return leaseFirst(copse, path, options, turn, signal);
-    }
-    // The lease may have been created.
-    if (signal.aborted && !session.aborted)
-      copse.delete(lease, { guard: turn }).catch(ignoreFailure);
-    throw error;
-  }
-}
-
-function hold(
-  copse: Copse,
-  job: Pick<Job, "path" | "data" | "bytes" | "attempt" | "guard">,
-  session: AbortSignal,
-  leaseMs: number = Number.POSITIVE_INFINITY,
-): Job {
-  const { guard } = job;
-  const ended = new AbortController();
-  const until = copse.clock.now() + leaseMs;
-  let isEnded = false;
-  let cancel = (): void => {};
-  const end = (code: "CLOSED" | "TIMEOUT" | "SESSION_EXPIRED", why: string): void => {
-    isEnded = true;
-    cancel();
-    ended.abort(new CopseError(code, why, { path: job.path }));
-  };
-  let released: Promise<void> | undefined;
-  const release = (): Promise<void> => (released ??= removeOwn(copse, guard, session));
-  const late = (): void => {
-    end("TIMEOUT", `the job's lease ended after ${leaseMs} ms`);
-    release().catch(ignoreFailure);
-  };
-  if (Number.isFinite(leaseMs)) cancel = copse.clock.after(leaseMs, late);
-  const checkDeadline = (): void => {
-    if (!isEnded && copse.clock.now() >= until) late();
-  };
-  const { signal } = joined(session, lookingSignal(ended, checkDeadline));
-  vanished(copse, guard.path, signal).then(
-    () => end("SESSION_EXPIRED", "the lease was deleted"),
-    // If the client is closed, the timer would keep its process running.
-    () => signal.aborted && cancel(),
+/**
+ * Puts a failed job back at the end of its queue, with no attempts. Returns its new path.
+ * @param name a child of `PATH/failed`
+ * @throws CopseError NO_NODE
+ * @example
+ * const failed = await copse.children("/queues/resize/failed").catch(() => ({ children: [] }));
+ * for (const name of failed.children) await retryJob(copse, "/queues/resize", name);
+ */
+export async function retryJob(copse: Copse, path: string, name: string): Promise<string> {
+  const failed = `${path}/failed/${name}`;
+  const { data, bytes, stat } = await copse.get(failed);
+  const { acl } = await copse.getAcl(failed);
+  // Others can't give an ACL whose secrets they don't see, so the client's own one applies.
+  const kept = acl.some(isMasked) ? {} : { acl: acl as readonly AclItem[] };
+  const [, created] = await copse.multi(
+    [
+      { op: "delete", path: failed, recursive: true },
+      {
+        op: "create",
+        path: `${path}/jobs/job-`,
+        data: bytes ?? data,
+        sequential: true,
+        parents: true,
+        ...kept,
+      },
+    ],
+    { guard: { path: failed, czxid: stat.czxid } },
   );
-  const close = (): Promise<void> => {
-    end("CLOSED", "the job was released");
-    return release();
-  };
-  return {
-    ...job,
-    token: guard.czxid,
-    signal,
-    done: async () => {
-      signal.throwIfAborted();
-      const ops = [
-        { op: "delete", path: job.path },
-        { op: "delete", path: guard.path },
-      ] as const;
-      await copse.multi(ops, { guard });
-      released = Promise.resolve();
-      end("CLOSED", "the job is done");
-    },
-    close,
-    [Symbol.asyncDispose]: close,
-  };
-}
-
-function unlessThere(error: unknown): void {
-  if (!isCopseError(error, "NODE_EXISTS")) throw error;
+  return created.path;
 }

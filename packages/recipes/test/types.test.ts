@@ -3,12 +3,12 @@ import type { Copse, Guard } from "@copse/client";
 import { describe, expectTypeOf, it } from "vitest";
 import { counter } from "../src/counter.ts";
 import { election, type Term } from "../src/election.ts";
-import { type Lock, lock, tryLock, withLock } from "../src/lock.ts";
+import { type Lock, type lock, type tryLock, withLock } from "../src/lock.ts";
 
 describe("the types of", () => {
   it("a lock: a token, a guard and a signal; null if `try` fails", () => {
-    expectTypeOf(lock).returns.resolves.toEqualTypeOf<Lock>();
-    expectTypeOf(tryLock).returns.resolves.toEqualTypeOf<Lock | null>();
+    expectTypeOf<ReturnType<typeof lock>>().resolves.toEqualTypeOf<Lock>();
+    expectTypeOf<ReturnType<typeof tryLock>>().resolves.toEqualTypeOf<Lock | null>();
     expectTypeOf<Lock["guard"]>().toEqualTypeOf<Guard>();
     expectTypeOf<Lock["signal"]>().toEqualTypeOf<AbortSignal>();
     expectTypeOf<Lock["token"]>().toEqualTypeOf<number>();

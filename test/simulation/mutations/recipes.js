@@ -1,18 +1,18 @@
 /** Known bugs of recipes that the simulator must find. */
 const recipes = "packages/recipes/src";
+const tree = "packages/tree/src";
 const client = "packages/client/src";
 
 const list = [
   {
     name: "R1",
-    what: "a waiter that wakes does not look who else is before it",
+    what: "a waiter is granted the lock when its predecessor gives up",
     violates: /^S19:/,
-    isRare: true,
     patches: [
       {
-        file: `${recipes}/waiting/place.ts`,
-        from: "        await vanished(this.#copse, `",
-        to: "        return vanished(this.#copse, `",
+        file: `${tree}/queues.ts`,
+        from: "return next !== undefined && isBefore(left, next) ? [next] : [];",
+        to: "return this.#lanes.get(lane)?.copyAfter(left.order, 1) ?? [];",
       },
     ],
   },
@@ -23,7 +23,7 @@ const list = [
     patches: [
       {
         file: `${recipes}/waiting/place.ts`,
-        from: "removeOwn(this.#copse, this.guard, this.#session)",
+        from: "removeOwn(this.#copse, own.guard, own.session)",
         to: "Promise.resolve()",
       },
     ],
@@ -34,21 +34,21 @@ const list = [
     violates: /^S19:/,
     patches: [
       {
-        file: `${recipes}/read-write-lock.ts`,
-        from: 'prefix: "read-", waitsFor: isWriter',
-        to: 'prefix: "read-", waitsFor: () => false',
+        file: `${tree}/queues.ts`,
+        from: 'read: ["write"],',
+        to: "read: [],",
       },
     ],
   },
   {
     name: "R4",
-    what: "leases of a semaphore are made without the turn",
+    what: "a free permit is granted past the holder of the turn",
     violates: /^S19:/,
     patches: [
       {
-        file: `${recipes}/semaphore.ts`,
-        from: "/queue`, { acl, signal });",
-        to: "/queue/` + copse.clock.now(), { acl, signal });",
+        file: `${tree}/operations/acquire.ts`,
+        from: "return waiting > 0 ||",
+        to: "return",
       },
     ],
   },
@@ -91,19 +91,89 @@ const list = [
   },
   {
     name: "R8",
-    what: "a job is done without its lease",
-    violates: /^recipes:/,
-    isRare: true,
+    what: "a job that is done stays in the queue",
+    violates: /^recipes: .* was done 2 times/,
     patches: [
       {
-        file: `${recipes}/work-queue.ts`,
-        from: "await copse.multi(ops, { guard });",
-        to: "await copse.delete(job.path);",
+        file: `${recipes}/jobs/lease.ts`,
+        from: "copse.multi(this.#deletions, { guard: this.#own!.guard });",
+        to: "copse.delete(this.#own!.guard.path, { guard: this.#own!.guard });",
       },
+    ],
+  },
+  {
+    name: "R9",
+    what: "the ancestors of a lock's folder stay",
+    violates: /^folders:/,
+    patches: [
       {
-        file: `${recipes}/work-queue.ts`,
-        from: "removeOwn(copse, guard, session)",
-        to: "Promise.resolve()",
+        file: `${tree}/operations/work.ts`,
+        from: "else this.remove(path, folder);",
+        to: 'else if (!path.endsWith("/user")) this.remove(path, folder);',
+      },
+    ],
+  },
+  {
+    name: "R10",
+    what: "the hub says that every new place is the first",
+    violates: /^S19:/,
+    patches: [
+      {
+        file: `${tree}/operations/acquire.ts`,
+        from: "return blocker === undefined ? place :",
+        to: "return true ? place :",
+      },
+    ],
+  },
+  {
+    name: "R11",
+    what: "close ends the session before the signals abort",
+    violates: /^S19:/,
+    patches: [
+      { file: `${client}/client.ts`, from: "this.#session.life.finish(closedError());", to: "" },
+    ],
+  },
+  {
+    name: "R12",
+    what: "a client deletes its own place before its signal aborts",
+    violates: /^S19:/,
+    patches: [
+      { file: `${client}/client.ts`, from: "else this.#notices.announce(message);", to: "" },
+    ],
+  },
+  {
+    name: "R13",
+    what: "a job that throws counts as done",
+    violates: /^recipes: \d+ jobs of/,
+    patches: [
+      {
+        file: `${recipes}/jobs/worker.ts`,
+        from: "() => this.#failed(lease, messageOf(error))",
+        to: "job.done",
+      },
+    ],
+  },
+  {
+    name: "R14",
+    what: "each worker has a lock of its own for a key",
+    violates: /^S19:/,
+    patches: [
+      {
+        file: `${recipes}/owners/owner.ts`,
+        from: "/owners`,",
+        to: "/owners/` + copse.clock.now(),",
+      },
+    ],
+  },
+  {
+    name: "R15",
+    what: "the keys of a worker that has left stay without an owner",
+    violates: /^owners:/,
+    patches: [
+      {
+        file: `${recipes}/owners/owner.ts`,
+        from: "else if (this.#ownerships.size > 0) this.#settling = null;",
+        to: "else return;",
       },
     ],
   },

@@ -1,62 +1,122 @@
-/** Waiting in a queue until a place is at its head. */
+/** Waiting within a time limit: for the head of a queue, or for anything else. */
 import { type Copse, CopseError } from "@copse/client";
-import { whileNone } from "./joined.ts";
+import type { Extendable } from "./handle.ts";
+import { onAbort, whileNone } from "./joined.ts";
+import { ignoreFailure } from "./own-znode.ts";
 import {
   type HeldPlace,
-  ignoreFailure,
-  joinQueue,
-  type Place,
+  type JoinTerms,
+  Place,
   type PlaceKind,
   type PlaceOptions,
 } from "./place.ts";
+import { checkHold, type HoldOptions } from "./tenure.ts";
 
 export interface WaitOptions extends PlaceOptions {
-  /** Default: no limit. */
+  /** 0 tries once. Default: no limit. */
   readonly waitMs?: number | undefined;
 }
+
+type TimeOptions = Pick<WaitOptions, "waitMs" | "signal">;
 
 /** @throws CopseError TIMEOUT, SESSION_EXPIRED; the signal's reason */
 export async function acquire(
   copse: Copse,
   path: string,
   kind: PlaceKind,
-  options: WaitOptions,
-): Promise<HeldPlace> {
-  return (await acquirePlace(copse, path, kind, options)).hold();
+  options: WaitOptions & HoldOptions,
+): Promise<HeldPlace & Extendable> {
+  return (await acquirePlace(copse, path, kind, options)).hold(options.holdMs);
 }
 
-export function acquirePlace(
+export async function acquirePlace(
   copse: Copse,
   path: string,
   kind: PlaceKind,
-  options: WaitOptions,
+  options: WaitOptions & HoldOptions,
 ): Promise<Place> {
-  return withinTime(copse, path, options, async (signal) => {
-    const place = await joinQueue(copse, path, kind, { ...options, signal });
-    try {
-      await place.reachHead(signal);
-      return place;
-    } catch (error) {
+  const place = await reach(copse, path, kind, options, triesOnce(options) ? { isTry: true } : {});
+  if (place === null) throw notFree(path, 0);
+  return place;
+}
+
+/**
+ * Returns a place at the head of the queue, or null if the terms are not met. It makes no signal of
+ * its own, because every lock passes here.
+ */
+export function reach(
+  copse: Copse,
+  path: string,
+  kind: PlaceKind,
+  options: WaitOptions & HoldOptions,
+  terms: JoinTerms,
+): Promise<Place | null> {
+  return new Promise((resolve, reject) => {
+    const { signal } = options;
+    checkHold(options);
+    signal?.throwIfAborted();
+    const place = new Place(copse, path, kind, options);
+    const limitMs = limitOf(copse, options);
+    const stop = (): void => {
+      cancel?.();
+      stopListening();
+    };
+    const giveUp = (why: unknown): void => {
+      stop();
       // Without a connection, this lasts until the session ends.
       place.leave().catch(ignoreFailure);
-      throw error;
-    }
+      reject(why);
+    };
+    const late = (): void => giveUp(lateError(copse, path, limitMs!, place.isCreated));
+    const cancel = limitMs === undefined ? undefined : copse.clock.after(limitMs, late);
+    const stopListening = onAbort(signal, () => giveUp(signal?.reason));
+    place.reachHead(terms).then((isHead) => {
+      stop();
+      resolve(isHead ? place : place.leave().then(() => null));
+    }, giveUp);
   });
 }
 
+/** With `waitMs: 0`, `work` must not wait for other clients. */
 export async function withinTime<T>(
   copse: Copse,
   path: string,
-  { waitMs, signal }: Pick<WaitOptions, "waitMs" | "signal">,
+  options: TimeOptions,
   work: (signal: AbortSignal | undefined) => Promise<T>,
 ): Promise<T> {
-  if (waitMs === undefined) return work(signal);
+  const limitMs = limitOf(copse, options);
+  if (limitMs === undefined) return work(options.signal);
   const timeout = new AbortController();
-  const late = new CopseError("TIMEOUT", `${path} was not free within ${waitMs} ms`, { path });
-  const cancel = copse.clock.after(waitMs, () => timeout.abort(late));
+  const late = (): void => timeout.abort(lateError(copse, path, limitMs, !triesOnce(options)));
+  const cancel = copse.clock.after(limitMs, late);
   try {
-    return await whileNone([signal, timeout.signal], work);
+    return await whileNone([options.signal, timeout.signal], work);
   } finally {
     cancel();
   }
+}
+
+export function triesOnce({ waitMs }: TimeOptions): boolean {
+  return waitMs !== undefined && waitMs <= 0;
+}
+
+/** A try needs an answer, so it waits through a short outage. */
+function limitOf(copse: Copse, options: TimeOptions): number | undefined {
+  return triesOnce(options) ? copse.sessionTimeoutMs : options.waitMs;
+}
+
+export function notFree(path: string, waitMs: number): CopseError {
+  return new CopseError("TIMEOUT", `${path} was not free within ${waitMs} ms`, { path });
+}
+
+/** If the hub is the cause, the error has a `cause` with the code UNAVAILABLE. */
+function lateError(copse: Copse, path: string, limitMs: number, isAnswered: boolean): CopseError {
+  if (isAnswered && copse.state === "connected") return notFree(path, limitMs);
+  const { endpoint, reason } = copse.status.get();
+  const why = `${endpoint}: ${reason ?? "no answer yet"}`;
+  const cause = new CopseError("UNAVAILABLE", why);
+  return new CopseError("TIMEOUT", `the hub did not answer within ${limitMs} ms: ${why}`, {
+    path,
+    cause,
+  });
 }

@@ -1,5 +1,6 @@
 /** The handle of something that is held, such as a lock. */
 /// <reference lib="esnext.disposable" preserve="true" />
+import type { Tenure } from "./tenure.ts";
 
 export interface Handle {
   /** Aborts before another client can hold it. */
@@ -13,25 +14,34 @@ export interface Handle {
   [Symbol.asyncDispose](): Promise<void>;
 }
 
-export function heldBy<Facts extends { readonly signal: AbortSignal }>(
+/** What `holdMs` adds to a handle. */
+export interface Extendable {
+  /** Starts `holdMs` again, without a request. @throws the signal's reason if it is not held */
+  extend(): void;
+}
+
+export function heldBy<Facts extends object>(
+  tenure: Tenure,
   facts: Facts,
   close: () => Promise<void>,
-): Facts & Handle {
-  const { signal } = facts;
-  const check = (): void => signal.throwIfAborted();
-  return {
-    ...facts,
-    get isHeld() {
-      return !signal.aborted;
+): Facts & Handle & Extendable {
+  const handle: Handle & Extendable = {
+    get signal() {
+      return tenure.signal;
     },
-    check,
+    get isHeld() {
+      return !tenure.isOver;
+    },
+    check: () => tenure.check(),
+    extend: () => tenure.extend(),
     run: async (work) => {
-      check();
-      const result = await work(signal);
-      check();
+      tenure.check();
+      const result = await work(tenure.signal);
+      tenure.check();
       return result;
     },
     close,
     [Symbol.asyncDispose]: close,
   };
+  return Object.assign(handle, facts);
 }

@@ -1,31 +1,64 @@
 /**
- * A signal that aborts with the first of several.
+ * Listening to signals that live for days and are shared by thousands of waits.
  *
- * `AbortSignal.any` leaves memory on a session's signal, which lives for days, for each derived
- * signal.
+ * `AbortSignal.any` leaves memory on a source for each derived signal. Node searches a signal's
+ * list of listeners at each change, and warns above ten. So all recipes share one listener.
  */
 import { lookingSignal } from "@copse/client";
+
+interface AbortCalls {
+  readonly listener: () => void;
+  readonly calls: Set<() => void>;
+}
+
+const shared: WeakMap<AbortSignal, AbortCalls> = new WeakMap();
+
+/** Calls `call` when the signal aborts, at once if it has. Returns a function that cancels it. */
+export function onAbort(signal: AbortSignal | undefined, call: () => void): () => void {
+  if (signal?.aborted !== false) {
+    if (signal !== undefined) call();
+    return doNothing;
+  }
+  const { calls, listener } = shared.get(signal) ?? share(signal);
+  calls.add(call);
+  return () => {
+    if (!calls.delete(call) || calls.size > 0) return;
+    shared.delete(signal);
+    signal.removeEventListener("abort", listener);
+  };
+}
+
+function share(signal: AbortSignal): AbortCalls {
+  const calls = new Set<() => void>();
+  const listener = (): void => {
+    for (const call of calls) call();
+  };
+  shared.set(signal, { calls, listener });
+  signal.addEventListener("abort", listener, { once: true });
+  return { calls, listener };
+}
+
+function doNothing(): void {}
 
 export interface JoinedSignal {
   readonly signal: AbortSignal;
   stop(): void;
 }
 
+/** A signal that aborts with the first of several. */
 export function joined(...given: readonly (AbortSignal | undefined)[]): JoinedSignal {
   const sources = given.filter((source) => source !== undefined);
   const controller = new AbortController();
+  const stops: (() => void)[] = [];
   const stop = (): void => {
-    for (const [at, source] of sources.entries())
-      source.removeEventListener("abort", listeners[at]!);
+    for (const one of stops) one();
   };
-  const listeners = sources.map((source) => (): void => {
-    stop();
-    controller.abort(source.reason);
-  });
-  for (const [at, source] of sources.entries()) {
-    if (controller.signal.aborted) break;
-    if (source.aborted) listeners[at]!();
-    else source.addEventListener("abort", listeners[at]!, { once: true });
+  for (const source of sources) {
+    const abort = (): void => {
+      stop();
+      controller.abort(source.reason);
+    };
+    if (!controller.signal.aborted) stops.push(onAbort(source, abort));
   }
   // Reading a source can abort it, which calls its listeners.
   return {
@@ -36,13 +69,9 @@ export function joined(...given: readonly (AbortSignal | undefined)[]): JoinedSi
 
 /** The work continues if the signal aborts. */
 export function unlessAborted<T>(signal: AbortSignal | undefined, work: Promise<T>): Promise<T> {
-  const rejectOnAbort = (given: AbortSignal): Promise<never> =>
-    new Promise((_, reject) => {
-      const abort = (): void => reject(given.reason);
-      if (given.aborted) abort();
-      else given.addEventListener("abort", abort, { once: true });
-    });
-  return whileNone([signal], (given) => Promise.race([work, rejectOnAbort(given)]));
+  return new Promise((resolve, reject) => {
+    work.then(resolve, reject).finally(onAbort(signal, () => reject(signal?.reason)));
+  });
 }
 
 export async function whileNone<T>(

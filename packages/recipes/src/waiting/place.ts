@@ -1,13 +1,24 @@
-/** A place in a queue. It watches only its predecessor, so a release wakes exactly one client. */
-import { type Copse, CopseError, compareSequences, type Guard, isCopseError } from "@copse/client";
-import { type Handle, heldBy } from "./handle.ts";
-import { joined, unlessAborted, whileNone } from "./joined.ts";
+/**
+ * A place in a queue: an ephemeral sequential znode.
+ *
+ * The hub answers whether it has to wait, and sends a notice when it holds or is deleted. Notices
+ * belong to one connection. After a reconnect, and with an older hub, the place reads the queue and
+ * watches its predecessor. Either way, a release wakes only those that can go on.
+ *
+ * Invariants:
+ * - Its tenure ends before its znode is deleted by this client, or can be by the hub.
+ * - A place that is given up is deleted, even if its creation is still under way.
+ */
+import { type Copse, compareSequences, type Guard, isCopseError } from "@copse/client";
+import { type Extendable, type Handle, heldBy } from "./handle.ts";
+import { OwnNotices } from "./own-notices.ts";
+import { ignoreFailure, removeOwn, vanished } from "./own-znode.ts";
 import { createOwned, type OwnedOptions } from "./owned.ts";
-import { pause, steadily } from "./steadily.ts";
+import { nameOf } from "./paths.ts";
+import { ifSupported } from "./queue-ops.ts";
+import { steadily } from "./steadily.ts";
+import { Tenure } from "./tenure.ts";
 import { wholeList } from "./whole-list.ts";
-
-const goneCodes = ["NO_NODE", "GUARD_FAILED", "SESSION_EXPIRED", "CLOSED"] as const;
-const removeRetryMs = 100;
 
 /**
  * When a holder's signal aborts: at the session's deadline, or as soon as the connection is lost.
@@ -23,7 +34,7 @@ export interface PlaceOptions extends OwnedOptions {
 export interface PlaceKind {
   /** Must not end in a digit, because the sequence number follows. */
   readonly prefix: string;
-  /** True for names that block this kind if they are before it. */
+  /** True for names that block this kind if they are before it. The hub has the same rule. */
   readonly waitsFor: (name: string) => boolean;
 }
 
@@ -35,131 +46,157 @@ export interface HeldPlace extends Handle {
   readonly guard: Guard;
 }
 
-export async function joinQueue(
-  copse: Copse,
-  path: string,
-  kind: PlaceKind,
-  options: PlaceOptions & { readonly guard?: Guard },
-): Promise<Place> {
-  const { data = null, signal, policy, guard, acl } = options;
-  signal?.throwIfAborted();
-  const created = steadily(copse, signal, () =>
-    createOwned(copse, `${path}/${kind.prefix}`, data, {
-      ephemeral: true,
-      sequential: true,
-      guard,
-      acl,
-    }),
-  );
-  const taking = created.then(
-    ({ path: own, stat }) =>
-      new Place(
-        copse,
-        path,
-        kind,
-        { path: own, czxid: stat.czxid, data, acl },
-        policy ?? "session",
-      ),
-  );
-  try {
-    return await unlessAborted(signal, taking);
-  } catch (error) {
-    // A znode created after the abort must not block others.
-    taking.then((place) => place.leave()).catch(ignoreFailure);
-    throw error;
-  }
+export interface JoinTerms {
+  /** Joins only if it need not wait. */
+  readonly isTry?: boolean;
+  /** Joins only if the semaphore has a free permit. An older hub can't tell, so it has none. */
+  readonly permits?: number;
+  readonly guard?: Guard;
 }
 
-interface PlaceZnode extends OwnedOptions {
-  readonly path: string;
-  readonly czxid: number;
-  readonly data: string | null;
+type JoinOutcome = "holds" | "waits" | "refused";
+
+interface OwnZnode {
+  readonly guard: Guard;
+  readonly session: AbortSignal;
 }
 
 export class Place {
-  readonly path: string;
-  readonly guard: Guard;
-  /** The czxid of this place's first znode. */
-  readonly token: number;
+  readonly tenure: Tenure = new Tenure();
   readonly #copse: Copse;
   readonly #queue: string;
   readonly #kind: PlaceKind;
-  readonly #policy: LossPolicy;
-  readonly #session: AbortSignal;
-  readonly #lost: AbortSignal;
-  readonly #closed: AbortController = new AbortController();
-  readonly #znode: PlaceZnode;
+  readonly #options: PlaceOptions;
+  /** Null until the hub has answered. */
+  #own: OwnZnode | null = null;
+  readonly #notices: OwnNotices;
   #removed: Promise<void> | undefined;
 
-  /** @param formerPlace the place that this one replaces */
-  constructor(
-    copse: Copse,
-    queue: string,
-    kind: PlaceKind,
-    znode: PlaceZnode,
-    policy: LossPolicy,
-    formerPlace?: Place,
-  ) {
+  constructor(copse: Copse, queue: string, kind: PlaceKind, options: PlaceOptions) {
     this.#copse = copse;
     this.#queue = queue;
     this.#kind = kind;
-    this.#policy = policy;
-    this.#znode = znode;
-    const { path, czxid } = znode;
-    this.path = path;
-    this.guard = { path, czxid };
-    this.token = formerPlace?.token ?? czxid;
-    this.#session = formerPlace === undefined ? copse.sessionSignal : formerPlace.#session;
-    this.#lost = joined(
-      this.#session,
-      this.#closed.signal,
-      policy === "connection" ? copse.connectionSignal : undefined,
-    ).signal;
+    this.#options = options;
+    this.#notices = new OwnNotices(copse, queue, this.tenure);
   }
 
-  async before(signal: AbortSignal | undefined): Promise<readonly string[]> {
-    const children = await steadily(this.#copse, signal, () =>
-      wholeList(this.#copse, this.#queue, { signal }),
+  get isCreated(): boolean {
+    return this.#own !== null;
+  }
+
+  /**
+   * Joins the queue and waits until it holds. Returns false if the terms are not met.
+   * @throws the reason of the tenure's end
+   */
+  async reachHead(terms: JoinTerms): Promise<boolean> {
+    const copse = this.#copse;
+    const join = (): Promise<JoinOutcome | undefined> =>
+      ifSupported(copse, () => this.#acquire(terms));
+    const joined = (await steadily(copse, undefined, join)) ?? (await this.#create(terms));
+    if (joined === "refused") return false;
+    const isGranted = joined === "holds" || (await this.#notices.granted());
+    this.tenure.check();
+    return isGranted || this.#readUntilHead(terms);
+  }
+
+  async #acquire({ isTry, permits, guard }: JoinTerms): Promise<JoinOutcome> {
+    const copse = this.#copse;
+    // Otherwise requests that were given up would pile up, and all join when the hub returns.
+    if (copse.state !== "connected") await copse.connected(this.tenure.signal);
+    this.tenure.check();
+    this.#notices.expect();
+    const { data, acl = copse.acl } = this.#options;
+    const prefix = `${this.#queue}/${this.#kind.prefix}`;
+    const request = {
+      op: "acquire",
+      path: prefix,
+      ...copse.calls.encodeData(data ?? null),
+      acl,
+      try: isTry,
+      permits,
+    } as const;
+    const { path, czxid, waitsFor } = await copse.calls.write(request, { guard });
+    if (path === undefined || czxid === undefined) return "refused";
+    this.#begin({ path, czxid }, copse.sessionSignal);
+    return waitsFor === undefined ? "holds" : "waits";
+  }
+
+  /** For an older hub. */
+  async #create({ isTry, permits, guard }: JoinTerms): Promise<JoinOutcome> {
+    this.#notices.expectNone();
+    if (permits !== undefined || (isTry === true && (await this.#blocker(null)) !== null))
+      return "refused";
+    this.tenure.check();
+    const { data = null, acl } = this.#options;
+    const options = { ephemeral: true, sequential: true, guard, acl };
+    const { path, stat } = await steadily(this.#copse, this.tenure.signal, () =>
+      createOwned(this.#copse, `${this.#queue}/${this.#kind.prefix}`, data, options),
     );
-    const own = this.path.slice(this.#queue.length + 1);
-    if (!children.includes(own))
-      throw new CopseError("SESSION_EXPIRED", "this client's znode in the queue is gone", {
-        path: this.path,
-      });
+    this.#begin({ path, czxid: stat.czxid }, this.#copse.sessionSignal);
+    return "waits";
+  }
+
+  #begin(guard: Guard, session: AbortSignal): void {
+    const { tenure } = this;
+    this.#own = { guard, session };
+    if (tenure.isOver) this.leave().catch(ignoreFailure);
+    tenure.endWith(session);
+    if (this.#options.policy === "connection") tenure.endWith(this.#copse.connectionSignal);
+    this.#notices.begin(guard);
+  }
+
+  async #readUntilHead({ isTry }: JoinTerms): Promise<boolean> {
+    const { signal } = this.tenure;
+    for (;;) {
+      const blocker = await this.#blocker(nameOf(this.#own!.guard.path));
+      signal.throwIfAborted();
+      if (blocker === null) return true;
+      if (isTry === true) return false;
+      await vanished(this.#copse, blocker.path, signal, ({ czxid }) => czxid === blocker.czxid);
+    }
+  }
+
+  /** The nearest place before `own` that blocks it. @param own null for a new place */
+  async #blocker(own: string | null): Promise<Guard | null> {
+    const copse = this.#copse;
+    const { signal } = this.tenure;
+    const children = await childrenOf(copse, this.#queue, signal);
+    if (own !== null && !children.includes(own)) this.#notices.deleted();
     const isBefore = (name: string): boolean =>
-      this.#kind.waitsFor(name) && compareSequences(name, own) < 0;
-    return children.filter(isBefore).sort(compareSequences);
+      this.#kind.waitsFor(name) && (own === null || compareSequences(name, own) < 0);
+    for (const name of children.filter(isBefore).sort(compareSequences).reverse()) {
+      const path = `${this.#queue}/${name}`;
+      const stat = await steadily(copse, signal, () => copse.exists(path, { signal }));
+      // It may be replaced by another kind of place, so the list is old.
+      if (stat === null) return this.#blocker(own);
+      // The folder of another lock may have the name of a place.
+      if (stat.ephemeralOwner !== null) return { path, czxid: stat.czxid };
+    }
+    return null;
   }
 
-  reachHead(signal: AbortSignal | undefined): Promise<void> {
-    return whileNone([signal, this.#lost], async (ended) => {
-      for (;;) {
-        ended.throwIfAborted();
-        const before = await this.before(ended);
-        const nearest = before[before.length - 1];
-        if (nearest === undefined) return;
-        await vanished(this.#copse, `${this.#queue}/${nearest}`, ended);
-      }
-    });
-  }
-
-  hold(): HeldPlace {
-    vanished(this.#copse, this.path, this.#lost).then(() => {
-      const why = new CopseError("SESSION_EXPIRED", "this client's znode was deleted", {
-        path: this.path,
-      });
-      this.#closed.abort(why);
-    }, ignoreFailure);
-    return heldBy(
-      { path: this.path, token: this.token, guard: this.guard, signal: this.#lost },
-      () => this.leave(),
-    );
+  /** @param token of the place that this one replaces */
+  hold(holdMs: number | undefined, token?: number): HeldPlace & Extendable {
+    const { tenure } = this;
+    const { guard } = this.#own!;
+    this.#notices.keep();
+    const leave = (): Promise<void> => this.leave();
+    const release = (): void => void leave().catch(ignoreFailure);
+    tenure.limit(this.#copse.clock, holdMs, guard.path, release);
+    // The limit ends with the tenure, and a holder that hangs would keep the znode.
+    if (holdMs !== undefined && this.#options.policy === "connection") {
+      const connection = this.#copse.connectionSignal;
+      tenure.atEnd(() => connection.aborted && release());
+    }
+    return heldBy(tenure, { path: guard.path, token: token ?? guard.czxid, guard }, leave);
   }
 
   /** Also resolves when the session ends. */
   leave(): Promise<void> {
-    this.#closed.abort(new CopseError("CLOSED", "this client left the queue", { path: this.path }));
-    this.#removed ??= removeOwn(this.#copse, this.guard, this.#session);
+    const own = this.#own;
+    this.tenure.fail("CLOSED", "this client left the queue", own?.guard.path ?? this.#queue);
+    if (own === null) return Promise.resolve();
+    this.#removed ??= removeOwn(this.#copse, own.guard, own.session);
     return this.#removed;
   }
 
@@ -168,30 +205,22 @@ export class Place {
    * aborts first, because other clients may be admitted before the reply arrives.
    */
   async turnInto(kind: PlaceKind): Promise<Place> {
-    this.#lost.throwIfAborted();
-    const sequence = this.path.slice(this.#queue.length + 1 + this.#kind.prefix.length);
-    const path = `${this.#queue}/${kind.prefix}${sequence}`;
-    const { data, acl } = this.#znode;
+    const copse = this.#copse;
+    this.tenure.check();
+    const { guard, session } = this.#own!;
+    const path = `${this.#queue}/${kind.prefix}${nameOf(guard.path).slice(this.#kind.prefix.length)}`;
+    const { data = null, acl } = this.#options;
     // Deleting first works with a full quota.
     const ops = [
-      { op: "delete", path: this.path },
+      { op: "delete", path: guard.path },
       { op: "create", path, data, ephemeral: true, ...(acl && { acl }) },
     ] as const;
-    this.#closed.abort(
-      new CopseError("CLOSED", "this client's znode was replaced", { path: this.path }),
-    );
+    this.tenure.fail("CLOSED", "this client's znode was replaced", guard.path);
     try {
-      const [, created] = await steadily(this.#copse, this.#session, () =>
-        this.#copse.multi(ops, { guard: this.guard }),
-      );
-      return new Place(
-        this.#copse,
-        this.#queue,
-        kind,
-        { path, czxid: created.stat.czxid, data, acl },
-        this.#policy,
-        this,
-      );
+      const [, created] = await steadily(copse, session, () => copse.multi(ops, { guard }));
+      const next = new Place(copse, this.#queue, kind, this.#options);
+      next.#begin({ path, czxid: created.stat.czxid }, session);
+      return next;
     } catch (error) {
       this.leave().catch(ignoreFailure);
       throw error;
@@ -199,60 +228,16 @@ export class Place {
   }
 }
 
-/** @throws the signal's reason; CopseError CLOSED */
-export function vanished(copse: Copse, path: string, signal: AbortSignal): Promise<void> {
-  return steadily(copse, signal, async () => {
-    const events = copse.watch(path, { signal });
-    try {
-      const stat = await copse.exists(path, { signal });
-      if (stat === null) return;
-      for await (const { event, zxid } of events) {
-        // A repeated event may belong to an earlier znode.
-        if (event === "deleted" && zxid > stat.czxid) return;
-        if (event === "resync" && (await copse.exists(path, { signal }))?.czxid !== stat.czxid)
-          return;
-      }
-    } finally {
-      await events.return?.();
-    }
-    signal.throwIfAborted();
-    throw new CopseError("CLOSED", "the client is closed", { path });
-  });
-}
-
-export async function firstOf(
+/** A folder that is missing has no children. @throws CopseError NO_AUTH if rules hide some */
+export async function childrenOf(
   copse: Copse,
   path: string,
-  kind: PlaceKind,
   signal: AbortSignal,
-): Promise<string | null> {
+): Promise<readonly string[]> {
   try {
-    const children = await steadily(copse, signal, () => wholeList(copse, path, { signal }));
-    const [first] = children.filter(kind.waitsFor).sort(compareSequences);
-    return first === undefined ? null : `${path}/${first}`;
+    return await steadily(copse, signal, () => wholeList(copse, path, { signal }));
   } catch (error) {
-    if (isCopseError(error, "NO_NODE")) return null;
+    if (isCopseError(error, "NO_NODE")) return [];
     throw error;
   }
 }
-
-export async function removeOwn(copse: Copse, guard: Guard, session: AbortSignal): Promise<void> {
-  const { path } = guard;
-  let condition: Guard | undefined = guard;
-  while (!session.aborted) {
-    try {
-      if (condition === undefined && !(await copse.ephemerals(path)).includes(path)) return;
-      await copse.delete(path, { guard: condition });
-      return;
-    } catch (error) {
-      if (goneCodes.some((code) => isCopseError(error, code))) return;
-      // A guard needs the permission to read. Without it, the znode must not block others either.
-      if (condition && isCopseError(error, "NO_AUTH")) condition = undefined;
-      else if (!isCopseError(error) || !error.retryable) throw error;
-      await pause(copse, removeRetryMs);
-    }
-  }
-}
-
-/** The place is then deleted with its session. */
-export function ignoreFailure(): void {}

@@ -1,18 +1,18 @@
 /** A pause on the client's clock, which tests control. */
 import type { Clock } from "@copse/client";
+import { onAbort } from "./joined.ts";
 
 /** Rejects with the signal's reason. */
 export function sleep(clock: Clock, ms: number, signal: AbortSignal): Promise<void> {
   signal.throwIfAborted();
   return new Promise((resolve, reject) => {
-    const abort = (): void => {
-      cancel();
-      reject(signal.reason);
-    };
     const cancel = clock.after(ms, () => {
-      signal.removeEventListener("abort", abort);
+      stop();
       resolve();
     });
-    signal.addEventListener("abort", abort, { once: true });
+    const stop = onAbort(signal, () => {
+      cancel();
+      reject(signal.reason);
+    });
   });
 }

@@ -1,8 +1,8 @@
 /** Complete lists of children. */
 import { type Copse, CopseError, type ReadOptions, type Stat } from "@copse/client";
 
-interface WholeList {
-  readonly children: readonly string[];
+interface WholeList<Child> {
+  readonly children: readonly Child[];
   readonly stat: Stat;
 }
 
@@ -19,7 +19,10 @@ export async function wholeList(
  * @throws CopseError NO_AUTH if rules hide some: a waiter that can't see the places before it would
  * believe that it is first
  */
-export function checkedList(path: string, { children, stat }: WholeList): readonly string[] {
+export function checkedList<Child>(
+  path: string,
+  { children, stat }: WholeList<Child>,
+): readonly Child[] {
   if (children.length === stat.numChildren) return children;
   throw new CopseError(
     "NO_AUTH",

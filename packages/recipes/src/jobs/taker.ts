@@ -1,0 +1,118 @@
+/**
+ * Takes the oldest free job with one write, or waits for the hub's notice that there is one.
+ *
+ * Invariants:
+ * - A waiting taker holds nothing, so it never delays another worker, even if it hangs or crashes.
+ * - A notice wakes one of this client's takers. That one wakes others unless it finds the queue
+ *   empty, which also asks the hub for the next notice.
+ */
+import { type Copse, isCopseError } from "@copse/client";
+import { onAbort } from "../waiting/joined.ts";
+import { ignoreFailure } from "../waiting/own-znode.ts";
+import { nameOf } from "../waiting/paths.ts";
+import { ifSupported } from "../waiting/queue-ops.ts";
+import { steadily } from "../waiting/steadily.ts";
+import { type JobFacts, JobLease, type QueueTerms } from "./lease.ts";
+import { takeByLock } from "./take-by-lock.ts";
+
+/** Each taker that finds a job wakes this many, so a burst soon has them all. */
+const fanOut = 2;
+
+export class Taker {
+  readonly #queue: QueueTerms;
+  readonly #idle: Set<() => void> = new Set();
+  /** Counts the notices, to see whether one has overtaken a reply. */
+  #notices = 0;
+  #takers = 0;
+  #stopListening: () => void = () => {};
+
+  constructor(queue: QueueTerms) {
+    this.#queue = queue;
+  }
+
+  /**
+   * A request that is under way when the signal aborts is finished, and may still return a lease.
+   * @param isOnce returns null if no job is free
+   */
+  async take(signal: AbortSignal | undefined, isOnce: boolean): Promise<JobLease | null> {
+    const { copse, path } = this.#queue;
+    if (this.#takers++ === 0)
+      this.#stopListening = copse.calls.queues.add(`${path}/jobs`, this.#hear);
+    try {
+      for (;;) {
+        if (copse.state !== "connected") await copse.connected(signal);
+        signal?.throwIfAborted();
+        const [connection, notices] = [copse.connectionSignal, this.#notices];
+        const ask = (): Promise<JobLease | null | undefined> =>
+          ifSupported(copse, () => this.#ask(!isOnce));
+        const lease = await steadily(copse, signal, ask);
+        if (lease === undefined) return await takeByLock(this.#queue, signal, isOnce);
+        if (lease !== null || isOnce) return lease;
+        if (notices === this.#notices) await this.#woken([connection, signal]);
+      }
+    } finally {
+      if (--this.#takers === 0) this.#stopListening();
+      this.#wake(fanOut);
+    }
+  }
+
+  readonly #hear = ({ what }: { readonly what: string }): void => {
+    if (what !== "job") return;
+    this.#notices++;
+    this.#wake(1);
+  };
+
+  #wake(count: number): void {
+    let left = count;
+    for (const wake of this.#idle) if (left-- > 0) wake();
+  }
+
+  async #woken(signals: readonly (AbortSignal | undefined)[]): Promise<void> {
+    let stops: readonly (() => void)[] = [];
+    await new Promise<void>((resolve) => {
+      const wake = (): void => {
+        this.#idle.delete(wake);
+        resolve();
+      };
+      this.#idle.add(wake);
+      stops = signals.map((signal) => onAbort(signal, wake));
+    });
+    for (const stop of stops) stop();
+  }
+
+  async #ask(wait: boolean): Promise<JobLease | null> {
+    const { copse, path: queue, acl } = this.#queue;
+    const lease = new JobLease(this.#queue);
+    try {
+      lease.notices.expect();
+      const request = { op: "takeJob", path: queue, acl, wait } as const;
+      const { path, czxid, attempt = 1, job } = await copse.calls.write(request, {});
+      if (path !== undefined && czxid !== undefined) {
+        lease.begin({ path: `${queue}/leases/${nameOf(path)}`, czxid });
+        const value = job === undefined ? await dataOf(copse, path) : copse.calls.decodeData(job);
+        if (value !== null)
+          return lease.hold({ path, attempt, data: value.data, bytes: value.bytes });
+        await lease.release();
+        return await this.#ask(wait);
+      }
+      await lease.release();
+      return null;
+    } catch (error) {
+      lease.release().catch(ignoreFailure);
+      throw error;
+    }
+  }
+}
+
+/** Null if an operator has deleted the job. */
+async function dataOf(
+  copse: Copse,
+  path: string,
+): Promise<Pick<JobFacts, "data" | "bytes"> | null> {
+  try {
+    return await steadily(copse, undefined, () => copse.get(path));
+  } catch (error) {
+    if (isCopseError(error, "NO_NODE")) return null;
+    throw error;
+  }
+}

@@ -1,0 +1,92 @@
+/**
+ * Follows one ephemeral that this client asks the hub for: a place, or the lease of a job.
+ *
+ * Invariant: the tenure ends when the znode is deleted. The hub's notices tell that while the
+ * connection of the request lasts, and a watch afterwards.
+ */
+import type { Copse, Guard, QueueNotice } from "@copse/client";
+import { onAbort } from "./joined.ts";
+import { ignoreFailure, vanished } from "./own-znode.ts";
+import type { Tenure } from "./tenure.ts";
+
+export class OwnNotices {
+  readonly #copse: Copse;
+  readonly #tenure: Tenure;
+  /** Null until the hub has answered. */
+  #own: Guard | null = null;
+  /** Notices may overtake the answer. */
+  #early: QueueNotice[] | null = null;
+  #connection: AbortSignal | null = null;
+  #isGranted = false;
+  #wake: (() => void) | null = null;
+  /** True while the holder itself asks for the deletion, and ends the tenure when it succeeds. */
+  isDeleting = false;
+
+  constructor(copse: Copse, folder: string, tenure: Tenure) {
+    this.#copse = copse;
+    this.#tenure = tenure;
+    const stop = copse.calls.queues.add(folder, (notice) => this.#hear(notice));
+    tenure.atEnd(() => {
+      stop();
+      this.#wake?.();
+    });
+  }
+
+  /** Call it directly before the request is sent. */
+  expect(): void {
+    this.#connection = this.#copse.connectionSignal;
+    this.#early = null;
+  }
+
+  /** For an older hub, which sends no notices. */
+  expectNone(): void {
+    this.#connection = null;
+  }
+
+  begin(own: Guard): void {
+    this.#own = own;
+    for (const notice of this.#early?.splice(0) ?? []) this.#hear(notice);
+  }
+
+  /** Resolves with false if no notice can come, or the tenure is over. */
+  async granted(): Promise<boolean> {
+    const stop = onAbort(this.#connection ?? undefined, () => this.#wake?.());
+    while (!this.#isGranted && this.#connection?.aborted === false && !this.#tenure.isOver)
+      await new Promise<void>((resolve) => (this.#wake = resolve));
+    stop();
+    return this.#isGranted;
+  }
+
+  /** Watches the znode as soon as no notice can come. */
+  keep(): void {
+    const { path, czxid } = this.#own!;
+    const tenure = this.#tenure;
+    const watch = (): void => {
+      if (tenure.isOver) return;
+      const gone = vanished(this.#copse, path, tenure.signal, (stat) => stat.czxid === czxid);
+      gone.then(() => this.deleted(), ignoreFailure);
+    };
+    if (this.#connection === null) watch();
+    else tenure.atEnd(onAbort(this.#connection, watch));
+  }
+
+  deleted(): void {
+    this.#tenure.fail("SESSION_EXPIRED", "this client's znode was deleted", this.#own!.path);
+  }
+
+  #hear(notice: QueueNotice): void {
+    if (this.#own === null) {
+      this.#early ??= [];
+      if (this.#connection !== null) this.#early.push(notice);
+    } else if (concerns(notice, this.#own) && !this.isDeleting) {
+      if (notice.what === "removed") this.deleted();
+      else this.#isGranted = true;
+      this.#wake?.();
+    }
+  }
+}
+
+function concerns({ path, czxid }: QueueNotice, own: Guard): boolean {
+  if (czxid !== undefined) return path === own.path && czxid === own.czxid;
+  return path === own.path || path === "/" || own.path.startsWith(`${path}/`);
+}

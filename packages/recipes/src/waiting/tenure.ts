@@ -1,0 +1,108 @@
+/**
+ * The time for which something is held: until it is ended, a signal aborts, or its limit runs out.
+ *
+ * Invariants:
+ * - Timers may be late, so each read checks the clock and the signals first.
+ * - When it ends, its signal aborts before anything is released.
+ *
+ * The signal and the reason are made only on demand. In Node, they cost more than the rest of a
+ * lock.
+ */
+import { type Clock, CopseError, type CopseErrorCode, lookingSignal } from "@copse/client";
+import { onAbort } from "./joined.ts";
+
+export interface HoldOptions {
+  /**
+   * After this time the signal aborts with TIMEOUT, and then the lock is released. `extend()`
+   * starts the time again. Default: no limit.
+   */
+  readonly holdMs?: number | undefined;
+}
+
+interface TimeLimit {
+  readonly clock: Clock;
+  readonly ms: number;
+  readonly late: () => void;
+  until: number;
+}
+
+export class Tenure {
+  readonly #sources: AbortSignal[] = [];
+  readonly #atEnd: (() => void)[] = [];
+  #limit: TimeLimit | null = null;
+  #controller: AbortController | null = null;
+  #why: (() => unknown) | null = null;
+
+  get isOver(): boolean {
+    if (this.#why !== null) return true;
+    // Reading a source can abort it.
+    const aborted = this.#sources.find((source) => source.aborted);
+    if (aborted !== undefined) this.end(() => aborted.reason);
+    else if (this.#limit !== null && this.#limit.clock.now() >= this.#limit.until)
+      this.#limit.late();
+    return this.#why !== null;
+  }
+
+  get signal(): AbortSignal {
+    if (this.#controller === null) {
+      this.#controller = new AbortController();
+      lookingSignal(this.#controller, () => this.isOver);
+      if (this.#why !== null) this.#controller.abort(this.#why());
+    }
+    return this.#controller.signal;
+  }
+
+  /** @throws the signal's reason if it is over */
+  check(): void {
+    if (this.isOver) throw this.signal.reason;
+  }
+
+  endWith(source: AbortSignal): void {
+    this.#sources.push(source);
+    this.atEnd(onAbort(source, () => this.end(() => source.reason)));
+  }
+
+  /** Calls `call` after the signal has aborted, at once if it has. */
+  atEnd(call: () => void): void {
+    if (this.#why === null) this.#atEnd.push(call);
+    else call();
+  }
+
+  end(why: () => unknown): void {
+    if (this.#why !== null) return;
+    this.#why = why;
+    this.#controller?.abort(why());
+    for (const call of this.#atEnd) call();
+  }
+
+  fail(code: CopseErrorCode, message: string, path: string): void {
+    this.end(() => new CopseError(code, message, { path }));
+  }
+
+  /** @param release is called after the signal has aborted */
+  limit(clock: Clock, ms: number | undefined, path: string, release: () => void): void {
+    if (ms === undefined || ms === Number.POSITIVE_INFINITY) return;
+    const late = (): void => {
+      this.fail("TIMEOUT", `it was held for longer than ${ms} ms`, path);
+      release();
+    };
+    const limit = { clock, ms, late, until: clock.now() + ms };
+    this.#limit = limit;
+    const look = (): void => {
+      if (!this.isOver) cancel = clock.after(Math.max(1, limit.until - clock.now()), look);
+    };
+    let cancel = clock.after(ms, look);
+    this.atEnd(() => cancel());
+  }
+
+  /** Starts the limit again. @throws the signal's reason if it is over */
+  extend(): void {
+    this.check();
+    if (this.#limit !== null) this.#limit.until = this.#limit.clock.now() + this.#limit.ms;
+  }
+}
+
+/** @throws RangeError */
+export function checkHold({ holdMs }: HoldOptions): void {
+  if (holdMs !== undefined && !(holdMs > 0)) throw new RangeError("holdMs must be above 0");
+}

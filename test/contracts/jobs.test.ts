@@ -1,0 +1,375 @@
+/** Work queues and cron jobs in the situations that other queues have had reports about. */
+import { getEventListeners } from "node:events";
+import type { Copse } from "@copse/client";
+import { type Run, type ScheduleOptions, schedule } from "@copse/recipes/cron";
+import { type Job, retryJob, workQueue } from "@copse/recipes/work-queue";
+import { TestEnsemble } from "@copse/testing";
+import { describe, expect, it } from "vitest";
+import { hasCommit } from "../support/missing.ts";
+import { clientsOf, peek } from "../support/recipe-clients.ts";
+import { releasedClient, releasedCommit } from "../support/released-client.js";
+import { aborted, linkTo, pathsIn } from "../support/worker-clients.ts";
+
+const after = (hub: TestEnsemble, ms: number) =>
+  new Promise<void>((resolve) => void hub.after(ms, resolve));
+
+describe("a work queue", () => {
+  it("needs one request each for put, take and done, and sends the data once", async () => {
+    const hub = new TestEnsemble();
+    const { copse, sent } = await linkTo(hub);
+    const jobs = workQueue(copse, "/q");
+    const values = [
+      "text",
+      new Uint8Array([0, 255]),
+      null,
+      "",
+      "\u0001".repeat(5_000),
+      "x".repeat(100_000),
+    ];
+    for (const value of values) {
+      await jobs.put(value);
+      const job = await jobs.take();
+      expect(job.bytes ?? job.data).toEqual(value);
+      await job.done();
+    }
+    // Only long data is read apart.
+    const one = ["putJob", "takeJob", "multi"];
+    expect(sent).toEqual([
+      ...values.slice(1).flatMap(() => one),
+      "putJob",
+      "takeJob",
+      "get",
+      "multi",
+    ]);
+  });
+
+  it("gives the same job if the reply to a take is lost", async () => {
+    const hub = new TestEnsemble();
+    const copse = await hub.connect();
+    const jobs = workQueue(copse, "/q");
+    await jobs.put("a");
+    await jobs.put("b");
+    const link = await linkTo(hub);
+    const deliver = link.holdReplies();
+    const taking = workQueue(link.copse, "/q").take();
+    await hub.advance(17_000);
+    deliver();
+    expect(await hub.until(taking)).toMatchObject({ data: "a", attempt: 1 });
+    expect(link.sent).toEqual(expect.arrayContaining(["connect", "get"]));
+  });
+
+  it("[L9] drains with a full quota, which still holds for other ephemerals", async () => {
+    const hub = new TestEnsemble();
+    const copse = await hub.connect();
+    await copse.create("/copse/quota/jobs", '{"count":12}', { parents: true });
+    const jobs = workQueue(copse, "/jobs/mail");
+    let put = 0;
+    while (await jobs.put(String(put)).catch(() => false)) put++;
+    await expect(copse.create("/jobs/x", null, { ephemeral: true })).rejects.toMatchObject({
+      code: "QUOTA_EXCEEDED",
+    });
+    const fail = ({ data }: Job) => data === "0" && Promise.reject(new Error("bad"));
+    const worker = jobs.work(fail, { attemptsMax: 1, onError: () => {} });
+    await hub.advance(100);
+    await worker.close();
+    expect([put, await jobs.size(), await copse.count("/jobs/mail/failed")]).toEqual([9, 0, 2]);
+  });
+
+  it("[L8] is not delayed by idle workers that have stopped, and wakes few for one job", async () => {
+    const hub = new TestEnsemble();
+    const stopped = await clientsOf(hub, 20);
+    for (const copse of stopped)
+      workQueue(copse, "/q")
+        .take()
+        .catch(() => {});
+    await hub.advance(10);
+    const jobs = workQueue(await hub.connect(), "/q");
+    const takes = (): number => hub.member().figures.requests.get("takeJob")!;
+    const before = takes();
+    await jobs.put("first");
+    await hub.advance(500);
+    expect(takes() - before).toBe(8);
+    for (const copse of stopped) hub.cutOff(copse);
+    const taken = peek(jobs.take());
+    await jobs.put("second");
+    await hub.advance(400);
+    expect(taken()?.data).toBe("second");
+  });
+
+  it("gives a burst to all idle loops, which share one listener on their signal", async () => {
+    const hub = new TestEnsemble();
+    const jobs = workQueue(await hub.connect(), "/q");
+    const { signal } = new AbortController();
+    const takes = Array.from({ length: 20 }, () => jobs.take({ signal }));
+    await hub.advance(10);
+    expect(getEventListeners(signal, "abort")).toHaveLength(1);
+    await Promise.all(takes.map((_, at) => jobs.put(String(at))));
+    expect(new Set((await Promise.all(takes)).map(({ data }) => data)).size).toBe(20);
+    expect(getEventListeners(signal, "abort")).toHaveLength(0);
+  });
+
+  it("[L10] keeps a lease that a released worker deletes when it gives up a take", async () => {
+    if (!hasCommit("the last release", releasedCommit)) return;
+    const old = (await releasedClient())!;
+    const hub = new TestEnsemble();
+    const [copse, released] = [await hub.connect(), (await linkTo(hub, { build: old })).copse];
+    const [jobs, oldJobs] = [workQueue(copse, "/q"), old.workQueue(released, "/q")];
+    await oldJobs.put("job");
+    const givingUp = new AbortController();
+    let job: Job | undefined;
+    const { get } = released;
+    released.get = (async (path: string, options: object) => {
+      job = await jobs.take();
+      givingUp.abort(new Error("enough"));
+      return get.call(released, path as never, options);
+    }) as unknown as Copse["get"];
+    await expect(oldJobs.take({ signal: givingUp.signal })).rejects.toThrow("enough");
+    await hub.advance(100);
+    expect([job?.attempt, job?.signal.aborted]).toEqual([1, false]);
+    await job!.close();
+    released.get = get;
+    const again = await oldJobs.take();
+    await again.close();
+    expect([again.attempt, (await jobs.take()).attempt]).toEqual([2, 3]);
+  });
+});
+
+describe.each([false, true])("work (older hub: %s)", (isOldHub) => {
+  it("lets other jobs go first, repeats after growing delays, and keeps the last error", async () => {
+    const hub = new TestEnsemble();
+    const { copse } = await linkTo(hub, { isOldHub });
+    const jobs = workQueue(copse, "/q");
+    for (const data of ["bad", "good"]) await jobs.put(data);
+    const from = hub.now();
+    const runs: string[] = [];
+    const errors: unknown[] = [];
+    let isFixed = false;
+    const run = ({ data, attempt }: Job): void => {
+      runs.push(`${data} ${attempt} at ${hub.now() - from}`);
+      if (data === "bad" && !isFixed) throw new Error(`no ${attempt}`);
+    };
+    const worker = jobs.work(run, {
+      attemptsMax: 3,
+      retryMs: 100,
+      onError: (error) => errors.push(error),
+    });
+    await hub.advance(5_000);
+    expect([runs, errors.length]).toEqual([
+      ["bad 1 at 0", "good 1 at 0", "bad 2 at 100", "bad 3 at 300"],
+      3,
+    ]);
+    const [name] = (await copse.children("/q/failed")).children;
+    const stored = await Promise.all(
+      [`/q/failed/${name}`, `/q/failed/${name}/error`].map((path) => copse.get(path)),
+    );
+    expect(stored.map(({ data }) => data)).toEqual(["bad", '{"error":"no 3","attempts":3}']);
+    expect(hub.member().work.failedJobs).toBe(1);
+    isFixed = true;
+    await retryJob(copse, "/q", name!);
+    await hub.advance(100);
+    await worker.close();
+    await hub.advance(10);
+    expect([runs.at(-1), pathsIn(hub).filter((path) => /\d$/.test(path))]).toEqual([
+      "bad 1 at 5000",
+      [],
+    ]);
+  });
+
+  it("runs at most `concurrency` jobs, and its close waits for them", async () => {
+    const hub = new TestEnsemble();
+    const { copse } = await linkTo(hub, { isOldHub });
+    const jobs = workQueue(copse, "/q");
+    for (let count = 0; count < 5; count++) await jobs.put("job");
+    const running: Job[] = [];
+    const worker = jobs.work((job) => running.push(job) && after(hub, 1_000), { concurrency: 3 });
+    await hub.advance(500);
+    const closed = peek(worker.close().then(() => "closed"));
+    await hub.advance(400);
+    expect([running.map(({ signal }) => signal.aborted), closed()]).toEqual([
+      [false, false, false],
+      null,
+    ]);
+    await hub.advance(200);
+    expect([closed(), await jobs.size(), running.length]).toEqual(["closed", 2, 3]);
+  });
+});
+
+describe("work", () => {
+  it("survives an outage that outlasts its session, and closes during one", async () => {
+    const hub = new TestEnsemble();
+    const jobs = workQueue(await hub.connect({ sessionTimeoutMs: 4_000 }), "/q");
+    const attempts: number[] = [];
+    const worker = jobs.work(
+      ({ attempt, signal }) => attempts.push(attempt) === 1 && aborted(signal),
+    );
+    await jobs.put("job");
+    await hub.advance(10);
+    hub.kill("1");
+    await hub.advance(10_000);
+    hub.start("1");
+    await hub.advance(15_000);
+    expect([attempts, await jobs.size()]).toEqual([[1, 2], 0]);
+    hub.kill("1");
+    await hub.advance(100);
+    await worker.close();
+  });
+
+  it("closes although the hub goes down during its last job, or was never reachable", async () => {
+    const hub = new TestEnsemble();
+    const jobs = workQueue(await hub.connect({ sessionTimeoutMs: 4_000 }), "/q");
+    await jobs.put("job");
+    const worker = jobs.work(() => after(hub, 500), { onError: () => {} });
+    await hub.advance(100);
+    const closed = peek(worker.close().then(() => "closed"));
+    hub.kill("1");
+    await workQueue(hub.client(), "/q")
+      .work(() => {})
+      .close();
+    await hub.advance(3_000);
+    expect(closed()).toBe("closed");
+  });
+
+  it("wakes for a job that was put while its idle connection was silently dead", async () => {
+    const hub = new TestEnsemble();
+    const [copse, other] = [await hub.connect(), await hub.connect()];
+    const done: unknown[] = [];
+    workQueue(copse, "/q").work(({ data }) => done.push(data), { concurrency: 3 });
+    await hub.advance(100);
+    hub.cutOff(copse);
+    await workQueue(other, "/q").put("job");
+    hub.dropConnections(copse);
+    hub.heal();
+    await hub.advance(2_000);
+    expect(done).toEqual(["job"]);
+  });
+
+  it("gives up a job that has ended each of its workers, or has outlasted each lease", async () => {
+    const hub = new TestEnsemble();
+    const copse = await hub.connect();
+    const jobs = workQueue(copse, "/q", { leaseMs: 100 });
+    await jobs.put("hangs");
+    let runs = 0;
+    const worker = jobs.work(({ signal }) => ++runs && aborted(signal), {
+      attemptsMax: 2,
+      onError: () => {},
+    });
+    await hub.advance(1_000);
+    await worker.close();
+    expect([runs, (await copse.get("/q/failed/job-0000000000/error")).data]).toEqual([
+      2,
+      expect.stringContaining("none of its 2 attempts"),
+    ]);
+  });
+
+  it("does not repeat a job that has finished itself, and refuses invalid options", async () => {
+    const hub = new TestEnsemble();
+    const jobs = workQueue(await hub.connect(), "/q");
+    await jobs.put("job");
+    const errors: unknown[] = [];
+    const worker = jobs.work((job) => job.done(), { onError: (error) => errors.push(error) });
+    await hub.advance(100);
+    await worker.close();
+    expect([errors, await jobs.size()]).toEqual([[], 0]);
+    for (const options of [{ concurrency: 0 }, { attemptsMax: 0 }, { retryMs: Number.NaN }])
+      expect(() => jobs.work(() => {}, options)).toThrow(RangeError);
+  });
+});
+
+describe("a cron run", () => {
+  /** Stops the first worker in its run, and returns the attempts that a second one makes of it. */
+  async function repeats(
+    job: (run: Run, hub: TestEnsemble) => unknown,
+    options: ScheduleOptions = {},
+  ) {
+    const hub = new TestEnsemble();
+    const copse = await hub.connect();
+    const stopping = new AbortController();
+    let begun: () => void;
+    const began = new Promise<void>((resolve) => (begun = resolve));
+    const first = schedule(
+      copse,
+      "/c",
+      "*/20 * * * * *",
+      (run) => {
+        begun();
+        return job(run, hub);
+      },
+      {
+        signal: stopping.signal,
+        onError: () => {},
+        ...options,
+      },
+    );
+    await hub.until(began);
+    await hub.advance(300);
+    stopping.abort();
+    await hub.until(first.close());
+    const attempts: number[] = [];
+    const second = schedule(copse, "/c", "*/20 * * * * *", ({ attempt }) => attempts.push(attempt));
+    await hub.advance(1_000);
+    await second.close();
+    return { attempts, hub, state: JSON.parse((await copse.get("/c")).data!) };
+  }
+
+  const obeying: Record<string, (run: Run, hub: TestEnsemble) => unknown> = {
+    "reads it": async ({ signal }, hub) => {
+      for (let step = 0; step < 20 && !signal.aborted; step++) await after(hub, 100);
+    },
+    "listens to it": ({ signal }) => aborted(signal),
+    "joins it with another": ({ signal }) => aborted(AbortSignal.any([signal])),
+  };
+  it.each(Object.entries(obeying))(
+    "is repeated if the job %s and returns early",
+    async (_name, job) => {
+      expect((await repeats(job)).attempts).toEqual([2]);
+    },
+  );
+
+  it("is done if the job has ignored the abort, and its duration is stored", async () => {
+    const { attempts, state } = await repeats(({ signal }, hub) => {
+      signal.throwIfAborted();
+      return after(hub, 2_000);
+    });
+    expect([attempts, state.lastRun]).toEqual([
+      [],
+      { at: state.ended, outcome: "done", durationMs: 2_000 },
+    ]);
+  });
+
+  it("has failed if it exceeds holdMs, even if it never returns", async () => {
+    let reason: unknown;
+    const hang = ({ signal }: Run) =>
+      aborted(signal).then(() => {
+        reason = signal.reason;
+        return new Promise(() => {});
+      });
+    const { attempts, state } = await repeats(hang, { holdMs: 100 });
+    expect([attempts, reason, state.lastRun]).toMatchObject([
+      [],
+      { code: "TIMEOUT" },
+      { outcome: "failed", durationMs: 100 },
+    ]);
+  });
+
+  it("that throws is counted as failing until a run succeeds", async () => {
+    const hub = new TestEnsemble();
+    const copse = await hub.connect();
+    let isBroken = true;
+    const job = async (run: Run & { extend(): void }) => {
+      await after(hub, 80);
+      run.extend();
+      await after(hub, 80);
+      if (isBroken) throw new Error("no database");
+    };
+    const report = schedule(copse, "/c", "* * * * * *", job, { holdMs: 100, onError: () => {} });
+    await hub.advance(1_500);
+    expect([
+      hub.member().work.failingSchedules,
+      JSON.parse((await copse.get("/c")).data!).lastRun.error,
+    ]).toEqual([1, "no database"]);
+    isBroken = false;
+    await hub.advance(1_000);
+    expect(hub.member().work.failingSchedules).toBe(0);
+    await hub.until(report.close());
+  });
+});

@@ -1,0 +1,4 @@
+export function initHub(
+  folder: string,
+  port: number,
+): { flags: string[]; tokenOf(role: string): string };

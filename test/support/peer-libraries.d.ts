@@ -1,0 +1,1 @@
+export function peerLibraries(): NodeJS.Require;
