@@ -2,6 +2,7 @@
 
 import { connect } from "@copse/client";
 import { history, undo } from "@copse/client/history";
+import { lock } from "@copse/recipes/lock";
 import { afterEach, expect, it } from "vitest";
 import { EnsembleProcesses, type MemberProcess } from "../support/ensemble.ts";
 import { hasCommit } from "../support/missing.ts";
@@ -12,7 +13,7 @@ import { long } from "../support/sizes.ts";
 
 afterEach(killAll);
 
-it("[F1] an ensemble that is mixed with the last release has one state, whichever build leads", async () => {
+it("[F1] [L11] an ensemble that is mixed with the last release has one state, whichever build leads", async () => {
   if (!hasCommit("a mixed ensemble", previousCommit())) return;
   const older = await bundleCommit(previousCommit());
   const ensemble = await EnsembleProcesses.start(3, { command: older });
@@ -34,11 +35,18 @@ it("[F1] an ensemble that is mixed with the last release has one state, whicheve
       const reader = await connect(url);
       await reader.create("/item-", url, { sequential: true });
       expect((await reader.get("/counter")).data).toBe(`${round}`);
+      await (await lock(reader, `/locks/${round}`)).close();
       await reader.close();
     }
     const { members } = await client.ensemble({ compare: true });
     expect(members.map(({ hash }) => hash)).toEqual(Array(3).fill(members[0]!.hash));
   }
+  // Locks have worked throughout, and leave no folder once all members are new.
+  await (await lock(client, "/locks/new")).close();
+  expect(await Promise.all(["/locks/2", "/locks/new"].map((path) => client.exists(path)))).toEqual([
+    expect.anything(),
+    null,
+  ]);
   expect((await client.get("/held")).stat.ephemeralOwner).toBe(client.sessionId);
   await client.close();
 });

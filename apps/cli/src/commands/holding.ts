@@ -35,9 +35,9 @@ export async function holdLock(
       signal,
       data: `${process.pid}`,
     }).catch((error: unknown) => {
-      throw isCopseError(error, "TIMEOUT")
-        ? new HeldError(`${path} is held: copse locks ${path} shows by whom`)
-        : error;
+      if (!isCopseError(error, "TIMEOUT")) throw error;
+      // A timeout has a cause if the hub has not answered.
+      throw error.cause ?? new HeldError(`${path} is held: copse locks ${path} shows by whom`);
     });
     try {
       await whileHeld(held, command, signal, shared, "locked");

@@ -1,8 +1,10 @@
-/** Commands for locks. */
+/** Commands for locks, work queues and owners. */
 import type { Command } from "commander";
 import { Option } from "commander";
 import { campaign, holdLock } from "../commands/holding.ts";
-import { listLocks, unlock } from "../commands/sessions.ts";
+import { listLocks, unlock } from "../commands/locks.ts";
+import { pruneLocks } from "../commands/prune-locks.ts";
+import { retryJobs, showJobs, showOwners } from "../commands/work.ts";
 import { UsageError } from "../exit-code.ts";
 import { duration, integer } from "../settings/flags.ts";
 import { type FlagSource, whyOption } from "./common-options.ts";
@@ -15,7 +17,11 @@ export function addLockCommands(program: Command, shared: FlagSource): void {
   program
     .command("lock <path> [command...]")
     .description("hold a lock while a command runs, or until Ctrl-C")
-    .option("--wait <ms>", "give up after this many milliseconds, or after 30s", duration)
+    .option(
+      "--wait <ms>",
+      "give up after this many milliseconds, or after 30s; 0 tries once",
+      duration,
+    )
     .addOption(whyOption())
     .action((path: string, command: string[], flags) => holdLock(path, command, flags, shared()));
   program
@@ -30,11 +36,23 @@ export function addLockCommands(program: Command, shared: FlagSource): void {
     .description(
       "list who holds and who waits for locks, elections and leases, below a path or everywhere (admins)",
     )
-    .action((path: string | undefined) => listLocks(path ?? "/", shared()));
+    .option(
+      "--prune",
+      "list the empty folders that locks of older clients have left below the path",
+    )
+    .option("--yes", "with --prune: remove them")
+    .addOption(whyOption())
+    .action((path: string | undefined, { prune, yes }: { prune?: true; yes?: true }) => {
+      if (prune === undefined && yes !== undefined) throw new UsageError("--yes needs --prune");
+      if (prune === undefined) return listLocks(path ?? "/", shared());
+      if (path === undefined || path === "/")
+        throw new UsageError("--prune needs the path below which your locks are, such as /locks");
+      return pruneLocks(path, yes === true, shared());
+    });
   program
     .command("unlock <path>")
     .description(
-      "break a lock: delete the holder's znode; the holder is informed, and the next in line gets the lock",
+      "break a lock, or free a job of a work queue: delete the holder's znode; the holder is informed, and the next in line gets the lock",
     )
     .usage("<path> --token <n>")
     .addOption(new Option(`${heldToken} <n>`).argParser(integer).hideHelp())
@@ -48,6 +66,18 @@ export function addLockCommands(program: Command, shared: FlagSource): void {
         throw new UsageError("--token is missing: copse locks shows the holder's token");
       return unlock(path, token, shared());
     });
+  program
+    .command("jobs <path>")
+    .description("count the jobs of a work queue, and list the failed ones with their errors")
+    .option("--retry <name>", "put a failed job back, or all of them with: all")
+    .addOption(whyOption())
+    .action((path: string, { retry }: { retry?: string }) =>
+      retry === undefined ? showJobs(path, shared()) : retryJobs(path, retry, shared()),
+    );
+  program
+    .command("owners <path>")
+    .description("list the workers that own the keys of a path, and the keys without an owner")
+    .action((path: string) => showOwners(path, shared()));
 }
 
 export function withHeldToken(argv: readonly string[]): readonly string[] {

@@ -3,10 +3,12 @@
 import type { MemberStats, ShownMember } from "@copse/client";
 import type { RejectedValue } from "@copse/client/subscribers";
 import { levelOf } from "../parts/health.ts";
-import { countOf, spanOf } from "../parts/wording.ts";
+import { failureOf } from "../parts/kinds.ts";
+import { ageOf, countOf, hubTime, spanOf } from "../parts/wording.ts";
 import { clientOf, longWaitMs, type QueueRow } from "./queues.ts";
 import { viewHash, znodeHash } from "./route.ts";
 import type { SessionRow } from "./sessions.ts";
+import type { WorkRows } from "./work.ts";
 
 /** Null for parts that the user may not see. */
 export interface AttentionFacts {
@@ -14,6 +16,7 @@ export interface AttentionFacts {
   readonly queues: readonly QueueRow[] | null;
   readonly sessions: readonly SessionRow[] | null;
   readonly stats: MemberStats | null;
+  readonly work?: WorkRows;
   readonly rejected: readonly RejectedValue[];
 }
 
@@ -27,6 +30,7 @@ export interface Problem {
 
 const namedMax = 5;
 const rejectedMax = 20;
+const errorCharactersMax = 120;
 
 /** The worst first. */
 export function problemsOf({
@@ -35,6 +39,7 @@ export function problemsOf({
   sessions,
   stats,
   rejected,
+  work,
 }: AttentionFacts): readonly Problem[] {
   const ensemble = viewHash("ensemble", "/");
   const down = members.filter(({ state }) => state === "down");
@@ -47,6 +52,7 @@ export function problemsOf({
       isBad: true,
     })),
     ...(stats?.warnings ?? []).map((text) => ({ text, href: ensemble, isBad: false })),
+    ...(work === undefined ? [] : failingWork(work)),
     ...slowLocks(queues ?? []),
     // Without a majority no session ends.
     ...(levelOf(members) === "bad" ? [] : silentHolders(sessions ?? [])),
@@ -56,6 +62,30 @@ export function problemsOf({
 function rejectedValue({ path, mzxid, count, reason }: RejectedValue): Problem {
   const text = `${path}: ${countOf(count, "subscriber")} can't use its value. ${reason}`;
   return { text, href: znodeHash(path), isBad: true, undo: { path, mzxid } };
+}
+
+function failingWork({ schedules, owners, workQueues }: WorkRows): readonly Problem[] {
+  const href = viewHash("locks", "/");
+  const runs = schedules.flatMap(({ path, state }) => {
+    const error = failureOf(state);
+    const text = `${path}: the last run has failed. ${error?.slice(0, errorCharactersMax)}`;
+    return error === null ? [] : [{ text, href: znodeHash(path), isBad: true }];
+  });
+  const keys = owners.flatMap(({ path, unowned, longest }) => {
+    if (longest === undefined || hubTime() - longest.since < longWaitMs) return [];
+    const others = unowned > 1 ? `, and ${countOf(unowned - 1, "other key")} too` : "";
+    const text = `${path}: ${longest.key} has had no owner for ${ageOf(longest.since)}${others}`;
+    return [{ text, href, isBad: true }];
+  });
+  const jobs = workQueues
+    .filter(({ failed }) => failed > 0)
+    .map(({ path, failed }) => ({
+      text: `${path}: ${countOf(failed, "failed job")}`,
+      href,
+      isBad: false,
+    }));
+  const all = [...keys, ...runs, ...jobs];
+  return withRest(all.slice(0, namedMax), all.length, "more problem", "locks");
 }
 
 function slowLocks(queues: readonly QueueRow[]): readonly Problem[] {

@@ -8,6 +8,7 @@ import {
 } from "lit";
 import { notice, waiting } from "../parts/notice.ts";
 import { sentence } from "../parts/sentence.ts";
+import { Ticker } from "./ticker.ts";
 
 const pauseMs = 1_000;
 
@@ -16,6 +17,7 @@ export class Poll<T> implements ReactiveController {
   readonly #load: () => Promise<T>;
   #timer: ReturnType<typeof setTimeout> | undefined;
   readonly #waitMs: number;
+  readonly #ticker: Ticker;
   #isOn = false;
   value: T | null = null;
   problem: string | null = null;
@@ -24,6 +26,7 @@ export class Poll<T> implements ReactiveController {
     this.#host = host;
     this.#load = load;
     this.#waitMs = waitMs;
+    this.#ticker = new Ticker(host);
     host.addController(this);
   }
 
@@ -35,6 +38,7 @@ export class Poll<T> implements ReactiveController {
   hostDisconnected(): void {
     this.#isOn = false;
     clearTimeout(this.#timer);
+    this.#ticker.hostDisconnected();
   }
 
   /** @param failureText the text without an answer */
@@ -58,12 +62,15 @@ export class Poll<T> implements ReactiveController {
   async #run(): Promise<void> {
     this.#timer = undefined;
     if (document.visibilityState === "visible") {
+      // Without a connection the answer may take minutes, and the old one must not look new.
+      this.#ticker.hostConnected();
       try {
         this.value = await this.#load();
         this.problem = null;
       } catch (error) {
         this.problem = sentence(error);
       }
+      this.#ticker.hostDisconnected();
       this.#host.requestUpdate();
     }
     if (this.#isOn) this.#timer = setTimeout(() => void this.#run(), this.#waitMs);

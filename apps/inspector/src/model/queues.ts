@@ -1,14 +1,15 @@
 /** The queues of locks and elections. */
 import type { Copse, ShownQueue } from "@copse/client";
 import { joinPath, standingOf } from "@copse/client/path";
-import { shortId } from "../parts/wording.ts";
+import { hubTime, shortId } from "../parts/wording.ts";
 import { before } from "./child-list.ts";
 
 export type QueuePlace = ShownQueue["places"][number];
 
 export const longWaitMs = 60_000;
 const queuesMax = 100;
-const placeName = /^(lock|read|write|lease|candidate)-\d{10,}$/;
+const dataCharactersMax = 120;
+const placeName = /^(lock|read|write|lease|candidate|job)-\d{10,}$/;
 
 export interface QueueRow extends ShownQueue {
   /** Places that hold or lead. */
@@ -26,7 +27,8 @@ export interface QueueRows {
 
 /** @throws CopseError NO_AUTH without admin on `/` */
 export async function findQueues(copse: Copse): Promise<QueueRows> {
-  const { queues, total, more } = await copse.queues({ limit: queuesMax });
+  const request = { op: "queues", limit: queuesMax, notable: true } as const;
+  const { queues, total, more = false } = await copse.calls.read(request, {});
   const found = queues.filter(({ places }) => places.length > 0).map(queueOf);
   return { queues: found.sort((a, b) => b.waitMs - a.waitMs), total, more };
 }
@@ -36,24 +38,38 @@ export async function findQueue(
   path: string,
   [first = ""]: readonly string[],
 ): Promise<QueueRow | null> {
-  if (!placeName.test(first)) return null;
   // Only admins may see queues.
-  const found = await copse.queues({ after: before(path), limit: 1 }).catch(() => null);
-  const queue = found?.queues[0];
+  return placeName.test(first) ? queueAt(copse, path).catch(() => null) : null;
+}
+
+export async function queueAt(copse: Copse, path: string): Promise<QueueRow | null> {
+  const [queue] = (await copse.queues({ after: before(path), limit: 1 })).queues;
   return queue?.path === path && queue.places.length > 0 ? queueOf(queue) : null;
 }
 
 /** Clients describe themselves in the data of their places. */
-export async function describedHolders(
+export async function describedPlaces(
+  copse: Copse,
+  paths: readonly string[],
+): Promise<ReadonlyMap<string, string>> {
+  const found =
+    paths.length === 0 ? [] : await copse.read(paths.map((path) => ({ op: "get", path }) as const));
+  return new Map(
+    found.map((znode, at) => [
+      paths[at]!,
+      znode instanceof Error ? "" : (znode.data ?? "").slice(0, dataCharactersMax),
+    ]),
+  );
+}
+
+/** By the path of the first place. */
+export function describedHolders(
   copse: Copse,
   queues: readonly QueueRow[],
 ): Promise<ReadonlyMap<string, string>> {
-  const ops = queues.map(
-    ({ path, places }) => ({ op: "get", path: joinPath(path, places[0]!.name) }) as const,
-  );
-  const found = ops.length === 0 ? [] : await copse.read(ops);
-  return new Map(
-    found.map((znode, at) => [queues[at]!.path, znode instanceof Error ? "" : (znode.data ?? "")]),
+  return describedPlaces(
+    copse,
+    queues.map(({ path, places }) => joinPath(path, places[0]!.name)),
   );
 }
 
@@ -63,7 +79,7 @@ function queueOf(queue: ShownQueue): QueueRow {
   return {
     ...queue,
     holders: waiting < 0 ? names.length : waiting,
-    waitMs: waiting < 0 ? 0 : Math.max(0, Date.now() - queue.places[waiting]!.ctime),
+    waitMs: waiting < 0 ? 0 : Math.max(0, hubTime() - queue.places[waiting]!.ctime),
     isElection: names[0]!.startsWith("candidate-"),
   };
 }

@@ -16,6 +16,12 @@ export interface CronState {
   /** Workers of older versions write neither. */
   readonly expression?: string;
   readonly timeZone?: string;
+  readonly lastRun?: {
+    readonly at: string;
+    readonly outcome: string;
+    readonly durationMs: number;
+    readonly error?: string;
+  };
 }
 
 /** Views are drawn often, and ask about the same text. */
@@ -65,4 +71,15 @@ export function isCronState(value: unknown): value is CronState {
 /** The names of sequential znodes end with ten digits. */
 export function isNumbered(path: string): boolean {
   return /\d{10}$/.test(path);
+}
+
+/** Undefined if a worker of an older version, which keeps an earlier outcome, did the last run. */
+export function lastRunOf({ lastRun, ended }: CronState): CronState["lastRun"] {
+  return lastRun?.at === ended ? lastRun : undefined;
+}
+
+/** The error of the last run that has ended, or null. */
+export function failureOf(state: CronState): string | null {
+  const run = lastRunOf(state);
+  return run?.outcome === "failed" ? String(run.error ?? "") : null;
 }

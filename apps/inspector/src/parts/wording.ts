@@ -14,9 +14,13 @@ export function spanOf(ms: number): string {
 }
 
 let hubAheadMs = 0;
+let newestTime = 0;
 
 /** Ages are counted on the hub's clock once it is known, because a device's may be wrong. */
 export function noteHubTime(time: number): void {
+  // The history reports the time of the last txn, which stands still while nothing is written.
+  if (time <= newestTime) return;
+  newestTime = time;
   hubAheadMs = time - Date.now();
 }
 

@@ -1,5 +1,6 @@
-/** Locks and elections. */
+/** All work in one view: locks, elections, work queues, cron jobs and owners. */
 
+import { joinPath } from "@copse/client/path";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { Poll } from "../model/poll.ts";
 import {
@@ -10,21 +11,24 @@ import {
   type QueueRow,
   type QueueRows,
 } from "../model/queues.ts";
+import { findWork, type WorkRows } from "../model/work.ts";
 import { znodeLink } from "../parts/names.ts";
 import { PageElement } from "../parts/page-element.ts";
 import { table, tableStyles } from "../parts/table.ts";
-import { numberOf, spanOf } from "../parts/wording.ts";
+import { hubTime, numberOf, spanOf } from "../parts/wording.ts";
 import "./queue-view.ts";
-
-const dataCharactersMax = 60;
+import { cards, ownersCard, queueCard, scheduleCard } from "./work-cards.ts";
+import { workStyles } from "./work-styles.ts";
 
 interface LockPage extends QueueRows {
   readonly described: ReadonlyMap<string, string>;
+  readonly work: WorkRows;
 }
 
 export class LocksView extends PageElement {
   static override styles = [
     tableStyles,
+    workStyles,
     css`
       .long {
         color: var(--warn);
@@ -35,12 +39,10 @@ export class LocksView extends PageElement {
         background: var(--ground);
       }
       @media (max-width: 44rem) {
-        thead {
+        .queues thead {
           display: none;
         }
-        table,
-        tbody,
-        tr,
+        .queues :is(table, tbody, tr:not(.lock)),
         td.queue {
           display: block;
         }
@@ -85,21 +87,37 @@ export class LocksView extends PageElement {
   readonly #opened: Set<string> = new Set();
   readonly #poll: Poll<LockPage> = new Poll(this, async () => {
     const { copse } = this.model;
-    const found = await findQueues(copse);
-    return { ...found, described: await describedHolders(copse, found.queues) };
+    const [found, work] = await Promise.all([findQueues(copse), findWork(copse)]);
+    return { ...found, work, described: await describedHolders(copse, found.queues) };
   });
 
   override render(): TemplateResult {
-    return this.#poll.frame("Locks and elections", "You need admin on / to see them.", (shown) => {
-      const { queues, total, more } = shown;
-      const locks = queues.filter(({ isElection }) => !isElection);
-      const elections = queues.filter(({ isElection }) => isElection);
-      return html`${queues.length === 0 ? html`<p class="empty">There are no locks, waiters or candidates. Try <code>copse lock /locks/demo -- sleep 60</code></p>` : nothing}
-        ${locks.length > 0 && locks.every(({ waitMs }) => waitMs === 0) ? html`<p class="empty">Nobody waits for a lock.</p>` : nothing}
-        ${locks.length === 0 ? nothing : this.#table("Locks", ["Longest wait", "Lock", "Held by", "Waiting"], locks, shown)}
-        ${elections.length === 0 ? nothing : this.#table("Elections", ["Election", "Leader", "Candidates"], elections, shown)}
-        ${more ? html`<p class="empty">The first ${queues.length} of ${numberOf(total)} queues.</p>` : nothing}`;
+    return this.#poll.frame("Locks and workers", "You need admin on / to see them.", (shown) =>
+      this.#sections(shown),
+    );
+  }
+
+  #sections(shown: LockPage): TemplateResult {
+    const { queues, total, more, work } = shown;
+    const { workQueues, schedules, owners } = work;
+    const locks = queues.filter(({ isElection }) => !isElection);
+    // The workers of a cron job are the candidates of an election.
+    const elections = queues.filter(
+      ({ isElection, path }) => isElection && !schedules.some((one) => one.path === path),
+    );
+    const isEmpty = [queues, workQueues, schedules, owners].every(({ length }) => length === 0);
+    const queueCards = workQueues.map((queue) => {
+      const key = `${queue.path}/`;
+      return queueCard(queue, this.#opened.has(key), () => this.#open(key));
     });
+    return html`${isEmpty ? html`<p class="empty">There are no locks, waiters or candidates. Try <code>copse lock /locks/demo -- sleep 60</code></p>` : nothing}
+      ${locks.length > 0 && locks.every(({ waitMs }) => waitMs === 0) ? html`<p class="empty">Nobody waits for a lock.</p>` : nothing}
+      ${locks.length === 0 ? nothing : this.#table("Locks", ["Longest wait", "Lock", "Held by", "Waiting"], locks, shown)}
+      ${elections.length === 0 ? nothing : this.#table("Elections", ["Election", "Leader", "Candidates"], elections, shown)}
+      ${more ? html`<p class="empty">The first ${queues.length} of ${numberOf(total)} queues.</p>` : nothing}
+      ${cards("Work queues", queueCards)} ${cards("Cron jobs", schedules.map(scheduleCard))}
+      ${cards("Owners", owners.map(ownersCard))}
+      ${work.more ? html`<p class="empty">Only the first 100 of each kind are shown.</p>` : nothing}`;
   }
 
   #table(
@@ -109,11 +127,17 @@ export class LocksView extends PageElement {
     { described }: LockPage,
   ): TemplateResult {
     return html`<h3>${title}</h3>
-      ${table(
+      <div class="queues">${table(
         title,
         [...heads, ""],
-        queues.map((queue) => this.#row(queue, described.get(queue.path) ?? "", heads.length + 1)),
-      )}`;
+        queues.map((queue) =>
+          this.#row(
+            queue,
+            described.get(joinPath(queue.path, queue.places[0]!.name)) ?? "",
+            heads.length + 1,
+          ),
+        ),
+      )}</div>`;
   }
 
   #row(queue: QueueRow, data: string, columns: number): TemplateResult {
@@ -138,8 +162,8 @@ export class LocksView extends PageElement {
 
 function holderOf({ places, holders, heldSince }: QueueRow, data: string): string {
   const parts = [clientOf(places[0]!)];
-  if (data !== "") parts.push(data.slice(0, dataCharactersMax));
-  if (heldSince !== undefined) parts.push(`for ${spanOf(Date.now() - heldSince)}`);
+  if (data !== "") parts.push(data);
+  if (heldSince !== undefined) parts.push(`for ${spanOf(hubTime() - heldSince)}`);
   return parts.join(" · ") + (holders > 1 ? ` and ${numberOf(holders - 1)} more` : "");
 }
 

@@ -13,13 +13,14 @@ import { Poll } from "../model/poll.ts";
 import { findQueues } from "../model/queues.ts";
 import { viewHash } from "../model/route.ts";
 import { findSessions } from "../model/sessions.ts";
+import { findWork } from "../model/work.ts";
 import { healthOf, levelOf } from "../parts/health.ts";
 import { icon } from "../parts/icons.ts";
 import { znodeLink } from "../parts/names.ts";
 import { notice, waiting } from "../parts/notice.ts";
 import { type Markup, PageElement } from "../parts/page-element.ts";
 import { sentence } from "../parts/sentence.ts";
-import { ageOf, countOf, numberOf } from "../parts/wording.ts";
+import { ageOf, countOf, noteHubTime, numberOf } from "../parts/wording.ts";
 import { runsOf } from "../values/runs.ts";
 import { overviewStyles } from "./overview-styles.ts";
 
@@ -56,14 +57,16 @@ export class OverviewView extends PageElement {
     const [{ members }] = await Promise.all([copse.ensemble(), this.model.lookAtStanding()]);
     if (!this.model.standing?.isAdmin)
       return { members, queues: null, sessions: null, stats: null, rejected: [] };
-    const [{ queues }, { sessions }, stats, rejected] = await Promise.all([
+    const [{ queues }, { sessions }, stats, rejected, work] = await Promise.all([
       findQueues(copse),
       findSessions(copse, null),
       copse.stats(),
       // An older member does not know the op.
       rejectedValues(copse).catch(() => []),
+      findWork(copse),
     ]);
-    return { members, queues, sessions, stats, rejected };
+    noteHubTime(stats.time);
+    return { members, queues, sessions, stats, rejected, work };
   }
 
   get #tops(): ReturnType<typeof this.model.childrenOf> {

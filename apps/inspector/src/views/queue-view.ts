@@ -2,11 +2,12 @@
 
 import { joinPath, standingOf } from "@copse/client/path";
 import { css, html, nothing, type TemplateResult } from "lit";
-import { clientOf, type QueuePlace, type QueueRow } from "../model/queues.ts";
+import { Poll } from "../model/poll.ts";
+import { clientOf, describedPlaces, type QueuePlace, type QueueRow } from "../model/queues.ts";
 import { znodeLink } from "../parts/names.ts";
 import { PageElement, reactive } from "../parts/page-element.ts";
 import { table, tableStyles } from "../parts/table.ts";
-import { numberOf, spanOf } from "../parts/wording.ts";
+import { hubTime, numberOf, spanOf } from "../parts/wording.ts";
 
 const placesShown = 20;
 
@@ -18,11 +19,65 @@ export class QueueView extends PageElement {
       .holds td {
         font-weight: 600;
       }
+      .client {
+        white-space: normal;
+        overflow-wrap: anywhere;
+      }
+      .client small {
+        display: block;
+        color: var(--muted);
+        font-weight: 400;
+      }
+      /* One block for each place, so that its button is on the screen. */
+      @media (max-width: 44rem) {
+        thead,
+        td:empty {
+          display: none;
+        }
+        table,
+        tbody {
+          display: block;
+        }
+        tr {
+          display: grid;
+          grid-template-columns: minmax(0, 1fr) auto;
+          padding-block: var(--s2);
+        }
+        tr + tr {
+          border-block-start: 1px solid var(--line);
+        }
+        td {
+          padding-block: var(--s1);
+          border: 0;
+        }
+        .client,
+        .action {
+          grid-column: 1 / -1;
+          width: auto;
+          text-align: start;
+          white-space: normal;
+        }
+        .action button {
+          max-width: 100%;
+          white-space: normal;
+        }
+        .token {
+          text-align: start;
+          &::before {
+            content: "token ";
+          }
+        }
+      }
     `,
   ];
 
   declare queue: QueueRow;
   breaking: string | null = null;
+  readonly #described: Poll<ReadonlyMap<string, string>> = new Poll(this, () => {
+    const { path, places } = this.queue;
+    const paths = places.slice(0, placesShown).map(({ name }) => joinPath(path, name));
+    return describedPlaces(this.model.copse, paths);
+  });
 
   override render(): TemplateResult {
     const { path, size, places, isElection } = this.queue;
@@ -33,12 +88,13 @@ export class QueueView extends PageElement {
         ["Place", "State", "Client", "Token #", "In queue for #", ""],
         places.slice(0, placesShown).map((place, at) => {
           const standing = standingOf(names, at);
+          const data = this.#described.value?.get(joinPath(path, place.name)) ?? "";
           return html`<tr class=${standing === "waits" ? "" : "holds"}>
                 <td>${znodeLink(joinPath(path, place.name), place.name)}</td>
                 <td>${standing}</td>
-                <td title=${place.session}>${clientOf(place)}</td>
-                <td class="number">${place.czxid}</td>
-                <td class="number">${spanOf(Date.now() - place.ctime)}</td>
+                <td class="client" title=${place.session}>${clientOf(place)}${data === "" ? nothing : html`<small>${data}</small>`}</td>
+                <td class="number token">${place.czxid}</td>
+                <td class="number">${spanOf(hubTime() - place.ctime)}</td>
                 <td class="action">${standing === "waits" || isElection ? nothing : this.#breaker(place)}</td>
               </tr>`;
         }),
@@ -49,10 +105,13 @@ export class QueueView extends PageElement {
   #breaker(place: QueuePlace): TemplateResult {
     const at = joinPath(this.queue.path, place.name);
     const { isOff } = this;
+    const [action, thing] = place.name.startsWith("job-")
+      ? ["Free job", "job"]
+      : ["Break lock", "lock"];
     if (this.breaking !== at)
-      return html`<button class="danger" ?disabled=${isOff} @click=${() => (this.breaking = at)}>Break lock …</button>`;
+      return html`<button class="danger" ?disabled=${isOff} @click=${() => (this.breaking = at)}>${action} …</button>`;
     return html`<div class="row">
-      <button class="danger" ?disabled=${isOff} @click=${() => this.#break(at, place)}>Take the lock from ${clientOf(place)}</button>
+      <button class="danger" ?disabled=${isOff} @click=${() => this.#break(at, place)}>Take the ${thing} from ${clientOf(place)}</button>
       <button @click=${() => (this.breaking = null)}>Cancel</button>
     </div>`;
   }

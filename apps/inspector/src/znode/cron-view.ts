@@ -1,7 +1,9 @@
 /** The last and the next run of a cron job. */
 import type { Stat } from "@copse/client";
-import { css, html, type TemplateResult } from "lit";
+import { css, html, nothing, type TemplateResult } from "lit";
+import { Ticker } from "../model/ticker.ts";
 import type { CronState } from "../parts/kinds.ts";
+import { notice } from "../parts/notice.ts";
 import { PageElement, reactive } from "../parts/page-element.ts";
 import { figureList } from "../parts/table.ts";
 import { countOf } from "../parts/wording.ts";
@@ -32,9 +34,14 @@ export class CronView extends PageElement {
   declare state: CronState;
   declare stat: Stat;
 
+  constructor() {
+    super();
+    this.addController(new Ticker(this));
+  }
+
   override render(): TemplateResult {
     const { expression = "unknown", timeZone = "UTC" } = this.state;
-    const { last, next } = runsOf(this.state, this.stat);
+    const { last, next, error } = runsOf(this.state, this.stat);
     return html`<section class="card stack" aria-labelledby="title">
       <h3 id="title">Cron job</h3>
       ${figureList([
@@ -43,6 +50,7 @@ export class CronView extends PageElement {
         ["Schedule", `${expression} (${timeZone})`],
         ["Connected", countOf(this.stat.numChildren, "worker")],
       ])}
+      ${error === null ? nothing : notice("bad", `The last run has failed: ${error}`)}
     </section>`;
   }
 }

@@ -1,0 +1,95 @@
+/** locks and unlock: who holds and who waits, and breaking a lock. */
+import { type Copse, CopseError, type ShownQueue } from "@copse/client";
+import { joinPath, standingOf } from "@copse/client/path";
+import { inBatches } from "../in-batches.ts";
+import { print, printTable, type SharedFlags, withClient } from "../terminal.ts";
+
+const dataCharactersMax = 60;
+
+export async function listLocks(path: string, shared: SharedFlags): Promise<void> {
+  await withClient(shared, { readOnly: true }, async (copse) => {
+    const below = path === "/" ? "/" : `${path}/`;
+    const all = await queuesOf(copse);
+    const queues = await withData(
+      copse,
+      all.filter((one) => one.path === path || one.path.startsWith(below)),
+    );
+    if (shared.output === "json") return print(JSON.stringify(queues));
+    const rows = queues.flatMap(({ path: at, places }) => {
+      const names = places.map(({ name }) => name);
+      return places.map(({ name, session, client, czxid, ctime, data }, place) => [
+        at,
+        name,
+        standingOf(names, place),
+        String(czxid),
+        client ?? "–",
+        session,
+        new Date(ctime).toISOString(),
+        data?.slice(0, dataCharactersMax) ?? "",
+      ]);
+    });
+    printTable([["path", "place", "state", "token", "name", "session", "since", "data"], ...rows]);
+  });
+}
+
+type DescribedQueue = Omit<ShownQueue, "places"> & {
+  readonly places: readonly (ShownQueue["places"][number] & { readonly data?: string })[];
+};
+
+/** Clients describe themselves in the data of their places. */
+async function withData(copse: Copse, queues: readonly ShownQueue[]): Promise<DescribedQueue[]> {
+  const paths = queues.flatMap(({ path, places }) =>
+    places.map(({ name }) => joinPath(path, name)),
+  );
+  // A place may be gone, or may not be read.
+  const read = (path: string): Promise<string | null> =>
+    copse.get(path).then(
+      ({ data }) => data,
+      () => null,
+    );
+  const texts = (await inBatches(paths, read)).values();
+  return queues.map((queue) => ({
+    ...queue,
+    places: queue.places.map((place) => {
+      const data = texts.next().value;
+      return data ? { ...place, data } : place;
+    }),
+  }));
+}
+
+/** @param path of a lock, or of the work queue or semaphore that has the lease */
+export async function unlock(path: string, token: number, shared: SharedFlags): Promise<void> {
+  await withClient(shared, {}, async (copse) => {
+    const queues = (await queuesOf(copse)).filter((one) =>
+      [path, joinPath(path, "leases")].includes(one.path),
+    );
+    const places = queues.flatMap((queue) =>
+      queue.places.map((one) => ({ ...one, at: joinPath(queue.path, one.name) })),
+    );
+    const place = places.find(({ czxid }) => czxid === token);
+    if (place === undefined) {
+      const [first] = places;
+      const now =
+        first === undefined ? "nobody holds it" : `the first in the queue has token ${first.czxid}`;
+      throw new CopseError("GUARD_FAILED", `nobody has token ${token} there: ${now}`, { path });
+    }
+    const { at, session } = place;
+    // The guard fails if another client holds the lock.
+    await copse.delete(at, { guard: { path: at, czxid: token } });
+    print(
+      shared.output === "json"
+        ? JSON.stringify({ path: at, token })
+        : `broke ${at}: session ${session} is told`,
+    );
+  });
+}
+
+async function queuesOf(copse: Copse): Promise<readonly ShownQueue[]> {
+  const queues: ShownQueue[] = [];
+  for (let after: string | undefined, more = true; more; after = queues.at(-1)?.path) {
+    const page = await copse.queues(after === undefined ? {} : { after });
+    queues.push(...page.queues);
+    more = page.more && page.queues.length > 0;
+  }
+  return queues;
+}

@@ -1,0 +1,65 @@
+/** One card for each work queue, cron job and group of owners. */
+import { html, nothing, type TemplateResult } from "lit";
+import type { OwnersRow, ScheduleRow, WorkQueueRow } from "../model/work.ts";
+import { znodeLink } from "../parts/names.ts";
+import type { Markup } from "../parts/page-element.ts";
+import { table } from "../parts/table.ts";
+import { ageOf, countOf, numberOf, shortId } from "../parts/wording.ts";
+import { runsOf } from "../values/runs.ts";
+import "./jobs-view.ts";
+
+export function cards(title: string, items: readonly TemplateResult[]): Markup {
+  if (items.length === 0) return nothing;
+  return html`<h3>${title}</h3><ul class="cards" aria-label=${title}>${items}</ul>`;
+}
+
+function figure(name: string, value: string, isBad = false): TemplateResult {
+  return html`<div><dt>${name}</dt><dd class=${isBad ? "bad" : ""}>${value}</dd></div>`;
+}
+
+export function queueCard(
+  queue: WorkQueueRow,
+  isOpen: boolean,
+  toggle: () => void,
+): TemplateResult {
+  const { path, waiting, running, retrying, failed, waitingSince } = queue;
+  return html`<li class="card stack ${isOpen ? "wide" : ""}">
+    <div class="row apart">
+      <div>${znodeLink(path)}</div>
+      <button aria-expanded=${isOpen} @click=${toggle}>Jobs</button>
+    </div>
+    <dl>
+      ${figure("Waiting", numberOf(waiting))} ${figure("Running", numberOf(running))}
+      ${figure("Retrying", numberOf(retrying))} ${figure("Failed", numberOf(failed), failed > 0)}
+      ${figure("Oldest", waitingSince === undefined ? "–" : ageOf(waitingSince))}
+    </dl>
+    ${isOpen ? html`<copse-jobs .path=${path}></copse-jobs>` : nothing}
+  </li>`;
+}
+
+export function scheduleCard({ path, state, stat }: ScheduleRow): TemplateResult {
+  const { last, next, error } = runsOf(state, stat);
+  return html`<li class="card stack">
+    <div>${znodeLink(path)}<p class="empty">${state.expression} · ${countOf(stat.numChildren, "worker")}</p></div>
+    <dl class="runs">${figure("Last run", last, error !== null)} ${figure("Next run", next)}</dl>
+    ${error === null ? nothing : html`<p class="bad">${error}</p>`}
+  </li>`;
+}
+
+export function ownersCard({ path, keys, unowned, longest, workers }: OwnersRow): TemplateResult {
+  const rows = workers.map(
+    ({ client, session, keys: count }) => html`<tr>
+      <td class="words" title=${session}>${client ?? shortId(session)}</td>
+      <td class="number">${numberOf(count)}</td>
+    </tr>`,
+  );
+  return html`<li class="card stack">
+    <div>${znodeLink(path)}</div>
+    <dl>
+      ${figure("Keys", numberOf(keys))} ${figure("Workers", numberOf(workers.length))}
+      ${figure("Without an owner", numberOf(unowned), unowned > 0)}
+    </dl>
+    ${longest === undefined ? nothing : html`<p class="bad">${longest.key} has had no owner for ${ageOf(longest.since)}.</p>`}
+    ${workers.length === 0 ? nothing : table(`Workers of ${path}`, ["Worker", "Keys #"], rows)}
+  </li>`;
+}

@@ -1,0 +1,128 @@
+/** The inspector's view of locks, work queues, cron jobs and owners, on a desktop and a phone. */
+import { join } from "node:path";
+import { type Copse, connect } from "@copse/client";
+import { schedule } from "@copse/recipes/cron";
+import { election } from "@copse/recipes/election";
+import { type Lock, lock } from "@copse/recipes/lock";
+import { own } from "@copse/recipes/own";
+import { type Job, workQueue } from "@copse/recipes/work-queue";
+import type { Browser, Locator } from "playwright";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { complaintsOf } from "../support/axe.ts";
+import { expectNoComplaints, launch, openPage } from "../support/chromium.ts";
+import { temporaryFolder } from "../support/hub.ts";
+import { freePort, killAll, root, type ServedHub, serve, until } from "../support/processes.ts";
+import { aborted } from "../support/worker-clients.ts";
+
+let browser: Browser;
+let hub: ServedHub;
+let workers: Copse[];
+let held: Lock;
+let running: Job;
+const onError = (): void => {};
+const picture = (name: string) => ({ path: join(root, `test/.artifacts/work-${name}.png`) });
+
+beforeAll(async () => {
+  [browser, hub] = await Promise.all([
+    launch(),
+    serve(join(temporaryFolder("work"), "data"), await freePort()),
+  ]);
+  workers = await Promise.all([connect(hub.url), connect(hub.url, { name: "shop-2" })]);
+  const [a, b] = workers as [Copse, Copse];
+  held = await lock(a, "/locks/order/42", { data: "invoice <b>42</b>" });
+  lock(b, "/locks/order/42", { data: "refund" }).catch(onError);
+  await election(b, "/election/mail").next();
+  const mail = workQueue(a, "/jobs/mail");
+  await mail.put("bad");
+  const worker = mail.work(() => Promise.reject(new Error("550 no such <mailbox>")), {
+    attemptsMax: 1,
+    onError,
+  });
+  await until(async () => (await mail.size()) === 0);
+  await worker.close();
+  for (const data of ["a", "b", "c"]) await mail.put(data);
+  running = await mail.take();
+  schedule(a, "/cron/failing", "* * * * * *", () => Promise.reject(new Error("no database")), {
+    onError,
+  });
+  schedule(b, "/cron/report", "0 3 * * *", () => {}, { onError });
+  for (const copse of workers)
+    own(copse, "/jobs/bots", { partitions: 150, onError }, (_key, { signal }) => aborted(signal));
+});
+afterAll(async () => {
+  await Promise.all([browser.close(), ...workers.map((copse) => copse.close())]);
+  killAll();
+});
+
+const textOf = async (part: Locator): Promise<string> =>
+  (await part.allInnerTexts()).join(" ").replace(/\s+/g, " ");
+
+it("shows all work, and the problems on the first page", async () => {
+  const opened = await openPage(browser, hub.page);
+  const { page } = opened;
+  await page.setViewportSize({ width: 1_440, height: 1_000 });
+  await page
+    .getByRole("link", { name: "/cron/failing: the last run has failed. no database" })
+    .waitFor();
+  await page.getByRole("link", { name: "/jobs/mail: 1 failed job" }).click();
+  const list = (name: string) => page.getByRole("list", { name, exact: true });
+  await expect
+    .poll(() => textOf(list("Owners")))
+    .toMatch(/Keys 150 Workers 2 Without an owner 0 .*shop-2 \d+/);
+  expect(await textOf(list("Work queues"))).toMatch(
+    /Waiting 2 Running 1 Retrying 0 Failed 1 Oldest \d+/,
+  );
+  expect(await textOf(list("Cron jobs"))).toMatch(
+    /no database.*0 3 \* \* \* · 1 worker Last run not yet/,
+  );
+  // The 150 locks of the keys do not hide the others.
+  expect(await textOf(page.getByRole("region", { name: "Locks", exact: true }))).toMatch(
+    new RegExp(`42 \\S+ \\(pid ${process.pid}\\) \\S+ · invoice <b>42</b>`),
+  );
+  await page.screenshot(picture("1440"));
+  await page.getByRole("button", { name: "Jobs" }).click();
+  await page.getByText("550 no such <mailbox>").waitFor();
+  await page.screenshot(picture("1440-jobs"));
+  expect(await complaintsOf(page)).toEqual([]);
+  expectNoComplaints(opened);
+});
+
+it("breaks a lock, frees a job and puts a failed one back on a phone", async () => {
+  const opened = await openPage(browser, `${hub.page}/#/locks`);
+  const { page } = opened;
+  await page.setViewportSize({ width: 390, height: 2_200 });
+  await page.getByRole("button", { name: "Queue" }).first().click();
+  await page.getByRole("button", { name: "Jobs" }).click();
+  await Promise.all(
+    ["refund", "550 no such <mailbox>"].map((text) => page.getByText(text).waitFor()),
+  );
+  await page.screenshot(picture("390"));
+  const press = async (name: RegExp): Promise<void> => {
+    const button = page.getByRole("button", { name });
+    const { x, width } = (await button.boundingBox())!;
+    expect([name, x >= 0 && x + width <= 390]).toEqual([name, true]);
+    await button.click();
+  };
+  for (const name of [/^Break lock/, /^Take the lock/, /^Free job/, /^Take the job/, /^Put back/])
+    await press(name);
+  await Promise.all([
+    aborted(held.signal),
+    aborted(running.signal),
+    page.getByText("is back in the queue").waitFor(),
+  ]);
+  expect(await workQueue(workers[0]!, "/jobs/mail").size()).toBe(4);
+  expectNoComplaints(opened);
+});
+
+it("lets the age of the last run grow while the hub is down", async () => {
+  const { page } = await openPage(browser, hub.page);
+  const job = page
+    .getByRole("listitem")
+    .filter({ hasText: "Next run" })
+    .filter({ hasText: "failing" });
+  await job.waitFor();
+  await hub.process.kill9();
+  const secondsAgo = async () => Number(/Last run: (\d+) s ago/.exec(await textOf(job))?.[1] ?? 60);
+  const before = await secondsAgo();
+  await expect.poll(secondsAgo).toBeGreaterThanOrEqual(Math.min(60, before + 3));
+});

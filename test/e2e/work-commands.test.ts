@@ -1,0 +1,170 @@
+/**
+ * What an operator sees of locks, jobs and owners, and workers that restart one after the other.
+ */
+import { hostname } from "node:os";
+import { join } from "node:path";
+import { type Copse, connect } from "@copse/client";
+import { lock } from "@copse/recipes/lock";
+import { workQueue } from "@copse/recipes/work-queue";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { temporaryFolder } from "../support/hub.ts";
+import {
+  copse,
+  freePort,
+  killAll,
+  Process,
+  root,
+  type ServedHub,
+  serve,
+  until,
+} from "../support/processes.ts";
+import { aborted } from "../support/worker-clients.ts";
+
+let hub: ServedHub;
+let client: Copse;
+const run = (...args: string[]) => copse(hub.url, ...args);
+
+beforeAll(async () => {
+  hub = await serve(join(temporaryFolder("work"), "data"), await freePort());
+  client = await connect(hub.url);
+});
+afterAll(async () => {
+  await client.close();
+  killAll();
+});
+
+it("locks shows the holder's process and data, and lock --wait 0 tries once", async () => {
+  await lock(client, "/held/order-7", { data: "invoice 7\u001b[2J" });
+  const [listed, busy, free] = await Promise.all([
+    run("locks", "/held"),
+    run("lock", "/held/order-7", "--wait", "0", "--", "true"),
+    run("lock", "/free", "--wait", "0", "--", "true"),
+  ]);
+  expect(listed.out).toContain(`${hostname()} (pid ${process.pid}) copse/`);
+  expect(listed.out).toMatch(/Z +invoice 7\S+\[2J\n$/);
+  expect([listed.out.includes("\u001b"), busy.err, free.code]).toEqual([
+    false,
+    expect.stringContaining("is held"),
+    0,
+  ]);
+});
+
+it("locks --prune lists the folders that older clients left, and removes them only with --yes", async () => {
+  const left = async (path: string) =>
+    client.delete(
+      (
+        await client.create(`/old/${path}/lock-`, null, {
+          ephemeral: true,
+          sequential: true,
+          parents: true,
+        })
+      ).path,
+    );
+  const acl = [{ perms: ["read", "create", "delete"], scheme: "world", id: "anyone" }] as const;
+  await client.create("/old/own/acl", null, { acl, parents: true });
+  for (const path of ["a", "user/42/cart", "data", "quota", "own/acl", "q/jobs", "q/leases"])
+    await left(path);
+  await client.set("/old/data", "mine");
+  await client.create("/old/marker");
+  await client.create("/copse/quota/old/quota", '{"count":5}', { parents: true });
+  await lock(client, "/old/held");
+  const before = await client.count("/old");
+  const [listed, everywhere] = await Promise.all([
+    run("locks", "--prune", "/old"),
+    run("locks", "--prune", "--yes"),
+  ]);
+  expect([listed.out, everywhere.code]).toEqual([
+    "/old/a\n/old/user\n/old/user/42\n/old/user/42/cart\n",
+    2,
+  ]);
+  expect(await client.count("/old")).toBe(before);
+  expect((await run("locks", "--prune", "/old", "--yes")).out).toBe(
+    "removed 4 empty folders below /old\n",
+  );
+  expect(await client.count("/old")).toBe(before - 4);
+});
+
+it("a job that hangs is listed and freed, and one that has failed is shown and put back", async () => {
+  const jobs = workQueue(client, "/resize");
+  await jobs.put("a.png");
+  const job = await jobs.take();
+  expect((await run("locks", "/resize")).out).toMatch(
+    new RegExp(`/resize/leases +job-0+ +holds +${job.token} `),
+  );
+  expect((await run("unlock", "/resize", "--token", String(job.token))).code).toBe(0);
+  await aborted(job.signal);
+  const worker = jobs.work(() => Promise.reject(new Error("not an image")), {
+    attemptsMax: 2,
+    onError: () => {},
+  });
+  await until(async () => (await jobs.size()) === 0);
+  await worker.close();
+  expect((await run("jobs", "/resize")).out).toMatch(
+    /^0 waiting, 0 running, 0 retrying, 1 failed\n.*\njob-0+ +\S+ +2 +not an image\n$/,
+  );
+  const [again, typo] = await Promise.all([
+    run("jobs", "/resize", "--retry", "all"),
+    run("jobs", "/resiez"),
+  ]);
+  expect([again.out, typo.code]).toEqual(["put 1 job back into /resize\n", 3]);
+  expect(await jobs.take()).toMatchObject({ data: "a.png", attempt: 1 });
+});
+
+it("five workers restart one after the other under load: one owner for each key, each job once", async () => {
+  const keys = Array.from({ length: 100 }, (_, key) => `bot-${key}`);
+  await Promise.all(
+    keys.map((key) => client.create(`/jobs/bots/keys/${key}`, "", { parents: true })),
+  );
+  const all: Process[] = [];
+  const start = async (): Promise<Process> => {
+    const worker = new Process(process.execPath, [
+      join(root, "test/support/owning-worker.js"),
+      hub.url,
+      `w${all.length}`,
+    ]);
+    all.push(worker);
+    await worker.printed(/"start"/);
+    return worker;
+  };
+  const workers = await Promise.all([1, 2, 3, 4, 5].map(start));
+  const mail = workQueue(client, "/jobs/mail");
+  let [put, isOver] = [0, false];
+  const load = (async () => {
+    for (; !isOver; await client.sync()) await mail.put(String(put++));
+  })();
+  for (const [at, worker] of workers.entries()) {
+    worker.child.kill();
+    expect([await worker.exited, worker.err]).toEqual([0, ""]);
+    workers[at] = await start();
+  }
+  isOver = true;
+  await load;
+  await until(async () => (await mail.size()) === 0);
+  const shown = await until(async () => {
+    const { out } = await run("owners", "/jobs/bots");
+    return out.includes("100 keys, 0 without an owner\n") && out;
+  });
+  expect(shown.match(/^\S+ +\d+ +w\d +\S+ \(pid \d+\)/gm)).toHaveLength(5);
+  for (const { child } of workers) child.kill();
+  await Promise.all(workers.map(({ exited }) => exited));
+  const events = all
+    .flatMap(({ out }) =>
+      out
+        .trim()
+        .split("\n")
+        .map((line) => JSON.parse(line)),
+    )
+    .sort((one, other) => one.at - other.at);
+  expect(
+    events
+      .filter(({ what }) => what === "job")
+      .map(({ key }) => Number(key))
+      .sort((a, b) => a - b),
+  ).toEqual([...Array(put).keys()]);
+  for (const key of keys) {
+    const own = events.filter((event) => event.key === key);
+    expect(own.map(({ what }) => what).join(" ")).toMatch(/^start end( start end)+$/);
+    const tokens = own.flatMap(({ token }) => token ?? []);
+    expect(tokens).toEqual([...new Set(tokens)].sort((a, b) => a - b));
+  }
+});
