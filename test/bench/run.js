@@ -26,18 +26,21 @@ import { buildEarlier } from "./earlier-build.js";
 import { compareEqualWork } from "./equal-work.js";
 import { measureHandOvers } from "./hand-overs.js";
 import { runNats } from "./nats.js";
+import { measureOwners } from "./owners.js";
 import { columnsOf, printLine, printTable, rows } from "./rows.js";
 import { runRules } from "./rules.js";
 import { runScaling } from "./scaling.js";
 import {
   hasEtcd,
   hasNats,
+  hasRedis,
   hasZooKeeper,
   startCopse,
   startEtcd,
   startZooKeeper,
 } from "./systems.js";
 import { runWire } from "./wire.js";
+import { measureJobs, measureLocks } from "./workers.js";
 
 const here = dirname(fileURLToPath(import.meta.url));
 const root = join(here, "../..");
@@ -192,6 +195,23 @@ if (rows.some(({ name }) => only?.includes(name) ?? true))
     columns.map(([title]) => title),
   );
 for (const members of [1, 3]) await compare(members, columns);
+for (const [name, measure] of Object.entries({ locks: measureLocks, jobs: measureJobs })) {
+  if (!(only?.includes(name) ?? true)) continue;
+  const rivals = { hasRedis: !isAlone && hasRedis(given.includes("--install")) };
+  report[name] = await measure({
+    begin,
+    port: port + 1_300,
+    seconds,
+    warmSeconds,
+    rounds,
+    ...rivals,
+  });
+  printTable(report[name]);
+}
+if (only?.includes("owners") ?? !isQuick) {
+  report.owners = await measureOwners({ begin, port: port + 1_300 });
+  printFigures("4 000 keys, ten owners, three members", report.owners);
+}
 if (only?.includes("crowd") ?? !isQuick) {
   const pages = Number(after("--pages") ?? pagesMax());
   report.crowd = await measureCrowds({

@@ -143,6 +143,32 @@ export async function startEtcd(members, folder, firstPort) {
   return running(children, ports, isHealthy);
 }
 
+export function hasRedis(install) {
+  const has = () => spawnSync("sh", ["-c", "command -v redis-server"]).status === 0;
+  if (!has() && install)
+    spawnSync("apt-get", ["install", "-y", "-q", "redis-server"], { stdio: "inherit" });
+  return has();
+}
+
+/** Independent servers, as redlock needs them. Each syncs every write. */
+export function startRedis(count, folder, firstPort) {
+  const ports = Array.from({ length: count }, (_, at) => firstPort + at + 1);
+  const children = ports.map((port) => {
+    const settings = {
+      port,
+      bind: "127.0.0.1",
+      dir: folder,
+      appenddirname: port,
+      appendonly: "yes",
+      appendfsync: "always",
+      save: "",
+    };
+    const flags = Object.entries(settings).flatMap(([name, value]) => [`--${name}`, String(value)]);
+    return spawn("redis-server", flags, { stdio: "ignore" });
+  });
+  return running(children, ports, accepts);
+}
+
 export function startBare(firstPort) {
   const port = firstPort + 1;
   const child = spawn(
