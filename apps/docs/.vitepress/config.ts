@@ -12,6 +12,7 @@ const recipes: readonly (readonly [string, string])[] = [
   ["counter", "Counter"],
   ["work-queue", "Work queue"],
   ["cron", "Cron job"],
+  ["own", "Owners"],
   ["rollout", "Rollout"],
   ["tree-cache", "Cached tree"],
 ];

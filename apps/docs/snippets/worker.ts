@@ -1,16 +1,20 @@
 /** A worker: start it several times. One of them leads, and another takes over. */
 import { setTimeout as pause } from "node:timers/promises";
-import { connect, isCopseError } from "copse/client";
+import { isCopseError, open } from "copse/client";
 import { schedule } from "copse/recipes/cron";
 import { election, type Term } from "copse/recipes/election";
 
-const stopping = new AbortController();
-process.once("SIGTERM", () => stopping.abort());
-
-const copse = await connect(process.env["COPSE_URL"] ?? "ws://127.0.0.1:7181", {
+// Unlike `connect`, `open` returns at once. Calls wait until the hub is reachable.
+const copse = open(process.env["COPSE_URL"] ?? "ws://127.0.0.1:7181", {
   token: process.env["COPSE_TOKEN"], // with the role worker; a hub on a laptop needs none
   sessionTimeoutMs: 10_000, // after a crash, another worker leads this much later
-  connectTimeoutMs: Number.POSITIVE_INFINITY,
+});
+const stopping = new AbortController();
+process.once("SIGTERM", () => {
+  stopping.abort();
+  // Without a connection no step can finish, so don't wait for it.
+  if (copse.state !== "connected") void copse.close();
+  copse.onState((state) => state === "suspended" && void copse.close());
 });
 const report = schedule(copse, "/cron/report", "0 3 * * *", () => console.log("reporting"), {
   onError: console.error,
@@ -23,7 +27,7 @@ for await (const term of election(copse, "/election/mail", { signal: stopping.si
   } catch (error) {
     if (!isCopseError(error)) throw error; // a fault of the work
     console.warn(error.message); // the lead or the hub is lost: campaign again
-    await pause(1_000);
+    if (!stopping.signal.aborted) await pause(1_000);
   }
 }
 await report.close(); // after its current run
