@@ -114,7 +114,7 @@ export function connectedParts(
       isHeld: () => tree.ensemble.migration !== undefined,
       changesIn: (txn) => changesIn(txn, tree),
     }),
-    schemaChecks: new SchemaChecks({ tree, turn, sight, trace, schemas: options.schemas }),
+    schemaChecks: new SchemaChecks({ tree, turn, sight, policy, trace, schemas: options.schemas }),
     waits: new Waits(order, host.agenda),
     lost: new Set<string>(),
   };

@@ -259,7 +259,7 @@ function startTicks(
     member.tally.warnings = health.warnings;
     const refused = doors.report(performance.now());
     if (refused !== null) logger.warn({ refused }, "refused new connections, by reason");
-    openRoot.look(member, trusts, identity.policy.anonymous, logger);
+    openRoot.look(member, trusts, identity.anonymous, logger);
     schemas.look(member, logger);
   }, times.tickMs);
   return { stop: () => clearInterval(timer) };

@@ -9,7 +9,7 @@ export {
   txnFormat,
 } from "./formats.ts";
 export { completeAt } from "./history/moment.ts";
-export { schemaUnitsMax } from "./history/policy.ts";
+export { coveredBy, schemaUnitsMax } from "./history/policy.ts";
 export type { Schemas } from "./history/schemas.ts";
 export { HistorySight } from "./history/sight.ts";
 export { driverRefusal } from "./operations/canary.ts";

@@ -40,13 +40,15 @@ export class OperatorCalls extends EventTarget {
   /**
    * Returns the members.
    * @param options.compare adds each tree's hash (can take minutes); for admins
+   * @param options.stats adds each member's figures, and how its identity file differs; for admins
    * @example const { leader } = await copse.ensemble();
    */
   async ensemble({
     compare,
+    stats,
     ...options
-  }: CallOptions & { compare?: boolean } = {}): Promise<ShownEnsemble> {
-    return resultOf(await this.calls.read({ op: "ensemble", compare }, options));
+  }: CallOptions & { compare?: boolean; stats?: boolean } = {}): Promise<ShownEnsemble> {
+    return resultOf(await this.calls.read({ op: "ensemble", compare, stats }, options));
   }
 
   /**

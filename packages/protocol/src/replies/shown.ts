@@ -14,6 +14,10 @@ export interface ShownMember {
   readonly drained?: true;
   /** Of its tree at `comparedAt`; null if it did not answer in time. */
   readonly hash?: string | null;
+  /** With `stats`; absent if it did not answer. */
+  readonly stats?: MemberStats;
+  /** With `stats`: where its identity file differs from most: issuers, keys, admins, anonymous. */
+  readonly differs?: readonly string[];
 }
 
 /** A process that serves clients from a copy, without vote or disk. */

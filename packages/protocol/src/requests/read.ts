@@ -47,8 +47,10 @@ export type Read =
   /** The values that subscribers reject; for admins. */
   | { readonly op: "rejected" }
   | { readonly op: "quotas"; readonly after: string | null; readonly limit: number | null }
-  /** `compares`: with hashes of the members' trees at one zxid; for admins. */
-  | { readonly op: "ensemble"; readonly compares: boolean }
+  /**
+   * For admins: `compares` adds hashes of the members' trees at one zxid, `stats` their figures.
+   */
+  | { readonly op: "ensemble"; readonly compares: boolean; readonly stats?: true }
   | { readonly op: "sync" }
   /** The next chunk of the connection's snapshot; offset 0 begins a new one. For admins. */
   | { readonly op: "snapshot"; readonly offset: number }
@@ -150,7 +152,11 @@ export const readDecoders: Readonly<Record<Read["op"], ReadDecoder>> = {
   explain: decodeExplain,
   revoked: () => ({ op: "revoked" }),
   quotas: (reader) => ({ op: "quotas", ...page(reader) }),
-  ensemble: (reader) => ({ op: "ensemble", compares: reader.flag("compare") }),
+  ensemble: (reader) => ({
+    op: "ensemble",
+    compares: reader.flag("compare"),
+    ...(reader.flag("stats") && { stats: true }),
+  }),
   sync: () => ({ op: "sync" }),
   snapshot: (reader) => ({ op: "snapshot", offset: reader.integer("offset", 0, 0) }),
   sessions: (reader) => ({ op: "sessions", ...page(reader) }),

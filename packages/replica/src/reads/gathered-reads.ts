@@ -32,6 +32,7 @@ import {
   type SubscribersQuestion,
 } from "../reports/reports.ts";
 import { countSubscribers } from "../reports/subscriber-counts.ts";
+import type { AccessPolicy } from "../sessions/policy.ts";
 import { inSteps, type Steps } from "../steps.ts";
 import {
   type ConnectionsAnswer,
@@ -47,6 +48,7 @@ export interface GatheredReadsState extends InspectionSources {
   readonly defer: (run: () => void) => void;
   readonly tree: Tree;
   readonly sight: Sight;
+  readonly policy: Pick<AccessPolicy, "digests">;
   readonly surveys: Surveys;
   readonly reports: Reports;
   readonly comparison: Pick<Comparison, "hashAt">;
@@ -64,7 +66,7 @@ export function isGathered(read: Read): read is GatheredRead {
 
 export type Question =
   | ({ readonly about: "subscribers" } & SubscribersQuestion)
-  | { readonly about: "rejected" }
+  | { readonly about: "rejected" | "stats" }
   /** Closes a connection without a session, wherever it is. */
   | { readonly about: "end"; readonly reader: string }
   | { readonly about: "hash"; readonly index: number }
@@ -224,6 +226,11 @@ export class GatheredReads {
         return give(endReader(question.reader, this.#state));
       case "hash":
         return this.#state.comparison.hashAt(question.index, give);
+      case "stats":
+        return give({
+          stats: this.#state.observed.stats(),
+          digests: this.#state.policy.digests ?? {},
+        });
       case "rejected":
         return give(reports.rejections.values);
       case "sessions":

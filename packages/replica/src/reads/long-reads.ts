@@ -1,6 +1,6 @@
 /**
- * Reads for admins that take longer than a turn: the chunks of a snapshot, and the comparison of
- * all members' trees. Later requests of the connection wait for the answer.
+ * Reads for admins that take longer than a turn: the chunks of a snapshot, and all members' figures
+ * or the comparison of their trees. Later requests of the connection wait for the answer.
  */
 
 import { type Op, type Refusal, type Results, refuse } from "@copse/protocol";
@@ -13,7 +13,8 @@ import type { Ensemble } from "../ensemble/ensemble.ts";
 import type { Surveys } from "../ensemble/surveys.ts";
 import type { Sight } from "../following/sight.ts";
 import type { Downloads } from "../snapshots/downloads.ts";
-import type { Question } from "./gathered-reads.ts";
+import { answerMs, type Question } from "./gathered-reads.ts";
+import { type MemberAnswer, withAnswers } from "./member-answers.ts";
 
 export interface LongReadsState {
   readonly tree: Tree;
@@ -59,6 +60,17 @@ export class LongReads {
         if (ensemble.shown(true).edges === undefined) return show(new Map());
         const question: Question = { about: "hash", index: result.index };
         surveys.ask<string>(question, edgeHashMs, ({ answers }) => show(answers));
+      }),
+    );
+  }
+
+  stats(connection: Connection, id: number): void {
+    const { ensemble, surveys } = this.#state;
+    const question: Question = { about: "stats" };
+    this.#begin(connection, id, "ensemble", (answer) =>
+      surveys.ask<MemberAnswer>(question, answerMs, ({ answers }) => {
+        const shown = ensemble.shown(true);
+        answer({ ...shown, members: withAnswers(shown.members, answers) });
       }),
     );
   }

@@ -75,6 +75,7 @@ export class ReadRequests {
     const { waits, tree, answers, longReads, tally } = this.#state;
     if (read.op === "snapshot") return longReads.download(connection, id, read.offset);
     if (read.op === "ensemble" && read.compares) return longReads.compare(connection, id);
+    if (read.op === "ensemble" && read.stats === true) return longReads.stats(connection, id);
     const pendingRead = { id, op: read.op, atLeast, isLinearizable };
     if (read.op === "read") {
       const { ops } = read;

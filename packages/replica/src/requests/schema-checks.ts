@@ -23,6 +23,7 @@ import type { Connection } from "../connections/connection.ts";
 import type { Turn } from "../connections/turn.ts";
 import type { Sight } from "../following/sight.ts";
 import type { SchemaCheckInSteps, SchemaCompiler, SchemaEffort } from "../ports.ts";
+import type { AccessPolicy } from "../sessions/policy.ts";
 import type { Steps } from "../steps.ts";
 import type { Trace } from "../trace.ts";
 import { type CheckOutcome, LongChecks, WriteCheck } from "./write-check.ts";
@@ -31,6 +32,7 @@ export interface SchemaChecksState {
   readonly tree: Tree;
   readonly turn: Pick<Turn, "isOver">;
   readonly sight: Pick<Sight, "isAdmin">;
+  readonly policy: Pick<AccessPolicy, "schemaRootsOf">;
   readonly schemas: SchemaCompiler | null;
   readonly trace: Trace | null;
 }
@@ -77,7 +79,7 @@ export class SchemaChecks {
     writes: readonly SingleWrite[],
     isDemanded: boolean,
   ): WriteCheck | null {
-    const { tree, sight, turn } = this.#state;
+    const { tree, sight, turn, policy } = this.#state;
     const hasPolicy = !isDemanded && writes.some(isPolicyWrite);
     if (!hasPolicy && !tree.history.hasSchemas) return null;
     const { caller } = connection;
@@ -87,8 +89,9 @@ export class SchemaChecks {
         ? [{ at: isFound ? 0 : at, write: one as DataWrite }]
         : [],
     );
-    const policies =
-      hasPolicy && sight.isAdmin(caller) ? written.filter((one) => isPolicyWrite(one.write)) : [];
+    const mayStore =
+      hasPolicy && (sight.isAdmin(caller) || policy.schemaRootsOf(caller).length > 0);
+    const policies = mayStore ? written.filter((one) => isPolicyWrite(one.write)) : [];
     const { governed, used } = governedOf(written, tree);
     // A caller that may make the first of them could ask for as much work with that one.
     const isWorthIt =

@@ -34,6 +34,7 @@ import type { Roster } from "../ensemble/roster.ts";
 import type { Clock, Hash } from "../ports.ts";
 import type { AccessPolicy } from "../sessions/policy.ts";
 import { olderPrints } from "./older-prints.ts";
+import { storesOnlySchemas } from "./schema-writers.ts";
 import { asAdmin, needsOpenRoot } from "./trusted-root.ts";
 
 export interface WriteTxnsState {
@@ -171,10 +172,11 @@ export class WriteTxns {
     const { policy, clock, roster, tree } = this.#state;
     const { write } = txn;
     const { held } = identities;
-    const certificate =
-      isTrusted && needsOpenRoot(write, tree)
-        ? asAdmin(identities.certificate)
-        : identities.certificate;
+    const isAsAdmin =
+      (isTrusted && needsOpenRoot(write, tree)) ||
+      (txn.guards.length === 0 &&
+        storesOnlySchemas(write, tree, () => policy.schemaRootsOf(identities.caller)));
+    const certificate = isAsAdmin ? asAdmin(identities.certificate) : identities.certificate;
     const op = opOf(write);
     const budget = op.isBudgeted ? (holder?.created ?? null) : null;
     const wanted = op.formatWanted(write);

@@ -25,6 +25,10 @@ export interface PolicySettings {
   readonly keys?: ReadonlyMap<string, ReadonlySet<string>>;
   /** The identities that make an admin, as text. Without it, every admin stays one. */
   readonly admins?: ReadonlySet<string>;
+  /** By path: the identities that may store the schemas at and below it. */
+  readonly schemaWriters?: ReadonlyMap<string, readonly string[]>;
+  /** Of the parts of these settings, which must be equal on all members. */
+  readonly digests?: Readonly<Record<string, string>>;
 }
 
 export const retentionMsDefault = 86_400_000;
@@ -66,6 +70,18 @@ export class AccessPolicy {
   admits(identities: Caller["identities"], isReadOnly: boolean): boolean {
     if (this.anonymous === "session" || (this.anonymous === "follow" && isReadOnly)) return true;
     return identities.some(({ scheme }) => vouched.has(scheme));
+  }
+
+  get digests(): PolicySettings["digests"] {
+    return this.#settings.digests;
+  }
+
+  /** Returns the paths at and below which the caller may store schemas without being an admin. */
+  schemaRootsOf({ identities }: Caller): readonly string[] {
+    const own = new Set(identities.map(identityText));
+    return [...(this.#settings.schemaWriters ?? [])].flatMap(([path, writers]) =>
+      writers.some((writer) => own.has(writer)) ? path : [],
+    );
   }
 
   /** True if a proof relies on an issuer, a key or an admin that the settings do not have. */

@@ -1,4 +1,5 @@
 /** The format of the identity file. */
+import { isReserved, pathFault } from "@copse/protocol";
 import type { Anonymous } from "@copse/replica";
 import { ConfigError } from "../config-error.ts";
 import { isTrustedUrl } from "./key-set.ts";
@@ -37,6 +38,8 @@ export interface IdentitySettings {
   readonly issuers: readonly IssuerSettings[];
   readonly anonymous: Anonymous | null;
   readonly admins: ReadonlySet<string>;
+  /** By path: the identities that may store the schemas at and below it. */
+  readonly schemas: ReadonlyMap<string, readonly string[]>;
   readonly page: PageLogin | null;
 }
 
@@ -44,10 +47,12 @@ export const noIdentitySettings: IdentitySettings = {
   issuers: [],
   anonymous: null,
   admins: new Set(),
+  schemas: new Map(),
   page: null,
 };
 
 const namePattern = /^[a-z0-9_-]{1,32}$/;
+const pathBytesMax = 4_096;
 const lifetimeMsDefault = 86_400_000;
 const hmacAlgorithms = ["HS256"];
 const signatureAlgorithms = [
@@ -71,7 +76,7 @@ export function parseIdentityFile(text: string): IdentitySettings {
   } catch (error) {
     throw new ConfigError(`identity: the file is not JSON: ${(error as Error).message}`);
   }
-  const top = objectOf(input, "identity", ["issuers", "anonymous", "admins", "page"]);
+  const top = objectOf(input, "identity", ["issuers", "anonymous", "admins", "schemas", "page"]);
   const issuers = listOf(top["issuers"] ?? [], "issuers").map((one, at) =>
     issuerOf(one, `issuers[${at}]`),
   );
@@ -88,15 +93,28 @@ export function parseIdentityFile(text: string): IdentitySettings {
     anonymous !== "session"
   )
     throw new ConfigError("identity: anonymous: must be deny, follow or session");
-  const admins = textsOf(top["admins"] ?? [], "admins");
-  for (const admin of admins) {
-    if (!/^(token|issuer|claim|x509|digest|scrypt) .+$/s.test(admin))
+  const admins = identitiesOf(top["admins"] ?? [], "admins");
+  const schemas = Object.entries(objectOf(top["schemas"] ?? {}, "schemas")).map(([path, list]) => {
+    if (pathFault(path, pathBytesMax) !== null || isReserved(path))
       throw new ConfigError(
-        `identity: admins: ${JSON.stringify(admin)} is not an identity such as "claim acme:role=operator"`,
+        `identity: schemas: ${JSON.stringify(path)} is not a path such as /config`,
       );
-  }
+    return [path, identitiesOf(list, `schemas.${path}`)] as const;
+  });
   const page = (top["page"] ?? null) === null ? null : pageOf(top["page"], names);
-  return { issuers, anonymous, admins: new Set(admins), page };
+  return { issuers, anonymous, admins: new Set(admins), schemas: new Map(schemas), page };
+}
+
+function identitiesOf(input: unknown, where: string): readonly string[] {
+  const identities = textsOf(input, where);
+  const other = identities.find(
+    (one) => !/^(token|issuer|claim|x509|digest|scrypt) .+$/s.test(one),
+  );
+  if (other !== undefined)
+    throw new ConfigError(
+      `identity: ${where}: ${JSON.stringify(other)} is not an identity such as "claim acme:role=operator"`,
+    );
+  return identities;
 }
 
 function issuerOf(input: unknown, where: string): IssuerSettings {

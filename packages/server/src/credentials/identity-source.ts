@@ -1,4 +1,5 @@
 /** Loads the identity file, and reloads it after a change of it or of a file with keys. */
+import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import type { Anonymous, PolicySettings } from "@copse/replica";
@@ -60,16 +61,43 @@ export class IdentitySource {
     return this.#settings;
   }
 
+  get anonymous(): Anonymous {
+    return this.#settings.anonymous ?? this.#default;
+  }
+
   get policy(): PolicySettings {
-    const { anonymous, issuers, admins } = this.#settings;
+    const { issuers, admins, schemas } = this.#settings;
     return {
-      anonymous: anonymous ?? this.#default,
+      anonymous: this.anonymous,
       isTrusting: this.#isTrusting,
       // A revocation also refuses tokens that claim to be issued up to `leewayMs` after it.
       retentionMs: new Map(issuers.map((one) => [one.name, one.lifetimeMsMax + leewayMs])),
       keys: this.#prover.fingerprints,
       admins,
+      schemaWriters: schemas,
+      digests: this.#digests,
     };
+  }
+
+  /** Members compare them. Neither the order of a list counts, nor the name of a key's file. */
+  get #digests(): Readonly<Record<string, string>> {
+    const { issuers, admins, schemas } = this.#settings;
+    const sorted = (list: Iterable<unknown>): string[] =>
+      [...list].map((one) => JSON.stringify(one)).sort();
+    const parts = {
+      issuers: issuers.map(({ name, issuer, audience, algorithms, claims, lifetimeMsMax }) => [
+        [name, issuer, sorted(audience), sorted(algorithms), lifetimeMsMax],
+        sorted(
+          claims.map((claim) => [claim.name, claim.pointer, claim.values && sorted(claim.values)]),
+        ),
+      ]),
+      keys: [...this.#prover.fingerprints.values()].flatMap((keys) => [...keys]),
+      admins: [...admins, ...[...schemas].map(([path, list]) => [path, sorted(list)])],
+      anonymous: [this.anonymous],
+    };
+    const digestOf = (list: readonly unknown[]): string =>
+      createHash("sha256").update(sorted(list).join()).digest("hex").slice(0, 12);
+    return Object.fromEntries(Object.entries(parts).map(([name, list]) => [name, digestOf(list)]));
   }
 
   /** Connections stay open, unless the new settings exclude them. */

@@ -3,7 +3,7 @@ import { SignJWT } from "jose";
 import { ConfigError } from "../config-error.ts";
 import type { IssuerSettings } from "./identity-file.ts";
 import { readIdentityFile } from "./identity-source.ts";
-import { idBytesMax, secretIn } from "./tokens.ts";
+import { fingerprintOf, idBytesMax, secretIn } from "./tokens.ts";
 
 export interface TokenTerms {
   /** The name of the issuer in the identity file. */
@@ -11,6 +11,37 @@ export interface TokenTerms {
   readonly subject: string;
   readonly roles: readonly string[];
   readonly lifetimeMs: number;
+  /** During a rotation, the oldest key is the one that all members know. */
+  readonly withOldestKey?: boolean;
+}
+
+export interface OwnKey {
+  readonly file: string;
+  readonly fingerprint: string;
+}
+
+/**
+ * Returns the issuer's keys, the newest first.
+ * @throws ConfigError
+ */
+export function ownKeysOf(identityFile: string, name: string): readonly OwnKey[] {
+  const { issuer, secretFiles } = ownIssuerOf(identityFile, name);
+  return secretFiles.map((file) => ({
+    file,
+    fingerprint: fingerprintOf(issuer.issuer, secretOf(file)),
+  }));
+}
+
+function ownIssuerOf(
+  identityFile: string,
+  name: string,
+): { readonly issuer: IssuerSettings; readonly secretFiles: readonly string[] } {
+  const issuer = readIdentityFile(identityFile).issuers.find((one) => one.name === name);
+  if (issuer === undefined || !("secretFiles" in issuer.keys))
+    throw new ConfigError(
+      `${identityFile} has no issuer ${name} with secretFiles: copse init writes one`,
+    );
+  return { issuer, secretFiles: issuer.keys.secretFiles };
 }
 
 /**
@@ -19,11 +50,7 @@ export interface TokenTerms {
  */
 export async function signToken(identityFile: string, terms: TokenTerms): Promise<string> {
   const { subject, roles, lifetimeMs } = terms;
-  const issuer = readIdentityFile(identityFile).issuers.find(({ name }) => name === terms.issuer);
-  if (issuer === undefined || !("secretFiles" in issuer.keys))
-    throw new ConfigError(
-      `${identityFile} has no issuer ${terms.issuer} with secretFiles: copse init writes one`,
-    );
+  const { issuer, secretFiles } = ownIssuerOf(identityFile, terms.issuer);
   if (subject === "" || Buffer.byteLength(`${issuer.name}:${subject}`) > idBytesMax)
     throw new ConfigError(`the name must have 1 to ${idBytesMax - issuer.name.length - 1} bytes`);
   if (lifetimeMs > issuer.lifetimeMsMax)
@@ -38,7 +65,7 @@ export async function signToken(identityFile: string, terms: TokenTerms): Promis
     .setSubject(subject)
     .setIssuedAt(issuedAt)
     .setExpirationTime(issuedAt + Math.ceil(lifetimeMs / 1_000))
-    .sign(secretOf(issuer.keys.secretFiles[0]!));
+    .sign(secretOf(secretFiles.at(terms.withOldestKey === true ? -1 : 0)!));
 }
 
 function secretOf(file: string): Uint8Array {

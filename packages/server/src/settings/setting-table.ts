@@ -14,6 +14,12 @@ export const settingTable = {
     defaultWords: "1; for an edge, a random name",
     isNotInherited: true,
   },
+  name: {
+    group: "place",
+    kind: "text",
+    value: "<name>",
+    words: "the hub's name, such as staging, which the inspector shows",
+  },
   listen: {
     group: "place",
     kind: "text",
@@ -73,9 +79,8 @@ export const settingTable = {
     kind: "number",
     value: "<n>",
     words:
-      "how many proxies a request passes; set it if clients have addresses within --trust-proxy, because they would count as proxies",
+      "how many proxies a request passes, or 0 for any number; set it if clients have addresses within --trust-proxy, because they would count as proxies",
     default: 0,
-    defaultWords: "any number",
     field: "proxyHops",
   },
   adminListen: {
