@@ -35,10 +35,10 @@ const proxies = {
     const own = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"]
       .map((kind) => `${kind}_temp_path ${folder}/${kind};`)
       .join("\n");
-    const block = withHub(blockBelow("Behind nginx"), hub).replace(
-      "listen 443 ssl http2;",
-      `listen 127.0.0.1:${outer} ssl http2; ssl_certificate ${cert}; ssl_certificate_key ${key};`,
-    );
+    const block = withHub(blockBelow("Behind nginx"), hub)
+      .replace("listen 443", `listen 127.0.0.1:${outer}`)
+      .replace(/\S+fullchain\.pem/, cert)
+      .replace(/\S+privkey\.pem/, key);
     const file = join(folder, "nginx.conf");
     writeFileSync(
       file,

@@ -14,7 +14,7 @@ it("?wait with an old tag answers at once, and WebSockets pass", async () => {
   mayUse("Varnish", ["varnishd", "varnish"]);
   const [hub, port, folder] = [await startHub(), await freePort(), temporaryFolder("varnish")];
   const page = readFileSync(join(root, "apps/docs/http.md"), "utf8");
-  const { code } = blocksIn(page).find(({ language }) => language === "vcl")!;
+  const { code } = blocksIn(page).find((block) => block.code.includes("vcl_recv"))!;
   const backend = `backend hub { .host = "127.0.0.1"; .port = "${hub.port}"; }`;
   writeFileSync(join(folder, "hub.vcl"), `vcl 4.1;\n${backend}\n${code}`);
   chmodSync(folder, 0o755);

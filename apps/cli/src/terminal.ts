@@ -9,6 +9,8 @@ import { exitCode, UsageError } from "./exit-code.ts";
 
 export interface SharedFlags {
   readonly url: string;
+  /** False if `url` is the default. */
+  readonly isUrlGiven?: boolean;
   readonly output: "text" | "json";
   readonly credentials: readonly Credential[];
   /** Reread at each connect. */

@@ -13,20 +13,26 @@ const never = "/copse/dry-run";
  * @throws CopseError as the real write would, unless the caller may only read there
  */
 export async function tryMulti(copse: Copse, ops: readonly MultiOp[], top: string): Promise<void> {
-  if (ops.length === 0) return;
   const tried = ops.map((op) =>
     op.op === "create" && op.path === top ? { ...op, parents: true } : op,
   );
   try {
-    await copse.multi([...tried, { op: "check", path: never }]);
+    await rehearse(copse, tried);
   } catch (error) {
-    if (isCopseError(error, "NO_NODE") && error.index === ops.length) return;
     const isDenied = isCopseError(error, "NO_AUTH") && (await isReader(copse, ops, top));
     if (!isDenied && !isCopseError(error, "READ_ONLY")) throw error;
     note(
       `the hub gave no verdict: checking its schemas, quotas and history needs the permission to write ${top}`,
     );
   }
+}
+
+/** @throws CopseError as the real write would */
+export async function rehearse(copse: Copse, ops: readonly MultiOp[]): Promise<void> {
+  if (ops.length === 0) return;
+  await copse.multi([...ops, { op: "check", path: never }]).catch((error: unknown) => {
+    if (!isCopseError(error, "NO_NODE") || error.index !== ops.length) throw error;
+  });
 }
 
 /** Ops whose permissions are asked for. */

@@ -23,7 +23,7 @@ import {
 import { GitFolder } from "../folders/git-folder.ts";
 import { planSchemas, type SchemaChanges } from "../stored-schemas.ts";
 import { note, print, type SharedFlags, withClient } from "../terminal.ts";
-import { tryMulti } from "../trial.ts";
+import { rehearse, tryMulti } from "../trial.ts";
 import { rolloutsBelow, settleRollouts } from "./other-rollouts.ts";
 import { canaryText, clientFor, drive, type RolloutFlags } from "./rollout.ts";
 
@@ -70,19 +70,20 @@ export async function applyFolder(
       ...plan.created.map((path) => ["created", path] as const),
       ...plan.changed.map((path) => ["changed", path] as const),
     ];
+    // The hub would judge these values by the former schemas.
+    const isJudgedHere = (path: string): boolean =>
+      schemas !== null && checked.has(relativePath(to, path));
+    const tried = plan.ops.map((op) =>
+      "data" in op && isJudgedHere(op.path) ? { ...op, data: null } : op,
+    );
     if (dryRun) {
       for (const [, path] of lines) printChange(path, planned);
-      await tryMulti(copse, schemas?.ops ?? [], to);
-      // The hub would judge these values by the former schemas.
-      const isJudgedHere = (path: string): boolean =>
-        schemas !== null && checked.has(relativePath(to, path));
-      const ops = plan.ops.map((op) =>
-        "data" in op && isJudgedHere(op.path) ? { ...op, data: null } : op,
-      );
-      await tryMulti(copse, ops, to).catch(nameFile);
+      await tryMulti(copse, tried, to).catch(nameFile);
       for (const path of schemas?.paths ?? []) note(`would store the schema of ${path}`);
       if (lines.length > 0) note(`would change ${lines.length} znodes`);
     } else {
+      // Most refusals then come before a schema has changed.
+      if (schemas !== null) await tryMulti(copse, tried, to).catch(nameFile);
       const write = (): Promise<boolean> => writePlan(copse, plan, flags, shared).catch(nameFile);
       if (!(await underSchemas(copse, schemas, write))) return;
       for (const path of schemas?.paths ?? []) note(`stored the schema of ${path}`);
@@ -176,9 +177,16 @@ async function changedSchemas(
   );
   const changes = await planSchemas(copse, new Map(wanted));
   if (changes.paths.length === 0) return null;
-  if ((await copse.standing()).isAdmin) return changes;
+  try {
+    await rehearse(copse, changes.ops);
+    return changes;
+  } catch (error) {
+    if (!isCopseError(error, "NO_AUTH") && !isCopseError(error, "READ_ONLY")) throw error;
+  }
   for (const path of changes.paths)
-    note(`the hub lacks this folder's schema of ${path}: an admin's apply stores it`);
+    note(
+      `the hub lacks this folder's schema of ${path}: the apply of a deployer or an admin stores it`,
+    );
   return null;
 }
 

@@ -5,9 +5,15 @@ import { pino } from "pino";
 import { UsageError } from "../exit-code.ts";
 import { toConfig } from "../settings/server-config.ts";
 import { withFlags } from "../settings/settings.ts";
-import { proxyFileOf, stateFolder, unitOf } from "../setup/host-files.ts";
-import { placeOf, settingsFile, unitFile, writeHubFolder } from "../setup/hub-folder.ts";
-import { type HubPlan, type InitAnswers, planOf } from "../setup/hub-plan.ts";
+import { proxyFileOf, serviceOf } from "../setup/host-files.ts";
+import {
+  pathWithin,
+  placeOf,
+  settingsFile,
+  unitFile,
+  writeHubFolder,
+} from "../setup/hub-folder.ts";
+import { type HubPlan, type InitAnswers, planOf, privateNetworks } from "../setup/hub-plan.ts";
 import { withAnswers } from "../setup/questions.ts";
 import { print, printLines, type SharedFlags, shellWord } from "../terminal.ts";
 
@@ -39,7 +45,8 @@ function refuseFaults(plan: HubPlan): void {
   }
 }
 
-function summaryOf(top: string, { url, origins, isPrivate, members }: HubPlan): string {
+function summaryOf(top: string, plan: HubPlan): string {
+  const { url, origins, isPrivate, members, trustProxy } = plan;
   const pages = [url.origin.replace(/^ws/, "http"), ...origins].join(", ");
   const lines = [
     `Wrote ${top}: settings, secrets and first rules for ${url.origin}`,
@@ -50,6 +57,10 @@ function summaryOf(top: string, { url, origins, isPrivate, members }: HubPlan): 
   ];
   if (members.length > 1)
     lines.push("Members talk without encryption: keep their ports in a private network.");
+  if (trustProxy === privateNetworks)
+    lines.push(
+      `Any machine of a private network may claim a client's address: put only the proxy's address into "trustProxy".`,
+    );
   if (members.length % 2 === 0)
     lines.push(`${members.length} members survive no more failures than ${members.length - 1}.`);
   return lines.join("\n");
@@ -58,26 +69,37 @@ function summaryOf(top: string, { url, origins, isPrivate, members }: HubPlan): 
 function hostPartsOf(top: string, plan: HubPlan): readonly string[] {
   if (plan.front === "nowhere") return [];
   const proxy = proxyFileOf(plan);
-  const own = join(top, plan.members[0]!.folder);
-  const unit = [
-    `For systemd (${join(own, unitFile)}), once the folder is ${stateFolder}:`,
-    indented(unitOf(plan)),
+  const service = serviceOf(plan.name);
+  const unit = `For systemd, install ${join(top, plan.members[0]!.folder, unitFile)} as ${service}.service. It expects that folder at /var/lib/${service}.`;
+  if (proxy === null) return [unit];
+  const isInFolder = plan.certificate !== null && pathWithin(top, plan.certificate.cert) !== null;
+  return [
+    `For ${plan.front} (${join(top, proxy.name)}):`,
+    indented(proxy.text),
+    ...(isInFolder
+      ? [
+          `${plan.front} reads the certificate from ${top}, so copy that folder instead of moving it.`,
+        ]
+      : []),
+    unit,
   ];
-  const block = proxy && [`For ${plan.front} (${join(top, proxy.name)}):`, indented(proxy.text)];
-  return [...(block ?? []), ...unit];
 }
 
 function nextStepsOf(configs: readonly string[], { members }: HubPlan): string {
   const files = configs.map(shellWord);
-  // Under npx, the command is not on the path of the user's shell.
-  const copse = process.env["npm_command"] === "exec" ? "npx copse" : "copse";
+  // Under npx, the command is not on the path of the user's shell. Without `--no`, npx would
+  // download a stranger's package wherever ours is not installed.
+  const copse = process.env["npm_command"] === "exec" ? "npx --no -- copse" : "copse";
   const starts = files.map((file, at) =>
     files.length === 1
       ? `${copse} serve --config ${file}`
-      : `${copse} serve --config ${file}    # on ${members[at]!.address.replace(/:\d+$/, "")}`,
+      : `copse serve --config ${file}    # on ${members[at]!.address.replace(/:\d+$/, "")}`,
   );
-  const token = `${copse} token create deploy --role editor --config ${files[0]}`;
-  const first = files.length === 1 ? "Next:" : "Next, copy each folder to its machine, and run:";
+  const token = `${copse} token create deploy --role deployer --config ${files[0]}`;
+  const first =
+    files.length === 1
+      ? "Next:"
+      : "Next, install copse on each machine, copy its folder there, and run:";
   return `${first}\n\n${indented([...starts, token].join("\n"))}`;
 }
 

@@ -8,8 +8,11 @@ import {
   type ShownMember,
 } from "@copse/client";
 import { UsageError } from "../exit-code.ts";
+import type { WrittenHub } from "../setup/written-hub.ts";
 import {
+  note,
   print,
+  printAll,
   printable,
   printLines,
   printTable,
@@ -22,6 +25,17 @@ export interface AddFlags {
   readonly clientUrl?: string;
   readonly observer?: boolean;
   readonly hubPeer?: string;
+  readonly config?: string;
+  readonly listen?: string;
+}
+
+type MemberFolders = typeof import("../setup/member-folders.ts") & { readonly hub: WrittenHub };
+
+/** Lazy: they load the code of a server. */
+async function foldersOf(config: string | undefined): Promise<MemberFolders | null> {
+  if (config === undefined) return null;
+  const { WrittenHub } = await import("../setup/written-hub.ts");
+  return { hub: new WrittenHub(config), ...(await import("../setup/member-folders.ts")) };
 }
 
 /** Above the clients' port. */
@@ -57,9 +71,13 @@ export async function listMembers(shared: SharedFlags): Promise<void> {
 
 export async function addMember(
   id: string,
-  { peer, clientUrl, observer, hubPeer }: AddFlags,
-  shared: SharedFlags,
+  { peer, clientUrl, observer, hubPeer, config, listen }: AddFlags,
+  given: SharedFlags,
 ): Promise<void> {
+  if (listen !== undefined && config === undefined) throw new UsageError("--listen needs --config");
+  const folders = await foldersOf(config);
+  const joining = folders?.joiningMemberOf(folders.hub, id, peer, listen);
+  const shared = (await folders?.hub.access(given)) ?? given;
   await withClient(shared, {}, async (client) => {
     const before = await client.ensemble();
     const wanted: MemberWanted = {
@@ -73,25 +91,41 @@ export async function addMember(
       member.peer === "" || (others.length === 1 && hubPeer !== undefined);
     const add = [
       ...(await Promise.all(
-        others.filter(isToHear).map((member) => withPeer(member, hubPeer, peer)),
+        others
+          .filter(isToHear)
+          .map((member) => withPeer(member, hubPeer, peer, folders?.hub.own.settings.listen)),
       )),
       wanted,
     ];
     // The command can be repeated after a fault.
     for (const one of add) await reconfigure(client, { add: [one] });
-    if (shared.output === "json") return print(JSON.stringify(await client.ensemble()));
-    const peers = [...others.filter((member) => !isToHear(member)), ...add].map(
-      (member) => `${member.id}=${member.peer}`,
-    );
-    printLines(`added member ${id}. If it is not running yet, start it with the other members' settings (--peer-secret-file, certificates, --advertise, --trust-proxy) and:
+    const all = [...others.filter((member) => !isToHear(member)), ...add];
+    const addresses = new Map(all.map((member) => [member.id, member.peer ?? ""]));
+    const steps = folders?.writeJoiningMember(folders.hub, joining!, addresses);
+    if (shared.output === "json")
+      return print(JSON.stringify({ ...(await client.ensemble()), folder: joining?.path }));
+    const later = `It ${observer === true ? "observes" : "votes"} once it has caught up: copse member list shows it.`;
+    const isEven = observer !== true && all.filter(({ role }) => role !== "observer").length === 2;
+    if (isEven && steps !== undefined)
+      note("warning: two members stop when either one fails, so add a third");
+    if (steps !== undefined)
+      return printAll([`added member ${id}, and wrote ${joining!.path}`, "", ...steps, later]);
+    const peers = [...addresses].map((entry) => entry.join("="));
+    printLines(`added member ${id}. If it is not running yet, start it with the other members' settings (--identity, --peer-secret-file, certificates, --advertise, --trust-proxy) and:
 
   copse serve --id ${id} --listen HOST:PORT --peer-listen ${peer} --peers ${printable(peers.join(","))} --join --data DIR
 
-It ${observer === true ? "observes" : "votes"} once it has caught up: copse member list shows it.`);
+${later}`);
   });
 }
 
-export async function removeMember(id: string, shared: SharedFlags): Promise<void> {
+export async function removeMember(
+  id: string,
+  config: string | undefined,
+  given: SharedFlags,
+): Promise<void> {
+  const folders = await foldersOf(config);
+  const shared = (await folders?.hub.access(given)) ?? given;
   await withClient(shared, {}, async (client) => {
     await reconfigure(client, { remove: [id] });
     print(
@@ -99,6 +133,8 @@ export async function removeMember(id: string, shared: SharedFlags): Promise<voi
         ? JSON.stringify(await client.ensemble())
         : `removed member ${id}; its process can be stopped`,
     );
+    const proxy = folders?.dropFromProxy(folders.hub, id) ?? null;
+    if (proxy !== null) note(`give the proxy ${proxy} again, and reload it`);
   });
 }
 
@@ -166,12 +202,19 @@ export async function drain(id: string, isOff: boolean, shared: SharedFlags): Pr
   });
 }
 
-export async function showMembers(shared: SharedFlags): Promise<void> {
+export async function showMembers(config: string | undefined, given: SharedFlags): Promise<void> {
+  const shared = (await (await foldersOf(config))?.hub.access(given)) ?? given;
   let rows: readonly (readonly [ShownMember, MemberStats | string])[] = [];
   await withClient(shared, { readOnly: true }, async (client) => {
-    const { members } = await client.ensemble();
+    const { members } = await client.ensemble({ stats: true }).catch((error: unknown) => {
+      // Each row then names the refusal.
+      if (isCopseError(error, "NO_AUTH")) return client.ensemble();
+      throw error;
+    });
     rows = await Promise.all(
-      members.map(async (member) => [member, await statsOf(member, shared)] as const),
+      members.map(
+        async (member) => [member, member.stats ?? (await statsOf(member, shared))] as const,
+      ),
     );
   });
   if (shared.output === "json")
@@ -192,8 +235,14 @@ export async function showMembers(shared: SharedFlags): Promise<void> {
     ["id", "role", "state", "term", "zxid", "behind", "connections", "sessions", "sync p99"],
     ...shown,
   ]);
+  for (const [{ id, differs }] of rows)
+    if (differs !== undefined)
+      print(
+        `member ${id} differs from the others in its identity file: ${differs.join(", ")}. Copy identity.json and the keys to it`,
+      );
 }
 
+/** Asks a member at its own URL, because older builds do not answer through another. */
 async function statsOf(member: ShownMember, shared: SharedFlags): Promise<MemberStats | string> {
   try {
     let stats: MemberStats | string = "advertises no URL";
@@ -202,7 +251,9 @@ async function statsOf(member: ShownMember, shared: SharedFlags): Promise<Member
       const found = await client.stats();
       // An edge of the member may answer.
       const own = [found, found.follows].find((one) => one?.member === member.id);
-      stats = own ?? `member ${found.member} answers at its URL`;
+      stats =
+        own ??
+        (member.state === "down" ? "does not answer" : `member ${found.member} answers at its URL`);
     });
     return stats;
   } catch (error) {
@@ -256,9 +307,12 @@ async function withPeer(
   { id, url, role }: ShownMember,
   given: string | undefined,
   newcomer: string,
+  listen?: string,
 ): Promise<MemberWanted & { readonly peer: string }> {
   const { isLoopback } = await import("@copse/server");
-  const { hostname, port } = new URL(URL.canParse(url) ? url : "ws://localhost");
+  // Behind a proxy, the URL has nothing to do with the member's own address.
+  const own = listen === undefined || listen.startsWith("0.0.0.0:") ? url : `ws://${listen}`;
+  const { hostname, port } = new URL(URL.canParse(own) ? own : "ws://localhost");
   const isNewcomerNear = isLoopback(newcomer.replace(/:\d+$/, ""));
   if (given === undefined && (port === "" || (isLoopback(hostname) && !isNewcomerNear)))
     throw new UsageError(

@@ -14,6 +14,7 @@ export interface RevokeFlags {
   readonly before?: string;
   readonly keepSessions?: boolean;
   readonly lift?: boolean;
+  readonly config?: string;
 }
 
 /** The newest changes with a name in their text, among which its author is sought. */
@@ -21,14 +22,18 @@ const changesMax = 1_000;
 
 export async function revoke(
   given: string,
-  { before, keepSessions, lift = false }: RevokeFlags,
-  shared: SharedFlags,
+  { before, keepSessions, lift = false, config }: RevokeFlags,
+  flags: SharedFlags,
 ): Promise<void> {
+  const { shared, created } = await withFolder(config, flags);
   const time = before === undefined ? undefined : Date.parse(before);
   if (time !== undefined && Number.isNaN(time))
     throw new UsageError(`${before} is not a time such as 2026-01-31T12:00:00Z`);
   await withClient(shared, {}, async (copse) => {
-    const known = new Set(await knownIdentities(copse, given, lift));
+    const known = new Set([
+      ...(lift ? [] : created),
+      ...(await knownIdentities(copse, given, lift)),
+    ]);
     const identity = given.includes(" ") ? given : await tokenNamed(copse, given, known);
     const when = lift ? { before: 0 } : time === undefined ? {} : { before: time };
     await copse.revoke(identity, {
@@ -47,6 +52,18 @@ export async function revoke(
     if (identity !== given && !lift && time === undefined)
       note("so are its tokens of the next 60 s, because clocks differ: wait, or take a new name");
   });
+}
+
+async function withFolder(
+  config: string | undefined,
+  shared: SharedFlags,
+): Promise<{ readonly shared: SharedFlags; readonly created: readonly string[] }> {
+  if (config === undefined) return { shared, created: [] };
+  // Lazy: they load the code of a server.
+  const hub = new (await import("../setup/written-hub.ts")).WrittenHub(config);
+  const tokens = (await import("../setup/token-record.ts")).recordedTokens(hub);
+  const created = tokens.map(({ name }) => `token ${ownIssuer}:${name}`);
+  return { shared: await hub.access(shared), created };
 }
 
 /** To lift: those that are revoked. Else those of all clients, and the authors with this name. */

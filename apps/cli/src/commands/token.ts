@@ -1,37 +1,107 @@
-/** token create: signs a token with the secret in a member's folder. No hub is asked. */
-import { resolve } from "node:path";
-import { ConfigError, signToken } from "@copse/server";
+/** token create signs a token with the key in a member's folder, and token list shows those. */
+import { isCopseError } from "@copse/client";
+import { ownKeysOf, signToken } from "@copse/server";
 import { UsageError } from "../exit-code.ts";
-import { readConfigFile } from "../settings/config-file.ts";
-import { ownIssuer } from "../setup/roles.ts";
-import { note, print, type SharedFlags, shellWord } from "../terminal.ts";
+import { ownIssuer, tokenDaysDefault, withImplied } from "../setup/roles.ts";
+import { type RecordedToken, recordedTokens, recordToken } from "../setup/token-record.ts";
+import { memberOf, usageErrorOf, WrittenHub, type WrittenMember } from "../setup/written-hub.ts";
+import { note, print, printTable, type SharedFlags, shellWord, withClient } from "../terminal.ts";
 
 export interface TokenFlags {
   readonly config: string;
   readonly role: readonly string[];
   /** Milliseconds. */
-  readonly expires: number;
+  readonly expires?: number;
+  readonly link?: boolean;
 }
 
+const dayMs = 86_400_000;
+
+/** No hub is asked. */
 export async function createToken(
   name: string,
-  { config, role, expires: lifetimeMs }: TokenFlags,
+  { config, role, expires, link: isLink = false }: TokenFlags,
   { output }: SharedFlags,
 ): Promise<void> {
   // For `copse revoke`, text with a space is an identity.
   if (/[\s\p{Cc}]/u.test(name)) throw new UsageError("the name must have no spaces");
-  const { identity } = readConfigFile(config);
-  if (identity === undefined)
-    throw new UsageError(`${config} names no identity file: copse init writes both`);
+  const member = memberOf(config);
+  const page = isLink ? pageOf(member) : null;
+  // A link stays in chats and mailboxes.
+  const lifetimeMs = expires ?? (isLink ? dayMs : tokenDaysDefault * dayMs);
   const roles = [...new Set(role.flatMap((list) => list.split(",")))];
-  const terms = { issuer: ownIssuer, subject: name, roles, lifetimeMs };
-  const token = await signToken(resolve(identity), terms).catch((error: unknown) => {
-    throw error instanceof ConfigError ? new UsageError(error.message) : error;
+  const terms = { issuer: ownIssuer, subject: name, roles: withImplied(roles), lifetimeMs };
+  const token = await signToken(member.identity, terms).catch((error: unknown) => {
+    if (error instanceof Error && error.message.includes("no role deployer"))
+      error.message += `. copse init ${shellWord(member.folder)} --update adds it`;
+    throw usageErrorOf(error);
   });
-  const expiresAt = new Date(Date.now() + lifetimeMs).toISOString().replace(/\.\d+/, "");
-  if (output === "json") return print(JSON.stringify({ token, name, roles, expiresAt }));
-  print(token);
+  const { iat, exp } = JSON.parse(Buffer.from(token.split(".")[1]!, "base64url").toString());
+  const [issuedAt, expiresAt] = [timeOf(iat), timeOf(exp)];
+  const key = ownKeysOf(member.identity, ownIssuer)[0]!.fingerprint;
+  recordToken(member.folder, { name, roles, issuedAt, expiresAt, key });
+  const link = page === null ? undefined : `${page}#login=${token}`;
+  if (output === "json") return print(JSON.stringify({ token, name, roles, expiresAt, link }));
+  print(link ?? token);
+  const use = isLink ? `Whoever opens the link is logged in as ${name}` : "Pass it as COPSE_TOKEN";
   note(
-    `${name} (${roles.join(", ")}) until ${expiresAt}. Pass it as COPSE_TOKEN; copse revoke ${shellWord(name)} ends it`,
+    `${name} (${roles.join(", ")}) until ${expiresAt}. ${use}; copse revoke ${shellWord(name)} revokes it`,
   );
+}
+
+function timeOf(seconds: number): string {
+  return new Date(seconds * 1_000).toISOString().replace(/\.\d+/, "");
+}
+
+/** @throws UsageError */
+function pageOf({
+  config,
+  settings: { advertise, inspector, adminListen },
+}: WrittenMember): string {
+  if (inspector === "admin") return `http://${adminListen}/`;
+  if (inspector !== "off" && advertise !== undefined && URL.canParse(advertise))
+    return advertise.replace(/^ws/i, "http").replace(/(\/v1)?\/?$/, "/");
+  throw new UsageError(
+    `--link needs the inspector's address: ${config} turns it off, or has no advertise`,
+  );
+}
+
+/** "unknown": the hub did not say whether it is revoked. */
+type TokenState = "valid" | "expired" | "revoked" | "key retired" | "unknown";
+
+export async function listTokens(config: string, given: SharedFlags): Promise<void> {
+  const hub = new WrittenHub(config);
+  const tokens = recordedTokens(hub);
+  const keys = new Set(hub.keysOf().map(({ fingerprint }) => fingerprint));
+  const revoked = tokens.length === 0 ? null : await revocationsOf(await hub.access(given));
+  const stateOf = ({ name, roles, issuedAt, expiresAt, key }: RecordedToken): TokenState => {
+    if (Date.parse(expiresAt) <= Date.now()) return "expired";
+    const claims = withImplied(roles).map((role) => `claim ${ownIssuer}:role=${role}`);
+    const proved = [`token ${ownIssuer}:${name}`, `issuer ${ownIssuer}`, ...claims];
+    if (proved.some((one) => Date.parse(issuedAt) < (revoked?.get(one) ?? 0))) return "revoked";
+    return !keys.has(key) ? "key retired" : revoked === null ? "unknown" : "valid";
+  };
+  const listed = tokens.map((token) => ({ ...token, state: stateOf(token) }));
+  if (given.output === "json") return print(JSON.stringify(listed));
+  if (listed.length === 0)
+    return note(`no token was created from ${hub.top} since it keeps a list`);
+  printTable([
+    ["name", "roles", "created", "expires", "state"],
+    ...listed.map((one) => [one.name, one.roles.join(","), one.issuedAt, one.expiresAt, one.state]),
+  ]);
+}
+
+/** Returns the time before which each identity's tokens are refused, or null without an answer. */
+async function revocationsOf(shared: SharedFlags): Promise<ReadonlyMap<string, number> | null> {
+  const revoked = new Map<string, number>();
+  try {
+    await withClient(shared, { readOnly: true }, async (copse) => {
+      for (const { identity, before } of await copse.revoked()) revoked.set(identity, before);
+    });
+    return revoked;
+  } catch (error) {
+    if (!isCopseError(error)) throw error;
+    note(`warning: the hub did not say which tokens are revoked: ${error.message}`);
+    return null;
+  }
 }

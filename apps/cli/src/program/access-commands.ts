@@ -101,6 +101,7 @@ export function addAccessCommands(program: Command, shared: FlagSource): void {
     .option("--keep-sessions", "keep those sessions open, without the identity")
     .option("--lift", "accept such credentials again")
     .addOption(whyOption())
+    .option("--config <file>", "the settings that copse init wrote, in place of --url and --token")
     .action((identity: string, flags: RevokeFlags) => revoke(identity, flags, shared()));
   program
     .command("revoked")

@@ -95,6 +95,7 @@ export function addCommonOptions(program: Command): FlagSource {
     ];
     return {
       url,
+      isUrlGiven: program.getOptionValueSource("url") !== "default",
       output,
       credentials,
       ...(tokenFile === undefined ? {} : { tokenFile }),

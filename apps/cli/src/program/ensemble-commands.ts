@@ -19,6 +19,8 @@ import { showTime, stepTime } from "../commands/time.ts";
 import { integer } from "../settings/flags.ts";
 import { type FlagSource, whyOption } from "./common-options.ts";
 
+const ofInit = "the settings that copse init wrote";
+
 export function addEnsembleCommands(program: Command, shared: FlagSource): void {
   program.commandsGroup("A running ensemble:");
   const member = program
@@ -43,13 +45,19 @@ export function addEnsembleCommands(program: Command, shared: FlagSource): void 
       "--hub-peer <host:port>",
       "where a single hub should listen for peers (default: its port + 100)",
     )
+    .option("--config <file>", `${ofInit}: write the new member's folder and the proxy's block`)
+    .option(
+      "--listen <host:port>",
+      "with --config: its address for clients (default: --peer, with its port - 100)",
+    )
     .addOption(whyOption())
     .action((id: string, flags: AddFlags) => addMember(id, flags, shared()));
   member
     .command("remove <id>")
     .description("remove a member")
+    .option("--config <file>", `${ofInit}: also remove it from the proxy's block`)
     .addOption(whyOption())
-    .action((id: string) => removeMember(id, shared()));
+    .action((id: string, { config }: { config?: string }) => removeMember(id, config, shared()));
 
   member
     .command("promote <id>")
@@ -68,8 +76,9 @@ export function addEnsembleCommands(program: Command, shared: FlagSource): void 
     .action((id: string | undefined) => handOver(id, shared()));
   member
     .command("status")
-    .description("ask each member for its own figures (admins)")
-    .action(() => showMembers(shared()));
+    .description("show each member's figures, and those whose identity file differs (admins)")
+    .option("--config <file>", `${ofInit}, in place of --url and --token`)
+    .action(({ config }: { config?: string }) => showMembers(config, shared()));
   program
     .command("drain <id>")
     .description(
@@ -97,7 +106,7 @@ export function addEnsembleCommands(program: Command, shared: FlagSource): void 
   session
     .command("list")
     .description(
-      "list all sessions: their identities, ephemerals and, on the member that answers, connections",
+      "list the sessions of all members, with their identities, ephemerals and connections",
     )
     .action(() => listSessions(shared()));
   session

@@ -112,14 +112,14 @@ export function addFileCommands(program: Command, shared: FlagSource): void {
     .action(async (path: string) => (await schemas()).getSchema(path, shared()));
   schema
     .command("set <path> <file>")
-    .description("give a path the schema in a JSON or YAML file (admins)")
+    .description("give a path the schema in a JSON or YAML file (admins and deployers)")
     .addOption(whyOption())
     .action(async (path: string, file: string) =>
       (await schemas()).setSchema(path, file, shared()),
     );
   schema
     .command("remove <path>")
-    .description("remove the schema of a path (admins)")
+    .description("remove the schema of a path (admins and deployers)")
     .addOption(whyOption())
     .action(async (path: string) => (await schemas()).removeSchema(path, shared()));
 }

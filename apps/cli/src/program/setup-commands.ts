@@ -1,7 +1,8 @@
-/** Commands that set a hub up. They need no running one. */
+/** Commands that set a hub up. Most need no running one. */
 import { durationMs } from "@copse/server/duration";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { TokenFlags } from "../commands/token.ts";
+import { UsageError } from "../exit-code.ts";
 import { collect } from "../settings/flags.ts";
 import type { InitAnswers } from "../setup/hub-plan.ts";
 import { roles, tokenDaysDefault } from "../setup/roles.ts";
@@ -14,6 +15,7 @@ export function addSetupCommands(program: Command, shared: FlagSource): void {
     .description(
       "write the settings, secrets and first rules of a new hub; asks what flags leave open",
     )
+    .option("--name <name>", "such as staging: for the proxy, the unit and the inspector")
     .option("--advertise <url>", "where clients reach it (default: only on this machine)")
     .option("--origin <origin>", "a site with pages that connect; may be repeated", collect)
     .option("--private", "visitors may not follow /config")
@@ -35,26 +37,61 @@ export function addSetupCommands(program: Command, shared: FlagSource): void {
     )
     .option("--tls-cert <file>", "TLS ends in copse, with this certificate; with --proxy, there")
     .option("--tls-key <file>", "its key")
-    .action(async (dir: string, flags: InitAnswers) =>
-      (await import("../commands/init.ts")).init(dir, flags, shared()),
-    );
-  const meanings = Object.entries(roles).map(([role, words]) => `  ${role.padEnd(8)}${words}`);
-  program
+    .option("--update", "instead, give an existing folder the roles and settings of this release")
+    .action(async (dir: string, { update, ...flags }: InitAnswers & { update?: true }) => {
+      if (update === undefined)
+        return (await import("../commands/init.ts")).init(dir, flags, shared());
+      if (Object.keys(flags).length > 0) throw new UsageError("--update takes no other flags");
+      return (await import("../commands/init-update.ts")).updateFolder(dir, shared());
+    });
+  const meanings = Object.entries(roles).map(([role, words]) => `  ${role.padEnd(10)}${words}`);
+  const token = program
     .command("token")
-    .description("tokens of the hub's own issuer, for workers, CI and people")
+    .description("tokens of the hub's own issuer, for workers, CI and people");
+  token
     .command("create <name>")
     .description("print a token for this name")
-    .requiredOption("--config <file>", "the settings that copse init wrote")
+    .addOption(configOption())
     .requiredOption("--role <role>", `${Object.keys(roles).join(", ")}; may be repeated`, collect)
-    .addOption(
-      new Option("--expires <time>", "its life, such as 12h or 30d")
-        .argParser(lifetime)
-        .default(lifetime(`${tokenDaysDefault}d`), `${tokenDaysDefault}d`),
+    .option(
+      "--expires <time>",
+      `its lifetime, such as 12h (default: ${tokenDaysDefault}d; with --link, 1d)`,
+      lifetime,
     )
+    .option("--link", "print a link that logs its user in to the inspector")
     .addHelpText("after", `\nRoles, under the first rules:\n${meanings.join("\n")}`)
     .action(async (name: string, flags: TokenFlags) =>
       (await import("../commands/token.ts")).createToken(name, flags, shared()),
     );
+  token
+    .command("list")
+    .description("list the tokens that were created from this folder, and which are revoked")
+    .addOption(configOption())
+    .action(async ({ config }: { config: string }) =>
+      (await import("../commands/token.ts")).listTokens(config, shared()),
+    );
+  const key = program.command("key").description("the key that signs the hub's own tokens");
+  key
+    .command("rotate")
+    .description("add a new key for new tokens; the old tokens still work")
+    .addOption(configOption())
+    .action(async ({ config }: { config: string }) =>
+      (await import("../commands/keys.ts")).rotateKey(config, shared()),
+    );
+  key
+    .command("retire")
+    .description("remove all keys but the newest, which ends their tokens and sessions")
+    .addOption(configOption())
+    .action(async ({ config }: { config: string }) =>
+      (await import("../commands/keys.ts")).retireKeys(config, shared()),
+    );
+}
+
+function configOption(): Option {
+  return new Option(
+    "--config <file>",
+    "the settings that copse init wrote, of any member",
+  ).makeOptionMandatory();
 }
 
 function lifetime(text: string): number {

@@ -20,6 +20,7 @@ import { durationMs } from "@copse/server/duration";
 import type { Logger } from "pino";
 import { inspectorFiles } from "../package-files.ts";
 import { edgeCount } from "../serving/local-edges.ts";
+import { withName } from "./hub-name.ts";
 
 export type ServeFlags = GivenSettings & { readonly config?: string; readonly welcome?: boolean };
 
@@ -71,7 +72,7 @@ export function toConfig(
       peerTls(flags),
     ),
     snapshots: scheduleOf(flags),
-    files: inspectorFiles(),
+    files: withName(inspectorFiles(), flags.name),
     logger,
     onFatal,
   });

@@ -5,6 +5,7 @@ import { isLoopback } from "@copse/server";
 import { UsageError } from "../exit-code.ts";
 
 export interface InitAnswers {
+  readonly name?: string;
   readonly advertise?: string | undefined;
   readonly origin?: readonly string[] | undefined;
   readonly private?: boolean;
@@ -28,6 +29,7 @@ export interface PlannedMember {
 }
 
 export interface HubPlan {
+  readonly name: string | null;
   readonly url: URL;
   readonly origins: readonly string[];
   readonly isPrivate: boolean;
@@ -38,11 +40,16 @@ export interface HubPlan {
   readonly members: readonly PlannedMember[];
 }
 
-const portDefault = 7181;
+export const portDefault = 7181;
 /** Distances from a member's port for clients, so that several members fit on one machine. */
-const toPeerPort = 100;
+export const toPeerPort = 100;
 const toAdminPort = 2_000;
-const privateNetworks = ["127.0.0.1", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"];
+export const privateNetworks: string[] = [
+  "127.0.0.1",
+  "10.0.0.0/8",
+  "172.16.0.0/12",
+  "192.168.0.0/16",
+];
 
 /** @throws UsageError */
 export function planOf(answers: InitAnswers): HubPlan {
@@ -70,6 +77,7 @@ export function planOf(answers: InitAnswers): HubPlan {
     throw new UsageError("other machines reach this hub, so it needs TLS: --advertise wss://HOST");
   const proxies = isHere ? ["127.0.0.1"] : privateNetworks;
   return {
+    name: answers.name ?? null,
     url: given ?? new URL(`ws://${planned[0]!.address}`),
     origins: origin.flatMap((list) => list.split(/[\s,]+/)).filter((one) => one !== ""),
     isPrivate: answers.private === true,
@@ -95,7 +103,7 @@ export function advertisedOf(text: string): URL {
 /** Names go into the files of proxies and into folder names, so they have no other characters. */
 const hostPattern = /^(\w[\w.-]*|\[[\da-f:.]+\])$/i;
 
-function endpointOf(
+export function endpointOf(
   text: string,
   flag: string,
   portIfNone?: number,
@@ -114,7 +122,7 @@ function singleOf(listen: string): PlannedMember {
   return { folder: "", address, listen, adminListen: adminListenOf(port), peer: null };
 }
 
-function membersOf(list: string, portIfNone: number): readonly PlannedMember[] {
+export function membersOf(list: string, portIfNone: number): readonly PlannedMember[] {
   const members = list.split(",").map((text): PlannedMember => {
     const { host, port } = endpointOf(text, "--members", portIfNone);
     // On its own machine, a name may mean 127.0.1.1.

@@ -8,7 +8,17 @@ export const roles = {
   worker: "a reader that also changes /locks, /election, /cron, /jobs and /services",
   editor: "a reader that also changes /config",
   admin: "may do everything",
+  deployer: "an editor that also stores the schemas below /config",
 } as const;
+
+/** A deployer's token also has this role, so the rules of older hubs need no change. */
+export function withImplied(given: readonly string[]): readonly string[] {
+  return [...new Set([...given, ...(given.includes("deployer") ? ["editor"] : [])])];
+}
+
+export const schemaWriters: Readonly<Record<string, readonly string[]>> = {
+  "/config": [`claim ${ownIssuer}:role=deployer`],
+};
 
 export const tokenDaysDefault = 365;
 /** A revocation is kept for this long. */
@@ -25,7 +35,12 @@ export function identityOf(isPrivate: boolean, secretFile: string): object {
     lifetimeMsMax: tokenDaysMax * 86_400_000,
   };
   const anonymous = isPrivate ? "deny" : "follow";
-  return { issuers: [issuer], admins: [`claim ${ownIssuer}:role=admin`], anonymous };
+  return {
+    issuers: [issuer],
+    admins: [`claim ${ownIssuer}:role=admin`],
+    schemas: schemaWriters,
+    anonymous,
+  };
 }
 
 /** Returns the document with one line for each grant, because people edit it. */

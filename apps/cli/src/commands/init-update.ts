@@ -1,0 +1,59 @@
+/** init --update: gives the folder of an older release what `init` writes today. */
+import { existsSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import type { GivenSettings } from "@copse/server";
+import { UsageError } from "../exit-code.ts";
+import { settingsFile, snapshots } from "../setup/hub-folder.ts";
+import { schemaWriters } from "../setup/roles.ts";
+import {
+  completeGitignore,
+  editJson,
+  type IdentityContent,
+  ownIssuerIn,
+  WrittenHub,
+} from "../setup/written-hub.ts";
+import { print, printAll, type SharedFlags } from "../terminal.ts";
+
+export function updateFolder(top: string, { output }: SharedFlags): void {
+  const below = existsSync(join(top, ".")) ? readdirSync(top).sort() : [];
+  const config = ["", ...below]
+    .map((name) => join(top, name, settingsFile))
+    .find((file) => existsSync(file));
+  if (config === undefined) throw new UsageError(`${top} is not a folder of copse init`);
+  const hub = new WrittenHub(config);
+  // It refuses a folder without the hub's own issuer, before anything is written.
+  for (const member of hub.members) hub.keysOf(member);
+  const changes = new Map<string, string>();
+  const proxy = hub.changeProxy((addresses) => addresses);
+  if (proxy !== null)
+    changes.set(proxy, "no client can make the proxy drop a member. Reload the proxy");
+  for (const { config: file, identity, folder } of hub.members) {
+    if (editJson(identity, addDeployer))
+      changes.set(identity, "the role deployer. Upgrade the member first");
+    if (editJson(file, completeSettings))
+      changes.set(
+        file,
+        "scheduled snapshots, and the addresses of private clients. Restart the member",
+      );
+    if (completeGitignore(folder))
+      changes.set(join(folder, ".gitignore"), "further keys, and snapshots");
+  }
+  if (output === "json") return print(JSON.stringify({ changed: [...changes.keys()] }));
+  if (changes.size === 0) return print(`${top} is up to date`);
+  const lines = [...changes].map(([file, what]) => `    ${file}: ${what}`);
+  printAll(["Changed these files. Copy each to its machine:", "", ...lines]);
+}
+
+function addDeployer(content: IdentityContent): void {
+  const role = ownIssuerIn(content).claims?.role;
+  if (typeof role === "object" && role.values?.includes("deployer") === false)
+    role.values.push("deployer");
+  content.schemas ??= schemaWriters;
+}
+
+function completeSettings(settings: GivenSettings): void {
+  if (settings.snapshotEvery === undefined) Object.assign(settings, { ...snapshots, ...settings });
+  // Only for the networks that `init` chose: their user may have put a second proxy in front.
+  if (settings.trustProxy?.includes("192.168.0.0/16") === true && settings.proxyHops === undefined)
+    Object.assign(settings, { proxyHops: 1 });
+}

@@ -1,0 +1,167 @@
+/** The folder and the proxy's block for a member that joins or leaves a hub of `init`. */
+import { existsSync, readFileSync } from "node:fs";
+import { isIP } from "node:net";
+import { join } from "node:path";
+import { type GivenSettings, isLoopback } from "@copse/server";
+import { UsageError } from "../exit-code.ts";
+import { settingOf } from "../settings/settings.ts";
+import { jsonIn, textOf } from "../text-files.ts";
+import { serviceOf } from "./host-files.ts";
+import {
+  jsonOf,
+  newSecret,
+  pathWithin,
+  peerSecretFile,
+  settingsFile,
+  unitFile,
+} from "./hub-folder.ts";
+import {
+  endpointOf,
+  membersOf,
+  type PlannedMember,
+  privateNetworks,
+  toPeerPort,
+} from "./hub-plan.ts";
+import {
+  completeGitignore,
+  editJson,
+  memberOf,
+  replaceFile,
+  type WrittenHub,
+  type WrittenMember,
+} from "./written-hub.ts";
+
+/** They belong to the first start of one member, or to one machine. */
+const notCopied = ["found", "zookeeperAdvertise"];
+
+export interface JoiningMember extends PlannedMember {
+  readonly id: string;
+  readonly path: string;
+}
+
+/**
+ * @param listen HOST:PORT for clients; by default the peer's host, with the port that `init` gives
+ * it
+ * @throws UsageError
+ */
+export function joiningMemberOf(
+  hub: WrittenHub,
+  id: string,
+  peer: string,
+  listen?: string,
+): JoiningMember {
+  const { host, port } = endpointOf(peer, "--peer");
+  const usual = endpointOf(hub.own.settings.listen ?? "127.0.0.1:7181", "listen").port;
+  const own = listen === undefined ? null : endpointOf(listen, "--listen");
+  const clientPort = own?.port ?? (usual < 1_024 ? usual : port - toPeerPort);
+  const [planned] = membersOf(clientPort === usual ? host : `${host}:${clientPort}`, usual);
+  const path = join(hub.top, planned!.folder);
+  const taken = existsSync(join(path, settingsFile)) ? memberOf(join(path, settingsFile)) : null;
+  if (
+    taken !== null &&
+    !hub.members.some((member) => member.id === id && member.identity === taken.identity)
+  )
+    throw new UsageError(
+      `${path} is the folder of member ${taken.id}: move it away, or use that id`,
+    );
+  const bound = planned!.listen.replace(/:\d+$/, "");
+  const peerPlace = { address: peer, listen: `${bound}:${port}` };
+  return { ...planned!, listen: listen ?? planned!.listen, peer: peerPlace, id, path };
+}
+
+/**
+ * Writes the folder, and returns the next steps. A member's data stays as it is.
+ * @param peers the addresses of all members for their peers, by id
+ */
+export function writeJoiningMember(
+  hub: WrittenHub,
+  joining: JoiningMember,
+  peers: ReadonlyMap<string, string>,
+): readonly string[] {
+  const { id, path, address, listen, adminListen, peer } = joining;
+  const isElsewhere = !isLoopback(endpointOf(address, "--peer").host);
+  const lacking = isElsewhere
+    ? hub.members.filter(({ settings }) => settings.peerSecretFile === undefined)
+    : [];
+  const secret = newSecret();
+  for (const member of lacking) {
+    replaceFile(join(member.folder, peerSecretFile), secret);
+    editJson(member.config, (settings) => Object.assign(settings, { peerSecretFile }));
+  }
+  const model = memberOf(hub.own.config);
+  const written = jsonIn(textOf(model.config), model.config) as GivenSettings;
+  const copied = Object.entries(written).filter(([name]) => !notCopied.includes(name));
+  const settings: GivenSettings = {
+    ...Object.fromEntries(copied),
+    id,
+    listen,
+    adminListen,
+    // Without TLS, each member has its own address.
+    ...(written.advertise?.startsWith("ws:") === true && { advertise: `ws://${address}` }),
+    ...(isElsewhere && trustOf(model, peers)),
+    peers: [...peers].map((entry) => entry.join("=")).join(","),
+    peerListen: peer!.listen,
+    join: true,
+  };
+  const outside: string[] = [];
+  for (const file of filesOf(hub, model)) {
+    const name = pathWithin(model.folder, file);
+    if (name === null) outside.push(file);
+    else replaceFile(join(path, name), readFileSync(join(model.folder, name)));
+  }
+  completeGitignore(path);
+  replaceFile(join(path, settingsFile), jsonOf(settings));
+  const former = addressesOf(hub, id);
+  const proxy = hub.changeProxy((all) =>
+    all.includes(address) ? all : [...all.filter((one) => !former.includes(one)), address],
+  );
+  const service = serviceOf(settings.name ?? null);
+  return [
+    ...lacking.map(
+      (member) =>
+        `Member ${member.id} had no secret for its peers. Copy ${peerSecretFile} and ${settingsFile} from ${member.folder} to it, and restart it.`,
+    ),
+    ...outside.map((file) => `The new member also needs ${file}.`),
+    `Install copse on its machine, copy ${path} there (for systemd, to /var/lib/${service}), and start it:`,
+    "",
+    `    copse serve --config ${join(path, settingsFile)}`,
+    "",
+    ...(proxy === null ? [] : [`Then give the proxy ${proxy} again, and reload it.`]),
+  ];
+}
+
+/** Returns the file of the proxy's block if it has changed. */
+export function dropFromProxy(hub: WrittenHub, id: string): string | null {
+  const former = addressesOf(hub, id);
+  return hub.changeProxy((all) => all.filter((one) => !former.includes(one)));
+}
+
+/** A proxy beside a single member reaches other machines from the address of that machine. */
+function trustOf(
+  { id, settings: { trustProxy = [] } }: WrittenMember,
+  peers: ReadonlyMap<string, string>,
+): GivenSettings {
+  if (trustProxy.length === 0 || !trustProxy.every((network) => isLoopback(network))) return {};
+  const host = (peers.get(id) ?? "").replace(/:\d+$/, "").replace(/^\[|\]$/g, "");
+  return { trustProxy: isIP(host) === 0 ? privateNetworks : [host], proxyHops: 1 };
+}
+
+/** The files that a member's settings name, and those that `init` has put beside them. */
+function filesOf(hub: WrittenHub, model: WrittenMember): readonly string[] {
+  const named = Object.entries(model.settings).flatMap(([name, file]) =>
+    settingOf(name)?.value === "<file>" && name !== "auditFile" ? [String(file)] : [],
+  );
+  const beside = [unitFile, ".gitignore"].filter((name) => existsSync(join(model.folder, name)));
+  return [...named, ...hub.keysOf(model).map(({ file }) => file), ...beside];
+}
+
+/** The addresses that a proxy may have for the members with this id. */
+function addressesOf({ members }: WrittenHub, id: string): readonly string[] {
+  return members
+    .filter((member) => member.id === id)
+    .flatMap(({ settings: { listen = "", peers = "" } }) => {
+      const [, host = "127.0.0.1"] =
+        new RegExp(`(?:^|,)${Number(id)}=([^,]+):\\d+`).exec(peers) ?? [];
+      return [listen, listen.replace(/^.*:/, `${host}:`)];
+    });
+}

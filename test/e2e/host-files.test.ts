@@ -1,0 +1,75 @@
+/** The unit and the proxy's block have one source, and no document lets npx download a package. */
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, renameSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, expect, it } from "vitest";
+import { unitOf } from "../../apps/cli/src/setup/host-files.ts";
+import { CertificateAuthority } from "../support/certificates.ts";
+import { temporaryFolder } from "../support/hub.ts";
+import { run } from "../support/machine.ts";
+import { killAll, root } from "../support/processes.ts";
+import { copseOffline } from "../support/written-hub.ts";
+
+afterAll(killAll);
+
+const textOf = (...names: string[]): string => readFileSync(join(...names), "utf8");
+const exposed = ["--advertise", "wss://copse.example.com"];
+
+it("the guide has the block of init, and apps/operations its unit", async () => {
+  const top = temporaryFolder("host-files");
+  await copseOffline("init", top, ...exposed, "--members", "10.0.0.1,10.0.0.2,10.0.0.3");
+  expect(textOf(root, "apps/docs/operating/deploying.md")).toContain(textOf(top, "nginx.conf"));
+  await expect(unitOf({ name: null, needsLowPort: false, layout: "etc" })).toMatchFileSnapshot(
+    join(root, "apps/operations/systemd/copse.service"),
+  );
+});
+
+it("a name is in the block and the unit, and one that could add lines to them is refused", async () => {
+  const top = temporaryFolder("host-files");
+  const refused = await copseOffline("init", top, ...exposed, "--name", "a;\n<b>");
+  expect([refused.code, readdirSync(top)]).toEqual([2, []]);
+  await copseOffline("init", top, ...exposed, "--name", "staging");
+  expect(textOf(top, "nginx.conf")).toMatch(
+    /upstream copse-staging \{[^$]+http:\/\/copse-staging;/,
+  );
+  expect(textOf(top, "copse.service")).toMatch(/\(staging\)[\s\S]+StateDirectory=copse-staging\n/);
+});
+
+it.each([[[]], [["--members", "a,b,c"]]])(
+  "a certificate in the folder moves with it (%j)",
+  async (flags) => {
+    const [top, moved] = [join(temporaryFolder("host-files"), "hub"), temporaryFolder("moved")];
+    const { cert, key } = new CertificateAuthority().sign("copse", "copse.example.com");
+    mkdirSync(top);
+    copyFileSync(cert, join(top, "cert.pem"));
+    copyFileSync(key, join(top, "key.pem"));
+    const tls = ["--tls-cert", join(top, "cert.pem"), "--tls-key", join(top, "key.pem")];
+    await copseOffline("init", top, ...exposed, ...tls, ...flags);
+    run("git", "init", "-q", top);
+    expect(run("git", "-C", top, "ls-files", "-o", "--exclude-standard")).not.toMatch(/key|secret/);
+    renameSync(join(top, flags.length === 0 ? "" : "b"), join(moved, "copse"));
+    if (flags.length > 0) renameSync(top, join(moved, "gone"));
+    expect(await copseOffline("check-config", join(moved, "copse/copse.json"))).toMatchObject({
+      code: 0,
+    });
+  },
+);
+
+it("no document has a command that could download the npm package copse", () => {
+  const files = run(
+    "git",
+    "-C",
+    root,
+    "ls-files",
+    "apps/*.md",
+    "packages/*.md",
+    "apps/*.html",
+    "apps/operations",
+  );
+  const risky = /\b(npx|bunx|npm exec|pnpm dlx|npm i(nstall)?)( -y| --yes| -g| --no)? copse\b/;
+  expect(
+    files
+      .trim()
+      .split("\n")
+      .filter((file) => risky.test(textOf(root, file))),
+  ).toEqual([]);
+});
