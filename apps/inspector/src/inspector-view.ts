@@ -9,6 +9,7 @@ import { routeOf, type ViewName, viewHash, znodeHash } from "./model/route.ts";
 import { shortcutOf } from "./model/shortcuts.ts";
 import "./parts/find-box.ts";
 import { healthOf, levelOf } from "./parts/health.ts";
+import { hubName } from "./parts/hub-name.ts";
 import { icon } from "./parts/icons.ts";
 import { PageElement, reactive } from "./parts/page-element.ts";
 import { pageStyles } from "./parts/page-styles.ts";
@@ -83,7 +84,7 @@ export class InspectorView extends PageElement {
     return html`
       <header class=${screen} @login=${() => (this.isAsking = true)}>
         <a class="skip button" href=${znodeHash(selectedPath)} @click=${this.#skip}>Skip to the tree</a>
-        <h1>${logo}copse</h1>
+        <h1>${logo}${hubName === null ? "copse" : html`<span class="product">copse</span><span class="hub">${hubName}</span>`}</h1>
         ${isAsking ? nothing : this.#bar()}
       </header>
       <copse-alerts .login=${this.login} .isAsking=${isAsking} .members=${this.#members.value ?? []} .view=${route.view}></copse-alerts>
@@ -127,6 +128,7 @@ export class InspectorView extends PageElement {
     if (!isCopseError(error, "AUTH_FAILED") || (this.mayVisit && !this.login.isIn)) return;
     this.#refusal =
       error.reason === "expired" ? "Your login has expired." : "The server does not accept this.";
+    this.login.refused();
     this.isAsking = true;
   }
 
@@ -216,7 +218,8 @@ export class InspectorView extends PageElement {
     this.route = routeOf(location.hash);
     const { view, path } = this.route;
     const title = view !== "tree" ? views[view].title : path;
-    document.title = title === "/" ? "copse" : `${title} · copse`;
+    // The name comes first, because a narrow tab shows little.
+    document.title = [hubName ?? [], title === "/" ? [] : title, "copse"].flat().join(" · ");
     if (view === "tree") this.model.select(path);
     void this.updateComplete.then(() => {
       this.renderRoot.querySelector("copse-tree")?.showSelected();

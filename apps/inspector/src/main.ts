@@ -42,6 +42,7 @@ function show(mode: PageMode, isSameUser: boolean): void {
     const hasLostUser = hadUser && user === null && state === "connected" && !login.isIn;
     if (user !== null && !hadUser) login.user = user;
     hadUser ||= user !== null;
+    queueMicrotask(considerOffer);
     if (next === mode && !hasLostUser) return;
     // Other listeners still learn of the present event.
     queueMicrotask(() => {
@@ -59,7 +60,20 @@ function nextMode(mode: PageMode, copse: Copse): PageMode {
   return state !== "closed" && reason?.includes("no quorum") === true ? "outage" : mode;
 }
 
+/** Uses the token of a link once it is certain that nobody is logged in. Else a banner asks. */
+function considerOffer(): void {
+  const view = document.querySelector("copse-inspector");
+  if (login.offer === null || view === null) return;
+  const { state, refusal, identities } = view.model.copse;
+  const isAnonymous = !login.isIn && !login.isCutOff && personOf(identities.get()) === null;
+  const isRefused = isCopseError(refusal, "AUTH_FAILED");
+  if (isRefused || (state === "connected" && isAnonymous)) login.withToken(login.offer);
+  else view.renderRoot.querySelector("copse-alerts")?.requestUpdate();
+}
+
 const login = new Login(page, () => show("session", false));
+// A link that is pasted into an open tab loads nothing.
+addEventListener("hashchange", () => login.takeOffer() && considerOffer());
 if (!login.isReturning) show("session", true);
 void login.prepare().then(() => {
   if (login.isReturning) show("session", false);

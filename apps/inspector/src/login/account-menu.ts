@@ -29,6 +29,18 @@ export class AccountMenu extends PageElement {
       padding: var(--s2) var(--s3);
       overflow-wrap: anywhere;
     }
+    .check {
+      display: flex;
+      gap: var(--s2);
+      align-items: center;
+      padding-inline: var(--s3);
+      min-height: var(--control);
+    }
+    .check input {
+      width: 1.125rem;
+      min-height: 1.5rem;
+      margin: 0;
+    }
     .ends {
       color: var(--warn);
       font-weight: 600;
@@ -44,7 +56,7 @@ export class AccountMenu extends PageElement {
     const user = personOf(identities);
     const logIn = (): void => this.emit("login");
     if (user === null) return html`<button @click=${logIn}>Log in</button>`;
-    const { renews } = this.login;
+    const { renews, stays } = this.login;
     const leftMs = (expiresAt ?? Number.POSITIVE_INFINITY) - Date.now();
     return html`${leftMs < nearMs && !renews ? html`<span class="ends" role="status">${endsIn(leftMs)}</span>` : nothing}
       ${menu(
@@ -55,9 +67,15 @@ export class AccountMenu extends PageElement {
             ${expiresAt === null ? nothing : html`<p class="empty">${renews ? "Renews itself before" : "Ends at"} ${timeOf(expiresAt)}</p>`}
           </div>
           <hr />
+          ${stays === null ? nothing : html`<label class="check"><input type="checkbox" .checked=${stays} @change=${this.#stay} />Stay logged in</label>`}
           <button class="quiet" @click=${logIn}>Log in as another user</button>
           <button class="quiet" @click=${this.#logOut}>Log out</button>`,
       )}`;
+  }
+
+  #stay({ target }: Event): void {
+    this.login.stays = (target as HTMLInputElement).checked;
+    this.requestUpdate();
   }
 
   async #logOut(): Promise<void> {

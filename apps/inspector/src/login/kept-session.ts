@@ -10,7 +10,7 @@ let present: Keep | null = null;
 
 /** @param page several hubs may share an origin */
 export function keptSession(page: string, isLoading: boolean): Keep {
-  const name = `copse session ${page}`;
+  const name = nameOf(page);
   const keep: Keep = {
     load: () => (isLoading ? read(name) : null),
     save: (session) => {
@@ -20,6 +20,14 @@ export function keptSession(page: string, isLoading: boolean): Keep {
   present = keep;
   if (!isLoading) write(name, null);
   return keep;
+}
+
+export function hasKeptSession(page: string): boolean {
+  return read(nameOf(page)) !== null;
+}
+
+function nameOf(page: string): string {
+  return `copse session ${page}`;
 }
 
 /** For a connection without a session. The kept one stays, so that the page can return to it. */

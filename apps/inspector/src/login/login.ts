@@ -1,5 +1,12 @@
-/** The credentials of the page's user, only in memory. */
+/**
+ * The credentials of the page's user. They are only in memory, unless the user stays logged in.
+ *
+ * Invariants: the token of a link leaves the address before anything else happens, and it never
+ * replaces a login without the user's consent.
+ */
 import type { AuthReason, Credential } from "@copse/client";
+import { hasKeptSession } from "./kept-session.ts";
+import { KeptToken } from "./kept-token.ts";
 import type { Provider, Tokens } from "./oidc.ts";
 
 export class Login {
@@ -12,13 +19,53 @@ export class Login {
   isCutOff = false;
   /** The form that was used last. */
   way: "token" | "password" | null = null;
+  /** The token of a link, until it is used or declined. */
+  offer: string | null = null;
+  readonly #kept: KeptToken;
   #credentials: readonly Credential[] = [];
   #tokens: Tokens | null = null;
+  #isFromProvider = false;
   readonly #changed: () => void;
 
   constructor(page: string, changed: () => void) {
     this.page = page;
     this.#changed = changed;
+    this.#kept = new KeptToken(page, (token) => {
+      if (token === this.token) this.out();
+    });
+    const token = this.#kept.adopt(hasKeptSession(page));
+    if (token !== null) this.#keep({ token, refreshToken: null });
+    this.takeOffer();
+  }
+
+  /** Returns true if the address had a link's token. */
+  takeOffer(): boolean {
+    const [, token] = /^#\/?login=(.*)/.exec(location.hash) ?? [];
+    if (token === undefined) return false;
+    history.replaceState(null, "", this.page);
+    this.offer = token === this.token ? null : token;
+    return true;
+  }
+
+  /** Null for a password. */
+  get token(): string | null {
+    return this.#tokens?.token ?? null;
+  }
+
+  /** Null if this login can't be kept: a password, or a provider's short-lived token. */
+  get stays(): boolean | null {
+    if (this.token === null || this.#isFromProvider) return null;
+    return this.#kept.has(this.token);
+  }
+
+  set stays(stays: boolean) {
+    if (stays) this.#kept.keep(this.token!);
+    else this.#kept.leave(this.token);
+  }
+
+  /** A new tab should not begin with a token that the hub refuses. */
+  refused(): void {
+    if (this.stays === true) this.stays = false;
   }
 
   /** A provider has redirected to this page. */
@@ -36,6 +83,8 @@ export class Login {
     try {
       const { finish } = await import("./oidc.ts");
       this.#keep(await finish(this.provider, this.page, new URL(location.href)));
+      this.#isFromProvider = true;
+      this.#kept.leave(null);
     } catch (error) {
       this.problem = (error as Error).message;
     }
@@ -61,6 +110,8 @@ export class Login {
 
   withPassword(user: string, password: string): void {
     this.way = "password";
+    this.offer = null;
+    this.#kept.leave(null);
     this.#tokens = null;
     this.#credentials =
       user === "super"
@@ -69,9 +120,13 @@ export class Login {
     this.#changed();
   }
 
-  withToken(token: string): void {
+  withToken(token: string, stays = false): void {
     this.way = "token";
+    this.offer = null;
+    this.#isFromProvider = false;
     this.#keep({ token: token.trim(), refreshToken: null });
+    if (stays) this.#kept.keep(this.token!);
+    else this.#kept.leave(null);
     this.#changed();
   }
 
@@ -81,6 +136,7 @@ export class Login {
   }
 
   out(): void {
+    this.#kept.leave(this.token);
     this.#tokens = null;
     this.#credentials = [];
     this.problem = this.user = null;

@@ -2,6 +2,7 @@
  * The login with an OpenID provider: an authorization code with PKCE (RFC 7636). A response is
  * valid only with the state and nonce that this tab sent.
  */
+import { payloadOf } from "./token-claims.ts";
 
 export interface Provider {
   readonly issuer: string;
@@ -112,19 +113,6 @@ function isFor(payload: Record<string, unknown> | null, audience: readonly strin
   return (Array.isArray(aud) ? aud : [aud]).some(
     (one) => typeof one === "string" && audience.includes(one),
   );
-}
-
-/** The hub verifies the token. */
-function payloadOf(token: unknown): Record<string, unknown> | null {
-  try {
-    const [, payload = ""] = String(token).split(".");
-    const bytes = Uint8Array.from(atob(payload.replaceAll("-", "+").replaceAll("_", "/")), (unit) =>
-      unit.charCodeAt(0),
-    );
-    return JSON.parse(new TextDecoder().decode(bytes)) as Record<string, unknown>;
-  } catch {
-    return null;
-  }
 }
 
 function random(): string {

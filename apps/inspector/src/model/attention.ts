@@ -45,6 +45,10 @@ export function problemsOf({
   const down = members.filter(({ state }) => state === "down");
   return [
     ...down.map(({ id }) => ({ text: `Member ${id} is down`, href: ensemble, isBad: true })),
+    ...members.flatMap(({ id, differs }) => {
+      const text = `Member ${id} differs from the others in its identity file: ${differs?.join(", ")}`;
+      return differs === undefined ? [] : { text, href: ensemble, isBad: true };
+    }),
     ...rejected.slice(0, rejectedMax).map(rejectedValue),
     ...(stats?.pressures ?? []).map((what) => ({
       text: `${resources[what] ?? what} is nearly full`,

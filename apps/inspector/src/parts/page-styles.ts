@@ -29,6 +29,18 @@ export const pageStyles: CSSResult = css`
     font-weight: 700;
     letter-spacing: -0.02em;
   }
+  h1 .hub {
+    overflow: hidden;
+    max-width: min(12rem, 24vw);
+    padding: 1px var(--s2);
+    border: 1px solid var(--accent);
+    border-radius: 1rem;
+    color: var(--accent);
+    font-size: var(--small);
+    letter-spacing: normal;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
   h1 svg {
     width: 1.625rem;
     fill: var(--accent);
@@ -136,6 +148,9 @@ export const pageStyles: CSSResult = css`
     }
     h1 {
       margin: 0;
+    }
+    h1 .product {
+      display: none;
     }
     nav {
       position: fixed;

@@ -2,10 +2,12 @@
 import type { ShownMember } from "@copse/client";
 import { css, html, nothing, type TemplateResult } from "lit";
 import type { Login } from "../login/login.ts";
+import { payloadOf } from "../login/token-claims.ts";
 import type { ViewName } from "../model/route.ts";
 import { healthOf, levelOf } from "../parts/health.ts";
 import { notice } from "../parts/notice.ts";
 import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
+import { personOf } from "../parts/people.ts";
 
 const stateWords = {
   connecting: "There is no connection yet.",
@@ -25,6 +27,10 @@ export class AlertsView extends PageElement {
       padding-inline: var(--s4);
       border-block-end-color: var(--line);
       border-radius: 0;
+    }
+    .row {
+      flex-wrap: wrap;
+      margin-block-start: var(--s2);
     }
     small {
       display: block;
@@ -49,7 +55,27 @@ export class AlertsView extends PageElement {
   }
 
   override render(): TemplateResult {
-    return html`${this.#connection()}${this.#lostLogin()}`;
+    return html`${this.#connection()}${this.#lostLogin()}${this.#offer()}`;
+  }
+
+  #offer(): Markup {
+    const { login } = this;
+    const { offer } = login;
+    const user = personOf(this.model.copse.identities.get()) ?? login.user;
+    if (offer === null || (user === null && !login.isCutOff)) return nothing;
+    const invited = String(payloadOf(offer)?.["sub"] ?? "another user");
+    const decline = (): void => {
+      login.offer = null;
+      this.requestUpdate();
+    };
+    return notice(
+      "warn",
+      html`<p>This link logs you in as ${invited}${user === null ? "" : `, but you are logged in as ${user}`}.</p>
+        <div class="row">
+          <button @click=${() => login.withToken(offer)}>Continue as ${invited}</button>
+          <button class="quiet" @click=${decline}>Keep my login</button>
+        </div>`,
+    );
   }
 
   #connection(): Markup {

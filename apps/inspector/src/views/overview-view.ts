@@ -57,16 +57,17 @@ export class OverviewView extends PageElement {
     const [{ members }] = await Promise.all([copse.ensemble(), this.model.lookAtStanding()]);
     if (!this.model.standing?.isAdmin)
       return { members, queues: null, sessions: null, stats: null, rejected: [] };
-    const [{ queues }, { sessions }, stats, rejected, work] = await Promise.all([
+    const [{ queues }, { sessions }, stats, rejected, work, asked] = await Promise.all([
       findQueues(copse),
       findSessions(copse, null),
       copse.stats(),
       // An older member does not know the op.
       rejectedValues(copse).catch(() => []),
       findWork(copse),
+      members.length > 1 ? copse.ensemble({ stats: true }) : { members },
     ]);
     noteHubTime(stats.time);
-    return { members, queues, sessions, stats, rejected, work };
+    return { members: asked.members, queues, sessions, stats, rejected, work };
   }
 
   get #tops(): ReturnType<typeof this.model.childrenOf> {

@@ -21,6 +21,7 @@ import {
   onOneLine,
 } from "../parts/data-forms.ts";
 import { formStyles } from "../parts/form-styles.ts";
+import { hubName } from "../parts/hub-name.ts";
 import { hasFlags, jsonUnitsMax, parsed } from "../parts/kinds.ts";
 import { notice } from "../parts/notice.ts";
 import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
@@ -149,7 +150,7 @@ export class EditView extends PageElement {
     return html`<section class="review card" aria-labelledby="title">
       <form @submit=${submit}>
         <div class="row apart">
-          <h3 id="title">Review</h3>
+          <h3 id="title">Review${hubName === null ? "" : ` for ${hubName}`}</h3>
           <span class="badge">${theirs === null ? "Not saved yet" : `Yours, compared with version ${theirs.stat.version}`}</span>
         </div>
         <div class="findings stack" tabindex="0" role="group" aria-label="What will change">

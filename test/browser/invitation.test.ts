@@ -1,0 +1,136 @@
+/** A link logs a colleague in, a login may span tabs, and the page shows the hub's name. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { decodeJwt } from "jose";
+import type { Browser, BrowserContext, Page } from "playwright";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { launch } from "../support/chromium.ts";
+import { copse, freePort, killAll } from "../support/processes.ts";
+import { copseOffline, serveFolder, startWritten, tokenFrom } from "../support/written-hub.ts";
+
+let browser: Browser;
+let config = "";
+let url = "";
+let home = "";
+const links = { maria: "", ada: "" };
+const tokenIn = (link: string): string => link.split("#login=")[1]!;
+
+async function open(context: BrowserContext, address: string): Promise<Page> {
+  const page = await context.newPage();
+  await page.goto(address);
+  return page;
+}
+
+const shows = (page: Page, user: string): Promise<void> =>
+  page.locator(`summary[title="${user}"]`).waitFor();
+const isAnonymous = (page: Page): Promise<void> =>
+  page.getByRole("button", { name: "Log in" }).waitFor();
+
+beforeAll(async () => {
+  [browser, { config, url }] = await Promise.all([launch(), startWritten("--name", "staging")]);
+  home = `${url.replace("ws", "http")}/`;
+  [links.maria, links.ada] = await Promise.all([
+    tokenFrom(config, "maria", "editor", "--link"),
+    tokenFrom(config, "ada", "admin", "--link"),
+  ]);
+  await copse(url, "--token", tokenIn(links.maria), "create", "/config/shop", '{"sale":true}');
+});
+afterAll(async () => {
+  await browser.close();
+  killAll();
+});
+
+it("a link lasts a day, leaves the address, and replaces a login only on request", async () => {
+  const { iat, exp } = decodeJwt(tokenIn(links.maria));
+  expect(exp! - iat!).toBe(86_400);
+  const context = await browser.newContext();
+  const page = await open(context, links.maria);
+  await shows(page, "maria");
+  expect([page.url(), await page.evaluate(() => localStorage.length)]).toEqual([home, 0]);
+  await page.goto(links.ada);
+  await page.getByRole("button", { name: "Keep my login" }).click();
+  expect(page.url()).toBe(home);
+  // After a reload, only the hub knows who is logged in.
+  await page.evaluate((link) => {
+    history.replaceState(null, "", link);
+    location.reload();
+  }, links.ada);
+  await page.getByText("but you are logged in as maria").waitFor();
+  await page.getByRole("button", { name: "Continue as ada" }).click();
+  await shows(page, "ada");
+  await isAnonymous(await open(context, home));
+  await context.close();
+});
+
+it("a user who stays logged in is so in new tabs, and logs out of all", async () => {
+  const context = await browser.newContext();
+  const first = await open(context, links.maria);
+  await first.locator('summary[title="maria"]').click();
+  await first.getByLabel("Stay logged in").check();
+  const second = await open(context, `${home}#/n/config/shop`);
+  await shows(second, "maria");
+  const third = await open(context, links.ada);
+  await third.getByRole("button", { name: "Continue as ada" }).click();
+  await shows(third, "ada");
+  await third.reload();
+  await shows(third, "ada");
+
+  expect(await second.title()).toBe("staging · /config/shop · copse");
+  await second.getByRole("heading", { level: 1 }).getByText("staging").waitFor();
+  await second
+    .getByRole("switch")
+    .or(second.getByRole("checkbox", { name: /sale/i }))
+    .first()
+    .click();
+  await second.getByRole("heading", { name: "Review for staging" }).waitFor();
+
+  await first.getByRole("button", { name: "Log out" }).click();
+  await Promise.all([isAnonymous(first), isAnonymous(second)]);
+  expect(await first.evaluate(() => localStorage.length)).toBe(0);
+  await shows(third, "ada");
+  await context.close();
+});
+
+it("the form says why a token was refused, and does not keep it", async () => {
+  const [brief, revoked] = await Promise.all([
+    tokenFrom(config, "brief", "reader", "--expires", "1s"),
+    tokenFrom(config, "eve", "reader"),
+  ]);
+  await copseOffline("revoke", "eve", "--config", config);
+  const context = await browser.newContext();
+  const page = await open(context, links.maria.slice(0, links.maria.lastIndexOf(".")));
+  await page.getByText("This is not a whole token").waitFor();
+  for (const [token, words] of [
+    [revoked, "The token of eve is revoked"],
+    [brief, "The token expired on"],
+  ] as const) {
+    await page.getByLabel("Token", { exact: true }).fill(token);
+    await page.getByLabel("Stay logged in").check();
+    await page.getByRole("button", { name: "Log in" }).click();
+    await page.getByText(words).waitFor();
+    expect(await page.evaluate(() => localStorage.length)).toBe(0);
+  }
+  await context.close();
+});
+
+it("a member with another identity file needs attention", async () => {
+  const [listen, peer, hubPeer] = [await freePort(), await freePort(), await freePort()].map(
+    (port) => `127.0.0.1:${port}`,
+  );
+  const places = ["--peer", peer!, "--listen", listen!, "--hub-peer", hubPeer!];
+  const added = await copseOffline(
+    "member",
+    "add",
+    "2",
+    "--observer",
+    ...places,
+    "--config",
+    config,
+  );
+  const second = /--config (\S+)/.exec(added.out)![1]!;
+  const secret = join(second, "../token-secret");
+  writeFileSync(secret, `x${readFileSync(secret, "utf8")}`);
+  await serveFolder(second);
+  const page = await open(await browser.newContext(), links.ada);
+  await page.getByText("Member 2 differs from the others in its identity file: keys").waitFor();
+});
