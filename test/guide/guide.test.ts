@@ -258,10 +258,14 @@ describe("the commands of", () => {
       for (const [at, line] of lines.entries()) {
         // Each start of npx takes seconds of a core.
         const isAsTyped = page === "start.md" && at === 0;
-        const typed = new Process("sh", ["-c", isAsTyped ? line : line.replace("npx copse", own)], {
-          cwd: root,
-          env: { ...process.env, COPSE_URL: hub.url },
-        });
+        const typed = new Process(
+          "sh",
+          ["-c", isAsTyped ? line : line.replace(/npx (--no -- )?copse/, own)],
+          {
+            cwd: root,
+            env: { ...process.env, COPSE_URL: hub.url },
+          },
+        );
         expect([line, await typed.exited, typed.err.replace(/npm warn.*\n/g, "")]).toEqual([
           line,
           0,

@@ -1,10 +1,11 @@
 /**
- * Follows "From laptop to production" to the letter, from an empty folder: with its names and
- * addresses, nginx, TLS and Chromium. `pnpm test:full` uses the packed files and npx itself.
+ * Follows "From laptop to production" and "The second day" to the letter, from an empty folder:
+ * with their names and addresses, the packed files, nginx, TLS and Chromium. A folder stands in for
+ * S3.
  */
-import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { type Browser, chromium } from "playwright";
+import { type Browser, chromium, type Page } from "playwright";
 import { build } from "vite";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { CertificateAuthority } from "../support/certificates.ts";
@@ -13,28 +14,32 @@ import { blocksIn } from "../support/guide-code.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { mayUseAsRoot, run } from "../support/machine.ts";
 import { installPacks, packInto } from "../support/packs.ts";
-import { command, killAll, Process, root, until } from "../support/processes.ts";
+import { killAll, Process, root, until } from "../support/processes.ts";
 import { type Site, startSite } from "../support/site.ts";
-import { isFull } from "../support/sizes.ts";
 
 const isHere = mayUseAsRoot(
   "the guide's way to production",
   ["nginx", "nginx"],
   ["ip", "iproute2"],
   ["curl", "curl"],
+  ["rclone", "rclone"],
   ["openssl", "openssl"],
 );
-const blocks = blocksIn(readFileSync(join(root, "apps/docs/production.md"), "utf8"));
-const addresses = ["10.0.0.1", "10.0.0.2", "10.0.0.3"];
+const blocks = ["production", "second-day"].flatMap((page) =>
+  blocksIn(readFileSync(join(root, `apps/docs/${page}.md`), "utf8")),
+);
+const addresses = ["10.0.0.101", "10.0.0.102", "10.0.0.103"];
 const hubPage = "https://copse.example.com";
 
-describe.runIf(isHere)("from laptop to production", () => {
+describe.runIf(isHere)("from laptop to the second day", () => {
   const top = temporaryFolder("production");
   const project = join(top, "shop");
   const members = new Map<string, Process>();
   let env: NodeJS.ProcessEnv;
   let site: Site;
-  let nginx: Process;
+  const running: Process[] = [];
+  let visitor: Page;
+  let reports: Process;
   let browser: Browser | undefined;
 
   /** Returns the next block of the page. The last test shows that none is left out. */
@@ -45,7 +50,8 @@ describe.runIf(isHere)("from laptop to production", () => {
 
   function start(script: string, folder = project, address?: string): Process {
     const [program = "", ...args] = site.enter(folder, address);
-    return new Process(program, [...args, "bash", "-ec", script], { env, detached: true });
+    running.push(new Process(program, [...args, "bash", "-ec", script], { env, detached: true }));
+    return running.at(-1)!;
   }
 
   /** Keeps its variables for later blocks, as one terminal would. */
@@ -68,26 +74,24 @@ describe.runIf(isHere)("from laptop to production", () => {
     const shims = join(top, "bin");
     mkdirSync(shims);
     writeFileSync(join(shims, "sudo"), '#!/bin/sh\nexec "$@"\n', { mode: 0o755 });
-    if (isFull) {
-      packInto(join(top, "packs"));
-      installPacks(project, join(top, "packs"), []);
-    } else {
-      mkdirSync(join(project, "node_modules"), { recursive: true });
-      symlinkSync(join(root, "dist"), join(project, "node_modules/copse"));
-      const npx = `#!/bin/sh\nshift\nexec ${process.execPath} ${command} "$@"\n`;
-      writeFileSync(join(shims, "npx"), npx, { mode: 0o755 });
-    }
+    packInto(join(project, "packs"));
+    installPacks(project, join(project, "packs"), []);
     run("git", "init", "-q", project);
     return shims;
   }
 
   beforeAll(async () => {
-    const { cert, key, ca } = new CertificateAuthority().sign("copse", "copse.example.com");
+    const authority = new CertificateAuthority();
+    const { cert, key, ca } = authority.sign("copse", "copse.example.com");
+    const staging = authority.sign("staging", "staging.example.com");
     const live = "letsencrypt/live/copse.example.com";
     const shop = `server { listen 443 ssl; server_name shop.example.com; root /etc/shop;
       ssl_certificate /etc/${live}/fullchain.pem; ssl_certificate_key /etc/${live}/privkey.pem; }`;
     site = await startSite(addresses, {
-      hosts: "127.0.0.1 localhost\n10.0.0.100 copse.example.com shop.example.com\n",
+      hosts:
+        "127.0.0.1 localhost\n10.0.0.100 copse.example.com shop.example.com staging.example.com\n",
+      "letsencrypt/live/staging.example.com/fullchain.pem": readFileSync(staging.cert, "utf8"),
+      "letsencrypt/live/staging.example.com/privkey.pem": readFileSync(staging.key, "utf8"),
       [`${live}/fullchain.pem`]: readFileSync(cert, "utf8"),
       [`${live}/privkey.pem`]: readFileSync(key, "utf8"),
       "nginx/conf.d/shop.conf": shop,
@@ -96,6 +100,10 @@ describe.runIf(isHere)("from laptop to production", () => {
     env = {
       PATH: `${install()}:${process.env["PATH"]}:/usr/sbin`,
       HOME: top,
+      npm_config_prefix: top,
+      npm_config_offline: "true",
+      RCLONE_CONFIG_S3_TYPE: "local",
+      WEBHOOK: "http://127.0.0.1:8080/",
       NODE_EXTRA_CA_CERTS: ca,
       CURL_CA_BUNDLE: ca,
       ...Object.fromEntries(
@@ -104,28 +112,52 @@ describe.runIf(isHere)("from laptop to production", () => {
         ),
       ),
     };
-    nginx = start("exec nginx -g 'daemon off;'");
+    start("exec nginx -g 'daemon off;'");
   });
 
   afterAll(async () => {
     await browser?.close();
-    for (const { child } of [nginx, ...members.values()]) process.kill(-child.pid!, "SIGKILL");
+    for (const { child } of running)
+      if (child.exitCode === null && child.signalCode === null)
+        process.kill(-child.pid!, "SIGKILL");
     killAll();
   });
 
-  it("init, and three members behind nginx", async () => {
+  /** Each machine has only its own folder. */
+  function startMember(serve: string, address: string): void {
+    const machine = join(top, "machines", address);
+    cpSync(join(project, "hub", address), join(machine, "hub", address), { recursive: true });
+    members.set(address, start(serve.replace(addresses[0]!, address), machine, address));
+  }
+
+  const statusWhen = (wanted: RegExp): Promise<unknown> =>
+    until(async () => wanted.test(await type("copse member status --config $HUB")));
+  const threeVoters = /^id.*\n(\d +(leader|follower) +up +\d.*\n){3}$/;
+
+  /** Does what the command has printed. */
+  async function copyAsTold(printed: string): Promise<void> {
+    const steps = [...printed.matchAll(/^ +(.+) from hub\/(\S+) to member/gm)];
+    expect(steps.map(([, , address]) => address)).toEqual(
+      expect.arrayContaining([...members.keys()]),
+    );
+    for (const [, names = "", address = ""] of steps)
+      for (const name of names.split(" and "))
+        cpSync(
+          join(project, "hub", address, name),
+          join(top, "machines", address, "hub", address, name),
+        );
+    await statusWhen(threeVoters);
+  }
+
+  it("install, init, and one member behind nginx", async () => {
+    await type(next("bash"));
     const printed = await type(next("bash"));
     const serve = next("bash").trim();
-    expect(printed).toContain(isFull ? serve : serve.replace("npx ", ""));
-    for (const address of addresses) {
-      // Each machine has only its own folder.
-      const machine = join(project, "machines", address);
-      cpSync(join(project, "hub", address), join(machine, "hub", address), { recursive: true });
-      if (isFull) symlinkSync(join(project, "node_modules"), join(machine, "node_modules"));
-      members.set(address, start(serve.replace(addresses[0]!, address), machine, address));
-    }
+    expect(printed).toContain(serve);
+    start(serve);
     await until(async () => (await start("test -s /run/nginx.pid").exited) === 0);
     await type(next("bash"));
+    expect(await type("nginx -T")).toContain("worker_connections 16384;\n");
     await until(async () => (await statusOf("/config")) === 200);
   });
 
@@ -138,7 +170,7 @@ describe.runIf(isHere)("from laptop to production", () => {
   });
 
   it("each role is refused what the page's table does not give it", async () => {
-    await type("READER=$(npx copse token create r --role reader --config hub/10.0.0.2/copse.json)");
+    await type("READER=$(copse token create r --role reader --config $HUB)");
     const script = `import { connect } from "copse/client";
       const paths = ["/config", "/services", "/locks", "/election", "/cron", "/jobs", "/other"];
       const may = {};
@@ -182,7 +214,7 @@ describe.runIf(isHere)("from laptop to production", () => {
     expect(await type(`curl -s -o /dev/null -w %{http_code} ${hubPage}/metrics`)).toBe("404");
   });
 
-  it("a visitor's page and an operator's inspector outlive the member that serves them", async () => {
+  it("a visitor's page follows the value, and an operator logs in", async () => {
     writeFileSync(join(project, "page.js"), next("js"));
     const html = '<!doctype html><h1></h1><script type="module" src="page.js"></script>';
     writeFileSync(join(project, "index.html"), html);
@@ -191,7 +223,8 @@ describe.runIf(isHere)("from laptop to production", () => {
     const program = process.env["COPSE_HEADLESS_CHROMIUM"] ?? chromium.executablePath();
     const args = [...chromiumFlags, "--ignore-certificate-errors", "--no-proxy-server"];
     browser = await chromium.launch({ executablePath: site.wrap(program), args });
-    const [visitor, operator] = [await browser.newPage(), await browser.newPage()];
+    visitor = await browser.newPage();
+    const operator = await browser.newPage();
     for (const page of [visitor, operator]) page.setDefaultTimeout(60_000);
     await visitor.goto("https://shop.example.com/");
     await visitor.getByRole("heading", { name: "Winter sale" }).waitFor();
@@ -202,22 +235,120 @@ describe.runIf(isHere)("from laptop to production", () => {
     await operator.getByLabel("Token", { exact: true }).fill(env["ADA"]!);
     await operator.getByRole("button", { name: "Log in" }).last().click();
     await operator.getByText("Announce the sale").first().waitFor();
-
-    // nginx sends all connections of one address to one member.
-    const connected = await type("ss -Htn state established dport = :7181");
-    const serving = /(10\.0\.0\.\d):7181/.exec(connected)![1]!;
-    process.kill(-members.get(serving)!.child.pid!, "SIGKILL");
-    members.delete(serving);
-    await type(`echo 'banner: Spring sale' > config/shop.yaml; git commit -qm "Announce spring" config
-      COPSE_TOKEN=$DEPLOY npx copse --timeout 60s apply config --to /config --on-drift fail`);
-    await visitor.getByRole("heading", { name: "Spring sale" }).waitFor();
-    await operator.getByText("Announce spring").first().waitFor();
+    await operator.close();
   });
 
   it("a revoked worker is refused", async () => {
     expect(await type(next("bash"))).toBe("token hub:billing is revoked\n");
     const worker = start("COPSE_TOKEN=$BILLING node worker.mjs");
     expect([await worker.exited, worker.err]).toEqual([1, expect.stringContaining("AUTH_FAILED")]);
+  });
+
+  it("the second day: members are added and replaced while a worker holds its lock", async () => {
+    writeFileSync(
+      join(project, "reports.mjs"),
+      blocks.find(({ language }) => language === "js")!.code,
+    );
+    await type("copse token create reports --role worker --config $HUB > reports.token");
+    reports = start("node reports.mjs");
+    await reports.printed(/holding the lock/);
+
+    expect(await type(next("bash"))).toBe("hub is up to date\n");
+    const added = await type(next("bash"));
+    const serve = next("bash").trim();
+    expect(added).toContain(serve);
+    for (const address of addresses.slice(0, 2)) startMember(serve, address);
+    const reload = next("bash");
+    await type(reload);
+    await statusWhen(threeVoters);
+    const asked = await type(
+      `curl -s -o /dev/null -w %{http_code} http://${addresses[0]}:7181/v1/znodes/config`,
+    );
+    expect(asked).toBe("200");
+
+    process.kill(-members.get(addresses[1]!)!.child.pid!, "SIGKILL");
+    members.delete(addresses[1]!);
+    await type(next("bash"));
+    startMember(serve, addresses[2]!);
+    await type(reload);
+    await statusWhen(threeVoters);
+    expect(readFileSync(join(project, "hub/nginx.conf"), "utf8").match(/[\d.]+(?=:7181)/g)).toEqual(
+      ["127.0.0.1", addresses[0], addresses[2]],
+    );
+  });
+
+  it("tokens are listed, and the key is rotated", async () => {
+    expect(await type(next("bash"))).toMatch(
+      /deploy +deployer .* valid\nbilling +worker .* revoked\n/,
+    );
+    next("js");
+    const old = env["DEPLOY"];
+    await copyAsTold(await type(next("bash")));
+    await type(next("bash"));
+    await copyAsTold(await type(next("bash")));
+    await until(
+      async () => (await statusOf("/config", `-H 'Authorization: Bearer ${old}'`)) === 401,
+    );
+    expect(await statusOf("/config", `-H "Authorization: Bearer $DEPLOY"`)).toBe(200);
+  });
+
+  it("a colleague follows a link, and a change goes from staging to production", async () => {
+    const maria = await browser!.newPage();
+    await maria.goto((await type(next("bash"))).trim());
+    await maria.locator('summary[title="maria"]').waitFor();
+    await type(next("bash"));
+    await start(next("bash")).printed(/set up a new hub/);
+    await type(next("bash"));
+    await maria.goto("https://staging.example.com/");
+    await maria.getByRole("heading", { name: "staging" }).waitFor();
+    await maria.close();
+    expect(await type(next("bash"))).toMatch(
+      /- +"banner": "Winter sale"\n\+ +"banner": "Spring sale"/,
+    );
+    await visitor.getByRole("heading", { name: "Spring sale" }).waitFor();
+  });
+
+  it("CI stores a schema, and a snapshot is uploaded", async () => {
+    await type(next("bash"));
+    expect(
+      await statusOf("/config/shop", `-X PUT -H "Authorization: Bearer $DEPLOY" -d '{"banner":1}'`),
+    ).toBe(422);
+    await type(next("bash"));
+    expect(readdirSync(join(project, "shop-backups/copse"))).toEqual(["manual.snap"]);
+    await type("copse snapshot verify shop-backups/copse/manual.snap");
+  });
+
+  it("each change is posted once, also one while the program was down", async () => {
+    const hook = `require("http").createServer((asked, answer) => asked.on("data", (text) => console.log(JSON.parse(text).text)).on("end", () => answer.end())).listen(8080, "127.0.0.1", () => console.log("up"))`;
+    const chat = start(`node --input-type=commonjs -e '${hook}'`);
+    await chat.printed(/up/);
+    writeFileSync(join(project, "notify.mjs"), next("js"));
+    const line = next("bash");
+    const position = `curl -s -H "Authorization: Bearer $(cat reports.token)" ${hubPage}/v1/znodes/jobs/notified`;
+    const announce = (banner: string) =>
+      type(`copse --token $DEPLOY set /config/shop '{"banner":"${banner}"}'`);
+    const notifier = start(line);
+    const first = await until(async () => Number(await type(position)) || undefined);
+    await announce("Summer");
+    await until(async () => Number(await type(position)) > first);
+    process.kill(-notifier.child.pid!, "SIGKILL");
+    await announce("Autumn");
+    start(line);
+    await until(async () => chat.out.includes("Autumn"));
+    expect(chat.out.trim().split("\n").slice(1)).toEqual([
+      'token hub:deploy changed /config/shop: {"banner":"Spring sale"} → {"banner":"Summer"}',
+      'token hub:deploy changed /config/shop: {"banner":"Summer"} → {"banner":"Autumn"}',
+    ]);
+  });
+
+  it("neither the worker nor the page was interrupted, and no block is left out", async () => {
+    await visitor.getByRole("heading", { name: "Autumn" }).waitFor();
+    expect([reports.out, reports.err, reports.child.exitCode]).toEqual([
+      "holding the lock\n",
+      "",
+      null,
+    ]);
+    expect(await type("copse --token-file reports.token ls /locks/reports")).toMatch(/^\S+\n$/);
     expect(blocks).toEqual([]);
   });
 });

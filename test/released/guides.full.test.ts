@@ -68,7 +68,7 @@ describe.each(releases())("the guide of %s", (commit) => {
     async ({ text }) => {
       const hub = await serve(temporaryFolder("guide"), await freePort(), "--log-level", "error");
       for (const line of commandsIn(text)) {
-        const own = line.replaceAll("npx copse", `${process.execPath} ${command}`);
+        const own = line.replace(/npx (--no -- )?copse/g, `${process.execPath} ${command}`);
         const env = { ...process.env, COPSE_URL: hub.url };
         const typed = new Process("sh", ["-c", own], { cwd: source, env });
         expect([line, await typed.exited, typed.err]).toEqual([line, 0, ""]);

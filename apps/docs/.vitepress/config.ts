@@ -41,6 +41,7 @@ export default defineConfig({
         items: [
           { text: "Start in 60 seconds", link: "/start" },
           { text: "From laptop to production", link: "/production" },
+          { text: "The second day", link: "/second-day" },
           { text: "Znodes and the tree", link: "/concepts/tree" },
           { text: "Sessions and time", link: "/concepts/sessions" },
           { text: "Reading and following", link: "/concepts/watches" },

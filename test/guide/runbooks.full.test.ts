@@ -1,0 +1,98 @@
+/** Runs every command of the runbooks on three members from `copse init`. */
+import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
+import { join } from "node:path";
+import { connect } from "@copse/client";
+import { withLock } from "@copse/recipes/lock";
+import { afterAll, expect, it } from "vitest";
+import { blocksIn } from "../support/guide-code.ts";
+import { temporaryFolder } from "../support/hub.ts";
+import { mayUse } from "../support/machine.ts";
+import { command, freePort, killAll, Process, root } from "../support/processes.ts";
+import { copseOffline, serveFolder, tokenFrom } from "../support/written-hub.ts";
+
+afterAll(killAll);
+
+it("every command works", async () => {
+  mayUse("the runbooks", ["curl", "curl"], ["fuser", "psmisc"]);
+  const top = temporaryFolder("runbooks");
+  const [admin, ...free] = await Promise.all(
+    Array.from({ length: 7 }, async () => `127.0.0.1:${await freePort()}`),
+  );
+  const [config, url] = [join(top, "hub/copse.json"), `ws://${free[0]}`];
+  await copseOffline("init", join(top, "hub"), "--listen", free[0]!);
+  const first = new Process(process.execPath, [
+    command,
+    "serve",
+    "--config",
+    config,
+    "--admin-listen",
+    admin!,
+  ]);
+  await first.printed(/set up a new hub/);
+  let last = { folder: "", member: first };
+  for (const id of [2, 3]) {
+    const places = [
+      "--listen",
+      free[2 * id - 2]!,
+      "--peer",
+      free[2 * id - 1]!,
+      "--hub-peer",
+      free[1]!,
+    ];
+    const { out } = await copseOffline("member", "add", `${id}`, ...places, "--config", config);
+    const own = /--config (\S+)/.exec(out)![1]!;
+    last = { folder: join(own, "../data"), member: await serveFolder(own) };
+  }
+  const client = await connect(url, { token: await tokenFrom(config, "ada", "admin") });
+  await client.create("/config/shop", "1");
+  const { mzxid } = await client.set("/config/shop", "2");
+  const token = await new Promise<unknown>((resolve) =>
+    withLock(client, "/locks/billing", {}, (lock) => new Promise(() => resolve(lock.token))).catch(
+      () => {},
+    ),
+  );
+  const words: Record<string, unknown> = {
+    "wss://copse.example.com": url,
+    "127.0.0.1:9181": admin,
+    ...{ PATH: "/config/shop", LOCK: "/locks/billing", N: token, ZXID: mzxid, MEMBER: url },
+    ...{ FILE: "saved.snap", DIR: last.folder },
+  };
+  const filled = (text: string): string =>
+    text.replace(
+      /wss:\/\/copse\.example\.com|127\.0\.0\.1:9181|(?<![\w$])[A-Z]+\b/g,
+      (word) => `${words[word] ?? word}`,
+    );
+
+  const page = readFileSync(join(root, "apps/docs/operating/runbooks.md"), "utf8");
+  const [beginning, ...further] = blocksIn(page).map(({ code }) => code);
+  expect(further).toEqual([]);
+  // Code with a space that is no setting and no quotation from a log.
+  const inline = [...page.replace(/```[^`]*```/g, "").matchAll(/`([^`]+)`/g)].map(
+    ([, code]) => code!,
+  );
+  const lines = new Set(
+    inline.filter((code) => /^(copse|curl|fuser|kill|systemctl|sudo) (?!init$)/.test(code)),
+  );
+  expect(lines.size).toBeGreaterThan(20);
+  mkdirSync(join(top, "bin"));
+  symlinkSync(command, join(top, "bin/copse"));
+  const env = { ...process.env, PATH: `${top}/bin:${process.env["PATH"]}` };
+  const type = async (script: string, more: object = {}): Promise<string> => {
+    const typed = new Process("bash", ["-ec", filled(script)], {
+      cwd: top,
+      env: { ...env, ...more },
+    });
+    expect([script, await typed.exited], typed.err).toEqual([script, 0]);
+    return typed.out;
+  };
+  const begun = await type(`${beginning}echo "$COPSE_TOKEN"`);
+  expect(begun).toMatch(/\nready\n/);
+  const terminal = { COPSE_URL: url, COPSE_TOKEN: begun.trim().split("\n").at(-1) };
+  const verify = "copse verify DIR";
+  for (const line of lines) if (line !== verify) await type(line, terminal);
+  // It is for a member that does not start.
+  await last.member.kill9();
+  await type(verify);
+  expect((await client.get("/config/shop")).data).toBe("1");
+  await client.close();
+});
