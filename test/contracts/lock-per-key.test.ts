@@ -113,7 +113,7 @@ describe("the folders of a lock", () => {
     expect([pathsIn(hub), (await a.getAcl("/own")).acl]).toEqual([["/own", "/shared"], acl]);
   });
 
-  it("add nothing to the history", async () => {
+  it("add nothing to the history, nor to the recent changes of configuration", async () => {
     const { hub, a } = await twoClients();
     await a
       .create("/copse/history", "{}", { parents: true })
@@ -123,6 +123,8 @@ describe("the folders of a lock", () => {
       true,
       0,
     ]);
+    const { changes } = await a.recent({ changes: 0, persistent: true });
+    expect(changes!.filter(({ path }) => path.startsWith("/l"))).toEqual([]);
   });
 });
 

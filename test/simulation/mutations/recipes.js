@@ -138,7 +138,7 @@ const list = [
     what: "a client deletes its own place before its signal aborts",
     violates: /^S19:/,
     patches: [
-      { file: `${client}/client.ts`, from: "else this.#notices.announce(message);", to: "" },
+      { file: `${client}/client.ts`, from: "else this.calls.queues.announce(message);", to: "" },
     ],
   },
   {

@@ -17,5 +17,6 @@ export interface Change {
   /** The previous ACL, for the kind acl. */
   readonly before: Acl | null;
   readonly parentAcl: Acl | null;
+  /** Also for a transient folder, which comes and goes with its ephemerals. */
   readonly isEphemeral: boolean;
 }

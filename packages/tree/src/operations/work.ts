@@ -132,7 +132,7 @@ export class Work {
       acl: znode.acl,
       before: null,
       parentAcl: parent.acl,
-      isEphemeral: znode.kind.owner !== null,
+      isEphemeral: znode.kind.owner !== null || znode.kind === transient,
     });
   }
 
@@ -246,7 +246,7 @@ export class Work {
       acl: znode.acl,
       before,
       parentAcl: znode.parent?.acl ?? null,
-      isEphemeral: znode.kind.owner !== null,
+      isEphemeral: znode.kind.owner !== null || znode.kind === transient,
     });
     return stat;
   }
