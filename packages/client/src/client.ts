@@ -424,7 +424,7 @@ export class Copse extends Operations {
       );
       return () => this.#outbox.giveUp(pending!);
     });
-    this.#session.flush();
+    this.#session.flushCall();
     return answer;
   }
 }

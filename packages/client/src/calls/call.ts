@@ -132,11 +132,14 @@ export interface Calls {
   write<O extends Op>(message: RequestBody<O>, options: WriteOptions): Promise<ReplyOf<O>>;
 }
 
-/** An error's stack is that of the call, not of the reply. */
+/**
+ * An error's stack is that of the call, not of the reply. `Object.assign` is several times faster
+ * than a spread that adds fields.
+ */
 export function callsOf(call: Call, whyDefault: string | undefined): Calls {
-  const traced: Call = async (message, { traceparent, ...options }, isWrite) => {
+  const traced: Call = async (message, options, isWrite) => {
     try {
-      return await call({ ...message, traceparent }, options, isWrite);
+      return await call(message, options, isWrite);
     } catch (error) {
       if (isCopseError(error)) Error.captureStackTrace?.(error);
       throw error;
@@ -146,10 +149,18 @@ export function callsOf(call: Call, whyDefault: string | undefined): Calls {
     queues: new QueueListeners(),
     encodeData,
     decodeData,
-    read: (message, { linearizable, atLeast, ...options }) =>
-      traced({ ...message, linearizable, atLeast }, options, false),
-    write: (message, { guard, why = whyDefault, ...options }) =>
-      traced({ ...message, guard, why }, options, true),
+    read: (message, options) => {
+      const { linearizable, atLeast, traceparent } = options;
+      return traced(
+        Object.assign({}, message, { linearizable, atLeast, traceparent }),
+        options,
+        false,
+      );
+    },
+    write: (message, options) => {
+      const { guard, why = whyDefault, traceparent } = options;
+      return traced(Object.assign({}, message, { guard, why, traceparent }), options, true);
+    },
   };
 }
 

@@ -35,9 +35,11 @@ export class QueueListeners {
 
   /** Call it before a write is sent. */
   announce({ op, path, ops, recursive, guard }: Record<string, unknown>): void {
+    if (this.#byFolder.size === 0) return;
     if (op === "multi") for (const one of ops as object[]) this.announce({ ...one, guard });
     if (op !== "delete" || typeof path !== "string") return;
     if (recursive === true) return this.removeAll(path);
+    if (!this.#byFolder.has(parentOf(path))) return;
     const own = [guard as Omit<QueueNotice, "what"> | undefined]
       .flat()
       .find((one) => one?.path === path);

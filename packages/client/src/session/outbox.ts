@@ -52,6 +52,10 @@ export class Outbox {
     return this.#pending.size === 0;
   }
 
+  get hasUnsent(): boolean {
+    return this.#unsent.length > 0;
+  }
+
   get bytesInFlight(): number {
     return this.#bytesInFlight;
   }
@@ -228,8 +232,8 @@ function textWithin(request: object, bytesMax: number): string | null {
 function bytesMost(value: unknown): number {
   if (typeof value === "string") return value.length * 6 + 3;
   if (typeof value !== "object" || value === null) return 25;
-  return Object.entries(value).reduce(
-    (bytes, [name, member]) => bytes + name.length + 4 + bytesMost(member),
-    3,
-  );
+  let bytes = 3;
+  for (const name in value)
+    bytes += name.length + 4 + bytesMost((value as Record<string, unknown>)[name]);
+  return bytes;
 }

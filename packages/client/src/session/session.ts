@@ -56,6 +56,7 @@ export class ClientSession {
   readonly #attempts: Attempts = new Attempts();
   /** True from a connect with subscriptions behind it until one is granted. */
   #isEarly = false;
+  #isGathering = false;
   #cancelLook: () => void = () => {};
   #cancelConnect: () => void = () => {};
   readonly #stopWaking: () => void;
@@ -112,6 +113,20 @@ export class ClientSession {
     if (this.renewal.isHolding) return;
     for (const frame of this.#outbox.flush(this.#ports.now(), this.facts.limits, this.#isEarly))
       phase.socket.send(frame);
+  }
+
+  /**
+   * Sends a call at once. Further calls of the same tick share one frame, because a frame costs
+   * both sides a system call.
+   */
+  flushCall(): void {
+    if (this.#isGathering) return;
+    this.#isGathering = true;
+    this.flush();
+    queueMicrotask(() => {
+      this.#isGathering = false;
+      if (this.#outbox.hasUnsent) this.flush();
+    });
   }
 
   end(): void {
