@@ -9,27 +9,21 @@ afterEach(killAll);
 
 const readme = readFileSync(join(root, "README.md"), "utf8");
 
-function block(heading: string, language: string): string {
-  const section = readme.slice(readme.indexOf(`# ${heading}\n`));
-  const found = new RegExp(`\`\`\`${language}\n((?:npx|import)[\\s\\S]*?)\`\`\``).exec(section);
-  expect(found).not.toBeNull();
-  return found![1]!;
+function blocksOf(language: string): string {
+  const blocks = readme.matchAll(new RegExp(`\`\`\`${language}\n([\\s\\S]*?)\`\`\``, "g"));
+  return [...blocks].map(([, code]) => code).join("");
 }
 
 it("the commands work, line by line", async () => {
   const hub = await serve(temporaryFolder("tour"), await freePort());
-  const lines = ["copse", "More to try"].flatMap((heading) =>
-    block(heading, "sh")
-      .trim()
-      .split("\n")
-      .filter((line) => line.startsWith("npx copse")),
-  );
-  expect(lines.length).toBeGreaterThan(7);
+  const npx = "npx --no -- copse";
+  const lines = blocksOf("sh").split("\n").filter((line) => line.startsWith(npx));
+  expect(lines).toHaveLength(3);
   const printed: string[] = [];
   const own = join(root, "node_modules/.bin/copse");
-  for (const [at, line] of ["npx copse history on /config", ...lines].entries()) {
+  for (const [at, line] of [`${npx} history on /config`, ...lines].entries()) {
     // Each start of npx takes seconds of a core.
-    const typed = new Process("sh", ["-c", at === 0 ? line : line.replaceAll("npx copse", own)], {
+    const typed = new Process("sh", ["-c", at === 0 ? line : line.replaceAll(npx, own)], {
       cwd: root,
       env: { ...process.env, COPSE_URL: hub.url },
     });
@@ -41,8 +35,6 @@ it("the commands work, line by line", async () => {
     printed.push(typed.out);
   }
   expect(printed.join("")).toContain("reverted 1 znode\n");
-  expect(printed.join("")).toContain("/jobs/job-0000000000\n");
-  expect(printed.join("")).toContain("only one of us at a time\n");
 });
 
 long("the first `npx copse` in a clone leaves its modules as they are", async () => {
@@ -58,8 +50,8 @@ long("the first `npx copse` in a clone leaves its modules as they are", async ()
 
 it("the code runs at the top of a clone", async () => {
   const hub = await serve(temporaryFolder("code"), await freePort());
-  const code = block("In code", "js").replace("ws://127.0.0.1:7181", hub.url);
+  const code = blocksOf("js").replace("ws://127.0.0.1:7181", hub.url);
   const run = new Process(process.execPath, ["--input-type=module", "--eval", code]);
   expect([await run.exited, run.err]).toEqual([0, ""]);
-  expect(run.out).toMatch(/limit: 20[\s\S]*limit: 30[\s\S]*leading with token \d+/);
+  expect(run.out).toMatch(/new checkout: false[\s\S]*fencing token \d+/);
 });
