@@ -1,24 +1,17 @@
 /**
- * `pnpm bench`: copse under load, with ZooKeeper and etcd if they are installed, as tables and as
- * JSON in test/.artifacts/bench.json.
+ * `pnpm bench`: copse under load, with ZooKeeper, etcd and Redis if they are installed. It prints
+ * tables, and writes bench.json and bench.svg to test/.artifacts. README.md lists the flags.
  *
- *   pnpm bench [--transport auto|ws|uws] [--quick] [--alone] [--install] [--only get,set,…]
- *   [--size] [--history] [--subscribers] [--questions] [--edges] [--order etcd] [--rules]
- *   [--wire] [--bare] [--equal-work]
- *   [--nats] [--instructions] [--strangers] [--scaling] [--page] [--failover] [--soak [MINUTES]]
- *   [--pages N] [--crowds copse,TLS,…]
- *   [--clients] [--work] [--against COMMIT] [--rounds N] [--seconds N]
- *
- * `--alone` omits the others, `--install` installs them (Debian, as root). `--only none` omits the
- * table. Machines differ, so compare only within one run. Every load has its own process, which
- * reports its share of a core.
+ * Machines differ, so compare only within one run. Every load has its own process, which reports
+ * its share of a core.
  */
 import { spawn, spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { linesOfAims, measureAims } from "./aims.js";
+import { linesBesideBare, measureBesideBare } from "./beside-bare.js";
+import { drawChart } from "./chart.js";
 import { runClients } from "./clients.js";
 import { runCores } from "./cores.js";
 import { linesOfCrowds, measureCrowds, pagesMax } from "./crowd.js";
@@ -29,7 +22,6 @@ import { runNats } from "./nats.js";
 import { measureOwners } from "./owners.js";
 import { columnsOf, printLine, printTable, rows } from "./rows.js";
 import { runRules } from "./rules.js";
-import { runScaling } from "./scaling.js";
 import {
   hasEtcd,
   hasNats,
@@ -263,8 +255,8 @@ if (given.includes("--wire") && hasZooKeeper(given.includes("--install"))) {
 }
 if (given.includes("--bare")) {
   const measuring = { begin, load, medians, seconds, port: port + 400 };
-  report.aims = await measureAims({ ...measuring, builds: Object.keys(builds) });
-  printTable(linesOfAims(report));
+  report.bare = await measureBesideBare({ ...measuring, builds: Object.keys(builds) });
+  printTable(linesBesideBare(report.bare));
 }
 if (given.includes("--nats") && hasNats()) {
   report.nats = await runNats({ command, isQuick, port: port + 700 });
@@ -272,27 +264,14 @@ if (given.includes("--nats") && hasNats()) {
 }
 if (given.includes("--strangers"))
   measured("strangers", { port: port + 900, rounds: isQuick ? 3 : 10 }, "the longest turn");
-for (const name of ["work", "instructions"].filter((one) => given.includes(`--${one}`)))
-  for (const [build, path] of Object.entries(builds))
-    measured(
-      name,
-      { port: port + 800, transport, command: path },
-      build === "copse" ? name : `${name}, ${build}`,
-    );
 if (given.includes("--equal-work") && "earlier" in builds) {
   report.equalWork = await compareEqualWork({ begin, rounds, port: port + 1_200 });
   printTable(report.equalWork);
 }
 if (given.includes("--soak")) measured("soak", { port: port + 320, minutes });
-if (given.includes("--scaling"))
-  report.scaling = await runScaling({
-    begin,
-    peers,
-    isQuick,
-    folder: join(root, "test/.artifacts/scaling"),
-  });
 if (given.includes("--clients")) report.clients = await runClients({ isQuick });
 mkdirSync(join(root, "test/.artifacts"), { recursive: true });
 writeFileSync(join(root, "test/.artifacts/bench.json"), JSON.stringify(report, null, 2));
+writeFileSync(join(root, "test/.artifacts/bench.svg"), drawChart(report));
 // Other client libraries may keep trying to reach a stopped server.
 process.exit(0);
