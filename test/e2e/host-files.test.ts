@@ -60,6 +60,7 @@ it("no document has a command that could download the npm package copse", () => 
     "-C",
     root,
     "ls-files",
+    "README.md",
     "apps/*.md",
     "packages/*.md",
     "apps/*.html",

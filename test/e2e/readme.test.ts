@@ -17,7 +17,9 @@ function blocksOf(language: string): string {
 it("the commands work, line by line", async () => {
   const hub = await serve(temporaryFolder("tour"), await freePort());
   const npx = "npx --no -- copse";
-  const lines = blocksOf("sh").split("\n").filter((line) => line.startsWith(npx));
+  const lines = blocksOf("sh")
+    .split("\n")
+    .filter((line) => line.startsWith(npx));
   expect(lines).toHaveLength(3);
   const printed: string[] = [];
   const own = join(root, "node_modules/.bin/copse");

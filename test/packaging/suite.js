@@ -15,6 +15,7 @@ import { election, observeLeader } from "@copse/recipes/election";
 import { group } from "@copse/recipes/group";
 import { lock, tryLock, withLock } from "@copse/recipes/lock";
 import { multiLock } from "@copse/recipes/multi-lock";
+import { own } from "@copse/recipes/own";
 import { persistentEphemeral } from "@copse/recipes/persistent-ephemeral";
 import { presence } from "@copse/recipes/presence";
 import { readLock, writeLock } from "@copse/recipes/read-write-lock";
@@ -207,6 +208,18 @@ const checks = {
     });
     equal([run.attempt, run.at > run.since], [1, true]);
     await scheduled.close();
+  },
+  "every partition gets an owner": async ({ a, at }) => {
+    const keys = [];
+    let worker;
+    await new Promise((resolve) => {
+      worker = own(a, `${at}/own`, { partitions: 2 }, async (key, { signal }) => {
+        if (keys.push(key) === 2) resolve();
+        await new Promise((stop) => signal.addEventListener("abort", stop));
+      });
+    });
+    equal(keys.sort(), ["0", "1"]);
+    await worker.close();
   },
   "a sealed value is opened with its key alone": async ({ a, b, at }) => {
     const aes = { name: "AES-GCM", length: 256 };

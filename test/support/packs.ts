@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { root } from "./processes.ts";
 
 /** The number of checks in `packaging/suite.js`, to notice an incomplete run. */
-export const checksInSuite = 15;
+export const checksInSuite = 16;
 
 export function packInto(destination: string, ...names: readonly string[]): void {
   execFileSync(process.execPath, [join(root, "scripts/pack.js"), destination, ...names], {
