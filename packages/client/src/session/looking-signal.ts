@@ -2,7 +2,9 @@
  * An AbortSignal that is correct at every read: timers may be late, so each read checks the clock
  * first.
  */
+
 import { expectListeners } from "#web-socket";
+import { completeAbortSignals } from "./abort-reasons.ts";
 
 const { prototype } = AbortSignal;
 
@@ -23,6 +25,7 @@ export function lookingSignal({ signal }: AbortController, check: () => unknown)
       return Reflect.get(prototype, name, signal);
     },
   });
+  completeAbortSignals();
   expectListeners(signal);
   return Object.defineProperties(signal, {
     aborted: truth("aborted"),
