@@ -167,6 +167,7 @@ describe("installed in an empty folder", () => {
       "client/opentelemetry",
       "client/path",
       "client/sealed",
+      "client/server",
       "client/subtree",
       "client/subtree-restore",
       "client/subtree-text",

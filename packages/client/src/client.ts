@@ -1,5 +1,6 @@
 /** The client. */
 /// <reference lib="esnext.disposable" preserve="true" />
+
 import type { Identity, Reply, ReplyOf, Scope, WatchEvent } from "@copse/protocol";
 import { expectListeners } from "#web-socket";
 import { bounded } from "./calls/bounded.ts";
@@ -8,6 +9,7 @@ import { Operations } from "./calls/operations.ts";
 import { updateNode } from "./calls/update.ts";
 import { CopseError, closedError, settle } from "./errors.ts";
 import { changesObserver, nothing } from "./following/changes.ts";
+import type { Defined, Literal } from "./following/fitting.ts";
 import type { NodeStore } from "./following/live-store.ts";
 import { type NodeDefinition, textNode } from "./following/node-schema.ts";
 import type { QueueNotice } from "./following/queue-notices.ts";
@@ -256,6 +258,10 @@ export class Copse extends Operations {
    * @example const off = copse.store("/app/title").subscribe((text) => console.log(text));
    */
   store(path: string, options?: StoreOptions<string>): NodeStore<string>;
+  store<T>(
+    definition: NodeDefinition<T>,
+    options: StoreOptions<Defined<T>> & { initial: Defined<T> },
+  ): NodeStore<T>;
   store<T>(definition: NodeDefinition<T>, options: StoreOptions<T> & { initial: T }): NodeStore<T>;
   store<T>(definition: NodeDefinition<T>, options?: StoreOptions<T>): NodeStore<T | undefined>;
   store<T>(
@@ -286,10 +292,21 @@ export class Copse extends Operations {
     change: (value: string | undefined) => string | Promise<string>,
     options?: CallOptions & { initial?: string },
   ): Promise<UpdateResult<string>>;
+  async update<T, const Next extends T | Literal<T> = T>(
+    node: NodeDefinition<T>,
+    change: (value: Defined<T>) => Next | Promise<Next>,
+    options: CallOptions & { initial: Defined<T> },
+  ): Promise<UpdateResult<T>>;
+  /** For an `initial` with a wider type than the znode's. */
   async update<T>(
     node: NodeDefinition<T>,
     change: (value: T) => T | Promise<T>,
     options: CallOptions & { initial: T },
+  ): Promise<UpdateResult<T>>;
+  async update<T, const Next extends T | Literal<T> = T>(
+    node: NodeDefinition<T>,
+    change: (value: Defined<T> | undefined) => Next | Promise<Next>,
+    options?: CallOptions & { initial?: Defined<T> },
   ): Promise<UpdateResult<T>>;
   async update<T>(
     node: NodeDefinition<T>,

@@ -58,7 +58,13 @@ export {
   textNode,
 } from "./following/node-schema.ts";
 export type { QueueNotice } from "./following/queue-notices.ts";
-export type { CachedValue, Rollout, StoreOptions, ValueCache } from "./following/store.ts";
+export type {
+  CachedValue,
+  HydratedValue,
+  Rollout,
+  StoreOptions,
+  ValueCache,
+} from "./following/store.ts";
 export type { Change, ChangeItem, LiveZnode, Observer } from "./following/subscriptions.ts";
 export type { WatchMode } from "./following/watches.ts";
 export type { ConnectOptions } from "./session/connect-options.ts";

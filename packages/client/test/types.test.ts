@@ -96,3 +96,38 @@ function reads() {
     { op: "exists", path: "/b" },
   ]);
 }
+
+it("a typed znode takes only its own literals, and values whose types are wider", () => {
+  expectTypeOf(choices).toBeFunction();
+});
+
+async function choices(
+  Shop: NodeDefinition<{ theme: "light" | "dark"; tags: ("a" | "b")[]; limit: number }>,
+) {
+  const { value, ...rest } = await copse.get(Shop);
+  await copse.set(Shop, { ...value, theme: "dark" });
+  // @ts-expect-error no such theme
+  await copse.set(Shop, { ...value, theme: "pink" });
+  // @ts-expect-error no such tag
+  await copse.set(Shop, { ...value, tags: ["a", "c"] });
+  // @ts-expect-error no number
+  await copse.set(Shop, { ...value, limit: "1" });
+  // Correct programs of released builds, in which the compiler widens the literal.
+  const widened = { ...value, theme: "dark", tags: ["a"] };
+  await copse.set(Shop, widened);
+  await copse.set(Shop, { ...value, theme: String(value.theme), tags: ["a"] });
+  await copse.set(Shop, JSON.parse("{}") as unknown);
+  await copse.update(Shop, (old) => ({ ...old, limit: 1 }), { initial: widened });
+  await copse.update(Shop, (old) => ({ ...old, theme: "dark" }), { initial: value });
+  const updated = await copse.update(Shop, async (old) => ({ ...old, theme: "dark" }), {
+    initial: { theme: "light", tags: [], limit: 1 },
+  });
+  expectTypeOf(updated.value).toEqualTypeOf(value);
+  // @ts-expect-error no such theme
+  await copse.update(Shop, (old) => ({ ...old, theme: "pink" }), { initial: value });
+  copse.store(Shop, { hydrated: { value, ...rest } });
+  return <T>(node: NodeDefinition<T>, own: T) => [
+    copse.set(node, own),
+    copse.update(node, (old) => old, { initial: own }),
+  ];
+}

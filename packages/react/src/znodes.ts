@@ -1,7 +1,7 @@
 /** Hooks that read znodes. */
 import {
-  type CachedValue,
   type Copse,
+  type HydratedValue,
   type LiveZnode,
   liveStore,
   type NodeDefinition,
@@ -16,6 +16,11 @@ import { renew } from "./renewals.ts";
 import { type StoreState, useStore } from "./store.ts";
 import { whenReady } from "./suspense.ts";
 
+/**
+ * `NoInfer`, which needs TypeScript 5.4: a literal in `initial` must not widen the value's type.
+ */
+type OfNode<T> = [T][T extends unknown ? 0 : never];
+
 export interface NodeOptions<T> extends StoreOptions<T> {
   readonly suspense?: boolean;
 }
@@ -29,9 +34,14 @@ export interface NodeState<T> extends StoreState<T> {
 
 /**
  * Returns the value of a znode. Options are read only at first and for another path.
- * @param options.hydrated from `copse.get` on the server
+ * @param options.hydrated from `read` or `get` on the server
  */
 export function useNode(path: string, options?: NodeOptions<string>): NodeState<string>;
+export function useNode<T>(
+  node: NodeDefinition<T>,
+  options: NodeOptions<OfNode<T>> & { initial: OfNode<T> },
+): NodeState<T>;
+/** For an `initial` with a wider type than the znode's. */
 export function useNode<T>(
   node: NodeDefinition<T>,
   options: NodeOptions<T> & { initial: T },
@@ -72,7 +82,10 @@ export function useNode(
   );
   const state = useStore(store, atFirst);
   const { reject } = store as NodeStore<unknown>;
-  return useMemo(() => ({ isCanary: false, ...state, reject }), [state, reject]);
+  // Suspended components share the store of the first, which may have had no `initial`.
+  const fallback = useKept(() => initial, path);
+  const value = state.value === undefined ? fallback : state.value;
+  return useMemo(() => ({ isCanary: false, ...state, value, reject }), [state, value, reject]);
 }
 
 /** Definitions inside a component are new in each render. */
@@ -84,12 +97,14 @@ function useKept<T>(make: () => T, ...keys: readonly unknown[]): T {
 function before(
   { parse }: Pick<NodeDefinition<unknown>, "parse">,
   initial: unknown,
-  hydrated: CachedValue | undefined,
+  hydrated: HydratedValue | undefined,
 ): StoreState<unknown> {
   const nothing = { value: initial, status: "waiting", error: null, stat: null } as const;
-  if (hydrated === undefined) return nothing;
+  if (!hydrated?.stat) return nothing;
   try {
-    return { ...nothing, value: parse(hydrated.data), status: "cached", stat: hydrated.stat };
+    const value =
+      hydrated.data === undefined ? (hydrated as { value: unknown }).value : parse(hydrated.data);
+    return { ...nothing, value, status: "cached", stat: hydrated.stat };
   } catch {
     return nothing;
   }

@@ -1,6 +1,8 @@
 /** Operations on znodes and the session, answered in order. */
+
 import type { Credential, Explanation, Identity, NamedStat, Results, Stat } from "@copse/protocol";
 import { errorOf, isCopseError } from "../errors.ts";
+import type { Defined, Plausible } from "../following/fitting.ts";
 import type { NodeDefinition } from "../following/node-schema.ts";
 import type { AclItem, Permission, StoredAclItem } from "./acl.ts";
 import {
@@ -92,7 +94,13 @@ export class Operations extends OperatorCalls {
   async set(path: string, data: Data, options?: WriteOptions & { version?: number }): Promise<Stat>;
   async set<T>(
     node: NodeDefinition<T>,
-    value: T,
+    value: Defined<T>,
+    options?: WriteOptions & { version?: number },
+  ): Promise<Stat>;
+  /** For a value with a wider type than the znode's. The schema checks it when it is written. */
+  async set<T, const Value = T>(
+    node: NodeDefinition<T>,
+    value: Value & Defined<Plausible<T, Value>>,
     options?: WriteOptions & { version?: number },
   ): Promise<Stat>;
   async set(

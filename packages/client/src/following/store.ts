@@ -4,6 +4,7 @@
  *
  * Invariant: the cache never keeps a value that was rejected, or on which a listener has thrown.
  */
+import type { Stat } from "@copse/protocol";
 import { CopseError } from "../errors.ts";
 import { LiveStore, type NodeStore, type StoreJudge, type StoreSink } from "./live-store.ts";
 import type { NodeDefinition } from "./node-schema.ts";
@@ -20,13 +21,18 @@ export interface ValueCache {
   write(key: string, value: CachedValue | null): void;
 }
 
+/** The result of `read` of `@copse/client/server`, or of `get`. Without a stat it has no effect. */
+export type HydratedValue =
+  | CachedValue
+  | { readonly value: unknown; readonly data?: string | null; readonly stat: Stat | null };
+
 export interface StoreOptions<T> {
   readonly initial?: T;
   /** The last good value ("keep", the default) or the initial one. */
   readonly whenDenied?: "keep" | "drop";
   readonly cache?: ValueCache;
   /** Read by the server that rendered the page. */
-  readonly hydrated?: CachedValue;
+  readonly hydrated?: HydratedValue | undefined;
   /** Takes part in rollouts: `canaries()` of `@copse/client/canary`. */
   readonly rollout?: Rollout<T> | undefined;
 }
@@ -141,7 +147,12 @@ export function createStore<T>(
       cache?.write(key, null);
     }
   };
-  const cached = hydrated ?? cache?.read(key) ?? null;
+  if (hydrated?.stat && hydrated.data === undefined) {
+    // A typed `get` has no data, so the hub sends it.
+    store.remember((hydrated as { value: T }).value, hydrated.stat);
+    return store;
+  }
+  const cached = hydrated?.stat ? (hydrated as CachedValue) : (cache?.read(key) ?? null);
   if (cached instanceof Promise) void cached.then(show, () => {});
   else show(cached);
   return store;

@@ -1,0 +1,73 @@
+/** Values for rendering on a server come from memory, whatever happens to the hub. */
+import { type Copse, connect, defineNode } from "@copse/client";
+import { type LiveValues, liveValues } from "@copse/client/server";
+import { subscribers } from "@copse/client/subscribers";
+import { afterEach, beforeEach, expect, it } from "vitest";
+import { z } from "zod";
+import { type Hub, startHub } from "../support/hub.ts";
+import { freePort } from "../support/processes.ts";
+
+const Shop = defineNode("/shop", z.object({ limit: z.number() }));
+const initial = { limit: 0 };
+
+let hub: Hub;
+let copse: Copse;
+let values: LiveValues;
+const limit = async (): Promise<number> => (await values.read(Shop, { initial })).value.limit;
+
+beforeEach(async () => {
+  hub = await startHub();
+  copse = await connect(hub.url);
+  await copse.create("/shop", '{"limit":1}');
+  values = liveValues(hub.url, { waitMs: 60_000 });
+});
+afterEach(async () => {
+  await Promise.all([values.close(), copse.close()]);
+  await hub.destroy();
+});
+
+it("connects at the first read, once for a process, and follows changes", async () => {
+  expect([liveValues(hub.url), hub.member.figures.connections]).toEqual([values, 1]);
+  expect(liveValues(hub.url)).toBe(values);
+  expect(await Promise.all(Array.from({ length: 1_000 }, limit))).toEqual(Array(1_000).fill(1));
+  // A hot reload makes a new definition.
+  await values.read(defineNode("/shop"));
+  expect(hub.member.figures).toMatchObject({ connections: 2, subscriptions: 1 });
+  await copse.set("/shop", '{"limit":2}');
+  await expect.poll(limit).toBe(2);
+  await copse.delete("/shop");
+  await expect
+    .poll(() => values.read(Shop, { initial }))
+    .toEqual({ value: initial, data: null, stat: null });
+});
+
+it("keeps the last good value when the data is invalid, reports that, and outlives the hub", async () => {
+  await limit();
+  for (const data of ['{"limit":2}', "{", '{"limit":"many"}']) {
+    await copse.set("/shop", data);
+    await values.client.sync();
+  }
+  expect(await subscribers(copse, "/shop")).toMatchObject({ total: 1, rejected: 1 });
+  expect(await limit()).toBe(2);
+  await copse.close();
+  await hub.destroy();
+  expect(await limit()).toBe(2);
+  hub = await startHub();
+});
+
+it("without a hub, waits once and then gives the default at once", async () => {
+  values = liveValues(`ws://127.0.0.1:${await freePort()}`, { waitMs: 200 });
+  expect(await limit()).toBe(0);
+  const timer = new Promise((resolve) => setImmediate(resolve, "later"));
+  expect(await Promise.race([limit(), timer])).toBe(0);
+});
+
+it("gives stores their first value, as does a typed get", async () => {
+  for (const hydrated of [await values.read(Shop), await copse.get(Shop)]) {
+    const store = copse.store(Shop, { hydrated: JSON.parse(JSON.stringify(hydrated)) });
+    expect([store.get(), store.status]).toEqual([{ limit: 1 }, "cached"]);
+    await store.ready();
+  }
+  const hydrated = await values.read(defineNode("/none"));
+  expect(copse.store(Shop, { hydrated, initial })).toMatchObject({ status: "waiting" });
+});
