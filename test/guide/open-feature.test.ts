@@ -2,6 +2,7 @@
 import { type Copse, connect, open } from "@copse/client";
 import { canaries } from "@copse/client/canary";
 import { CopseProvider } from "@copse/openfeature/server";
+import { flagValue } from "@copse/openfeature/values";
 import { CopseProvider as WebProvider } from "@copse/openfeature/web";
 import { rollout } from "@copse/recipes/rollout";
 import { OpenFeature, ProviderEvents, ProviderStatus } from "@openfeature/server-sdk";
@@ -262,3 +263,51 @@ it.each([
   client.removeHandler(ProviderEvents.ConfigurationChanged, ask);
   expect(new Set(await Promise.all(answers))).toEqual(new Set([true]));
 });
+
+it("gives named users `on`, and needs no targetingKey for a share of 0 or 100", async () => {
+  const sides = { on: true, off: false };
+  const named = { ...sides, share: 0, for: { targetingKey: ["ann"], plan: ["pro"], seats: [5] } };
+  const all = {
+    named,
+    everyone: { ...sides, share: 100 },
+    broken: { ...named, for: { plan: "pro" } },
+  };
+  await copse.set("/flags", JSON.stringify(all));
+  await OpenFeature.setProviderAndWait(new CopseProvider(copse, "/flags"));
+  const match = { value: true, reason: "TARGETING_MATCH" };
+  for (const [name, context, details] of [
+    ["named", { targetingKey: "ann" }, match],
+    ["named", { plan: "pro" }, match],
+    ["named", { targetingKey: "anna", plan: "Pro", seats: "5" }, { value: false, reason: "SPLIT" }],
+    ["named", {}, { value: false, variant: "off" }],
+    ["everyone", {}, { value: true, variant: "on" }],
+    ["broken", { plan: "pro" }, { value: false, errorCode: "PARSE_ERROR" }],
+  ] as const) {
+    expect(await OpenFeature.getClient().getBooleanDetails(name, false, context)).toMatchObject(
+      details,
+    );
+    expect(flagValue(all, name, false, context)).toBe(details.value);
+  }
+});
+
+it.each(["hydrated", "cache"])(
+  "answers from `%s` before it has a connection, and then follows the hub",
+  async (option) => {
+    const { stat } = await copse.get("/flags");
+    const kept = { data: '{"new-header":false,"kept":true}', stat: { ...stat, mtime: 1 } };
+    const options =
+      option === "hydrated" ? { hydrated: kept } : { cache: { read: () => kept, write: () => {} } };
+    const late = open(hub.url);
+    InBrowsers.setProvider(new WebProvider(late, "/flags", options));
+    OpenFeature.setProvider(new CopseProvider(late, "/flags", options));
+    const changed: unknown[] = [];
+    InBrowsers.getClient().addHandler(BrowserEvents.ConfigurationChanged, (details) =>
+      changed.push(details?.flagsChanged),
+    );
+    expect(InBrowsers.getClient().getBooleanValue("kept", false)).toBe(true);
+    expect(await OpenFeature.getClient().getBooleanValue("kept", false)).toBe(true);
+    await expect.poll(() => changed.flat()).toContain("new-header");
+    expect(InBrowsers.getClient().getBooleanValue("new-header", false)).toBe(true);
+    await late.close();
+  },
+);

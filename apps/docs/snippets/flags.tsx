@@ -1,15 +1,25 @@
 /** Feature flags in React: the hooks of OpenFeature, over the flags in a znode. */
 
 import { OpenFeature, OpenFeatureProvider, useBooleanFlagValue } from "@openfeature/react-sdk";
-import { open } from "copse/client";
-import { CopseProvider } from "copse/openfeature/web";
+import { type Copse, type HydratedValue, open } from "copse/client";
+import { FlagProvider } from "copse/openfeature/web";
 import type { ReactElement } from "react";
 
-/** Call this once, before the first render. */
-export async function startFlags(url: string, user: string): Promise<void> {
-  await OpenFeature.setContext({ targetingKey: user });
+/**
+ * Call this once, before the first render. Use the client that it returns for your other values,
+ * too, so that the page has one WebSocket.
+ */
+export async function startFlags(
+  url: string,
+  user: string,
+  hydrated?: HydratedValue,
+): Promise<Copse> {
   const copse = open(url, { readOnly: true }); // visitors need no token
-  await OpenFeature.setProviderAndWait(new CopseProvider(copse, "/config/flags"));
+  const provider = new FlagProvider(copse, "/config/flags", { hydrated });
+  // With flags from the server, the first render is right without waiting for the hub.
+  if (hydrated?.stat) OpenFeature.setProvider(provider, { targetingKey: user });
+  else await OpenFeature.setProviderAndWait(provider, { targetingKey: user });
+  return copse;
 }
 
 export function App(): ReactElement {

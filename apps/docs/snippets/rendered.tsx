@@ -1,13 +1,13 @@
 /** React on a page that a server has rendered: it has read `hydrated`, and passes it on. */
-import type { CachedValue } from "copse/client";
+import type { HydratedValue } from "copse/client";
 import { CopseProvider, useNode } from "copse/react";
 import type { ReactElement } from "react";
 import { Web } from "./web-config.ts";
 
 interface Props {
   readonly url: string;
-  /** On the server: `const { data, stat } = await copse.get("/config/web")`. */
-  readonly hydrated: CachedValue;
+  /** On the server: `await liveValues(url).read(Web)`. */
+  readonly hydrated: HydratedValue;
 }
 
 export function Page({ url, hydrated }: Props): ReactElement {

@@ -1,50 +1,30 @@
 /**
- * Feature flags in one znode. Users keep their side of a share.
+ * What the providers for browsers and servers share: a store of the flags, and OpenFeature's
+ * events.
  *
- * Variants have the form of flagd's definitions. Keys with which other products restrict a flag,
- * such as `targeting`, are not evaluated here, so the caller gets an error and its default. All
- * other keys are notes.
+ * Invariant: flags from `hydrated` or a cache are used as soon as the provider is set.
  */
+
 import {
   type Copse,
   CopseError,
-  type NodeDefinition,
   type NodeStore,
   type Rollout,
   type Store,
+  type StoreOptions,
 } from "@copse/client";
 import {
   type AnyProviderEvent,
   type EvaluationContext,
-  FlagNotFoundError,
   type JsonValue,
   ClientProviderEvents as Occasion,
   ParseError,
   type ProviderEventEmitter,
   type ResolutionDetails,
-  StandardResolutionReasons,
-  TargetingKeyMissingError,
-  TypeMismatchError,
 } from "@openfeature/core";
+import { evaluate, type FlagSet, flagSet, unbroken } from "./flag-set.ts";
 
-interface Variants {
-  readonly variants: Readonly<Record<string, JsonValue>>;
-  /** Null: the caller's default. */
-  readonly defaultVariant?: string | null;
-}
-
-interface Share {
-  /** Percent of the users, by `targetingKey`. */
-  readonly share: number;
-  readonly on: JsonValue;
-  readonly off: JsonValue;
-}
-
-type FlagSet = Readonly<Record<string, JsonValue | Variants | Share>>;
-
-const restrictingKeys = ["targeting", "rules", "segments", "conditions", "strategies", "enabled"];
-
-export interface FlagOptions {
+export interface FlagOptions extends Pick<StoreOptions<FlagSet>, "hydrated" | "cache"> {
   /** Default 15 000. */
   readonly startMs?: number;
   /** Takes part in rollouts: `canaries()` of `@copse/client/canary`. */
@@ -65,7 +45,7 @@ export abstract class Flags<Events extends ProviderEventEmitter<AnyProviderEvent
     copse: Copse,
     path: string,
     events: Events,
-    { startMs = 15_000, rollout }: FlagOptions,
+    { startMs = 15_000, rollout, ...kept }: FlagOptions,
   ) {
     this.events = events;
     this.#startMs = startMs;
@@ -76,19 +56,25 @@ export abstract class Flags<Events extends ProviderEventEmitter<AnyProviderEvent
       const parse = (data: string | null) => unbroken(node.parse(data), stable.get());
       return rollout!.wrap(stable, { ...node, parse }, client);
     };
-    this.#store = copse.store(flagSet(path), { initial: {}, rollout: rollout && { wrap } });
+    this.#store = copse.store(flagSet(path), {
+      ...kept,
+      initial: {},
+      rollout: rollout && { wrap },
+    });
   }
 
-  /** @throws CopseError NO_AUTH, TIMEOUT */
+  /** @throws CopseError NO_AUTH; TIMEOUT, unless it has kept flags */
   async initialize(): Promise<void> {
     let known: FlagSet | null = null;
     let hasFailed = false;
     const stopFollowing = this.#store.subscribe((flags) => {
       const before = known;
-      if (this.#store.status !== "live" && this.#store.status !== "missing") return;
+      const { status } = this.#store;
+      if (status !== "live" && status !== "missing" && status !== "cached") return;
       known = flags;
       if (before === null) {
-        if (hasFailed) this.events.emit(Occasion.Ready);
+        // The SDKs ask no provider before it is ready, and would wait for `initialize`.
+        if (hasFailed || status === "cached") this.events.emit(Occasion.Ready);
         return;
       }
       const names = new Set([...Object.keys(before), ...Object.keys(flags)]);
@@ -112,6 +98,8 @@ export abstract class Flags<Events extends ProviderEventEmitter<AnyProviderEvent
     try {
       await Promise.race([this.#store.ready(), promise]);
     } catch (error) {
+      // The kept flags serve until the hub answers.
+      if (this.#store.status === "cached") return void this.events.emit(Occasion.Stale);
       hasFailed = true;
       throw error;
     } finally {
@@ -138,141 +126,19 @@ export abstract class Flags<Events extends ProviderEventEmitter<AnyProviderEvent
   protected resolve<T extends JsonValue>(
     name: string,
     like: T,
-    { targetingKey }: EvaluationContext,
+    context: EvaluationContext,
   ): ResolutionDetails<T> {
     const { error, stat } = this.#store;
     // No valid flags were ever received.
     if (error?.code === "SCHEMA" && stat === null) throw new ParseError(error.message);
     try {
-      return evaluate(this.#store.get(), name, like, targetingKey);
+      return evaluate(this.#store.get(), name, like, context);
     } catch (error) {
       if (!this.#store.isCanary) throw error;
       // The SDK catches errors, so no rollout would hear of them. This throws if both values fail.
-      const stable = evaluate(this.#stable!.get(), name, like, targetingKey);
+      const stable = evaluate(this.#stable!.get(), name, like, context);
       this.#store.reject(error);
       return stable;
     }
   }
-}
-
-function evaluate<T extends JsonValue>(
-  flags: FlagSet,
-  name: string,
-  like: T,
-  targetingKey: string | undefined,
-): ResolutionDetails<T> {
-  const flag = Object.hasOwn(flags, name) ? flags[name] : undefined;
-  if (flag === undefined) throw new FlagNotFoundError(`there is no flag ${name}`);
-  const { value, ...details } = resolveFlag(name, flag, like, targetingKey);
-  if (typeof value !== typeof like)
-    throw new TypeMismatchError(`flag ${name} is a ${typeof value}, not a ${typeof like}`);
-  return { value: value as T, ...details };
-}
-
-/**
- * Checks each flag of a canary, also those that nobody reads during the rollout.
- * @throws if a flag that was readable is not, or has another type
- */
-function unbroken<T extends FlagSet>(canary: T, stable: FlagSet): T {
-  for (const name of Object.keys(stable).filter((name) => Object.hasOwn(canary, name))) {
-    let before: JsonValue;
-    try {
-      before = resolveFlag(name, stable[name]!, null, "").value;
-    } catch {
-      continue; // It was broken before.
-    }
-    // A disabled flag gives the caller's default, of any type.
-    if (before === null) resolveFlag(name, canary[name]!, null, "");
-    else evaluate(canary, name, before, "");
-  }
-  return canary;
-}
-
-function resolveFlag(
-  name: string,
-  flag: FlagSet[string],
-  otherwise: JsonValue,
-  targetingKey: string | undefined,
-): ResolutionDetails<JsonValue> {
-  const { STATIC, SPLIT, DISABLED, DEFAULT } = StandardResolutionReasons;
-  if (!hasVariants(flag) && !isShare(flag)) return { value: flag, reason: STATIC };
-  if (!isEnabled(name, flag)) return { value: otherwise, reason: DISABLED };
-  checkKeys(name, flag);
-  if (hasVariants(flag)) {
-    const variant = flag.defaultVariant;
-    if (typeof variant !== "string") return { value: otherwise, reason: DEFAULT };
-    return { value: flag.variants[variant]!, reason: STATIC, variant };
-  }
-  if (targetingKey === undefined)
-    throw new TargetingKeyMissingError(`flag ${name} is on for ${flag.share} % of the users`);
-  const variant = percentOf(`${name} ${targetingKey}`) < flag.share ? "on" : "off";
-  return { value: flag[variant], reason: SPLIT, variant };
-}
-
-/** @throws ParseError */
-function isEnabled(name: string, flag: object): boolean {
-  const { state = "ENABLED" } = flag as { readonly state?: unknown };
-  if (state === "ENABLED" || state === "DISABLED") return state === "ENABLED";
-  throw new ParseError(`the state of flag ${name} must be "ENABLED" or "DISABLED"`);
-}
-
-/** @throws ParseError */
-function checkKeys(name: string, flag: object): void {
-  for (const [key, value] of Object.entries(flag)) {
-    // Tools for flagd write an empty rule for a flag without one.
-    const isEmptyRule = key === "targeting" && JSON.stringify(value) === "{}";
-    if (restrictingKeys.includes(key) && !isEmptyRule)
-      throw new ParseError(`flag ${name} has "${key}", which copse does not evaluate`);
-  }
-}
-
-/** From 0 to below 100. */
-function percentOf(text: string): number {
-  let hash = 0x811c9dc5;
-  for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
-  hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
-  hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);
-  return (((hash ^ (hash >>> 16)) >>> 0) / 2 ** 32) * 100;
-}
-
-function flagSet(path: string): NodeDefinition<FlagSet> {
-  return {
-    path,
-    format: (flags) => JSON.stringify(flags),
-    parse: (data) => {
-      let flags: unknown;
-      try {
-        flags = JSON.parse((data ?? "").replace(/^\ufeff/, ""));
-      } catch {
-        throw new CopseError("SCHEMA", "the flags are not JSON", { path });
-      }
-      if (!isObject(flags))
-        throw new CopseError("SCHEMA", "flags must be an object of names and values", { path });
-      for (const [name, flag] of Object.entries(flags)) {
-        if (isShare(flag) && !(flag.share >= 0 && flag.share <= 100))
-          throw new CopseError("SCHEMA", `flag ${name} must have a share from 0 to 100`, { path });
-        if (!hasVariants(flag) || typeof flag.defaultVariant !== "string") continue;
-        if (!Object.hasOwn(flag.variants, flag.defaultVariant))
-          throw new CopseError("SCHEMA", `flag ${name} has no variant ${flag.defaultVariant}`, {
-            path,
-          });
-      }
-      return flags as FlagSet;
-    },
-  };
-}
-
-function hasVariants(flag: unknown): flag is Variants {
-  if (!isObject(flag) || !isObject(flag["variants"])) return false;
-  const { defaultVariant, state } = flag;
-  // Without either key, it is the value of an object flag.
-  return typeof defaultVariant === "string" || state === "ENABLED" || state === "DISABLED";
-}
-
-function isShare(flag: unknown): flag is Share {
-  return isObject(flag) && typeof flag["share"] === "number" && "on" in flag && "off" in flag;
-}
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }

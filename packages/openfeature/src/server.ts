@@ -12,7 +12,7 @@ import { type FlagOptions, Flags } from "./flags.ts";
 /**
  * Follows the flags in the znode at `path`.
  * @example
- * await OpenFeature.setProviderAndWait(new CopseProvider(copse, "/flags"));
+ * await OpenFeature.setProviderAndWait(new FlagProvider(copse, "/flags"));
  * await OpenFeature.getClient().getBooleanValue("new-header", false);
  */
 export class CopseProvider extends Flags<OpenFeatureEventEmitter> implements Provider {
@@ -54,3 +54,6 @@ export class CopseProvider extends Flags<OpenFeatureEventEmitter> implements Pro
     return this.resolve(name, otherwise, context);
   }
 }
+
+/** `@copse/react` has a `CopseProvider`, too. */
+export { CopseProvider as FlagProvider };
