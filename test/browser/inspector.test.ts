@@ -261,6 +261,8 @@ describe("editing", () => {
     );
     const opened = await open("/digits");
     const { page } = opened;
+    expect(await page.getByLabel("id", { exact: true }).inputValue()).toBe("9007199254740993");
+    await page.getByRole("button", { name: "JSON" }).click();
     expect(await page.getByLabel("Data", { exact: true }).textContent()).toContain(
       '"id": 9007199254740993,\n',
     );

@@ -115,7 +115,7 @@ describe("flags", () => {
     const { page } = opened;
     const search = page.getByRole("switch", { name: "new-search" });
     await search.click();
-    await page.getByText("new-search.state: added DISABLED").waitFor();
+    await page.getByText("new-search: on → off").waitFor();
     await search.click();
     await page.getByRole("region", { name: "Review" }).waitFor({ state: "detached" });
     await page.getByLabel("Percent for new-search").fill("250");

@@ -63,6 +63,15 @@ export function hasFlags(path: string, value: unknown): boolean {
   );
 }
 
+/** A longer value without a schema is easier to read as JSON. */
+const settingsUnitsMax = 16_384;
+
+/** True for a plain object that people may want to edit; programs write cron jobs and queues. */
+export function isSettings(path: string, data: string | null, value: unknown): boolean {
+  if (!isFields(value) || isCronState(value) || isNumbered(path)) return false;
+  return Object.keys(value).length > 0 && data!.length <= settingsUnitsMax;
+}
+
 export function isCronState(value: unknown): value is CronState {
   if (!isFields(value) || typeof value["attempt"] !== "number") return false;
   return Date.parse(String(value["ended"])) <= Date.parse(String(value["begun"]));

@@ -4,7 +4,10 @@
  * Invariant: two sides that differ never read the same. So a string keeps its quotes if it could be
  * taken for another type, and a long one is cut around the first place that differs.
  */
+
 import { formatJson } from "@copse/client/subtree-text";
+import { flagKindOf, type JsonFields } from "../parts/kinds.ts";
+import { isSwitchedOn, switchedOn } from "./flag-switch.ts";
 import { hunksOf } from "./hunks.ts";
 import { entriesOf, type JsonNode, sourceOf, treeOf } from "./json-text.ts";
 
@@ -36,7 +39,9 @@ export function differencesOf(was: string, is: string): readonly Difference[] | 
     const below = (key: string | number, a?: JsonNode, b?: JsonNode): void =>
       compare(placeOf(place, key), depth + 1, a, b);
     const type = one?.type === other?.type && depth < depthMax ? one!.type : null;
-    if (type === "object") {
+    const switched = type === "object" && depth === 1 ? switchOf(place, old!, fresh!) : null;
+    if (switched !== null) found.push(...switched);
+    else if (type === "object") {
       const [a, b] = [entriesOf(one), entriesOf(other)];
       for (const key of new Set([...a.keys(), ...b.keys()])) below(key, a.get(key), b.get(key));
     } else if (type === "array") {
@@ -68,6 +73,21 @@ export function differencesOf(was: string, is: string): readonly Difference[] | 
   return found;
 }
 
+/** Null unless a flag was switched. Its other changes are told as if it were on. */
+function switchOf(place: string, was: string, is: string): readonly Difference[] | null {
+  const [before, after] = [JSON.parse(was), JSON.parse(is)];
+  if (flagKindOf(before) === null || flagKindOf(after) === null) return null;
+  if (isSwitchedOn(before) === isSwitchedOn(after)) return null;
+  const others = differencesOf(switchedOn(was), switchedOn(is))!
+    .filter((one) => one.place !== "state")
+    .map((one) => ({ ...one, place: `${place}.${one.place}` }));
+  return [{ place, was: onOrOff(before), is: onOrOff(after) }, ...others];
+}
+
+function onOrOff(flag: JsonFields): string {
+  return isSwitchedOn(flag) ? "on" : "off";
+}
+
 function placeOf(above: string, key: string | number): string {
   if (typeof key === "number") return `${above}[${key}]`;
   const name = key === "" ? '""' : key;
@@ -76,6 +96,12 @@ function placeOf(above: string, key: string | number): string {
 
 function wordsOf(node: JsonNode | undefined, source: string | undefined): string | null {
   if (node === undefined || source === undefined) return null;
+  if (node.type === "object") {
+    const flag = JSON.parse(source) as JsonFields;
+    // A flag that is off has nothing else that matters.
+    if (flagKindOf(flag) !== null && !isSwitchedOn(flag))
+      return `a flag that is off${typeof flag["description"] === "string" ? `: ${flag["description"]}` : ""}`;
+  }
   if (node.type !== "string") return formatJson(source, 0);
   const text = node.value as string;
   const isClear = /^[^\s"[{]+(?: \S+)*$/.test(text) && !/\p{C}/u.test(text);

@@ -89,6 +89,22 @@ export const fieldStyles: CSSResult = css`
     font-size: var(--small);
     overflow-wrap: anywhere;
   }
+  .named {
+    grid-column: 1 / -1;
+    font-size: var(--small);
+  }
+  .named > summary {
+    padding-block: var(--s1);
+    color: var(--muted);
+  }
+  .named > :is(label, p, button) {
+    margin-block-start: var(--s2);
+  }
+  .named > label {
+    display: grid;
+    gap: var(--s1);
+    font-weight: 400;
+  }
   details .more {
     margin-block-start: var(--s2);
   }

@@ -1,5 +1,5 @@
 /**
- * A JSON value as a form, by its schema or as feature flags.
+ * A JSON value as a form, by its schema, by the types of its values, or as feature flags.
  *
  * Invariants:
  * - The text is the only state. Each control changes its own place in it, so keys that the form
@@ -7,13 +7,15 @@
  * - Showing a form changes nothing: a default of the schema is a hint, and is never written
  * unasked.
  */
+
 import { html, noChange, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { live } from "lit/directives/live.js";
 import { icon } from "../parts/icons.ts";
-import { flagKindOf, isFields } from "../parts/kinds.ts";
+import { flagKindOf, isFields, type JsonFields, parsed } from "../parts/kinds.ts";
 import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
-import { excerpt } from "./differences.ts";
+import { differencesOf, excerpt } from "./differences.ts";
 import { fieldStyles } from "./field-styles.ts";
+import { hasSides, isSwitchedOn, rememberedShare, switchedOff, switchedOn } from "./flag-switch.ts";
 import {
   entriesOf,
   type JsonNode,
@@ -25,7 +27,16 @@ import {
   withValue,
 } from "./json-text.ts";
 import type { PlacedMisfit } from "./misfits.ts";
-import { boundsOf, type FieldShape, type FormChoice, numberIn, shapeOf, textIn } from "./shapes.ts";
+import { namedUsers } from "./named-users.ts";
+import {
+  boundsOf,
+  type FieldShape,
+  type FormChoice,
+  numberIn,
+  schemaLike,
+  shapeOf,
+  textIn,
+} from "./shapes.ts";
 
 const fieldsMax = 500;
 const depthMax = 6;
@@ -85,7 +96,10 @@ export class FormView extends PageElement {
     this.#baseRoot = treeOf(this.base);
     this.#fields = 0;
     const node = treeOf(this.text) ?? undefined;
-    const shape = shapeOf(this.schema, this.schema);
+    const shape = shapeOf(
+      this.schema ?? (this.hasFlags ? null : schemaLike(parsed(this.base))),
+      this.schema,
+    );
     const title = textIn(shape, "title") ?? this.name;
     const fields = this.#field({ place: [], title, node, shape, isRequired: true });
     return html`<fieldset class="card" ?disabled=${this.isLocked} @focusout=${this.#endTyping}>
@@ -325,15 +339,12 @@ export class FormView extends PageElement {
     </div>`;
   }
 
-  /** A definition of a flag. While it is off, callers get their own default, and not `off`. */
   #flag(field: FormField, kind: "share" | "variants"): TemplateResult {
     const { place, title, node } = field;
     const entries = entriesOf(node);
-    const isOn = entries.get("state")?.value !== "DISABLED";
-    const state = [...place, "state"];
-    const hadState = nodeAt(this.#baseRoot, state) !== undefined;
-    const turn = (on: boolean): void =>
-      this.#set(state, on ? (hadState ? '"ENABLED"' : null) : '"DISABLED"');
+    const flag = this.#valueOf(node!) as JsonFields;
+    const isOn = isSwitchedOn(flag);
+    const turn = (on: boolean): void => this.#turn(field, on);
     const part = (key: string, schema: object): FormField => ({
       ...this.#child(field, key, entries.get(key), schema),
       isRequired: true,
@@ -341,10 +352,12 @@ export class FormView extends PageElement {
     const description = entries.get("description");
     const hint = [
       description?.type === "string" ? description.value : "",
-      isOn ? "" : "While it is off, programs use their own default",
+      isOn ? "" : whileOff(flag),
     ]
       .filter(Boolean)
       .join(" · ");
+    if (rememberedShare(flag) !== undefined)
+      return this.#row(field, this.#switch(field, isOn, turn), "switched", hint);
     if (kind === "variants") {
       const names = [...entriesOf(entries.get("variants")).keys()];
       const variant = part("defaultVariant", { enum: names });
@@ -352,12 +365,33 @@ export class FormView extends PageElement {
       return this.#row(field, this.#switch(field, isOn, turn), "switched", hint, more);
     }
     const share = part("share", { minimum: 0, maximum: 100 });
+    const lists = `${idOf([...place, "for"])} `;
+    const named = namedUsers({
+      title,
+      lists: flag["for"],
+      typing: this.#typing?.startsWith(lists) ? this.#typing.slice(lists.length) : null,
+      change: (json, key) => {
+        this.#typing = this.shadowRoot!.activeElement?.matches("textarea") ? lists + key : null;
+        this.#set([...place, "for"], json);
+      },
+    });
     const more = html`<div class="more">
       <input type="range" min="0" max="100" aria-label="Share of ${title}" aria-valuetext="${share.node!.value} %" .value=${live(String(share.node!.value))} @input=${(event: Event) => this.#set(share.place, typedIn(event))} />
       <input type="number" min="0" max="100" step="any" aria-label="Percent for ${title}" .value=${this.#typing === idOf(share.place) ? noChange : live(String(share.node!.value))} @input=${(event: Event) => this.#typeShare(share.place, event)} @blur=${(event: Event) => ((event.target as HTMLInputElement).value = String(share.node!.value))} />
       <span class="empty">% of users</span>
-    </div>${this.#problem(share.place)}`;
+    </div>${this.#problem(share.place)}${named}`;
     return this.#row(field, this.#switch(field, isOn, turn), "switched", hint, more);
+  }
+
+  /** A flag that is switched back gets its former text, so that nothing is left to save. */
+  #turn({ place, node }: FormField, on: boolean): void {
+    const source = sourceOf(this.text, node!);
+    const saved = nodeAt(this.#baseRoot, place);
+    const before = saved?.type === "object" ? sourceOf(this.base, saved) : "{}";
+    const wasOn = isSwitchedOn(JSON.parse(before));
+    const isBack =
+      wasOn === on && differencesOf((on ? switchedOff : switchedOn)(before), source)?.length === 0;
+    this.#set(place, isBack ? before : (on ? switchedOn : switchedOff)(source));
   }
 
   /** Subscribers refuse all flags if one share is not from 0 to 100. */
@@ -370,18 +404,32 @@ export class FormView extends PageElement {
   #newFlag(flags: JsonNode): TemplateResult {
     const add = (event: SubmitEvent): void => {
       event.preventDefault();
-      const input = (event.target as HTMLFormElement).querySelector("input")!;
+      const form = event.target as HTMLFormElement;
+      const [input, about] = [...form.querySelectorAll("input")] as [
+        HTMLInputElement,
+        HTMLInputElement,
+      ];
       const name = input.value.trim();
       input.setCustomValidity(entriesOf(flags).has(name) ? "This flag exists already." : "");
       if (!input.reportValidity()) return;
-      this.#set([name], "false");
-      input.value = "";
+      const description = about.value.trim();
+      const flag = JSON.stringify({ description, share: 100, on: true, off: false });
+      this.#set([name], description === "" ? "false" : switchedOff(flag));
+      form.reset();
     };
-    return html`<details class="rest"><summary>New flag</summary><form class="more" @submit=${add}>
-      <input aria-label="Name of the new flag" required pattern=".*\\S.*" autocomplete="off" autocapitalize="off" @input=${(event: Event) => (event.target as HTMLInputElement).setCustomValidity("")} />
+    return html`<details class="rest"><summary>New flag</summary><form class="named" @submit=${add}>
+      <label>Name<input aria-label="Name of the new flag" required pattern=".*\\S.*" autocomplete="off" autocapitalize="off" @input=${(event: Event) => (event.target as HTMLInputElement).setCustomValidity("")} /></label>
+      <label>Description<input aria-label="Description of the new flag" autocomplete="off" /></label>
       <button>Add</button>
     </form></details>`;
   }
+}
+
+function whileOff(flag: JsonFields): string {
+  if (!hasSides(flag) || flag["state"] === "DISABLED")
+    return "While it is off, programs use their own default";
+  const share = rememberedShare(flag);
+  return `Off for everyone${share === undefined ? "" : `. When it is on, ${share} % of users get it`}`;
 }
 
 function idOf(place: JsonPlace): string {

@@ -48,6 +48,28 @@ export function shapeOf(schema: unknown, root: unknown): FieldShape {
   return { keywords, type, choices: choicesOf(keywords), properties, required };
 }
 
+/** For a value without a schema: its own types. New items of a list are like the first. */
+export function schemaLike(value: unknown, depth = 0): JsonFields {
+  if (depth > depthMax || value === null) return {};
+  if (Array.isArray(value)) {
+    const items = schemaLike(
+      value.every(isFields) ? Object.assign({}, ...value) : value[0],
+      depth + 1,
+    );
+    return {
+      type: "array",
+      items: value.length === 0 ? { type: "string" } : { ...items, required: [] },
+    };
+  }
+  if (!isFields(value)) return { type: typeof value };
+  const properties = Object.entries(value).map(([key, one]) => [key, schemaLike(one, depth + 1)]);
+  return {
+    type: "object",
+    properties: Object.fromEntries(properties),
+    required: Object.keys(value),
+  };
+}
+
 export function numberIn({ keywords }: FieldShape, keyword: string): number | undefined {
   const given = keywords[keyword];
   return typeof given === "number" ? given : undefined;

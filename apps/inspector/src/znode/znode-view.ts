@@ -8,7 +8,7 @@ import { sessionHash, type TabName, viewHash, znodeHash } from "../model/route.t
 import { coloured } from "../parts/colours.ts";
 import { hexOf, pretty } from "../parts/data-forms.ts";
 import { icon } from "../parts/icons.ts";
-import { hasFlags, isCronState, isFields, parsed } from "../parts/kinds.ts";
+import { hasFlags, isCronState, isFields, isSettings, parsed } from "../parts/kinds.ts";
 import { menu } from "../parts/menu.ts";
 import { znodeLink } from "../parts/names.ts";
 import { notice, waiting } from "../parts/notice.ts";
@@ -155,14 +155,16 @@ export class ZnodeView extends PageElement {
       this.tab === "data" &&
       !isDenied &&
       (bytes?.length ?? 0) <= hexBytesMax &&
-      !this.#isForm(znode);
+      // A form without a schema can't add a key, so the text stays one click away.
+      !(this.#isForm(znode) && this.#hasOwnForm(znode));
     const isFolder = stat.dataLength === 0 && (stat.numChildren > 0 || path === "/");
     const begin = (): void => {
       this.feedback = null;
+      this.prefersJson = true;
       this.model.setEdit(path, editOf(znode));
     };
     return html`<div class="actions">
-      ${canWrite && isEditable && !edits.has(path) ? button(isFolder || isCronState(parsed(znode.data)) ? "" : "primary", html`${icon("edit")}<span class=${isFolder ? "label" : ""}>Edit</span>`, begin, permissions.refusal("write")) : nothing}
+      ${canWrite && isEditable && !edits.has(path) ? button(isFolder || this.#isForm(znode) || isCronState(parsed(znode.data)) ? "" : "primary", html`${icon("edit")}<span class=${isFolder ? "label" : ""}>Edit</span>`, begin, permissions.refusal("write")) : nothing}
       ${canWrite && stat.ephemeralOwner === null ? button(isFolder && this.tab === "data" && !edits.has(path) ? "primary" : "", html`${icon("plus")}<span class="label">New child</span>`, () => this.emit("ask", "create"), noCreate) : nothing}
       ${menu(
         html`<summary class="button">${icon("more")}<span class="label">More</span></summary>`,
@@ -206,12 +208,20 @@ export class ZnodeView extends PageElement {
     return html`${keyed(path, html`<copse-history .path=${path} .stat=${stat}></copse-history>`)}`;
   }
 
-  #hasForm({ path, data, bytes, isDenied }: LiveZnode): boolean {
+  #hasForm(znode: LiveZnode): boolean {
+    const { path, data, bytes, isDenied, stat } = znode;
     if (isDenied || bytes !== null || isSystem(path)) return false;
+    return (
+      this.#hasOwnForm(znode) ||
+      (stat.ephemeralOwner === null && isSettings(path, data, parsed(data)))
+    );
+  }
+
+  /** By a schema, or for flags. */
+  #hasOwnForm({ path, data }: LiveZnode): boolean {
     const schema = this.model.policies.schemaOf(path);
     const value = parsed(data);
-    if (isFields(schema) && (value !== undefined || data === null)) return true;
-    return hasFlags(path, value);
+    return (isFields(schema) && (value !== undefined || data === null)) || hasFlags(path, value);
   }
 
   /** A draft that is not JSON can only be repaired as text. */

@@ -1,0 +1,67 @@
+/**
+ * The switch of a flag, as changes to the flag's JSON text.
+ *
+ * Invariant: a flag with `on` and `off` that is switched off gives everyone `off`, also with the
+ * providers of released builds. They need no `targetingKey` for variants, and ignore `metadata`, so
+ * such a flag is written as variants, and its share and lists wait in `metadata`.
+ */
+import { flagKindOf, isFields, type JsonFields } from "../parts/kinds.ts";
+import { nodeAt, sourceOf, treeOf, withValue } from "./json-text.ts";
+
+const sides = ["on", "off"];
+const remembered = ["share", "for"];
+
+export function hasSides(flag: JsonFields): boolean {
+  const { variants } = flag;
+  return (
+    flagKindOf(flag) === "share" || (isFields(variants) && sides.every((side) => side in variants))
+  );
+}
+
+export function isSwitchedOn(flag: JsonFields): boolean {
+  const isOff =
+    flagKindOf(flag) === "variants" && hasSides(flag) && flag["defaultVariant"] === "off";
+  return flag["state"] !== "DISABLED" && !isOff;
+}
+
+/** Undefined unless the flag is a share that was switched off. */
+export function rememberedShare(flag: JsonFields): number | undefined {
+  const { metadata, variants, defaultVariant } = flag;
+  const isPair = isFields(variants) && hasSides(flag) && Object.keys(variants).length === 2;
+  const share = isPair && defaultVariant === "off" && isFields(metadata) && metadata["share"];
+  return typeof share === "number" ? share : undefined;
+}
+
+export function switchedOff(source: string): string {
+  const flag = JSON.parse(source) as JsonFields;
+  if (!hasSides(flag)) return withValue(source, ["state"], '"DISABLED"');
+  let text = source;
+  if (flagKindOf(flag) === "share") {
+    for (const side of sides) text = moved(text, [side], ["variants", side]);
+    for (const key of remembered) text = moved(text, [key], ["metadata", key]);
+  }
+  return withValue(text, ["defaultVariant"], '"off"');
+}
+
+export function switchedOn(source: string): string {
+  const flag = JSON.parse(source) as JsonFields;
+  let text = source;
+  // flagd's definitions need a state, and a share does not.
+  if (flag["state"] === "DISABLED")
+    text = withValue(text, ["state"], flagKindOf(flag) === "share" ? null : '"ENABLED"');
+  if (isSwitchedOn(JSON.parse(text))) return text;
+  if (rememberedShare(flag) === undefined) return withValue(text, ["defaultVariant"], '"on"');
+  for (const key of remembered) text = moved(text, ["metadata", key], [key]);
+  for (const side of sides) text = moved(text, ["variants", side], [side]);
+  const isEmpty = nodeAt(treeOf(text), ["metadata"])!.children!.length === 0;
+  for (const key of ["variants", "defaultVariant", ...(isEmpty ? ["metadata"] : [])])
+    text = withValue(text, [key], null);
+  return text;
+}
+
+function moved(text: string, from: readonly string[], to: readonly string[]): string {
+  const node = nodeAt(treeOf(text), from);
+  return node === undefined
+    ? text
+    : withValue(withValue(text, to, sourceOf(text, node)), from, null);
+}

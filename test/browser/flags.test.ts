@@ -1,0 +1,102 @@
+/** The inspector's forms for flags, and for values without a schema. */
+import { join } from "node:path";
+import { type Copse, connect } from "@copse/client";
+import { flagValue } from "@copse/openfeature/values";
+import type { Page } from "playwright";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { complaintsOf } from "../support/axe.ts";
+import { expectNoComplaints, launch, openPage, type WatchedPage } from "../support/chromium.ts";
+import { temporaryFolder } from "../support/hub.ts";
+import { freePort, killAll, root, serve } from "../support/processes.ts";
+
+let copse: Copse;
+let site: string;
+
+beforeAll(async () => {
+  const port = await freePort();
+  copse = await connect((await serve(temporaryFolder("flags"), port)).url);
+  site = `http://127.0.0.1:${port}`;
+});
+afterAll(async () => {
+  await copse.close();
+  killAll();
+});
+
+async function open(path: string, value: object): Promise<WatchedPage> {
+  await copse.create(path, JSON.stringify(value));
+  return openPage(await launch(), `${site}/#/n${path}`);
+}
+
+async function save(page: Page, path: string): Promise<Record<string, never>> {
+  const { version } = (await copse.get(path)).stat;
+  await page.getByRole("button", { name: "Save", exact: true }).click();
+  await page.getByText(`Saved as version ${version + 1}`).waitFor();
+  return JSON.parse((await copse.get(path)).data!);
+}
+
+async function photograph(page: Page, name: string): Promise<void> {
+  for (const width of [390, 1_440]) {
+    await page.setViewportSize({ width, height: 1_000 });
+    await page.screenshot({ path: join(root, `test/.artifacts/pictures/${name}-${width}.png`) });
+  }
+}
+
+it("edits the lists of a flag, switches it off for everyone, and remembers share and lists", async () => {
+  const checkout = { share: 30, on: true, off: false, owner: "ann" };
+  const opened = await open("/flags", { checkout });
+  const { page } = opened;
+  await page.getByText("Always on for").click();
+  await page.getByLabel("User ids").pressSequentially("ann\nbob\n");
+  await page.getByLabel("Attribute for checkout", { exact: true }).fill("plan");
+  await page.getByLabel("Value of the attribute").fill("pro");
+  await page.getByRole("button", { name: "Add attribute" }).click();
+  await page.getByText("not access control").waitFor();
+  await page.getByText("New flag").click();
+  await page.getByLabel("Name of the new flag").fill("search");
+  await page.getByLabel("Description of the new flag").fill("Faster results");
+  await page.getByRole("button", { name: "Add", exact: true }).click();
+  await page.getByRole("switch", { name: "search", checked: false }).waitFor();
+  expect(await complaintsOf(page)).toEqual([]);
+  await photograph(page, "named-users");
+  const listed = { ...checkout, for: { targetingKey: ["ann", "bob"], plan: ["pro"] } };
+  expect(await save(page, "/flags")).toMatchObject({
+    checkout: listed,
+    search: { description: "Faster results" },
+  });
+
+  const turn = page.getByRole("switch", { name: "checkout" });
+  await turn.click();
+  await page.getByText("checkout: on → off").waitFor();
+  const off = await save(page, "/flags");
+  // The form that the providers of all releases read without a targetingKey.
+  expect(off["checkout"]).toMatchObject({
+    variants: { on: true, off: false },
+    defaultVariant: "off",
+  });
+  expect(
+    ["checkout", "search"].map((name) => flagValue(off, name, true, { targetingKey: "ann" })),
+  ).toEqual([false, false]);
+  await turn.click();
+  await page.getByText("checkout: off → on").waitFor();
+  expect((await save(page, "/flags"))["checkout"]).toEqual(listed);
+  expectNoComplaints(opened);
+});
+
+it("makes a form from the types of a plain object", async () => {
+  const value = { lowValueEur: 30, enabled: true, providers: ["adyen"], limits: { note: "ask" } };
+  const opened = await open("/thresholds", value);
+  const { page } = opened;
+  await page.getByLabel("lowValueEur").fill("45.5");
+  await page.getByRole("switch", { name: "enabled" }).click();
+  await page.getByRole("button", { name: "Add to providers" }).click();
+  await page.getByRole("textbox", { name: "providers 2" }).fill("stripe");
+  await page.getByLabel("note", { exact: true }).fill("7");
+  await photograph(page, "plain-form");
+  expect(await save(page, "/thresholds")).toEqual({
+    lowValueEur: 45.5,
+    enabled: false,
+    providers: ["adyen", "stripe"],
+    limits: { note: "7" },
+  });
+  expectNoComplaints(opened);
+});
