@@ -63,6 +63,7 @@ export default defineConfig({
         items: [
           { text: "Letting browsers in", link: "/browsers" },
           { text: "In a framework", link: "/frameworks" },
+          { text: "Next.js", link: "/next" },
           { text: "Feature flags", link: "/feature-flags" },
           { text: "Configuration in git", link: "/git" },
           { text: "The inspector", link: "/inspector" },
