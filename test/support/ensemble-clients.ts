@@ -1,5 +1,5 @@
 /** Clients that write and read during the faults of a test, and record the results. */
-import { type Copse, isCopseError } from "@copse/client";
+import { type Copse, isCopseError, type Znode } from "@copse/client";
 import type { RegisterOperation } from "../simulation/checkers/linearizability.ts";
 import type { ShownMember } from "./ensemble.ts";
 
@@ -52,6 +52,12 @@ export async function readInto(
   path: string,
 ): Promise<void> {
   const calledAt = performance.now();
-  const { data } = await client.get(path, { linearizable: true });
+  const read = (): Promise<Znode> =>
+    client.get(path, { linearizable: true }).catch((error) => {
+      // On a busy machine, an election may take longer than a read waits.
+      if (isCopseError(error, "UNAVAILABLE")) return read();
+      throw error;
+    });
+  const { data } = await read();
   history.push({ kind: "read", saw: data, calledAt, returnedAt: performance.now() });
 }
