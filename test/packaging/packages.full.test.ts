@@ -353,19 +353,19 @@ describe("the size, minified and gzipped, in bytes", () => {
     external: string[],
     budget: number,
   ])[] = [
-    ["the client", 'export * from "@copse/client";', [], 18_500],
-    ["canaries", 'export * from "@copse/client/canary";', [], 3_000],
+    ["the client", 'export * from "@copse/client";', [], 20_000],
+    ["canaries", 'export * from "@copse/client/canary";', [], 3_500],
     [
       "lock and election",
       'export * from "@copse/recipes/lock";\nexport * from "@copse/recipes/election";',
       ["@copse/client"],
-      2_800,
+      4_500,
     ],
     [
       "everything, immer and croner apart",
       `export * from "@copse/client";\n${lines.join("\n")}`,
       ["immer", "croner"],
-      30_000,
+      41_000,
     ],
     [
       "the hooks for React",

@@ -44,11 +44,8 @@ async function add(signal, token) {
 async function locker() {
   if (kind === "redlock") {
     const redis = new (load("ioredis"))(Number(lockPort), "127.0.0.1");
-    const redlock = new (load("redlock").default)([redis], {
-      retryCount: -1,
-      retryDelay: 20,
-      retryJitter: 10,
-    });
+    // The loop below retries. With endless retries, redlock would never stop releasing a lost lock.
+    const redlock = new (load("redlock").default)([redis], { retryCount: 0 });
     return () => redlock.using(["counter"], leaseMs, (signal) => add(signal));
   }
   const copse = await connect(`ws://127.0.0.1:${lockPort}`, { sessionTimeoutMs: leaseMs });
