@@ -6,8 +6,8 @@
  * - Callbacks come in the order of `append`.
  * - There is one write at a time.
  * - An entry replaces all entries from its index on.
- * - After a disk error nothing is written or acknowledged: the owner is notified once, and must
- *   end.
+ * - After a disk error no write begins: the owner is notified once, and must exit. A write that was
+ *   under way when the removal of a segment failed is still acknowledged, because it is durable.
  */
 import type { Entry, HardState } from "@copse/raft";
 import type { Disk } from "./disk.ts";

@@ -1,6 +1,8 @@
 /**
  * Sends the event `alive` to the readers that have asked for it (SPEC.md, S17), so that they need
  * no pings. Each ping wakes the process for one client; these events are one message for hundreds.
+ * An idle page then costs little more than this write and its pong, and the rules for silence
+ * (C15) allow no fewer of those.
  *
  * Invariant: a tick visits only connections that are due, and a limited number of them.
  */

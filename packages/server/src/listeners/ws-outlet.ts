@@ -1,4 +1,9 @@
-/** The recent messages and the waiting sockets of one `ws` listener. */
+/**
+ * The recent messages and the waiting sockets of one `ws` listener.
+ *
+ * A message is framed once for all its sockets. What remains of a fan-out is mostly the system call
+ * for each socket, so further tuning here gains little.
+ */
 import { type Chunk, changeFrameBytesMax, framesOf } from "@copse/protocol";
 import { WsMessage } from "./ws-message.ts";
 
