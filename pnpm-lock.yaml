@@ -243,6 +243,9 @@ importers:
       '@copse/replica':
         specifier: workspace:*
         version: link:../../packages/replica
+      '@copse/schemas':
+        specifier: workspace:*
+        version: link:../../packages/schemas
       '@copse/server':
         specifier: workspace:*
         version: link:../../packages/server
@@ -412,9 +415,9 @@ importers:
       '@copse/recipes':
         specifier: workspace:*
         version: link:../../packages/recipes
-      '@copse/replica':
+      '@copse/schemas':
         specifier: workspace:*
-        version: link:../../packages/replica
+        version: link:../../packages/schemas
       '@copse/tree':
         specifier: workspace:*
         version: link:../../packages/tree
@@ -570,9 +573,15 @@ importers:
       '@copse/raft':
         specifier: workspace:*
         version: link:../raft
+      '@copse/schemas':
+        specifier: workspace:*
+        version: link:../schemas
       '@copse/tree':
         specifier: workspace:*
         version: link:../tree
+
+  packages/schemas:
+    dependencies:
       re2js:
         specifier: 'catalog:'
         version: 2.10.0
@@ -591,6 +600,9 @@ importers:
       '@copse/replica':
         specifier: workspace:*
         version: link:../replica
+      '@copse/schemas':
+        specifier: workspace:*
+        version: link:../schemas
       '@copse/zookeeper':
         specifier: workspace:*
         version: link:../zookeeper

@@ -10,7 +10,7 @@ import { bundle, packOthers } from "./packed-dependencies.js";
 import { writeShortNames } from "./short-names.js";
 
 /** Their many dependencies travel inside. Those of the others stay beside, for import maps. */
-const bundling = ["etcd", "replica", "server"];
+const bundling = ["etcd", "schemas", "server"];
 
 const [destination, ...names] = process.argv.slice(2);
 if (destination === undefined || destination.startsWith("-")) {

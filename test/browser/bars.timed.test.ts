@@ -43,7 +43,7 @@ describe("the page", () => {
       `initial: ${bytes} of 60000 bytes; later: ${scripts.filter((name) => !initial.includes(name)).join(", ")}`,
     );
     expect([initial.length <= 2, bytes > 10_000, bytes <= 60_000]).toEqual([true, true, true]);
-    const lazy = /^(chart|merge|form-view|text-editor|misfits)-/;
+    const lazy = /^(chart|merge|form-view|text-editor|draft-check)-/;
     expect(scripts.filter((name) => lazy.test(name))).toHaveLength(5);
     for (const encodings of ["gzip, br", "identity"]) {
       const { headers } = await fetch(

@@ -36,6 +36,7 @@ const names = [
   "tree",
   "log",
   "client",
+  "schemas",
   "replica",
   "recipes",
   "etcd",

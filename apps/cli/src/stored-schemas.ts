@@ -55,7 +55,7 @@ export async function shortenToFit(
     const schema = schemas.get(key);
     if (typeof schema !== "object" || policyUnitsOf(settings, schemas) <= policyUnitsMax) break;
     // Lazy: the validator loads slowly.
-    schemas.set(key, (await import("@copse/replica/json-schemas")).withoutAnnotations(schema));
+    schemas.set(key, (await import("@copse/schemas")).withoutAnnotations(schema));
     shortened.add(key);
   }
   return shortened;

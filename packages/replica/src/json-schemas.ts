@@ -1,10 +1,7 @@
-/** The validator of JSON Schemas (SPEC.md, V22). DECISIONS.md explains why it is our own. */
+/** The validator of JSON Schemas (SPEC.md, V22) behind the port `SchemaCompiler`. */
+import { compileSchema, finished, sentenceOf, violationIn } from "@copse/schemas";
 import type { SchemaCheckInSteps, SchemaCompiler } from "./ports.ts";
-import { compileSchema } from "./schemas/compile.ts";
-import { faultIn } from "./schemas/evaluate.ts";
-import { finished, type Steps } from "./steps.ts";
-
-export { ignoredConstraintsIn, withoutAnnotations } from "./schemas/inert.ts";
+import type { Steps } from "./steps.ts";
 
 export const jsonSchemas: SchemaCompiler = {
   compile: (schema) => {
@@ -16,5 +13,9 @@ export const jsonSchemas: SchemaCompiler = {
 
 function* compileInSteps(schema: object): Steps<SchemaCheckInSteps | string> {
   const root = yield* compileSchema(schema);
-  return typeof root === "string" ? root : (value, effort) => faultIn(root, value, effort);
+  if (typeof root === "string") return root;
+  return function* (value, effort) {
+    const violation = yield* violationIn(root, value, effort);
+    return violation && sentenceOf(violation);
+  };
 }

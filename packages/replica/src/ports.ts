@@ -4,6 +4,7 @@
  */
 import type { SnapshotReading } from "@copse/log";
 import type { Chunk, Credential, EngineName, Identity, Piece } from "@copse/protocol";
+import type { SchemaEffort } from "@copse/schemas";
 import type { PeerMessage } from "./peers/peer-message.ts";
 import type { Steps } from "./steps.ts";
 
@@ -43,11 +44,7 @@ export interface Hash {
 /** Returns the fault in a value, or null. */
 export type SchemaCheck = (value: unknown) => string | null;
 
-/** The work done for one write so far. Its values share one limit. */
-export interface SchemaEffort {
-  steps: number;
-}
-
+/** The values of one write share one `effort`. */
 export type SchemaCheckInSteps = (value: unknown, effort: SchemaEffort) => Steps<string | null>;
 
 /** A call that throws ends the write that it was made for, and nothing else. */

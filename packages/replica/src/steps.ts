@@ -4,14 +4,6 @@
  */
 export type Steps<Result> = Generator<undefined, Result, undefined>;
 
-/** Runs the work without a pause. */
-export function finished<Result>(steps: Steps<Result>): Result {
-  for (;;) {
-    const next = steps.next();
-    if (next.done === true) return next.value;
-  }
-}
-
 /**
  * Runs the first step at once, and each later one as an input.
  * @param done gets a function that returns the result, or throws the work's exception

@@ -1,10 +1,10 @@
 /**
  * Schemas that people write, and that a plain reading of the standard makes too costly or useless.
  */
-import { ignoredConstraintsIn, jsonSchemas, withoutAnnotations } from "@copse/replica/json-schemas";
+import { jsonSchemas } from "@copse/replica/json-schemas";
+import { finished, ignoredConstraintsIn, withoutAnnotations } from "@copse/schemas";
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { finished } from "../src/steps.ts";
 
 function judged(schema: object, value: unknown): { fault: string | null; steps: number } {
   const check = finished(jsonSchemas.compileInSteps!(schema));

@@ -1,6 +1,7 @@
 /** Checks values by schemas without a hub, with the hub's own validator. */
 import { CopseError } from "@copse/client";
-import { ignoredConstraintsIn, jsonSchemas } from "@copse/replica/json-schemas";
+import { jsonSchemas } from "@copse/replica/json-schemas";
+import { ignoredConstraintsIn } from "@copse/schemas";
 import { schemaFor } from "@copse/tree";
 import { UsageError } from "../exit-code.ts";
 import { note } from "../terminal.ts";

@@ -12,7 +12,7 @@ import { highlightSelectionMatches, searchKeymap } from "@codemirror/search";
 import { Compartment, EditorState, type Extension } from "@codemirror/state";
 import { EditorView, highlightActiveLine, keymap, lineNumbers } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
-import type { DraftCheck } from "../values/misfits.ts";
+import type { DraftCheck } from "../values/draft-check.ts";
 
 const lintMs = 150;
 
@@ -20,7 +20,7 @@ export interface TextEditor {
   readonly text: string;
   show(text: string): void;
   freeze(isFrozen: boolean): void;
-  /** Marks the misfits that it finds. */
+  /** Marks the violations that it finds. */
   checkWith(check: DraftCheck | null): void;
   focus(): void;
   end(): void;
@@ -82,9 +82,11 @@ function lineBreakOf(text: string): string {
 
 function linterOf(check: DraftCheck | null): Extension {
   const find = (view: EditorView): readonly Diagnostic[] => {
-    const misfit = check?.(view.state.doc.toString()) ?? null;
-    if (misfit === null) return jsonParseLinter()(view);
-    return [{ from: misfit.from, to: misfit.to, message: misfit.message, severity: "error" }];
+    const violation = check?.(view.state.doc.toString()) ?? null;
+    if (violation === null) return jsonParseLinter()(view);
+    return [
+      { from: violation.from, to: violation.to, message: violation.message, severity: "error" },
+    ];
   };
   return linter(find, { delay: lintMs });
 }

@@ -14,6 +14,7 @@ import { icon } from "../parts/icons.ts";
 import { flagKindOf, isFields, type JsonFields, parsed } from "../parts/kinds.ts";
 import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { differencesOf, excerpt } from "./differences.ts";
+import type { DraftViolation } from "./draft-check.ts";
 import { fieldStyles } from "./field-styles.ts";
 import { hasSides, isSwitchedOn, rememberedShare, switchedOff, switchedOn } from "./flag-switch.ts";
 import {
@@ -26,7 +27,6 @@ import {
   treeOf,
   withValue,
 } from "./json-text.ts";
-import type { PlacedMisfit } from "./misfits.ts";
 import { namedUsers } from "./named-users.ts";
 import {
   boundsOf,
@@ -67,7 +67,7 @@ export class FormView extends PageElement {
     "name",
     "schema",
     "hasFlags",
-    "misfit",
+    "violation",
     "isLocked",
   );
   static override styles = fieldStyles;
@@ -79,7 +79,7 @@ export class FormView extends PageElement {
   name = "";
   schema: unknown = null;
   hasFlags = false;
-  misfit: PlacedMisfit | null = null;
+  violation: DraftViolation | null = null;
   isLocked = false;
   #baseRoot: JsonNode | null = null;
   #fields = 0;
@@ -111,7 +111,7 @@ export class FormView extends PageElement {
 
   /** The review may have appeared in front of the field that is being changed. */
   override updated(changed: PropertyValues): void {
-    if (!changed.has("text") && !changed.has("misfit")) return;
+    if (!changed.has("text") && !changed.has("violation")) return;
     const focused = this.shadowRoot!.activeElement;
     // A slider must not move under the finger.
     if (this.text !== this.base && focused?.matches(":not([type=range])"))
@@ -180,8 +180,8 @@ export class FormView extends PageElement {
   }
 
   #problem(place: JsonPlace): Markup {
-    if (this.misfit?.pointer !== pointerOf(place)) return nothing;
-    const { problem } = this.misfit;
+    if (this.violation?.pointer !== pointerOf(place)) return nothing;
+    const { problem } = this.violation;
     return html`<p class="problem">${icon("bad")}${problem.charAt(0).toUpperCase()}${problem.slice(1)}</p>`;
   }
 
@@ -256,7 +256,7 @@ export class FormView extends PageElement {
         );
     };
     return html`<input id=${id} type="number" aria-describedby="${id}-notes"
-      aria-invalid=${this.misfit?.pointer === pointerOf(place)} ?readonly=${isFixed(shape)}
+      aria-invalid=${this.violation?.pointer === pointerOf(place)} ?readonly=${isFixed(shape)}
       min=${numberIn(shape, "minimum") ?? nothing} max=${numberIn(shape, "maximum") ?? nothing}
       step=${numberIn(shape, "multipleOf") ?? (shape.type === "integer" ? 1 : "any")}
       .value=${this.#typing === id ? noChange : live(node?.type === "number" ? sourceOf(this.text, node) : "")} @input=${onInput} />`;
@@ -269,7 +269,7 @@ export class FormView extends PageElement {
     const wasAbsent = before === undefined && typeof place.at(-1) === "string";
     const onInput = (event: Event): void =>
       this.#set(place, typedIn(event) === "" && wasAbsent ? null : JSON.stringify(typedIn(event)));
-    const isInvalid = this.misfit?.pointer === pointerOf(place);
+    const isInvalid = this.violation?.pointer === pointerOf(place);
     // An input would drop line breaks. The kind of field does not depend on what is typed.
     return String(before?.value).length > lineUnitsMax ||
       /[\r\n]/.test(value + String(before?.value))
@@ -332,7 +332,7 @@ export class FormView extends PageElement {
     const description = textIn(shape, "description");
     const notes = html`${description === undefined ? nothing : html`<p class="empty">${description}</p>`}${this.#problem(place)}`;
     if (place.length === 0)
-      return html`${description === undefined && this.misfit?.pointer !== "" ? nothing : html`<div class="rest">${notes}</div>`}${content}`;
+      return html`${description === undefined && this.violation?.pointer !== "" ? nothing : html`<div class="rest">${notes}</div>`}${content}`;
     return html`<div class="group" role="group" aria-label=${title}>
       <div class="field switched"><div><h3>${title}</h3>${notes}</div>${this.#remover(field)}</div>
       <div class="members">${content}</div>

@@ -29,7 +29,7 @@ import { sentence } from "../parts/sentence.ts";
 import type { TextEditor } from "../parts/text-editor.ts";
 import { audienceOf } from "../values/audience.ts";
 import "../values/difference-view.ts";
-import type { DraftCheck, PlacedMisfit } from "../values/misfits.ts";
+import type { DraftCheck, DraftViolation } from "../values/draft-check.ts";
 import { editStyles } from "./edit-styles.ts";
 
 export class EditView extends PageElement {
@@ -42,7 +42,7 @@ export class EditView extends PageElement {
   isForm = false;
   check: DraftCheck | null = null;
   #checkedSchema: ValueSchema | null = null;
-  #verdict: { text: string; check: DraftCheck; misfit: PlacedMisfit | null } | null = null;
+  #verdict: { text: string; check: DraftCheck; violation: DraftViolation | null } | null = null;
   #editor: { readonly of: Edit; readonly text: TextEditor } | null = null;
   #isLoading = false;
   /** Invalid JSON that a second save accepts. */
@@ -69,19 +69,19 @@ export class EditView extends PageElement {
     this.check = null;
     if (schema === null) return;
     this.need(
-      import("../values/misfits.ts").then(({ checkFor }) => {
+      import("../values/draft-check.ts").then(({ checkFor }) => {
         if (schema === this.#checkedSchema) this.check = checkFor(schema);
       }),
     );
   }
 
-  get #misfit(): PlacedMisfit | null {
+  get #violation(): DraftViolation | null {
     const { check } = this;
     const text = this.#edit?.text;
     if (check === null || text === undefined) return null;
     if (this.#verdict?.text !== text || this.#verdict.check !== check)
-      this.#verdict = { text, check, misfit: check(text) };
-    return this.#verdict.misfit;
+      this.#verdict = { text, check, violation: check(text) };
+    return this.#verdict.violation;
   }
 
   override render(): TemplateResult {
@@ -99,7 +99,7 @@ export class EditView extends PageElement {
     const base = edit?.base ?? editable(znode);
     const isLocked = this.#whyLocked !== null || edit?.isSaving === true;
     return html`<copse-form .text=${edit?.text ?? base} .base=${base} .name=${nameOf(this.path)} .schema=${this.#schema}
-      .hasFlags=${hasFlags(this.path, parsed(znode.data))} .misfit=${this.#misfit} .isLocked=${isLocked} @draft=${this.#onDraft}></copse-form>`;
+      .hasFlags=${hasFlags(this.path, parsed(znode.data))} .violation=${this.#violation} .isLocked=${isLocked} @draft=${this.#onDraft}></copse-form>`;
   }
 
   get #whyLocked(): string | null {
@@ -117,7 +117,7 @@ export class EditView extends PageElement {
       this.find(".review")!.scrollIntoView({ block: "nearest" });
       this.find(".findings")!.focus();
     };
-    return html`<button class="shortcut" @click=${show}>${this.#misfit === null ? "Go to the review" : "See what is wrong"}</button>`;
+    return html`<button class="shortcut" @click=${show}>${this.#violation === null ? "Go to the review" : "See what is wrong"}</button>`;
   }
 
   #invitation(): TemplateResult {
@@ -188,7 +188,7 @@ export class EditView extends PageElement {
   }
 
   #isBlocked(edit: Edit): boolean {
-    return edit.isSaving || this.isOff || this.#misfit !== null;
+    return edit.isSaving || this.isOff || this.#violation !== null;
   }
 
   #warning({ problem }: Edit, theirs: LiveZnode | null): Markup {
@@ -202,14 +202,14 @@ export class EditView extends PageElement {
   }
 
   #fault(edit: Edit): Markup {
-    const misfit = this.#misfit;
-    if (misfit !== null) {
+    const violation = this.#violation;
+    if (violation !== null) {
       const line = this.isForm
         ? ""
-        : `Line ${edit.text.slice(0, misfit.from).split("\n").length}: `;
+        : `Line ${edit.text.slice(0, violation.from).split("\n").length}: `;
       return notice(
         "bad",
-        `This can't be saved. ${line}${misfit.pointer || "The value"} ${misfit.problem}.`,
+        `This can't be saved. ${line}${violation.pointer || "The value"} ${violation.problem}.`,
       );
     }
     const fault = this.#isJson(edit) ? jsonFault(edit.text) : null;

@@ -9,6 +9,7 @@
  * A check runs in slices between the work for other clients. It reads the tree only when it begins.
  */
 import { documentIn, type Refusal, refuse, type SingleWrite, type Value } from "@copse/protocol";
+import type { SchemaEffort } from "@copse/schemas";
 import {
   type CheckedSchemas,
   isPolicyPath,
@@ -22,7 +23,7 @@ import { failureOf } from "../answers/failure.ts";
 import type { Connection } from "../connections/connection.ts";
 import type { Turn } from "../connections/turn.ts";
 import type { Sight } from "../following/sight.ts";
-import type { SchemaCheckInSteps, SchemaCompiler, SchemaEffort } from "../ports.ts";
+import type { SchemaCheckInSteps, SchemaCompiler } from "../ports.ts";
 import type { AccessPolicy } from "../sessions/policy.ts";
 import type { Steps } from "../steps.ts";
 import type { Trace } from "../trace.ts";

@@ -3,7 +3,7 @@
  * and when a policy is stored. Its author believes that it guards a value.
  */
 import type { Member } from "@copse/replica";
-import { ignoredConstraintsIn } from "@copse/replica/json-schemas";
+import { ignoredConstraintsIn } from "@copse/schemas";
 import type { Logger } from "pino";
 
 const shownMax = 10;

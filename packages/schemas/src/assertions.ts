@@ -1,7 +1,8 @@
 /** The keywords that judge a value without a subschema: its type, bounds and length. */
-import type { SchemaEffort } from "../ports.ts";
+
 import type { Keywords } from "./keywords.ts";
-import { type Assertion, isJsonObject, misfit } from "./part.ts";
+import { type Assertion, failure, isJsonObject, type NumberBound } from "./part.ts";
+import type { SchemaEffort } from "./task.ts";
 
 /** UTF-16 units of a string that are read in the time of one step. */
 export const unitsPerStep = 32;
@@ -29,7 +30,7 @@ export function assertionsOf(keywords: Keywords): Assertion[] {
 }
 
 function assertion(message: string, holds: Assertion["holds"]): Assertion {
-  return { holds, misfit: misfit(message) };
+  return { holds, failure: failure(message) };
 }
 
 function typeOf(keywords: Keywords): Assertion | null {
@@ -54,15 +55,16 @@ function boundsOf(
   exclusive: string,
   sign: "<" | ">",
 ): (Assertion | null)[] {
-  const bound = (limit: number | undefined, mayEqual: boolean): Assertion | null =>
-    limit === undefined
-      ? null
-      : assertion(
-          `must be ${sign}${mayEqual ? "=" : ""} ${limit}`,
-          (value) =>
-            typeof value !== "number" ||
-            (value === limit ? mayEqual : value < limit === (sign === "<")),
-        );
+  const bound = (limit: number | undefined, mayEqual: boolean): Assertion | null => {
+    if (limit === undefined) return null;
+    const range: NumberBound = { sign: mayEqual ? `${sign}=` : sign, limit };
+    return {
+      holds: (value) =>
+        typeof value !== "number" ||
+        (value === limit ? mayEqual : value < limit === (sign === "<")),
+      failure: { ...failure(`must be ${range.sign} ${limit}`), bound: range },
+    };
+  };
   // In draft-04, the second keyword is a switch for the first.
   const isExclusive = keywords.any(exclusive);
   return typeof isExclusive === "boolean"

@@ -2,10 +2,11 @@
  * The parts of a schema that have no effect on a value: annotations, and keywords that its draft
  * ignores.
  */
-import { finished } from "../steps.ts";
+
 import { introduced } from "./keywords.ts";
 import { isJsonObject, type JsonRecord } from "./part.ts";
 import { SchemaFault, SchemaResources, subschemasOf, unnamed } from "./resources.ts";
+import { finished } from "./task.ts";
 
 const annotations: ReadonlySet<string> = new Set([
   "$comment",

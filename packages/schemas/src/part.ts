@@ -2,8 +2,7 @@
  * A compiled schema is a graph of parts, one for each subschema that its root can reach.
  * `compile.ts` fills the parts, and nothing changes them afterwards.
  */
-import type { SchemaEffort } from "../ports.ts";
-import type { SchemaTask } from "./task.ts";
+import type { SchemaEffort, SchemaTask } from "./task.ts";
 
 export type JsonRecord = Readonly<Record<string, unknown>>;
 
@@ -20,40 +19,48 @@ export function pointerSegment(key: string | number): string {
   return `/${String(key).replaceAll("~", "~0").replaceAll("/", "~1")}`;
 }
 
+/** A valid number compares with `limit` as `sign` says. */
+export interface NumberBound {
+  readonly sign: "<" | "<=" | ">" | ">=";
+  readonly limit: number;
+}
+
 /**
  * A value that does not fit. A part reports it without a place, and each array and object around it
  * adds its key, so a value that fits pays nothing for its place.
  */
-export interface Misfit {
+export interface KeywordFailure {
   readonly message: string;
+  /** Only at depth 0. */
+  readonly bound?: NumberBound;
   readonly depth: number;
-  readonly at: { readonly key: string | number; readonly below: Misfit } | null;
+  readonly at: { readonly key: string | number; readonly below: KeywordFailure } | null;
 }
 
-export function misfit(message: string): Misfit {
+export function failure(message: string): KeywordFailure {
   return { message, depth: 0, at: null };
 }
 
-export function misfitAt(key: string | number, below: Misfit): Misfit {
+export function failureAt(key: string | number, below: KeywordFailure): KeywordFailure {
   return { message: below.message, depth: below.depth + 1, at: { key, below } };
 }
 
 /** A keyword that needs no subschema, and no more time than one pass over a string. */
 export interface Assertion {
   readonly holds: (value: unknown, effort: SchemaEffort) => boolean;
-  readonly misfit: Misfit;
+  readonly failure: KeywordFailure;
 }
 
 export interface Pattern {
   test(text: string, effort: SchemaEffort): SchemaTask<boolean>;
-  readonly misfit: Misfit;
+  readonly failure: KeywordFailure;
 }
 
 /** `const` or `enum`. */
 export interface Choices {
   readonly scalars: ReadonlySet<unknown>;
   readonly composites: readonly object[];
-  readonly misfit: Misfit;
+  readonly failure: KeywordFailure;
 }
 
 export class SchemaPart {

@@ -6,11 +6,9 @@
  * character after the other (Thompson's algorithm).
  */
 import { RE2JS, RE2JSException } from "re2js";
-import type { SchemaEffort } from "../ports.ts";
-import type { Steps } from "../steps.ts";
-import { misfit, type Pattern } from "./part.ts";
+import { failure, type Pattern } from "./part.ts";
 import { inRe2Syntax, splitLookAheads } from "./pattern-syntax.ts";
-import type { SchemaTask } from "./task.ts";
+import type { Pausing, SchemaEffort, SchemaTask } from "./task.ts";
 
 /** An instruction of re2js, as in Go's `regexp/syntax`. */
 interface Instruction {
@@ -56,7 +54,7 @@ const statesPerStep = 4;
 const statesPerYield = 1_024;
 
 /** Returns the fault if the pattern can't be matched in linear time, or is none. */
-export function* compilePattern(source: string): Steps<Pattern | string> {
+export function* compilePattern(source: string): Pausing<Pattern | string> {
   const conditions: (readonly [Automaton, isWanted: boolean])[] = [];
   for (const [piece, isWanted] of splitLookAheads(source)) {
     const translated = yield* inRe2Syntax(piece);
@@ -76,7 +74,7 @@ export function* compilePattern(source: string): Steps<Pattern | string> {
         if ((yield* matches(automaton, text, effort)) !== isWanted) return false;
       return true;
     },
-    misfit: misfit(`must match pattern "${source}"`),
+    failure: failure(`must match pattern "${source}"`),
   };
 }
 

@@ -4,8 +4,9 @@
  *
  * The walk keeps its own stack, because a schema may be nested deeper than the host's stack.
  */
-import type { Steps } from "../steps.ts";
+
 import { isJsonObject, type JsonRecord, pointerSegment } from "./part.ts";
+import type { Pausing } from "./task.ts";
 
 /** Every host has it, and it does no I/O. The core compiles without the host's types. */
 declare const URL: {
@@ -91,7 +92,7 @@ export class SchemaResources {
   readonly #byName: Map<string, Subschema> = new Map();
 
   /** Returns the root. */
-  *read(root: object): Steps<Subschema> {
+  *read(root: object): Pausing<Subschema> {
     const resource: SchemaResource = { uri: rootUri, draft: 2020, dynamicAnchors: new Map() };
     const stack = [{ json: root as unknown, place: "", resource, depth: 0 }];
     for (let next = stack.pop(); next !== undefined; next = stack.pop()) {

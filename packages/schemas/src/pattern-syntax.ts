@@ -2,8 +2,9 @@
  * The patterns of schemas are ECMAScript's, with the flag `u`. This file rewrites what RE2 would
  * read differently. RE2's own additions, such as `(?i)`, pass, because Helm's schemas have them.
  */
-import type { Steps } from "../steps.ts";
+
 import { CountedPattern, repeatsMax } from "./pattern-counts.ts";
+import type { Pausing } from "./task.ts";
 
 /** First and last code point. */
 type CodeRange = readonly [number, number];
@@ -53,7 +54,7 @@ export function splitLookAheads(source: string): (readonly [source: string, isWa
 
 export function* inRe2Syntax(
   source: string,
-): Steps<{ readonly source: string } | { readonly fault: string }> {
+): Pausing<{ readonly source: string } | { readonly fault: string }> {
   // With RE2's flag `s`, the dot has the meaning that its author knows from there.
   const hasOwnDot = /\(\?[imU]*s[imU]*[:)]/.test(source);
   const pattern = new CountedPattern();
@@ -88,7 +89,7 @@ function classOf(ranges: readonly CodeRange[]): string {
 const knownRanges: Map<string, readonly CodeRange[]> = new Map();
 
 /** Asks the host which characters an escape matches. Returns null to leave it to RE2. */
-function* rangesOf(escaped: string): Steps<readonly CodeRange[] | null> {
+function* rangesOf(escaped: string): Pausing<readonly CodeRange[] | null> {
   // RE2 has the same tables for `\p{L}` and `\p{Lu}`.
   if (/^\\[pP]\{[A-Z][a-z]?\}$/.test(escaped)) return null;
   const known = knownRanges.get(escaped);

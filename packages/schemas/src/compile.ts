@@ -4,14 +4,14 @@
  *
  * Invariant: no part applies to the same value as itself, except through a dynamic reference.
  */
-import type { Steps } from "../steps.ts";
+
 import { assertionsOf } from "./assertions.ts";
 import { Keywords } from "./keywords.ts";
 import {
   type Choices,
+  failure,
   isComposite,
   isJsonObject,
-  misfit,
   type Pattern,
   pointerSegment,
   SchemaPart,
@@ -24,13 +24,14 @@ import {
   SchemaResources,
   type Subschema,
 } from "./resources.ts";
+import type { Pausing } from "./task.ts";
 
 /** Parts that apply to one value, with references expanded. */
 const partsMax = 10_000;
 const partsPerPause = 64;
 
 /** Returns the root, or the fault with its place in the schema. */
-export function* compileSchema(schema: object): Steps<SchemaPart | string> {
+export function* compileSchema(schema: object): Pausing<SchemaPart | string> {
   try {
     return yield* new Compilation().of(schema);
   } catch (error) {
@@ -46,7 +47,7 @@ class Compilation {
   readonly #anchors = new Map<SchemaResource, ReadonlyMap<string, SchemaPart>>();
   readonly #patterns = new Map<string, Pattern>();
 
-  *of(schema: object): Steps<SchemaPart> {
+  *of(schema: object): Pausing<SchemaPart> {
     const root = this.#partOf(yield* this.#resources.read(schema));
     let filled = 0;
     // The iterator also visits the parts that are added meanwhile.
@@ -64,9 +65,9 @@ class Compilation {
     return this.#parts.get(place)![0];
   }
 
-  *#fill(part: SchemaPart, subschema: Subschema): Steps<void> {
+  *#fill(part: SchemaPart, subschema: Subschema): Pausing<void> {
     const { json, place, resource } = subschema;
-    if (json === false) part.assertions = [{ holds: () => false, misfit: forbidden(place) }];
+    if (json === false) part.assertions = [{ holds: () => false, failure: forbidden(place) }];
     if (typeof json === "boolean") return;
     if (!isJsonObject(json)) throw new SchemaFault(place, "must be an object, true or false");
     const keywords = new Keywords(subschema, json);
@@ -169,7 +170,7 @@ class Compilation {
       }
   }
 
-  *#readProperties(part: SchemaPart, keywords: Keywords): Steps<void> {
+  *#readProperties(part: SchemaPart, keywords: Keywords): Pausing<void> {
     part.minProperties = keywords.count("minProperties") ?? 0;
     part.maxProperties = keywords.count("maxProperties") ?? Number.POSITIVE_INFINITY;
     for (const [key, json] of keywords.entries("properties"))
@@ -185,7 +186,7 @@ class Compilation {
     part.unevaluatedProperties = this.#one(keywords, "unevaluatedProperties");
   }
 
-  *#pattern(keywords: Keywords, below: string, source: string): Steps<Pattern> {
+  *#pattern(keywords: Keywords, below: string, source: string): Pausing<Pattern> {
     const pattern = this.#patterns.get(source) ?? (yield* compilePattern(source));
     if (typeof pattern === "string") throw keywords.fault(below, pattern);
     this.#patterns.set(source, pattern);
@@ -202,7 +203,7 @@ function readChoices(part: SchemaPart, keywords: Keywords): void {
   for (const [values, message] of lists) {
     if (values === undefined) continue;
     const composites = (values as readonly unknown[]).filter(isComposite);
-    const choices: Choices = { scalars: new Set(values), composites, misfit: misfit(message) };
+    const choices: Choices = { scalars: new Set(values), composites, failure: failure(message) };
     if (composites.length > 0) part.choices.push(choices);
     else part.assertions.push({ holds: (value) => choices.scalars.has(value), ...choices });
   }
@@ -229,13 +230,13 @@ function needsTask(part: SchemaPart): boolean {
 }
 
 /** The message for the schema `false`, by the keyword that has it. */
-function forbidden(place: string): ReturnType<typeof misfit> {
+function forbidden(place: string): ReturnType<typeof failure> {
   const kind = /\/(additional|unevaluated)Properties$/.exec(place)?.[1];
-  return misfit(kind === undefined ? "is not allowed" : `must NOT have ${kind} properties`);
+  return failure(kind === undefined ? "is not allowed" : `must NOT have ${kind} properties`);
 }
 
 /** Refuses a schema that would never end on one value, or that doubles with each reference. */
-function* checkExpansion(parts: readonly SchemaPart[]): Steps<void> {
+function* checkExpansion(parts: readonly SchemaPart[]): Pausing<void> {
   /** 0 while a part is on the way from the start to the present one. */
   const sizes = new Map<SchemaPart, number>();
   const stack = parts.map((part) => ({ part, isLeaving: false }));

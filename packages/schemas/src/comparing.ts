@@ -1,8 +1,8 @@
 /** Compares JSON values by content: the order of keys does not count, and 1 equals 1.0. */
-import type { SchemaEffort } from "../ports.ts";
+
 import { unitsPerStep } from "./assertions.ts";
 import { isComposite, type JsonRecord } from "./part.ts";
-import type { SchemaTask } from "./task.ts";
+import type { SchemaEffort, SchemaTask } from "./task.ts";
 
 /** Listing more keys than this is slow enough to keep the list. */
 const keptKeysMin = 128;

@@ -1,35 +1,34 @@
 /**
- * Applies a compiled schema to a value, and reports the first misfit.
+ * Applies a compiled schema to a value, and reports the first failure.
  *
  * Invariants: the value is never changed; only own keys count, so `{}` has no `constructor`; every
  * loop over the value or the schema yields, so that `task.ts` can pause and limit it.
  *
- * Below `anyOf` and `oneOf`, a misfit does not end the check, so its cost counts. There the order
+ * Below `anyOf` and `oneOf`, a failure does not end the check, so its cost counts. There the order
  * of a value's keys has no effect, and a recursive part judges each array or object only once.
  */
-import type { SchemaEffort } from "../ports.ts";
-import type { Steps } from "../steps.ts";
+
 import { Comparer } from "./comparing.ts";
 import {
   type Choices,
+  failure,
+  failureAt,
   isComposite,
   isJsonObject,
   type JsonRecord,
-  type Misfit,
-  misfit,
-  misfitAt,
-  pointerSegment,
+  type KeywordFailure,
   type SchemaPart,
 } from "./part.ts";
-import { runTask, type SchemaTask, schemaNestingMax, schemaStepsMax } from "./task.ts";
+import {
+  type Pausing,
+  runTask,
+  type SchemaEffort,
+  type SchemaTask,
+  schemaNestingMax,
+  schemaStepsMax,
+} from "./task.ts";
+import type { Violation } from "./violation.ts";
 
-const beyond = {
-  steps: `the value needs more than ${schemaStepsMax} steps to check (schemaStepsMax)`,
-  nesting: `the value nests its check deeper than ${schemaNestingMax} levels (schemaNestingMax)`,
-} as const;
-
-/** UTF-16 units of a place in a message. The reason must survive when the message is cut. */
-const placeUnitsMax = 160;
 /** Creating a task takes about as long as this many steps. */
 const stepsOfTask = 2;
 /** Branches with only assertions, such as constants, that are tried in the time of one step. */
@@ -38,23 +37,27 @@ const branchesPerYield = 64;
 /** Results that one check keeps: about 10 MB. */
 const keptMax = 100_000;
 
-/** Returns the fault with its place in the value, or null. */
-export function* faultIn(
+/** Returns null if the value is valid. */
+export function* violationIn(
   root: SchemaPart,
   value: unknown,
   effort: SchemaEffort,
-): Steps<string | null> {
+): Pausing<Violation | null> {
   const outcome = yield* runTask(new Evaluation(effort).of(root, value), effort);
-  if ("passed" in outcome) return beyond[outcome.passed];
+  if ("passed" in outcome) return { place: [], problem: beyond[outcome.passed] };
   if (outcome.result === null) return null;
-  let place = "";
-  for (let { at } = outcome.result; at !== null && place.length <= placeUnitsMax; at = at.below.at)
-    place += pointerSegment(String(at.key).slice(0, placeUnitsMax));
-  const shown = place.length > placeUnitsMax ? `${place.slice(0, placeUnitsMax)}…` : place;
-  return `${shown === "" ? "the value" : shown} ${outcome.result.message}`;
+  const place: (string | number)[] = [];
+  let inner = outcome.result;
+  for (; inner.at !== null; inner = inner.at.below) place.push(inner.at.key);
+  return { place, problem: inner.message, ...(inner.bound && { bound: inner.bound }) };
 }
 
-type MisfitTask = SchemaTask<Misfit | null>;
+const beyond = {
+  steps: `needs more than ${schemaStepsMax} steps to check (schemaStepsMax)`,
+  nesting: `nests its check deeper than ${schemaNestingMax} levels (schemaNestingMax)`,
+} as const;
+
+type FailureTask = SchemaTask<KeywordFailure | null>;
 
 /** For each dynamic anchor, the part in the outermost resource on the way from the root. */
 type DynamicScope = ReadonlyMap<string, SchemaPart>;
@@ -65,16 +68,17 @@ type DynamicScope = ReadonlyMap<string, SchemaPart>;
  */
 type Judged = Set<string | number> | null;
 
-const noneOfAnyOf = misfit("must match a schema in anyOf");
-const notOneOfOneOf = misfit("must match exactly one schema in oneOf");
-const matchesNot = misfit("must NOT be valid");
+const noneOfAnyOf = failure("must match a schema in anyOf");
+const notOneOfOneOf = failure("must match exactly one schema in oneOf");
+const matchesNot = failure("must NOT be valid");
 
 class Evaluation {
   readonly #effort: SchemaEffort;
   readonly #comparer: Comparer;
   /** The `anyOf` and `oneOf` around the present part. */
   #unions = 0;
-  readonly #kept: Map<SchemaPart, Map<unknown, readonly [DynamicScope, Misfit | null]>> = new Map();
+  readonly #kept: Map<SchemaPart, Map<unknown, readonly [DynamicScope, KeywordFailure | null]>> =
+    new Map();
   #keptCount = 0;
 
   constructor(effort: SchemaEffort) {
@@ -82,7 +86,7 @@ class Evaluation {
     this.#comparer = new Comparer(effort);
   }
 
-  *of(root: SchemaPart, value: unknown): MisfitTask {
+  *of(root: SchemaPart, value: unknown): FailureTask {
     return yield this.#apply(root, value, new Map(), null);
   }
 
@@ -92,9 +96,9 @@ class Evaluation {
     value: unknown,
     scope: DynamicScope,
     judged: Judged,
-  ): Misfit | null | MisfitTask {
+  ): KeywordFailure | null | FailureTask {
     for (const assertion of part.assertions)
-      if (!assertion.holds(value, this.#effort)) return assertion.misfit;
+      if (!assertion.holds(value, this.#effort)) return assertion.failure;
     if (!part.needsTask) return null;
     this.#effort.steps += stepsOfTask;
     const inner = this.#entered(scope, part);
@@ -104,7 +108,7 @@ class Evaluation {
     return kept?.[0] === inner ? kept[1] : this.#applyAndKeep(part, value, inner);
   }
 
-  *#applyAndKeep(part: SchemaPart, value: object, scope: DynamicScope): MisfitTask {
+  *#applyAndKeep(part: SchemaPart, value: object, scope: DynamicScope): FailureTask {
     const found = yield* this.#applyAll(part, value, scope, null);
     if (++this.#keptCount <= keptMax)
       this.#kept.set(part, (this.#kept.get(part) ?? new Map()).set(value, [scope, found]));
@@ -118,16 +122,16 @@ class Evaluation {
     return new Map([...dynamicAnchors, ...scope]);
   }
 
-  *#applyAll(part: SchemaPart, value: unknown, scope: DynamicScope, outer: Judged): MisfitTask {
+  *#applyAll(part: SchemaPart, value: unknown, scope: DynamicScope, outer: Judged): FailureTask {
     const isObject = isJsonObject(value);
     const isArray = Array.isArray(value);
     const rest = isObject ? part.unevaluatedProperties : isArray ? part.unevaluatedItems : null;
     // `unevaluated…` sees what this part and those beside it have judged, not its siblings.
     const judged: Judged = rest === null ? outer : new Set();
-    let found: Misfit | null = null;
+    let found: KeywordFailure | null = null;
     for (const choices of part.choices) found ??= yield this.#choose(choices, value);
     if (typeof value === "string" && part.pattern !== null && found === null)
-      found = (yield part.pattern.test(value, this.#effort)) ? null : part.pattern.misfit;
+      found = (yield part.pattern.test(value, this.#effort)) ? null : part.pattern.failure;
     for (const other of part.allOf) found ??= yield this.#apply(other, value, scope, judged);
     if (part.dynamic !== null) {
       const target = scope.get(part.dynamic.anchor) ?? part.dynamic.fallback;
@@ -144,10 +148,10 @@ class Evaluation {
     return found;
   }
 
-  *#choose({ scalars, composites, misfit }: Choices, value: unknown): MisfitTask {
+  *#choose({ scalars, composites, failure }: Choices, value: unknown): FailureTask {
     if (scalars.has(value)) return null;
     for (const choice of composites) if (yield this.#comparer.isEqual(choice, value)) return null;
-    return misfit;
+    return failure;
   }
 
   /** Like `#apply`, but a part that does not fit has judged nothing. */
@@ -156,7 +160,7 @@ class Evaluation {
     value: unknown,
     scope: DynamicScope,
     judged: Judged,
-  ): Misfit | null | MisfitTask {
+  ): KeywordFailure | null | FailureTask {
     return judged === null
       ? this.#apply(part, value, scope, null)
       : this.#attemptApart(part, value, scope, judged);
@@ -167,10 +171,10 @@ class Evaluation {
     value: unknown,
     scope: DynamicScope,
     judged: NonNullable<Judged>,
-  ): MisfitTask {
+  ): FailureTask {
     this.#effort.steps += stepsOfTask;
     const own: Judged = new Set();
-    const found: Misfit | null = yield this.#apply(part, value, scope, own);
+    const found: KeywordFailure | null = yield this.#apply(part, value, scope, own);
     if (found === null) for (const key of own) yield judged.add(key);
     return found;
   }
@@ -182,7 +186,7 @@ class Evaluation {
     value: unknown,
     scope: DynamicScope,
     judged: Judged,
-  ): MisfitTask {
+  ): FailureTask {
     let deepest = isOnlyOne ? notOneOfOneOf : noneOfAnyOf;
     let fitting = 0;
     this.#unions++;
@@ -190,8 +194,8 @@ class Evaluation {
       const branch = branches[at]!;
       const isQuick = !branch.needsTask && at % branchesPerYield > 0;
       if (isQuick) this.#effort.steps += 1 / branchesPerStep;
-      const found: Misfit | null = isQuick
-        ? (this.#apply(branch, value, scope, null) as Misfit | null)
+      const found: KeywordFailure | null = isQuick
+        ? (this.#apply(branch, value, scope, null) as KeywordFailure | null)
         : yield this.#attempt(branch, value, scope, judged);
       if (found === null) fitting++;
       else if (found.depth > deepest.depth) deepest = found;
@@ -202,27 +206,32 @@ class Evaluation {
     return fitting > 0 ? null : deepest;
   }
 
-  *#conditional(part: SchemaPart, value: unknown, scope: DynamicScope, judged: Judged): MisfitTask {
+  *#conditional(
+    part: SchemaPart,
+    value: unknown,
+    scope: DynamicScope,
+    judged: Judged,
+  ): FailureTask {
     const isMet = (yield this.#attempt(part.condition!, value, scope, judged)) === null;
     const next = isMet ? part.ifMet : part.ifNotMet;
     return next === null ? null : yield this.#apply(next, value, scope, judged);
   }
 
-  *#object(part: SchemaPart, value: JsonRecord, scope: DynamicScope, judged: Judged): MisfitTask {
+  *#object(part: SchemaPart, value: JsonRecord, scope: DynamicScope, judged: Judged): FailureTask {
     const keys = this.#comparer.keysOf(value);
     if (keys.length > part.maxProperties)
-      return misfit(`must NOT have more than ${part.maxProperties} properties`);
+      return failure(`must NOT have more than ${part.maxProperties} properties`);
     if (keys.length < part.minProperties)
-      return misfit(`must NOT have fewer than ${part.minProperties} properties`);
+      return failure(`must NOT have fewer than ${part.minProperties} properties`);
     for (const { key, because } of part.required) {
       if (yield Object.hasOwn(value, key)) continue;
-      if (because === null) return misfit(`must have required property '${key}'`);
+      if (because === null) return failure(`must have required property '${key}'`);
       if (Object.hasOwn(value, because))
-        return misfit(`must have property ${key} when property ${because} is present`);
+        return failure(`must have property ${key} when property ${because} is present`);
     }
     for (const [key, other] of part.dependentSchemas) {
       const isPresent = Object.hasOwn(value, key);
-      const found: Misfit | null = yield isPresent
+      const found: KeywordFailure | null = yield isPresent
         ? this.#apply(other, value, scope, judged)
         : null;
       if (found !== null) return found;
@@ -234,10 +243,10 @@ class Evaluation {
     // The shorter list finds the same keys: a condition often names one of a hundred.
     const looked = isForAll || keys.length <= part.properties.size ? keys : part.properties.keys();
     for (const key of this.#unions === 0 ? looked : this.#quickFirst(part, looked)) {
-      const found: Misfit | null = yield looked === keys || Object.hasOwn(value, key)
+      const found: KeywordFailure | null = yield looked === keys || Object.hasOwn(value, key)
         ? this.#property(part, key, value[key], scope, judged)
         : null;
-      if (found !== null) return misfitAt(key, found);
+      if (found !== null) return failureAt(key, found);
     }
     return null;
   }
@@ -257,7 +266,7 @@ class Evaluation {
     value: unknown,
     scope: DynamicScope,
     judged: Judged,
-  ): Misfit | null | MisfitTask {
+  ): KeywordFailure | null | FailureTask {
     if (part.propertyNames !== null || part.patternProperties.length > 0)
       return this.#matchedProperty(part, key, value, scope, judged);
     const own = part.properties.get(key) ?? part.additionalProperties;
@@ -272,11 +281,11 @@ class Evaluation {
     value: unknown,
     scope: DynamicScope,
     judged: Judged,
-  ): MisfitTask {
+  ): FailureTask {
     this.#effort.steps += stepsOfTask;
     if (part.propertyNames !== null) {
-      const found: Misfit | null = yield this.#apply(part.propertyNames, key, scope, null);
-      if (found !== null) return misfit(`is no valid name: it ${found.message}`);
+      const found: KeywordFailure | null = yield this.#apply(part.propertyNames, key, scope, null);
+      if (found !== null) return failure(`is no valid name: it ${found.message}`);
     }
     const named = part.properties.get(key);
     const parts = named === undefined ? [] : [named];
@@ -285,7 +294,7 @@ class Evaluation {
     if (parts.length === 0 && part.additionalProperties !== null)
       parts.push(part.additionalProperties);
     if (parts.length > 0) judged?.add(key);
-    let found: Misfit | null = null;
+    let found: KeywordFailure | null = null;
     for (const own of parts) found ??= yield this.#apply(own, value, scope, null);
     return found;
   }
@@ -295,12 +304,12 @@ class Evaluation {
     items: readonly unknown[],
     scope: DynamicScope,
     judged: Judged,
-  ): MisfitTask {
+  ): FailureTask {
     for (let at = 0; at < items.length; at++) {
       const own = part.prefixItems[at] ?? part.items;
       if (own === null) break;
-      const found: Misfit | null = yield this.#apply(own, items[at], scope, null);
-      if (found !== null) return misfitAt(at, found);
+      const found: KeywordFailure | null = yield this.#apply(own, items[at], scope, null);
+      if (found !== null) return failureAt(at, found);
       judged?.add(at);
     }
     if (part.contains !== null) {
@@ -312,15 +321,15 @@ class Evaluation {
         count++;
         judged?.add(at);
       }
-      if (count < min) return misfit(`must contain at least ${min} valid item(s)`);
-      if (count > max) return misfit(`must contain no more than ${max} valid item(s)`);
+      if (count < min) return failure(`must contain at least ${min} valid item(s)`);
+      if (count > max) return failure(`must contain no more than ${max} valid item(s)`);
     }
     const twins: readonly number[] | null = part.hasUniqueItems
       ? yield this.#comparer.duplicateIn(items)
       : null;
     return twins === null
       ? null
-      : misfit(`must NOT have duplicate items (items ${twins.join(" and ")} are identical)`);
+      : failure(`must NOT have duplicate items (items ${twins.join(" and ")} are identical)`);
   }
 
   /** Applies `unevaluated…`. After it, every key of the value counts as judged. */
@@ -330,12 +339,12 @@ class Evaluation {
     scope: DynamicScope,
     judged: Judged,
     outer: Judged,
-  ): MisfitTask {
+  ): FailureTask {
     for (const key of Array.isArray(value) ? value.keys() : this.#comparer.keysOf(value)) {
-      const found: Misfit | null = yield judged?.has(key)
+      const found: KeywordFailure | null = yield judged?.has(key)
         ? null
         : this.#apply(rest, (value as JsonRecord)[key], scope, null);
-      if (found !== null) return misfitAt(key, found);
+      if (found !== null) return failureAt(key, found);
       outer?.add(key);
     }
     return null;

@@ -7,8 +7,22 @@
  * `effort.steps` whatever else takes time. The limits count steps and not time, so every member
  * gives the same answer.
  */
-import type { SchemaEffort } from "../ports.ts";
-import type { Steps } from "../steps.ts";
+
+/** Long work that pauses after each short piece. Its caller decides when to continue. */
+export type Pausing<Result> = Generator<undefined, Result, undefined>;
+
+/** Runs the work without a pause. */
+export function finished<Result>(work: Pausing<Result>): Result {
+  for (;;) {
+    const next = work.next();
+    if (next.done === true) return next.value;
+  }
+}
+
+/** The work done so far. Checks that share one object also share the limit. */
+export interface SchemaEffort {
+  steps: number;
+}
 
 /** Steps for all values of one write: up to about a second, spread over many turns. */
 export const schemaStepsMax = 5_000_000;
@@ -29,7 +43,7 @@ function isTask(yielded: unknown): yielded is SchemaTask<unknown> {
 export function* runTask<Result>(
   first: SchemaTask<Result>,
   effort: SchemaEffort,
-): Steps<{ readonly result: Result } | { readonly passed: "steps" | "nesting" }> {
+): Pausing<{ readonly result: Result } | { readonly passed: "steps" | "nesting" }> {
   const waiting: SchemaTask<unknown>[] = [];
   let task: SchemaTask<unknown> = first;
   let result: unknown;
