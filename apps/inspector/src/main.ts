@@ -1,5 +1,7 @@
 /** The start of the page, and its choice of a connection. */
+
 import { Copse, isCopseError } from "@copse/client";
+import type { LitElement } from "lit";
 import "./inspector-view.ts";
 import { forgoSession, keptSession } from "./login/kept-session.ts";
 import { Login } from "./login/login.ts";
@@ -68,7 +70,7 @@ function considerOffer(): void {
   const isAnonymous = !login.isIn && !login.isCutOff && personOf(identities.get()) === null;
   const isRefused = isCopseError(refusal, "AUTH_FAILED");
   if (isRefused || (state === "connected" && isAnonymous)) login.withToken(login.offer);
-  else view.renderRoot.querySelector("copse-alerts")?.requestUpdate();
+  else view.renderRoot.querySelector<LitElement>("copse-alerts")?.requestUpdate();
 }
 
 const login = new Login(page, () => show("session", false));
