@@ -1,7 +1,7 @@
 /**
- * Creates the parts of a member, each after those that it needs. The `…State` type of a part names
- * what it takes from the bag that it is given. Only the intake and the requests need each other:
- * they are connected at the end.
+ * Creates the parts of a member, each after those that it needs. `given` is what the member hands
+ * in: its options, its state and its services. Every other part that a part uses is named in its
+ * call. Only the intake and the requests need each other, so they are connected at the end.
  */
 
 import { Answers } from "./answers/answers.ts";
@@ -94,96 +94,194 @@ export function connectedParts(
 ): MemberParts {
   const { clock, limits, trace, member, boot } = options;
   const { tree, order } = state;
+  const given = { ...options, ...state, ...host, consensus: order };
+
+  // Access, budgets and the order of writes.
   const policy = new AccessPolicy(options.policy);
   const sight = new Sight(tree, policy);
   const turn = new Turn(clock);
-  const base = {
-    ...options,
-    ...state,
-    ...host,
-    policy,
-    sight,
-    coordinator: new Coordinator(),
-    turn,
-    budgets: new Budgets(options.budgets, trace),
-    holders: new Holders(options.classes, clock),
-    proposals: new Proposals(order, clock, `${member}.${boot}`, host.agenda, {
-      trace,
-      texts: tree.texts,
-      commits: host.tally.commits,
-      isHeld: () => tree.ensemble.migration !== undefined,
-      changesIn: (txn) => changesIn(txn, tree),
-    }),
-    schemaChecks: new SchemaChecks({ tree, turn, sight, policy, trace, schemas: options.schemas }),
-    waits: new Waits(order, host.agenda),
-    lost: new Set<string>(),
-  };
-  const intake = new Intake(base);
-  const watches = new WatchTable(base);
-  const following = {
-    ...base,
-    intake,
-    connections: new Connections({ ...base, intake }),
-    watches,
-    watchEvents: new WatchEvents({ ...base, watches }),
-    subscriptions: new Subscriptions(base),
-    aliveEvents: new AliveEvents(base),
-  };
+  const budgets = new Budgets(options.budgets, trace);
+  const holders = new Holders(options.classes, clock);
+  const coordinator = new Coordinator();
+  const proposals = new Proposals(order, clock, `${member}.${boot}`, host.agenda, {
+    trace,
+    texts: tree.texts,
+    commits: host.tally.commits,
+    isHeld: () => tree.ensemble.migration !== undefined,
+    changesIn: (txn) => changesIn(txn, tree),
+  });
+  const schemaChecks = new SchemaChecks({ ...given, turn, sight, policy });
+  const waits = new Waits(order, host.agenda);
+
+  // Connections, and what they follow.
+  const intake = new Intake({ ...given, budgets, turn });
+  const watches = new WatchTable({ ...given, budgets });
+  const connections = new Connections({ ...given, budgets, turn, intake });
+  const watchEvents = new WatchEvents({ tree, sight, watches });
+  const subscriptions = new Subscriptions({ ...given, turn, budgets, sight });
+  const aliveEvents = new AliveEvents(given);
+
+  // The other members.
   const { ephemerals, recursiveDeletes, identities } = limits;
   const table = { ...options, limits: { ephemerals, recursiveDeletes, identities } };
-  const linked = { ...following, consensus: order, pressures: base.budgets.pressures };
-  const peers = new Peers(linked);
-  const founding = new Founding(table, { ...linked, peers });
-  const roster = new Roster(table, { ...linked, peers, founding });
-  const known = { ...linked, peers, founding, roster };
-  const upkeep = new Upkeep(table, known);
-  const comparison = new Comparison(table, known);
-  const ensemble = new Ensemble(table, { ...known, upkeep, comparison });
-  const migration = new EngineMove(known);
-  const surveys = new Surveys(known);
-  const members = {
-    ...known,
+  const { pressures } = budgets;
+  const lost = new Set<string>();
+  const peers = new Peers({ ...given, coordinator, pressures, lost });
+  const founding = new Founding(table, { ...given, peers });
+  const roster = new Roster(table, { ...given, coordinator, peers, founding });
+  const upkeep = new Upkeep(table, { ...given, coordinator, proposals, roster });
+  const comparison = new Comparison(table, { ...given, coordinator, proposals, roster });
+  const ensemble = new Ensemble(table, {
+    ...given,
+    coordinator,
+    pressures,
+    roster,
+    peers,
+    founding,
+    upkeep,
     comparison,
+  });
+  const migration = new EngineMove({ ...given, coordinator, proposals, roster });
+  const surveys = new Surveys({ ...given, peers, roster });
+
+  // Sessions and figures.
+  const reports = new Reports({ ...given, sight, subscriptions, policy });
+  const answers = new Answers({ ...given, waits });
+  const lapses = new Lapses({
+    ...given,
+    proposals,
+    coordinator,
+    policy,
+    holders,
+    sight,
+    subscriptions,
+    watchEvents,
+  });
+  const timing = new Timing({ ...given, coordinator, roster });
+  const sessions = new Sessions({
+    ...given,
+    proposals,
+    turn,
+    timing,
+    budgets,
+    coordinator,
+    lapses,
+    connections,
+    peers,
+    roster,
+    lost,
+  });
+  const availability = new Availability({
+    ...given,
+    coordinator,
+    proposals,
+    connections,
     ensemble,
     migration,
-    surveys,
-    reports: new Reports(following),
-  };
-  const answers = new Answers(base);
-  const lapses = new Lapses(following);
-  const timing = new Timing(members);
-  const sessions = new Sessions({ ...members, lapses, timing });
-  const availability = new Availability(members);
-  const recent = new RecentChanges(tree.time, ({ connection }) => clientOf(connection));
-  const observed = new Observations({ ...members, counted: members });
-  const serving = { ...members, answers, lapses, sessions, availability, recent, observed };
-  const admission = new Admission(options, {
-    ...serving,
-    applicants: new Applicants(serving),
-    openings: new Openings(serving),
   });
+  const recent = new RecentChanges(tree.time, ({ connection }) => clientOf(connection));
+  const counted = { ...given, connections, watches, subscriptions, proposals, budgets, holders };
+  const observed = new Observations({ ...given, counted, coordinator, roster });
+  const applicants = new Applicants({ ...given, holders, sight, policy, roster });
+  const openings = new Openings({ ...given, budgets, holders, proposals });
+  const admission = new Admission(options, {
+    ...given,
+    availability,
+    applicants,
+    openings,
+    sessions,
+    aliveEvents,
+    waits,
+    answers,
+    intake,
+    roster,
+  });
+
+  // Requests.
   const notices = new QueueNotices({ tree, watches, sessions });
   const writes = new Writes({
-    ...serving,
-    txns: new WriteTxns(serving),
-    host: { ...base, notices },
+    ...given,
+    txns: new WriteTxns({ ...given, policy, roster }),
+    host: { ...given, turn, budgets, schemaChecks, notices },
+    proposals,
+    sessions,
+    migration,
+    availability,
+    answers,
+    sight,
+    budgets,
   });
-  const authentication = new Authentication({ ...serving, writes });
-  const requests = new Requests({
-    ...serving,
-    writes,
-    reads: new ReadRequests({
-      ...serving,
-      longReads: new LongReads(serving),
-      gathered: new GatheredReads(serving),
-      reads: { ...serving, inspected: serving },
+  const authentication = new Authentication({ ...given, lapses, intake, answers, writes });
+  const inspected = { ...given, connections, sessions, watches, observed, recent };
+  const reads = new ReadRequests({
+    ...given,
+    longReads: new LongReads({ ...given, sight, ensemble, surveys, answers }),
+    gathered: new GatheredReads({
+      ...inspected,
+      sight,
+      policy,
+      surveys,
+      reports,
+      comparison,
+      answers,
     }),
-    follows: new Follows(serving),
+    reads: { tree, watches, inspected, policy, sight, ensemble },
+    turn,
+    waits,
+    answers,
+  });
+  const requests = new Requests({
+    ...given,
+    follows: new Follows({ ...given, turn, sight, watches, subscriptions, answers, reports }),
+    sessions: new SessionRequests({ ...given, surveys, waits, sessions, answers, sight }),
+    turn,
+    budgets,
+    answers,
+    writes,
+    reads,
+    reports,
     authentication,
-    sessions: new SessionRequests(serving),
   });
   intake.connect({ admission, requests });
-  const [reaper, shedding] = [new Reaper(base), new Shedding(serving)];
-  const readiness = new Readiness(serving);
-  return { ...serving, authentication, admission, requests, reaper, shedding, readiness, notices };
+
+  return {
+    turn,
+    budgets,
+    coordinator,
+    policy,
+    proposals,
+    waits,
+    notices,
+    intake,
+    connections,
+    watches,
+    watchEvents,
+    subscriptions,
+    lapses,
+    peers,
+    roster,
+    ensemble,
+    migration,
+    sessions,
+    availability,
+    admission,
+    aliveEvents,
+    requests,
+    authentication,
+    recent,
+    observed,
+    surveys,
+    reports,
+    reaper: new Reaper({ ...given, proposals }),
+    shedding: new Shedding({ ...given, proposals, budgets, roster }),
+    readiness: new Readiness({
+      ...given,
+      coordinator,
+      roster,
+      ensemble,
+      migration,
+      availability,
+      observed,
+    }),
+  };
 }
