@@ -79,7 +79,7 @@ export class Dispatch {
       }
       case "policy":
         parts.policy.become(input.settings);
-        return parts.lapses.judgeAll(parts.connections);
+        return parts.identityExpiry.judgeAll(parts.connections);
       case "ordered":
         // Tickets below 0 are the feeder's.
         if (input.event.kind === "confirmed" && input.event.ticket < 0)
@@ -189,7 +189,7 @@ export class Dispatch {
     this.#parts.reports.forget(connection);
     this.#parts.sessions.forget(connection);
     this.#parts.aliveEvents.forget(connection);
-    this.#parts.lapses.forget(connection);
+    this.#parts.identityExpiry.forget(connection);
     this.#parts.admission.forget(connection);
     this.#parts.requests.forget(connection);
   }

@@ -6,8 +6,8 @@
 
 import { Answers } from "./answers/answers.ts";
 import { Waits } from "./answers/waits.ts";
-import { Reaper } from "./chores/reaper.ts";
-import { Shedding } from "./chores/shedding.ts";
+import { Reaper } from "./cleanup/reaper.ts";
+import { Shedding } from "./cleanup/shedding.ts";
 import { Budgets } from "./connections/budgets.ts";
 import { Connections } from "./connections/connections.ts";
 import { Holders } from "./connections/holders.ts";
@@ -25,8 +25,8 @@ import { Observations } from "./figures/observed.ts";
 import { Readiness } from "./figures/readiness.ts";
 import { QueueNotices } from "./following/queue-notices.ts";
 import { RecentChanges } from "./following/recent-changes.ts";
-import { Sight } from "./following/sight.ts";
 import { Subscriptions } from "./following/subscriptions.ts";
+import { VisibilityCheck } from "./following/visibility.ts";
 import { WatchEvents } from "./following/watch-events.ts";
 import { WatchTable } from "./following/watch-table.ts";
 import { Coordinator } from "./order/coordinator.ts";
@@ -48,7 +48,7 @@ import { Admission } from "./sessions/admission.ts";
 import { AliveEvents } from "./sessions/alive-events.ts";
 import { Applicants } from "./sessions/applicant.ts";
 import { Availability } from "./sessions/availability.ts";
-import { Lapses } from "./sessions/lapses.ts";
+import { IdentityExpiry } from "./sessions/identity-expiry.ts";
 import { Openings } from "./sessions/openings.ts";
 import { AccessPolicy } from "./sessions/policy.ts";
 import { Sessions } from "./sessions/sessions.ts";
@@ -67,7 +67,7 @@ export interface MemberParts {
   readonly watches: WatchTable;
   readonly watchEvents: WatchEvents;
   readonly subscriptions: Subscriptions;
-  readonly lapses: Lapses;
+  readonly identityExpiry: IdentityExpiry;
   readonly peers: Peers;
   readonly roster: Roster;
   readonly ensemble: Ensemble;
@@ -98,7 +98,7 @@ export function connectedParts(
 
   // Access, budgets and the order of writes.
   const policy = new AccessPolicy(options.policy);
-  const sight = new Sight(tree, policy);
+  const visibility = new VisibilityCheck(tree, policy);
   const turn = new Turn(clock);
   const budgets = new Budgets(options.budgets, trace);
   const holders = new Holders(options.classes, clock);
@@ -110,15 +110,15 @@ export function connectedParts(
     isHeld: () => tree.ensemble.migration !== undefined,
     changesIn: (txn) => changesIn(txn, tree),
   });
-  const schemaChecks = new SchemaChecks({ ...given, turn, sight, policy });
+  const schemaChecks = new SchemaChecks({ ...given, turn, visibility, policy });
   const waits = new Waits(order, host.agenda);
 
   // Connections, and what they follow.
   const intake = new Intake({ ...given, budgets, turn });
   const watches = new WatchTable({ ...given, budgets });
   const connections = new Connections({ ...given, budgets, turn, intake });
-  const watchEvents = new WatchEvents({ tree, sight, watches });
-  const subscriptions = new Subscriptions({ ...given, turn, budgets, sight });
+  const watchEvents = new WatchEvents({ tree, visibility, watches });
+  const subscriptions = new Subscriptions({ ...given, turn, budgets, visibility });
   const aliveEvents = new AliveEvents(given);
 
   // The other members.
@@ -145,15 +145,15 @@ export function connectedParts(
   const surveys = new Surveys({ ...given, peers, roster });
 
   // Sessions and figures.
-  const reports = new Reports({ ...given, sight, subscriptions, policy });
+  const reports = new Reports({ ...given, visibility, subscriptions, policy });
   const answers = new Answers({ ...given, waits });
-  const lapses = new Lapses({
+  const identityExpiry = new IdentityExpiry({
     ...given,
     proposals,
     coordinator,
     policy,
     holders,
-    sight,
+    visibility,
     subscriptions,
     watchEvents,
   });
@@ -165,7 +165,7 @@ export function connectedParts(
     timing,
     budgets,
     coordinator,
-    lapses,
+    identityExpiry,
     connections,
     peers,
     roster,
@@ -182,7 +182,7 @@ export function connectedParts(
   const recent = new RecentChanges(tree.time, ({ connection }) => clientOf(connection));
   const counted = { ...given, connections, watches, subscriptions, proposals, budgets, holders };
   const observed = new Observations({ ...given, counted, coordinator, roster });
-  const applicants = new Applicants({ ...given, holders, sight, policy, roster });
+  const applicants = new Applicants({ ...given, holders, visibility, policy, roster });
   const openings = new Openings({ ...given, budgets, holders, proposals });
   const admission = new Admission(options, {
     ...given,
@@ -208,32 +208,32 @@ export function connectedParts(
     migration,
     availability,
     answers,
-    sight,
+    visibility,
     budgets,
   });
-  const authentication = new Authentication({ ...given, lapses, intake, answers, writes });
+  const authentication = new Authentication({ ...given, identityExpiry, intake, answers, writes });
   const inspected = { ...given, connections, sessions, watches, observed, recent };
   const reads = new ReadRequests({
     ...given,
-    longReads: new LongReads({ ...given, sight, ensemble, surveys, answers }),
+    longReads: new LongReads({ ...given, visibility, ensemble, surveys, answers }),
     gathered: new GatheredReads({
       ...inspected,
-      sight,
+      visibility,
       policy,
       surveys,
       reports,
       comparison,
       answers,
     }),
-    reads: { tree, watches, inspected, policy, sight, ensemble },
+    reads: { tree, watches, inspected, policy, visibility, ensemble },
     turn,
     waits,
     answers,
   });
   const requests = new Requests({
     ...given,
-    follows: new Follows({ ...given, turn, sight, watches, subscriptions, answers, reports }),
-    sessions: new SessionRequests({ ...given, surveys, waits, sessions, answers, sight }),
+    follows: new Follows({ ...given, turn, visibility, watches, subscriptions, answers, reports }),
+    sessions: new SessionRequests({ ...given, surveys, waits, sessions, answers, visibility }),
     turn,
     budgets,
     answers,
@@ -257,7 +257,7 @@ export function connectedParts(
     watches,
     watchEvents,
     subscriptions,
-    lapses,
+    identityExpiry,
     peers,
     roster,
     ensemble,

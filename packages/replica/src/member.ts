@@ -100,12 +100,12 @@ export class Member {
   }
 
   #turnSteps(dispatch: Dispatch): TurnSteps {
-    const { turn, lapses, intake } = this.#parts;
+    const { turn, identityExpiry, intake } = this.#parts;
     const agenda = this.#agenda;
     return {
       begin: (ms) => {
         turn.begin(ms);
-        lapses.beginTurn();
+        identityExpiry.beginTurn();
       },
       receive: (input) => dispatch.receive(input),
       flush: () => {

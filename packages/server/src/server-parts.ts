@@ -10,7 +10,7 @@ import type { AuditLog } from "./audit-log.ts";
 import { TrustedProxies } from "./clients/client-address.ts";
 import type { ClientListener, ListenerOptions } from "./clients/client-listener.ts";
 import type { ClientSockets } from "./clients/client-sockets.ts";
-import { Doors } from "./clients/doors.ts";
+import { Entrance } from "./clients/entrance.ts";
 import { OriginList } from "./clients/origin.ts";
 import { CompressedValues } from "./compression/compressed-values.ts";
 import { IdentitySource } from "./credentials/identity-source.ts";
@@ -47,7 +47,7 @@ export interface Access {
   readonly budgets: ReturnType<typeof budgetsOf>;
   readonly classes: ReturnType<typeof classBudgetsOf>;
   readonly connections: number;
-  readonly doors: Doors;
+  readonly entrance: Entrance;
   readonly prover: CredentialProver;
   readonly identity: IdentitySource;
 }
@@ -95,7 +95,7 @@ export function openAccess(config: ServerConfig, startup: Startup): Access {
   const classes = classBudgetsOf(config.classes, isUnbounded);
   const connections = connectionsWithin(budgets.connections, openFilesMax());
   const { connectionsPerAddress } = budgets;
-  const doors = new Doors({ connections, connectionsPerAddress, handshakes });
+  const entrance = new Entrance({ connections, connectionsPerAddress, handshakes });
   const prover = new CredentialProver(config.superHash, budgets, logger);
   const identity = new IdentitySource(config.identityFile, {
     anonymous,
@@ -105,7 +105,7 @@ export function openAccess(config: ServerConfig, startup: Startup): Access {
     changed: (settings) => startup.submit({ kind: "policy", settings }),
   });
   started(startup, identity);
-  return { trusts, budgets, classes, connections, doors, prover, identity };
+  return { trusts, budgets, classes, connections, entrance, prover, identity };
 }
 
 export function openMesh(config: ServerConfig, startup: Startup): PeerMesh {
@@ -157,7 +157,7 @@ export function watchSpace(config: ServerConfig, startup: Startup, storage: Stor
 export function openListeners(
   config: ServerConfig,
   startup: Startup,
-  { budgets, doors, prover, identity }: Access,
+  { budgets, entrance, prover, identity }: Access,
   health: Health,
 ): Listeners {
   const pages = {
@@ -180,7 +180,7 @@ export function openListeners(
     ),
     submit: startup.submit,
     prover,
-    doors,
+    entrance,
     proxies: new TrustedProxies(config.trustProxy, config.proxyHeader, config.proxyHops),
     silenceMs: config.silenceMs,
     stallMs: budgets.stallMs,

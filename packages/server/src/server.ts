@@ -247,7 +247,7 @@ function startUpkeep(
 
 function startTicks(
   { logger, times }: ServerConfig,
-  { loop, clock, health, doors, trusts, identity }: ServerParts,
+  { loop, clock, health, entrance, trusts, identity }: ServerParts,
   member: Member,
 ): { stop(): void } {
   const openRoot = new OpenRoot();
@@ -257,7 +257,7 @@ function startTicks(
     loop.look(performance.now());
     clock.look(member.time.wallOffsetMs);
     member.tally.warnings = health.warnings;
-    const refused = doors.report(performance.now());
+    const refused = entrance.report(performance.now());
     if (refused !== null) logger.warn({ refused }, "refused new connections, by reason");
     openRoot.look(member, trusts, identity.anonymous, logger);
     schemas.look(member, logger);
@@ -271,12 +271,12 @@ function metricsOf(
   { ends, scheduled, space }: PeriodicParts,
   member: Member,
 ): ReturnType<typeof createMetrics> {
-  const { doors, prover, heap, audit, storage, listener, zookeeper, connections } = parts;
+  const { entrance, prover, heap, audit, storage, listener, zookeeper, connections } = parts;
   const limits = { ...config.limits };
   const budgets = shownBudgets({ ...parts.budgets, connections }, parts.classes);
   return createMetrics(() => ({
     member,
-    doors,
+    entrance,
     prover,
     heap,
     space,

@@ -21,7 +21,7 @@ export async function shutDown(
   parts.health.isStopping = true;
   logger.info("stopping");
   member.handOver();
-  parts.doors.shut();
+  parts.entrance.shut();
   // In slices, so that clients do not reach the other members all at once.
   const slice = Math.max(dismissedAtOnce, Math.ceil(member.figures.connections / slicesMax));
   while (member.dismiss(slice) > 0) await pause(sliceMs);

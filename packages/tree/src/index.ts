@@ -47,7 +47,7 @@ export type { HistoryTxn } from "./history/kept-txn.ts";
 export { zxidAt } from "./history/moment.ts";
 export { isPolicyPath, policyOf } from "./history/policy.ts";
 export { type CheckedSchemas, schemaFor } from "./history/schemas.ts";
-export { mayFollow } from "./history/sight.ts";
+export { mayFollow } from "./history/visibility.ts";
 export {
   isLarge,
   largePrintOf,

@@ -11,7 +11,7 @@ export {
 export { completeAt } from "./history/moment.ts";
 export { coveredBy, schemaUnitsMax } from "./history/policy.ts";
 export type { Schemas } from "./history/schemas.ts";
-export { HistorySight } from "./history/sight.ts";
+export { HistoryVisibility } from "./history/visibility.ts";
 export { driverRefusal } from "./operations/canary.ts";
 export { freeJobOf } from "./operations/jobs.ts";
 export type { Queue, QueuedZnode } from "./queues.ts";

@@ -3,7 +3,7 @@ import type { Undo, Value } from "@copse/protocol";
 import type { Caller } from "./access/acl.ts";
 import { txnFormat } from "./formats.ts";
 import type { ZnodeChange } from "./history/change.ts";
-import { HistorySight, type SightSources } from "./history/sight.ts";
+import { HistoryVisibility, type VisibilitySources } from "./history/visibility.ts";
 import type { Tree } from "./tree.ts";
 import { type AnyWrite, opOf, singleWritesOf } from "./write-ops.ts";
 
@@ -31,6 +31,6 @@ export function undoneData(
   );
 }
 
-export function mayShow(tree: SightSources, change: ZnodeChange, caller: Caller): boolean {
-  return new HistorySight(tree, caller).shows(change);
+export function mayShow(tree: VisibilitySources, change: ZnodeChange, caller: Caller): boolean {
+  return new HistoryVisibility(tree, caller).shows(change);
 }

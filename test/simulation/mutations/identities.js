@@ -36,7 +36,7 @@ export const identityMutations = [
     among: [7, 8],
     patches: [
       {
-        file: `${replica}/sessions/lapses.ts`,
+        file: `${replica}/sessions/identity-expiry.ts`,
         from: "if (wall < this.#nextCheckAt) return;",
         to: "if (wall >= 0) return;",
       },
@@ -49,7 +49,7 @@ export const identityMutations = [
     runs: "runRenewals",
     patches: [
       {
-        file: `${replica}/sessions/lapses.ts`,
+        file: `${replica}/sessions/identity-expiry.ts`,
         from: "if (areSame(before, connection.caller.identities)) return;",
         to: "",
       },

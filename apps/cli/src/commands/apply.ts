@@ -11,6 +11,7 @@ import { type CarriedZnode, carrySubtree } from "@copse/client/subtree";
 import { planRestore, type RestorePlan, restoreSubtree } from "@copse/client/subtree-restore";
 import type { RolloutValue } from "@copse/recipes/rollout";
 import { type DiffSide, linesOfValue, printDifference } from "../differences.ts";
+import { rehearse, tryMulti } from "../dry-run.ts";
 import { HeldError, UsageError } from "../exit-code.ts";
 import { applierName, driftOf, type PlannedApply, withoutDrifted } from "../folders/drift.ts";
 import { isReordered, isSameValue } from "../folders/file-values.ts";
@@ -23,7 +24,6 @@ import {
 import { GitFolder } from "../folders/git-folder.ts";
 import { planSchemas, type SchemaChanges } from "../stored-schemas.ts";
 import { note, print, type SharedFlags, withClient } from "../terminal.ts";
-import { rehearse, tryMulti } from "../trial.ts";
 import { rolloutsBelow, settleRollouts } from "./other-rollouts.ts";
 import { canaryText, clientFor, drive, type RolloutFlags } from "./rollout.ts";
 

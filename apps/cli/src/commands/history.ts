@@ -11,10 +11,10 @@ import {
   undo,
 } from "@copse/client/history";
 import { linesOfValue, printDifference } from "../differences.ts";
+import { mayDo } from "../dry-run.ts";
 import { UsageError } from "../exit-code.ts";
 import { pathOf } from "../settings/flags.ts";
 import { note, print, type SharedFlags, withClient } from "../terminal.ts";
-import { mayDo } from "../trial.ts";
 import { historyStartOf, isHistoryOff, turnHistoryOff, turnHistoryOn } from "./history-policy.ts";
 import { momentOf, pastMomentOf, shownTimes, zxidIn } from "./when.ts";
 

@@ -18,6 +18,7 @@ import {
   parseSubtree,
   type SubtreeText,
 } from "@copse/client/subtree-text";
+import { tryMulti } from "../dry-run.ts";
 import { exitCode, UsageError } from "../exit-code.ts";
 import { etcdTree } from "../imported/etcd-tree.ts";
 import { refuseMaskedDigests } from "../imported/masked-digests.ts";
@@ -32,7 +33,6 @@ import {
   withClient,
 } from "../terminal.ts";
 import { decodeFile, inWords } from "../text-files.ts";
-import { tryMulti } from "../trial.ts";
 import { withoutAcls } from "./acls.ts";
 
 export interface ExportFlags {

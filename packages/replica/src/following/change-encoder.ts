@@ -20,7 +20,7 @@ import { withKind } from "@copse/protocol/internal";
 import { type Caller, type Change, configPath, mayDo, nobody } from "@copse/tree";
 import { deltaOf, type ReplacedData } from "./deltas.ts";
 import { publicValue, statBeside } from "./shown-config.ts";
-import type { Sight, Visibility } from "./sight.ts";
+import type { Visibility, VisibilityCheck } from "./visibility.ts";
 
 /** The fields that determine its view of changes. */
 interface SubscriptionView {
@@ -32,7 +32,7 @@ interface SubscriptionView {
 }
 
 /** True for a setAcl that changes whether the caller may read the znode. */
-export function changesSight(change: Change, caller: Caller): boolean {
+export function changesVisibility(change: Change, caller: Caller): boolean {
   return (
     change.before !== null &&
     mayDo(change.before, "read", caller) !== mayDo(change.acl, "read", caller)
@@ -66,7 +66,7 @@ export class ChangeEncoder {
   readonly #isOfConfig: boolean;
   /** True if every caller sees the same. */
   readonly #isOpen: boolean;
-  readonly #sight: Sight;
+  readonly #visibility: VisibilityCheck;
   readonly #replaced: ReplacedData;
   readonly #keeper: TextKeeper;
   readonly #encodings: Map<string, ViewEncoding> = new Map();
@@ -82,15 +82,15 @@ export class ChangeEncoder {
   constructor(
     zxid: number,
     changes: readonly Change[],
-    sight: Sight,
+    visibility: VisibilityCheck,
     replaced: ReplacedData,
     keeper: TextKeeper,
   ) {
     this.#keeper = keeper;
     this.#zxid = zxid;
     this.#isOfConfig = changes.some(({ path }) => path === configPath);
-    this.#isOpen = !this.#isOfConfig && changes.every((change) => sight.isOpen(change));
-    this.#sight = sight;
+    this.#isOpen = !this.#isOfConfig && changes.every((change) => visibility.isOpen(change));
+    this.#visibility = visibility;
     this.#replaced = replaced;
   }
 
@@ -129,13 +129,13 @@ export class ChangeEncoder {
   }
 
   #changesView(change: Change, { path, connection: { caller } }: SubscriptionView): boolean {
-    if (changesSight(change, caller)) return true;
+    if (changesVisibility(change, caller)) return true;
     // Its own znode appears or disappears, hidden by the ACL and not by a rule.
     return (
       change.path === path &&
       (change.kind === "created" || change.kind === "deleted") &&
-      this.#sight.isShown(path, caller) &&
-      this.#sight.of(path, change.acl, change.parentAcl, caller) === "nothing"
+      this.#visibility.isShown(path, caller) &&
+      this.#visibility.of(path, change.acl, change.parentAcl, caller) === "nothing"
     );
   }
 
@@ -144,12 +144,12 @@ export class ChangeEncoder {
     changes: readonly Change[],
   ): ViewEncoding {
     const seen = changes.map((change) =>
-      this.#sight.of(change.path, change.acl, change.parentAcl, connection.caller),
+      this.#visibility.of(change.path, change.acl, change.parentAcl, connection.caller),
     );
     const isPublic =
       this.#isOfConfig &&
       changes.some((change) => change.path === configPath) &&
-      !this.#sight.isAdmin(connection.caller);
+      !this.#visibility.isAdmin(connection.caller);
     const takesDeltas = connection.takesDeltas && this.#replaced.size > 0;
     const key = `${withData} ${isPublic} ${takesDeltas} ${scope} ${seen.join("")} ${path}`;
     let encoding = this.#encodings.get(key);

@@ -4,7 +4,7 @@ import { type Change, configPath, type Tree, type TreeReader } from "@copse/tree
 import type { Connection } from "../connections/connection.ts";
 import { backlogBytesLow } from "../ports.ts";
 import type { ChangeBuffer } from "./change-buffer.ts";
-import { changesSight, wasOpen } from "./change-encoder.ts";
+import { changesVisibility, wasOpen } from "./change-encoder.ts";
 import type { TxnChanges } from "./stored-txns.ts";
 
 export type SubscriptionState =
@@ -36,7 +36,7 @@ export function isInScope({ path, scope }: Subscription, changed: string): boole
 }
 
 /** True if the ACL of the znode at `changed` affects the subscription's view. */
-function decidesSight(subscription: Subscription, changed: string): boolean {
+function decidesVisibility(subscription: Subscription, changed: string): boolean {
   const { path } = subscription;
   return isInScope(subscription, changed) || (path !== "/" && changed === parentOf(path));
 }
@@ -103,14 +103,14 @@ export function missedBy(
   const { caller } = subscription.connection;
   const happened = buffer.since(since);
   if (happened === null || since < tree.rulesZxid) return null;
-  const concerns = ({ path }: Change): boolean => decidesSight(subscription, path);
+  const concerns = ({ path }: Change): boolean => decidesVisibility(subscription, path);
   const wereAllOpen = (): boolean =>
     happened.every(({ changes }) =>
       changes.every((change) => !concerns(change) || wasOpen(change)),
     );
   if (sawLess && (tree.hides || !wereAllOpen())) return null;
   const hides = happened.some(({ changes }) =>
-    changes.some((change) => concerns(change) && changesSight(change, caller)),
+    changes.some((change) => concerns(change) && changesVisibility(change, caller)),
   );
   return hides ? null : happened;
 }

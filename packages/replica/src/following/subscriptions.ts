@@ -32,11 +32,10 @@ import type { Answer } from "../connections/slot.ts";
 import type { Turn } from "../connections/turn.ts";
 import { backlogBytesLow } from "../ports.ts";
 import type { ChangeBuffer } from "./change-buffer.ts";
-import { ChangeEncoder, changesSight, seenData } from "./change-encoder.ts";
+import { ChangeEncoder, changesVisibility, seenData } from "./change-encoder.ts";
 import { FormerValues, nothingReplaced } from "./deltas.ts";
 import { Followers } from "./followers.ts";
 import { publicValue, statBeside } from "./shown-config.ts";
-import type { Sight } from "./sight.ts";
 import type { TxnChanges } from "./stored-txns.ts";
 import {
   bytesOf,
@@ -52,6 +51,7 @@ import {
   wantsData,
 } from "./subscription.ts";
 import { Unsettled } from "./unsettled.ts";
+import type { VisibilityCheck } from "./visibility.ts";
 
 const levelsOf: Record<Scope, number> = { node: 0, children: 1, tree: Number.POSITIVE_INFINITY };
 /** UTF-16 units of a piece, and znodes checked for it: one or two ms. */
@@ -75,7 +75,7 @@ export interface SubscriptionsState {
   readonly buffer: ChangeBuffer;
   readonly turn: Turn;
   readonly budgets: Budgets;
-  readonly sight: Sight;
+  readonly visibility: VisibilityCheck;
   readonly limits: { readonly subscriptions: number };
 }
 
@@ -236,7 +236,7 @@ export class Subscriptions {
     for (const subscription of this.#followers.below(change.path)) {
       if (
         subscription.state.kind === "live" &&
-        changesSight(change, subscription.connection.caller)
+        changesVisibility(change, subscription.connection.caller)
       )
         this.#reset(subscription);
     }
@@ -296,11 +296,11 @@ export class Subscriptions {
   /** True if its own znode exists but is hidden: an empty state would mean that there is none. */
   #isHidden({ path, scope, connection }: Subscription): boolean {
     // Rules keep even its existence secret, although znodes below may be visible.
-    if (!this.#state.sight.isShown(path, connection.caller)) return scope === "node";
+    if (!this.#state.visibility.isShown(path, connection.caller)) return scope === "node";
     const znode = this.#state.tree.find(path);
     return (
       znode !== undefined &&
-      this.#state.sight.of(path, znode.acl, znode.parent?.acl ?? null, connection.caller) ===
+      this.#state.visibility.of(path, znode.acl, znode.parent?.acl ?? null, connection.caller) ===
         "nothing"
     );
   }
@@ -366,9 +366,9 @@ export class Subscriptions {
 
   #encode(path: string, znode: Znode, subscription: Subscription): Text | null {
     const { caller } = subscription.connection;
-    const seen = this.#state.sight.of(path, znode.acl, znode.parent?.acl ?? null, caller);
+    const seen = this.#state.visibility.of(path, znode.acl, znode.parent?.acl ?? null, caller);
     if (seen === "nothing") return null;
-    const isPublic = path === configPath && !this.#state.sight.isAdmin(caller);
+    const isPublic = path === configPath && !this.#state.visibility.isAdmin(caller);
     const value = isPublic ? publicValue(path, znode.value) : znode.value;
     const stat = isPublic ? statBeside(statOf(znode), value) : statOf(znode);
     const withData = seen === "name" ? subscription.withData : wantsData(subscription, path, stat);
@@ -394,7 +394,7 @@ export class Subscriptions {
   }
 
   #encoder(zxid: number, changes: readonly Change[], replaced = nothingReplaced): ChangeEncoder {
-    const { sight, tree } = this.#state;
-    return new ChangeEncoder(zxid, changes, sight, replaced, tree.texts);
+    const { visibility, tree } = this.#state;
+    return new ChangeEncoder(zxid, changes, visibility, replaced, tree.texts);
   }
 }

@@ -19,8 +19,8 @@ import {
 import { type Acl, type Change, mayDo, PathTrie, type Tree, type Znode } from "@copse/tree";
 import type { Connection } from "../connections/connection.ts";
 import type { ChangeBuffer } from "./change-buffer.ts";
-import type { Sight } from "./sight.ts";
 import type { TxnChanges } from "./stored-txns.ts";
+import type { VisibilityCheck } from "./visibility.ts";
 import type { WatchTable } from "./watch-table.ts";
 
 interface MissedEvent {
@@ -41,7 +41,7 @@ interface CatchUpState {
   readonly tree: Tree;
   readonly buffer: ChangeBuffer;
   readonly watches: WatchTable;
-  readonly sight: Sight;
+  readonly visibility: VisibilityCheck;
 }
 
 /** A refused request sets no watch. */
@@ -86,16 +86,16 @@ class RestoredWatches {
   readonly #withheld: [string, WatchKind, WatchEventKind, number][] = [];
 
   constructor(since: number, connection: Connection, state: CatchUpState) {
-    const { tree, buffer, sight } = state;
+    const { tree, buffer, visibility } = state;
     this.#since = since;
     this.#connection = connection;
     this.#state = state;
     const happened = buffer.since(since);
     this.#hasNewRules =
       tree.rulesZxid > since &&
-      !sight.isAdmin(connection.caller) &&
+      !visibility.isAdmin(connection.caller) &&
       (happened === null || happened.some(({ changes }) => changes.some(isOfRules)));
-    this.missed = new MissedEvents(connection, happened, tree.zxid, sight, this.#hasNewRules);
+    this.missed = new MissedEvents(connection, happened, tree.zxid, visibility, this.#hasNewRules);
   }
 
   /** @param awaited an earlier connection may have withheld it before `since` */
@@ -134,11 +134,11 @@ class RestoredWatches {
   }
 
   #isUnreadable(path: string, znode: Znode | undefined): boolean {
-    const { sight } = this.#state;
+    const { visibility } = this.#state;
     const { caller } = this.#connection;
     return znode === undefined
-      ? !sight.isShown(path, caller)
-      : !sight.mayRead(path, znode.acl, caller);
+      ? !visibility.isShown(path, caller)
+      : !visibility.mayRead(path, znode.acl, caller);
   }
 }
 
@@ -174,7 +174,7 @@ export class MissedEvents {
   readonly #connection: Connection;
   readonly #happened: readonly TxnChanges[] | null;
   readonly #newest: number;
-  readonly #sight: Sight;
+  readonly #visibility: VisibilityCheck;
   readonly #events: Map<string, MissedEvent> = new Map();
   readonly #hasNewRules: boolean;
   #deletions: Map<string, Deletion> | null = null;
@@ -186,10 +186,10 @@ export class MissedEvents {
     connection: Connection,
     happened: readonly TxnChanges[] | null,
     newest: number,
-    sight: Sight,
+    visibility: VisibilityCheck,
     hasNewRules: boolean,
   ) {
-    this.#sight = sight;
+    this.#visibility = visibility;
     this.#hasNewRules = hasNewRules;
     this.#connection = connection;
     this.#happened = happened;
@@ -198,7 +198,11 @@ export class MissedEvents {
 
   add(zxid: number, event: MissedEvent["event"], path: string, acl: Acl | null, op = -1): void {
     const { caller } = this.#connection;
-    if (acl === null ? !this.#sight.isShown(path, caller) : !this.#sight.mayRead(path, acl, caller))
+    if (
+      acl === null
+        ? !this.#visibility.isShown(path, caller)
+        : !this.#visibility.mayRead(path, acl, caller)
+    )
       return;
     const what = `${zxid} ${event} ${path}`;
     const known = this.#events.get(what);
@@ -215,7 +219,7 @@ export class MissedEvents {
     if (znode.aversion === 0 || this.#happened === null) return znode.aversion > 0;
     this.#formerAcls ??= formerAcls(this.#happened);
     const former = this.#formerAcls.get(path);
-    return former !== undefined && !this.#sight.mayRead(path, former, this.#connection.caller);
+    return former !== undefined && !this.#visibility.mayRead(path, former, this.#connection.caller);
   }
 
   #addReturned(zxid: number, path: string, acl: Acl, hasChildren: boolean, op: number): void {
@@ -226,7 +230,9 @@ export class MissedEvents {
   /** True if the caller could not read the znode when it was deleted. */
   hidesDeletion(path: string): boolean {
     const known = this.#deletionOf(path);
-    return known !== undefined && !this.#sight.mayRead(path, known.acl, this.#connection.caller);
+    return (
+      known !== undefined && !this.#visibility.mayRead(path, known.acl, this.#connection.caller)
+    );
   }
 
   #deletionOf(path: string): Deletion | undefined {

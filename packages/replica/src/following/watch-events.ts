@@ -9,7 +9,7 @@
 import { type Chunk, parentOf, rulesPath, type WatchEventKind, type Wire } from "@copse/protocol";
 import { type Acl, type Change, mayDo, type Tree } from "@copse/tree";
 import type { Connection } from "../connections/connection.ts";
-import type { Sight } from "./sight.ts";
+import type { VisibilityCheck } from "./visibility.ts";
 import { watchBit as bit, watchKindsOf as kindsOf, type WatchTable } from "./watch-table.ts";
 import { eventSince } from "./withheld.ts";
 
@@ -26,18 +26,18 @@ const eventsMax = 20_000;
 const aclsMax = 64;
 export interface WatchEventsState {
   readonly tree: Tree;
-  readonly sight: Sight;
+  readonly visibility: VisibilityCheck;
   readonly watches: WatchTable;
 }
 
 export class WatchEvents {
   readonly #tree: Tree;
-  readonly #sight: Sight;
+  readonly #visibility: VisibilityCheck;
   readonly #watches: WatchTable;
 
-  constructor({ tree, sight, watches }: WatchEventsState) {
+  constructor({ tree, visibility, watches }: WatchEventsState) {
     this.#tree = tree;
-    this.#sight = sight;
+    this.#visibility = visibility;
     this.#watches = watches;
   }
 
@@ -80,8 +80,8 @@ export class WatchEvents {
     const { caller } = connection;
     if (
       znode === undefined
-        ? !this.#sight.isShown(path, caller)
-        : !this.#sight.mayRead(path, znode.acl, caller)
+        ? !this.#visibility.isShown(path, caller)
+        : !this.#visibility.mayRead(path, znode.acl, caller)
     )
       return;
     const notified = new Set<string>();
@@ -174,7 +174,7 @@ export class WatchEvents {
     event: WatchEventKind,
     zxid: number,
   ): boolean {
-    if (this.#sight.mayRead(path, acl, connection.caller)) return false;
+    if (this.#visibility.mayRead(path, acl, connection.caller)) return false;
     this.#watches.withheld.add(connection, watched, kindsOf(kinds), event, zxid);
     return true;
   }
@@ -193,7 +193,8 @@ export class WatchEvents {
       ];
       const isReadable =
         acls.length >= aclsMax || acls.some((acl) => mayDo(acl, "read", connection.caller));
-      if (isReadable && this.#sight.isShown(path, connection.caller)) notified.push(connection);
+      if (isReadable && this.#visibility.isShown(path, connection.caller))
+        notified.push(connection);
       else
         this.#watches.withheld.add(
           connection,

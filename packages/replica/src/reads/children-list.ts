@@ -82,14 +82,14 @@ export class ChildrenList implements SlicedWriter {
 
   write(turn: TurnLeft): Fields | Refusal | null {
     const { limit, path, stats, after } = this.#read;
-    const { sight, caller } = this.#reader;
+    const { visibility, caller } = this.#reader;
     const list = this.#list;
     if (this.#isCut && limit === null) return tooMany(path);
     while (this.#next < this.#znodes.length) {
       if (limit !== null && (list.count >= limit || list.units > pageUnits)) return this.#page();
       if (list.units > serverFrameBytesMax) return tooMany(path);
       const { name } = this.#znodes[this.#next]!;
-      if (!this.#isFiltered || sight.isShown(joinPath(path, name), caller))
+      if (!this.#isFiltered || visibility.isShown(joinPath(path, name), caller))
         list.add(name, stats ? this.#stats[this.#next] : undefined);
       if (++this.#next % namesPerLook === 0 && turn.isOver) return null;
     }

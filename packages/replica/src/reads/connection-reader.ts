@@ -3,7 +3,7 @@ import type { Refusal, ReplyWriter, Results } from "@copse/protocol";
 import { type Caller, isRootOpen, type Tree } from "@copse/tree";
 import type { Connection } from "../connections/connection.ts";
 import type { Ensemble } from "../ensemble/ensemble.ts";
-import type { Sight } from "../following/sight.ts";
+import type { VisibilityCheck } from "../following/visibility.ts";
 import type { WatchTable } from "../following/watch-table.ts";
 import type { AccessPolicy } from "../sessions/policy.ts";
 import type { InspectionSources } from "./inspection.ts";
@@ -15,7 +15,7 @@ export interface ReadsState {
   readonly watches: WatchTable;
   readonly inspected: InspectionSources;
   readonly policy: AccessPolicy;
-  readonly sight: Sight;
+  readonly visibility: VisibilityCheck;
   readonly ensemble: Pick<Ensemble, "shown" | "edgeUrls">;
 }
 
@@ -52,11 +52,11 @@ export class ConnectionReader implements Reader {
   }
 
   get isAdmin(): boolean {
-    return this.sight.isAdmin(this.caller);
+    return this.visibility.isAdmin(this.caller);
   }
 
-  get sight(): Sight {
-    return this.#state.sight;
+  get visibility(): VisibilityCheck {
+    return this.#state.visibility;
   }
 
   get expiresAt(): number | null {

@@ -55,7 +55,7 @@ function explanation(
         : whyNot(rules.otherwise, matched.length),
     };
   }
-  if (perm === "read" && isPolicyPath(path) && !reader.sight.isShown(path, caller))
+  if (perm === "read" && isPolicyPath(path) && !reader.visibility.isShown(path, caller))
     return { allowed: false, because: "a policy is as readable as the path that it concerns" };
   const parentZnode =
     checkedAtParent.has(perm) && path !== "/" ? tree.findNearest(parentOf(path)).znode : null;

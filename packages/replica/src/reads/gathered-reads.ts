@@ -23,7 +23,7 @@ import { type DenialSink, denialOf } from "../answers/audit.ts";
 import type { Connection } from "../connections/connection.ts";
 import type { Comparison } from "../ensemble/comparison.ts";
 import type { SurveyResult, Surveys } from "../ensemble/surveys.ts";
-import type { Sight } from "../following/sight.ts";
+import type { VisibilityCheck } from "../following/visibility.ts";
 import { summed } from "../reports/rejections.ts";
 import {
   type Reports,
@@ -47,7 +47,7 @@ import {
 export interface GatheredReadsState extends InspectionSources {
   readonly defer: (run: () => void) => void;
   readonly tree: Tree;
-  readonly sight: Sight;
+  readonly visibility: VisibilityCheck;
   readonly policy: Pick<AccessPolicy, "digests">;
   readonly surveys: Surveys;
   readonly reports: Reports;
@@ -137,19 +137,19 @@ export class GatheredReads {
   }
 
   #refusal({ caller }: Connection, read: GatheredRead): Refusal | null {
-    const { tree, sight } = this.#state;
+    const { tree, visibility } = this.#state;
     // The ACL of a reserved znode may let everyone write, although only admins or nobody can.
     if (read.op === "subscribers" && !isReserved(read.path))
-      return sight.isShown(read.path, caller)
+      return visibility.isShown(read.path, caller)
         ? driverRefusal(tree, read.path, caller)
         : refuse("NO_AUTH", "needs the permission to read", read.path);
-    if (!sight.isAdmin(caller))
+    if (!visibility.isAdmin(caller))
       return refuse("NO_AUTH", "needs the permission to administer the root", "/");
     return read.op === "subscribers" ? driverRefusal(tree, read.path, caller) : null;
   }
 
   #gathering(connection: Connection, read: GatheredRead): Gathering {
-    const { tree, sight, member } = this.#state;
+    const { tree, visibility, member } = this.#state;
     switch (read.op) {
       case "subscribers": {
         const { path, asks, trial } = read;
@@ -159,7 +159,7 @@ export class GatheredReads {
         return {
           question: { about: "subscribers", path, zxid: tree.zxid, mzxid, asks, shownMs },
           resultOf: (survey: SurveyResult<SubscribersAnswer>) =>
-            countSubscribers(read, asked, survey, sight.isAdmin(connection.caller)),
+            countSubscribers(read, asked, survey, visibility.isAdmin(connection.caller)),
         };
       }
       case "rejected":
@@ -167,7 +167,7 @@ export class GatheredReads {
           question: { about: "rejected" },
           resultOf: ({ answers, missing }: SurveyResult<readonly RejectedValue[]>) => {
             const isPresent = ({ path, mzxid }: RejectedValue): boolean =>
-              tree.find(path)?.mzxid === mzxid && sight.isShown(path, connection.caller);
+              tree.find(path)?.mzxid === mzxid && visibility.isShown(path, connection.caller);
             return {
               values: summed([...answers.values()].flat().filter(isPresent)),
               ...named(missing),

@@ -24,7 +24,7 @@ import {
   type ZnodeState,
   zxidAt,
 } from "@copse/tree";
-import { completeAt, HistorySight } from "@copse/tree/internal";
+import { completeAt, HistoryVisibility } from "@copse/tree/internal";
 import type { Reader } from "./reader.ts";
 
 /** Changes that one request checks, and returns. */
@@ -46,7 +46,7 @@ export function historyPage(tree: Tree, read: HistoryRead, reader: Reader): Fiel
   const last = read.after === null ? null : placeOf(read.after);
   const newest = Math.min(until ?? Number.POSITIVE_INFINITY, last?.zxid ?? tree.zxid, tree.zxid);
   const since = Math.max(read.since, moment ?? 0);
-  const sight = new HistorySight(tree, caller);
+  const visibility = new HistoryVisibility(tree, caller);
   const isWanted = filterOf(read.contains);
   const size = Math.min(read.limit ?? changesMax, changesMax);
   const changes: HistoryChange[] = [];
@@ -64,7 +64,7 @@ export function historyPage(tree: Tree, read: HistoryRead, reader: Reader): Fiel
     looked++;
     after = `${zxid}.${place.at}`;
     const isSelected = change.isKept && isWithin(change.path, path);
-    if (!isSelected || !sight.shows(change)) return true;
+    if (!isSelected || !visibility.shows(change)) return true;
     if (isWanted(change, txn)) changes.push(shownChange(txn, change, hasData, reader));
     if (hasData || read.contains !== null)
       bytes += (change.was?.value?.bytes ?? 0) + (change.is?.value?.bytes ?? 0);

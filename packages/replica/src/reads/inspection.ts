@@ -26,7 +26,7 @@ import type { Connection } from "../connections/connection.ts";
 import type { Observations } from "../figures/observed.ts";
 import { notableQueues, shownWork } from "../figures/work.ts";
 import type { RecentChanges } from "../following/recent-changes.ts";
-import type { Sight } from "../following/sight.ts";
+import type { VisibilityCheck } from "../following/visibility.ts";
 import type { WatchTable } from "../following/watch-table.ts";
 import type { Clock } from "../ports.ts";
 import type { Sessions } from "../sessions/sessions.ts";
@@ -56,12 +56,16 @@ export function answerInspection(
   op: LocalInspection,
   {
     inspected,
-    sight,
+    visibility,
     caller,
-  }: { readonly inspected: InspectionSources; readonly sight: Sight; readonly caller: Caller },
+  }: {
+    readonly inspected: InspectionSources;
+    readonly visibility: VisibilityCheck;
+    readonly caller: Caller;
+  },
   replies: ReplyWriter,
 ): Fields | Refusal {
-  const isShown = (path: string): boolean => sight.isShown(path, caller);
+  const isShown = (path: string): boolean => visibility.isShown(path, caller);
   switch (op.op) {
     case "queues": {
       const { items, ...more } = shownQueues(inspected, op, tree, isShown);

@@ -11,14 +11,14 @@ import type { Connection } from "../connections/connection.ts";
 import type { Answer, Slot } from "../connections/slot.ts";
 import type { Ensemble } from "../ensemble/ensemble.ts";
 import type { Surveys } from "../ensemble/surveys.ts";
-import type { Sight } from "../following/sight.ts";
+import type { VisibilityCheck } from "../following/visibility.ts";
 import type { Downloads } from "../snapshots/downloads.ts";
 import { answerMs, type Question } from "./gathered-reads.ts";
 import { type MemberAnswer, withAnswers } from "./member-answers.ts";
 
 export interface LongReadsState {
   readonly tree: Tree;
-  readonly sight: Sight;
+  readonly visibility: VisibilityCheck;
   readonly downloads: Downloads;
   readonly ensemble: Pick<Ensemble, "shown" | "compare">;
   readonly surveys: Pick<Surveys, "ask">;
@@ -85,9 +85,9 @@ export class LongReads {
     op: O,
     start: (answer: (result: Results[O] | Refusal) => void) => void,
   ): void {
-    const { sight, denied, tree, answers } = this.#state;
+    const { visibility, denied, tree, answers } = this.#state;
     const run = (slot: Slot): Answer | null => {
-      if (!sight.isAdmin(connection.caller)) {
+      if (!visibility.isAdmin(connection.caller)) {
         denied?.(() => denialOf(connection, op, "/", "admin", false, tree));
         return {
           body: answers.refusal(

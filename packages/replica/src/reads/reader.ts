@@ -1,7 +1,7 @@
 /** The caller of a read, and its access to data outside of the tree. */
 import type { Refusal, ReplyWriter, Results } from "@copse/protocol";
 import { type Caller, permits, type Tree, type Znode } from "@copse/tree";
-import type { Sight } from "../following/sight.ts";
+import type { VisibilityCheck } from "../following/visibility.ts";
 import type { InspectionSources } from "./inspection.ts";
 import type { StatTexts } from "./stat-texts.ts";
 
@@ -11,7 +11,7 @@ export interface Reader {
   readonly stats: StatTexts;
   readonly session: string | null;
   readonly isAdmin: boolean;
-  readonly sight: Sight;
+  readonly visibility: VisibilityCheck;
   /** The first expiry of an identity, in ms since the epoch. */
   readonly expiresAt: number | null;
   /** True if the server is exposed, and everyone may change znodes below the root. */

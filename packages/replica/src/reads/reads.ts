@@ -102,7 +102,7 @@ function answer(
       return answerSingle(tree, read, reader, wanted);
     case "getAcl": {
       const znode = tree.find(read.path);
-      const isShown = reader.sight.isShown(read.path, reader.caller);
+      const isShown = reader.visibility.isShown(read.path, reader.caller);
       // The rules grant everything at the reserved paths that they do not judge.
       const isJudged = !isReserved(read.path) || isQuotaPath(read.path);
       if (!isShown && !(isJudged && tree.rules?.grants(read.path, "admin", reader.caller)))
@@ -204,9 +204,9 @@ function find(
 function readRefusal(
   znode: Znode | undefined,
   { op, path }: SingleRead,
-  { sight, caller }: Reader,
+  { visibility, caller }: Reader,
 ): Refusal | null {
-  if (!sight.isShown(path, caller)) return noAuth(path);
+  if (!visibility.isShown(path, caller)) return noAuth(path);
   if (znode === undefined) return op === "exists" ? null : noNode(path);
   return mayDo(znode.acl, "read", caller) ? null : noAuth(path);
 }
@@ -268,16 +268,16 @@ function page<T>(
   return items.end(false);
 }
 
-function readable(tree: Tree, path: string, { sight, caller }: Reader): Znode | Refusal {
-  if (!sight.isShown(path, caller)) return noAuth(path);
+function readable(tree: Tree, path: string, { visibility, caller }: Reader): Znode | Refusal {
+  if (!visibility.isShown(path, caller)) return noAuth(path);
   const znode = tree.find(path);
   if (znode === undefined) return noNode(path);
   return mayDo(znode.acl, "read", caller) ? znode : noAuth(path);
 }
 
-function mayRead(tree: Tree, path: string, { sight, caller }: Reader): boolean {
+function mayRead(tree: Tree, path: string, { visibility, caller }: Reader): boolean {
   const znode = tree.find(path);
-  return znode !== undefined && sight.mayRead(path, znode.acl, caller);
+  return znode !== undefined && visibility.mayRead(path, znode.acl, caller);
 }
 
 function shownQuota({ path, quota, used }: QuotaUse): ShownQuota {

@@ -14,8 +14,8 @@ import type { ParticipantReport, ValueReport } from "@copse/protocol/internal";
 import type { Tree } from "@copse/tree";
 import { canaryOf } from "@copse/tree/internal";
 import type { Connection } from "../connections/connection.ts";
-import type { Sight } from "../following/sight.ts";
 import type { Subscriptions } from "../following/subscriptions.ts";
+import type { VisibilityCheck } from "../following/visibility.ts";
 import { type ParticipantList, Participants, type ParticipantsState } from "./participants.ts";
 import { voterOf } from "./reasons.ts";
 import { Rejections } from "./rejections.ts";
@@ -24,7 +24,7 @@ import { ReportRound, type RoundResult } from "./round.ts";
 
 export interface ReportsState extends ParticipantsState {
   readonly tree: Tree;
-  readonly sight: Sight;
+  readonly visibility: VisibilityCheck;
   readonly subscriptions: Pick<Subscriptions, "followers">;
   readonly defer: (run: () => void) => void;
 }
@@ -181,7 +181,7 @@ export class Reports {
 
   #mayRead({ caller }: Connection, path: string): boolean {
     const znode = this.#state.tree.find(path);
-    return znode !== undefined && this.#state.sight.mayRead(path, znode.acl, caller);
+    return znode !== undefined && this.#state.visibility.mayRead(path, znode.acl, caller);
   }
 
   #endIfComplete(shared: SharedRound): void {

@@ -21,7 +21,7 @@ import type { Connection } from "../connections/connection.ts";
 import { type AuthOutcome, authFailed, split } from "../connections/proof.ts";
 import type { Slot } from "../connections/slot.ts";
 import type { Clock, Gateway } from "../ports.ts";
-import type { Lapses } from "../sessions/lapses.ts";
+import type { IdentityExpiry } from "../sessions/identity-expiry.ts";
 import type { Writes } from "./writes.ts";
 
 export interface AuthenticationState {
@@ -30,7 +30,7 @@ export interface AuthenticationState {
   readonly clock: Clock;
   readonly authenticate: Gateway["authenticate"];
   readonly audit: Audit | null;
-  readonly lapses: Pick<Lapses, "identified">;
+  readonly identityExpiry: Pick<IdentityExpiry, "identified">;
   readonly intake: { handle(connection: Connection): void };
   readonly answers: Answers;
   readonly writes: Writes;
@@ -123,7 +123,7 @@ export class Authentication {
 
   /** Sets identities of a connection without a session. */
   #identify(connection: Connection, proofs: readonly Proof[]): Body | Refusal {
-    const { limits, lapses, clock, tree } = this.#state;
+    const { limits, identityExpiry, clock, tree } = this.#state;
     const { plain, more } = split(proofs);
     const refusal = proofRefusal(tree, connection.identities.held.subject, {
       identities: plain,
@@ -141,7 +141,7 @@ export class Authentication {
         refuse("QUOTA_EXCEEDED", `a connection may have at most ${limits.identities} identities`),
       );
     }
-    lapses.identified(connection, held);
+    identityExpiry.identified(connection, held);
     const { replies } = connection;
     const ends = held.endsAt < Number.POSITIVE_INFINITY ? { expiresAt: held.endsAt } : {};
     return replies.body(tree.zxid, replies.result("auth", { identities: held.all, ...ends }));
@@ -149,7 +149,7 @@ export class Authentication {
 
   logOut(connection: Connection, id: number): void {
     connection.enqueue(id, () => {
-      this.#state.lapses.identified(connection, noIdentities);
+      this.#state.identityExpiry.identified(connection, noIdentities);
       return { body: this.#state.answers.done(connection) };
     });
   }

@@ -20,8 +20,8 @@ import type { Connection } from "../connections/connection.ts";
 import { type Answer, unfinished } from "../connections/slot.ts";
 import type { Turn } from "../connections/turn.ts";
 import type { ChangeBuffer } from "../following/change-buffer.ts";
-import type { Sight } from "../following/sight.ts";
 import type { Subscriptions } from "../following/subscriptions.ts";
+import type { VisibilityCheck } from "../following/visibility.ts";
 import { type MissedEvents, restoreWatches } from "../following/watch-catch-up.ts";
 import type { WatchTable } from "../following/watch-table.ts";
 import type { Reports } from "../reports/reports.ts";
@@ -30,7 +30,7 @@ export interface FollowsState {
   readonly turn: Turn;
   readonly tree: Tree;
   readonly buffer: ChangeBuffer;
-  readonly sight: Sight;
+  readonly visibility: VisibilityCheck;
   readonly watches: WatchTable;
   readonly subscriptions: Subscriptions;
   readonly answers: Answers;

@@ -22,7 +22,7 @@ import { type AnyWrite, mayWrite, opOf, type Schemas, schemaUnitsMax } from "@co
 import { failureOf } from "../answers/failure.ts";
 import type { Connection } from "../connections/connection.ts";
 import type { Turn } from "../connections/turn.ts";
-import type { Sight } from "../following/sight.ts";
+import type { VisibilityCheck } from "../following/visibility.ts";
 import type { SchemaCheckInSteps, SchemaCompiler } from "../ports.ts";
 import type { AccessPolicy } from "../sessions/policy.ts";
 import type { Steps } from "../steps.ts";
@@ -32,7 +32,7 @@ import { type CheckOutcome, LongChecks, WriteCheck } from "./write-check.ts";
 export interface SchemaChecksState {
   readonly tree: Tree;
   readonly turn: Pick<Turn, "isOver">;
-  readonly sight: Pick<Sight, "isAdmin">;
+  readonly visibility: Pick<VisibilityCheck, "isAdmin">;
   readonly policy: Pick<AccessPolicy, "schemaRootsOf">;
   readonly schemas: SchemaCompiler | null;
   readonly trace: Trace | null;
@@ -80,7 +80,7 @@ export class SchemaChecks {
     writes: readonly SingleWrite[],
     isDemanded: boolean,
   ): WriteCheck | null {
-    const { tree, sight, turn, policy } = this.#state;
+    const { tree, visibility, turn, policy } = this.#state;
     const hasPolicy = !isDemanded && writes.some(isPolicyWrite);
     if (!hasPolicy && !tree.history.hasSchemas) return null;
     const { caller } = connection;
@@ -91,7 +91,7 @@ export class SchemaChecks {
         : [],
     );
     const mayStore =
-      hasPolicy && (sight.isAdmin(caller) || policy.schemaRootsOf(caller).length > 0);
+      hasPolicy && (visibility.isAdmin(caller) || policy.schemaRootsOf(caller).length > 0);
     const policies = mayStore ? written.filter((one) => isPolicyWrite(one.write)) : [];
     const { governed, used } = governedOf(written, tree);
     // A caller that may make the first of them could ask for as much work with that one.

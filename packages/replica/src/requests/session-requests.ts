@@ -13,7 +13,7 @@ import type { Waits } from "../answers/waits.ts";
 import type { Connection } from "../connections/connection.ts";
 import type { Slot } from "../connections/slot.ts";
 import type { Surveys } from "../ensemble/surveys.ts";
-import type { Sight } from "../following/sight.ts";
+import type { VisibilityCheck } from "../following/visibility.ts";
 import { answerMs, type Question } from "../reads/gathered-reads.ts";
 import { isReaderId } from "../reads/inspection.ts";
 import type { Sessions } from "../sessions/sessions.ts";
@@ -24,7 +24,7 @@ export interface SessionRequestsState {
   readonly waits: Waits;
   readonly sessions: Sessions;
   readonly answers: Answers;
-  readonly sight: Sight;
+  readonly visibility: VisibilityCheck;
   readonly audit: Audit | null;
 }
 
@@ -75,7 +75,7 @@ export class SessionRequests {
    * Ends a connection without a session by its id (`readerId`). Returns false for a real session's.
    */
   endReader(connection: Connection, id: number, session: string): boolean {
-    const { answers, sight, audit, tree, surveys } = this.#state;
+    const { answers, visibility, audit, tree, surveys } = this.#state;
     if (!isReaderId(session)) return false;
     answers.later(connection, id, "endSession", { atLeast: 0, barrier: null }, (give) => {
       const end = (refusal: Refusal | null): void => {
@@ -84,7 +84,7 @@ export class SessionRequests {
           refusal === null ? answers.done(connection) : answers.refusal(connection, refusal),
         );
       };
-      if (!sight.isAdmin(connection.caller)) return end(notAdmin);
+      if (!visibility.isAdmin(connection.caller)) return end(notAdmin);
       const question: Question = { about: "end", reader: session };
       surveys.ask<boolean>(question, answerMs, (survey) =>
         end([...survey.answers.values()].includes(true) ? null : noReader),

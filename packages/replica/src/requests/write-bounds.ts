@@ -17,13 +17,13 @@ import { expandedFault, isPolicyPath, type Session, type Tree, touchesQuota } fr
 import { mayWrite, opOf } from "@copse/tree/internal";
 import type { Budgets } from "../connections/budgets.ts";
 import type { Connection } from "../connections/connection.ts";
-import type { Sight } from "../following/sight.ts";
+import type { VisibilityCheck } from "../following/visibility.ts";
 import { changesOf, isRecursiveDelete } from "../order/txn-cost.ts";
 import { growthRefusal } from "./growth.ts";
 
 export interface WriteBoundsState {
   readonly tree: Tree;
-  readonly sight: Sight;
+  readonly visibility: VisibilityCheck;
   readonly budgets: Pick<Budgets, "keepsTooMuch" | "refusalToKeep" | "pressures" | "refused">;
   readonly reservedRoot?: string;
 }
@@ -32,7 +32,7 @@ export type WriteOpRequest = Extract<Request, { readonly kind: "write" }>;
 
 /** Comes before all other work for a write, also before its single writes are searched. */
 export function hiddenRefusal(
-  { tree, sight }: WriteBoundsState,
+  { tree, visibility }: WriteBoundsState,
   { caller }: Connection,
   { write, guards }: WriteOpRequest,
 ): Refusal | null {
@@ -40,13 +40,13 @@ export function hiddenRefusal(
   if (op.found !== null) return op.found.ruleRefusal(tree, write, caller);
   // The tree would tell anyone whether a policy exists, and let anyone lock its admins out.
   for (const { path } of guards)
-    if (isPolicyPath(path) && !sight.isShown(path, caller))
+    if (isPolicyPath(path) && !visibility.isShown(path, caller))
       return refuse("NO_AUTH", "a guard needs the permission to read", path);
   const named = op.named(write);
   for (let index = 0; index < named.length; index++) {
     const { op: name, path } = named[index]!;
     if (!isPolicyPath(path)) continue;
-    if (name === "setAcl" ? sight.isAdmin(caller) : sight.isShown(path, caller)) continue;
+    if (name === "setAcl" ? visibility.isAdmin(caller) : visibility.isShown(path, caller)) continue;
     const refusal =
       name === "check"
         ? refuse("NO_AUTH", "needs the permission to read", path)

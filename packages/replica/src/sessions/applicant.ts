@@ -23,7 +23,7 @@ import {
   split,
 } from "../connections/proof.ts";
 import type { Roster } from "../ensemble/roster.ts";
-import type { Sight } from "../following/sight.ts";
+import type { VisibilityCheck } from "../following/visibility.ts";
 import type { Clock, Hash, Random } from "../ports.ts";
 import { type AccessPolicy, holderKeyOf } from "./policy.ts";
 import { connectionName } from "./timing.ts";
@@ -34,7 +34,7 @@ export interface ApplicantState {
   readonly random: Random;
   readonly hash: Hash;
   readonly holders: Holders;
-  readonly sight: Sight;
+  readonly visibility: VisibilityCheck;
   readonly policy: AccessPolicy;
   readonly roster: Pick<Roster, "canUse">;
   readonly member: string;
@@ -111,7 +111,7 @@ export class Applicant {
   }
 
   get holder(): Holder {
-    const { holders, sight } = this.#state;
+    const { holders, visibility } = this.#state;
     const { address, addressAccount, isTrusted } = this.#connection;
     const proved = this.#proved;
     const caller = { identities: proved.all, address };
@@ -120,7 +120,7 @@ export class Applicant {
         caller,
         proved.subject,
         addressAccount.address,
-        isTrusted || sight.isAdmin(caller),
+        isTrusted || visibility.isAdmin(caller),
       ),
     );
   }

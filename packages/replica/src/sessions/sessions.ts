@@ -18,7 +18,7 @@ import type { Proposals } from "../order/proposals.ts";
 import type { Clock } from "../ports.ts";
 import type { Tally } from "../tally.ts";
 import type { Trace } from "../trace.ts";
-import type { Lapses } from "./lapses.ts";
+import type { IdentityExpiry } from "./identity-expiry.ts";
 import { SessionExpiry } from "./session-expiry.ts";
 import { clientOf, memberOf, type Timing } from "./timing.ts";
 
@@ -30,7 +30,7 @@ export interface SessionsState {
   readonly timing: Timing;
   readonly budgets: Budgets;
   readonly coordinator: Coordinator;
-  readonly lapses: Lapses;
+  readonly identityExpiry: IdentityExpiry;
   readonly connections: Iterable<Connection>;
   readonly member: string;
   readonly peers: Pick<Peers, "linked">;
@@ -58,13 +58,13 @@ export class Sessions {
 
   /** Replaces the session's earlier connection. */
   admitted(connection: Connection, isResumed: boolean): void {
-    const { lapses, trace } = this.#state;
+    const { identityExpiry, trace } = this.#state;
     if (connection.session !== null) {
       this.#bySession.set(connection.session.id, connection);
       this.#state.lost.delete(connection.session.id);
     }
     trace?.tell({ kind: "client-connected", ...connection.who, isResumed });
-    lapses.admitted(connection);
+    identityExpiry.admitted(connection);
   }
 
   /** Returns false if it was too late. */
@@ -106,7 +106,7 @@ export class Sessions {
       txn.kind === "evict"
     )
       this.#state.budgets.releaseSession(txn.session, txn.kind !== "move");
-    if ("session" in txn && txn.kind !== "write") this.#state.lapses.changed(txn.session);
+    if ("session" in txn && txn.kind !== "write") this.#state.identityExpiry.changed(txn.session);
     this.#note(txn, zxid);
     switch (txn.kind) {
       case "open":
@@ -156,11 +156,11 @@ export class Sessions {
     switch (write.op) {
       case "auth":
       case "logout":
-        this.#state.lapses.changed(session);
+        this.#state.identityExpiry.changed(session);
         return this.#copyIdentities(session);
       case "endSession":
         this.#state.budgets.releaseSession(write.session);
-        this.#state.lapses.changed(write.session);
+        this.#state.identityExpiry.changed(write.session);
         return this.#onSessionEnd(write.session);
       case "revoke":
         return this.#onRevoke(write);
@@ -183,12 +183,13 @@ export class Sessions {
     const connection = this.#bySession.get(session);
     const held = this.#state.tree.sessions.get(session)?.held;
     if (connection !== undefined && held !== undefined)
-      this.#state.lapses.identified(connection, held);
+      this.#state.identityExpiry.identified(connection, held);
   }
 
   #onRevoke({ identity, before }: Revoke): void {
-    const { lapses, tree, connections } = this.#state;
-    for (const { id, isRevoked } of tree.sessions.values()) if (isRevoked) lapses.changed(id);
+    const { identityExpiry, tree, connections } = this.#state;
+    for (const { id, isRevoked } of tree.sessions.values())
+      if (isRevoked) identityExpiry.changed(id);
     if (before === 0) return;
     for (const connection of connections) {
       if (connection.session !== null) {
@@ -198,13 +199,13 @@ export class Sessions {
           held !== connection.identities.held &&
           this.#bySession.get(connection.session.id) === connection
         )
-          lapses.identified(connection, held);
+          identityExpiry.identified(connection, held);
       } else {
         const held = connection.identities.held.without(
           identity,
           before ?? Number.POSITIVE_INFINITY,
         );
-        if (held !== connection.identities.held) lapses.identified(connection, held);
+        if (held !== connection.identities.held) identityExpiry.identified(connection, held);
       }
     }
   }
@@ -259,7 +260,7 @@ export class Sessions {
 
   coordinated(): void {
     this.#startAll(this.#state.clock.now());
-    this.#state.lapses.restart();
+    this.#state.identityExpiry.restart();
   }
 
   /** Undefined if the session is not connected to this member. */
@@ -283,7 +284,7 @@ export class Sessions {
   restored(): void {
     this.#state.budgets.releaseUnknown((session) => this.#state.tree.sessions.has(session));
     this.#startAll(this.#state.clock.now());
-    this.#state.lapses.restart();
+    this.#state.identityExpiry.restart();
   }
 
   #startAll(now: number): void {
@@ -299,7 +300,7 @@ export class Sessions {
     const now = this.#state.clock.now();
     const hasPaused = now - this.#tickedAt > pauseMs;
     this.#tickedAt = now;
-    this.#state.lapses.tick();
+    this.#state.identityExpiry.tick();
     if (hasPaused) this.#expiry.restartAll(now);
     if (this.#state.timing.isCounting && !hasPaused)
       for (const session of this.#expiry.due(now)) this.#expire(session);

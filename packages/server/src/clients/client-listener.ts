@@ -14,7 +14,7 @@ import { endpoint, type Http } from "../http/http.ts";
 import type { Rate } from "../rates.ts";
 import type { TrustedProxies } from "./client-address.ts";
 import type { Carrier } from "./client-socket.ts";
-import type { Doors, UpgradeReason } from "./doors.ts";
+import type { Entrance, UpgradeReason } from "./entrance.ts";
 import type { OriginList } from "./origin.ts";
 
 export interface ListenerOptions {
@@ -24,7 +24,7 @@ export interface ListenerOptions {
   readonly origins: OriginList;
   readonly submit: (input: Input) => void;
   readonly prover: CredentialProver;
-  readonly doors: Doors;
+  readonly entrance: Entrance;
   readonly proxies: TrustedProxies;
   /** A connection that is silent this long is pinged, and closed after the same time again. */
   readonly silenceMs: number;
@@ -73,11 +73,11 @@ export interface UpgradeRefusal {
 /** Null accepts the upgrade. Requests for other protocols do not count against the address. */
 export function refusalOf(
   upgrade: Upgrade,
-  { doors, origins, cluster }: ListenerOptions,
+  { entrance, origins, cluster }: ListenerOptions,
 ): UpgradeRefusal | null {
   const { path, query, origin, isOperators, offered, address } = upgrade;
   const refuseUpgrade = (reason: UpgradeReason, status: number): UpgradeRefusal => ({
-    status: doors.refused(reason, status),
+    status: entrance.refused(reason, status),
     retry: null,
   });
   if (path !== endpoint) return refuseUpgrade("path", 404);
@@ -87,7 +87,7 @@ export function refusalOf(
   const wanted = query === "" ? null : new URLSearchParams(query).get("cluster");
   if (wanted !== null && cluster() !== "" && wanted !== cluster())
     return refuseUpgrade("cluster", 421);
-  const refusal = doors.refusal(address);
+  const refusal = entrance.refusal(address);
   if (refusal === null) return null;
   const { status, retryMs } = refusal;
   return {

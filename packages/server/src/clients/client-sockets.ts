@@ -14,7 +14,7 @@ import { sendable } from "./sendable.ts";
 
 export type SocketsOptions = Pick<
   ListenerOptions,
-  "limits" | "salt" | "submit" | "prover" | "doors" | "silenceMs"
+  "limits" | "salt" | "submit" | "prover" | "entrance" | "silenceMs"
 >;
 
 export class ClientSockets implements Gateway {
@@ -37,7 +37,7 @@ export class ClientSockets implements Gateway {
   constructor(options: SocketsOptions, firstNumber = 1) {
     this.#options = options;
     this.#lastNumber = firstNumber - 1;
-    const { silenceMs, limits, submit, doors } = options;
+    const { silenceMs, limits, submit, entrance } = options;
     const pings = new GatheredPings(submit, this.#sockets);
     this.#host = {
       unsentBytesMax: limits.unsentBytes,
@@ -45,7 +45,7 @@ export class ClientSockets implements Gateway {
       encodeOnce: this.#encodeOnce,
       onClosed: ({ number, address }) => {
         this.#sockets.delete(number);
-        doors.closed(address);
+        entrance.closed(address);
       },
     };
     this.#looking = setInterval(() => {
@@ -81,7 +81,7 @@ export class ClientSockets implements Gateway {
     } = {},
   ): ClientSocket {
     const number = ++this.#lastNumber;
-    this.#options.doors.opened(address);
+    this.#options.entrance.opened(address);
     const client = new ClientSocket(number, socket, { address, certificate, ...more }, this.#host);
     this.#sockets.set(number, client);
     return client;

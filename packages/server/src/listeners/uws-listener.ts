@@ -164,12 +164,12 @@ export class UwsListener extends ClientSockets implements ClientListener {
   }
 
   #answer(response: UwsResponse, request: UwsRequest): void {
-    const { doors, limits, logFailure } = this.#options;
+    const { entrance, limits, logFailure } = this.#options;
     const address = this.#addressOf(response, request);
-    if (!doors.asks(address)) return void response.close();
+    if (!entrance.asks(address)) return void response.close();
     const isElsewhere =
       request.getUrl() !== endpoint && request.getHeader("upgrade").toLowerCase() === "websocket";
-    if (isElsewhere) return refuse(response, doors.refused("path", 404));
+    if (isElsewhere) return refuse(response, entrance.refused("path", 404));
     const exchange = exchangeOf(response, request, address, limits.frameBytes);
     void answerSafely(exchange, logFailure, async () => {
       const { method, path, query } = exchange;

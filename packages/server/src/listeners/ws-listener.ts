@@ -89,7 +89,7 @@ export class WsListener extends ClientSockets implements ClientListener {
         : https.createServer({ ...settings, ...contextOf(tls) });
     this.#sockets = new OpenSockets(this.#web);
     // Sockets without a WebSocket need descriptors, too.
-    this.#web.maxConnections = options.doors.limits.connections;
+    this.#web.maxConnections = options.entrance.limits.connections;
     this.#web.timeout = stillMsMax;
     this.#web.on(tls === null ? "connection" : "secureConnection", (socket: Socket) =>
       this.#enter(socket),
@@ -129,10 +129,10 @@ export class WsListener extends ClientSockets implements ClientListener {
 
   /** Counts a plain socket against its address, because a slow reader may hold it for long. */
   #enter(socket: Socket): void {
-    const { doors, proxies } = this.#options;
+    const { entrance, proxies } = this.#options;
     const address = plainAddress(socket.remoteAddress);
     if (proxies.trusts(address)) return;
-    if (!doors.entered(address)) return void socket.destroy();
+    if (!entrance.entered(address)) return void socket.destroy();
     this.#plain.set(socket, address);
     socket.on("close", this.#onPlainClose);
   }
@@ -142,13 +142,14 @@ export class WsListener extends ClientSockets implements ClientListener {
     if (address === undefined) return;
     this.#plain.delete(socket);
     socket.off("close", this.#onPlainClose);
-    this.#options.doors.left(address);
+    this.#options.entrance.left(address);
   }
 
   #answer(request: http.IncomingMessage, response: http.ServerResponse): void {
-    const { doors, limits, logFailure } = this.#options;
+    const { entrance, limits, logFailure } = this.#options;
     const address = this.#addressOf(request);
-    if (!doors.asks(request.socket) || !doors.asks(address)) return void request.socket.destroy();
+    if (!entrance.asks(request.socket) || !entrance.asks(address))
+      return void request.socket.destroy();
     const certificate = (): Proof | "wrong" | null => this.#certificateOf(request);
     const exchange = exchangeOf(request, response, address, limits.frameBytes, certificate);
     void answerSafely(exchange, logFailure, async () => {
@@ -181,7 +182,7 @@ export class WsListener extends ClientSockets implements ClientListener {
     if (refusal !== null) return this.#refuse(request, socket, head, refusal);
     const certificate = this.#certificateOf(request);
     if (certificate === "wrong")
-      return refuseUpgrade(socket, this.#options.doors.refused("certificate", 403));
+      return refuseUpgrade(socket, this.#options.entrance.refused("certificate", 403));
     const values = offersDeflate(request.headers) ? this.#values : null;
     const upgrades = values === null ? this.#upgrades : this.#compressingUpgrades;
     this.#leave(socket);

@@ -9,14 +9,14 @@ import type { SpaceWatch } from "../alarms/space-watch.ts";
 import type { AuditLog } from "../audit-log.ts";
 import type { ScheduledSnapshots } from "../backup/scheduled-snapshots.ts";
 import type { Carrier } from "../clients/client-socket.ts";
-import { type Doors, upgradeRefusals } from "../clients/doors.ts";
+import { type Entrance, upgradeRefusals } from "../clients/entrance.ts";
 import type { CredentialProver } from "../credentials/prover.ts";
 import type { DiskUse } from "../disk/disk-use.ts";
 
 export interface MetricSources {
   readonly member: Member;
   readonly figures: Member["figures"];
-  readonly doors: Doors;
+  readonly entrance: Entrance;
   readonly prover: CredentialProver;
   readonly heap: HeapWatch;
   readonly audit: AuditLog | null;
@@ -140,7 +140,7 @@ export const numberRows: readonly NumberRow[] = [
     "handshakes_refused",
     "summed",
     "New connections refused because of their rate",
-    ({ doors }) => doors.refusals.get("handshakes") ?? 0,
+    ({ entrance }) => entrance.refusals.get("handshakes") ?? 0,
   ],
   [
     "counter",
@@ -441,7 +441,7 @@ export const labelledRows: readonly LabelledRow[] = [
     "summed",
     "Refused connections, by reason",
     "reason",
-    ({ doors }) => withZeros(upgradeRefusals, doors.refusals),
+    ({ entrance }) => withZeros(upgradeRefusals, entrance.refusals),
   ],
   [
     "counter",

@@ -39,7 +39,7 @@ export class HttpConnections {
   async answer(exchange: HttpExchange): Promise<void> {
     const origin = exchange.header("origin");
     if (!this.#options.origins.allows(origin))
-      return this.#respond(exchange, this.#options.doors.refused("origin", 403));
+      return this.#respond(exchange, this.#options.entrance.refused("origin", 403));
     const query = new URLSearchParams(exchange.query);
     switch (exchange.method) {
       case "OPTIONS":
@@ -66,7 +66,7 @@ export class HttpConnections {
     if (refusal !== null) return this.#respond(exchange, refusal.status);
     const certificate = exchange.certificate();
     if (certificate === "wrong")
-      return this.#respond(exchange, this.#options.doors.refused("certificate", 403));
+      return this.#respond(exchange, this.#options.entrance.refused("certificate", 403));
     const token = systemRandom.token();
     const socket = new HttpSocket(
       {

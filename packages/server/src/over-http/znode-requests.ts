@@ -35,8 +35,8 @@ export function requestsFor(
 /** A write's session lives as long as its request, and this long after the end of its member. */
 const sessionMs = 10_000;
 
-/** Refusals at the door, by their status. */
-const atDoor = {
+/** Refusals at the entrance, by their status. */
+const atEntrance = {
   403: refuse("NO_AUTH", "this origin or certificate is not accepted"),
   405: refuse("BAD_ARGUMENTS", `the method must be one of ${methods}`),
   415: refuse("BAD_ARGUMENTS", "Content-Encoding is not supported: send the value as it is"),
@@ -45,7 +45,7 @@ const atDoor = {
   503: refuse("UNAVAILABLE", "this member accepts no more connections now"),
 } as const;
 
-type DoorStatus = keyof typeof atDoor;
+type EntranceStatus = keyof typeof atEntrance;
 
 export class ZnodeRequests {
   readonly #options: ListenerOptions;
@@ -64,9 +64,9 @@ export class ZnodeRequests {
     const isAllowed = this.#options.origins.allows(exchange.header("origin"));
     const answers = new ZnodeAnswers(exchange, isAllowed);
     const status = isAllowed
-      ? this.#doorStatus(exchange, certificate)
-      : this.#options.doors.refused("origin", 403);
-    if (status !== null) return exchange.answer(answers.refusal(atDoor[status], status));
+      ? this.#entranceStatus(exchange, certificate)
+      : this.#options.entrance.refused("origin", 403);
+    if (status !== null) return exchange.answer(answers.refusal(atEntrance[status], status));
     if (method === "OPTIONS") return exchange.answer(answers.preflight);
     const isWrite = method === "PUT" || method === "DELETE";
     const client = new InnerClient(this.#sockets, exchange, certificate as Proof | null);
@@ -88,10 +88,13 @@ export class ZnodeRequests {
     if (isWrite) void client.ask("close", {}).then(() => client.close());
   }
 
-  #doorStatus(exchange: HttpExchange, certificate: Proof | "wrong" | null): DoorStatus | null {
-    const { origins, doors } = this.#options;
+  #entranceStatus(
+    exchange: HttpExchange,
+    certificate: Proof | "wrong" | null,
+  ): EntranceStatus | null {
+    const { origins, entrance } = this.#options;
     const { method, address } = exchange;
-    if (certificate === "wrong") return doors.refused("certificate", 403);
+    if (certificate === "wrong") return entrance.refused("certificate", 403);
     const host = (exchange.header("host") ?? "").replace(/:\d+$/, "").toLowerCase();
     // The connect refuses a token that the hub can't verify. A preflight has none, and reads
     // nothing.
@@ -102,12 +105,12 @@ export class ZnodeRequests {
       host === "localhost" ||
       origins.allows(`https://${host}`) ||
       origins.allows(`http://${exchange.header("host")}`);
-    if (!isOurs && !isVerified && method !== "OPTIONS") return doors.refused("origin", 421);
+    if (!isOurs && !isVerified && method !== "OPTIONS") return entrance.refused("origin", 421);
     if (!methods.split(", ").includes(method)) return 405;
     if (method === "PUT" && !/^(identity)?$/i.test(exchange.header("content-encoding") ?? ""))
       return 415;
     const upgrade = { path: "/v1", query: "", address, origin: undefined, offered: undefined };
-    return (refusalOf(upgrade, this.#options)?.status ?? null) as DoorStatus | null;
+    return (refusalOf(upgrade, this.#options)?.status ?? null) as EntranceStatus | null;
   }
 
   async #serve(

@@ -17,7 +17,7 @@ export function* faultsOf(config: ServerConfig): Generator<string> {
   if (!isPort(port)) yield `listen: ${port} is not a port: it must be 0 to 65535`;
   if (timeoutMsMin > timeoutMsMax) yield "timeouts: the minimum exceeds the maximum";
   if (superHash !== null && !isPasswordHash(superHash)) yield notHashed;
-  yield* faultsOfDoors(config);
+  yield* faultsOfListeners(config);
   yield* faultsOfBudgets(config);
   yield* faultsOfPeers(config);
   yield* faultsOfLimits(config);
@@ -42,7 +42,7 @@ function* faultsOfEdge({ member, of }: ServerConfig): Generator<string> {
   }
 }
 
-function* faultsOfDoors(config: ServerConfig): Generator<string> {
+function* faultsOfListeners(config: ServerConfig): Generator<string> {
   const { host, tls, uws, edges, trustProxy, proxyHeader } = config;
   const { inspector, adminListen, silenceMs } = config;
   const isShielded = tls !== null || trustProxy.length > 0;

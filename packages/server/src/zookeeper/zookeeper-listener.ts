@@ -59,7 +59,8 @@ export class ZookeeperListener extends ClientSockets {
       ...(tlsListen === null ? [] : [[this.#secure(enter), tlsListen] as const]),
     ];
     this.#sockets = this.#servers.map(([server]) => new OpenSockets(server));
-    for (const [server] of this.#servers) server.maxConnections = options.doors.limits.connections;
+    for (const [server] of this.#servers)
+      server.maxConnections = options.entrance.limits.connections;
   }
 
   #secure(enter: (socket: TLSSocket) => void): TlsServer {
@@ -127,13 +128,13 @@ export class ZookeeperListener extends ClientSockets {
   #enter(socket: Socket): void {
     const address = (socket.remoteAddress ?? "").replace(/^::ffff:/, "");
     socket.on("error", () => {}); // The client has gone.
-    const { doors } = this.#options;
+    const { entrance } = this.#options;
     const certificate = this.#certificateOf(socket);
-    if (certificate === "wrong" || doors.refusal(address) !== null || !doors.entered(address))
+    if (certificate === "wrong" || entrance.refusal(address) !== null || !entrance.entered(address))
       return void socket.destroy();
     socket.once("close", () => {
       this.#open.delete(socket);
-      doors.left(address);
+      entrance.left(address);
     });
     const { words } = this.#settings;
     const client = new ZookeeperSocket(socket, {
@@ -166,7 +167,7 @@ export class ZookeeperListener extends ClientSockets {
       ensemble: this.#members.listed,
       termMs: this.#members.termMs,
       unacceptedMax,
-      connectionsPerAddress: this.#options.doors.limits.connectionsPerAddress,
+      connectionsPerAddress: this.#options.entrance.limits.connectionsPerAddress,
     };
   }
 

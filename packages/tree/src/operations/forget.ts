@@ -4,7 +4,7 @@ import type { Caller } from "../access/acl.ts";
 import { permits } from "../access/permission.ts";
 import { txnFormat } from "../formats.ts";
 import { stateOf } from "../history/change.ts";
-import { closedUntil } from "../history/sight.ts";
+import { closedUntil } from "../history/visibility.ts";
 import type { Tree } from "../tree.ts";
 import type { Work } from "./work.ts";
 

@@ -25,7 +25,7 @@ import {
   type ZnodeHistory,
   type ZnodeState,
 } from "../history/change.ts";
-import { couldRead, HistorySight, mayFollow } from "../history/sight.ts";
+import { couldRead, HistoryVisibility, mayFollow } from "../history/visibility.ts";
 import type { Tree } from "../tree.ts";
 import { operate } from "./operation.ts";
 import { Work } from "./work.ts";
@@ -56,10 +56,10 @@ export function tryUndo(
   session: string,
 ): WriteResult | Refusal {
   // Its own record of changes, which no subscriber and no history gets.
-  const trial = new Work(work.tree, work.format, work.budget, work.isWorldAdmin);
-  trial.schemas = work.schemas;
-  const result = undo(trial, write, caller, session, false);
-  work.isUnchecked = trial.isUnchecked;
+  const dryRun = new Work(work.tree, work.format, work.budget, work.isWorldAdmin);
+  dryRun.schemas = work.schemas;
+  const result = undo(dryRun, write, caller, session, false);
+  work.isUnchecked = dryRun.isUnchecked;
   return result;
 }
 
@@ -135,10 +135,10 @@ function selectGuarded(
 ): ReadonlyMap<ZnodeHistory, ZnodeRevert> | Refusal {
   const early = undoRuleRefusal(tree, write, caller);
   if (early !== null) return early;
-  const sight = new HistorySight(tree, caller);
+  const visibility = new HistoryVisibility(tree, caller);
   let seesAny = false;
   const found = select(tree, write, (change) => {
-    const isShown = sight.shows(change);
+    const isShown = visibility.shows(change);
     seesAny ||= isShown;
     if (!change.isKept) return notKept(isShown ? change.path : write.path);
     return isShown ? forgottenRefusal(change) : unseen(write.path);

@@ -18,15 +18,15 @@ import { txnFormat } from "@copse/tree/internal";
 import type { Agenda } from "../agenda.ts";
 import type { Connection } from "../connections/connection.ts";
 import type { HolderKey, Holders } from "../connections/holders.ts";
-import type { Sight } from "../following/sight.ts";
 import type { Subscriptions } from "../following/subscriptions.ts";
+import type { VisibilityCheck } from "../following/visibility.ts";
 import type { WatchEvents } from "../following/watch-events.ts";
 import type { Coordinator } from "../order/coordinator.ts";
 import type { Proposals } from "../order/proposals.ts";
 import type { Clock } from "../ports.ts";
 import { type AccessPolicy, holderKeyOf } from "./policy.ts";
 
-export interface LapsesState {
+export interface IdentityExpiryState {
   readonly agenda: Agenda;
   readonly tree: Tree;
   readonly clock: Clock;
@@ -34,7 +34,7 @@ export interface LapsesState {
   readonly coordinator: Coordinator;
   readonly policy: AccessPolicy;
   readonly holders: Holders;
-  readonly sight: Sight;
+  readonly visibility: VisibilityCheck;
   readonly subscriptions: Pick<Subscriptions, "identitiesChanged">;
   readonly watchEvents: Pick<WatchEvents, "identitiesChanged">;
 }
@@ -53,8 +53,8 @@ interface ProofWatch {
   lapsedAt: number | null;
 }
 
-export class Lapses {
-  readonly #state: LapsesState;
+export class IdentityExpiry {
+  readonly #state: IdentityExpiryState;
   /** Connections with identities that expire. */
   readonly #watched: Map<Connection, ProofWatch> = new Map();
   /** Time of the next check, on the wall clock. */
@@ -70,7 +70,7 @@ export class Lapses {
   readonly #concerned: Set<Connection> = new Set();
   readonly #list: () => void;
 
-  constructor(state: LapsesState) {
+  constructor(state: IdentityExpiryState) {
     this.#state = state;
     this.#list = state.agenda.register("lapses", { run: () => this.#judge() });
   }
@@ -227,7 +227,7 @@ export class Lapses {
   }
 
   #holderOf({ caller, identities, addressAccount, isTrusted }: Connection): HolderKey {
-    const isAdmin = this.#state.sight.isAdmin(caller);
+    const isAdmin = this.#state.visibility.isAdmin(caller);
     return holderKeyOf(
       caller,
       identities.held.subject,

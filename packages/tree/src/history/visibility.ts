@@ -11,7 +11,7 @@ import type { Znode } from "../znode.ts";
 import type { ZnodeChange, ZnodeHistory } from "./change.ts";
 import type { HistoryStore } from "./history-store.ts";
 
-export interface SightSources extends PermissionSources {
+export interface VisibilitySources extends PermissionSources {
   readonly history: Pick<HistoryStore, "newestOf" | "mayHaveDeleted">;
   find(path: string): Znode | undefined;
 }
@@ -19,13 +19,13 @@ export interface SightSources extends PermissionSources {
 const following: readonly Permission[] = ["read", "write"];
 
 /** One caller's view of one state. It must not outlive the request. */
-export class HistorySight {
-  readonly #tree: SightSources;
+export class HistoryVisibility {
+  readonly #tree: VisibilitySources;
   readonly #caller: Caller;
   /** For each znode, the zxid after which the caller may see changes. */
   readonly #openAfter: Map<ZnodeHistory, number> = new Map();
 
-  constructor(tree: SightSources, caller: Caller) {
+  constructor(tree: VisibilitySources, caller: Caller) {
     this.#tree = tree;
     this.#caller = caller;
   }
@@ -45,7 +45,7 @@ export class HistorySight {
 
 /** Returns the zxid of the newest deletion whose ACL lacks one of these permissions, or 0. */
 export function closedUntil(
-  tree: SightSources,
+  tree: VisibilitySources,
   { path, changes }: ZnodeHistory,
   permissions: readonly Permission[],
   caller: Caller,
@@ -60,7 +60,7 @@ export function closedUntil(
 
 /** True if the caller could read the znode before and after the change. */
 export function couldRead(
-  tree: SightSources,
+  tree: VisibilitySources,
   { path, was, is }: ZnodeChange,
   caller: Caller,
 ): boolean {
@@ -71,13 +71,13 @@ export function couldRead(
 }
 
 /** True if the caller can read and write the znode. A deleted znode has its last ACL. */
-export function mayFollow(tree: SightSources, path: string, caller: Caller): boolean {
+export function mayFollow(tree: VisibilitySources, path: string, caller: Caller): boolean {
   const acl = tree.find(path)?.acl ?? tree.history.newestOf(path)?.was?.acl;
   return acl !== undefined && permitsAll(tree, following, path, acl, caller);
 }
 
 function permitsAll(
-  tree: SightSources,
+  tree: VisibilitySources,
   permissions: readonly Permission[],
   path: string,
   acl: Acl,

@@ -22,7 +22,7 @@ import { reservedKindAt } from "@copse/tree/internal";
 /** Of a znode. "name" includes its stat, but not its data. */
 export type Visibility = "nothing" | "name" | "all";
 
-export class Sight {
+export class VisibilityCheck {
   readonly #tree: Tree;
   readonly #policy: { readonly isWorldAdmin: boolean };
 

@@ -2,7 +2,7 @@
 import { accountKey } from "@copse/replica";
 import { type Rate, TokenBucket, turnOfLoop } from "../rates.ts";
 
-export interface DoorLimits {
+export interface EntranceLimits {
   readonly connections: number;
   readonly connectionsPerAddress: number;
   /** From one address. */
@@ -32,8 +32,8 @@ const requestsPerAddressMax = 1_000;
 const reportMs = 60_000;
 const addressesMax = 65_536;
 
-export class Doors {
-  readonly limits: DoorLimits;
+export class Entrance {
+  readonly limits: EntranceLimits;
   readonly #open: Map<string, number> = new Map();
   readonly #buckets: Map<string, TokenBucket> = new Map();
   readonly #plain: Map<string, number> = new Map();
@@ -45,7 +45,7 @@ export class Doors {
   readonly #unreported: Map<string, number> = new Map();
   #reportedAt = Number.NEGATIVE_INFINITY;
 
-  constructor(limits: DoorLimits) {
+  constructor(limits: EntranceLimits) {
     this.limits = limits;
   }
 
