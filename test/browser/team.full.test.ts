@@ -259,7 +259,7 @@ it("a cron job floods neither Overview nor Changes, and shows its runs", async (
   const opened = await open("overview", "admin");
   const { page } = opened;
   const jobs = page.getByRole("list", { name: "Cron jobs" });
-  await jobs.getByText(/^Last run: \d+ s ago · Next run: in \d s$/).waitFor();
+  await jobs.getByText(/^Last run: \d+ s ago(, took .+)? · Next run: in \d s$/).waitFor();
   for (const view of ["Overview", "Changes"]) {
     await page.getByRole("link", { name: view, exact: true }).click();
     await page.getByRole("heading", { name: view, exact: true }).waitFor();

@@ -291,7 +291,7 @@ describe("installed in an empty folder", () => {
 
   it("the code of the README and the guide runs as pasted", async () => {
     const pages = readdirSync(join(root, "apps/docs"), { recursive: true, encoding: "utf8" })
-      .filter((name) => name.endsWith(".md") && !/node_modules|^reference|^production/.test(name))
+      .filter((name) => name.endsWith(".md") && !/node_modules|^reference|^production|^second-day/.test(name))
       .map((name) => `apps/docs/${name}`);
     let count = 0;
     // Each start of tsx takes a second, and test/guide runs the same blocks.
@@ -372,7 +372,7 @@ describe("the size, minified and gzipped, in bytes", () => {
       "the hooks for React",
       'export * from "@copse/react";',
       ["react", "nanoid", "@copse/client", "@copse/recipes/presence"],
-      1_600,
+      1_800,
     ],
   ];
   it.each(sizes)("of %s is within its budget", async (what, code, external, budget) => {

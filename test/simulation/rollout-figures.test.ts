@@ -4,8 +4,8 @@
  * errors, and 20 % leave and are replaced, a quarter of them without a goodbye.
  *
  * The participants are scripts that share connections, as tabs do, so that a thousand are cheap and
- * each can have errors of its own. `rollouts.test.ts` has real ones. `COPSE_SEEDS=100` gives the
- * figures of the guide.
+ * each can have errors of its own. `rollouts.test.ts` has real ones. `COPSE_SEEDS=100` runs as many
+ * seeds as the percentages need.
  */
 import type { Copse } from "@copse/client";
 import { bucketOf } from "@copse/client/canary";

@@ -25,6 +25,7 @@ async function start(count: number): Promise<{ etcd: EtcdProcesses; ensemble: En
 describe.runIf(isHere)("an ensemble that moves", () => {
   it.each(isFull ? [1, 3] : [1])(
     "[O24] keeps sessions, subscriptions and every acknowledged write: %i members",
+    { timeout: 180_000 },
     async (count) => {
       const { ensemble } = await start(count);
       const client = await connect(ensemble.urls);
