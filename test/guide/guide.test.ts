@@ -90,6 +90,20 @@ describe("the guide", () => {
     rmSync(out, { recursive: true, force: true });
   });
 
+  // After the build, so that the pages of the reference compete too.
+  long("has a search that finds the right page first", () => {
+    const wanted = {
+      "Next.js": "/frameworks#next-js-and-server-rendering",
+      staging: "/second-day#run-staging-beside-production",
+      rotate: "/second-day#rotate-the-signing-key",
+      timeout: "/concepts/sessions#choosing-a-timeout",
+    };
+    const args = [join(docs, "tools/search.js"), ...Object.keys(wanted)];
+    const { stdout } = spawnSync(process.execPath, args, { encoding: "utf8" });
+    const found = Object.entries<string[]>(JSON.parse(stdout));
+    expect(Object.fromEntries(found.map(([word, [first]]) => [word, first]))).toEqual(wanted);
+  });
+
   it("has pictures that match their texts", async () => {
     const { draw } = (await import(join(docs, "pictures/draw.js"))) as {
       draw: (source: string) => string;

@@ -1,4 +1,4 @@
-/** The guide's page of settings and the JSON Schema match the table of the command's flags. */
+/** The guide's pages of settings and commands, and the JSON Schema, match their definitions. */
 import { execFileSync, spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -7,12 +7,22 @@ import { txnFormats } from "@copse/tree";
 import { pino } from "pino";
 import { expect, it } from "vitest";
 import { settings } from "../../apps/cli/src/settings/settings.ts";
+import { commandsPage, commandsText } from "../../apps/docs/tools/commands-page.js";
 import { settingsPage, settingsText } from "../../apps/docs/tools/settings-page.js";
 import { temporaryFolder } from "../support/hub.ts";
 import { command, root } from "../support/processes.ts";
 
 it("the page lists the command's flags: node apps/docs/tools/settings-page.js writes it", () => {
   expect(readFileSync(join(root, "apps/docs", settingsPage), "utf8")).toBe(settingsText());
+});
+
+it("a page lists all commands: node apps/docs/tools/commands-page.js writes it", () => {
+  const page = readFileSync(join(root, "apps/docs", commandsPage), "utf8");
+  expect(page).toBe(commandsText());
+  const help = execFileSync(process.execPath, [command, "--help"], { encoding: "utf8" });
+  const names = [...help.matchAll(/^ {2}(?!help)([a-z][a-z-]*)/gm)].map(([, name]) => name);
+  expect(names.length).toBeGreaterThan(40);
+  expect(names.filter((name) => !page.includes(`\n### copse ${name}\n`))).toEqual([]);
 });
 
 it("the page shows the server's defaults", () => {

@@ -22,17 +22,14 @@ import { addZnodeCommands } from "./program/znode-commands.ts";
 import { pathOf, writtenPathOf } from "./settings/flags.ts";
 import { note, noteLines, print, tokenIn } from "./terminal.ts";
 
-export async function main(argv: readonly string[]): Promise<void> {
-  restoreCredential(process.env);
+/** The guide's page of commands is generated from this. */
+export function defineProgram(): { readonly program: Command; readonly shared: FlagSource } {
   const program = new Command("copse")
     .description("Coordination for the web: a small, strongly consistent tree of znodes.")
     .addHelpText("after", `\ncopse --version prints ${version}.\n${exitCodeHelp}`)
     .showHelpAfterError("(copse --help lists the commands, copse COMMAND --help its flags)")
     .exitOverride();
   const shared = addCommonOptions(program);
-  // Removes secrets from the list of processes.
-  if (argv.some((word) => /^--(auth|super|token)(=|$)/.test(word))) process.title = "copse";
-
   addSetupCommands(program, shared);
   addZnodeCommands(program, shared);
   addHistoryCommands(program, shared);
@@ -55,6 +52,14 @@ export async function main(argv: readonly string[]): Promise<void> {
       await loadSettings();
       printCompletion(program, shell);
     });
+  return { program, shared };
+}
+
+export async function main(argv: readonly string[]): Promise<void> {
+  restoreCredential(process.env);
+  // Removes secrets from the list of processes.
+  if (argv.some((word) => /^--(auth|super|token)(=|$)/.test(word))) process.title = "copse";
+  const { program, shared } = defineProgram();
 
   // As an option of the program, it would hide the commands' own --version.
   if (argv.length === 3 && argv[2] === "--version") return print(version);

@@ -33,7 +33,17 @@ export default defineConfig({
       { text: "Operating", link: "/operating/deploying", activeMatch: "^/operating/" },
       { text: "Reference", link: "/reference/", activeMatch: "^/reference/" },
     ],
-    search: { provider: "local" },
+    search: {
+      provider: "local",
+      options: {
+        miniSearch: {
+          searchOptions: {
+            // Lists of names have short headings, which would outrank every explanation.
+            boostDocument: (id: string) => (/^\/(reference|errors|commands)\b/.test(id) ? 0.4 : 1),
+          },
+        },
+      },
+    },
     outline: [2, 3],
     sidebar: [
       {
@@ -94,6 +104,7 @@ export default defineConfig({
         text: "Reference",
         items: [
           { text: "API, from the types", link: "/reference/" },
+          { text: "Commands", link: "/commands" },
           { text: "Protocol", link: "/protocol" },
           { text: "Errors", link: "/errors" },
           { text: "Coming from ZooKeeper, etcd, redlock or Firebase", link: "/from" },

@@ -2,9 +2,10 @@
  * Draws the guide's pictures from their texts beside it: `node apps/docs/pictures/draw.js` writes
  * public/pictures/NAME.svg.
  *
- * Two kinds. `tree TITLE`, then names by indentation, each with `= value` or `(note)`.
+ * Three kinds. `tree TITLE`, then names by indentation, each with `= value` or `(note)`.
  * `sequence TITLE`, `lanes A | B`, then in order `A -> B: text` for a message and `A: text` for
- * what happens at one. Each picture has a light and a dark form in one file.
+ * what happens at one. `layers TITLE`, then rows of boxes `name: note | name: note` with `-> text`
+ * between them, and a last line as a caption. Each picture has a light and a dark form in one file.
  */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -33,7 +34,44 @@ const style = `
 export function draw(source) {
   const [head = "", ...lines] = source.trimEnd().split("\n");
   const [kind, ...title] = head.split(" ");
-  return kind === "tree" ? drawTree(title.join(" "), lines) : drawSequence(title.join(" "), lines);
+  const kinds = { tree: drawTree, sequence: drawSequence, layers: drawLayers };
+  return kinds[kind](title.join(" "), lines);
+}
+
+/** A single box is connected to all boxes of the next row. Longer rows are connected in pairs. */
+function drawLayers(title, lines) {
+  const [width, boxWidth, boxHeight, pitch] = [680, 196, 52, 108];
+  const rows = lines.slice(0, -1).filter((_, at) => at % 2 === 0);
+  const boxes = rows.map((row) =>
+    row.split(" | ").map((box, at, { length }) => {
+      const [name, note] = box.split(": ");
+      return { name, note, x: width / 2 + (at - (length - 1) / 2) * (boxWidth + 20) };
+    }),
+  );
+  const centered = (style, x, y, text) =>
+    `<text class="${style}" x="${x}" y="${y}" text-anchor="middle">${escaped(text)}</text>`;
+  const shapes = boxes.flatMap((row, depth) => {
+    const top = 56 + depth * pitch;
+    const drawn = row.map(
+      ({ name, note, x }) =>
+        `<rect class="line" x="${x - boxWidth / 2}" y="${top}" width="${boxWidth}" height="${boxHeight}" rx="8"/>${centered("name", x, top + 22, name)}${centered("note", x, top + 40, note)}`,
+    );
+    const below = boxes[depth + 1];
+    if (below === undefined) return drawn;
+    const [from, to] = [top + boxHeight, top + pitch];
+    const arrows = Array.from({ length: Math.max(row.length, below.length) }, (_, at) => {
+      const [start, end] = [row[at % row.length].x, below[at % below.length].x];
+      return `<path class="arrow" d="M${start} ${from} v14 H${end} V${to - 7}"/><path class="head" d="M${end} ${to} l-4 -8 h8 z"/>`;
+    });
+    const label = escaped(lines[2 * depth + 1].replace("-> ", ""));
+    const text = `<text class="text" x="${width / 2 + 10}" y="${to - 16}">${label}</text>`;
+    return [...drawn, ...arrows, text];
+  });
+  const bottom = 56 + (rows.length - 1) * pitch + boxHeight + 28;
+  return picture(title, width, bottom + 20, [
+    ...shapes,
+    centered("text", width / 2, bottom, lines.at(-1)),
+  ]);
 }
 
 function drawTree(title, lines) {

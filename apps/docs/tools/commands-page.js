@@ -1,0 +1,82 @@
+/**
+ * The page of all commands, from the definitions that also make `copse --help`.
+ * `node apps/docs/tools/commands-page.js` writes it.
+ */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { defineProgram } from "../../cli/dist/main.js";
+
+export const commandsPage = "commands.md";
+
+/** Help is plain text, in which Markdown and Vue must find nothing. */
+const prose = (text) =>
+  text.replace(/[\\|*_[\]<>{}`]/g, "\\$&").replace(/\b(https?):\/\//g, "$1\\://");
+const cell = (code) => `\`${code.replaceAll("|", "\\|")}\``;
+const sentence = (text) => `${text[0].toUpperCase()}${prose(text.slice(1))}.`;
+
+/** @returns the page's text */
+export function commandsText() {
+  const { program } = defineProgram();
+  const lines = [
+    "# Commands",
+    "",
+    "This page lists every command of `copse` with its flags. `copse COMMAND --help` prints the same.",
+    "The flags of `serve` and `edge` are on the page [Configuration](./operating/configuration).",
+    "",
+    "## Flags of all commands",
+    ...flagsOf(program),
+    ...notesOf(program),
+  ];
+  const groups = new Set(program.commands.map((command) => command.helpGroup()));
+  for (const group of groups) {
+    lines.push("", `## ${group === "Commands:" ? "Other commands" : group.replace(/:$/, "")}`);
+    const commands = visibleIn(program).filter((command) => command.helpGroup() === group);
+    lines.push(...commands.flatMap((command) => sectionsOf(command, "copse")));
+  }
+  return `${lines.join("\n")}\n`;
+}
+
+function visibleIn(command) {
+  const shown = command.createHelp().visibleCommands(command);
+  return command.commands.filter((one) => shown.includes(one));
+}
+
+function sectionsOf(command, parent) {
+  const name = `${parent} ${command.name()}`;
+  const usage = command.usage().replace(/\[options\] ?/, "");
+  return [
+    "",
+    `### ${name}`,
+    "",
+    `\`${`${name} ${usage}`.trim()}\``,
+    "",
+    sentence(command.description()),
+    ...flagsOf(command),
+    ...notesOf(command),
+    ...visibleIn(command).flatMap((one) => sectionsOf(one, name)),
+  ];
+}
+
+function flagsOf(command) {
+  const help = command.createHelp();
+  const rows = [
+    ...help.visibleArguments(command).map((one) => [one.name(), help.argumentDescription(one)]),
+    ...command.options
+      .filter(({ hidden }) => !hidden)
+      .map((one) => [one.flags, help.optionDescription(one)]),
+  ].filter(([, words]) => words !== "");
+  if (rows.length === 0) return [];
+  const table = rows.map(([flag, words]) => `| ${cell(flag)} | ${prose(words)} |`);
+  return ["", "| flag or argument | meaning |", "| --- | --- |", ...table];
+}
+
+/** The text that a command prints after its flags. */
+function notesOf(command) {
+  let text = "";
+  command.emit("afterHelp", { error: false, command, write: (more) => (text += more) });
+  return text === "" ? [] : ["", "```text", text.trim(), "```"];
+}
+
+if (process.argv[1] === fileURLToPath(import.meta.url))
+  writeFileSync(join(import.meta.dirname, "..", commandsPage), commandsText());
