@@ -102,7 +102,8 @@ export class InspectorView extends PageElement {
     const { view, text } = route;
     const sought = view === "search" ? text : view === "tree" ? model.selectedPath : "";
     const link = (name: ViewName): TemplateResult =>
-      html`<a href=${viewHash(name, model.selectedPath)} aria-current=${name === view ? "page" : nothing}>${icon(name)}${views[name].title}</a>`;
+      html`<a href=${viewHash(name, model.selectedPath)}
+        aria-current=${name === view ? "page" : nothing}>${icon(name)}${views[name].title}</a>`;
     return html`<nav aria-label="Views">${(model.standing?.isAdmin ? forAdmins : forOthers).map(link)}</nav>
       <copse-find .text=${sought}></copse-find>
       <div class="own"><span class="state" role="status">${this.#state()}</span>
@@ -121,7 +122,9 @@ export class InspectorView extends PageElement {
     if (members.length < 2) return html`<span class="good">${icon("good")}${word}</span>`;
     const up = members.filter(({ state }) => state === "up").length;
     const tone = up === members.length ? "good" : levelOf(members) || "warn";
-    return html`<a class=${tone} href=${viewHash("ensemble")} title=${healthOf(members)}>${icon(tone)}<span>${word}<span class="count"> · ${up} of ${members.length} members</span></span></a>`;
+    return html`<a class=${tone} href=${viewHash("ensemble")}
+      title=${healthOf(members)}>${icon(tone)}<span>${word}<span
+      class="count"> · ${up} of ${members.length} members</span></span></a>`;
   }
 
   #onLoginError(error: unknown): void {
@@ -134,7 +137,8 @@ export class InspectorView extends PageElement {
 
   #login(): TemplateResult {
     this.need(import("./login/login-view.ts"));
-    return html`<copse-login .login=${this.login} .provider=${this.login.provider} .why=${this.#refusal} @stay=${() => (this.isAsking = false)}></copse-login>`;
+    return html`<copse-login .login=${this.login} .provider=${this.login.provider} .why=${this.#refusal}
+      @stay=${() => (this.isAsking = false)}></copse-login>`;
   }
 
   #view(): TemplateResult {
@@ -236,7 +240,9 @@ export class InspectorView extends PageElement {
   }
 }
 
-const logo = html`<svg viewBox="0 0 32 32" aria-hidden="true"><path d="M9 4 2 17h4l-3 6h5v5h2v-5h5l-3-6h4z" /><path d="m22 8-6 11h3l-2.5 5H21v4h2v-4h4.5L25 19h3z" opacity=".6" /></svg>`;
+const logo = html`<svg viewBox="0 0 32 32" aria-hidden="true"><path
+  d="M9 4 2 17h4l-3 6h5v5h2v-5h5l-3-6h4z" /><path d="m22 8-6 11h3l-2.5 5H21v4h2v-4h4.5L25 19h3z"
+  opacity=".6" /></svg>`;
 
 customElements.define("copse-inspector", InspectorView);
 

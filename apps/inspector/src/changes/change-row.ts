@@ -70,15 +70,31 @@ export class ChangeRow extends PageElement {
     return html`<div class="change" @click=${(event: MouseEvent) => isBeside(event) && toggle()}>
         ${avatar(by.person)}
         <div class="what">
-          ${parts.slice(0, namedMax).map(({ path, kind }, at) => html`<p>${versions === null ? html`${znodeLink(path)} ` : nothing}<span class="summary">${this.loaded?.[at]?.summary ?? kindWords[kind] ?? "Changed"}</span></p>`)}
+          ${parts.slice(0, namedMax).map(
+            ({ path, kind }, at) =>
+              html`<p>${versions === null ? html`${znodeLink(path)} ` : nothing}<span
+                  class="summary">${this.loaded?.[at]?.summary ?? kindWords[kind] ?? "Changed"}</span></p>`,
+          )}
           ${parts.length > namedMax ? html`<p>and ${numberOf(parts.length - namedMax)} more</p>` : nothing}
           ${why === "" ? nothing : html`<p class="why">“${why}”</p>`}
         </div>
         <div class="buttons">
-          ${kept.length === 0 || this.model.copse.isReadOnly ? nothing : html`<button class="undo" ?disabled=${this.isOff} @click=${() => this.emit("undo", kept)}>${icon("undo")}<span>Undo</span></button>`}
-          <button class="quiet opener" aria-label="Show" title="Show the details" aria-expanded=${isOpen} @click=${toggle}>${icon("next")}</button>
+          ${
+            kept.length === 0 || this.model.copse.isReadOnly
+              ? nothing
+              : html`<button class="undo" ?disabled=${this.isOff}
+                @click=${() => this.emit("undo", kept)}>${icon("undo")}<span>Undo</span></button>`
+          }
+          <button class="quiet opener" aria-label="Show" title="Show the details"
+            aria-expanded=${isOpen} @click=${toggle}>${icon("next")}</button>
         </div>
-        <p class="facts empty" title=${timeOf(time)}>${facts.filter(Boolean).map((fact) => `${fact} · `)}<time datetime=${new Date(time).toISOString()}>${ageOf(time)} ago</time>${count < 2 ? nothing : html` · <a href=${kept.length === 0 ? `${viewHash("changes")}?show=all` : znodeHash(parts[0]!.path, "history")}>${countOf(count - 1, "earlier change")}</a>`}</p>
+        <p class="facts empty"
+          title=${timeOf(time)}>${facts.filter(Boolean).map((fact) => `${fact} · `)}<time
+          datetime=${new Date(time).toISOString()}>${ageOf(time)} ago</time>${
+            count < 2
+              ? nothing
+              : html` · <a href=${kept.length === 0 ? `${viewHash("changes")}?show=all` : znodeHash(parts[0]!.path, "history")}>${countOf(count - 1, "earlier change")}</a>`
+          }</p>
       </div>
       ${isOpen ? this.#details() : nothing}`;
   }
@@ -98,7 +114,11 @@ export class ChangeRow extends PageElement {
     };
     return html`<div class="details stack">
       ${this.feedbackNotice}
-      ${kept.length === 0 ? html`<p class="empty">No history that you may see has this change, so it has no difference and no undo.</p>` : (loaded?.map(({ change }) => difference(change)) ?? waiting)}
+      ${
+        kept.length === 0
+          ? html`<p class="empty">No history that you may see has this change, so it has no difference and no undo.</p>`
+          : (loaded?.map(({ change }) => difference(change)) ?? waiting)
+      }
       ${this.#versionTools()}
       <p class="empty">${[timeOf(time), `zxid ${zxid}`, by.details].filter(Boolean).join(" · ")}</p>
     </div>`;
@@ -122,7 +142,11 @@ export class ChangeRow extends PageElement {
         <option value="">the state before</option>
         ${others.map(({ zxid, is }) => html`<option value=${zxid}>version ${is!.version}</option>`)}
       </select></label>
-      ${mayRestore ? html`<button ?disabled=${this.isOff} @click=${() => this.emit("restore", own)}>Restore this version …</button>` : nothing}
+      ${
+        mayRestore
+          ? html`<button ?disabled=${this.isOff} @click=${() => this.emit("restore", own)}>Restore this version …</button>`
+          : nothing
+      }
     </div>`;
   }
 }

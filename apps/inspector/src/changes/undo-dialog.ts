@@ -53,7 +53,8 @@ export class UndoDialog extends PageElement {
   }
 
   override render(): TemplateResult {
-    return html`<dialog aria-labelledby="title" @close=${() => this.#closed()} @cancel=${(event: Event) => this.isBusy && event.preventDefault()}>
+    return html`<dialog aria-labelledby="title" @close=${() => this.#closed()}
+      @cancel=${(event: Event) => this.isBusy && event.preventDefault()}>
       ${this.plan === null ? nothing : this.#form(this.plan)}
     </dialog>`;
   }
@@ -64,11 +65,20 @@ export class UndoDialog extends PageElement {
       ${note === null ? nothing : notice("note", note)}
       ${steps.map((step) => html`${steps.length > 1 ? html`<h3>${step.path}</h3>` : nothing}${shownStep(step)}`)}
       ${others === 0 ? nothing : html`<p class="empty">And ${countOf(others, "more znode")}.</p>`}
-      ${action === null ? nothing : html`<label>Why<input name="why" maxlength="1000" autocomplete="off" placeholder=${action.why} /></label>${audienceOf(this.audience)}`}
+      ${
+        action === null
+          ? nothing
+          : html`<label>Why<input name="why" maxlength="1000" autocomplete="off"
+            placeholder=${action.why} /></label>${audienceOf(this.audience)}`
+      }
       ${this.feedbackNotice}
       <div class="row">
         <button type="button" ?disabled=${this.isBusy} @click=${this.#close}>${action === null ? "Close" : "Cancel"}</button>
-        ${action === null ? nothing : html`<button class="primary" ?disabled=${this.isOff || this.isBusy} @click=${onlyFirstClick}>${action.title}</button>`}
+        ${
+          action === null
+            ? nothing
+            : html`<button class="primary" ?disabled=${this.isOff || this.isBusy} @click=${onlyFirstClick}>${action.title}</button>`
+        }
       </div>
     </form>`;
   }

@@ -39,14 +39,23 @@ export class ActionDialog extends PageElement {
 
   override render(): TemplateResult {
     return html`<dialog @close=${() => (this.asked = null)} aria-labelledby="title">
-      ${this.asked === "create" ? this.#create() : this.asked === "delete" ? this.#delete() : this.asked === null ? nothing : this.#value()}
+      ${
+        this.asked === "create"
+          ? this.#create()
+          : this.asked === "delete"
+            ? this.#delete()
+            : this.asked === null
+              ? nothing
+              : this.#value()
+      }
     </dialog>`;
   }
 
   #create(): TemplateResult {
     return html`<form method="dialog" @submit=${(event: SubmitEvent) => this.#submit(event)}>
       <h2 id="title">New child of ${this.#path}</h2>
-      <label>Name<input name="name" autocomplete="off" autofocus pattern="[^\\/]*" title="A name must not contain /: create one level at a time" /></label>
+      <label>Name<input name="name" autocomplete="off" autofocus pattern="[^\\/]*"
+        title="A name must not contain /: create one level at a time" /></label>
       <label>
         Kind
         <select name="kind" @change=${(event: Event) => (this.kind = (event.target as HTMLSelectElement).value)}>
@@ -58,7 +67,11 @@ export class ActionDialog extends PageElement {
           <option value="ephemeral-sequential">Ephemeral and sequential</option>
         </select>
       </label>
-      ${this.kind === "ttl" ? html`<label>Time to live, in seconds<input name="ttl" type="number" min="1" value="60" required /></label>` : nothing}
+      ${
+        this.kind === "ttl"
+          ? html`<label>Time to live, in seconds<input name="ttl" type="number" min="1" value="60" required /></label>`
+          : nothing
+      }
       <label>Data<textarea name="data" spellcheck="false"></textarea></label>
       ${this.#buttons("Create", "primary")}
     </form>`;
@@ -68,10 +81,17 @@ export class ActionDialog extends PageElement {
     const { path, data } = this.asked === "first" ? suggested : { path: "/config/", data: "" };
     return html`<form method="dialog" @submit=${(event: SubmitEvent) => this.#submit(event)}>
       <h2 id="title">Create a value</h2>
-      <label>Path<input name="path" value=${path} required autocomplete="off" autocapitalize="off" spellcheck="false" pattern="/.*[^\\/]" title="A path begins with /, and ends with a name" /></label>
+      <label>Path<input name="path" value=${path} required autocomplete="off" autocapitalize="off"
+        spellcheck="false" pattern="/.*[^\\/]"
+        title="A path begins with /, and ends with a name" /></label>
       <label>Data<textarea name="data" spellcheck="false" .defaultValue=${data}></textarea></label>
       <p class="empty">Any text. JSON with <code>true</code> and <code>false</code> is shown as switches.</p>
-      ${this.model.standing?.isAdmin ? html`<label class="check"><input type="checkbox" name="history" checked />Keep its history: who changed it, when and why</label>` : nothing}
+      ${
+        this.model.standing?.isAdmin
+          ? html`<label class="check"><input type="checkbox" name="history"
+            checked />Keep its history: who changed it, when and why</label>`
+          : nothing
+      }
       ${this.#buttons("Create", "primary")}
     </form>`;
   }
@@ -84,7 +104,9 @@ export class ActionDialog extends PageElement {
       ${
         below === 0
           ? html`<p>The znode and its data are permanently deleted.</p>`
-          : html`<p>The znode has ${below === 1 ? "one child" : `${below.toLocaleString("en")} children`}. All descendants are permanently deleted with it, in one transaction${this.below === null ? "" : `: ${(this.below + 1).toLocaleString("en")} znodes`}.</p>
+          : html`<p>The znode has ${below === 1 ? "one child" : `${below.toLocaleString("en")} children`}. All descendants are permanently deleted with it, in one transaction${
+              this.below === null ? "" : `: ${(this.below + 1).toLocaleString("en")} znodes`
+            }.</p>
             <label><span>Type <code>${this.#path}</code> to go on</span><input name="confirm" autocomplete="off" autofocus /></label>`
       }
       ${this.#buttons("Delete", "danger")}

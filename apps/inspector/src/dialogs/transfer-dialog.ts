@@ -112,11 +112,18 @@ export class TransferDialog extends PageElement {
     return html`<h2 id="title">${titles[what]} ${this.#path}</h2>
       ${
         what === "import"
-          ? html`<label>File, as exported here or by the command line<input name="file" type="file" accept=".ndjson,.json,.txt" required ?disabled=${this.prepared !== null} /></label>`
-          : html`<label>To path<input name="to" autocomplete="off" spellcheck="false" required ?readonly=${this.prepared !== null} .value=${`${this.#path}-${what === "move" ? "moved" : "copy"}`} /></label>`
+          ? html`<label>File, as exported here or by the command line<input name="file" type="file"
+            accept=".ndjson,.json,.txt" required ?disabled=${this.prepared !== null} /></label>`
+          : html`<label>To path<input name="to" autocomplete="off" spellcheck="false" required
+            ?readonly=${this.prepared !== null}
+            .value=${`${this.#path}-${what === "move" ? "moved" : "copy"}`} /></label>`
       }
       ${this.prepared === null ? nothing : this.#plan(what, this.prepared)}
-      ${this.done === null || this.prepared === null ? nothing : html`<progress aria-label="Progress" max=${this.prepared.znodes.length} value=${this.done}></progress>`}
+      ${
+        this.done === null || this.prepared === null
+          ? nothing
+          : html`<progress aria-label="Progress" max=${this.prepared.znodes.length} value=${this.done}></progress>`
+      }
       ${this.feedbackNotice}
       ${this.result === null ? nothing : notice("good", this.result)}
       <div class="row">${this.#buttons(what)}</div>`;
@@ -127,14 +134,19 @@ export class TransferDialog extends PageElement {
         ${countOf(znodes.length, "znode")} to <code>${top}</code>: ${numberOf(plan.created)} to create, ${numberOf(plan.presentCount)} exist already.
         ${what === "move" ? "Then the old ones are deleted, unless they have changed in the meantime." : ""}
       </p>
-      ${ephemerals.length === 0 ? nothing : html`<p>${countOf(ephemerals.length, "ephemeral")} left out, because ephemerals belong to sessions:</p><ul>${ephemerals.slice(0, 5).map((path) => html`<li>${path}</li>`)}</ul>`}
+      ${
+        ephemerals.length === 0
+          ? nothing
+          : html`<p>${countOf(ephemerals.length, "ephemeral")} left out, because ephemerals belong to sessions:</p><ul>${ephemerals.slice(0, 5).map((path) => html`<li>${path}</li>`)}</ul>`
+      }
       ${
         plan.presentCount === 0
           ? nothing
           : html`<ul>${plan.present.map((path) => html`<li>${path}</li>`)}</ul>
               <label>
                 Those that exist
-                <select name="conflict" @change=${(event: Event) => (this.conflict = (event.target as HTMLSelectElement).value as Conflict)}>
+                <select name="conflict"
+                  @change=${(event: Event) => (this.conflict = (event.target as HTMLSelectElement).value as Conflict)}>
                   <option value="fail">Stop at the first</option>
                   <option value="skip">Leave as they are</option>
                   <option value="overwrite">Overwrite their data</option>

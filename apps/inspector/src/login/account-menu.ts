@@ -64,10 +64,18 @@ export class AccountMenu extends PageElement {
         html`<div class="stack">
             <b>Logged in as ${user}</b>
             <ul class="empty">${identities.map((identity) => html`<li>${identityText(identity)}</li>`)}</ul>
-            ${expiresAt === null ? nothing : html`<p class="empty">${renews ? "Renews itself before" : "Ends at"} ${timeOf(expiresAt)}</p>`}
+            ${
+              expiresAt === null
+                ? nothing
+                : html`<p class="empty">${renews ? "Renews itself before" : "Ends at"} ${timeOf(expiresAt)}</p>`
+            }
           </div>
           <hr />
-          ${stays === null ? nothing : html`<label class="check"><input type="checkbox" .checked=${stays} @change=${this.#stay} />Stay logged in</label>`}
+          ${
+            stays === null
+              ? nothing
+              : html`<label class="check"><input type="checkbox" .checked=${stays} @change=${this.#stay} />Stay logged in</label>`
+          }
           <button class="quiet" @click=${logIn}>Log in as another user</button>
           <button class="quiet" @click=${this.#logOut}>Log out</button>`,
       )}`;

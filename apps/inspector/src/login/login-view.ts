@@ -51,10 +51,25 @@ export class LoginView extends PageElement {
     const way = this.way ?? login.way ?? (provider === null ? "token" : null);
     return html`<div class="card stack">
       <h2>Log in</h2>
-      ${problem === null ? this.feedbackNotice : notice("bad", html`<span>${problem}</span> ${problem === why ? reasonOf(login.token) : ""}`)}
-      ${provider === null ? nothing : html`<button class=${way === null ? "primary" : ""} @click=${() => this.attempt(() => login.withProvider())}>Continue with ${provider.issuer}</button>`}
+      ${
+        problem === null
+          ? this.feedbackNotice
+          : notice(
+              "bad",
+              html`<span>${problem}</span> ${problem === why ? reasonOf(login.token) : ""}`,
+            )
+      }
+      ${
+        provider === null
+          ? nothing
+          : html`<button class=${way === null ? "primary" : ""}
+            @click=${() => this.attempt(() => login.withProvider())}>Continue with ${provider.issuer}</button>`
+      }
       <div class="segments">
-        ${(["token", "password"] as const).map((one) => html`<button aria-pressed=${one === way} @click=${() => (this.way = one)}>${ways[one]}</button>`)}
+        ${(["token", "password"] as const).map(
+          (one) =>
+            html`<button aria-pressed=${one === way} @click=${() => (this.way = one)}>${ways[one]}</button>`,
+        )}
       </div>
       ${way === null ? nothing : html`<form @submit=${this.#submit}>${fields[way]}<button class="primary">Log in</button></form>`}
       ${this.#leave()}
@@ -95,7 +110,8 @@ const fields = {
   token: html`<label>Token<textarea name="token" required spellcheck="false" autocomplete="off" autocapitalize="off"></textarea></label>
     <p class="empty">Paste the token that you got from whoever runs this hub. The page stores it only if you stay logged in.</p>
     <label class="check"><input type="checkbox" name="stays" />Stay logged in, also in new tabs</label>`,
-  password: html`<label>User<input name="user" required autocomplete="username" autocapitalize="off" spellcheck="false" pattern="[^:]+" title="A user name must not contain a colon" /></label>
+  password: html`<label>User<input name="user" required autocomplete="username" autocapitalize="off"
+    spellcheck="false" pattern="[^:]+" title="A user name must not contain a colon" /></label>
     <label>Password<input name="password" type="password" required autocomplete="current-password" /></label>
     <p class="empty">The user “super” has the password of <code>--super-file</code>.</p>`,
 } as const;

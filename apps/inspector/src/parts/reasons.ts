@@ -16,7 +16,9 @@ export const reasonStyles: CSSResult = css`
 export function reasonList(reasons: readonly ShownReason[]): TemplateResult | typeof nothing {
   if (reasons.length === 0) return nothing;
   const item = ({ reason, count, clients, anonymous }: ShownReason): TemplateResult =>
-    html`<li title=${clients.join("\n")}>${numberOf(count)} × <code>${reason}</code>${anonymous ? ` (${numberOf(anonymous)} from anonymous visitors)` : nothing}</li>`;
+    html`<li title=${clients.join("\n")}>${numberOf(count)} × <code>${reason}</code>${
+      anonymous ? ` (${numberOf(anonymous)} from anonymous visitors)` : nothing
+    }</li>`;
   return html`<ul class="reasons" aria-label="Reasons">
     ${reasons.slice(0, reasonsMax).map(item)}
   </ul>`;

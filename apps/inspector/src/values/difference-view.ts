@@ -57,7 +57,11 @@ export function summaryOf(was: string, is: string): TemplateResult {
   }
   const [first, second, ...others] = found;
   if (first === undefined) return html`Only the layout changed`;
-  return html`<span class="one">${inWords(first)}</span> ${second && html`<span class="one">${inWords(second)}</span>`}${others.length === 0 ? "" : ` and ${numberOf(others.length)} more`}`;
+  return html`<span class="one">${inWords(first)}</span> ${
+    second &&
+    html`<span
+    class="one">${inWords(second)}</span>`
+  }${others.length === 0 ? "" : ` and ${numberOf(others.length)} more`}`;
 }
 
 export class DifferenceView extends PageElement {

@@ -105,7 +105,14 @@ export class FormView extends PageElement {
     return html`<fieldset class="card" ?disabled=${this.isLocked} @focusout=${this.#endTyping}>
       ${fields}
       ${this.#fields > fieldsMax ? html`<p class="rest">The first ${fieldsMax} fields are shown. JSON has all.</p>` : nothing}
-      ${this.hasFlags && node?.type === "object" && !this.isLocked && shape.keywords["additionalProperties"] !== false ? this.#newFlag(node) : nothing}
+      ${
+        this.hasFlags &&
+        node?.type === "object" &&
+        !this.isLocked &&
+        shape.keywords["additionalProperties"] !== false
+          ? this.#newFlag(node)
+          : nothing
+      }
     </fieldset>`;
   }
 
@@ -222,7 +229,8 @@ export class FormView extends PageElement {
   ): TemplateResult {
     const id = idOf(place);
     return html`<span class="state" aria-hidden="true">${isOn ? "On" : "Off"}</span>
-      <button id=${id} role="switch" aria-checked=${isOn} aria-describedby="${id}-notes" ?disabled=${isFixed(shape)} @click=${() => turn(!isOn)}></button>`;
+      <button id=${id} role="switch" aria-checked=${isOn} aria-describedby="${id}-notes"
+        ?disabled=${isFixed(shape)} @click=${() => turn(!isOn)}></button>`;
   }
 
   #choice(
@@ -237,7 +245,8 @@ export class FormView extends PageElement {
     ];
     if (!offered.some(({ json }) => json === present))
       offered.push({ json: present, title: present });
-    return html`<select id=${id} aria-describedby="${id}-notes" ?disabled=${isFixed(shape)} @change=${(event: Event) => this.#set(place, typedIn(event) || null)}>
+    return html`<select id=${id} aria-describedby="${id}-notes" ?disabled=${isFixed(shape)}
+      @change=${(event: Event) => this.#set(place, typedIn(event) || null)}>
       ${offered.map(({ json, title }) => html`<option value=${json} .selected=${live(json === present)}>${title}</option>`)}
     </select>`;
   }
@@ -273,8 +282,11 @@ export class FormView extends PageElement {
     // An input would drop line breaks. The kind of field does not depend on what is typed.
     return String(before?.value).length > lineUnitsMax ||
       /[\r\n]/.test(value + String(before?.value))
-      ? html`<textarea id=${id} rows="4" aria-describedby="${id}-notes" aria-invalid=${isInvalid} ?readonly=${isFixed(shape)} .value=${live(value)} @input=${onInput}></textarea>`
-      : html`<input id=${id} autocomplete="off" autocapitalize="off" aria-describedby="${id}-notes" aria-invalid=${isInvalid} ?readonly=${isFixed(shape)} .value=${live(value)} @input=${onInput} />`;
+      ? html`<textarea id=${id} rows="4" aria-describedby="${id}-notes" aria-invalid=${isInvalid}
+        ?readonly=${isFixed(shape)} .value=${live(value)} @input=${onInput}></textarea>`
+      : html`<input id=${id} autocomplete="off" autocapitalize="off" aria-describedby="${id}-notes"
+        aria-invalid=${isInvalid} ?readonly=${isFixed(shape)} .value=${live(value)}
+        @input=${onInput} />`;
   }
 
   #child(
@@ -332,7 +344,11 @@ export class FormView extends PageElement {
     const description = textIn(shape, "description");
     const notes = html`${description === undefined ? nothing : html`<p class="empty">${description}</p>`}${this.#problem(place)}`;
     if (place.length === 0)
-      return html`${description === undefined && this.violation?.pointer !== "" ? nothing : html`<div class="rest">${notes}</div>`}${content}`;
+      return html`${
+        description === undefined && this.violation?.pointer !== ""
+          ? nothing
+          : html`<div class="rest">${notes}</div>`
+      }${content}`;
     return html`<div class="group" role="group" aria-label=${title}>
       <div class="field switched"><div><h3>${title}</h3>${notes}</div>${this.#remover(field)}</div>
       <div class="members">${content}</div>
@@ -361,7 +377,8 @@ export class FormView extends PageElement {
     if (kind === "variants") {
       const names = [...entriesOf(entries.get("variants")).keys()];
       const variant = part("defaultVariant", { enum: names });
-      const more = html`<div class="more"><label for=${idOf(variant.place)}>Variant<span class="unseen"> of ${title}</span></label>${this.#choice(variant, variant.shape.choices!)}</div>`;
+      const more = html`<div class="more"><label for=${idOf(variant.place)}>Variant<span
+        class="unseen"> of ${title}</span></label>${this.#choice(variant, variant.shape.choices!)}</div>`;
       return this.#row(field, this.#switch(field, isOn, turn), "switched", hint, more);
     }
     const share = part("share", { minimum: 0, maximum: 100 });
@@ -376,8 +393,13 @@ export class FormView extends PageElement {
       },
     });
     const more = html`<div class="more">
-      <input type="range" min="0" max="100" aria-label="Share of ${title}" aria-valuetext="${share.node!.value} %" .value=${live(String(share.node!.value))} @input=${(event: Event) => this.#set(share.place, typedIn(event))} />
-      <input type="number" min="0" max="100" step="any" aria-label="Percent for ${title}" .value=${this.#typing === idOf(share.place) ? noChange : live(String(share.node!.value))} @input=${(event: Event) => this.#typeShare(share.place, event)} @blur=${(event: Event) => ((event.target as HTMLInputElement).value = String(share.node!.value))} />
+      <input type="range" min="0" max="100" aria-label="Share of ${title}"
+        aria-valuetext="${share.node!.value} %" .value=${live(String(share.node!.value))}
+        @input=${(event: Event) => this.#set(share.place, typedIn(event))} />
+      <input type="number" min="0" max="100" step="any" aria-label="Percent for ${title}"
+        .value=${this.#typing === idOf(share.place) ? noChange : live(String(share.node!.value))}
+        @input=${(event: Event) => this.#typeShare(share.place, event)}
+        @blur=${(event: Event) => ((event.target as HTMLInputElement).value = String(share.node!.value))} />
       <span class="empty">% of users</span>
     </div>${this.#problem(share.place)}${named}`;
     return this.#row(field, this.#switch(field, isOn, turn), "switched", hint, more);
@@ -418,7 +440,8 @@ export class FormView extends PageElement {
       form.reset();
     };
     return html`<details class="rest"><summary>New flag</summary><form class="named" @submit=${add}>
-      <label>Name<input aria-label="Name of the new flag" required pattern=".*\\S.*" autocomplete="off" autocapitalize="off" @input=${(event: Event) => (event.target as HTMLInputElement).setCustomValidity("")} /></label>
+      <label>Name<input aria-label="Name of the new flag" required pattern=".*\\S.*" autocomplete="off"
+        autocapitalize="off" @input=${(event: Event) => (event.target as HTMLInputElement).setCustomValidity("")} /></label>
       <label>Description<input aria-label="Description of the new flag" autocomplete="off" /></label>
       <button>Add</button>
     </form></details>`;

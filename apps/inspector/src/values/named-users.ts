@@ -40,10 +40,13 @@ export function namedUsers({ title, lists: given, typing, change }: NamedUsers):
     ...(typing === null ? [] : [typing]),
   ]);
   const count = Object.keys(lists).flatMap(listOf).length;
-  return html`<details class="named"><summary>Always on for${count === 0 ? " …" : ` ${count} listed`}<span class="unseen"> (${title})</span></summary>
+  return html`<details class="named"><summary>Always on for${count === 0 ? " …" : ` ${count} listed`}<span
+    class="unseen"> (${title})</span></summary>
     ${[...keys].map(
       (key) => html`<label>${key === "targetingKey" ? "User ids" : key}, one on each line
-        <textarea rows="3" autocapitalize="off" spellcheck="false" .value=${typing === key ? noChange : live(listOf(key).join("\n"))} @input=${(event: Event) => write(key, (event.target as HTMLTextAreaElement).value)}></textarea></label>`,
+        <textarea rows="3" autocapitalize="off" spellcheck="false"
+          .value=${typing === key ? noChange : live(listOf(key).join("\n"))}
+          @input=${(event: Event) => write(key, (event.target as HTMLTextAreaElement).value)}></textarea></label>`,
     )}
     <form class="more" @submit=${add}>
       <input aria-label="Attribute for ${title}" placeholder="attribute" required pattern=".*\\S.*" autocapitalize="off" />

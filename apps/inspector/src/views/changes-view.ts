@@ -40,14 +40,20 @@ export class ChangesView extends PageElement {
 
   override render(): TemplateResult {
     const link = (title: string, showsAll: boolean): TemplateResult =>
-      html`<a href="${viewHash("changes")}${showsAll ? "?show=all" : ""}" aria-current=${showsAll === this.showsAll ? "true" : nothing}>${title}</a>`;
+      html`<a href="${viewHash("changes")}${showsAll ? "?show=all" : ""}"
+        aria-current=${showsAll === this.showsAll ? "true" : nothing}>${title}</a>`;
     return html`<div class="view">
       <h2>Changes</h2>
       <div class="row apart">
         <nav class="segments" aria-label="Kinds of changes">${link("Configuration", false)}${link("Everything", true)}</nav>
-        <input type="search" aria-label="Filter paths and authors" placeholder="Filter paths, authors and reasons" spellcheck="false" @input=${this.#filter} />
+        <input type="search" aria-label="Filter paths and authors"
+          placeholder="Filter paths, authors and reasons" spellcheck="false" @input=${this.#filter} />
       </div>
-      ${this.showsAll ? html`<copse-recent .text=${this.text}></copse-recent>` : this.#poll.show("Shown as soon as a member responds.", (entries) => this.#list(entries))}
+      ${
+        this.showsAll
+          ? html`<copse-recent .text=${this.text}></copse-recent>`
+          : this.#poll.show("Shown as soon as a member responds.", (entries) => this.#list(entries))
+      }
     </div>`;
   }
 
@@ -66,8 +72,18 @@ export class ChangesView extends PageElement {
       searched === null || searched === "searching" ? entries.filter(isWanted) : searched.found;
     const listed = folded(wanted, text === "" ? eachMax : Number.POSITIVE_INFINITY);
     return html`${this.feedbackNotice}
-      ${listed.length === 0 ? html`<p class="empty">${text === "" ? withoutChanges(this.model) : "No change fits the filter."}</p>` : html`<copse-change-list .label=${"Changes of configuration"} .changes=${listed.slice(0, rows)} @reverted=${() => this.#poll.hurry()}></copse-change-list>`}
-      ${listed.length > rows ? html`<div class="row"><button @click=${() => (this.rows += pageRows)}>Older changes</button></div>` : nothing}
+      ${
+        listed.length === 0
+          ? html`<p class="empty">${text === "" ? withoutChanges(this.model) : "No change fits the filter."}</p>`
+          : html`<copse-change-list .label=${"Changes of configuration"}
+            .changes=${listed.slice(0, rows)}
+            @reverted=${() => this.#poll.hurry()}></copse-change-list>`
+      }
+      ${
+        listed.length > rows
+          ? html`<div class="row"><button @click=${() => (this.rows += pageRows)}>Older changes</button></div>`
+          : nothing
+      }
       ${this.#end()}`;
   }
 
@@ -78,7 +94,8 @@ export class ChangesView extends PageElement {
     if (searched === "searching") return html`<p class="empty" role="status">Searching …</p>`;
     return searched === null
       ? html`<div class="row"><button @click=${() => this.attempt(() => this.#search())}>Search older changes and values</button></div>`
-      : html`<p class="empty" role="status">These are ${searched.isWhole ? "all" : "the newest"} changes with “${text}” in their path, author, reason or value.</p>`;
+      : html`<p class="empty"
+        role="status">These are ${searched.isWhole ? "all" : "the newest"} changes with “${text}” in their path, author, reason or value.</p>`;
   }
 
   async #search(): Promise<void> {

@@ -110,7 +110,11 @@ export class LocksView extends PageElement {
       const key = `${queue.path}/`;
       return queueCard(queue, this.#opened.has(key), () => this.#open(key));
     });
-    return html`${isEmpty ? html`<p class="empty">There are no locks, waiters or candidates. Try <code>copse lock /locks/demo -- sleep 60</code></p>` : nothing}
+    return html`${
+      isEmpty
+        ? html`<p class="empty">There are no locks, waiters or candidates. Try <code>copse lock /locks/demo -- sleep 60</code></p>`
+        : nothing
+    }
       ${locks.length > 0 && locks.every(({ waitMs }) => waitMs === 0) ? html`<p class="empty">Nobody waits for a lock.</p>` : nothing}
       ${locks.length === 0 ? nothing : this.#table("Locks", ["Longest wait", "Lock", "Held by", "Waiting"], locks, shown)}
       ${elections.length === 0 ? nothing : this.#table("Elections", ["Election", "Leader", "Candidates"], elections, shown)}

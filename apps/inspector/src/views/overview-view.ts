@@ -112,9 +112,17 @@ export class OverviewView extends PageElement {
     return html`<div class="view">
       <div class="row apart">
         <h2>Overview</h2>
-        ${this.#wasEmpty || !this.#mayCreate ? nothing : html`<button ?disabled=${this.isOff} @click=${() => this.emit("ask", "value")}>${icon("plus")}Create a value</button>`}
+        ${
+          this.#wasEmpty || !this.#mayCreate
+            ? nothing
+            : html`<button ?disabled=${this.isOff} @click=${() => this.emit("ask", "value")}>${icon("plus")}Create a value</button>`
+        }
       </div>
-      ${this.#wasEmpty ? html`<copse-welcome .path=${this.#landmarks.value?.find(({ cron }) => cron === null)?.path ?? null}></copse-welcome>` : nothing}
+      ${
+        this.#wasEmpty
+          ? html`<copse-welcome .path=${this.#landmarks.value?.find(({ cron }) => cron === null)?.path ?? null}></copse-welcome>`
+          : nothing
+      }
       ${this.#facts.show("Shown as soon as a member responds.", (facts) => this.#attention(facts))}
       ${this.feedbackNotice} ${this.#tops.length === 0 ? nothing : isEmpty ? this.#top() : this.#content()}
     </div>`;
@@ -128,7 +136,9 @@ export class OverviewView extends PageElement {
     // Old facts must not give the all-clear.
     if (problems.length === 0 && (state !== "connected" || isStale)) return nothing;
     if (problems.length === 0)
-      return html`<p class="calm" role="status">${icon("good")}<span><b>${isPart ? "All members are up." : "Nothing needs attention."}</b> <span class="empty">${health}</span></span></p>`;
+      return html`<p class="calm"
+        role="status">${icon("good")}<span><b>${isPart ? "All members are up." : "Nothing needs attention."}</b> <span
+        class="empty">${health}</span></span></p>`;
     return html`<section class="stack">
       <h3>Needs attention</h3>
       ${level === "warn" ? notice("warn", health) : nothing}
@@ -198,16 +208,35 @@ export class OverviewView extends PageElement {
     const { value, problem } = this.#changes;
     if (value === null) return problem === null ? waiting : notice("bad", problem);
     if (value.length === 0) return html`<p class="empty">${withoutChanges(this.model)}</p>`;
-    return html`<copse-change-list .label=${"Last changes"} .changes=${folded(value, 1).slice(0, changedMax)} @reverted=${() => this.#changes.hurry()}></copse-change-list>`;
+    return html`<copse-change-list .label=${"Last changes"}
+      .changes=${folded(value, 1).slice(0, changedMax)}
+      @reverted=${() => this.#changes.hurry()}></copse-change-list>`;
   }
 
   #top(): TemplateResult {
     const tops = this.#tops;
     return html`<section class="stack"><h3>In the tree</h3><ul class="row">
-        ${tops.slice(0, topMax).map(({ path, stat: { numChildren } }) => html`<li class="top card">${znodeLink(path, nameOf(path))}${numChildren === 0 ? nothing : html`<span class="empty">${numberOf(numChildren)}</span>`}</li>`)}
+        ${tops
+          .slice(0, topMax)
+          .map(
+            ({ path, stat: { numChildren } }) =>
+              html`<li class="top card">${znodeLink(path, nameOf(path))}${
+                numChildren === 0
+                  ? nothing
+                  : html`<span class="empty">${numberOf(numChildren)}</span>`
+              }</li>`,
+          )}
       </ul>
-      ${tops.length > topMax ? html`<p class="empty"><a href=${viewHash("tree")}>${countOf(tops.length - topMax, "more znode")}</a></p>` : nothing}
-      ${this.model.isRootHidden ? html`<p class="empty">Your identity may not read the root, so these are the parts that it may see.</p>` : nothing}</section>`;
+      ${
+        tops.length > topMax
+          ? html`<p class="empty"><a href=${viewHash("tree")}>${countOf(tops.length - topMax, "more znode")}</a></p>`
+          : nothing
+      }
+      ${
+        this.model.isRootHidden
+          ? html`<p class="empty">Your identity may not read the root, so these are the parts that it may see.</p>`
+          : nothing
+      }</section>`;
   }
 }
 

@@ -52,7 +52,11 @@ export class SearchView extends PageElement {
       <h2>Search</h2>
       ${this.#summary()}
       ${this.#button()}
-      ${this.#paths.length === 0 ? nothing : html`<ul aria-label="Found">${this.#paths.map((path) => html`<li>${this.#link(path)}</li>`)}</ul>`}
+      ${
+        this.#paths.length === 0
+          ? nothing
+          : html`<ul aria-label="Found">${this.#paths.map((path) => html`<li>${this.#link(path)}</li>`)}</ul>`
+      }
     </div>`;
   }
 
@@ -86,7 +90,11 @@ export class SearchView extends PageElement {
   #link(path: string): TemplateResult {
     const at = path.toLowerCase().indexOf(this.text.toLowerCase(), path.lastIndexOf("/") + 1);
     const end = at + this.text.length;
-    return html`<a href=${znodeHash(path)}>${at < 0 ? path : html`${path.slice(0, at)}<mark>${path.slice(at, end)}</mark>${path.slice(end)}`}</a>`;
+    return html`<a href=${znodeHash(path)}>${
+      at < 0
+        ? path
+        : html`${path.slice(0, at)}<mark>${path.slice(at, end)}</mark>${path.slice(end)}`
+    }</a>`;
   }
 
   #begin(): void {

@@ -96,10 +96,19 @@ export class SessionsView extends PageElement {
     const isOwn = id === this.model.copse.sessionId;
     return html`<tr>
         <td>
-          <button class="plain" aria-expanded=${isOpen} title=${id} @click=${() => (this.opened = isOpen ? null : id)}>${client}</button>${isOwn ? " (this page)" : nothing}
+          <button class="plain" aria-expanded=${isOpen} title=${id}
+            @click=${() => (this.opened = isOpen ? null : id)}>${client}</button>${isOwn ? " (this page)" : nothing}
           ${person === null ? nothing : html`<span class="badge">${person}</span>`}
         </td>
-        ${isHolding ? html`<td>${holds.slice(0, namedMax).map((path) => html`<div>${znodeLink(path)}</div>`)} ${holds.length > namedMax ? html`and ${numberOf(holds.length - namedMax)} more` : nothing}</td>` : nothing}
+        ${
+          isHolding
+            ? html`<td>${holds.slice(0, namedMax).map((path) => html`<div>${znodeLink(path)}</div>`)} ${
+                holds.length > namedMax
+                  ? html`and ${numberOf(holds.length - namedMax)} more`
+                  : nothing
+              }</td>`
+            : nothing
+        }
         <td class="number">${numberOf(ephemerals)}</td>
         <td class="number ${isSilent ? "silent" : ""}">${silentMs === null ? "" : spanOf(silentMs)}</td>
         <td>${member}</td>
@@ -127,7 +136,8 @@ export class SessionsView extends PageElement {
       <div class="row">
         ${
           this.ending === id
-            ? html`<button class="danger" ?disabled=${isOff} @click=${() => void this.#end(id, client)}>End it and delete its ephemerals</button>
+            ? html`<button class="danger" ?disabled=${isOff}
+              @click=${() => void this.#end(id, client)}>End it and delete its ephemerals</button>
                 <button @click=${() => (this.ending = null)}>Cancel</button>`
             : html`<button class="danger" ?disabled=${isOff} @click=${() => (this.ending = id)}>End session …</button>`
         }

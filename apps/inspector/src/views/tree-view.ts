@@ -98,7 +98,8 @@ export class TreeView extends PageElement {
         .value=${model.filter}
         @input=${(event: InputEvent) => (model.filter = (event.target as HTMLInputElement).value)}
       />
-      <button aria-pressed=${model.isPaused} @click=${() => (model.isPaused = !model.isPaused)}>${model.isPaused ? "Resume" : "Pause"}</button>
+      <button aria-pressed=${model.isPaused}
+        @click=${() => (model.isPaused = !model.isPaused)}>${model.isPaused ? "Resume" : "Pause"}</button>
     </div>`;
   }
 
@@ -158,14 +159,23 @@ export class TreeView extends PageElement {
         @click=${(event: MouseEvent) => this.#click(event, path)}
         @dblclick=${() => this.#toggle(place)}
       >
-        <span class="twist" aria-hidden="true" @click=${(event: Event) => this.#twist(event, place)}>${hasChildren ? icon("next") : nothing}</span>
+        <span class="twist" aria-hidden="true"
+          @click=${(event: Event) => this.#twist(event, place)}>${hasChildren ? icon("next") : nothing}</span>
         ${icon(hasChildren || stat.dataLength === 0 ? "folder" : "value")}${cut(name)}
         ${hasChildren ? html`<span class="note">${stat.numChildren.toLocaleString("en")}</span>` : nothing}
-        ${stat.ephemeralOwner !== null ? html`<span class="badge" role="img" aria-label="ephemeral" title="Ephemeral: deleted with its session">E</span>` : nothing}
+        ${
+          stat.ephemeralOwner !== null
+            ? html`<span class="badge" role="img" aria-label="ephemeral" title="Ephemeral: deleted with its session">E</span>`
+            : nothing
+        }
         ${isLoading ? html`<span class="note">loading …</span>` : nothing}
         ${isHidden ? html`<span class="note">its children may not be listed</span>` : nothing}
         <span class="value">${value}</span>
-        ${hidden > 0 ? html`<span class="badge" title="Changes below, since it was last expanded">${numberOf(hidden)} new</span>` : nothing}
+        ${
+          hidden > 0
+            ? html`<span class="badge" title="Changes below, since it was last expanded">${numberOf(hidden)} new</span>`
+            : nothing
+        }
         ${flash !== null ? html`<span class="mark" role="img" aria-label=${flash}>${glyph[flash]}</span>` : nothing}
         <span class="note age" title="Time since the last change">${hasChildren && stat.dataLength === 0 ? "" : ageOf(stat.mtime)}</span>
       </div>

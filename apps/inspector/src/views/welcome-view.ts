@@ -81,7 +81,8 @@ export class WelcomeView extends PageElement {
     const { path } = this;
     const count = this.#count.value ?? 0;
     const step = (title: string, isDone: boolean, content: unknown): TemplateResult =>
-      html`<li class=${isDone ? "done" : ""}><span class="avatar" aria-hidden="true"></span><div class="stack"><h4>${title}</h4>${content}</div></li>`;
+      html`<li class=${isDone ? "done" : ""}><span class="avatar" aria-hidden="true"></span><div
+        class="stack"><h4>${title}</h4>${content}</div></li>`;
     const link = html`<a href=${znodeHash(path ?? "/")}>${path}</a>`;
     return html`<section class="card stack" aria-labelledby="title">
       <header>
@@ -89,13 +90,39 @@ export class WelcomeView extends PageElement {
         <p class="empty">Copse keeps small values, such as feature flags, and gives each change to every page and server that follows them.</p>
       </header>
       <ol class="stack">
-        ${step("Start with a flag", path !== null, path === null ? html`<div class="row"><button class="primary" ?disabled=${this.isOff} @click=${() => this.emit("ask", "first")}>${icon("plus")}Create a value</button></div>` : html`<p class="empty">${link} exists.</p>`)}
-        ${step("Follow it from a page or from Node", count > 0, html`<copse-copy .label=${"Code that follows the value"} .text=${this.#code}></copse-copy>`)}
-        ${step("See it arrive", count > 0, html`<p class="empty" role="status">${count > 0 ? html`${countOf(count, "subscriber")} ${count === 1 ? "follows" : "follow"} ${link}. Open it, and change it.` : "The first subscriber appears here."}</p>`)}
+        ${step(
+          "Start with a flag",
+          path !== null,
+          path === null
+            ? html`<div class="row"><button class="primary" ?disabled=${this.isOff}
+              @click=${() => this.emit("ask", "first")}>${icon("plus")}Create a value</button></div>`
+            : html`<p class="empty">${link} exists.</p>`,
+        )}
+        ${step(
+          "Follow it from a page or from Node",
+          count > 0,
+          html`<copse-copy .label=${"Code that follows the value"} .text=${this.#code}></copse-copy>`,
+        )}
+        ${step(
+          "See it arrive",
+          count > 0,
+          html`<p class="empty" role="status">${
+            count > 0
+              ? html`${countOf(count, "subscriber")} ${count === 1 ? "follows" : "follow"} ${link}. Open it, and change it.`
+              : "The first subscriber appears here."
+          }</p>`,
+        )}
       </ol>
       <p class="empty"><a href=${viewHash("guide")}>Read the guide</a> to forms, reviews and undo.</p>
     </section>
-    ${path !== null ? nothing : html`<ul class="features">${features.map(([name, title, text]) => html`<li class="card">${icon(name)}<div><h4>${title}</h4><p class="empty">${text}</p></div></li>`)}</ul>`}`;
+    ${
+      path !== null
+        ? nothing
+        : html`<ul class="features">${features.map(
+            ([name, title, text]) =>
+              html`<li class="card">${icon(name)}<div><h4>${title}</h4><p class="empty">${text}</p></div></li>`,
+          )}</ul>`
+    }`;
   }
 
   get #code(): string {

@@ -74,7 +74,8 @@ export class AclView extends PageElement {
       this.text = JSON.stringify(shown.acl, null, 2);
     };
     const whyNot = this.model.permissions.refusal("admin");
-    return html`<div class="row"><button ?disabled=${this.isOff || whyNot !== null} title=${whyNot ?? nothing} @click=${edit}>Edit ACL</button></div>`;
+    return html`<div class="row"><button ?disabled=${this.isOff || whyNot !== null}
+      title=${whyNot ?? nothing} @click=${edit}>Edit ACL</button></div>`;
   }
 
   #editor(text: string): TemplateResult {

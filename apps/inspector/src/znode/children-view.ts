@@ -91,7 +91,15 @@ export class ChildrenView extends PageElement {
         <td>${this.#link(name)}</td>
         <td class="mono">${value === null ? (dataLength === 0 ? "" : bytesOf(dataLength)) : previewOf(value)}</td>
         <td>${mtime === 0 ? "" : `${ageOf(mtime)} ago`}</td>
-        ${hasOwners ? html`<td>${owner === null ? "" : html`<a href=${sessionHash(owner)} title=${owner}>${this.model.clients.of(owner)}</a>`}</td>` : nothing}
+        ${
+          hasOwners
+            ? html`<td>${
+                owner === null
+                  ? ""
+                  : html`<a href=${sessionHash(owner)} title=${owner}>${this.model.clients.of(owner)}</a>`
+              }</td>`
+            : nothing
+        }
       </tr>`;
     };
     const heads = ["Name", "Value", "Changed", ...(hasOwners ? ["Owner"] : [])];

@@ -99,7 +99,8 @@ export class EditView extends PageElement {
     const base = edit?.base ?? editable(znode);
     const isLocked = this.#whyLocked !== null || edit?.isSaving === true;
     return html`<copse-form .text=${edit?.text ?? base} .base=${base} .name=${nameOf(this.path)} .schema=${this.#schema}
-      .hasFlags=${hasFlags(this.path, parsed(znode.data))} .violation=${this.#violation} .isLocked=${isLocked} @draft=${this.#onDraft}></copse-form>`;
+      .hasFlags=${hasFlags(this.path, parsed(znode.data))} .violation=${this.#violation}
+        .isLocked=${isLocked} @draft=${this.#onDraft}></copse-form>`;
   }
 
   get #whyLocked(): string | null {
@@ -157,7 +158,9 @@ export class EditView extends PageElement {
           ${this.#warning(edit, theirs)} ${this.#fault(edit)}
           <copse-difference .was=${theirs === null ? edit.base : editable(theirs)} .is=${edit.text}></copse-difference>
         </div>
-        <label class="why">Why<input name="why" maxlength="1000" autocomplete="off" placeholder="A note for your team" .value=${edit.why} @input=${(event: Event) => (edit.why = (event.target as HTMLInputElement).value.replace(/\p{Cc}/gu, " "))} /></label>
+        <label class="why">Why<input name="why" maxlength="1000" autocomplete="off"
+          placeholder="A note for your team" .value=${edit.why}
+          @input=${(event: Event) => (edit.why = (event.target as HTMLInputElement).value.replace(/\p{Cc}/gu, " "))} /></label>
         ${audienceOf(this.model.subscribers)}
         ${this.model.subscribers?.canary ? notice("note", "A rollout of this value is running. A save ends it.") : nothing}
         <div class="row buttons">
@@ -172,8 +175,15 @@ export class EditView extends PageElement {
     const { rollouts, subscribers } = this.model;
     const isOff = this.#isBlocked(edit) || this.znode === null || edit.text === edit.base;
     const isTrying = rollouts.of(edit.path)?.kind === "running";
-    return html`<button class="primary" ?disabled=${isOff} @click=${onlyFirstClick}>${this.#warnedText === edit.text ? "Save anyway" : "Save"}</button>
-      ${edit.isHex || !subscribers?.total ? nothing : html`<button type="button" ?disabled=${isOff || isTrying} title="Gives it to 1 %, 10 % and 50 % of the subscribers for a minute each, and withdraws it if they are in trouble" @click=${() => this.#save(edit, true)}>Try on a few first</button>`}`;
+    return html`<button class="primary" ?disabled=${isOff}
+      @click=${onlyFirstClick}>${this.#warnedText === edit.text ? "Save anyway" : "Save"}</button>
+      ${
+        edit.isHex || !subscribers?.total
+          ? nothing
+          : html`<button type="button" ?disabled=${isOff || isTrying}
+            title="Gives it to 1 %, 10 % and 50 % of the subscribers for a minute each, and withdraws it if they are in trouble"
+            @click=${() => this.#save(edit, true)}>Try on a few first</button>`
+      }`;
   }
 
   #choices(edit: Edit, theirs: LiveZnode): TemplateResult {

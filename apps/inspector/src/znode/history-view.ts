@@ -73,7 +73,11 @@ export class HistoryView extends PageElement {
     const { found, stat } = this;
     if (found.kind === "on" && found.listed.length > 0)
       return html`<copse-change-list .label=${"History"} .changes=${found.listed} .versions=${found.versions}></copse-change-list>
-        ${found.hasMore ? html`<div class="row"><button @click=${() => (this.limit += pageChanges)}>Older changes</button></div>` : nothing}`;
+        ${
+          found.hasMore
+            ? html`<div class="row"><button @click=${() => (this.limit += pageChanges)}>Older changes</button></div>`
+            : nothing
+        }`;
     if (stat === null) return nothing;
     switch (found.kind) {
       case "loading":
@@ -84,7 +88,12 @@ export class HistoryView extends PageElement {
           : notice("bad", sentence(found.error));
       case "off":
         return html`<p class="empty">This znode has no history. With a history you see who changed it and can restore earlier versions.</p>
-          ${this.model.standing?.isAdmin ? html`<div class="row"><button class="primary" ?disabled=${this.isOff} @click=${() => this.attempt(() => this.#turnOn())}>Keep the history of this znode and all below it</button></div>` : html`<p class="empty">An admin can turn it on.</p>`}`;
+          ${
+            this.model.standing?.isAdmin
+              ? html`<div class="row"><button class="primary" ?disabled=${this.isOff}
+                @click=${() => this.attempt(() => this.#turnOn())}>Keep the history of this znode and all below it</button></div>`
+              : html`<p class="empty">An admin can turn it on.</p>`
+          }`;
       case "on":
         return html`<p class="empty">Nothing has changed since the history was turned on.</p>`;
     }

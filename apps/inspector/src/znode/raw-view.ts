@@ -33,7 +33,11 @@ export class RawView extends PageElement {
       ])}
       ${lines.map(([name, text]) => html`<h3>${name}</h3><copse-copy .label=${name} .text=${text}></copse-copy>`)}
       <h3>Bytes${stat.dataLength > rawBytes ? `, the first ${numberOf(rawBytes)} of ${numberOf(stat.dataLength)}` : ""}</h3>
-      ${isDenied || head.length === 0 ? html`<p class="empty">${isDenied ? "Your identity may not read them." : "None."}</p>` : html`<pre tabindex="0" aria-label="Bytes">${hexOf(head)}</pre>`}`;
+      ${
+        isDenied || head.length === 0
+          ? html`<p class="empty">${isDenied ? "Your identity may not read them." : "None."}</p>`
+          : html`<pre tabindex="0" aria-label="Bytes">${hexOf(head)}</pre>`
+      }`;
   }
 }
 

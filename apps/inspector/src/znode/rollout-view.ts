@@ -167,7 +167,9 @@ export class RolloutView extends PageElement {
     if (driven.kind === "ended" && driven.result.outcome === "promoted")
       return notice(
         "good",
-        html`<p>Every step has passed, and all have the new value.${outside ? ` ${countOf(outside, "subscriber")} could not take part.` : ""}</p><p>${dismiss}</p>`,
+        html`<p>Every step has passed, and all have the new value.${
+          outside ? ` ${countOf(outside, "subscriber")} could not take part.` : ""
+        }</p><p>${dismiss}</p>`,
       );
     const again = (): void => {
       edits.set(path, driven.edit);

@@ -71,7 +71,9 @@ export class SubscribersView extends PageElement {
   override render(): TemplateResult {
     const hasRollout = this.isOnTrial || this.model.rollouts.of(this.znode.path) !== undefined;
     if (hasRollout) this.need(import("./rollout-view.ts"));
-    return html`${this.#counts()}${this.feedbackNotice}${hasRollout ? html`<copse-rollout .znode=${this.znode}></copse-rollout>` : nothing}`;
+    return html`${this.#counts()}${this.feedbackNotice}${
+      hasRollout ? html`<copse-rollout .znode=${this.znode}></copse-rollout>` : nothing
+    }`;
   }
 
   #counts(): Markup {

@@ -57,7 +57,11 @@ export class WhoView extends PageElement {
           html`<tr>
                 <td>${permission}</td>
                 <td class=${allowed ? "" : "no"}>${allowed ? "yes" : "no"}</td>
-                <td class="words">${because}${rules.length === 0 ? "" : ` (rules that match: ${rules.map(({ index, granted }) => `${index}${granted ? " grants" : ""}`).join(", ")})`}</td>
+                <td class="words">${because}${
+                  rules.length === 0
+                    ? ""
+                    : ` (rules that match: ${rules.map(({ index, granted }) => `${index}${granted ? " grants" : ""}`).join(", ")})`
+                }</td>
               </tr>`,
       ),
     );

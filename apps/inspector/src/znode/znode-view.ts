@@ -85,7 +85,14 @@ export class ZnodeView extends PageElement {
         const create = (): unknown =>
           this.attempt(() => copse.create(path, null, { parents: true }));
         return html`${notice("note", "There is no such znode now. It is shown here as soon as it is created.")}
-          ${copse.isReadOnly ? nothing : html`<div class="row"><button ?disabled=${this.isOff || permissions.refusal("create") !== null} title=${permissions.refusal("create") ?? nothing} @click=${create}>Create it, empty</button></div>`}
+          ${
+            copse.isReadOnly
+              ? nothing
+              : html`<div class="row"><button
+                ?disabled=${this.isOff || permissions.refusal("create") !== null}
+                title=${permissions.refusal("create") ?? nothing}
+                @click=${create}>Create it, empty</button></div>`
+          }
           ${this.model.edits.has(path) ? this.#editor(null, false) : nothing}
           ${this.#history(path, null)}`;
       }
@@ -111,7 +118,13 @@ export class ZnodeView extends PageElement {
       <nav class="tabs" aria-label="Znode views">
         ${tabs.map(([title, own]) => link(Object.keys(own)[0]!, title, own === parts))}
       </nav>
-      ${this.tab === "data" ? nothing : html`<nav class="segments" aria-label="Parts">${Object.entries(parts).map(([tab, title]) => link(tab, title, tab === this.tab))}</nav>`}
+      ${
+        this.tab === "data"
+          ? nothing
+          : html`<nav class="segments" aria-label="Parts">${Object.entries(parts).map(
+              ([tab, title]) => link(tab, title, tab === this.tab),
+            )}</nav>`
+      }
       ${mayAsk && this.tab === "data" ? keyed(path, html`<copse-subscribers .znode=${znode}></copse-subscribers>`) : nothing}
       ${keyed(path, this.#tabContent(znode))}
     `;
@@ -128,7 +141,9 @@ export class ZnodeView extends PageElement {
     const size = dataLength < 1_024 ? countOf(dataLength, "byte") : bytesOf(dataLength);
     const children = `${numberOf(numChildren)} ${numChildren === 1 ? "child" : "children"}`;
     return html`<p class="facts empty">
-      ${kind}Version ${version}${mtime === 0 ? "" : html` · <span title=${timeOf(mtime)}>changed ${ageOf(mtime)} ago</span>`}${dataLength === 0 ? "" : ` · ${size}`}${numChildren === 0 ? "" : ` · ${children}`}
+      ${kind}Version ${version}${
+        mtime === 0 ? "" : html` · <span title=${timeOf(mtime)}>changed ${ageOf(mtime)} ago</span>`
+      }${dataLength === 0 ? "" : ` · ${size}`}${numChildren === 0 ? "" : ` · ${children}`}
     </p>`;
   }
 
@@ -142,7 +157,8 @@ export class ZnodeView extends PageElement {
       act: () => void,
       whyNot: string | null = null,
     ): TemplateResult =>
-      html`<button class=${style} ?disabled=${connection !== "connected" || whyNot !== null} title=${whyNot ?? nothing} @click=${act}>${title}</button>`;
+      html`<button class=${style} ?disabled=${connection !== "connected" || whyNot !== null}
+        title=${whyNot ?? nothing} @click=${act}>${title}</button>`;
     const item = (kind: DialogKind, title: string, whyNot: string | null = null): TemplateResult =>
       button(
         `quiet ${kind === "delete" ? "danger" : ""}`,
@@ -164,13 +180,35 @@ export class ZnodeView extends PageElement {
       this.model.setEdit(path, editOf(znode));
     };
     return html`<div class="actions">
-      ${canWrite && isEditable && !edits.has(path) ? button(isFolder || this.#isForm(znode) || isCronState(parsed(znode.data)) ? "" : "primary", html`${icon("edit")}<span class=${isFolder ? "label" : ""}>Edit</span>`, begin, permissions.refusal("write")) : nothing}
-      ${canWrite && stat.ephemeralOwner === null ? button(isFolder && this.tab === "data" && !edits.has(path) ? "primary" : "", html`${icon("plus")}<span class="label">New child</span>`, () => this.emit("ask", "create"), noCreate) : nothing}
+      ${
+        canWrite && isEditable && !edits.has(path)
+          ? button(
+              isFolder || this.#isForm(znode) || isCronState(parsed(znode.data)) ? "" : "primary",
+              html`${icon("edit")}<span class=${isFolder ? "label" : ""}>Edit</span>`,
+              begin,
+              permissions.refusal("write"),
+            )
+          : nothing
+      }
+      ${
+        canWrite && stat.ephemeralOwner === null
+          ? button(
+              isFolder && this.tab === "data" && !edits.has(path) ? "primary" : "",
+              html`${icon("plus")}<span class="label">New child</span>`,
+              () => this.emit("ask", "create"),
+              noCreate,
+            )
+          : nothing
+      }
       ${menu(
         html`<summary class="button">${icon("more")}<span class="label">More</span></summary>`,
         html`${item("export", "Export")}
           ${canWrite ? item("import", "Import", noCreate) : nothing}
-          ${canWrite && path !== "/" ? html`${item("copy", "Copy to …")}${item("move", "Move to …", noDelete)}<hr />${item("delete", "Delete", noDelete)}` : nothing}`,
+          ${
+            canWrite && path !== "/"
+              ? html`${item("copy", "Copy to …")}${item("move", "Move to …", noDelete)}<hr />${item("delete", "Delete", noDelete)}`
+              : nothing
+          }`,
       )}
     </div>`;
   }
@@ -245,7 +283,11 @@ export class ZnodeView extends PageElement {
     // The editor stays open when a draft becomes valid again.
     if (!isForm && edits.has(path)) this.prefersJson = true;
     return html`${isCronState(value) ? html`<copse-cron .state=${value} .stat=${znode.stat}></copse-cron>` : nothing}
-      ${this.#hasForm(znode) ? html`<div class="segments" role="group" aria-label="Show as">${choice("Form", false)}${choice("JSON", true)}</div>` : nothing}
+      ${
+        this.#hasForm(znode)
+          ? html`<div class="segments" role="group" aria-label="Show as">${choice("Form", false)}${choice("JSON", true)}</div>`
+          : nothing
+      }
       ${isForm || edits.has(path) ? this.#editor(znode, isForm) : this.#data(znode)}`;
   }
 
@@ -261,12 +303,18 @@ export class ZnodeView extends PageElement {
     const isLong = data.length > headUnits && !this.isWhole;
     const shown = isLong ? data.slice(0, headUnits) : pretty(data);
     return html`<pre tabindex="0" aria-label="Data">${isLong || parsed(data) === undefined ? shown : coloured(shown)}</pre>
-      ${isLong ? html`<div class="row"><button @click=${() => (this.isWhole = true)}>Show all ${numberOf(data.length)} characters</button></div>` : nothing}`;
+      ${
+        isLong
+          ? html`<div class="row"><button
+            @click=${() => (this.isWhole = true)}>Show all ${numberOf(data.length)} characters</button></div>`
+          : nothing
+      }`;
   }
 
   #editor(znode: LiveZnode | null, isForm: boolean): TemplateResult {
     this.need(import("./edit-view.ts"));
-    return html`<copse-edit .path=${this.model.selectedPath} .znode=${znode} .isForm=${isForm} @begun=${() => (this.feedback = null)} @ended=${this.#onEnd}></copse-edit>`;
+    return html`<copse-edit .path=${this.model.selectedPath} .znode=${znode} .isForm=${isForm}
+      @begun=${() => (this.feedback = null)} @ended=${this.#onEnd}></copse-edit>`;
   }
 
   /** The outcome of an action stays in view, wherever the page is scrolled to. */
@@ -280,7 +328,12 @@ export class ZnodeView extends PageElement {
     const isUndoable = saved !== null && feedback.text === savedText(saved);
     return html`<div class="toast card ${feedback.tone}" role=${feedback.tone === "bad" ? "alert" : "status"} tabindex="-1">
       ${icon(feedback.tone)}<span>${feedback.text}</span>
-      ${isUndoable ? html`<button ?disabled=${this.isOff} @click=${(event: MouseEvent) => event.detail < 2 && this.#undo(saved)}>${icon("undo")}Undo</button>` : nothing}
+      ${
+        isUndoable
+          ? html`<button ?disabled=${this.isOff}
+            @click=${(event: MouseEvent) => event.detail < 2 && this.#undo(saved)}>${icon("undo")}Undo</button>`
+          : nothing
+      }
       <button class="quiet" aria-label="Close this message" @click=${dismiss}>${icon("close")}</button>
     </div>`;
   }
