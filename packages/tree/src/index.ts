@@ -53,7 +53,7 @@ export {
   largePrintOf,
 } from "./large-value.ts";
 export type { Change } from "./operations/change.ts";
-export { isQuotaPath, type Quota, type QuotaUse, quotaPath } from "./operations/quota.ts";
+export { type Quota, type QuotaUse, quotaPath } from "./operations/quota.ts";
 export { schemaPolicyOf } from "./operations/schema-check.ts";
 /** `Proved` is the name of earlier releases. */
 export {
@@ -62,6 +62,7 @@ export {
   proofRefusal,
 } from "./operations/write-identities.ts";
 export { isRulesWrite } from "./operations/write-rules.ts";
+export { isQuotaPath } from "./quota-paths.ts";
 /** `Seen` is the name of earlier releases. */
 export type { TreeReader, ZnodeAtPath, ZnodeAtPath as Seen } from "./reader.ts";
 export * from "./released-encoders.ts";

@@ -24,9 +24,10 @@ import { isAdmin, isShown, permits } from "./access/permission.ts";
 import { triedAt } from "./canaries.ts";
 import { type TxnFormat, txnFormat } from "./formats.ts";
 import { coveredBy, hasSchema, policiesMax, policyOf } from "./history/policy.ts";
-import { governedBy, quotaOf, quotasMax } from "./operations/quota.ts";
+import { quotaOf, quotasMax } from "./operations/quota.ts";
 import type { Work } from "./operations/work.ts";
 import { isRulesWrite } from "./operations/write-rules.ts";
+import { governedBy } from "./quota-paths.ts";
 import type { Tree } from "./tree.ts";
 
 export interface ReservedKind {

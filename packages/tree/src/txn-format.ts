@@ -1,6 +1,6 @@
 /** The format of the entry that holds a txn. It is at least the one that the txn declares. */
 import { newerFormat, type TxnFormat, txnFormat } from "./formats.ts";
-import { isQuotaPath } from "./operations/quota.ts";
+import { isQuotaPath } from "./quota-paths.ts";
 import type { Txn } from "./txn.ts";
 import { type AnyWrite, opOf } from "./write-ops.ts";
 

@@ -9,7 +9,7 @@
  *   limits.
  */
 import { isReserved, type Permission } from "@copse/protocol";
-import { governedBy, isQuotaPath } from "../operations/quota.ts";
+import { governedBy, isQuotaPath } from "../quota-paths.ts";
 import { Acl, type Caller, mayDo, mayDoByName, passesAll } from "./acl.ts";
 import { ResultCache } from "./result-cache.ts";
 import { grantedTo, type Rule, type RuleGrant, type RulesDocument } from "./rules-document.ts";

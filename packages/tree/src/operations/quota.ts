@@ -8,9 +8,10 @@
  * Invariant: the table equals the data of those znodes, or it is empty and is rebuilt at the next
  * use. So it is not part of the state.
  */
-import { depthOf, documentIn, isWithin, joinPath, quotaRoot, type Value } from "@copse/protocol";
+import { depthOf, documentIn, joinPath, quotaRoot, type Value } from "@copse/protocol";
 import { PathTrie } from "../collections/path-trie.ts";
 import { SortedList } from "../collections/sorted-list.ts";
+import { governedBy } from "../quota-paths.ts";
 import type { Znode } from "../znode.ts";
 
 /** Soft limits only warn. A znode counts itself. */
@@ -60,11 +61,6 @@ export function quotaOf(value: Value | null): Quota | null | string {
 
 export function quotaPath(path: string): string {
   return path === "/" ? quotaRoot : quotaRoot + path;
-}
-
-/** The path that the quota at this path limits. */
-export function governedBy(path: string): string {
-  return path === quotaRoot ? "/" : path.slice(quotaRoot.length);
 }
 
 const lookedAtMax = 1_000;
@@ -210,8 +206,4 @@ function* below(
     for (const child of next.znode.children?.after(null) ?? [])
       stack.push({ path: joinPath(next.path, child.name), znode: child });
   }
-}
-
-export function isQuotaPath(path: string): boolean {
-  return isWithin(path, quotaRoot);
 }

@@ -23,9 +23,9 @@ import {
 import { type Caller, mayDo } from "../access/acl.ts";
 import type { Rules } from "../access/rules.ts";
 import { needs } from "../access/single-write.ts";
+import { isQuotaPath } from "../quota-paths.ts";
 import type { Tree } from "../tree.ts";
 import { pathOf, type Znode } from "../znode.ts";
-import { isQuotaPath } from "./quota.ts";
 
 export function ruleRefusal(tree: Tree, write: SingleWrite, caller: Caller): Refusal | null {
   const { rules } = tree;

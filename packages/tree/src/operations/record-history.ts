@@ -3,10 +3,10 @@
  * changes back from the history.
  */
 import type { Caller } from "../access/acl.ts";
-import type { Work } from "../operations/work.ts";
+import { historyAuthor } from "../history/history-authors.ts";
+import { coveredBy, policyOf } from "../history/policy.ts";
 import type { WriteTxn } from "../txn.ts";
-import { historyAuthor } from "./history-authors.ts";
-import { coveredBy, policyOf } from "./policy.ts";
+import type { Work } from "./work.ts";
 
 /** New policies apply first, also to the changes of the txn that sets them. */
 export function recordHistory(work: Work, txn: WriteTxn, caller: Caller): void {
