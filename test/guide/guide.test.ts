@@ -93,7 +93,7 @@ describe("the guide", () => {
   // After the build, so that the pages of the reference compete too.
   long("has a search that finds the right page first", () => {
     const wanted = {
-      "Next.js": "/frameworks#next-js-and-server-rendering",
+      "Next.js": "/next#next-js",
       staging: "/second-day#run-staging-beside-production",
       rotate: "/second-day#rotate-the-signing-key",
       timeout: "/concepts/sessions#choosing-a-timeout",
