@@ -291,7 +291,10 @@ describe("installed in an empty folder", () => {
 
   it("the code of the README and the guide runs as pasted", async () => {
     const pages = readdirSync(join(root, "apps/docs"), { recursive: true, encoding: "utf8" })
-      .filter((name) => name.endsWith(".md") && !/node_modules|^reference|^production|^second-day/.test(name))
+      .filter(
+        (name) =>
+          name.endsWith(".md") && !/node_modules|^reference|^production|^second-day/.test(name),
+      )
       .map((name) => `apps/docs/${name}`);
     let count = 0;
     // Each start of tsx takes a second, and test/guide runs the same blocks.
