@@ -1,7 +1,7 @@
 /** Ten processes share 4 000 keys on three members, with the rules and budgets of `copse init`. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
@@ -13,31 +13,35 @@ import { cpuUs } from "./systems.js";
 const [keyCount, workerCount] = [4_000, 10];
 const restMs = 5_000;
 
+/** For each key that has moved once: the time between its owners. */
+function gapsOf(events) {
+  const timesOf = (kind) =>
+    new Map(events.filter(({ what }) => what === kind).map(({ key, at }) => [key, at]));
+  const starts = timesOf("start");
+  return [...timesOf("end")].map(([key, at]) => starts.get(key) - at);
+}
+
 export async function measureOwners({ begin, port }) {
   const folder = mkdtempSync(join(tmpdir(), "copse-bench-init-"));
-  const { flags, tokenOf } = initHub(join(folder, "hub"), port + 1);
-  const hub = await begin("copse", 3, port, flags);
+  const { config, tokenOf } = initHub(join(folder, "hub"), port + 1);
+  // All three members share the file, so it must not contain the addresses of one of them.
+  const { adminListen, advertise, ...shared } = JSON.parse(readFileSync(config, "utf8"));
+  writeFileSync(config, JSON.stringify(shared));
+  const hub = await begin("copse", 3, port, ["--config", config]);
   const [urls, token] = [hub.ports.map((one) => `ws://127.0.0.1:${one}`), tokenOf("worker")];
   const copse = await connect(urls, { token });
   const create = (key) => copse.create(`/jobs/bots/keys/bot-${key}`, "", { parents: true });
   await Promise.all(Array.from({ length: keyCount }, (_, key) => create(key)));
-  const owners = new Map();
-  const endedAt = new Map();
-  const gaps = [];
-  let [starts, changedAt] = [0, performance.now()];
-  const hear = ({ what, name, key, at }) => {
+  // Lines of different workers arrive in any order, so only their sums and their times count.
+  const events = [];
+  let [owned, changedAt] = [0, performance.now()];
+  const hear = (event) => {
+    events.push(event);
+    owned += event.what === "start" ? 1 : -1;
     changedAt = performance.now();
-    if (what === "end") {
-      endedAt.set(key, at);
-      if (owners.get(key) === name) owners.delete(key);
-      return;
-    }
-    starts++;
-    owners.set(key, name);
-    if (endedAt.has(key)) gaps.push(at - endedAt.get(key));
   };
   const settled = async () => {
-    while (owners.size < keyCount || performance.now() - changedAt < 2_000) await after(50);
+    while (owned !== keyCount || performance.now() - changedAt < 2_000) await after(50);
   };
   const startedAt = performance.now();
   const workers = Array.from({ length: workerCount }, (_, at) => {
@@ -51,18 +55,19 @@ export async function measureOwners({ begin, port }) {
     createInterface({ input: child.stdout }).on("line", (line) => hear(JSON.parse(line)));
     return child;
   });
-  const stop = (child) => child.kill() && once(child, "exit");
+  const stop = (child) => child.kill() && once(child, "close");
   try {
     await settled();
     const figures = {
       "all keys have an owner, ms": Math.round(changedAt - startedAt),
-      "starts for each key": starts / keyCount,
+      "starts for each key": events.filter(({ what }) => what === "start").length / keyCount,
     };
     await Promise.all(workers.splice(4).map(stop));
     await settled();
-    gaps.length = 0;
+    events.length = 0;
     await stop(workers.pop());
     await settled();
+    const gaps = gapsOf(events);
     const look = async () => {
       await copse.sync();
       return [copse.zxid, workers.reduce((sum, { pid }) => sum + cpuUs(pid), 0)];

@@ -12,5 +12,5 @@ export function initHub(folder, port) {
   const tokenOf = (role) =>
     copse("token", "create", role, "--role", role, "--config", config).trim();
   // Its port for operators would be that of another hub.
-  return { flags: ["--config", config, "--admin-listen", "127.0.0.1:0"], tokenOf };
+  return { config, flags: ["--config", config, "--admin-listen", "127.0.0.1:0"], tokenOf };
 }
