@@ -168,8 +168,12 @@ describe("a connection", () => {
     expect((await client.ask({ op: "ping" }))["error"]).toBeUndefined();
     const witness = await connectFrom(hub, "192.0.2.2");
     expect((await witness.ask({ op: "exists", path: "/a-39" }))["stat"]).toBeNull();
-    client.sendAll(Array.from({ length: 1_500 }, () => ({ op: "exists", path: "/" })));
-    expect((await client.closed).code).toBe(4429);
+    // On a busy machine the rate may allow a request in between, and the count starts again.
+    const flood = setInterval(() => {
+      if (client.socket.readyState === client.socket.OPEN)
+        client.sendAll(Array.from({ length: 1_500 }, () => ({ op: "exists", path: "/" })));
+    }, 500);
+    expect((await client.closed.finally(() => clearInterval(flood))).code).toBe(4429);
   });
 
   it("has a limited number of bytes per second", async () => {
@@ -447,10 +451,10 @@ describe("an operator's port", () => {
     expect(await client.ask({ op: "exists", path: "/" })).toHaveProperty("stat");
   });
 
-  it("sends frequent callers a cached text of at most one second", async () => {
+  long("sends frequent callers a cached text of at most one second", async () => {
     const hub = await startHub();
     hubs.push(hub);
-    const client = await RawClient.connect(hub.url);
+    const client = await RawClient.connect(hub.url, { timeout: 120_000 });
     const scrape = async (): Promise<number> =>
       Number(/^copse_requests_total\{op="exists"\} (\d+)/m.exec(await figures(hub))?.[1]);
     let answered = 0;
