@@ -336,9 +336,7 @@ const writeOps: { readonly [Op in AnyWrite["op"]]: WriteOp<Extract<AnyWrite, { o
 
 /** The row accepts only writes of this write's op. */
 export function opOf({ op }: AnyWrite): WriteOp {
-  // A write needs its row nine times, and a lookup by a variable name is slow.
-  const row = op === "set" ? writeOps.set : op === "create" ? writeOps.create : writeOps[op];
-  return row as WriteOp;
+  return writeOps[op] as WriteOp;
 }
 
 /** The single writes that any op would make in this state. */
