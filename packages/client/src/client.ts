@@ -441,7 +441,9 @@ export class Copse extends Operations {
       );
       return () => this.#outbox.giveUp(pending!);
     });
-    this.#session.flushCall();
+    // A participant's report must leave before its store's, and before its page or process ends.
+    if (message["op"] === "participate") this.#session.flush();
+    else this.#session.flushCall();
     return answer;
   }
 }
