@@ -13,7 +13,7 @@ import type { RolloutValue } from "@copse/recipes/rollout";
 import { type DiffSide, linesOfValue, printDifference } from "../differences.ts";
 import { rehearse, tryMulti } from "../dry-run.ts";
 import { HeldError, UsageError } from "../exit-code.ts";
-import { applierName, driftOf, type PlannedApply, withoutDrifted } from "../folders/drift.ts";
+import { driftOf, type PlannedApply, withoutDrifted } from "../folders/drift.ts";
 import { isReordered, isSameValue } from "../folders/file-values.ts";
 import {
   type FolderContent,
@@ -23,7 +23,7 @@ import {
 } from "../folders/folder-reading.ts";
 import { GitFolder } from "../folders/git-folder.ts";
 import { planSchemas, type SchemaChanges } from "../stored-schemas.ts";
-import { note, print, type SharedFlags, withClient } from "../terminal.ts";
+import { applierName, note, print, type SharedFlags, withClient } from "../terminal.ts";
 import { rolloutsBelow, settleRollouts } from "./other-rollouts.ts";
 import { canaryText, clientFor, drive, type RolloutFlags } from "./rollout.ts";
 

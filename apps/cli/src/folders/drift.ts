@@ -12,11 +12,8 @@ import { parentOf, relativePath } from "@copse/client/path";
 import type { CarriedZnode } from "@copse/client/subtree";
 import type { RestorePlan } from "@copse/client/subtree-restore";
 import { historyStartOf, isHistoryOff } from "../commands/history-policy.ts";
-import { commandName } from "../terminal.ts";
+import { applierName, commandName } from "../terminal.ts";
 import { GitFolder } from "./git-folder.ts";
-
-/** The name of the command's client, which the history keeps with each change. */
-export const applierName = "copse apply";
 
 export interface PlannedApply {
   readonly folder: string;
