@@ -15,7 +15,7 @@ const root = join(import.meta.dirname, "..");
 const read = (file: string): string => readFileSync(join(root, file), "utf8");
 const manifest = JSON.parse(read("package.json")) as Manifest;
 const exported = ["client", "recipes", "react", "openfeature", "testing"];
-const imported = ["protocol", "raft", "tree", "log", "replica"];
+const imported = ["protocol", "raft", "tree", "log", "schemas", "replica"];
 const packages = [...exported, ...imported].map(
   (name) => JSON.parse(read(`packages/${name}/package.json`)) as Manifest,
 );

@@ -378,7 +378,7 @@ describe("lock and elect", () => {
     expect(code).toBe(7);
     expect(out).toMatch(/^\d+ \/locks\/cli\/lock-0000000000\n$/);
     expect((await copse(hub.url, "elect", "/election/cli", "--", "echo", "led")).out).toBe("led\n");
-    expect(await run("ls", "/locks/cli")).toBe("");
+    expect((await copse(hub.url, "ls", "/locks/cli")).err).toContain("NO_NODE");
   });
 
   it.each(["lost", "ended"])(

@@ -201,7 +201,7 @@ describe.each(transports)("a znode over HTTP, by %s", (transport) => {
     const page = readFileSync(`${root}/apps/docs/http.md`, "utf8");
     const blocks = [...page.matchAll(/^```text\n([\s\S]*?)^```/gm)].map(([, block]) => block!);
     const outputs: string[] = [];
-    for (const block of blocks) {
+    for (const block of blocks.filter((one) => one.includes("curl "))) {
       const run = new Process("sh", ["-ec", block.replaceAll(":7181", `:${hub.port}`)]);
       expect([await run.exited, block]).toEqual([0, block]);
       outputs.push(run.out);

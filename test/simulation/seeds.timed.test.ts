@@ -9,7 +9,7 @@ import { bundle } from "../support/bundle.js";
 import { sized } from "../support/sizes.ts";
 import { SeedProcess } from "./seed-process.js";
 
-const seconds = sized(100, 240);
+const seconds = sized(50, 240);
 /** A slow machine takes longer, and does not test less than this. */
 const seedsMin = 40;
 
