@@ -164,8 +164,12 @@ it("key rotate and retire reach all members' folders, and token list tells the r
     tokenFrom(config, "new", "reader"),
     tokenFrom(config, "gone", "worker"),
   ]);
-  const isAccepted = async (token: string): Promise<boolean> =>
-    (await copse(url, "--token", token, "whoami")).code === 0;
+  // Only a connect: a call that the retirement interrupts would wait for a new token.
+  const isAccepted = (token: string): Promise<boolean> =>
+    connect(url, { token }).then(
+      (client) => client.close().then(() => true),
+      () => false,
+    );
   await until(() => isAccepted(fresh));
   expect(await isAccepted(old)).toBe(true);
   expect((await onFolder("revoke", "gone")).err).not.toContain("unknown");

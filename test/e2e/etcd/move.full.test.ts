@@ -7,7 +7,6 @@ import { EnsembleProcesses, type MemberProcess, metric } from "../../support/ens
 import { readInto, Writer } from "../../support/ensemble-clients.ts";
 import { EtcdProcesses, hasEtcd } from "../../support/etcd.ts";
 import { copse, killAll, until } from "../../support/processes.ts";
-import { isFull, long } from "../../support/sizes.ts";
 
 const isHere = hasEtcd("moves to etcd and back");
 
@@ -23,7 +22,7 @@ async function start(count: number): Promise<{ etcd: EtcdProcesses; ensemble: En
 }
 
 describe.runIf(isHere)("an ensemble that moves", () => {
-  it.each(isFull ? [1, 3] : [1])(
+  it.each([1, 3])(
     "[O24] keeps sessions, subscriptions and every acknowledged write: %i members",
     { timeout: 180_000 },
     async (count) => {
@@ -71,7 +70,7 @@ describe.runIf(isHere)("an ensemble that moves", () => {
     },
   );
 
-  long("stays and continues if etcd does not answer", async () => {
+  it("stays and continues if etcd does not answer", async () => {
     const { etcd, ensemble } = await start(3);
     const client = await connect(ensemble.urls);
     await client.create("/a", "before");
@@ -90,7 +89,7 @@ describe.runIf(isHere)("an ensemble that moves", () => {
     await client.close();
   });
 
-  long("includes a member that was cut off or down meanwhile", async () => {
+  it("includes a member that was cut off or down meanwhile", async () => {
     const { ensemble } = await start(3);
     const leader = await ensemble.leader();
     const [asleep, other] = ensemble.members.filter((one) => one !== leader) as [
