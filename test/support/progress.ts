@@ -3,6 +3,7 @@
  * the counts for the summary of `npm test`, in the file that `COPSE_TEST_SUMMARY` names.
  */
 import { writeFileSync } from "node:fs";
+import { basename } from "node:path";
 import type { SerializedError, UserConsoleLog } from "vitest";
 import type { Reporter, TestCase, TestModule, TestSpecification, Vitest } from "vitest/node";
 
@@ -35,6 +36,8 @@ export class Progress implements Reporter {
   readonly #skipped: Record<string, number> = {};
   /** The end of each running test's console output, which is shown only if the test fails. */
   readonly #output = new Map<string, string>();
+  /** The files that have begun and not ended, oldest first. */
+  readonly #running = new Set<string>();
   #passed = 0;
   #files = 0;
   #filesDone = 0;
@@ -53,6 +56,10 @@ export class Progress implements Reporter {
   onTestRunStart(files: readonly TestSpecification[]): void {
     this.#files = files.length;
     if (this.#isBrief) this.#timer = setInterval(() => this.#showProgress(), updateMs).unref();
+  }
+
+  onTestModuleQueued(file: TestModule): void {
+    this.#running.add(file.relativeModuleId);
   }
 
   onUserConsoleLog({ taskId, content }: UserConsoleLog): void {
@@ -77,6 +84,7 @@ export class Progress implements Reporter {
   onTestModuleEnd(file: TestModule): void {
     this.#filesDone++;
     const name = file.relativeModuleId;
+    this.#running.delete(name);
     const tests = [...file.children.allTests()];
     const errors = [file, ...file.children.allSuites()].flatMap((suite) => suite.errors());
     const need = needIn(errors);
@@ -120,7 +128,10 @@ export class Progress implements Reporter {
     const seconds = Math.round((Date.now() - this.#startedAt) / 1_000);
     const time = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
     const counts = `${this.#passed} tests, ${this.#failed.length} failures`;
-    const line = `${time}  ${this.#filesDone} of ${this.#files} files, ${counts}`;
+    // If a run hangs, this is where.
+    const [oldest] = this.#running;
+    const waiting = oldest === undefined ? "" : `; ${basename(oldest, ".test.ts")}`;
+    const line = `${time}  ${this.#filesDone} of ${this.#files} files, ${counts}${waiting}`;
     process.stdout.write(process.stdout.isTTY ? clearLine + line : `${line}\n`);
   }
 }
