@@ -117,3 +117,32 @@ it.concurrent("[A13] so does removing an admin, or an issuer", async () => {
   edit((identity) => identity.issuers.pop());
   expect((await bob!.closed).code).toBe(4401);
 });
+
+it.concurrent("a command ends if its key is removed, unless it can get a new token from a file", async () => {
+  const { url, hub, folder, tokenOf, edit } = await startFolder();
+  const token = await tokenOf("ada", "admin");
+  const file = join(folder, "ada.token");
+  writeFileSync(file, token);
+  const run = (...args: string[]) =>
+    new Process(process.execPath, [command, "--url", url, ...args]);
+  const watching = run("--token", token, "watch", "/config/a");
+  const renewing = run("--token-file", file, "watch", "/config/a", "--count", "1000");
+  const holding = run("--token", token, "lock", "/locks/a");
+  await holding.printed(/locked/);
+  await copse(url, "--token", token, "create", "/config/a", "0");
+  await until(async () => {
+    await copse(url, "--token", token, "set", "/config/a", "old");
+    return [watching, renewing].every(({ out }) => out.includes("old"));
+  });
+
+  writeFileSync(join(folder, "new-secret"), "n".repeat(40));
+  edit(({ issuers }) => (issuers[0].keys.secretFiles = ["new-secret"]));
+  await hub.printed(/read the identity file/);
+  expect([await watching.exited, await holding.exited]).toEqual([6, 5]);
+  expect(watching.err).toContain("AUTH_FAILED");
+  writeFileSync(file, await tokenOf("ada", "admin"));
+  await until(async () => {
+    await copse(url, "--token-file", file, "set", "/config/a", "new");
+    return renewing.out.includes("new");
+  });
+});

@@ -164,12 +164,8 @@ it("key rotate and retire reach all members' folders, and token list tells the r
     tokenFrom(config, "new", "reader"),
     tokenFrom(config, "gone", "worker"),
   ]);
-  // Only a connect: a call that the retirement interrupts would wait for a new token.
-  const isAccepted = (token: string): Promise<boolean> =>
-    connect(url, { token }).then(
-      (client) => client.close().then(() => true),
-      () => false,
-    );
+  const isAccepted = async (token: string): Promise<boolean> =>
+    (await copse(url, "--token", token, "whoami")).code === 0;
   await until(() => isAccepted(fresh));
   expect(await isAccepted(old)).toBe(true);
   expect((await onFolder("revoke", "gone")).err).not.toContain("unknown");

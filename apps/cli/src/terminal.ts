@@ -111,11 +111,51 @@ export async function withClient(
     const why = error.message.replace(/^TIMEOUT: /, "");
     throw new CopseError("UNAVAILABLE", `${why}. ${await readinessOf(url)}`);
   });
+  let failure: CopseError | undefined;
+  // Closing ends the work in its usual way, which stops a child and removes temporary files.
+  const stopWatching = onHopeless(copse, shared, (error) => {
+    failure ??= error;
+    void copse.close();
+  });
   try {
     await Promise.race([work(copse), unsupported(copse, waitMs)]);
+    // A stream ends without an error if its client is closed.
+    if (failure !== undefined && process.exitCode === undefined) throw failure;
+  } catch (error) {
+    throw isCopseError(error, "CLOSED") ? (failure ?? error) : error;
   } finally {
+    stopWatching();
     await copse.close();
   }
+}
+
+/** Longer than an election or a restart, which a command sits out. */
+const reconnectMsMin = 30_000;
+/** True for a command that runs until it is interrupted. */
+let isLasting = false;
+
+/**
+ * The client reconnects for ever, but a command must end: if its token is refused, or if the hub
+ * stays unreachable. A lasting command waits for the hub, and for a new token in its token file.
+ */
+function onHopeless(
+  copse: Copse,
+  { tokenFile, waitMs }: SharedFlags,
+  fail: (error: CopseError) => void,
+): () => void {
+  const patienceMs = Math.max(waitMs, reconnectMsMin);
+  let lostAt: number | undefined;
+  // The status changes with each attempt to connect.
+  return copse.status.subscribe(({ state, reason }) => {
+    lostAt = state === "connected" ? undefined : (lostAt ?? performance.now());
+    // While a session lives, its locks hold, and its writes may still be answered.
+    if (lostAt === undefined || state === "closed" || copse.sessionId !== null) return;
+    if (copse.refusal !== null && !(isLasting && tokenFile !== undefined)) fail(copse.refusal);
+    else if (!isLasting && performance.now() - lostAt >= patienceMs) {
+      const lost = `the connection was lost, and there was no new one in ${patienceMs} ms`;
+      fail(new CopseError("UNAVAILABLE", `${lost}: ${reason ?? "no answer"}`));
+    }
+  });
 }
 
 /**
@@ -161,6 +201,7 @@ export function tokenIn(file: string): string {
 
 /** A second signal ends the command, unless `isProtecting`. */
 export function interruptSignal(isProtecting: () => boolean = () => false): AbortSignal {
+  isLasting = true;
   const controller = new AbortController();
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const)
     process.on(signal, () => {
