@@ -7,7 +7,18 @@ import { lock } from "@copse/recipes/lock";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { metric } from "../support/ensemble.ts";
 import { temporaryFolder } from "../support/hub.ts";
-import { freePort, killAll, root, type ServedHub, serve } from "../support/processes.ts";
+import {
+  command,
+  copse,
+  freePort,
+  killAll,
+  Process,
+  root,
+  type ServedHub,
+  serve,
+  until,
+} from "../support/processes.ts";
+import { long } from "../support/sizes.ts";
 
 let hub: ServedHub;
 const children: ChildProcess[] = [];
@@ -108,6 +119,46 @@ describe("a mebibyte of text with many escapes", () => {
     await client.multi([{ op: "set", path: "/escapes", data: text }]);
     await expect(client.set("/escapes", `${text}x`)).rejects.toMatchObject({ code: "TOO_LARGE" });
     expect((await client.get("/escapes")).data === text).toBe(true);
+    await client.close();
+  });
+});
+
+long("a command gives up if its hub stays down, but `watch` waits for it", async () => {
+  const [data, port] = [temporaryFolder("down"), await freePort()];
+  const own = await serve(data, port);
+  const run = (...args: string[]) =>
+    new Process(process.execPath, [command, "--url", own.url, ...args]);
+  await copse(own.url, "create", "/a", "old");
+  const watching = run("watch", "/a");
+  const polling = run("subscribers", "/a", "--until", "100", "--wait", "1h");
+  await until(async () => (await metric(port, "copse_connections")) === 2);
+  await until(async () => (await metric(port, 'copse_requests_total{op="subscribers"}')) > 0);
+  await own.process.kill9();
+  expect(await polling.exited).toBe(5);
+  expect(polling.err).toMatch(/no new one in 30000 ms: .*ECONNREFUSED/);
+  await serve(data, port);
+  await copse(own.url, "set", "/a", "new");
+  await watching.printed(/new/);
+});
+
+describe("a program that exits without awaiting its calls", () => {
+  it.each([
+    ["before process.exit", "write(); process.exit(0);"],
+    ["in its exit listener", 'process.on("exit", write); process.exit(0);'],
+  ])("has sent them all: %s", async (name, end) => {
+    const client = await connect(hub.url);
+    const path = `/${name.replaceAll(" ", "-")}`;
+    await client.create(path);
+    const script = `
+      import { connect } from "@copse/client";
+      const client = await connect(${JSON.stringify(hub.url)});
+      const write = () => ["a", "b", "c"].map((name) => client.create("${path}/" + name));
+      ${end}`;
+    const program = new Process(process.execPath, ["--input-type=module", "-e", script], {
+      cwd: `${root}/test`,
+    });
+    expect(await program.exited).toBe(0);
+    await expect.poll(() => client.count(path), { timeout: 20_000 }).toBe(3);
     await client.close();
   });
 });

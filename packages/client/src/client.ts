@@ -60,6 +60,8 @@ export class Copse extends Operations {
     expectListeners(this);
     const requestHere = (message: Record<string, unknown>): void => {
       if (this.state !== "connected") return;
+      // It would overtake the calls of this tick, such as a participant's report.
+      this.#session.flush();
       this.#outbox.add(message, "restoring", ignoreAnswer);
       this.#session.flush();
     };
@@ -441,9 +443,7 @@ export class Copse extends Operations {
       );
       return () => this.#outbox.giveUp(pending!);
     });
-    // A participant's report must leave before its store's, and before its page or process ends.
-    if (message["op"] === "participate") this.#session.flush();
-    else this.#session.flushCall();
+    this.#session.flushCall();
     return answer;
   }
 }

@@ -6,6 +6,11 @@ export { hostWebSocket as WebSocket };
 /** Browsers don't limit listeners. */
 export function expectListeners(_signal: EventTarget | undefined): void {}
 
+/** A page or worker finishes its microtasks before it ends. */
+export function afterTick(run: () => void): void {
+  queueMicrotask(run);
+}
+
 export function hostName(): string | undefined {
   return globalThis.document?.title;
 }

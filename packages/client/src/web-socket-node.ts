@@ -1,12 +1,12 @@
-/** The WebSocket of `ws`, because Node 20 has none. */
+/** What differs in Node, above all the WebSocket of `ws`, because Node 20 has none. */
 import { setMaxListeners } from "node:events";
 import { hostname } from "node:os";
-import { pid } from "node:process";
+import process from "node:process";
 import { WebSocket as PlainWebSocket } from "ws";
 
 /** With the process id, so that an operator can tell the workers of one machine apart. */
 export function hostName(): string {
-  return `${hostname()} (pid ${pid})`;
+  return `${hostname()} (pid ${process.pid})`;
 }
 
 /** Accepts compressed values, and compresses nothing: a compressor would keep 300 kB. */
@@ -15,7 +15,26 @@ const perMessageDeflate = { serverNoContextTakeover: true, threshold: Number.POS
 export class WebSocket extends PlainWebSocket {
   constructor(url: string, protocol: string) {
     super(url, protocol, { perMessageDeflate });
+    if (!process.listeners("exit").includes(runDue)) process.prependListener("exit", runDue);
   }
+}
+
+const due = new Set<() => void>();
+let isExiting = false;
+
+function runDue(): void {
+  isExiting = true;
+  for (const run of due) run();
+}
+
+/** Runs in a microtask, or before `process.exit()`, after which there is no microtask. */
+export function afterTick(run: () => void): void {
+  if (isExiting) return run();
+  due.add(run);
+  queueMicrotask(() => {
+    due.delete(run);
+    run();
+  });
 }
 
 /** Node warns above ten listeners, but a worker may have eleven locks. */

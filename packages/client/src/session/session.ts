@@ -6,6 +6,7 @@
  * may be late, so each read of the state checks the deadline first.
  */
 import type { Credential, Reply } from "@copse/protocol";
+import { afterTick } from "#web-socket";
 import { CopseError, closedError } from "../errors.ts";
 import type { ClientPorts, Socket } from "../transport/transport.ts";
 import { Attempts } from "./attempts.ts";
@@ -123,7 +124,7 @@ export class ClientSession {
     if (this.#isGathering) return;
     this.#isGathering = true;
     this.flush();
-    queueMicrotask(() => {
+    afterTick(() => {
       this.#isGathering = false;
       if (this.#outbox.hasUnsent) this.flush();
     });
