@@ -100,10 +100,12 @@ export async function standingOf(
   const etcd = new Etcd(access);
   const { head, snapshot, sealed } = new Keys(cluster);
   try {
-    const found = await Promise.all(
-      [sealed, head, snapshot].map((key) => etcd.range({ key, count_only: true })),
-    );
-    const [isSealed, ...begun] = found.map(({ count }) => count > 0);
+    // In one txn, because `prepareCluster` deletes all three keys at once.
+    const { responses } = await etcd.txn({
+      compare: [],
+      success: [sealed, head, snapshot].map((key) => ({ request_range: { key, keys_only: true } })),
+    });
+    const [isSealed, ...begun] = responses.map((one) => one.response_range!.kvs.length > 0);
     if (isSealed) return "moved";
     return begun.includes(true) ? "there" : "none";
   } finally {

@@ -4,6 +4,7 @@
  *
  * Invariants:
  * - It never founds a cluster that may have moved to etcd.
+ * - One start or switch runs at a time.
  * - etcd's cluster ends only after this member has the state in its directory.
  */
 import { setTimeout as after } from "node:timers/promises";
@@ -65,7 +66,9 @@ class MovingServer implements Server {
   readonly #etcd: EtcdEngine;
   #server: Server | null = null;
   #isOnEtcd = true;
-  #moving: Promise<void> = Promise.resolve();
+  /** The newest start or switch. */
+  #moving: Promise<unknown> = Promise.resolve();
+  #switchesPending = 0;
   #looking: NodeJS.Timeout | null = null;
   #isOver = false;
 
@@ -76,9 +79,15 @@ class MovingServer implements Server {
 
   async start(): Promise<void> {
     if (this.#etcd.hasDirectory) this.#isOnEtcd = await this.#isInEtcd();
-    this.#server = await startServer({ ...this.#config, ...(await this.#engine()) });
+    this.#moving = this.#startServer(this.#config.port);
+    await this.#moving;
     if (this.#etcd.hasDirectory)
       this.#looking = setInterval(() => void this.#checkForMove(), lookMs);
+  }
+
+  /** The member may find a move in its log before this returns. */
+  async #startServer(port: number): Promise<void> {
+    this.#server = await startServer({ ...this.#config, port, ...(await this.#engine()) });
   }
 
   get url(): string {
@@ -160,8 +169,15 @@ class MovingServer implements Server {
   }
 
   async #checkForMove(): Promise<void> {
-    if (this.#isOnEtcd || this.#server === null || this.member.isServing) return;
-    if ((await this.#statusInEtcd()) === "there") this.#move(true, async () => {});
+    const server = this.#server!;
+    // While this member leaves etcd, the cluster is still there.
+    const isLeftBehind = (): boolean =>
+      server === this.#server &&
+      this.#switchesPending === 0 &&
+      !this.#isOnEtcd &&
+      !server.member.isServing;
+    if (isLeftBehind() && (await this.#statusInEtcd()) === "there" && isLeftBehind())
+      this.#move(true, async () => {});
   }
 
   async #engine(): Promise<EngineSettings> {
@@ -239,15 +255,17 @@ class MovingServer implements Server {
   #move(isToEtcd: boolean, enter: () => Promise<void>): void {
     if (this.#isOnEtcd === isToEtcd) return;
     const { logger, onFatal } = this.#config;
-    const { port, stop } = this.#server!;
     this.#isOnEtcd = isToEtcd;
+    this.#switchesPending++;
     const switchEngine = async (): Promise<void> => {
+      const { port, stop } = this.#server!;
       await Promise.all([stop(), enter()]);
       if (this.#isOver) return;
       logger.info({ engine: isToEtcd ? "etcd" : "raft" }, "continuing with the other engine");
-      this.#server = await startServer({ ...this.#config, port, ...(await this.#engine()) });
+      await this.#startServer(port);
+      this.#switchesPending--;
     };
-    this.#moving = switchEngine().catch(onFatal);
+    this.#moving = this.#moving.then(switchEngine).catch(onFatal);
   }
 
   async #untilDone(run: () => Promise<unknown>): Promise<void> {

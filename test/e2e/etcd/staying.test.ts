@@ -1,4 +1,4 @@
-/** A hub without etcd refuses to move. move.full.test.ts has the moves themselves. */
+/** A hub without etcd refuses to move. move.test.ts has the moves themselves. */
 
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";

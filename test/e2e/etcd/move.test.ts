@@ -1,12 +1,18 @@
 /** Ensembles move between their own log and an etcd while clients use them. */
 
+import { setTimeout as after } from "node:timers/promises";
 import { connect } from "@copse/client";
+import { completeConfig, startOnEngine } from "@copse/server";
+import { pino } from "pino";
 import { afterEach, describe, expect, it } from "vitest";
+import { etcdEngine } from "../../../apps/cli/src/serving/etcd-engine.ts";
 import { isRegisterLinearizable } from "../../simulation/checkers/linearizability.ts";
-import { EnsembleProcesses, type MemberProcess, metric } from "../../support/ensemble.ts";
-import { readInto, Writer } from "../../support/ensemble-clients.ts";
+import { EnsembleProcesses, type MemberProcess } from "../../support/ensemble.ts";
+import { ensembleOf, readInto, Writer } from "../../support/ensemble-clients.ts";
 import { EtcdProcesses, hasEtcd } from "../../support/etcd.ts";
-import { copse, killAll, until } from "../../support/processes.ts";
+import { temporaryFolder } from "../../support/hub.ts";
+import { copse, freePort, killAll, until } from "../../support/processes.ts";
+import { isFull, long } from "../../support/sizes.ts";
 
 const isHere = hasEtcd("moves to etcd and back");
 
@@ -22,12 +28,13 @@ async function start(count: number): Promise<{ etcd: EtcdProcesses; ensemble: En
 }
 
 describe.runIf(isHere)("an ensemble that moves", () => {
-  it.each([1, 3])(
+  it.each(isFull ? [1, 3] : [1])(
     "[O24] keeps sessions, subscriptions and every acknowledged write: %i members",
     { timeout: 180_000 },
     async (count) => {
       const { ensemble } = await start(count);
-      const client = await connect(ensemble.urls);
+      // A busy machine needs seconds for a move.
+      const client = await connect(ensemble.urls, { sessionTimeoutMs: 60_000 });
       const { sessionId } = client;
       await client.create("/r", null);
       await client.create("/here", "me", { ephemeral: true });
@@ -70,7 +77,40 @@ describe.runIf(isHere)("an ensemble that moves", () => {
     },
   );
 
-  it("stays and continues if etcd does not answer", async () => {
+  it("does not return to etcd while it is still leaving it", async () => {
+    const { endpoints } = await EtcdProcesses.start(1);
+    const etcd = await etcdEngine({
+      access: { endpoints: [endpoints], tls: null, user: null },
+      cluster: "slow",
+      isFirst: true,
+      hasDirectory: true,
+      compacts: false,
+    });
+    const failures: Error[] = [];
+    const config = completeConfig({
+      dataDirectory: temporaryFolder("slow-move"),
+      port: await freePort(),
+      logger: pino({ level: "silent" }),
+      onFatal: (error) => void failures.push(error),
+    });
+    // Longer than the time between two checks of whether the others have moved to etcd.
+    const end = () => after(6_000).then(etcd.end);
+    let startsOnEtcd = 0;
+    const order: typeof etcd.order = (options) => {
+      startsOnEtcd++;
+      return etcd.order(options);
+    };
+    const hub = await startOnEngine(config, { ...etcd, end, order });
+    const client = await connect(hub.url, { sessionTimeoutMs: 60_000 });
+    await client.create("/a", "before");
+    await client.reconfig({ order: "raft" });
+    await client.set("/a", "after", { timeoutMs: 50_000 });
+    expect([(await client.ensemble()).order, startsOnEtcd, failures]).toEqual(["raft", 1, []]);
+    await client.close();
+    await hub.stop();
+  });
+
+  long("stays and continues if etcd does not answer", async () => {
     const { etcd, ensemble } = await start(3);
     const client = await connect(ensemble.urls);
     await client.create("/a", "before");
@@ -89,7 +129,7 @@ describe.runIf(isHere)("an ensemble that moves", () => {
     await client.close();
   });
 
-  it("includes a member that was cut off or down meanwhile", async () => {
+  long("includes a member that was cut off or down meanwhile", async () => {
     const { ensemble } = await start(3);
     const leader = await ensemble.leader();
     const [asleep, other] = ensemble.members.filter((one) => one !== leader) as [
@@ -98,11 +138,12 @@ describe.runIf(isHere)("an ensemble that moves", () => {
     ];
     const client = await connect([leader.url, other.url]);
     await client.create("/a", "before");
-    const moved = copse(leader.url, "move", "--to", "etcd");
-    await until(async () => (await metric(leader.port, "copse_coordinates")) >= 0);
+    // A move needs all members up, and the leader takes a moment to notice the stop.
+    await until(async () => (await ensembleOf(client)).every(({ state }) => state === "up"));
     asleep.process.child.kill("SIGSTOP");
-    expect(await moved).toMatchObject({ code: 0 });
+    await client.reconfig({ order: "etcd" });
     await client.set("/a", "after");
+    expect((await membersOf(leader.url)).order).toBe("etcd");
     asleep.process.child.kill("SIGCONT");
     const late = await connect(asleep.url, { readOnly: true });
     await until(async () => (await late.get("/a").catch(() => null))?.data === "after");
