@@ -1,4 +1,4 @@
-/** A hub from `copse init` after a million keys, and after many short sessions. */
+/** A hub from `copse init` after many keys and short sessions. `COPSE_SCALE=5` is a million keys. */
 import { join } from "node:path";
 import { connect } from "@copse/client";
 import { withLock } from "@copse/recipes/lock";
@@ -6,6 +6,7 @@ import { afterAll, expect, it } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
 import { initHub } from "../support/init-hub.js";
 import { command, freePort, killAll, Process } from "../support/processes.ts";
+import { sized } from "../support/sizes.ts";
 
 afterAll(killAll);
 
@@ -36,20 +37,21 @@ async function repeat(times: number, loops: number, work: () => Promise<unknown>
 const megabytes = (heaps: readonly number[]): string =>
   heaps.map((bytes) => (bytes / 1e6).toFixed(1)).join(", ");
 
-it("a million keys leave the tree and the heap as they were", { timeout: 1_800_000 }, async () => {
+it("many keys leave the tree and the heap as they were", { timeout: 1_800_000 }, async () => {
   const { url, token, heapBytes } = await startHub();
   const copse = await connect(url, { token });
+  const keysEach = sized(0, 20_000);
   let key = 0;
   const heaps: number[] = [];
   // The first ones fill the member's bounded buffers of recent changes and entries.
   for (let part = 0; part < 10; part++) {
-    await repeat(100_000, 64, () =>
+    await repeat(keysEach, 64, () =>
       withLock(copse, `/locks/user/${key++}/cart`, {}, async () => {}),
     );
     heaps.push(await heapBytes());
   }
-  console.log(`MB of heap after each 100 000 locks: ${megabytes(heaps)}`);
-  expect([key, await copse.count("/locks")]).toEqual([1_000_000, 0]);
+  console.log(`MB of heap after each ${keysEach} locks: ${megabytes(heaps)}`);
+  expect([key, await copse.count("/locks")]).toEqual([10 * keysEach, 0]);
   // The log in memory grows until each snapshot, so the lowest of several looks counts.
   expect(Math.min(...heaps.slice(-4)) - Math.min(...heaps.slice(0, 4))).toBeLessThan(3_000_000);
   await copse.close();

@@ -32,13 +32,13 @@ export function moduleIn(text: string, url: string): string | null {
   const body = code
     .map((block) => block.replace(/^import .*$/gm, ""))
     .join("\n")
-    .replace('"ws://127.0.0.1:7181"', "url");
+    .replaceAll('"ws://127.0.0.1:7181"', "url");
   const isConnecting = /const copse = await connect/.test(body);
   return [
     ...new Set(imports),
     'import { connect as connectGuide, type Copse as GuideCopse } from "@copse/client";',
     `const url = ${JSON.stringify(url)};`,
-    "const other: GuideCopse = await connectGuide(url);",
+    /^const other =/m.test(body) ? "" : "const other: GuideCopse = await connectGuide(url);",
     isConnecting ? "" : "const copse: GuideCopse = await connectGuide(url);",
     body,
     "await other.close();",
