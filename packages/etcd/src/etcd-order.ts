@@ -81,7 +81,7 @@ export class EtcdOrder implements Mesh {
   /** The revision up to which the watch has delivered everything. */
   #reached = 0;
   /** Barriers that wait until the watch has reached their revision. */
-  #questions: { readonly context: string; readonly revision: number }[] = [];
+  #barriers: { readonly context: string; readonly revision: number }[] = [];
   #hasWarnedOfId = false;
 
   constructor(options: EtcdOrderOptions) {
@@ -161,7 +161,7 @@ export class EtcdOrder implements Mesh {
       case "proposed":
         return this.#append(payloadText(message.payload));
       case "question":
-        return void this.#answerQuestion(message);
+        return void this.#answerBarrier(message);
       case "follow":
         this.#freshness.memberTime = message.sentAt ?? null;
         return this.#noteAccepted(message.index);
@@ -247,7 +247,7 @@ export class EtcdOrder implements Mesh {
 
   #outdate(): void {
     this.#health.outdate();
-    this.#questions = [];
+    this.#barriers = [];
     this.#appender.end();
     void this.#lease.end();
     this.#feed([]);
@@ -264,7 +264,7 @@ export class EtcdOrder implements Mesh {
     if (this.#isUp) {
       void this.#freshness.probe();
       this.#campaignIfVacant();
-    } else this.#questions = [];
+    } else this.#barriers = [];
     this.#feed([]);
   }
 
@@ -320,7 +320,7 @@ export class EtcdOrder implements Mesh {
     return (await this.#etcd.range({ key: this.#keys.head })).kvs[0]?.mod_revision ?? 0;
   }
 
-  async #answerQuestion({
+  async #answerBarrier({
     context,
     touched,
   }: Extract<PeerMessage, { kind: "question" }>): Promise<void> {
@@ -331,7 +331,7 @@ export class EtcdOrder implements Mesh {
           touched.length === 0 || this.#lease.confirm(),
         ]);
         if (isAlive) {
-          this.#questions.push({ context, revision });
+          this.#barriers.push({ context, revision });
           return this.#answer();
         }
       } catch {
@@ -345,9 +345,9 @@ export class EtcdOrder implements Mesh {
     const index = this.#fed.newest?.index ?? 0;
     const isOver = ({ revision }: { readonly revision: number }): boolean =>
       revision <= this.#reached;
-    for (const { context } of this.#questions.filter(isOver))
+    for (const { context } of this.#barriers.filter(isOver))
       this.#submitToMember({ kind: "answer", context, index });
-    this.#questions = this.#questions.filter((question) => !isOver(question));
+    this.#barriers = this.#barriers.filter((barrier) => !isOver(barrier));
   }
 
   #become(live: RunningMembers): void {

@@ -6,7 +6,7 @@ import { type Copse, isCopseError } from "@copse/client";
 import { notFree, triesOnce, type WaitOptions, withinTime } from "./waiting/acquire.ts";
 import { vanished } from "./waiting/own-znode.ts";
 import type { OwnedOptions } from "./waiting/owned.ts";
-import { steadily } from "./waiting/steadily.ts";
+import { withRetries } from "./waiting/retries.ts";
 
 export interface Barrier {
   /** False if it was already raised. */
@@ -32,7 +32,7 @@ export function barrier(copse: Copse, path: string, { acl }: OwnedOptions = {}):
     lower: () => unless("NO_NODE", copse.delete(path)),
     passed: (options = {}) =>
       withinTime(copse, path, options, async (signal) => {
-        await steadily(copse, signal, () => copse.sync({ signal }));
+        await withRetries(copse, signal, () => copse.sync({ signal }));
         await vanished(copse, path, signal ?? neverAborts, () => {
           if (triesOnce(options)) throw notFree(path, 0);
           return true;

@@ -16,8 +16,8 @@ import { heeded } from "./waiting/heeded.ts";
 import { joined, whileNone } from "./waiting/joined.ts";
 import type { PlaceOptions } from "./waiting/place.ts";
 import { messageOf, report, throwToHost } from "./waiting/report.ts";
+import { pause, withRetries } from "./waiting/retries.ts";
 import { sleep } from "./waiting/sleep.ts";
-import { pause, steadily } from "./waiting/steadily.ts";
 import { checkHold, Tenure } from "./waiting/tenure.ts";
 
 const lookMsMax = 60_000;
@@ -273,7 +273,7 @@ class Scheduler implements Schedule {
   }
 
   async #progress(term: Term): Promise<CronProgress> {
-    const { data, stat } = await steadily(this.#copse, term.signal, () =>
+    const { data, stat } = await withRetries(this.#copse, term.signal, () =>
       this.#copse.get(this.#path),
     );
     const nowMs = wallNow(this.#copse.clock);

@@ -12,7 +12,7 @@ import { triesOnce, type WaitOptions, withinTime } from "./waiting/acquire.ts";
 import { unlessAborted, whileNone } from "./waiting/joined.ts";
 import { ignoreFailure, removeOwn, vanished } from "./waiting/own-znode.ts";
 import { createOwned, type OwnedOptions } from "./waiting/owned.ts";
-import { steadily } from "./waiting/steadily.ts";
+import { withRetries } from "./waiting/retries.ts";
 import { untilSeen } from "./waiting/until-seen.ts";
 import { checkedList } from "./waiting/whole-list.ts";
 
@@ -136,7 +136,7 @@ class Round {
   async prepare(signal: AbortSignal | undefined): Promise<void> {
     const acl = this.#acl;
     for (const path of [this.#round, this.#inside])
-      await steadily(this.#copse, signal, () =>
+      await withRetries(this.#copse, signal, () =>
         createOwned(this.#copse, path, null, { acl, signal }).catch(unless("NODE_EXISTS")),
       );
   }
@@ -164,7 +164,7 @@ class Round {
       },
     ] as const;
     const session = this.#copse.sessionSignal;
-    const entering = steadily(this.#copse, signal, () => this.#copse.multi(ops)).then(
+    const entering = withRetries(this.#copse, signal, () => this.#copse.multi(ops)).then(
       ([, { path, stat }]) => ({ path, czxid: stat.czxid }),
     );
     try {
@@ -184,7 +184,7 @@ class Round {
       { op: "get", path: this.#round },
       { op: "children", path: this.#inside },
     ] as const;
-    const [round, here] = await steadily(this.#copse, signal, () =>
+    const [round, here] = await withRetries(this.#copse, signal, () =>
       this.#copse.read(ops, { signal }),
     );
     if (isCopseError(round)) throw round;
@@ -196,7 +196,7 @@ class Round {
   }
 
   async advance(version: number): Promise<void> {
-    await steadily(this.#copse, undefined, () =>
+    await withRetries(this.#copse, undefined, () =>
       this.#copse.set(this.#round, null, { version }).catch(unless("BAD_VERSION")),
     );
   }

@@ -9,7 +9,7 @@ import { acquire } from "./waiting/acquire.ts";
 import { exclusive, type Naming } from "./waiting/naming.ts";
 import { ignoreFailure, vanished } from "./waiting/own-znode.ts";
 import { childrenOf, type HeldPlace, type PlaceOptions } from "./waiting/place.ts";
-import { steadily } from "./waiting/steadily.ts";
+import { withRetries } from "./waiting/retries.ts";
 import { untilSeen } from "./waiting/until-seen.ts";
 
 export interface ElectionOptions extends PlaceOptions {
@@ -97,7 +97,7 @@ async function leaderAt(copse: Copse, path: string, signal: AbortSignal): Promis
   for (const name of names.sort(compareSequences)) {
     const first = `${path}/${name}`;
     try {
-      const { data, stat } = await steadily(copse, signal, () => copse.get(first, { signal }));
+      const { data, stat } = await withRetries(copse, signal, () => copse.get(first, { signal }));
       // The folder of a lock may have the name of a candidate.
       if (stat.ephemeralOwner !== null) return { path: first, data, token: stat.czxid };
     } catch (error) {

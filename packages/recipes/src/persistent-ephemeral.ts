@@ -9,7 +9,7 @@ import { type Copse, CopseError, type Data, type Guard, isCopseError } from "@co
 import { unlessAborted, whileNone } from "./waiting/joined.ts";
 import { ignoreFailure, removeOwn, vanished } from "./waiting/own-znode.ts";
 import { createOwned, type OwnedOptions } from "./waiting/owned.ts";
-import { pause, steadily } from "./waiting/steadily.ts";
+import { pause, withRetries } from "./waiting/retries.ts";
 
 export interface PersistentEphemeral {
   readonly path: string;
@@ -105,7 +105,7 @@ class Keeper implements PersistentEphemeral {
     this.#data = data;
     if (this.#czxid === 0) return;
     try {
-      await steadily(this.#copse, this.signal, async () => {
+      await withRetries(this.#copse, this.signal, async () => {
         // A later call may have been faster.
         if (this.#data === data) await this.#copse.set(this.path, data, { guard: this.guard });
       });

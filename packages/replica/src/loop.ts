@@ -12,7 +12,7 @@ import type { Clock } from "./ports.ts";
 import type { Histogram } from "./tally.ts";
 import { slowTurnMs, type Trace } from "./trace.ts";
 
-export interface TurnSteps {
+export interface TurnPhases {
   begin(ms: number): void;
   receive(input: Input): void;
   flush(): void;
@@ -45,7 +45,7 @@ function weightOf(input: Input): number {
 
 export class Loop {
   readonly #options: LoopOptions;
-  #member: TurnSteps | null = null;
+  #member: TurnPhases | null = null;
   #queue: Input[] = [];
   #isScheduled = false;
   #longestTurnMs = 0;
@@ -56,7 +56,7 @@ export class Loop {
     this.#turns = turns;
   }
 
-  connect(member: TurnSteps): void {
+  connect(member: TurnPhases): void {
     this.#member = member;
   }
 
@@ -100,7 +100,7 @@ export class Loop {
     });
   }
 
-  #turn(member: TurnSteps): void {
+  #turn(member: TurnPhases): void {
     const { clock } = this.#options;
     const startedAt = clock.now();
     const wasWaiting = member.isWaiting();
@@ -118,7 +118,7 @@ export class Loop {
     member.send();
   }
 
-  #receive(member: TurnSteps, startedAt: number): void {
+  #receive(member: TurnPhases, startedAt: number): void {
     const { clock } = this.#options;
     const inputs = this.#queue;
     this.#queue = [];

@@ -21,7 +21,7 @@ import type { Check } from "./figures/readiness.ts";
 import type { WorkFigures } from "./figures/work.ts";
 import type { WatchTable } from "./following/watch-table.ts";
 import type { Input } from "./input.ts";
-import { Loop, type TurnSteps } from "./loop.ts";
+import { Loop, type TurnPhases } from "./loop.ts";
 import type { MemberOptions } from "./member-options.ts";
 import { connectedParts, type MemberParts } from "./member-parts.ts";
 import { type MemberState, openState } from "./member-state.ts";
@@ -96,10 +96,10 @@ export class Member {
       isReadable: (payload) => parts.proposals.isReadable(payload),
       writeSnapshot: () => snapshots.save(),
     });
-    loop.connect(this.#turnSteps(new Dispatch(options, this.#state, host, parts, this.#feeder)));
+    loop.connect(this.#turnPhases(new Dispatch(options, this.#state, host, parts, this.#feeder)));
   }
 
-  #turnSteps(dispatch: Dispatch): TurnSteps {
+  #turnPhases(dispatch: Dispatch): TurnPhases {
     const { turn, identityExpiry, intake } = this.#parts;
     const agenda = this.#agenda;
     return {

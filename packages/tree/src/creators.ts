@@ -40,12 +40,12 @@ export class Creators {
     return this.#byKey.get(key) ?? new Creator(key);
   }
 
-  count(creator: Creator, step: 1 | -1, bytes: number, isEphemeral: boolean): void {
-    creator.znodes += step;
-    creator.bytes += step * bytes;
-    if (isEphemeral) creator.ephemerals += step;
+  count(creator: Creator, delta: 1 | -1, bytes: number, isEphemeral: boolean): void {
+    creator.znodes += delta;
+    creator.bytes += delta * bytes;
+    if (isEphemeral) creator.ephemerals += delta;
     if (creator.znodes === 0) this.#byKey.delete(creator.key);
-    else if (creator.znodes === 1 && step === 1) this.#byKey.set(creator.key, creator);
+    else if (creator.znodes === 1 && delta === 1) this.#byKey.set(creator.key, creator);
   }
 
   /** Returns the limit that would be exceeded, or null. */

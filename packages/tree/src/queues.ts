@@ -5,7 +5,7 @@
  * Invariants:
  * - Only ephemerals are places. So the folder of one lock never blocks another, whatever its name.
  * - Each lane of a queue is in the order of the numbers, and the queues are sorted by path.
- * - No question visits the places that it does not return, because every member asks it.
+ * - No lookup visits the places that it does not return, because every member runs it.
  */
 import { joinPath, parentOf } from "@copse/protocol";
 import { folderName, jobPrefix, laneOf, type QueueLane } from "@copse/protocol/internal";
@@ -193,7 +193,7 @@ export class Queues {
   }
 
   /** Called for every znode that enters or leaves the tree. */
-  count(znode: Znode, step: 1 | -1): void {
+  count(znode: Znode, delta: 1 | -1): void {
     const { name } = znode;
     const folders =
       name === folderName.jobs
@@ -201,7 +201,7 @@ export class Queues {
         : name === folderName.workers
           ? this.workerFolders
           : null;
-    if (step > 0) folders?.add(znode);
+    if (delta > 0) folders?.add(znode);
     else folders?.delete(znode);
   }
 }

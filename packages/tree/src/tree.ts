@@ -361,9 +361,9 @@ export class Tree {
     return this.#subjects.get(subject) ?? 0;
   }
 
-  #countSubject(subject: string | null, step: 1 | -1): void {
+  #countSubject(subject: string | null, delta: 1 | -1): void {
     if (subject === null) return;
-    const count = this.sessionsOf(subject) + step;
+    const count = this.sessionsOf(subject) + delta;
     if (count === 0) this.#subjects.delete(subject);
     else this.#subjects.set(subject, count);
   }
@@ -384,13 +384,13 @@ export class Tree {
     for (const view of this.#views) view.keep(path, znode, copy);
   }
 
-  #touchChildren(parent: Znode, childPath: string, zxid: number, step: 1 | -1): void {
+  #touchChildren(parent: Znode, childPath: string, zxid: number, delta: 1 | -1): void {
     if (this.#views.size > 0) this.#keep(parentOf(childPath), parent);
     const parentState = parent.becomeParent();
     this.#journal?.push(undoOfCounts(parentState));
     parentState.pzxid = zxid;
     parentState.cversion = nextVersion(parentState.cversion);
-    parentState.size += step;
+    parentState.size += delta;
   }
 
   #link(znode: Znode, path: string): void {
@@ -416,21 +416,22 @@ export class Tree {
     this.queues.remove(znode, this.time);
   }
 
-  #count(znode: Znode, step: 1 | -1): void {
-    this.#countAcl(znode, step);
-    this.queues.count(znode, step);
+  #count(znode: Znode, delta: 1 | -1): void {
+    this.#countAcl(znode, delta);
+    this.queues.count(znode, delta);
     const { creator, kind } = znode;
-    if (creator !== null) this.creators.count(creator, step, znode.dataLength, kind.owner !== null);
+    if (creator !== null)
+      this.creators.count(creator, delta, znode.dataLength, kind.owner !== null);
     if (!znode.kind.isContainer && znode.kind.ttl === 0) return;
-    if (kind === transient) this.transientFolders += step;
-    else if (step > 0) this.reapable.add(znode);
+    if (kind === transient) this.transientFolders += delta;
+    else if (delta > 0) this.reapable.add(znode);
     else this.reapable.delete(znode);
   }
 
-  #countAcl({ acl }: Znode, step: 1 | -1): void {
+  #countAcl({ acl }: Znode, delta: 1 | -1): void {
     if (acl === open) return;
-    this.acls.count(acl, step);
-    if ((acl.world & readBit) === 0) this.restricted += step;
+    this.acls.count(acl, delta);
+    if ((acl.world & readBit) === 0) this.restricted += delta;
   }
 }
 

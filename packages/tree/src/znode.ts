@@ -216,11 +216,11 @@ export function copyOf(znode: Znode): Znode {
   return copy;
 }
 
-export function countAbove(znode: Znode, step: 1 | -1): void {
-  const bytes = step * znode.subtreeBytes;
+export function countAbove(znode: Znode, delta: 1 | -1): void {
+  const bytes = delta * znode.subtreeBytes;
   for (let above = znode.parent; above !== null; above = above.parent) {
     const parentState = above.becomeParent();
-    parentState.descendants += step;
+    parentState.descendants += delta;
     parentState.bytes += bytes;
   }
 }

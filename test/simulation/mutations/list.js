@@ -365,7 +365,7 @@ export const mutations = [
       {
         file: `${tree}/tree.ts`,
         from: "parentState.cversion = nextVersion(parentState.cversion);",
-        to: "if (step > 0) parentState.cversion = nextVersion(parentState.cversion);",
+        to: "if (delta > 0) parentState.cversion = nextVersion(parentState.cversion);",
       },
     ],
   },

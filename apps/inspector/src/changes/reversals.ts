@@ -12,7 +12,7 @@ import { aclOf, textOf, withData } from "./past-data.ts";
 /** Znodes of one txn that are shown with their difference. */
 const shownMax = 10;
 
-export interface ReversalStep {
+export interface ReversalWrite {
   readonly path: string;
   /** Null without a znode. */
   readonly was: string | null;
@@ -22,7 +22,7 @@ export interface ReversalStep {
 export interface Reversal {
   readonly title: string;
   readonly note: string | null;
-  readonly steps: readonly ReversalStep[];
+  readonly writes: readonly ReversalWrite[];
   /** Znodes that change too, and are not shown. */
   readonly others: number;
   /** Null if there is nothing to do. */
@@ -59,7 +59,7 @@ export async function planUndo(copse: Copse, listed: readonly HistoryChange[]): 
     return {
       title,
       note: "The data before this change was forgotten.",
-      steps: [],
+      writes: [],
       others: 0,
       action: null,
     };
@@ -73,7 +73,7 @@ export async function planUndo(copse: Copse, listed: readonly HistoryChange[]): 
   return {
     title,
     note: null,
-    steps: full.map(stepBack),
+    writes: full.map(reversed),
     others: changes.length - full.length,
     action,
   };
@@ -93,7 +93,7 @@ async function planLateUndo(
       ? null
       : merge(is.data, was.data, present);
   if (textOf(newest.is) === textOf(was) || (merged !== null && merged.text === present))
-    return { title, note: "This change is undone already.", steps: [], others: 0, action: null };
+    return { title, note: "This change is undone already.", writes: [], others: 0, action: null };
   if (merged === null || merged.hasConflict) {
     const note =
       "A later change concerns the same place, so this one can't be undone alone. You can go back to the state before it, which also undoes all later changes.";
@@ -106,8 +106,8 @@ async function planLateUndo(
     return "The change was undone.";
   };
   const action = { title: "Undo the change", why: `undid version ${is!.version}`, run };
-  const steps = [{ path, was: present!, is: merged.text }];
-  return { title, note: "The later changes stay.", steps, others: 0, action };
+  const writes = [{ path, was: present!, is: merged.text }];
+  return { title, note: "The later changes stay.", writes, others: 0, action };
 }
 
 /** Returns to the state before or after a change. */
@@ -123,9 +123,9 @@ export async function planRestore(
   ]);
   const name = wanted === null ? "the state without a znode" : `version ${wanted.version}`;
   const title = `Restore ${name} of ${path}?`;
-  const step = stepBack({ ...newest, was: wanted });
-  if (step.was === step.is)
-    return { title, note: "It has this value already.", steps: [], others: 0, action: null };
+  const write = reversed({ ...newest, was: wanted });
+  if (write.was === write.is)
+    return { title, note: "It has this value already.", writes: [], others: 0, action: null };
   const run = async (why: string): Promise<string> => {
     const since = side === "was" ? zxid - 1 : zxid;
     await copse.calls.write(
@@ -143,7 +143,7 @@ export async function planRestore(
   return {
     title,
     note,
-    steps: [step],
+    writes: [write],
     others: 0,
     action: { title: "Restore", why: `restored ${name}`, run },
   };
@@ -161,7 +161,7 @@ async function newestOf(copse: Copse, path: string): Promise<HistoryChange> {
   return newest;
 }
 
-function stepBack({ path, was, is }: HistoryChange): ReversalStep {
+function reversed({ path, was, is }: HistoryChange): ReversalWrite {
   const show = was && is && textOf(was) === textOf(is) ? aclOf : textOf;
   return { path, was: is && show(is), is: was && show(was) };
 }

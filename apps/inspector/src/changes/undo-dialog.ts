@@ -9,7 +9,7 @@ import { PageElement, reactive } from "../parts/page-element.ts";
 import { countOf } from "../parts/wording.ts";
 import { audienceOf } from "../values/audience.ts";
 import "../values/difference-view.ts";
-import { type Reversal, type ReversalStep, refusalOf } from "./reversals.ts";
+import { type Reversal, type ReversalWrite, refusalOf } from "./reversals.ts";
 
 export class UndoDialog extends PageElement {
   static override properties = reactive("plan", "audience", "isBusy");
@@ -38,8 +38,8 @@ export class UndoDialog extends PageElement {
     this.plan = plan;
     this.audience = this.feedback = null;
     this.#outcome = undefined;
-    if (plan.steps.length === 1)
-      subscribers(this.model.copse, plan.steps[0]!.path).then(
+    if (plan.writes.length === 1)
+      subscribers(this.model.copse, plan.writes[0]!.path).then(
         (shown) => {
           if (this.plan === plan) this.audience = shown;
         },
@@ -59,11 +59,11 @@ export class UndoDialog extends PageElement {
     </dialog>`;
   }
 
-  #form({ title, note, steps, others, action }: Reversal): TemplateResult {
+  #form({ title, note, writes, others, action }: Reversal): TemplateResult {
     return html`<form @submit=${this.#submit}>
       <h2 id="title" tabindex="-1" autofocus>${title}</h2>
       ${note === null ? nothing : notice("note", note)}
-      ${steps.map((step) => html`${steps.length > 1 ? html`<h3>${step.path}</h3>` : nothing}${shownStep(step)}`)}
+      ${writes.map((write) => html`${writes.length > 1 ? html`<h3>${write.path}</h3>` : nothing}${shownWrite(write)}`)}
       ${others === 0 ? nothing : html`<p class="empty">And ${countOf(others, "more znode")}.</p>`}
       ${
         action === null
@@ -102,7 +102,7 @@ export class UndoDialog extends PageElement {
   }
 }
 
-function shownStep({ was, is }: ReversalStep): TemplateResult {
+function shownWrite({ was, is }: ReversalWrite): TemplateResult {
   const fate =
     is === null ? "The znode is deleted." : was === null ? "The znode is created again." : "";
   return html`${fate === "" ? nothing : html`<p>${fate}</p>`}

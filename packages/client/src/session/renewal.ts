@@ -35,7 +35,7 @@ export class Renewal {
   readonly #ports: ClientPorts;
   readonly #outbox: Outbox;
   readonly #events: RenewalEvents;
-  #question: CredentialRequest | null = null;
+  #request: CredentialRequest | null = null;
   sent: readonly Credential[] = [];
   #identities: readonly Identity[] = [];
   /** On the hub's clock; null if nothing expires. */
@@ -87,7 +87,7 @@ export class Renewal {
 
   spend(credentials: readonly Credential[]): void {
     this.sent = credentials;
-    this.#question = null;
+    this.#request = null;
   }
 
   isOtherUser(credentials: readonly Credential[]): boolean {
@@ -151,7 +151,7 @@ export class Renewal {
   }
 
   #requestCredentials(reason: AuthReason): Promise<readonly Credential[]> {
-    const known = this.#question;
+    const known = this.#request;
     if (known !== null && this.#ports.now() - known.answeredAt < unusedMsMax) return known.answer;
     const late = (): CopseError =>
       new CopseError("TIMEOUT", `nothing from \`auth\` in ${answerMsMax} ms`);
@@ -166,18 +166,18 @@ export class Renewal {
         return () => {};
       },
     );
-    const question = { answer, answeredAt: Number.POSITIVE_INFINITY };
-    this.#question = question;
-    question.answer.then(
+    const request = { answer, answeredAt: Number.POSITIVE_INFINITY };
+    this.#request = request;
+    request.answer.then(
       () => {
-        question.answeredAt = this.#ports.now();
+        request.answeredAt = this.#ports.now();
       },
       (error) => {
         this.error = error;
-        this.#question = null;
+        this.#request = null;
       },
     );
-    return question.answer;
+    return request.answer;
   }
 
   async #renew(heldRequest: PendingRequest | null): Promise<void> {

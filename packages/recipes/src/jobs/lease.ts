@@ -11,7 +11,7 @@ import { ignoreFailure, removeOwn } from "../waiting/own-znode.ts";
 import type { OwnedOptions } from "../waiting/owned.ts";
 import { nameOf } from "../waiting/paths.ts";
 import { ifSupported } from "../waiting/queue-ops.ts";
-import { steadily } from "../waiting/steadily.ts";
+import { withRetries } from "../waiting/retries.ts";
 import { Tenure } from "../waiting/tenure.ts";
 
 export interface Job {
@@ -118,7 +118,7 @@ export class JobLease {
       { op: "create", path: failed, data: bytes ?? data, acl, parents: true },
       { op: "create", path: `${failed}/error`, data: JSON.stringify({ error, attempts }), acl },
     ] as const;
-    await steadily(copse, undefined, async () => {
+    await withRetries(copse, undefined, async () => {
       const moved = await ifSupported(copse, () => copse.calls.write(request, { guard }));
       if (moved === undefined) await copse.multi(ops, { guard });
     });
@@ -135,7 +135,7 @@ export class JobLease {
   async #done(): Promise<void> {
     const { copse } = this.#queue;
     this.tenure.check();
-    await steadily(copse, undefined, () => {
+    await withRetries(copse, undefined, () => {
       // No other worker can get the job by this write, and the worker keeps it if it is refused.
       this.notices.isDeleting = true;
       const deleted = copse.multi(this.#deletions, { guard: this.#own!.guard });

@@ -4,7 +4,7 @@ import { lock } from "../lock.ts";
 import { whileNone } from "../waiting/joined.ts";
 import { ignoreFailure } from "../waiting/own-znode.ts";
 import { createOwned } from "../waiting/owned.ts";
-import { steadily } from "../waiting/steadily.ts";
+import { withRetries } from "../waiting/retries.ts";
 import { untilSeen } from "../waiting/until-seen.ts";
 import { wholeList } from "../waiting/whole-list.ts";
 import { JobLease, type QueueTerms } from "./lease.ts";
@@ -19,17 +19,17 @@ export async function takeByLock(
   const { copse, path, acl } = queue;
   const folders = [`${path}/jobs`, `${path}/leases`];
   for (const folder of folders)
-    await steadily(copse, signal, () =>
+    await withRetries(copse, signal, () =>
       createOwned(copse, folder, null, { acl, signal }).catch(unlessThere),
     );
   // A worker that waits for a job holds the lock, so a try must not wait for it in vain.
-  if (isOnce && (await steadily(copse, signal, () => freeName(queue, signal))) === undefined)
+  if (isOnce && (await withRetries(copse, signal, () => freeName(queue, signal))) === undefined)
     return null;
   const turn = await lock(copse, `${path}/takers`, { acl, signal });
   try {
     return await whileNone([signal, turn.signal], (ended) => {
       const once = (): Promise<JobLease | null> => leaseFirst(queue, turn.guard, ended);
-      return isOnce ? steadily(copse, ended, once) : untilSeen(copse, folders, ended, once);
+      return isOnce ? withRetries(copse, ended, once) : untilSeen(copse, folders, ended, once);
     });
   } finally {
     turn.close().catch(ignoreFailure);

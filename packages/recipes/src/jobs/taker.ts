@@ -11,7 +11,7 @@ import { onAbort } from "../waiting/joined.ts";
 import { ignoreFailure } from "../waiting/own-znode.ts";
 import { nameOf } from "../waiting/paths.ts";
 import { ifSupported } from "../waiting/queue-ops.ts";
-import { steadily } from "../waiting/steadily.ts";
+import { withRetries } from "../waiting/retries.ts";
 import { type JobFacts, JobLease, type QueueTerms } from "./lease.ts";
 import { takeByLock } from "./take-by-lock.ts";
 
@@ -45,7 +45,7 @@ export class Taker {
         const [connection, notices] = [copse.connectionSignal, this.#notices];
         const ask = (): Promise<JobLease | null | undefined> =>
           ifSupported(copse, () => this.#ask(!isOnce));
-        const lease = await steadily(copse, signal, ask);
+        const lease = await withRetries(copse, signal, ask);
         if (lease === undefined) return await takeByLock(this.#queue, signal, isOnce);
         if (lease !== null || isOnce) return lease;
         if (notices === this.#notices) await this.#woken([connection, signal]);
@@ -110,7 +110,7 @@ async function dataOf(
   path: string,
 ): Promise<Pick<JobFacts, "data" | "bytes"> | null> {
   try {
-    return await steadily(copse, undefined, () => copse.get(path));
+    return await withRetries(copse, undefined, () => copse.get(path));
   } catch (error) {
     if (isCopseError(error, "NO_NODE")) return null;
     throw error;

@@ -11,7 +11,7 @@ import {
   type ShownSubscribers,
   type ShownTrial,
 } from "@copse/client/subscribers";
-import { steadily } from "../waiting/steadily.ts";
+import { withRetries } from "../waiting/retries.ts";
 
 export interface RolloutValue {
   readonly path: string;
@@ -53,7 +53,7 @@ export class Canaries {
     const copse = this.#copse;
     for (const value of values) {
       const { path, data, version } = value;
-      const before = await steadily(copse, undefined, () => copse.exists(path));
+      const before = await withRetries(copse, undefined, () => copse.exists(path));
       const message = { op: "rollout", path, data, version, salt } as const;
       const { stat } = await copse.calls.write(message, { why: this.#why });
       const guard = { path: `/copse/rollout/${canaryName(path)}`, czxid: stat.czxid };
@@ -80,7 +80,7 @@ export class Canaries {
     const counts = this.#begun.map(async ({ path, guard }) => {
       const read = (): Promise<ShownSubscribers & { readonly trial?: ShownTrial }> =>
         copse.calls.read({ op: "subscribers", path, ...wish }, { signal });
-      const counted = await steadily(copse, signal, read).catch(throwIfGone);
+      const counted = await withRetries(copse, signal, read).catch(throwIfGone);
       const isForeign = (counted.story?.rollout ?? 0) > guard.czxid;
       if (counted.trial === undefined || isForeign) throw new CanaryGone();
       return counted as CanaryCounts;
@@ -98,7 +98,7 @@ export class Canaries {
     const guards = this.#begun.map(({ guard }) => guard);
     const further = this.#begun.slice(guardsMax);
     const looks = further.map(async ({ guard }) => {
-      const stat = await steadily(copse, undefined, () => copse.exists(guard.path));
+      const stat = await withRetries(copse, undefined, () => copse.exists(guard.path));
       if (stat?.czxid !== guard.czxid) throw new CanaryGone();
     });
     await Promise.all(looks).catch(throwIfGone);

@@ -4,7 +4,7 @@
  * Invariant: a znode is recognized by its czxid, because another one may get its path.
  */
 import { type Copse, CopseError, type Guard, isCopseError, type Stat } from "@copse/client";
-import { pause, steadily } from "./steadily.ts";
+import { pause, withRetries } from "./retries.ts";
 
 const goneCodes = ["NO_NODE", "GUARD_FAILED", "SESSION_EXPIRED", "CLOSED"] as const;
 const removeRetryMs = 100;
@@ -19,7 +19,7 @@ export function vanished(
   signal: AbortSignal,
   isAwaited: (stat: Stat) => boolean = () => true,
 ): Promise<void> {
-  return steadily(copse, signal, async () => {
+  return withRetries(copse, signal, async () => {
     const events = copse.watch(path, { signal });
     try {
       const stat = await copse.exists(path, { signal });

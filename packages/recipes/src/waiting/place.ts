@@ -16,7 +16,7 @@ import { ignoreFailure, removeOwn, vanished } from "./own-znode.ts";
 import { createOwned, type OwnedOptions } from "./owned.ts";
 import { nameOf } from "./paths.ts";
 import { ifSupported } from "./queue-ops.ts";
-import { steadily } from "./steadily.ts";
+import { withRetries } from "./retries.ts";
 import { Tenure } from "./tenure.ts";
 import { wholeList } from "./whole-list.ts";
 
@@ -92,7 +92,7 @@ export class Place {
     const copse = this.#copse;
     const join = (): Promise<JoinOutcome | undefined> =>
       ifSupported(copse, () => this.#acquire(terms));
-    const joined = (await steadily(copse, undefined, join)) ?? (await this.#create(terms));
+    const joined = (await withRetries(copse, undefined, join)) ?? (await this.#create(terms));
     if (joined === "refused") return false;
     const isGranted = joined === "holds" || (await this.#notices.granted());
     this.tenure.check();
@@ -129,7 +129,7 @@ export class Place {
     this.tenure.check();
     const { data = null, acl } = this.#options;
     const options = { ephemeral: true, sequential: true, guard, acl };
-    const { path, stat } = await steadily(this.#copse, this.tenure.signal, () =>
+    const { path, stat } = await withRetries(this.#copse, this.tenure.signal, () =>
       createOwned(this.#copse, `${this.#queue}/${this.#kind.prefix}`, data, options),
     );
     this.#begin({ path, czxid: stat.czxid }, this.#copse.sessionSignal);
@@ -166,7 +166,7 @@ export class Place {
       this.#kind.waitsFor(name) && (own === null || compareSequences(name, own) < 0);
     for (const name of children.filter(isBefore).sort(compareSequences).reverse()) {
       const path = `${this.#queue}/${name}`;
-      const stat = await steadily(copse, signal, () => copse.exists(path, { signal }));
+      const stat = await withRetries(copse, signal, () => copse.exists(path, { signal }));
       // It may be replaced by another kind of place, so the list is old.
       if (stat === null) return this.#blocker(own);
       // The folder of another lock may have the name of a place.
@@ -217,7 +217,7 @@ export class Place {
     ] as const;
     this.tenure.fail("CLOSED", "this client's znode was replaced", guard.path);
     try {
-      const [, created] = await steadily(copse, session, () => copse.multi(ops, { guard }));
+      const [, created] = await withRetries(copse, session, () => copse.multi(ops, { guard }));
       const next = new Place(copse, this.#queue, kind, this.#options);
       next.#begin({ path, czxid: created.stat.czxid }, session);
       return next;
@@ -235,7 +235,7 @@ export async function childrenOf(
   signal: AbortSignal,
 ): Promise<readonly string[]> {
   try {
-    return await steadily(copse, signal, () => wholeList(copse, path, { signal }));
+    return await withRetries(copse, signal, () => wholeList(copse, path, { signal }));
   } catch (error) {
     if (isCopseError(error, "NO_NODE")) return [];
     throw error;

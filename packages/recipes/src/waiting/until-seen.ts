@@ -1,6 +1,6 @@
 /** Waits for a condition on a few znodes, which are watched before the first look. */
 import { type Copse, CopseError } from "@copse/client";
-import { steadily } from "./steadily.ts";
+import { withRetries } from "./retries.ts";
 
 /** @param check returns null if there is no result yet */
 export function untilSeen<T>(
@@ -9,7 +9,7 @@ export function untilSeen<T>(
   signal: AbortSignal | undefined,
   check: () => Promise<T | null>,
 ): Promise<T> {
-  return steadily(copse, signal, async () => {
+  return withRetries(copse, signal, async () => {
     const streams = paths.map((path) => copse.watch(path, { signal }));
     let isChanged = false;
     let end: unknown = null;

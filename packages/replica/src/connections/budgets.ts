@@ -143,8 +143,8 @@ export class Budgets {
     return account.sessions < this.limits.sessionsPerAddress;
   }
 
-  opening(account: AddressAccount, step: 1 | -1): void {
-    account.sessions += step;
+  opening(account: AddressAccount, delta: 1 | -1): void {
+    account.sessions += delta;
     this.#drop(account);
   }
 

@@ -108,11 +108,11 @@ export class Holder implements HolderKey {
     return 1_000 * Math.max(requests, bytes);
   }
 
-  count(connection: HeldConnection, step: 1 | -1): void {
-    this.connections += step;
-    this.watches += step * connection.watches;
-    this.subscriptions += step * connection.subscriptions;
-    connection.account.moveTo(step === 1 ? this.#account : null);
+  count(connection: HeldConnection, delta: 1 | -1): void {
+    this.connections += delta;
+    this.watches += delta * connection.watches;
+    this.subscriptions += delta * connection.subscriptions;
+    connection.account.moveTo(delta === 1 ? this.#account : null);
   }
 
   get isOverReceived(): boolean {

@@ -286,11 +286,11 @@ export class RaftOrder implements Engine {
 
   #ask(): void {
     if (this.#raft.lead === nobody) return;
-    const question = this.#barriers.next();
-    if (question === null) return;
-    if (this.#raft.role === "leader" && !this.#host!.touch(question.touched))
+    const barrier = this.#barriers.next();
+    if (barrier === null) return;
+    if (this.#raft.role === "leader" && !this.#host!.touch(barrier.touched))
       return this.#barriers.again();
-    this.#raft.read(question.context);
+    this.#raft.read(barrier.context);
   }
 
   #perform(ready: Ready): void {

@@ -21,7 +21,7 @@ import { RecentEntries } from "./recent-entries.ts";
 
 const edgesMax = 64;
 /** Open barriers of one edge, which repeats its requests without a quorum. */
-const questionsMax = 4;
+const barriersMax = 4;
 /** UTF-16 units kept for all edges together. */
 const recentUnitsMax = 33_554_432;
 /** Milliseconds for which entries are kept without edges: most return soon. */
@@ -51,7 +51,7 @@ export class Feeder {
   readonly #entries: RecentEntries = new RecentEntries(recentUnitsMax);
   readonly #feeds: Map<string, { readonly facts: PeerFacts; readonly feed: Feed }> = new Map();
   /** Barriers by ticket: negative, unlike those of this member. */
-  readonly #questions: Map<number, { readonly edge: string; readonly context: string }> = new Map();
+  readonly #barriers: Map<number, { readonly edge: string; readonly context: string }> = new Map();
   #tickets = 0;
   #coordinator: { readonly coordinator: string | null; readonly term: number } = {
     coordinator: null,
@@ -168,18 +168,15 @@ export class Feeder {
         if (proposals.isReadable(message.payload)) order.propose(message.payload);
         return;
       case "question":
-        return this.#onQuestion(edge, message);
+        return this.#onBarrier(edge, message);
     }
   }
 
   /** The edge repeats a request that is dropped here. */
-  #onQuestion(
-    edge: string,
-    { context, touched }: Extract<PeerMessage, { kind: "question" }>,
-  ): void {
-    const open = [...this.#questions.values()].filter((question) => question.edge === edge).length;
-    if (open >= questionsMax) return;
-    this.#questions.set(-++this.#tickets, { edge, context });
+  #onBarrier(edge: string, { context, touched }: Extract<PeerMessage, { kind: "question" }>): void {
+    const open = [...this.#barriers.values()].filter((barrier) => barrier.edge === edge).length;
+    if (open >= barriersMax) return;
+    this.#barriers.set(-++this.#tickets, { edge, context });
     this.#options.order.barrier(-this.#tickets, touched);
   }
 
@@ -196,12 +193,12 @@ export class Feeder {
   }
 
   confirmed(ticket: number): void {
-    const question = this.#questions.get(ticket);
-    this.#questions.delete(ticket);
-    if (question === undefined || !this.#feeds.has(question.edge)) return;
-    this.#options.send(question.edge, {
+    const barrier = this.#barriers.get(ticket);
+    this.#barriers.delete(ticket);
+    if (barrier === undefined || !this.#feeds.has(barrier.edge)) return;
+    this.#options.send(barrier.edge, {
       kind: "answer",
-      context: question.context,
+      context: barrier.context,
       index: this.#options.tree.index,
     });
   }

@@ -177,7 +177,7 @@ export class EdgeOrder implements Engine {
   }
 
   flush(): void {
-    this.#sendQuestion();
+    this.#sendBarrier();
     if (this.#owesAnswer) this.#follow();
     for (const ticket of this.#barriers.confirmed(this.#given))
       this.#options.deliver({ kind: "confirmed", ticket });
@@ -249,11 +249,11 @@ export class EdgeOrder implements Engine {
     }
   }
 
-  #sendQuestion(): void {
+  #sendBarrier(): void {
     if (this.#feeder === null) return;
-    const question = this.#barriers.next();
-    if (question === null) return;
-    const { context, touched } = question;
+    const barrier = this.#barriers.next();
+    if (barrier === null) return;
+    const { context, touched } = barrier;
     // The coordinator times an edge's sessions. A member with an external engine times its own.
     if (this.#options.outside !== null && !this.#host!.touch(touched))
       return this.#barriers.again();

@@ -17,7 +17,7 @@ import type { OwnedKeys, OwnerCensus } from "./owner-census.ts";
 
 /** Of each list in a reply. */
 const itemsMax = 100;
-/** Queues or folders that one question visits. */
+/** Queues or folders that one read visits. */
 const visitsMax = 20_000;
 const cronStateBytesMax = 16_384;
 /** A key may be without an owner for this long while it moves. */

@@ -132,17 +132,17 @@ export class ChangeBuffer {
     this.#floor = this.#txns.drop();
   }
 
-  #countAcls(changes: readonly Change[], step: 1 | -1): void {
+  #countAcls(changes: readonly Change[], delta: 1 | -1): void {
     for (const { acl, before, parentAcl } of changes) {
-      if (acl !== open) this.#countAcl(acl, step);
-      if (before !== null && before !== open) this.#countAcl(before, step);
-      if (parentAcl !== null && parentAcl !== open) this.#countAcl(parentAcl, step);
+      if (acl !== open) this.#countAcl(acl, delta);
+      if (before !== null && before !== open) this.#countAcl(before, delta);
+      if (parentAcl !== null && parentAcl !== open) this.#countAcl(parentAcl, delta);
     }
   }
 
-  #countAcl(acl: Acl, step: 1 | -1): void {
-    const count = (this.#acls.get(acl) ?? 0) + step;
-    if (count === step) this.#bytes += acl.bytes;
+  #countAcl(acl: Acl, delta: 1 | -1): void {
+    const count = (this.#acls.get(acl) ?? 0) + delta;
+    if (count === delta) this.#bytes += acl.bytes;
     if (count > 0) this.#acls.set(acl, count);
     else {
       this.#acls.delete(acl);

@@ -137,17 +137,17 @@ export class Followers {
     return concerned;
   }
 
-  #count({ connection, path }: Subscription, step: 1 | -1): void {
-    this.#size += step;
-    connection.subscriptions += step;
-    if (connection.holder !== null) connection.holder.subscriptions += step;
-    connection.account.addFollowed(step * bytesOf(path));
+  #count({ connection, path }: Subscription, delta: 1 | -1): void {
+    this.#size += delta;
+    connection.subscriptions += delta;
+    if (connection.holder !== null) connection.holder.subscriptions += delta;
+    connection.account.addFollowed(delta * bytesOf(path));
   }
 }
 
-function countAlike(alike: Map<string, number>, subscription: Subscription, step: 1 | -1): void {
+function countAlike(alike: Map<string, number>, subscription: Subscription, delta: 1 | -1): void {
   const key = alikeKeyOf(subscription);
-  const count = (alike.get(key) ?? 0) + step;
+  const count = (alike.get(key) ?? 0) + delta;
   if (count === 0) alike.delete(key);
   else alike.set(key, count);
 }

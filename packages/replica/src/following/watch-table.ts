@@ -204,11 +204,11 @@ export class WatchTable {
     connection.account.addFollowed(bytesOf(path, after) - bytesOf(path, before));
   }
 
-  #count(connection: Connection, kinds: number, step: 1 | -1): void {
+  #count(connection: Connection, kinds: number, delta: 1 | -1): void {
     for (let left = kinds; left !== 0; left &= left - 1) {
-      connection.watches += step;
-      if (connection.holder !== null) connection.holder.watches += step;
-      this.#size += step;
+      connection.watches += delta;
+      if (connection.holder !== null) connection.holder.watches += delta;
+      this.#size += delta;
     }
   }
 

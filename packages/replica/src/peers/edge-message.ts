@@ -46,6 +46,7 @@ export type EdgeMessage =
       readonly relayed: EnsembleFacts | null;
     }
   | { readonly kind: "proposed"; readonly payload: Payload }
+  /** A barrier. Released builds know it by this name. */
   | { readonly kind: "question"; readonly context: string; readonly touched: readonly string[] }
   /** Confirms a barrier for an edge with the entries up to `index`. */
   | { readonly kind: "answer"; readonly context: string; readonly index: number }

@@ -253,19 +253,19 @@ function decodeProposal({ kind, change }: MessageHead, payload: Payload): Propos
   const { transition, changes } = record(change);
   if (transition !== "auto" && transition !== "implicit" && transition !== "explicit")
     throw new Error("a peer's change has no transition");
-  const steps = list(changes).map((step) => {
-    const { kind: step1, member } = record(step);
+  const singles = list(changes).map((single) => {
+    const { kind: action, member } = record(single);
     if (
-      step1 !== "add-voter" &&
-      step1 !== "add-learner" &&
-      step1 !== "remove" &&
-      step1 !== "update"
+      action !== "add-voter" &&
+      action !== "add-learner" &&
+      action !== "remove" &&
+      action !== "update"
     ) {
       throw new Error("a peer's change is of an unknown kind");
     }
-    return { kind: step1, member: count(member) } as const;
+    return { kind: action, member: count(member) } as const;
   });
-  return { kind, payload: payloadText(payload), change: { transition, changes: steps } };
+  return { kind, payload: payloadText(payload), change: { transition, changes: singles } };
 }
 
 function decodeSnapshot(given: unknown): NonNullable<Message["snapshot"]> {

@@ -129,11 +129,11 @@ export class GatheredReads {
     answers.later(connection, id, read.op, waits, begin, read.op === "subscribers");
   }
 
-  #count(owner: object, step: 1 | -1): void {
-    const open = (this.#open.get(owner) ?? 0) + step;
+  #count(owner: object, delta: 1 | -1): void {
+    const open = (this.#open.get(owner) ?? 0) + delta;
     if (open === 0) this.#open.delete(owner);
     else this.#open.set(owner, open);
-    this.#openInAll += step;
+    this.#openInAll += delta;
   }
 
   #refusal({ caller }: Connection, read: GatheredRead): Refusal | null {

@@ -18,7 +18,7 @@ type Side = "canary" | "control";
 /** All visits of one page, or one process. */
 interface Witness {
   readonly kind: ParticipantKind;
-  readonly voter: string;
+  readonly reporter: string;
   last: Sighting;
   /** Those of all visits together. */
   marks: number;
@@ -26,9 +26,9 @@ interface Witness {
   readonly errors: Map<string, readonly [message: string, side: Side]>;
 }
 
-type VotersBySide = Record<Side, Set<string>>;
+type ReportersBySide = Record<Side, Set<string>>;
 
-interface CauseTally extends VotersBySide {
+interface CauseTally extends ReportersBySide {
   readonly kind: ShownCause["kind"];
   readonly message: string;
 }
@@ -36,9 +36,9 @@ interface CauseTally extends VotersBySide {
 /** Of one kind in one answer; those of the canary group come first. */
 const causesMax = 100;
 const around = mark.present | mark.moving | mark.navigating;
-const voters = (): VotersBySide => ({ canary: new Set(), control: new Set() });
+const reporters = (): ReportersBySide => ({ canary: new Set(), control: new Set() });
 
-/** @param heldMs the time since the hold began: no voter has shown the canary for longer */
+/** @param heldMs the time since the hold began: no reporter has shown the canary for longer */
 export function* gatherEvidence(
   sightings: readonly Sighting[],
   share: number,
@@ -69,12 +69,12 @@ function* witnessesOf(sightings: readonly Sighting[]): Steps<Iterable<Witness>> 
   const witnesses = new Map<string, Witness>();
   for (const [at, one] of sightings.entries()) {
     if (at % linesPerStep === linesPerStep - 1) yield;
-    const kind = one.voter !== "" ? "visitor" : one.marks & mark.page ? "page" : "process";
-    const name = kind === "process" ? one.id : `${one.voter} ${one.bucket}`;
-    const voter = one.voter || name;
+    const kind = one.reporter !== "" ? "visitor" : one.marks & mark.page ? "page" : "process";
+    const name = kind === "process" ? one.id : `${one.reporter} ${one.bucket}`;
+    const reporter = one.reporter || name;
     const witness = witnesses.get(name) ?? {
       kind,
-      voter,
+      reporter,
       last: one,
       marks: 0,
       shownMs: 0,
@@ -100,8 +100,8 @@ class KindTally {
   readonly #causes: Map<string, CauseTally> = new Map();
   readonly #all: Set<string> = new Set();
   readonly #tried: Set<string> = new Set();
-  readonly #present: VotersBySide = voters();
-  readonly #lostInHold: VotersBySide = voters();
+  readonly #present: ReportersBySide = reporters();
+  readonly #lostInHold: ReportersBySide = reporters();
   readonly #lowest: Map<string, number> = new Map();
   readonly #healthyMs: Map<string, number> = new Map();
   #highest: number | null = null;
@@ -112,40 +112,43 @@ class KindTally {
     this.#share = share;
   }
 
-  add({ voter, last, marks, errors }: Witness): void {
+  add({ reporter, last, marks, errors }: Witness): void {
     const side = last.marks & mark.chosen ? "canary" : "control";
-    this.#all.add(voter);
-    if (marks & mark.chosen) this.#tried.add(voter);
+    this.#all.add(reporter);
+    if (marks & mark.chosen) this.#tried.add(reporter);
     if (marks & around) {
       const { bucket } = last;
-      this.#present[bucket < this.#share ? "canary" : "control"].add(voter);
-      this.#lowest.set(voter, Math.min(bucket, this.#lowest.get(voter) ?? bucket));
+      this.#present[bucket < this.#share ? "canary" : "control"].add(reporter);
+      this.#lowest.set(reporter, Math.min(bucket, this.#lowest.get(reporter) ?? bucket));
       this.#highest = Math.max(this.#highest ?? bucket, bucket);
       if (side === "canary" && (marks & around) === mark.moving) this.#moving++;
     } else if (last.marks & mark.lost) {
-      this.#cause("lost", "")[side].add(voter);
-      if ((last.marks & mark.earlier) === 0) this.#lostInHold[side].add(voter);
+      this.#cause("lost", "")[side].add(reporter);
+      if ((last.marks & mark.earlier) === 0) this.#lostInHold[side].add(reporter);
     }
-    if (marks & mark.objects) this.#cause("rejected", "").canary.add(voter);
+    if (marks & mark.objects) this.#cause("rejected", "").canary.add(reporter);
     else if (last.marks & mark.rejected && side === "control")
-      this.#cause("rejected", "").control.add(voter);
+      this.#cause("rejected", "").control.add(reporter);
     for (const [message, group] of errors.values())
-      this.#cause("failed", message)[group].add(voter);
+      this.#cause("failed", message)[group].add(reporter);
   }
 
   /** Trouble that the control group has, too, is noise. Call it after all `add`. */
-  addHealthyTime({ voter, last, marks, errors, shownMs }: Witness, heldMs: number): void {
+  addHealthyTime({ reporter, last, marks, errors, shownMs }: Witness, heldMs: number): void {
     if (shownMs === 0 || marks & (mark.rejected | mark.objects)) return;
     const causes = [...errors.values()].map(([message]) => this.#cause("failed", message));
     if ((marks & around) === 0 && last.marks & mark.lost) causes.push(this.#cause("lost", ""));
     if (causes.every(({ control }) => control.size > 0))
-      this.#healthyMs.set(voter, Math.min(heldMs, shownMs + (this.#healthyMs.get(voter) ?? 0)));
+      this.#healthyMs.set(
+        reporter,
+        Math.min(heldMs, shownMs + (this.#healthyMs.get(reporter) ?? 0)),
+      );
   }
 
   shown(lowestWanted: number): ShownEvidence {
     const present = this.#present;
     const absent = (some: Set<string>, side: Side): number =>
-      [...some].filter((voter) => !present[side].has(voter)).length;
+      [...some].filter((reporter) => !present[side].has(reporter)).length;
     const causes = [...this.#causes]
       .sort(([, a], [, b]) => b.canary.size - a.canary.size || a.control.size - b.control.size)
       .slice(0, causesMax)
@@ -155,7 +158,7 @@ class KindTally {
           kind === "lost" ? absent(some, side) : some.size;
         const had = kind === "lost" ? [] : [...new Set([...canary, ...control])];
         const spared = (side: Side): number =>
-          present[side].size - had.filter((voter) => present[side].has(voter)).length;
+          present[side].size - had.filter((reporter) => present[side].has(reporter)).length;
         return {
           id,
           kind,
@@ -182,7 +185,7 @@ class KindTally {
 
   #cause(kind: ShownCause["kind"], message: string): CauseTally {
     const id = kind === "failed" ? `failed ${causeOf(message)}` : kind;
-    if (!this.#causes.has(id)) this.#causes.set(id, { kind, message, ...voters() });
+    if (!this.#causes.has(id)) this.#causes.set(id, { kind, message, ...reporters() });
     return this.#causes.get(id)!;
   }
 }

@@ -34,12 +34,12 @@ export const mark = {
   objects: 4_096,
 } as const;
 
-/** A list, because thousands travel between members. `voter` is "" if it counts for itself. */
+/** A list, because thousands travel between members. `reporter` is "" if it counts for itself. */
 export type ParticipantLine = readonly [
   id: string,
   bucket: number,
   marks: number,
-  voter: string,
+  reporter: string,
   reason?: string,
   client?: string,
 ];
@@ -65,7 +65,7 @@ export function causeOf(message: string): string {
 }
 
 export class ParticipantRecord {
-  readonly voter: string;
+  readonly reporter: string;
   report: ParticipantReport;
   connection: Connection | null = null;
   readonly #client: string;
@@ -80,9 +80,9 @@ export class ParticipantRecord {
   /** By cause. Most participants have none. */
   #errors: Map<string, UncaughtError> | null = null;
 
-  constructor(report: ParticipantReport, voter: string, client: string, isPage: boolean) {
+  constructor(report: ParticipantReport, reporter: string, client: string, isPage: boolean) {
     this.report = report;
-    this.voter = voter;
+    this.reporter = reporter;
     this.#client = client;
     this.#isPage = isPage;
   }
@@ -153,7 +153,7 @@ export class ParticipantRecord {
       (this.#objects ? mark.objects : 0);
     const error = this.#errors && [...this.#errors.values()].findLast(([, isOwn]) => isOwn);
     const reason = rejected ?? (hasFailed ? failed.reason : error?.[0]);
-    const line = [participant, bucket, marks, this.voter] as const;
+    const line = [participant, bucket, marks, this.reporter] as const;
     return reason === undefined ? line : [...line, reason, this.#client];
   }
 

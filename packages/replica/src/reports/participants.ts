@@ -18,7 +18,7 @@ import {
   type ParticipantLine,
   ParticipantRecord,
 } from "./participant-record.ts";
-import { clientName, voterOf } from "./reasons.ts";
+import { clientName, reporterOf } from "./reasons.ts";
 
 export { mark, type ParticipantLine } from "./participant-record.ts";
 
@@ -39,8 +39,8 @@ interface Trial {
   /** For errors that are reported just after their hold has ended. */
   shareBefore: number;
   readonly participants: Map<string, ParticipantRecord>;
-  /** How many of them each voter has. */
-  readonly voters: Map<string, number>;
+  /** How many of them each reporter has. */
+  readonly reporters: Map<string, number>;
 }
 
 export interface ParticipantsState {
@@ -51,7 +51,7 @@ export interface ParticipantsState {
 
 /** Of all rollouts on this member, and of one address of strangers in one rollout. */
 const participantsMax = 100_000;
-const perVoterMax = 1_000;
+const perReporterMax = 1_000;
 
 export class Participants {
   readonly #state: ParticipantsState;
@@ -137,13 +137,13 @@ export class Participants {
   }
 
   #add(trial: Trial, connection: Connection, report: ParticipantReport): ParticipantRecord | null {
-    const voter = voterOf(connection, this.#state.policy);
-    const votes = trial.voters.get(voter) ?? 0;
-    if (this.#size >= participantsMax || (voter !== "" && votes >= perVoterMax)) return null;
+    const reporter = reporterOf(connection, this.#state.policy);
+    const count = trial.reporters.get(reporter) ?? 0;
+    if (this.#size >= participantsMax || (reporter !== "" && count >= perReporterMax)) return null;
     const isPage = report.isPage || connection.hasOrigin;
-    const record = new ParticipantRecord(report, voter, clientName(connection), isPage);
+    const record = new ParticipantRecord(report, reporter, clientName(connection), isPage);
     trial.participants.set(report.participant, record);
-    trial.voters.set(voter, votes + 1);
+    trial.reporters.set(reporter, count + 1);
     this.#size++;
     return record;
   }
@@ -151,9 +151,9 @@ export class Participants {
   #remove(trial: Trial, record: ParticipantRecord): void {
     this.#detach(record);
     trial.participants.delete(record.report.participant);
-    const votes = trial.voters.get(record.voter)! - 1;
-    if (votes === 0) trial.voters.delete(record.voter);
-    else trial.voters.set(record.voter, votes);
+    const count = trial.reporters.get(record.reporter)! - 1;
+    if (count === 0) trial.reporters.delete(record.reporter);
+    else trial.reporters.set(record.reporter, count);
     this.#size--;
   }
 
@@ -181,7 +181,7 @@ export class Participants {
     const { czxid, version: hold } = canary.znode;
     if (trial?.hold === hold) return trial;
     const step = { hold, share, holdAt: this.#state.clock.now(), shareBefore: trial?.share ?? 0 };
-    const next = { czxid, participants: new Map(), voters: new Map(), ...trial, ...step };
+    const next = { czxid, participants: new Map(), reporters: new Map(), ...trial, ...step };
     this.#trials.set(path, next);
     this.#beginHold(next);
     return next;
@@ -192,7 +192,8 @@ export class Participants {
     const now = this.#state.clock.now();
     for (const record of trial.participants.values()) {
       record.beginHold(now);
-      const isCrowded = record.voter !== "" && trial.voters.get(record.voter)! > perVoterMax / 2;
+      const isCrowded =
+        record.reporter !== "" && trial.reporters.get(record.reporter)! > perReporterMax / 2;
       const isFull = this.#size > participantsMax / 2;
       if (record.connection === null && (isCrowded || (isFull && !record.isEvidence)))
         this.#remove(trial, record);

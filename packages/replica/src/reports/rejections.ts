@@ -8,7 +8,7 @@ import type { RejectedValue } from "@copse/protocol";
 import type { ValueReport } from "@copse/protocol/internal";
 import type { Connection } from "../connections/connection.ts";
 import type { ParticipantsState } from "./participants.ts";
-import { voterOf } from "./reasons.ts";
+import { reporterOf } from "./reasons.ts";
 
 interface ReportedRejection {
   readonly mzxid: number;
@@ -16,9 +16,9 @@ interface ReportedRejection {
   readonly connections: Map<Connection, string>;
 }
 
-/** `count` includes one for each of `voters`, the addresses of anonymous visitors. */
+/** `count` includes one for each of `reporters`, the addresses of anonymous visitors. */
 export interface CountedRejection extends RejectedValue {
-  readonly voters?: readonly string[];
+  readonly reporters?: readonly string[];
 }
 
 type RejectionsState = Pick<ParticipantsState, "tree" | "policy">;
@@ -64,12 +64,12 @@ export class Rejections {
     this.prune();
     const values = [...this.#byPath].map(([path, { mzxid, connections }]) => {
       const all = [...connections].map(
-        ([one, reason]) => [voterOf(one, this.#state.policy), reason] as const,
+        ([one, reason]) => [reporterOf(one, this.#state.policy), reason] as const,
       );
-      const others = all.filter(([voter]) => voter === "");
-      const voters = [...new Set(all.flatMap(([voter]) => voter || []))];
+      const others = all.filter(([reporter]) => reporter === "");
+      const reporters = [...new Set(all.flatMap(([reporter]) => reporter || []))];
       const [, reason] = others[0] ?? all[0]!;
-      return { path, mzxid, count: others.length + voters.length, reason, voters };
+      return { path, mzxid, count: others.length + reporters.length, reason, reporters };
     });
     return values.sort((a, b) => b.count - a.count).slice(0, rejectedValuesMax);
   }
@@ -85,16 +85,19 @@ export class Rejections {
 
 /** Joins the answers of all members and edges. The values with the most votes come first. */
 export function summed(values: readonly CountedRejection[]): readonly RejectedValue[] {
-  const byPath = new Map<string, { value: RejectedValue; others: number; voters: Set<string> }>();
-  for (const { voters = [], ...value } of values) {
-    const known = byPath.get(value.path) ?? { value, others: 0, voters: new Set() };
+  const byPath = new Map<
+    string,
+    { value: RejectedValue; others: number; reporters: Set<string> }
+  >();
+  for (const { reporters = [], ...value } of values) {
+    const known = byPath.get(value.path) ?? { value, others: 0, reporters: new Set() };
     byPath.set(value.path, known);
     if (known.others === 0) known.value = value;
-    known.others += value.count - voters.length;
-    for (const voter of voters) known.voters.add(voter);
+    known.others += value.count - reporters.length;
+    for (const reporter of reporters) known.reporters.add(reporter);
   }
   return [...byPath.values()]
-    .map(({ value, others, voters: { size } }) => ({
+    .map(({ value, others, reporters: { size } }) => ({
       ...value,
       count: others + size,
       ...(size === 0 ? {} : { anonymous: size }),

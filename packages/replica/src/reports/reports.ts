@@ -17,7 +17,7 @@ import type { Connection } from "../connections/connection.ts";
 import type { Subscriptions } from "../following/subscriptions.ts";
 import type { VisibilityCheck } from "../following/visibility.ts";
 import { type ParticipantList, Participants, type ParticipantsState } from "./participants.ts";
-import { voterOf } from "./reasons.ts";
+import { reporterOf } from "./reasons.ts";
 import { Rejections } from "./rejections.ts";
 import { RolloutAuthors } from "./rollout-authors.ts";
 import { ReportRound, type RoundResult } from "./round.ts";
@@ -191,7 +191,7 @@ export class Reports {
   #end(shared: SharedRound): void {
     const { path, round, waiting } = shared;
     shared.result ??= round.result(
-      (connection) => voterOf(connection, this.#state.policy),
+      (connection) => reporterOf(connection, this.#state.policy),
       (connection) => this.#participants.takesPart(connection, path),
     );
     for (const pending of waiting.splice(0)) this.#give(pending, shared.result, round.startedAt);

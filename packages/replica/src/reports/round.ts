@@ -93,7 +93,7 @@ export class ReportRound {
   }
 
   result(
-    voterOf: (connection: Connection) => string,
+    reporterOf: (connection: Connection) => string,
     takesPart: (connection: Connection) => boolean,
   ): RoundResult {
     const counts = { current: 0, behind: 0, rejected: 0, silent: 0, unknown: 0 };
@@ -101,13 +101,13 @@ export class ReportRound {
     const visitors = new Map<string, readonly [string, number, number]>();
     let outside = 0;
     for (const [connection, { verdict, reason }] of this.#asked) {
-      const voter = voterOf(connection);
+      const reporter = reporterOf(connection);
       counts[verdict]++;
       if (!takesPart(connection)) outside++;
-      if (verdict === "rejected") reasons.addOne(reason, clientName(connection), voter);
-      if (voter === "" || verdict === "unknown") continue;
-      const [, current = 0, reporting = 0] = visitors.get(voter) ?? [];
-      visitors.set(voter, [voter, current + Number(verdict === "current"), reporting + 1]);
+      if (verdict === "rejected") reasons.addOne(reason, clientName(connection), reporter);
+      if (reporter === "" || verdict === "unknown") continue;
+      const [, current = 0, reporting = 0] = visitors.get(reporter) ?? [];
+      visitors.set(reporter, [reporter, current + Number(verdict === "current"), reporting + 1]);
     }
     return {
       counts,

@@ -12,7 +12,7 @@ export interface Sighting {
   readonly id: string;
   readonly bucket: number;
   readonly marks: number;
-  readonly voter: string;
+  readonly reporter: string;
   readonly reason: string | undefined;
   readonly client: string;
   readonly idleMs: number;
@@ -33,10 +33,10 @@ export function* sightingsOf(
 ): Steps<readonly Sighting[]> {
   const byId = new Map<string, Sighting>();
   for (const { participants, details } of lists)
-    for (const [at, [id, bucket, marks, voter, reason, client = ""]] of participants.entries()) {
+    for (const [at, [id, bucket, marks, reporter, reason, client = ""]] of participants.entries()) {
       if (at % linesPerStep === linesPerStep - 1) yield;
       const [idleMs = 0, shownMs = 0, ...errors] = details?.[at] ?? [];
-      const line = { id, bucket, marks, voter, reason, client, idleMs, shownMs, errors };
+      const line = { id, bucket, marks, reporter, reason, client, idleMs, shownMs, errors };
       const one = details === undefined ? ofOlderMember(line, bucket < share, patientMs) : line;
       const other = byId.get(id);
       byId.set(id, other === undefined ? one : bothOf(one, other));

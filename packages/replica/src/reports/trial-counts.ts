@@ -2,7 +2,7 @@
  * Counts the participants of a rollout in its two groups, for the present hold. `copse subscribers`
  * shows these counts, and the drivers of released builds decide by them.
  *
- * Invariant: a voter counts once in each group, with the trouble of all its participants.
+ * Invariant: a reporter counts once in each group, with the trouble of all its participants.
  */
 import type { GroupCounts, ShownCanary, ShownTrial } from "@copse/protocol";
 import { buckets } from "@copse/protocol/internal";
@@ -25,30 +25,33 @@ export function* countTrial(
   share: number,
   lowestWanted: number,
 ): Steps<TrialCounts> {
-  /** The marks of each voter. */
+  /** The marks of each reporter. */
   const canary = new Map<string, number>();
   const control = new Map<string, number>();
-  /** The lowest bucket of each voter that is present. */
+  /** The lowest bucket of each reporter that is present. */
   const lowest = new Map<string, number>();
   const reasons = new Reasons();
   const hasReason = new Set<string>();
   /** One message for all errors with the same cause. */
   const examples = new Map<string, string>();
   let highest: number | null = null;
-  for (const [at, { id, bucket, marks, voter: address, reason, client }] of sightings.entries()) {
+  for (const [
+    at,
+    { id, bucket, marks, reporter: address, reason, client },
+  ] of sightings.entries()) {
     if (at % linesPerStep === linesPerStep - 1) yield;
-    const voter = address === "" ? id : address;
-    if (marks & mark.chosen && reason !== undefined && !hasReason.has(voter)) {
-      hasReason.add(voter);
+    const reporter = address === "" ? id : address;
+    if (marks & mark.chosen && reason !== undefined && !hasReason.has(reporter)) {
+      hasReason.add(reporter);
       const cause = marks & mark.rejected ? reason : causeOf(reason);
       if (!examples.has(cause)) examples.set(cause, reason);
       reasons.addOne(examples.get(cause)!, client, address);
     }
     if (marks & mark.earlier) continue;
     const group = bucket < share ? canary : control;
-    group.set(voter, (group.get(voter) ?? 0) | marks);
+    group.set(reporter, (group.get(reporter) ?? 0) | marks);
     if ((marks & mark.present) === 0) continue;
-    lowest.set(voter, Math.min(bucket, lowest.get(voter) ?? bucket));
+    lowest.set(reporter, Math.min(bucket, lowest.get(reporter) ?? bucket));
     highest = Math.max(highest ?? bucket, bucket);
   }
   yield;

@@ -204,15 +204,15 @@ function claimOf(name: string, input: unknown, where: string): ClaimMapping {
     throw new ConfigError(
       `identity: ${where}: must be a JSON pointer, such as /realm_access/roles`,
     );
-  const steps = pointer
+  const segments = pointer
     .slice(1)
     .split("/")
-    .map((step) => step.replaceAll("~1", "/").replaceAll("~0", "~"));
+    .map((segment) => segment.replaceAll("~1", "/").replaceAll("~0", "~"));
   const values =
     "values" in one && one["values"] !== undefined
       ? new Set(textsOf(one["values"], `${where}.values`))
       : null;
-  return { name, pointer: steps, values };
+  return { name, pointer: segments, values };
 }
 
 function pageOf(input: unknown, issuers: readonly string[]): PageLogin {

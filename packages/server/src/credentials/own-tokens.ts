@@ -88,6 +88,6 @@ function claimsOf(
   const unknown = roles.find((role) => values?.has(role) === false);
   if (unknown !== undefined)
     throw new ConfigError(`there is no role ${unknown}; ${file} has ${[...values!].join(", ")}`);
-  const nested = pointer.reduceRight<unknown>((inner, step) => ({ [step]: inner }), roles);
+  const nested = pointer.reduceRight<unknown>((inner, segment) => ({ [segment]: inner }), roles);
   return nested as Record<string, unknown>;
 }

@@ -288,9 +288,9 @@ function valuesOf(
   { pointer, values }: ClaimMapping,
 ): readonly string[] | null {
   let at: unknown = payload;
-  for (const step of pointer) {
-    if (typeof at !== "object" || at === null || !Object.hasOwn(at, step)) return [];
-    at = (at as Record<string, unknown>)[step];
+  for (const segment of pointer) {
+    if (typeof at !== "object" || at === null || !Object.hasOwn(at, segment)) return [];
+    at = (at as Record<string, unknown>)[segment];
   }
   const texts: string[] = [];
   for (const value of Array.isArray(at) ? (at as unknown[]) : [at]) {

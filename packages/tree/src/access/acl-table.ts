@@ -34,7 +34,7 @@ export class AclTable {
     return defaultItems === null ? open : this.of(defaultItems, defaultItems);
   }
 
-  count(acl: Acl, step: 1 | -1): void {
+  count(acl: Acl, delta: 1 | -1): void {
     if (acl === open) return;
     const held = this.#held.get(acl.key);
     if (held === undefined) {
@@ -43,7 +43,7 @@ export class AclTable {
       if (acl.defaultItems !== null) this.#defaults++;
       return;
     }
-    held.count += step;
+    held.count += delta;
     if (held.count > 0) return;
     this.#held.delete(acl.key);
     this.#bytes -= acl.bytes;

@@ -177,7 +177,7 @@ export class Rules {
     visit: (rule: Rule, segments: readonly string[], isDeep: boolean) => void,
   ): void {
     const segments = path === "/" ? [] : path.slice(1).split("/");
-    const step = (at: RuleNode, depth: number): void => {
+    const descend = (at: RuleNode, depth: number): void => {
       for (const rule of at.deep) visit(rule, segments, true);
       const name = segments[depth];
       if (name === undefined) {
@@ -185,23 +185,23 @@ export class Rules {
         return;
       }
       const literal = at.literal.get(name);
-      if (literal !== undefined) step(literal, depth + 1);
-      if (at.any !== null) step(at.any, depth + 1);
+      if (literal !== undefined) descend(literal, depth + 1);
+      if (at.any !== null) descend(at.any, depth + 1);
     };
-    step(this.#top, 0);
+    descend(this.#top, 0);
   }
 
   #reachesBelow(path: string): boolean {
     const segments = path === "/" ? [] : path.slice(1).split("/");
-    const step = (at: RuleNode, depth: number): boolean => {
+    const descend = (at: RuleNode, depth: number): boolean => {
       if (at.deep.length > 0 || depth === segments.length) return true;
       const literal = at.literal.get(segments[depth]!);
       return (
-        (literal !== undefined && step(literal, depth + 1)) ||
-        (at.any !== null && step(at.any, depth + 1))
+        (literal !== undefined && descend(literal, depth + 1)) ||
+        (at.any !== null && descend(at.any, depth + 1))
       );
     };
-    return step(this.#top, 0);
+    return descend(this.#top, 0);
   }
 }
 

@@ -48,15 +48,15 @@ export function createOwned(
   });
 }
 
-/** Takes back the changes of `steps` if it refuses. It may be nested. */
+/** Takes back the changes of `work` if it refuses. It may be nested. */
 export function allOrNothing<Result extends WriteResult | Refusal>(
   { tree }: Work,
-  steps: () => Result,
+  work: () => Result,
 ): Result {
-  if (tree.isAtomic) return steps();
+  if (tree.isAtomic) return work();
   let result: Result | undefined;
   tree.atomically(() => {
-    result = steps();
+    result = work();
     return !isRefusal(result);
   });
   return result!;

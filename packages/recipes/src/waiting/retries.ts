@@ -4,7 +4,7 @@ import { type Copse, isCopseError } from "@copse/client";
 const retryMs = 50;
 const passing = ["UNAVAILABLE", "THROTTLED", "OVERLOADED"] as const;
 
-export async function steadily<T>(
+export async function withRetries<T>(
   copse: Copse,
   signal: AbortSignal | undefined,
   read: () => Promise<T>,
