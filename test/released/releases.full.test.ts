@@ -206,12 +206,10 @@ describe.each(releases())("release %s", { timeout: 900_000 }, (commit) => {
   });
 
   // They find changes of behaviour that recorded names can't show.
-  it.runIf(isHere && commit === previousCommit())(
-    "so do those of its client, recipes and command",
-    () => {
+  if (commit === previousCommit())
+    it.runIf(isHere)("so do those of its client, recipes and command", () => {
       expect(failuresOf(commit, ofPrograms)).toEqual(Object.keys(programDifferences).sort());
-    },
-  );
+    });
 
   it.runIf(isHere)("its client, recipes and example run on this hub", async () => {
     const hub = await serve(temporaryFolder("released"), await freePort());
