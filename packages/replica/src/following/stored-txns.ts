@@ -2,7 +2,8 @@
  * The changes of txns as a queue, oldest first.
  *
  * Most txns have one or two changes, which are stored field by field in rings. An object for each
- * change and its stat would live long enough for the garbage collector to copy it twice.
+ * change and its stat would live long enough for the garbage collector to copy it twice. That costs
+ * 8 % more CPU for a write of 10 kB, and 3 % for a create (`pnpm bench --equal-work`).
  */
 import { fromKept, type KeptValue, type Stat, toKept } from "@copse/protocol";
 import { type Acl, type Change, open } from "@copse/tree";
