@@ -56,17 +56,13 @@ long(
   async () => {
     const commit = previousCommit();
     if (!hasCommit("a rolling upgrade", commit)) return;
-    const ensemble = await EnsembleProcesses.start(3, { command: buildCommit(commit) });
+    const older = buildCommit(commit);
+    const ensemble = await EnsembleProcesses.start(3, { command: older });
     const client = await connect(ensemble.urls);
     await client.create("/written-before", "kept");
-    ensemble.command = command;
-    await expectRollingRestart(ensemble);
+    // A downgrade works until a new format was used, as by a lock that begins after the upgrade.
+    await expectRollingRestart(ensemble, [command, older]);
     expect((await client.get("/written-before", { linearizable: true })).data).toBe("kept");
-    // A downgrade works until a new format was used.
-    await client.set("/written-before", "and changed");
-    ensemble.command = buildCommit(commit);
-    await expectRollingRestart(ensemble);
-    expect((await client.get("/written-before", { linearizable: true })).data).toBe("and changed");
     await client.close();
   },
 );

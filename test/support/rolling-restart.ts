@@ -7,7 +7,11 @@ import { until } from "./processes.ts";
 
 const writesEach = 20;
 
-export async function expectRollingRestart(ensemble: EnsembleProcesses): Promise<void> {
+/** @param commands the build of each round of restarts */
+export async function expectRollingRestart(
+  ensemble: EnsembleProcesses,
+  commands: readonly string[] = [ensemble.command],
+): Promise<void> {
   const holder = await connect(ensemble.urls);
   const held = await lock(holder, "/lock");
   const session = holder.sessionId;
@@ -24,7 +28,11 @@ export async function expectRollingRestart(ensemble: EnsembleProcesses): Promise
   })().catch((error: unknown) => seen.push(String(error)));
   await follower.sync();
   let count = 0;
-  for (const member of ensemble.members) {
+  const restarts = commands.flatMap((command) =>
+    ensemble.members.map((member) => ({ command, member })),
+  );
+  for (const { command, member } of restarts) {
+    ensemble.command = command;
     member.process.child.kill("SIGTERM");
     for (let write = 0; write < writesEach; write++)
       await holder.set("/n", String(++count), { guard: held.guard });

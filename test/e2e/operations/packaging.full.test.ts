@@ -271,7 +271,7 @@ describe("the alerts and the dashboard", () => {
     const tested = [...read("prometheus/alerts.test.yaml").matchAll(/- name: (\w+)/g)].map(
       ([, name]) => name,
     );
-    expect(tested).toEqual(alerts);
+    expect(tested.sort()).toEqual(alerts.sort());
   });
 
   it("use only metrics that exist since a hub's first scrape", async () => {

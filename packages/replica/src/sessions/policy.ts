@@ -3,7 +3,7 @@
  * affects them.
  */
 import { identityText } from "@copse/protocol";
-import type { Caller, Identities, Proof } from "@copse/tree";
+import type { Caller, Proof } from "@copse/tree";
 import type { HolderKey } from "../connections/holders.ts";
 
 /**
@@ -124,8 +124,4 @@ export function holderKeyOf(
     key: subject === null ? `address ${address}` : `token ${subject}`,
     kind: hasAdminBudget ? "admin" : isVouched ? "authenticated" : "anonymous",
   };
-}
-
-export function isVouchedFor({ all }: Identities): boolean {
-  return all.some(({ scheme }) => vouched.has(scheme));
 }
