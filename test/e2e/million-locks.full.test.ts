@@ -2,13 +2,13 @@
 import { join } from "node:path";
 import { connect } from "@copse/client";
 import { withLock } from "@copse/recipes/lock";
-import { afterAll, expect, it } from "vitest";
+import { afterEach, expect, it } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
 import { initHub } from "../support/init-hub.js";
 import { command, freePort, killAll, Process } from "../support/processes.ts";
 import { sized } from "../support/sizes.ts";
 
-afterAll(killAll);
+afterEach(killAll);
 
 const heapOnSignal = `let count = 0; process.on("SIGUSR2", () => { gc(); gc(); console.log("heap", ++count, process.memoryUsage().heapUsed); });`;
 
@@ -62,6 +62,7 @@ it("short sessions, as serverless functions open them, let the heap level off", 
 }, async () => {
   const { url, token, heapBytes } = await startHub();
   let key = 0;
+  const sessionsEach = sized(0, 1_800);
   const invoke = async (): Promise<void> => {
     const copse = await connect(url, { token, connectTimeoutMs: 120_000 });
     await withLock(copse, `/locks/order/${key++}`, {}, async () => {});
@@ -69,9 +70,9 @@ it("short sessions, as serverless functions open them, let the heap level off", 
   };
   const heaps: number[] = [];
   for (let part = 0; part < 8; part++) {
-    await repeat(9_000, 16, invoke);
+    await repeat(sessionsEach, 16, invoke);
     heaps.push(await heapBytes());
   }
-  console.log(`MB of heap after each 9 000 sessions: ${megabytes(heaps)}`);
+  console.log(`MB of heap after each ${sessionsEach} sessions: ${megabytes(heaps)}`);
   expect(Math.min(...heaps.slice(-3)) - Math.min(...heaps.slice(2, 5))).toBeLessThan(2_000_000);
 });

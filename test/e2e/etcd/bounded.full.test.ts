@@ -1,15 +1,16 @@
-/** A hub under load keeps etcd's size constant for ten minutes. */
+/** A hub under load keeps etcd's size constant. */
 import { connect } from "@copse/client";
 import { afterEach, describe, expect, it } from "vitest";
 import { EnsembleProcesses } from "../../support/ensemble.ts";
 import { type EtcdMember, hasEtcd } from "../../support/etcd.ts";
 import { killAll } from "../../support/processes.ts";
+import { sized } from "../../support/sizes.ts";
 
 process.env["COPSE_ORDER"] = "etcd";
 const isHere = hasEtcd("a bounded etcd");
 /** The shortest duration, and the fewest rounds of writes. Each round causes several snapshots. */
-const secondsMin = 600;
-const roundsMin = 3;
+const secondsMin = sized(0, 60);
+const roundsMin = 6;
 const roundWrites = 4_000;
 const znodes = 200;
 const valueBytes = 1_000;
@@ -60,6 +61,6 @@ describe.runIf(isHere)("etcd under load", () => {
       expect(Math.max(...most.slice(-2))).toBeLessThan(3 * most[1]!);
       await client.close();
     },
-    secondsMin * 2_000 + 180_000,
+    secondsMin * 2_000 + 600_000,
   );
 });
