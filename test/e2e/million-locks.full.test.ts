@@ -1,4 +1,4 @@
-/** A hub from `copse init` after many keys and short sessions. `COPSE_SCALE=5` is a million keys. */
+/** A hub from `copse init` after many keys and sessions. `COPSE_SCALE=5` is a million keys. */
 import { join } from "node:path";
 import { connect } from "@copse/client";
 import { withLock } from "@copse/recipes/lock";
