@@ -81,7 +81,9 @@ describe("a failed connect reports its cause:", () => {
   it("an invalid certificate", async () => {
     const { key, cert } = new CertificateAuthority().sign("hub");
     const own = await startHub({ tls: { key: readFileSync(key), cert: readFileSync(cert) } });
-    expect((await refusal(own.page)).message).toMatch(/certificate/);
+    // On a busy machine, a process needs over a second to load its trusted certificates.
+    const patient = { sessionTimeoutMs: 30_000, connectTimeoutMs: 8_000 };
+    expect((await refusal(own.page, patient)).message).toMatch(/certificate/);
     await own.destroy();
   });
 

@@ -5,12 +5,11 @@
  */
 
 import { once } from "node:events";
-import { performance } from "node:perf_hooks";
 import { Prng } from "@copse/testing/simulation";
 import { WebSocket } from "ws";
 import { EnsembleProcesses } from "../support/ensemble.ts";
 import { temporaryFolder } from "../support/hub.ts";
-import { freePort, type ServedHub, serveBy } from "../support/processes.ts";
+import { freePort, Process, type ServedHub, serveBy } from "../support/processes.ts";
 import { type Message, RawClient } from "../support/raw-client.ts";
 import { httpRubbish } from "./http-rubbish.ts";
 import { RubbishMaker } from "./rubbish.ts";
@@ -40,6 +39,22 @@ const burst = 20;
 const httpRequestsMin = 300;
 const answerMsMax = 30_000;
 const probeEveryMs = 2;
+/** Reads until its input ends. A refusal or a lost connection ends it with an error. */
+const probeScript = `
+  import { connect } from "@copse/client";
+  const client = await connect(process.argv[1]);
+  const signal = client.connectionSignal;
+  const waits = [];
+  process.stdin.resume();
+  console.log("probing");
+  while (!process.stdin.readableEnded) {
+    const from = performance.now();
+    await client.get("/", { signal });
+    waits.push(performance.now() - from);
+    await new Promise((resolve) => setTimeout(resolve, ${probeEveryMs}));
+  }
+  console.log("p99", waits.sort((a, b) => a - b)[Math.floor(waits.length * 0.99)]);
+  await client.close();`;
 /** Frames before their znodes are deleted. */
 const clearEvery = 4_000;
 /** Low limits, so that data for clients don't look like a leak. */
@@ -155,27 +170,17 @@ class Fuzz {
     return result.usedSize;
   }
 
+  /** The probe has its own process, because this one is busy making rubbish. */
   async #measured(work: () => Promise<void>): Promise<number> {
-    const probe = await RawClient.connect(this.#url);
-    const waits: number[] = [];
-    let isOver = false;
-    const probing = (async () => {
-      while (!isOver) {
-        // Reads alone don't keep a session alive.
-        await probe.ask({ op: "ping" });
-        const from = performance.now();
-        const { error } = await probe.ask({ op: "get", path: "/" });
-        if (error !== undefined) throw new Error(`a good request got ${JSON.stringify(error)}`);
-        waits.push(performance.now() - from);
-        probe.received.length = 0;
-        await new Promise((resolve) => setTimeout(resolve, probeEveryMs));
-      }
-    })();
+    const probe = new Process(
+      process.execPath,
+      ["--input-type=module", "-e", probeScript, this.#url],
+      { cwd: import.meta.dirname },
+    );
+    await probe.printed(/probing/);
     await work();
-    isOver = true;
-    await probing;
-    await probe.cut();
-    return waits.sort((a, b) => a - b)[Math.floor(waits.length * 0.99)]!;
+    probe.child.stdin!.end();
+    return Number((await probe.printed(/p99 (\S+)\n/))[1]);
   }
 
   async #behave(each: number): Promise<void> {
