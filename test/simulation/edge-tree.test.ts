@@ -136,8 +136,9 @@ describe(`a tree of edges for ${browsers.toLocaleString("en")} browsers`, () => 
       );
       await world.run(world.now + 5_000, () => writer.acknowledged >= 0);
       const leaves = levels[levels.length - 1]!;
-      await world.run(world.now + 5_000, () =>
-        leaves.every((id) => ensemble.node(id).member!.tree.index >= 3),
+      // A browser on an edge that lacks the znode would hear its creation as a change.
+      await world.run(world.now + 60_000, () =>
+        leaves.every((id) => ensemble.node(id).member!.tree.find("/config") != null),
       );
       const all = Array.from(
         { length: browsers },
