@@ -15,6 +15,11 @@ import { httpRubbish } from "./http-rubbish.ts";
 import { RubbishMaker } from "./rubbish.ts";
 import { type StrangerKind, stranger } from "./stranger.ts";
 
+interface ProbeWaits {
+  readonly p90: number;
+  readonly p99: number;
+}
+
 export interface FuzzReport {
   readonly seed: number;
   readonly frames: number;
@@ -28,7 +33,7 @@ export interface FuzzReport {
    * 99th percentile of a get by the ordinary client in milliseconds, with valid requests and with
    * random frames.
    */
-  readonly p99Ms: { readonly good: number; readonly rubbish: number };
+  readonly waitsMs: { readonly good: ProbeWaits; readonly rubbish: ProbeWaits };
   /** Live memory of the server in bytes, after a tenth of the frames and at the end. */
   readonly heapBytes: { readonly early: number; readonly late: number };
 }
@@ -53,7 +58,9 @@ const probeScript = `
     waits.push(performance.now() - from);
     await new Promise((resolve) => setTimeout(resolve, ${probeEveryMs}));
   }
-  console.log("p99", waits.sort((a, b) => a - b)[Math.floor(waits.length * 0.99)]);
+  waits.sort((a, b) => a - b);
+  const [p90, p99] = [0.9, 0.99].map((share) => waits[Math.floor(waits.length * share)]);
+  console.log(JSON.stringify({ p90, p99 }));
   await client.close();`;
 /** Frames before their znodes are deleted. */
 const clearEvery = 4_000;
@@ -141,7 +148,7 @@ class Fuzz {
       errors: this.#errors,
       statuses: this.#statuses,
       strangers: this.#strangers,
-      p99Ms: { good, rubbish },
+      waitsMs: { good, rubbish },
       heapBytes: { early: this.#early, late },
     };
   }
@@ -171,7 +178,7 @@ class Fuzz {
   }
 
   /** The probe has its own process, because this one is busy making rubbish. */
-  async #measured(work: () => Promise<void>): Promise<number> {
+  async #measured(work: () => Promise<void>): Promise<ProbeWaits> {
     const probe = new Process(
       process.execPath,
       ["--input-type=module", "-e", probeScript, this.#url],
@@ -180,7 +187,7 @@ class Fuzz {
     await probe.printed(/probing/);
     await work();
     probe.child.stdin!.end();
-    return Number((await probe.printed(/p99 (\S+)\n/))[1]);
+    return JSON.parse((await probe.printed(/\{"p90".*\}/))[0]);
   }
 
   async #behave(each: number): Promise<void> {
