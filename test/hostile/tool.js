@@ -13,7 +13,7 @@ const { fuzz } = await import(pathToFileURL(file).href).finally(() =>
   rmSync(file, { force: true }),
 );
 const startedAt = performance.now();
-const { seed, frames, closed, errors, statuses, strangers, p99Ms, heapBytes } = await fuzz(
+const { seed, frames, closed, errors, statuses, strangers, waitsMs, heapBytes } = await fuzz(
   flag("frames", 100_000),
   flag("seed", Date.now() % 1_000_000_000),
 );
@@ -30,7 +30,7 @@ console.log(`errors: ${counts(errors)}`);
 console.log(`answers of /v1/znodes: ${counts(statuses)}`);
 console.log(`strangers who held what they could: ${counts(strangers)}`);
 console.log(
-  `another client's get, p99: ${p99Ms.good.toFixed(1)} ms beside good requests, ${p99Ms.rubbish.toFixed(1)} ms beside rubbish`,
+  `another client's get, p99: ${waitsMs.good.p99.toFixed(1)} ms beside good requests, ${waitsMs.rubbish.p99.toFixed(1)} ms beside rubbish`,
 );
 console.log(
   `live heap: ${mebibytes(heapBytes.early)} MiB after a tenth of the frames, ${mebibytes(heapBytes.late)} MiB at the end`,
