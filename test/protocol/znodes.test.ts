@@ -4,6 +4,7 @@ import * as http from "node:http";
 import { connect } from "@copse/client";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Hub, nativeUws, startHub } from "../support/hub.ts";
+import { mayUse } from "../support/machine.ts";
 import { Process, root } from "../support/processes.ts";
 import { transports } from "../support/transports.ts";
 
@@ -198,6 +199,7 @@ describe.each(transports)("a znode over HTTP, by %s", (transport) => {
   });
 
   it("the commands of the guide work, block by block", async () => {
+    mayUse("the commands of the HTTP guide", ["curl", "curl"]);
     const page = readFileSync(`${root}/apps/docs/http.md`, "utf8");
     const blocks = [...page.matchAll(/^```text\n([\s\S]*?)^```/gm)].map(([, block]) => block!);
     const outputs: string[] = [];
