@@ -10,6 +10,7 @@ import {
   type UwsModule,
 } from "@copse/server";
 import { pino } from "pino";
+import { afterFile } from "./after-file.ts";
 
 export interface Hub extends Server {
   readonly data: string;
@@ -37,8 +38,13 @@ export async function startHub(
   settings: Partial<ServerConfig> = {},
   data: string = temporaryFolder("hub"),
 ): Promise<Hub> {
+  // A hub outlives its file if a skip interrupts the set-up, and then loses its folder.
+  let isFileOver = false;
+  afterFile.add(async () => {
+    isFileOver = true;
+  });
   const onFatal = (error: Error): void => {
-    throw error;
+    if (!isFileOver) throw error;
   };
   const uws = settings.tls == null ? await carrier() : null;
   const server = await startServer(
