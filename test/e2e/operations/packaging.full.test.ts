@@ -103,9 +103,10 @@ describe("the image", () => {
     expect(spawnSync(process.execPath, checks).status).toBe(1);
   });
 
+  const base = /^FROM (\S+)$/m.exec(read("container/Containerfile"))![1]!;
+  // Tests don't pull from a registry, so the engine must have the base image already.
   const builder = ["podman", "docker", "buildah"].find(
-    // `info` fails if the engine does not run.
-    (one) => spawnSync(one, ["info"]).status === 0,
+    (one) => spawnSync(one, ["inspect", "--type", "image", base]).status === 0,
   );
   if (builder !== undefined) {
     it(`is built by ${builder}`, { timeout: 1_200_000 }, () => {
@@ -117,7 +118,7 @@ describe("the image", () => {
       const { status, stderr } = spawnSync(builder, asked, { encoding: "utf8" });
       expect([status, stderr.slice(-2_000)]).toEqual([0, expect.anything()]);
     });
-  } else missing("is built", "podman, docker or buildah");
+  } else missing("is built", `podman, docker or buildah, with the image ${base}`);
 });
 
 interface Manifest {
