@@ -123,19 +123,23 @@ describe("a mebibyte of text with many escapes", () => {
   });
 });
 
-long("a command gives up if its hub stays down, but `watch` waits for it", async () => {
+long("a command waits for a hub that is down, unless it has --reconnect-timeout", async () => {
   const [data, port] = [temporaryFolder("down"), await freePort()];
   const own = await serve(data, port);
   const run = (...args: string[]) =>
     new Process(process.execPath, [command, "--url", own.url, ...args]);
   await copse(own.url, "create", "/a", "old");
   const watching = run("watch", "/a");
-  const polling = run("subscribers", "/a", "--until", "100", "--wait", "1h");
-  await until(async () => (await metric(port, "copse_connections")) === 2);
+  const poll = ["subscribers", "/a", "--until", "100", "--wait", "1h"];
+  const polling = run("--reconnect-timeout", "2s", ...poll);
+  const following = run("watch", "/a", "--reconnect-timeout", "2s");
+  await until(async () => (await metric(port, "copse_connections")) === 3);
   await until(async () => (await metric(port, 'copse_requests_total{op="subscribers"}')) > 0);
   await own.process.kill9();
-  expect(await polling.exited).toBe(5);
-  expect(polling.err).toMatch(/no new one in 30000 ms: .*ECONNREFUSED/);
+  for (const impatient of [polling, following]) {
+    expect(await impatient.exited).toBe(5);
+    expect(impatient.err).toMatch(/no new one in 2000 ms: .*ECONNREFUSED/);
+  }
   await serve(data, port);
   await copse(own.url, "set", "/a", "new");
   await watching.printed(/new/);

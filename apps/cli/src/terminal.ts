@@ -16,6 +16,8 @@ export interface SharedFlags {
   /** Reread at each connect. */
   readonly tokenFile?: string;
   readonly waitMs: number;
+  /** How long to wait for a hub after the connection was lost. No limit if undefined. */
+  readonly reconnectMs?: number | undefined;
   readonly why?: string | undefined;
 }
 
@@ -129,21 +131,18 @@ export async function withClient(
   }
 }
 
-/** Longer than an election or a restart, which a command sits out. */
-const reconnectMsMin = 30_000;
 /** True for a command that runs until it is interrupted. */
 let isLasting = false;
 
 /**
- * The client reconnects for ever, but a command must end: if its token is refused, or if the hub
- * stays unreachable. A lasting command waits for the hub, and for a new token in its token file.
+ * The client reconnects for ever, but a command ends if its token is refused, or after
+ * `--reconnect-timeout`. A lasting command waits for a new token in its token file.
  */
 function onHopeless(
   copse: Copse,
-  { tokenFile, waitMs }: SharedFlags,
+  { tokenFile, reconnectMs = Number.POSITIVE_INFINITY }: SharedFlags,
   fail: (error: CopseError) => void,
 ): () => void {
-  const patienceMs = Math.max(waitMs, reconnectMsMin);
   let lostAt: number | undefined;
   // The status changes with each attempt to connect.
   return copse.status.subscribe(({ state, reason }) => {
@@ -151,8 +150,8 @@ function onHopeless(
     // While a session lives, its locks hold, and its writes may still be answered.
     if (lostAt === undefined || state === "closed" || copse.sessionId !== null) return;
     if (copse.refusal !== null && !(isLasting && tokenFile !== undefined)) fail(copse.refusal);
-    else if (!isLasting && performance.now() - lostAt >= patienceMs) {
-      const lost = `the connection was lost, and there was no new one in ${patienceMs} ms`;
+    else if (performance.now() - lostAt >= reconnectMs) {
+      const lost = `the connection was lost, and there was no new one in ${reconnectMs} ms`;
       fail(new CopseError("UNAVAILABLE", `${lost}: ${reason ?? "no answer"}`));
     }
   });

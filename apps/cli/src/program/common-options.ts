@@ -15,6 +15,7 @@ interface Opts {
   readonly token?: string;
   readonly tokenFile?: string;
   readonly timeout: number;
+  readonly reconnectTimeout?: number;
 }
 
 /** Every command that writes has this option, and refuses an empty path because of it. */
@@ -61,6 +62,11 @@ export function addCommonOptions(program: Command): FlagSource {
       "how long to wait for a connection, in milliseconds or as 5s",
       duration,
       5_000,
+    )
+    .option(
+      "--reconnect-timeout <ms>",
+      "give up if a lost connection is not back in this time and the session has expired (default: wait)",
+      duration,
     );
   let why: string | undefined;
   program.hook("preAction", (_, command) => {
@@ -75,6 +81,7 @@ export function addCommonOptions(program: Command): FlagSource {
       token,
       tokenFile,
       timeout,
+      reconnectTimeout,
     } = program.opts<Opts>();
     for (const [flag, value] of Object.entries({
       auth,
@@ -100,6 +107,7 @@ export function addCommonOptions(program: Command): FlagSource {
       credentials,
       ...(tokenFile === undefined ? {} : { tokenFile }),
       waitMs: timeout,
+      reconnectMs: reconnectTimeout,
       why,
     };
   };
