@@ -131,6 +131,22 @@ describe("the audit log", () => {
     expect(statSync(auditFile).mode & 0o777).toBe(0o600);
   });
 
+  it("shows locks and jobs as the basic writes that older clients send for them", async () => {
+    const auditFile = join(temporaryFolder("audit"), "audit.log");
+    const hub = await start({ auditFile });
+    const client = await RawClient.connect(hub.url);
+    await client.ask({ op: "acquire", path: "/a/lock-" });
+    await client.ask({ op: "putJob", path: "/q", data: "1" });
+    await client.ask({ op: "takeJob", path: "/q" });
+    await hub.stop();
+    const lines = readFileSync(auditFile, "utf8").trim().split("\n");
+    expect(lines.map((line) => JSON.parse(line))).toMatchObject([
+      { op: "create", request: "acquire", paths: ["/a/lock-"], outcome: "done" },
+      { op: "create", request: "putJob", paths: ["/q/jobs/job-"], outcome: "done" },
+      { op: "multi", request: "takeJob", paths: ["/q"], outcome: "done" },
+    ]);
+  });
+
   it("names the identity with the grant, and the address that a trusted proxy reports", async () => {
     const auditFile = join(temporaryFolder("audit"), "audit.log");
     const hub = await start({ auditFile, trustProxy: ["127.0.0.0/8"], isInsecure: true });

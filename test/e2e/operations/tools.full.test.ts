@@ -213,7 +213,7 @@ describe("locks and sessions", () => {
       /\/locks\/a +lock-\d+ +holds +\d+ +billing worker/,
     );
     await until(async () =>
-      /"op":"acquire".*"name":"billing worker"/.test(readFileSync(audit, "utf8")),
+      /"op":"create".*"name":"billing worker"/.test(readFileSync(audit, "utf8")),
     );
     expect(
       await copse(hub.url, "unlock", "/locks/a", "--token", String(held.token + 1)),

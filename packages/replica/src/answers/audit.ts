@@ -20,6 +20,8 @@ import type { Connection } from "../connections/connection.ts";
 
 export interface AuditRecord extends Person {
   readonly op: string;
+  /** The op that the client sent, if `op` is the basic write that it amounts to. */
+  readonly request?: string;
   readonly paths: readonly string[];
   readonly outcome: "done" | ErrorCode;
   /** The state's zxid after the request: a successful write's own. */
@@ -77,6 +79,13 @@ export function writeDenialOf(
 
 const pathsMax = 100;
 
+/** Readers of the log see the same op for a lock or a job, whichever release the client has. */
+const basicOps: Partial<Record<WriteTxn["write"]["op"], string>> = {
+  acquire: "create",
+  putJob: "create",
+  takeJob: "multi",
+};
+
 /** @param tree the state after the write */
 export function auditOf(
   connection: Connection,
@@ -86,8 +95,9 @@ export function auditOf(
 ): AuditRecord {
   const { caller, address } = connection;
   const person = code === null ? authorOf(write, caller, tree) : personOf(caller);
+  const basic = basicOps[write.op];
   return {
-    op: write.op,
+    ...(basic === undefined ? { op: write.op } : { op: basic, request: write.op }),
     paths: pathsOf(write),
     outcome: code ?? "done",
     zxid,
@@ -126,9 +136,9 @@ function nameField({ name }: Connection): Pick<AuditRecord, "name"> {
   return name === "" ? {} : { name };
 }
 
-/** The paths that the request names. */
+/** The paths that the request names. For a new job, that is its path without the number. */
 function pathsOf(write: Write | Authenticate): readonly string[] {
-  if ("path" in write) return [write.path];
+  if ("path" in write && write.op !== "putJob") return [write.path];
   const named = opOf(write).named(write);
   return named.slice(0, pathsMax).map(({ path }) => path);
 }
