@@ -1,12 +1,13 @@
 /** The parts of `test:full`. Each takes at most 20 minutes on two cores. */
 import { readdirSync } from "node:fs";
-import { join } from "node:path";
+import { join, posix } from "node:path";
 import { root } from "./bootstrap.js";
 
 /** @type {Readonly<Record<string, readonly string[]>>} */
 const foldersOf = {
   simulation: ["simulation"],
   processes: ["e2e"],
+  operations: ["e2e/operations", "e2e/etcd"],
   pages: ["browser", "guide"],
   zookeeper: ["zookeeper", "conformance"],
   packaging: ["packaging", "runtimes"],
@@ -20,8 +21,17 @@ export const shards = ["core", ...Object.keys(foldersOf)];
  * @param {string} shard
  */
 export function pathsOf(shard) {
-  const named = Object.values(foldersOf).flat();
-  const rest = readdirSync(join(root, "test")).filter((entry) => !named.includes(entry));
-  const paths = (foldersOf[shard] ?? rest).map((entry) => join(root, "test", entry));
+  const paths = (foldersOf[shard] ?? [""]).flatMap(withoutNamed);
   return shard === "core" ? [join(root, "packages"), ...paths] : paths;
+}
+
+/**
+ * The entries of a folder of `test`, except those that a shard names.
+ * @param {string} folder
+ */
+function withoutNamed(folder) {
+  const named = Object.values(foldersOf).flat();
+  return readdirSync(join(root, "test", folder))
+    .filter((entry) => !named.includes(posix.join(folder, entry)))
+    .map((entry) => join(root, "test", folder, entry));
 }
