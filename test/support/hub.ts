@@ -38,23 +38,24 @@ export async function startHub(
   settings: Partial<ServerConfig> = {},
   data: string = temporaryFolder("hub"),
 ): Promise<Hub> {
-  // A hub outlives its file if a skip interrupts the set-up, and then loses its folder.
-  let isFileOver = false;
-  afterFile.add(async () => {
-    isFileOver = true;
-  });
   const onFatal = (error: Error): void => {
-    if (!isFileOver) throw error;
+    throw error;
   };
   const uws = settings.tls == null ? await carrier() : null;
   const server = await startServer(
     completeConfig({ dataDirectory: data, port: 0, logger: silent, onFatal, uws, ...settings }),
   );
+  // If a skip interrupts a file's set-up, no hook stops its hub before the folder is deleted.
+  afterFile.add(server.stop);
+  const stop = (): Promise<void> => {
+    afterFile.delete(server.stop);
+    return server.stop();
+  };
   const destroy = async (): Promise<void> => {
-    await server.stop();
+    await stop();
     rmSync(data, { recursive: true, force: true });
   };
-  return { ...server, data, destroy };
+  return { ...server, data, stop, destroy };
 }
 
 export function zookeeperOn(

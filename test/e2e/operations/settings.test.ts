@@ -2,7 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterEach, describe, expect, it } from "vitest";
+import { afterEach, describe, expect, it, vi } from "vitest";
 import { checkConfig } from "../../../apps/cli/src/commands/serve.ts";
 import { CertificateAuthority } from "../../support/certificates.ts";
 import { temporaryFolder } from "../../support/hub.ts";
@@ -13,19 +13,23 @@ afterEach(killAll);
 const folder = temporaryFolder("settings");
 const at = (name: string): string => join(folder, name);
 
-function faultOf(settings: object): string {
+async function faultOf(settings: object): Promise<string> {
   writeFileSync(at("copse.json"), JSON.stringify(settings));
+  const printing = vi.spyOn(process.stdout, "write").mockReturnValue(true);
   try {
-    checkConfig(at("copse.json"));
+    await checkConfig(at("copse.json"));
+    expect(printing).toHaveBeenCalledWith(`${at("copse.json")}: ok\n`);
     return "";
   } catch (error) {
     expect((error as Error).name).toBe("UsageError");
     return (error as Error).message;
+  } finally {
+    printing.mockRestore();
   }
 }
 
 describe("settings", () => {
-  it("are checked for use: an error names the setting, the file and the cause", () => {
+  it("are checked for use: an error names the setting, the file and the cause", async () => {
     const authority = new CertificateAuthority();
     const [{ cert, key, ca }, other] = [authority.sign("hub"), authority.sign("other")];
     const openssl = (...args: string[]): void => void execFileSync("openssl", args);
@@ -38,7 +42,7 @@ describe("settings", () => {
     ];
     const etcd = { order: "etcd://127.0.0.1:1", cluster: "shop", etcdCert: cert, etcdKey: key };
     for (const settings of [tls, { ...tls, tlsClientCa: ca }, peerTls, etcd])
-      expect(faultOf(settings)).toBe("");
+      expect(await faultOf(settings)).toBe("");
     for (const [settings, fault] of [
       [{ ...tls, tlsKey: other.key }, `tls-key: ${other.key} does not match the certificate`],
       [{ tlsCert: key, tlsKey: cert }, `tls-cert: ${key} holds a private key`],
@@ -59,9 +63,12 @@ describe("settings", () => {
       [{ origin: ["https://a.example.com/page"] }, "has more than scheme, host and port"],
       [{ advertise: "https://a.example.com" }, "advertise: https://a.example.com does not begin"],
     ] as const)
-      expect([settings, faultOf(settings)]).toEqual([settings, expect.stringContaining(fault)]);
+      expect([settings, await faultOf(settings)]).toEqual([
+        settings,
+        expect.stringContaining(fault),
+      ]);
     for (const origin of ["https://App.Example.com:443/", "capacitor://localhost"])
-      expect([origin, faultOf({ origin: [origin] })]).toEqual([origin, ""]);
+      expect([origin, await faultOf({ origin: [origin] })]).toEqual([origin, ""]);
   });
 
   it("that released builds accepted cause a warning at the start, and others end it", async () => {
