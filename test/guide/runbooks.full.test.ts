@@ -1,13 +1,17 @@
 /** Runs every command of the runbooks on three members from `copse init`. */
+
+import { once } from "node:events";
 import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "@copse/client";
 import { withLock } from "@copse/recipes/lock";
+import { own } from "@copse/recipes/own";
+import { workQueue } from "@copse/recipes/work-queue";
 import { afterAll, expect, it } from "vitest";
 import { blocksIn } from "../support/guide-code.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { mayUse } from "../support/machine.ts";
-import { command, freePort, killAll, Process, root } from "../support/processes.ts";
+import { command, freePort, killAll, Process, root, until } from "../support/processes.ts";
 import { copseOffline, serveFolder, tokenFrom } from "../support/written-hub.ts";
 
 afterAll(killAll);
@@ -40,8 +44,8 @@ it("every command works", async () => {
       free[1]!,
     ];
     const { out } = await copseOffline("member", "add", `${id}`, ...places, "--config", config);
-    const own = /--config (\S+)/.exec(out)![1]!;
-    last = { folder: join(own, "../data"), member: await serveFolder(own) };
+    const file = /--config (\S+)/.exec(out)![1]!;
+    last = { folder: join(file, "../data"), member: await serveFolder(file) };
   }
   const client = await connect(url, { token: await tokenFrom(config, "ada", "admin") });
   await client.create("/config/shop", "1");
@@ -51,11 +55,25 @@ it("every command works", async () => {
       () => {},
     ),
   );
+  const mail = workQueue(client, "/jobs/mail");
+  await mail.put("hello");
+  const worker = mail.work(() => Promise.reject(new Error("no such address")), {
+    attemptsMax: 1,
+    onError: () => {},
+  });
+  await until(async () => (await client.count("/jobs/mail/jobs")) === 0);
+  await worker.close();
+  await new Promise((owned) => {
+    own(client, "/jobs/bots", { partitions: 1, onError: () => {} }, (_, { signal }) => {
+      owned(null);
+      return once(signal, "abort").then(() => {});
+    });
+  });
   const words: Record<string, unknown> = {
     "wss://copse.example.com": url,
     "127.0.0.1:9181": admin,
     ...{ PATH: "/config/shop", LOCK: "/locks/billing", N: token, ZXID: mzxid, MEMBER: url },
-    ...{ FILE: "saved.snap", DIR: last.folder },
+    ...{ FILE: "saved.snap", DIR: last.folder, QUEUE: "/jobs/mail", SERVICE: "/jobs/bots" },
   };
   const filled = (text: string): string =>
     text.replace(
@@ -94,5 +112,6 @@ it("every command works", async () => {
   await last.member.kill9();
   await type(verify);
   expect((await client.get("/config/shop")).data).toBe("1");
+  expect(await client.count("/jobs/mail/jobs")).toBe(1);
   await client.close();
 });
