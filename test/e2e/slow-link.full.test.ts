@@ -60,9 +60,13 @@ async function expectReport(quick: ServedHub, slow: { readonly port: number }): 
   for (const relay of relays) relay.downloadBytesPerSecond = linkBytesPerSecond;
   const load = setInterval(() => void write().catch(() => {}), 100);
   try {
-    await until(async () => (await readiness(slow.port)).startsWith("503") || ageMs() > ageMsMax);
+    // Near the limit, each batch that arrives makes the server ready again for a moment.
+    const answer = await until(async () => {
+      const text = await readiness(slow.port);
+      return (text.startsWith("503") || ageMs() > ageMsMax) && text;
+    });
     const unreadyAtMs = ageMs();
-    expect(await readiness(slow.port)).toMatch(/^503 .*behind the other members/s);
+    expect(answer, `at ${unreadyAtMs} ms`).toMatch(/^503 .*behind the other members/s);
     await until(async () => reader.status.get().isStale === true || ageMs() > ageMsMax);
     console.log(`values were ${unreadyAtMs} ms old when unready, ${ageMs()} ms when marked stale`);
     expect(reader.status.get().isStale).toBe(true);

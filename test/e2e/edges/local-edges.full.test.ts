@@ -30,7 +30,10 @@ async function start(port: number, data: string, ...flags: string[]): Promise<Ed
     ...flags,
   ]);
   await hub.printed(/copse serves ws:/);
-  return { hub, data, port, url: `ws://127.0.0.1:${port}` };
+  const edged = { hub, data, port, url: `ws://127.0.0.1:${port}` };
+  // The log comes through another pipe, and may be later.
+  await until(async () => pids(edged).size >= 2);
+  return edged;
 }
 
 function pids({ hub }: Edged): ReadonlyMap<string, number> {
