@@ -1,6 +1,9 @@
 /** A stopping hub moves its clients to other members, and informs systemd. */
+import { once } from "node:events";
 import { readFileSync } from "node:fs";
+import { connect } from "node:net";
 import { join } from "node:path";
+import { text } from "node:stream/consumers";
 import { afterEach, expect, it } from "vitest";
 import { WebSocket } from "ws";
 import { EnsembleProcesses } from "../../support/ensemble.ts";
@@ -12,7 +15,9 @@ import { RawClient } from "../../support/raw-client.ts";
 afterEach(killAll);
 
 /** More than leave in one slice. */
-const clients = 700;
+const clients = 1_100;
+/** Five pauses of 100 ms between six slices, less the imprecision of timers. */
+const pausesMs = 480;
 
 it("is not ready, accepts no clients, and closes connections in slices, which continue elsewhere", async () => {
   const ensemble = await EnsembleProcesses.start(3);
@@ -26,29 +31,29 @@ it("is not ready, accepts no clients, and closes connections in slices, which co
   const kept = await RawClient.connect(`${leader.url}/v1`, { timeout: 60_000 });
   await kept.ask({ op: "create", path: "/here", data: "", ephemeral: true });
 
-  let left = clients;
-  const codes = new Set<number>();
-  const leftAtReadiness: number[] = [];
-  for (const client of here) {
-    void client.closed.then(({ code }) => {
-      left--;
-      codes.add(code);
-    });
-  }
+  // The hub is gone a moment after its last client, which a busy machine can miss. So the request
+  // begins before the signal, and a client that reads nothing makes the hub wait.
+  const probe = connect(leader.port, "127.0.0.1");
+  probe.write("GET /readyz HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n");
+  const deaf = new WebSocket(`${leader.url}/v1`, ["copse.v1"]);
+  await once(deaf, "open");
+  deaf.pause();
+
+  const closes = here.map(({ closed }) => closed);
+  const signalled = performance.now();
+  const lastClose = Promise.all(closes).then(() => performance.now());
   leader.process.child.kill("SIGTERM");
-  await until(async () => left < clients);
-  const ready = await fetch(`http://127.0.0.1:${leader.port}/readyz`);
-  if (ready.status === 503) leftAtReadiness.push(left);
-  expect(await ready.text()).toContain("stopping");
+  await Promise.race(closes);
+  probe.write("\r\n");
+  expect(await text(probe)).toMatch(/^HTTP\/1.1 503 .*stopping/s);
   const late = new WebSocket(`${leader.url}/v1`, ["copse.v1"]);
   const refused = await new Promise<string>((resolve) =>
     late.once("error", ({ message }) => resolve(message)),
   );
   expect(refused).toMatch(/503|ECONNREFUSED|ECONNRESET|socket hang up/);
-  await Promise.all(here.map(({ closed }) => closed));
-  expect([...codes]).toEqual([1001]);
-  expect(leftAtReadiness.every((count) => count > 0)).toBe(true);
-  expect(leftAtReadiness).toHaveLength(1);
+  expect(new Set((await Promise.all(closes)).map(({ code }) => code))).toEqual(new Set([1001]));
+  expect((await lastClose) - signalled).toBeGreaterThan(pausesMs);
+  deaf.terminate();
 
   const resumed = await RawClient.connect(`${other.url}/v1`, {
     session: kept.session.session,
