@@ -146,7 +146,7 @@ describe("running members", () => {
     await client.close();
   });
 
-  it("are measured by the command, which leaves no data behind", async () => {
+  long("are measured by the command, which leaves no data behind", async () => {
     const ensemble = await EnsembleProcesses.start(1);
     const { code, out } = await copse(ensemble.urls[0]!, "-o", "json", "perf", "--seconds", "1");
     const measured = JSON.parse(out) as { perSecond: number; p99Ms: number }[];

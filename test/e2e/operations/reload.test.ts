@@ -15,6 +15,7 @@ import {
   serve,
   until,
 } from "../../support/processes.ts";
+import { long } from "../../support/sizes.ts";
 
 afterEach(killAll);
 
@@ -72,7 +73,7 @@ it("on SIGHUP the hub reads the log level and the super password again, and open
   await client.close();
 });
 
-it("obeys a SIGHUP that arrives while its edges start", async () => {
+long("obeys a SIGHUP that arrives while its edges start", async () => {
   const folder = temporaryFolder("early-reload");
   const superFile = `${folder}/super`;
   writeFileSync(superFile, hashed("a password"));
