@@ -16,6 +16,8 @@ const isHere =
   node !== null &&
   mayUseAsRoot("the image", ["buildah", "buildah"], ["debootstrap", "debootstrap"]);
 const base = "docker.io/library/node:22-bookworm-slim";
+/** Installing Debian and building take most of the usual ten minutes beside other tests. */
+const buildMsMax = 1_200_000;
 const folder = temporaryFolder("image");
 const flags = [
   "--storage-driver",
@@ -68,7 +70,7 @@ describe.runIf(isHere)("the image", () => {
       source,
     );
     container = buildah("from", "--pull-never", "localhost/copse");
-  });
+  }, buildMsMax);
   afterAll(killAll);
 
   it("serves as its user, is healthy, and stops cleanly", async () => {

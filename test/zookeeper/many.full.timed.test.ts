@@ -1,5 +1,6 @@
 /**
- * Thousands of ZooKeeper clients lose their member at the same moment. `pnpm test:full` runs it.
+ * Thousands of ZooKeeper clients lose their member at the same moment. These clients neither ping
+ * nor retry, so all must be served within one session timeout, and without a second election.
  */
 import { createHash } from "node:crypto";
 import { writeFileSync } from "node:fs";
