@@ -6,10 +6,19 @@ import { election } from "@copse/recipes/election";
 import { lock, tryLock } from "@copse/recipes/lock";
 import { multiLock } from "@copse/recipes/multi-lock";
 import { workQueue } from "@copse/recipes/work-queue";
-import { TestEnsemble } from "@copse/testing";
+import { TestEnsemble, testEnsemble } from "@copse/testing";
 import { describe, expect, it } from "vitest";
-import { ghosts, quiet } from "../support/recipe-clients.ts";
+import { clientsOf, ghosts, quiet } from "../support/recipe-clients.ts";
 import { settled } from "../support/settled.ts";
+import { long } from "../support/sizes.ts";
+import { linkTo, pathsIn } from "../support/worker-clients.ts";
+
+async function twoClients() {
+  const hub = new TestEnsemble();
+  const [a, b] = (await clientsOf(hub, 2)) as [Copse, Copse];
+  const use = async (path: string): Promise<void> => (await lock(a, path)).close();
+  return { hub, a, b, use };
+}
 
 describe("the server's limits", () => {
   it("apply to each request: one that is too large fails, and the others continue", async () => {
@@ -475,4 +484,149 @@ describe("a busy server", () => {
     expect((await taken).data).toBe("job");
     await entered;
   });
+});
+
+describe("a call that is aborted", () => {
+  it("before it was sent is never executed, and reports so", async () => {
+    const hub = new TestEnsemble();
+    const copse = await hub.connect();
+    hub.cutOff(copse);
+    hub.dropConnections(copse);
+    await hub.advance(20_000);
+    expect(copse.state).not.toBe("connected");
+    const late = copse.create("/late", null, { timeoutMs: 100 }).catch((error: unknown) => error);
+    const controller = new AbortController();
+    const aborted = copse
+      .create("/aborted", null, { signal: controller.signal })
+      .catch((error: unknown) => error);
+    await hub.advance(200);
+    controller.abort(new Error("enough"));
+    expect(await late).toMatchObject({ code: "TIMEOUT", outcome: "none" });
+    expect(await aborted).toMatchObject({ message: "enough" });
+    hub.heal();
+    await hub.until(copse.connected());
+    expect(await copse.exists("/late")).toBeNull();
+    expect(await copse.exists("/aborted")).toBeNull();
+  });
+
+  long("frees its place, and a reconnect still restores subscriptions", async () => {
+    const hub = new TestEnsemble();
+    const copse = await hub.connect({ sessionTimeoutMs: 4_000 });
+    await copse.create("/a", "1");
+    const store = copse.store("/a");
+    store.subscribe(() => {});
+    await store.ready();
+    hub.cutOff(copse);
+    hub.dropConnections(copse);
+    await hub.advance(8_000);
+    const calls = Array.from({ length: 100_000 }, () =>
+      copse.get("/a").catch((error: unknown) => error),
+    );
+    await expect(copse.get("/a")).rejects.toMatchObject({ code: "OVERLOADED" });
+    hub.heal();
+    await hub.until(copse.connected());
+    await hub.until(Promise.all(calls));
+    await copse.set("/a", "2");
+    expect(store.get()).toBe("2");
+  });
+});
+
+describe("without a quorum for longer than an election", () => {
+  it("live values, locks and leases continue in the same session", async () => {
+    const ensemble = await testEnsemble({ members: 3 });
+    const copse = await ensemble.connect({ sessionTimeoutMs: 60_000 });
+    const { sessionId } = copse;
+    await copse.create("/value", "1");
+    const queue = workQueue(copse, "/q", { leaseMs: 20_000 });
+    await queue.put("job");
+    // These start after a write that can't be committed.
+    ensemble.partition(...ensemble.members.map((one) => [one]));
+    const stuck = copse.set("/value", "2");
+    const store = copse.store("/value");
+    store.subscribe(() => {});
+    const taken = queue.take();
+    const held = lock(copse, "/lock");
+    await ensemble.advance(10_000);
+    expect([copse.state, store.status, store.error]).toEqual(["suspended", "waiting", null]);
+    ensemble.heal();
+    await ensemble.until(Promise.all([stuck, taken, held, store.ready()]));
+    expect([copse.sessionId, store.status, store.get()]).toEqual([sessionId, "live", "2"]);
+    const job = await taken;
+    const place = await held;
+    await (await ensemble.connect()).delete(place.path);
+    await ensemble.advance(25_000);
+    expect(place.signal.aborted).toBe(true);
+    expect(job.signal.reason).toMatchObject({ code: "TIMEOUT" });
+    await ensemble.close();
+  });
+});
+
+describe("a wait", () => {
+  it("ends on time without any connection", async () => {
+    const hub = new TestEnsemble();
+    const copse = hub.client();
+    hub.cutOff(copse);
+    const waits = [
+      workQueue(copse, "/q").take({ waitMs: 500 }),
+      doubleBarrier(copse, "/db", { count: 2, waitMs: 500 }),
+    ];
+    const errors = Promise.all(waits.map((wait) => wait.catch((error: unknown) => error)));
+    expect(await hub.until(errors)).toMatchObject([{ code: "TIMEOUT" }, { code: "TIMEOUT" }]);
+    const aborted = tryLock(copse, "/l", { signal: AbortSignal.abort(new Error("enough")) });
+    await expect(aborted).rejects.toThrow("enough");
+    hub.heal();
+    await hub.until(copse.connected());
+    await hub.advance(5_000);
+    expect([ghosts(hub, "/q"), ghosts(hub, "/db")]).toEqual([[], []]);
+  });
+
+  it("of a closed client ends", async () => {
+    const hub = new TestEnsemble();
+    const copse = await hub.connect();
+    const open = copse.store("/x");
+    const ready = open.ready().catch((error: unknown) => error);
+    await copse.close();
+    expect((await copse.watch("/x").next()).done).toBe(true);
+    expect((await copse.changes("/x").next()).done).toBe(true);
+    await expect(copse.store("/x").ready()).rejects.toBeInstanceOf(CopseError);
+    expect(await ready).toSatisfy((seen) => seen === undefined || seen instanceof CopseError);
+  });
+
+  it("for a watch fails if the server refuses the watch", async () => {
+    const hub = new TestEnsemble({ limits: { watches: 3 } });
+    const copse = await hub.connect();
+    // The client itself watches the ensemble's configuration.
+    const streams = ["/a", "/b", "/c"].map((path) => copse.watch(path));
+    await expect(streams[2]!.next()).rejects.toMatchObject({ code: "QUOTA_EXCEEDED" });
+    const barred = hub.until(doubleBarrier(copse, "/db", { count: 2, waitMs: 1_000 }));
+    await expect(barred).rejects.toMatchObject({ code: "QUOTA_EXCEEDED" });
+  });
+});
+
+it("close sends the calls of its tick at once, and answers those with a lock's signal", async () => {
+  const hub = new TestEnsemble();
+  const { copse, sent } = await linkTo(hub);
+  const { signal } = await lock(copse, "/l");
+  const calls = ["/a", "/b", "/c"].map((path) => copse.create(path, "", { signal }));
+  const closed = copse.close();
+  expect([signal.aborted, sent.slice(1, 4), sent.at(-1)]).toEqual([
+    true,
+    ["create", "create", "create"],
+    "close",
+  ]);
+  await Promise.all([...calls, closed]);
+  expect(pathsIn(hub)).toEqual(["/a", "/b", "/c"]);
+});
+
+it("a recursive delete above its own lock cancels neither itself nor earlier calls", async () => {
+  const { hub, a } = await twoClients();
+  const { signal, guard } = await lock(a, "/order/7/lock");
+  const terms = { signal, guard };
+  await Promise.all([
+    a.create("/a", "", terms),
+    a.create("/b", "", terms),
+    a.delete("/order", { ...terms, recursive: true }),
+  ]);
+  await expect(a.create("/c", "", { signal })).rejects.toBe(signal.reason);
+  expect(pathsIn(hub)).toEqual(["/a", "/b"]);
 });

@@ -1,12 +1,12 @@
-/** Work queues and cron jobs in the situations that other queues have had reports about. */
+/** Work queues, also in the situations that other queues have had reports about. */
 import { getEventListeners } from "node:events";
 import type { Copse } from "@copse/client";
-import { type Run, type ScheduleOptions, schedule } from "@copse/recipes/cron";
 import { type Job, retryJob, workQueue } from "@copse/recipes/work-queue";
 import { TestEnsemble } from "@copse/testing";
 import { describe, expect, it } from "vitest";
+import { contend } from "../support/contention.ts";
 import { hasCommit } from "../support/missing.ts";
-import { clientsOf, peek } from "../support/recipe-clients.ts";
+import { clientsOf, ghosts, peek, quiet } from "../support/recipe-clients.ts";
 import { releasedClient, releasedCommit } from "../support/released-client.js";
 import { aborted, linkTo, pathsIn } from "../support/worker-clients.ts";
 
@@ -275,101 +275,79 @@ describe("work", () => {
   });
 });
 
-describe("a cron run", () => {
-  /** Stops the first worker in its run, and returns the attempts that a second one makes of it. */
-  async function repeats(
-    job: (run: Run, hub: TestEnsemble) => unknown,
-    options: ScheduleOptions = {},
-  ) {
+describe("a work queue", () => {
+  it("gives each job to one worker, in order, and again if the worker returns it or crashes", async () => {
     const hub = new TestEnsemble();
-    const copse = await hub.connect();
-    const stopping = new AbortController();
-    let begun: () => void;
-    const began = new Promise<void>((resolve) => (begun = resolve));
-    const first = schedule(
-      copse,
-      "/c",
-      "*/20 * * * * *",
-      (run) => {
-        begun();
-        return job(run, hub);
-      },
-      {
-        signal: stopping.signal,
-        onError: () => {},
-        ...options,
-      },
-    );
-    await hub.until(began);
-    await hub.advance(300);
-    stopping.abort();
-    await hub.until(first.close());
-    const attempts: number[] = [];
-    const second = schedule(copse, "/c", "*/20 * * * * *", ({ attempt }) => attempts.push(attempt));
-    await hub.advance(1_000);
+    const clients = await clientsOf(hub, 3);
+    const [a, b, c] = clients as [Copse, Copse, Copse];
+    const [one, two, three] = [workQueue(a, "/q"), workQueue(b, "/q"), workQueue(c, "/q")];
+    const waiting = two.take();
+    await quiet(clients);
+    for (const name of ["first", "second", "third"]) await one.put(name);
+    const first = await waiting;
+    const second = await three.take();
+    expect([first.data, second.data, first.attempt]).toEqual(["first", "second", 1]);
     await second.close();
-    return { attempts, hub, state: JSON.parse((await copse.get("/c")).data!) };
-  }
-
-  const obeying: Record<string, (run: Run, hub: TestEnsemble) => unknown> = {
-    "reads it": async ({ signal }, hub) => {
-      for (let step = 0; step < 20 && !signal.aborted; step++) await after(hub, 100);
-    },
-    "listens to it": ({ signal }) => aborted(signal),
-    "joins it with another": ({ signal }) => aborted(AbortSignal.any([signal])),
-  };
-  it.each(Object.entries(obeying))(
-    "is repeated if the job %s and returns early",
-    async (_name, job) => {
-      expect((await repeats(job)).attempts).toEqual([2]);
-    },
-  );
-
-  it("is done if the job has ignored the abort, and its duration is stored", async () => {
-    const { attempts, state } = await repeats(({ signal }, hub) => {
-      signal.throwIfAborted();
-      return after(hub, 2_000);
+    const again = await two.take();
+    expect([again.data, again.attempt, again.token > second.token]).toEqual(["second", 2, true]);
+    await expect(second.done()).rejects.toMatchObject({ code: "CLOSED" });
+    await again.done();
+    await first.done();
+    const third = await three.take();
+    await hub.expireSession(c);
+    expect(third.signal.aborted).toBe(true);
+    const taken = await two.take();
+    expect([taken.data, taken.attempt]).toEqual(["third", 2]);
+    // Without its lease, a worker can't mark the job as done.
+    const ops = [{ op: "delete", path: third.path }] as const;
+    await expect(c.multi(ops, { guard: third.guard })).rejects.toMatchObject({
+      code: "GUARD_FAILED",
     });
-    expect([attempts, state.lastRun]).toEqual([
-      [],
-      { at: state.ended, outcome: "done", durationMs: 2_000 },
-    ]);
+    await taken.done();
+    expect(await one.size()).toBe(0);
+    expect(ghosts(hub, "/q")).toEqual([]);
   });
 
-  it("has failed if it exceeds holdMs, even if it never returns", async () => {
-    let reason: unknown;
-    const hang = ({ signal }: Run) =>
-      aborted(signal).then(() => {
-        reason = signal.reason;
-        return new Promise(() => {});
-      });
-    const { attempts, state } = await repeats(hang, { holdMs: 100 });
-    expect([attempts, reason, state.lastRun]).toMatchObject([
-      [],
-      { code: "TIMEOUT" },
-      { outcome: "failed", durationMs: 100 },
-    ]);
-  });
-
-  it("that throws is counted as failing until a run succeeds", async () => {
+  it("has a largest length, ends leases on time, and wakes one worker for one job", async () => {
     const hub = new TestEnsemble();
-    const copse = await hub.connect();
-    let isBroken = true;
-    const job = async (run: Run & { extend(): void }) => {
-      await after(hub, 80);
-      run.extend();
-      await after(hub, 80);
-      if (isBroken) throw new Error("no database");
+    const clients = await clientsOf(hub, 6);
+    const queue = workQueue(clients[0]!, "/q", { jobsMax: 2, leaseMs: 5_000 });
+    await queue.put("a");
+    await queue.put(new Uint8Array([0, 255]));
+    await expect(queue.put("c")).rejects.toMatchObject({ code: "QUOTA_EXCEEDED" });
+    const job = await queue.take();
+    await hub.advance(5_100);
+    expect(job.signal.reason).toMatchObject({ code: "TIMEOUT" });
+    for (let attempt = 0; attempt < 2; attempt++) await (await queue.take()).done();
+    const takers = clients.slice(1).map((copse) => workQueue(copse, "/q").take());
+    await quiet(clients);
+    const looks = (): number => hub.member().figures.requests.get("children") ?? 0;
+    const before = looks();
+    await queue.put("one");
+    expect((await Promise.race(takers)).data).toBe("one");
+    await quiet(clients);
+    // Two reads by this worker. The next one reads the queue, and twice the jobs, because its
+    // watches may see the lease.
+    expect(looks() - before).toBeLessThanOrEqual(7);
+    await expect(hub.until(queue.take({ waitMs: 100 }))).rejects.toMatchObject({ code: "TIMEOUT" });
+  });
+
+  it("loses no job and gives none to two workers, under cuts, lost sessions and restarts", async () => {
+    let put = 0;
+    const take = async (copse: Copse): Promise<Job> => {
+      const queue = workQueue(copse, "/shared");
+      if (put < 2) put += (await queue.put(String(put))) === "" ? 0 : 1;
+      return queue.take();
     };
-    const report = schedule(copse, "/c", "* * * * * *", job, { holdMs: 100, onError: () => {} });
-    await hub.advance(1_500);
-    expect([
-      hub.member().work.failingSchedules,
-      JSON.parse((await copse.get("/c")).data!).lastRun.error,
-    ]).toEqual([1, "no database"]);
-    isBroken = false;
-    await hub.advance(1_000);
-    expect(hub.member().work.failingSchedules).toBe(0);
-    await hub.until(report.close());
+    const { hub, mostAtOnce, tokens } = await contend({
+      speeds: [0.95, 1, 1.05],
+      rounds: 40,
+      holdMs: 200,
+      take,
+    });
+    expect(mostAtOnce).toBeLessThanOrEqual(3);
+    expect(tokens.length).toBeGreaterThan(20);
+    expect(new Set(tokens).size).toBe(tokens.length);
+    expect(ghosts(hub, "/shared")).toEqual([]);
   });
 });

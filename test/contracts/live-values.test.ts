@@ -1,11 +1,13 @@
 /** Values for rendering on a server come from memory, whatever happens to the hub. */
-import { type Copse, connect, defineNode } from "@copse/client";
+import { type ClientPorts, type Copse, type Credential, connect, defineNode } from "@copse/client";
 import { type LiveValues, liveValues } from "@copse/client/server";
 import { subscribers } from "@copse/client/subscribers";
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { TestEnsemble } from "@copse/testing";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { z } from "zod";
 import { type Hub, startHub } from "../support/hub.ts";
 import { freePort } from "../support/processes.ts";
+import { url } from "./under-failure/rig.ts";
 
 const Shop = defineNode("/shop", z.object({ limit: z.number() }));
 const initial = { limit: 0 };
@@ -25,6 +27,10 @@ afterEach(async () => {
   await Promise.all([values.close(), copse.close()]);
   await hub.destroy();
 });
+
+const onError = (): void => {};
+const admin: Credential[] = [{ scheme: "super", credential: "secret" }];
+const nobody = [{ scheme: "token", id: "sim:nobody", perms: ["read"] }] as const;
 
 it("connects at the first read, once for a process, and follows changes", async () => {
   expect([liveValues(hub.url), hub.member.figures.connections]).toEqual([values, 1]);
@@ -85,3 +91,25 @@ it("gives stores their first value, as does a typed get", async () => {
   const hydrated = await values.read(defineNode("/none"));
   expect(copse.store(Shop, { hydrated, initial })).toMatchObject({ status: "waiting" });
 });
+
+it.each([
+  ["at once", (given: Credential[]) => () => given],
+  ["later", (given: Credential[]) => async () => given],
+])(
+  "liveValues shares a client only if `auth` gives the same credentials, %s",
+  async (name, authOf) => {
+    const hub = new TestEnsemble();
+    const copse = await hub.connect({ auth: () => admin });
+    await copse.create("/private", "secret", { acl: nobody });
+    const logged = vi.spyOn(console, "error").mockImplementation(onError);
+    onTestFinished(() => logged.mockRestore());
+    const all = [{ auth: authOf(admin) }, {}, { auth: authOf([]) }, { auth: authOf(admin) }].map(
+      (options) => liveValues(url, { ...options, name, ports: copse.clock as ClientPorts }),
+    );
+    const read = await hub.until(Promise.all(all.map((values) => values.read("/private"))));
+    expect(read.map(({ value }) => value)).toEqual(["secret", "", "", "secret"]);
+    expect(all[3]!.client).toBe(all[0]!.client);
+    const line = [expect.stringMatching(/^copse: liveValues .*NO_AUTH.*private\)$/)];
+    expect(logged.mock.calls).toEqual([line, line]);
+  },
+);

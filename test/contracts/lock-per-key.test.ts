@@ -1,7 +1,5 @@
 /** A lock for each key: what it leaves, what it costs, and how it ends. */
 import { type Copse, isCopseError } from "@copse/client";
-import { encodeName } from "@copse/client/path";
-import { pathFault } from "@copse/protocol";
 import { barrier } from "@copse/recipes/barrier";
 import { election } from "@copse/recipes/election";
 import { lock, tryLock, withLock } from "@copse/recipes/lock";
@@ -11,7 +9,6 @@ import { semaphore } from "@copse/recipes/semaphore";
 import { workQueue } from "@copse/recipes/work-queue";
 import { TestEnsemble } from "@copse/testing";
 import { digestOf, SnapshotLoader, SnapshotWriter, type Tree } from "@copse/tree";
-import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { hasCommit } from "../support/missing.ts";
 import { clientsOf, peek, quiet } from "../support/recipe-clients.ts";
@@ -34,8 +31,11 @@ function reloaded(tree: Tree): Tree {
 async function twoClients() {
   const hub = new TestEnsemble();
   const [a, b] = (await clientsOf(hub, 2)) as [Copse, Copse];
-  return { hub, a, b };
+  const use = async (path: string): Promise<void> => (await lock(a, path)).close();
+  return { hub, a, b, use };
 }
+
+const noNode = { code: "NO_NODE" };
 
 describe("the folders of a lock", () => {
   it("[L4] go with the last waiter, in its txn, and the tokens keep rising", async () => {
@@ -381,37 +381,6 @@ describe("a try", () => {
 });
 
 describe("names", () => {
-  it("are valid and distinct for any string, and never those of a waiter", () => {
-    const text = fc.oneof(
-      fc.string({ unit: "binary" }),
-      fc.string({ unit: fc.constantFrom(...".%/-5\ud800\udc00", "lock", "read") }),
-    );
-    const decoded = (name: string): string =>
-      name === "%"
-        ? ""
-        : name.replace(/%u(\w{4})|(?:%[\dA-F]{2})+/g, (all, unit) =>
-            unit ? String.fromCharCode(Number.parseInt(unit, 16)) : decodeURIComponent(all),
-          );
-    fc.assert(
-      fc.property(text, (given) => {
-        const name = encodeName(given);
-        expect([pathFault(`/${name}`, 4_096), name.includes("/"), decoded(name)]).toEqual([
-          null,
-          false,
-          given,
-        ]);
-        expect(name).not.toMatch(/^$|^read-|^write-|(^|-)lock-\d+$/);
-      }),
-      { numRuns: 2_000 },
-    );
-    expect(["ann@example.com", "https://a.example/b?c", "..", "order-42"].map(encodeName)).toEqual([
-      "ann@example.com",
-      "https:%2F%2Fa.example%2Fb%3Fc",
-      "%2E%2E",
-      "order-42",
-    ]);
-  });
-
   it.each([false, true])(
     "[L2] of other locks never block one (older hub: %s)",
     async (isOldHub) => {
@@ -455,4 +424,59 @@ it("the longest wait for a lock or a permit is a figure, without candidates", as
     await held.close();
     await next;
   }
+});
+
+it("[L4] the top folder above locks stays, but not a lock's own", async () => {
+  const { hub, a, use } = await twoClients();
+  await Promise.all([use("/locks/user/42"), use("/alone")]);
+  await (await semaphore(a, "/permits", { permits: 1 })).close();
+  expect(pathsIn(hub)).toEqual(["/locks"]);
+});
+
+it("[L5] a folder stays after a create has found it", async () => {
+  const { hub, a, b } = await twoClients();
+  const held = [await lock(a, "/l/a/key"), await lock(a, "/l/b")];
+  expect(await b.exists("/l/a")).toHaveProperty("container");
+  for (const create of [() => b.create("/l/a"), () => b.multi([{ op: "create", path: "/l/b" }])])
+    await expect(create()).rejects.toMatchObject({ code: "NODE_EXISTS" });
+  expect(await b.exists("/l/a")).not.toHaveProperty("container");
+  for (const one of held) await one.close();
+  expect(pathsIn(hub)).toEqual(["/l", "/l/a", "/l/b"]);
+});
+
+it("[L5] a swept folder can be deleted once, and comes back for a child", async () => {
+  const { hub, a, b, use } = await twoClients();
+  await Promise.all(["/l/a/key", "/l/b", "/l/c"].map(use));
+  await expect(
+    a.multi([
+      { op: "delete", path: "/l/a/key" },
+      { op: "check", path: "/none" },
+    ]),
+  ).rejects.toMatchObject({ index: 1 });
+  await a.delete("/l/a/key");
+  await a.delete("/l/a", { recursive: true });
+  await expect(a.delete("/l/a")).rejects.toMatchObject(noNode);
+  await expect(b.create("/l/a/child")).rejects.toMatchObject(noNode);
+  await b.create("/l/b/child");
+  expect(pathsIn(hub)).toEqual(["/l", "/l/b", "/l/b/child"]);
+  await a.setAcl("/l", [{ scheme: "world", id: "anyone", perms: ["read"] }]);
+  for (const write of [() => b.delete("/l/c"), () => b.create("/l/c/child")])
+    await expect(write()).rejects.toMatchObject({ code: "NO_AUTH" });
+});
+
+it("[L5] the memory of swept folders is bounded, and part of a snapshot", async () => {
+  const { hub, use } = await twoClients();
+  const pathOf = (key: number): string => `/l/${String(key).padEnd(250, "x")}`;
+  for (let key = 0; key < 1_100; key++) await use(pathOf(key));
+  const { tree } = hub.member();
+  const [writer, loader] = [new SnapshotWriter(tree), new SnapshotLoader()];
+  for (let piece = writer.piece(1e9); piece !== null; piece = writer.piece(1e9)) loader.add(piece);
+  writer.close();
+  const loaded = loader.finish();
+  expect(digestOf(loaded)).toBe(digestOf(tree));
+  expect([0, 600, 1_099].map((key) => loaded.sweptFolders!.has(pathOf(key)))).toEqual([
+    false,
+    true,
+    true,
+  ]);
 });

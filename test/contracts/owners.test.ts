@@ -9,9 +9,10 @@ import {
   partitionOf,
 } from "@copse/recipes/own";
 import { TestEnsemble } from "@copse/testing";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { peek } from "../support/recipe-clients.ts";
 import { aborted, linkTo, pathsIn } from "../support/worker-clients.ts";
+import { type AppProcess, never, Rig } from "./under-failure/rig.ts";
 
 const settledMs = 1_500;
 
@@ -221,5 +222,120 @@ describe("owners", () => {
     await worker.close();
     const { owners } = await copse.calls.read({ op: "work" }, {});
     expect(owners).toMatchObject([{ path: "/bots", keys: 5, unowned: 5, workers: [] }]);
+  });
+});
+
+describe("owners in processes that fail", () => {
+  async function fleet(
+    workers: number,
+    partitions: number | undefined,
+    begin: (key: string, process: AppProcess) => void = () => {},
+  ) {
+    const rig = new Rig({
+      name: "own",
+      start: (process) => {
+        const worker = own(
+          process.copse,
+          "/app",
+          { partitions, onError: process.onError },
+          (key, { signal }) =>
+            process.call(key, signal, () => {
+              begin(key, process);
+              return aborted(signal);
+            }),
+        );
+        return { works: async () => worker.keys.get().length > 0, close: () => worker.close() };
+      },
+    });
+    onTestFinished(() => rig.close());
+    await rig.prepare();
+    for (let at = 0; at < workers; at++) rig.start();
+    await rig.hub.advance(2_000);
+    const running = () =>
+      [...rig.holders.values()].filter(({ process, signal }) => process.isAlive && !signal.aborted);
+    return { rig, hub: rig.hub, running };
+  }
+
+  it.each([300, 2_000])(
+    "keep most keys running beside a worker that crashes every %i ms",
+    async (ms) => {
+      const { rig, hub, running } = await fleet(3, 300);
+      const counts: number[] = [];
+      for (let life = 0; life < 25; life++) {
+        const process = rig.start({ sessionTimeoutMs: 30_000 });
+        await hub.advance(ms);
+        process.kill();
+        counts.push(running().length);
+      }
+      expect(Math.min(...counts)).toBeGreaterThanOrEqual(210);
+      await rig.recovers(rig.start());
+    },
+  );
+
+  it("move the keys of a worker whose callbacks all throw, and try it again later", async () => {
+    let broken: AppProcess | undefined;
+    const { rig, hub, running } = await fleet(2, 30, (_key, process) => {
+      if (process === broken) throw new Error("no disk");
+    });
+    broken = rig.start();
+    await hub.advance(9_000);
+    expect(hub.member().work.failingKeys).toBe(30 - running().length);
+    await hub.advance(6_000);
+    expect(running()).toHaveLength(30);
+    broken = undefined;
+    await rig.recovers(rig.processes[2]!, 65_000);
+  });
+
+  it("pace and name a key that crashes each owner", async () => {
+    const { rig, hub, running } = await fleet(
+      3,
+      30,
+      (key, process) => key === "7" && process.kill(),
+    );
+    for (let second = 0; second < 100 || running().length < 29; second++) {
+      expect(second).toBeLessThan(300);
+      if (rig.processes.filter(({ isAlive }) => isAlive).length < 3) rig.start();
+      await hub.advance(1_000);
+    }
+    expect(rig.processes.length - 3).toBeLessThanOrEqual(7);
+    await rig.admin.calls.read({ op: "work" }, {});
+    expect(String(rig.processes.flatMap(({ errors }) => errors))).toContain("the key 7;");
+    expect(hub.member().work.failingKeys).toBeGreaterThan(0);
+    const { calls } = rig;
+    await rig.admin.delete("/app/crashes", { recursive: true });
+    await hub.advance(100);
+    expect(rig.calls).toBeGreaterThan(calls);
+  });
+
+  it("move no key for new keys, and after deletions only for the balance", async () => {
+    const { rig, hub, running } = await fleet(10, undefined);
+    for (let key = 0; key < 150; key++) {
+      await rig.admin.create(`/app/keys/bot-${key}`, "", { parents: true });
+      await hub.advance(100);
+    }
+    expect([rig.calls, running().length]).toEqual([150, 150]);
+    for (let left = 149; left >= 50; left--) {
+      const most = Math.ceil(left * 0.125);
+      await rig.admin.delete(`/app/keys/bot-${left}`);
+      await hub.advance(1);
+      const loads = rig.processes.map(
+        (one) => running().filter(({ process }) => process === one).length,
+      );
+      const calls = loads.reduce((sum, load) => sum + Math.max(0, load - most), rig.calls);
+      await hub.advance(200);
+      expect([rig.calls, running().length]).toEqual([calls, left]);
+    }
+  });
+
+  it("drop a key from `keys` at its abort", async () => {
+    const hub = new TestEnsemble();
+    let listed: unknown;
+    const worker = own(await hub.connect(), "/app", { partitions: 1 }, (_key, { signal }) => {
+      signal.addEventListener("abort", () => (listed = worker.keys.get()));
+      return never();
+    });
+    await hub.advance(2_000);
+    void worker.close();
+    expect(listed).toEqual([]);
   });
 });

@@ -1,7 +1,7 @@
 /** The rules D1 to D10 of service discovery, on simulated time. `service-fetch` has D2. */
 import { readdirSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { ClientPorts } from "@copse/client";
+import type { ClientPorts, Copse } from "@copse/client";
 import { fileCache } from "@copse/client/file-cache";
 import { liveValues } from "@copse/client/server";
 import {
@@ -14,7 +14,7 @@ import {
 import { TestEnsemble } from "@copse/testing";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
-import { peek } from "../support/recipe-clients.ts";
+import { clientsOf, peek, quiet } from "../support/recipe-clients.ts";
 
 const never = () => new Promise<never>(() => {});
 const onError = () => {};
@@ -285,4 +285,62 @@ it("D10: an operator's drain outlasts updates and restarts, and covers fallbacks
   await setDrained(caller, "/services/pay", "a1", false);
   await hub.advance(10);
   expect([await served(), hub.member().work.downServices]).toEqual([["a1"], 0]);
+});
+
+describe("services", () => {
+  it("are picked by zone and weight, and never while they drain", async () => {
+    const hub = new TestEnsemble();
+    const [a, b, caller] = (await clientsOf(hub, 3)) as [Copse, Copse, Copse];
+    const found = services(caller).discover("pay");
+    expect(services(caller).discover("pay")).toBe(found);
+    expect(found.pick()).toBeNull();
+    await found.ready();
+    const one = await services(a).register(
+      "pay",
+      { url: "https://a", zone: "a", weight: 3 },
+      { id: "1" },
+    );
+    const two = await services(b).register("pay", { url: "https://b", zone: "b" }, { id: "2" });
+    await quiet([caller]);
+    const picked = [0, 0.7, 0.76, 0.99].map((chance) => found.pick({ random: () => chance })?.url);
+    expect(picked).toEqual(["https://a", "https://a", "https://b", "https://b"]);
+    expect([
+      found.pick({ zone: "b" })?.id,
+      found.pick({ zone: "elsewhere", random: () => 0 })?.id,
+    ]).toEqual(["2", "1"]);
+    await one.drain();
+    await quiet([caller]);
+    expect(found.instances.get()).toMatchObject([
+      { id: "1", isDraining: true, zone: "a" },
+      { id: "2", weight: 1 },
+    ]);
+    expect(found.pick({ zone: "a" })?.id).toBe("2");
+    await two.update({ weight: 0 });
+    // A service with invalid data hides no other.
+    await caller.create("/services/pay/broken", "{", {});
+    await quiet([caller]);
+    expect([found.pick(), found.instances.get().length]).toEqual([null, 2]);
+    await expect(services(a).register("pay", { url: "" })).rejects.toMatchObject({
+      code: "SCHEMA",
+    });
+    await expect(two.update({ weight: -1 })).rejects.toMatchObject({ code: "SCHEMA" });
+    await found.close();
+    await quiet([caller]);
+    expect(hub.member().figures.subscriptions).toBe(0);
+  });
+
+  it("stay registered through lost sessions, with their newest data", async () => {
+    const hub = new TestEnsemble();
+    const [a, caller] = (await clientsOf(hub, 2)) as [Copse, Copse];
+    const one = await services(a, { root: "/other" }).register("pay", { url: "https://a" });
+    await one.update({ weight: 7 });
+    await hub.expireSession(a);
+    await hub.advance(500);
+    const found = services(caller, { root: "/other" }).discover("pay");
+    await found.ready();
+    expect(found.pick()).toMatchObject({ id: one.id, weight: 7 });
+    await one.close();
+    await quiet([caller]);
+    expect(found.instances.get()).toEqual([]);
+  });
 });

@@ -1,10 +1,15 @@
 /** The client knows that its session is over before the server expires it. */
+
+import { election } from "@copse/recipes/election";
 import { lock } from "@copse/recipes/lock";
 import { TestEnsemble } from "@copse/testing";
 import { describe, expect, it } from "vitest";
 import { contend } from "../support/contention.ts";
+import { peek } from "../support/recipe-clients.ts";
 
 const timeoutMs = 9_000;
+
+const onError = (): void => {};
 
 describe("a session", () => {
   it("lives as long as its client, also without requests", async () => {
@@ -181,4 +186,19 @@ describe("a lock under faults", () => {
     expect(new Set(tokens).size).toBe(tokens.length);
     expect(hub.member().tree.find("/locks")?.numChildren).toBe(0);
   });
+});
+
+it("F7: a client closes its ghost, but only after the full timeout", async () => {
+  const hub = new TestEnsemble();
+  const copse = await hub.connect();
+  const terms = election(copse, "/e", { onError });
+  await terms.next();
+  hub.kill("1");
+  await hub.advance(22_000);
+  hub.start("1");
+  const next = peek(terms.next());
+  await hub.advance(11_000);
+  expect([copse.state, next()]).toEqual(["connected", null]);
+  await hub.advance(1_000);
+  expect([next()?.value?.isHeld, hub.member().figures.sessions]).toEqual([true, 1]);
 });

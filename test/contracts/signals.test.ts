@@ -7,6 +7,7 @@ import { semaphore } from "@copse/recipes/semaphore";
 import { workQueue } from "@copse/recipes/work-queue";
 import { TestEnsemble } from "@copse/testing";
 import { describe, expect, it } from "vitest";
+import { quiet } from "../support/recipe-clients.ts";
 
 const timeoutMs = 9_000;
 
@@ -131,5 +132,34 @@ describe("after a pause longer than the session", () => {
       "TIMEOUT",
       "connected",
     ]);
+  });
+});
+
+describe("signals of a long session", () => {
+  it("keep nothing of released locks", async () => {
+    const hub = new TestEnsemble();
+    const copse = await hub.connect();
+    let listeners = 0;
+    const { sessionSignal } = copse;
+    const [add, remove] = [sessionSignal.addEventListener, sessionSignal.removeEventListener];
+    sessionSignal.addEventListener = (...given: Parameters<typeof add>) => {
+      listeners++;
+      add.apply(sessionSignal, given);
+    };
+    sessionSignal.removeEventListener = (...given: Parameters<typeof remove>) => {
+      listeners--;
+      remove.apply(sessionSignal, given);
+    };
+    for (let round = 0; round < 20; round++) await (await lock(copse, "/l")).close();
+    await quiet([copse]);
+    // Node keeps signals made by AbortSignal.any in this set.
+    const kept = Object.getOwnPropertySymbols(sessionSignal).find(
+      ({ description }) => description === "kDependantSignals",
+    );
+    const dependants =
+      kept === undefined
+        ? 0
+        : ((sessionSignal as unknown as Record<symbol, Set<unknown> | undefined>)[kept]?.size ?? 0);
+    expect([listeners, dependants]).toEqual([0, 0]);
   });
 });

@@ -1,0 +1,156 @@
+/** Cron jobs through shutdowns, crashes and outages. */
+
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { type Run, type ScheduleOptions, schedule } from "@copse/recipes/cron";
+import { TestEnsemble } from "@copse/testing";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { aborted } from "../support/worker-clients.ts";
+
+const after = (hub: TestEnsemble, ms: number) =>
+  new Promise<void>((resolve) => void hub.after(ms, resolve));
+
+const onError = (): void => {};
+
+describe("a cron run", () => {
+  /** Stops the first worker in its run, and returns the attempts that a second one makes of it. */
+  async function repeats(
+    job: (run: Run, hub: TestEnsemble) => unknown,
+    options: ScheduleOptions = {},
+  ) {
+    const hub = new TestEnsemble();
+    const copse = await hub.connect();
+    const stopping = new AbortController();
+    let begun: () => void;
+    const began = new Promise<void>((resolve) => (begun = resolve));
+    const first = schedule(
+      copse,
+      "/c",
+      "*/20 * * * * *",
+      (run) => {
+        begun();
+        return job(run, hub);
+      },
+      {
+        signal: stopping.signal,
+        onError: () => {},
+        ...options,
+      },
+    );
+    await hub.until(began);
+    await hub.advance(300);
+    stopping.abort();
+    await hub.until(first.close());
+    const attempts: number[] = [];
+    const second = schedule(copse, "/c", "*/20 * * * * *", ({ attempt }) => attempts.push(attempt));
+    await hub.advance(1_000);
+    await second.close();
+    return { attempts, hub, state: JSON.parse((await copse.get("/c")).data!) };
+  }
+
+  const obeying: Record<string, (run: Run, hub: TestEnsemble) => unknown> = {
+    "reads it": async ({ signal }, hub) => {
+      for (let step = 0; step < 20 && !signal.aborted; step++) await after(hub, 100);
+    },
+    "listens to it": ({ signal }) => aborted(signal),
+    "joins it with another": ({ signal }) => aborted(AbortSignal.any([signal])),
+  };
+  it.each(Object.entries(obeying))(
+    "is repeated if the job %s and returns early",
+    async (_name, job) => {
+      expect((await repeats(job)).attempts).toEqual([2]);
+    },
+  );
+
+  it("is done if the job has ignored the abort, and its duration is stored", async () => {
+    const { attempts, state } = await repeats(({ signal }, hub) => {
+      signal.throwIfAborted();
+      return after(hub, 2_000);
+    });
+    expect([attempts, state.lastRun]).toEqual([
+      [],
+      { at: state.ended, outcome: "done", durationMs: 2_000 },
+    ]);
+  });
+
+  it("has failed if it exceeds holdMs, even if it never returns", async () => {
+    let reason: unknown;
+    const hang = ({ signal }: Run) =>
+      aborted(signal).then(() => {
+        reason = signal.reason;
+        return new Promise(() => {});
+      });
+    const { attempts, state } = await repeats(hang, { holdMs: 100 });
+    expect([attempts, reason, state.lastRun]).toMatchObject([
+      [],
+      { code: "TIMEOUT" },
+      { outcome: "failed", durationMs: 100 },
+    ]);
+  });
+
+  it("that throws is counted as failing until a run succeeds", async () => {
+    const hub = new TestEnsemble();
+    const copse = await hub.connect();
+    let isBroken = true;
+    const job = async (run: Run & { extend(): void }) => {
+      await after(hub, 80);
+      run.extend();
+      await after(hub, 80);
+      if (isBroken) throw new Error("no database");
+    };
+    const report = schedule(copse, "/c", "* * * * * *", job, { holdMs: 100, onError: () => {} });
+    await hub.advance(1_500);
+    expect([
+      hub.member().work.failingSchedules,
+      JSON.parse((await copse.get("/c")).data!).lastRun.error,
+    ]).toEqual([1, "no database"]);
+    isBroken = false;
+    await hub.advance(1_000);
+    expect(hub.member().work.failingSchedules).toBe(0);
+    await hub.until(report.close());
+  });
+});
+
+it.each([
+  ["done if its fetch had finished", "/done", true],
+  ["repeated if it swallows the abort of its fetch", "/hangs", false],
+])("a run that ends during a shutdown is %s", async (_name, route, isDone) => {
+  const hub = new TestEnsemble();
+  const copse = await hub.connect();
+  const stopping = new AbortController();
+  const server = createServer((request, response) =>
+    request.url === "/done" ? response.end() : stopping.abort(),
+  );
+  onTestFinished(() => server.close().closeAllConnections());
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const job = async ({ signal }: Run): Promise<void> => {
+    await fetch(`http://127.0.0.1:${(server.address() as AddressInfo).port}${route}`, {
+      signal,
+    }).catch(onError);
+    stopping.abort();
+    if (isDone) await new Promise<void>((resolve) => hub.after(100, resolve));
+  };
+  const worker = schedule(copse, "/c", "* * * * * *", job, { signal: stopping.signal });
+  await hub.advance(1_500);
+  await aborted(stopping.signal);
+  await hub.until(worker.close());
+  const { begun, ended } = JSON.parse((await copse.get("/c")).data!);
+  expect(begun === ended).toBe(isDone);
+});
+
+it("a cron job that keeps crashing its worker is reported, and counts as failing", async () => {
+  const hub = new TestEnsemble();
+  const errors: unknown[] = [];
+  for (let life = 0; life < 4; life++) {
+    const copse = await hub.connect({ sessionTimeoutMs: 4_000 });
+    schedule(copse, "/c", "* * * * * *", () => hub.cutOff(copse), {
+      onError: (error) => errors.push(error),
+    });
+    await hub.advance(8_000);
+  }
+  expect([hub.member().work.failingSchedules, String(errors)]).toEqual([
+    1,
+    expect.stringContaining("3 attempts in a row"),
+  ]);
+});

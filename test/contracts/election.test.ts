@@ -1,0 +1,60 @@
+/** Observers of an election know its leader. */
+
+import type { Copse } from "@copse/client";
+import { election, observeLeader, type Term } from "@copse/recipes/election";
+import { TestEnsemble } from "@copse/testing";
+import { describe, expect, it } from "vitest";
+import { clientsOf, ghosts, quiet } from "../support/recipe-clients.ts";
+
+describe("an election with observers", () => {
+  it("shows the leader, each change, and that there is none", async () => {
+    const hub = new TestEnsemble();
+    const clients = await clientsOf(hub, 3);
+    const [a, b, watcher] = clients as [Copse, Copse, Copse];
+    const leaders = observeLeader(watcher, "/e");
+    expect((await leaders.next()).value).toBeNull();
+    const [one, two] = [election(a, "/e", { data: "a" }), election(b, "/e", { data: "b" })];
+    const first = (await one.next()).value as Term;
+    expect((await leaders.next()).value).toEqual({
+      path: first.path,
+      data: "a",
+      token: first.token,
+    });
+    const second = two.next();
+    const change = leaders.next();
+    await quiet(clients);
+    await first.resign();
+    expect((await change).value).toMatchObject({
+      data: "b",
+      token: ((await second).value as Term).token,
+    });
+    const gone = leaders.next();
+    await two.return();
+    expect((await gone).value).toBeNull();
+    await one.return();
+    const last = leaders.next();
+    await quiet(clients);
+    await watcher.close();
+    expect(await last).toEqual({ value: undefined, done: true });
+    expect(ghosts(hub, "/e")).toEqual([]);
+  });
+
+  it("wakes no observer if a candidate leaves", async () => {
+    const hub = new TestEnsemble();
+    const clients = await clientsOf(hub, 6);
+    const held = election(clients[0]!, "/e");
+    await held.next();
+    const observers = clients.slice(4).map((copse) => observeLeader(copse, "/e"));
+    for (const observer of observers) await observer.next();
+    const pending = observers.map((observer) => observer.next());
+    await quiet(clients);
+    const looks = (): number => hub.member().figures.requests.get("children") ?? 0;
+    const before = looks();
+    const others = clients.slice(1, 4).map((copse) => election(copse, "/e").next());
+    await quiet(clients);
+    expect(looks() - before).toBe(0);
+    await held.return();
+    await Promise.all(pending);
+    await others[0];
+  });
+});

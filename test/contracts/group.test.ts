@@ -1,0 +1,40 @@
+/** A group lists its live members. */
+
+import type { Copse } from "@copse/client";
+import { group } from "@copse/recipes/group";
+import { TestEnsemble } from "@copse/testing";
+import { describe, expect, it } from "vitest";
+import { clientsOf, quiet } from "../support/recipe-clients.ts";
+
+describe("a group", () => {
+  it("lists its members live, in order, and keeps the objects of unchanged ones", async () => {
+    const hub = new TestEnsemble();
+    const [a, b, watcher] = (await clientsOf(hub, 3)) as [Copse, Copse, Copse];
+    const { members } = group(watcher, "/g");
+    const seen: string[][] = [];
+    const stop = members.subscribe((list) => seen.push(list.map(({ id }) => id)));
+    await members.ready();
+    const one = await group(a, "/g").join("data of a", { id: "a" });
+    const two = await group(b, "/g").join(null, { id: "b" });
+    await quiet([watcher]);
+    const [first] = members.get();
+    expect(members.get()).toMatchObject([
+      { id: "a", data: "data of a", token: one.token },
+      { id: "b" },
+    ]);
+    await two.set("changed");
+    await quiet([watcher]);
+    expect(members.get()[0]).toBe(first);
+    expect(members.get()[1]?.data).toBe("changed");
+    await hub.expireSession(a);
+    await hub.advance(500);
+    expect(members.get().map(({ id }) => id)).toEqual(["a", "b"]);
+    await one.close();
+    await two.close();
+    await quiet([watcher]);
+    expect(members.get()).toEqual([]);
+    expect(seen).toContainEqual(["b"]);
+    stop();
+    expect((await group(a, "/g").join()).id).toMatch(/^[\w-]{21}$/);
+  });
+});

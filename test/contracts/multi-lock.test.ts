@@ -1,0 +1,70 @@
+/** Several locks are held together or not at all. */
+
+import type { Copse } from "@copse/client";
+import { lock } from "@copse/recipes/lock";
+import { multiLock } from "@copse/recipes/multi-lock";
+import { TestEnsemble } from "@copse/testing";
+import { describe, expect, it } from "vitest";
+import { contend } from "../support/contention.ts";
+import { clientsOf, ghosts, peek, quiet } from "../support/recipe-clients.ts";
+
+describe("several locks", () => {
+  it("are acquired all or none, in any order, and have one guard", async () => {
+    const hub = new TestEnsemble();
+    const clients = await clientsOf(hub, 3);
+    const [a, b, c] = clients as [Copse, Copse, Copse];
+    const first = await multiLock(a, ["/l/b", "/l/a", "/l/b"]);
+    expect(first.paths).toEqual(["/l/a", "/l/b"]);
+    const second = multiLock(b, ["/l/a", "/l/b"]);
+    const [hasSecond, hasOne] = [peek(second), peek(lock(c, "/l/b"))];
+    await quiet(clients);
+    expect([hasSecond(), hasOne()]).toEqual([null, null]);
+    await a.create("/x", "1", { guard: first.guard });
+    await first.close();
+    await quiet(clients);
+    // The client with one lock came before the second set of locks.
+    const one = hasOne()!;
+    expect(hasSecond()).toBeNull();
+    await expect(a.set("/x", "2", { guard: first.guard })).rejects.toMatchObject({
+      code: "GUARD_FAILED",
+    });
+    await one.close();
+    const held = await second;
+    expect(held.token).toBeGreaterThan(first.token);
+    expect(held.tokenOf("/l/a")).toBeGreaterThan(first.tokenOf("/l/a"));
+    expect(() => held.tokenOf("/l/c")).toThrow(RangeError);
+    expect(() => multiLock(a, [])).toThrow(RangeError);
+    await a.delete(held.guard[1]!.path);
+    await quiet(clients);
+    expect(held.signal.aborted).toBe(true);
+    await held.close();
+    expect(ghosts(hub, "/l")).toEqual([]);
+  });
+
+  it("fail after their time limit and leave nothing behind", async () => {
+    const hub = new TestEnsemble();
+    const clients = await clientsOf(hub, 2);
+    const held = await lock(clients[0]!, "/l/b");
+    await expect(
+      hub.until(multiLock(clients[1]!, ["/l/a", "/l/b"], { waitMs: 500 })),
+    ).rejects.toMatchObject({ code: "TIMEOUT" });
+    await quiet(clients);
+    expect(ghosts(hub, "/l")).toEqual([held.path]);
+  });
+});
+
+describe("under cuts, lost sessions and restarts", () => {
+  it("several locks never have two holders, and their tokens grow", async () => {
+    const take = (copse: Copse) => multiLock(copse, ["/shared/b", "/shared/a"]);
+    const { hub, mostAtOnce, tokens } = await contend({
+      speeds: [0.95, 1, 1.05],
+      rounds: 40,
+      holdMs: 40,
+      take,
+    });
+    expect(mostAtOnce).toBe(1);
+    expect(tokens.length).toBeGreaterThan(20);
+    expect(tokens).toEqual([...new Set(tokens)].sort((a, b) => a - b));
+    expect(ghosts(hub, "/shared")).toEqual([]);
+  });
+});

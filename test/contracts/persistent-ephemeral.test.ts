@@ -1,0 +1,83 @@
+/** An ephemeral that its client creates again until it is closed. */
+
+import type { Copse } from "@copse/client";
+import { persistentEphemeral } from "@copse/recipes/persistent-ephemeral";
+import { TestEnsemble } from "@copse/testing";
+import { describe, expect, it } from "vitest";
+import { clientsOf, ghosts, quiet } from "../support/recipe-clients.ts";
+
+describe("a kept ephemeral", () => {
+  it("exists through lost sessions and deletions, with its newest data, until it is closed", async () => {
+    const hub = new TestEnsemble();
+    const [copse, other] = (await clientsOf(hub, 2)) as [Copse, Copse];
+    const kept = await persistentEphemeral(copse, "/here/a", "1");
+    const { token } = kept;
+    expect(await other.get("/here/a")).toMatchObject({
+      data: "1",
+      stat: { czxid: token, ephemeralOwner: copse.sessionId },
+    });
+    await kept.set("2");
+    await other.delete("/here/a");
+    await hub.advance(1_000);
+    expect((await other.get("/here/a")).data).toBe("2");
+    await hub.expireSession(copse);
+    await hub.advance(1_000);
+    expect(await other.get("/here/a")).toMatchObject({
+      data: "2",
+      stat: { ephemeralOwner: copse.sessionId },
+    });
+    expect(kept.token).toBeGreaterThan(token);
+    await other.create("/x", null, { guard: kept.guard });
+    await kept.close();
+    expect([await other.exists("/here/a"), kept.signal.aborted]).toEqual([null, true]);
+    await hub.advance(1_000);
+    expect(await other.exists("/here/a")).toBeNull();
+  });
+
+  it("waits until the present holder leaves, can be aborted, and reports a refusal", async () => {
+    const hub = new TestEnsemble();
+    const clients = await clientsOf(hub, 3);
+    const [one, two, three] = clients as [Copse, Copse, Copse];
+    const first = await persistentEphemeral(one, "/here/a", "one");
+    const second = persistentEphemeral(two, "/here/a", "two");
+    const controller = new AbortController();
+    const third = persistentEphemeral(three, "/here/a", "three", { signal: controller.signal });
+    await quiet(clients);
+    controller.abort(new Error("enough"));
+    await expect(third).rejects.toThrow("enough");
+    await first.close();
+    expect((await hub.until(second)).path).toBe("/here/a");
+    expect((await one.get("/here/a")).data).toBe("two");
+    await expect(persistentEphemeral(three, "/here/a/below")).rejects.toMatchObject({
+      code: "NO_CHILDREN_FOR_EPHEMERALS",
+    });
+  });
+
+  it("leaves nothing behind when it is closed at any moment", async () => {
+    for (let delay = 0; delay < 12; delay++) {
+      const hub = new TestEnsemble();
+      const copse = await hub.connect();
+      const controller = new AbortController();
+      const kept = persistentEphemeral(copse, "/here/a", "1", { signal: controller.signal }).catch(
+        () => null,
+      );
+      for (let turn = 0; turn < delay; turn++)
+        await new Promise((resolve) => setImmediate(resolve));
+      controller.abort();
+      await (await kept)?.close();
+      await quiet([copse]);
+      expect(ghosts(hub, "/here")).toEqual([]);
+    }
+  });
+
+  it("survives a refused change", async () => {
+    const hub = new TestEnsemble();
+    const [copse, other] = [await hub.connect(), await hub.connect()];
+    const kept = await persistentEphemeral(copse, "/here", "good");
+    await expect(kept.set("x".repeat(1_100_000))).rejects.toMatchObject({ code: "TOO_LARGE" });
+    await hub.expireSession(copse);
+    await hub.advance(500);
+    expect((await other.get("/here")).data).toBe("good");
+    expect(kept.signal.aborted).toBe(false);
+  });
+});

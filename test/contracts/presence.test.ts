@@ -1,0 +1,90 @@
+/** Participants see who else is there. */
+
+import type { Copse } from "@copse/client";
+import { type Attention, type Participant, presence } from "@copse/recipes/presence";
+import { TestEnsemble } from "@copse/testing";
+import { describe, expect, it } from "vitest";
+import { clientsOf, ghosts, quiet } from "../support/recipe-clients.ts";
+
+describe("presence", () => {
+  it("shows the others, whether their page is visible, and briefly that they are gone", async () => {
+    const hub = new TestEnsemble();
+    const [a, b] = (await clientsOf(hub, 2)) as [Copse, Copse];
+    let state: "online" | "hidden" | "suspended" = "online";
+    let look = (): void => {};
+    const attention: Attention = {
+      state: () => state,
+      onChange: (listener) => {
+        look = listener;
+        return () => {};
+      },
+    };
+    const room = await presence(a, "/room", { user: { name: "a" } });
+    const other = await presence(b, "/room", { user: { name: "b" }, id: "b", attention });
+    const seen: (readonly Participant<{ name: string }>[])[] = [];
+    room.others.subscribe((list) => seen.push(list));
+    await room.others.ready();
+    const others = (): string =>
+      room.others
+        .get()
+        .map(({ user, state: is }) => `${user.name} ${is}`)
+        .join();
+    expect(others()).toBe("b online");
+    for (const next of ["hidden", "suspended"] as const) {
+      state = next;
+      look();
+      await quiet([b, a]);
+      expect(others()).toBe(`b ${next}`);
+    }
+    await other.update({ name: "bee" });
+    await quiet([b, a]);
+    expect(others()).toBe("bee suspended");
+    await hub.expireSession(b);
+    await hub.advance(500);
+    expect(others()).toBe("bee suspended");
+    expect(seen.some((list) => list[0]?.state === "gone")).toBe(true);
+    await other.close();
+    await quiet([a]);
+    expect(others()).toBe("bee gone");
+    await hub.advance(3_100);
+    expect(others()).toBe("");
+    await room.close();
+    expect(ghosts(hub, "/room")).toEqual([]);
+  });
+});
+
+describe("one participant in two tabs", () => {
+  it("appears once, with the state of the visible tab", async () => {
+    const hub = new TestEnsemble();
+    const [a, first, second] = (await clientsOf(hub, 3)) as [Copse, Copse, Copse];
+    const room = await presence(a, "/room", { user: "watcher" });
+    room.others.subscribe(() => {});
+    const hidden: Attention = { state: () => "hidden", onChange: () => () => {} };
+    const tab = await presence(first, "/room", { user: "ann", id: "ann", attention: hidden });
+    const others = (): string =>
+      room.others
+        .get()
+        .map(({ id, user, state }) => `${id} ${user} ${state}`)
+        .join();
+    await quiet([first, a]);
+    expect(others()).toBe("ann ann hidden");
+    const other = await presence(second, "/room", { user: "Ann", id: "ann" });
+    other.others.subscribe(() => {});
+    await quiet([second, a]);
+    expect([others(), other.others.get().map(({ user }) => user)]).toEqual([
+      "ann Ann online",
+      ["watcher"],
+    ]);
+    await tab.update("Anna");
+    await quiet([first, a]);
+    expect(others()).toBe("ann Anna online");
+    await other.close();
+    await quiet([second, a]);
+    expect(others()).toBe("ann Anna hidden");
+    await tab.close();
+    await quiet([first, a]);
+    expect(others()).toBe("ann Anna gone");
+    await room.close();
+    expect(ghosts(hub, "/room")).toEqual([]);
+  });
+});
