@@ -114,6 +114,11 @@ describe("the rules find", () => {
     expect(faultsWith(fine)).toEqual([]);
   });
 
+  it.each(["Math.random", "nanoid", "crypto.randomUUID"])("%s in a recipe", (call) => {
+    const bad = { path: "packages/recipes/src/bad.ts", text: `${head}${call}();\n` };
+    expect(faultsWith(bad)).toEqual([expect.stringContaining("randomness comes from the ports")]);
+  });
+
   it("a value from a package that may provide only types", () => {
     const fine = {
       path: "packages/client/src/fine.ts",

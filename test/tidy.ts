@@ -59,6 +59,7 @@ export function findFaults(
     ...cycleFaults(sources),
     ...typeNameFaults(sources),
     ...sources.flatMap(purityFaults),
+    ...sources.flatMap(randomnessFaults),
     ...sources.flatMap(fileFaults),
     ...sources.flatMap(joinedJsonFaults),
     ...files.flatMap(testFaults),
@@ -199,6 +200,12 @@ function purityFaults({ path, text }: SourceFile): string[] {
     .filter(([pattern]) => pattern.test(code))
     .map(([, what]) => `${path} uses ${what}: the core is pure`);
   return /from "node:/.test(text) ? [...faults, `${path} imports node: the core is pure`] : faults;
+}
+
+function randomnessFaults({ path, text }: SourceFile): string[] {
+  if (partOf(path) !== "recipes" || path.endsWith("/waiting/ids.ts")) return [];
+  const found = /\b(?:Math\.random|nanoid|crypto)\b/.exec(codeOf(text));
+  return found === null ? [] : [`${path} uses ${found[0]}: randomness comes from the ports`];
 }
 
 function fileFaults({ path, text }: SourceFile): string[] {

@@ -267,7 +267,8 @@ describe("owners in processes that fail", () => {
         process.kill();
         counts.push(running().length);
       }
-      expect(Math.min(...counts)).toBeGreaterThanOrEqual(210);
+      // The fourth worker has at most 1.25 times a quarter of the keys.
+      expect(Math.min(...counts)).toBeGreaterThanOrEqual(206);
       await rig.recovers(rig.start());
     },
   );

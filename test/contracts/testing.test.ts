@@ -1,5 +1,9 @@
 /** `@copse/testing` gives users an ensemble for their own tests. */
+
+import { group } from "@copse/recipes/group";
 import { lock } from "@copse/recipes/lock";
+import { presence } from "@copse/recipes/presence";
+import { services } from "@copse/recipes/service";
 import { TestEnsemble, testEnsemble } from "@copse/testing";
 import { describe, expect, it } from "vitest";
 
@@ -91,4 +95,22 @@ describe("an ensemble for tests", () => {
       "not settled within 600000 simulated",
     );
   });
+});
+
+it("a seed decides the names of the recipes' znodes", async () => {
+  const namesOf = async (seed: number) => {
+    const hub = await testEnsemble({ seed });
+    const copse = await hub.connect();
+    const names = [
+      (await group(copse, "/group").join()).id,
+      (await services(copse).register("pay", { url: "a" })).id,
+      (await presence(copse, "/room", { user: "Ann" })).id,
+      (await lock(copse, "/lock", { naming: "curator" })).path,
+    ];
+    await hub.close();
+    return names;
+  };
+  const first = await namesOf(1);
+  expect(await namesOf(1)).toEqual(first);
+  expect(new Set([...first, ...(await namesOf(2))]).size).toBe(8);
 });

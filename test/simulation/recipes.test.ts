@@ -21,6 +21,7 @@ describe("recipes under faults", () => {
   }
 
   it("repeat the same run for the same seed", async () => {
-    expect(await runRecipes(7)).toEqual(await runRecipes(7));
+    for (let seed = 1; seed <= sized(3, 50); seed++)
+      expect(await runRecipes(seed), `seed ${seed}`).toEqual(await runRecipes(seed));
   });
 });

@@ -132,7 +132,7 @@ export async function* observeLeader(
 }
 
 async function leaderAt(copse: Copse, path: string, signal: AbortSignal): Promise<Leader | null> {
-  const names = (await childrenOf(copse, path, signal)).filter(candidateKind().waitsFor);
+  const names = (await childrenOf(copse, path, signal)).filter(candidateKind(copse).waitsFor);
   for (const name of names.sort(compareSequences)) {
     const first = `${path}/${name}`;
     try {

@@ -3,12 +3,12 @@
  * expires.
  */
 import type { Copse, Store } from "@copse/client";
-import { nanoid } from "nanoid";
 import {
   type KeepOptions,
   type PersistentEphemeral,
   persistentEphemeral,
 } from "./persistent-ephemeral.ts";
+import { newId } from "./waiting/ids.ts";
 import { liveChildren } from "./waiting/live-children.ts";
 import { nameOf } from "./waiting/paths.ts";
 
@@ -45,7 +45,7 @@ export function group(copse: Copse, path: string): Group {
       data: znode.data,
       token: znode.stat.czxid,
     })),
-    join: async (data = null, { id = nanoid(), ...options } = {}) =>
+    join: async (data = null, { id = newId(copse), ...options } = {}) =>
       Object.assign(await persistentEphemeral(copse, `${path}/${id}`, data, options), { id }),
   };
 }

@@ -38,7 +38,7 @@ export function lock<Stub>(
 ): Promise<TimedResult<Lock, Stub>>;
 export function lock<_Stub>(copse: Copse, path: string, options?: LockOptions): Promise<Lock>;
 export function lock(copse: Copse, path: string, options: LockOptions = {}): Promise<Lock> {
-  return acquire(copse, path, kindOf(options.naming), options);
+  return acquire(copse, path, kindOf(copse, options.naming), options);
 }
 
 /**
@@ -64,7 +64,7 @@ export async function tryLock(
   options: TryOptions = {},
 ): Promise<Lock | null> {
   const once = { ...options, waitMs: 0 };
-  const place = await reach(copse, path, kindOf(options.naming), once, { isTry: true });
+  const place = await reach(copse, path, kindOf(copse, options.naming), once, { isTry: true });
   return place?.hold(options.holdMs) ?? null;
 }
 
@@ -88,7 +88,7 @@ export async function withLock<T>(
   options: LockOptions,
   work: (lock: TimedLock) => Promise<T>,
 ): Promise<T> {
-  const held = await acquire(copse, path, kindOf(options.naming), options);
+  const held = await acquire(copse, path, kindOf(copse, options.naming), options);
   try {
     return await work(held);
   } finally {

@@ -7,8 +7,8 @@
  */
 /// <reference lib="esnext.disposable" preserve="true" />
 import { type Copse, liveStore, type Store } from "@copse/client";
-import { nanoid } from "nanoid";
 import { type KeepOptions, persistentEphemeral } from "./persistent-ephemeral.ts";
+import { newId } from "./waiting/ids.ts";
 import { liveChildren } from "./waiting/live-children.ts";
 import { nameOf } from "./waiting/paths.ts";
 
@@ -59,7 +59,7 @@ export async function presence<User>(
   path: string,
   options: PresenceOptions<User>,
 ): Promise<Room<User>> {
-  const tab = nanoid(12);
+  const tab = newId(copse, 12);
   const { id = tab, goneMs = 3_000, attention = pageAttention, signal, acl, onError } = options;
   let { user } = options;
   let state = attention.state();

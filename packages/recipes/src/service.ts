@@ -6,7 +6,6 @@
  */
 /// <reference lib="esnext.disposable" preserve="true" />
 import type { Copse, Store } from "@copse/client";
-import { nanoid } from "nanoid";
 import { type DiscoverOptions, ServiceDirectory } from "./services/directory.ts";
 import { instanceIn, type ServiceInstance, type ServiceOffer } from "./services/entries.ts";
 import { fetchFrom, type ServiceFetchOptions } from "./services/http.ts";
@@ -17,7 +16,9 @@ import {
   type ServiceRegistration,
 } from "./services/registrar.ts";
 import { type ServiceCallOptions, type TryContext, withTries } from "./services/tries.ts";
+import { newId } from "./waiting/ids.ts";
 import { liveChildren } from "./waiting/live-children.ts";
+import { randomOf } from "./waiting/random.ts";
 
 export {
   type InstanceState,
@@ -115,7 +116,7 @@ export function services(
 function createServices(copse: Copse, root: string): ServiceRegistry {
   const open = new Map<string, readonly [ServiceDirectory, ServiceClient]>();
   return {
-    register: async (name, offer, { id = nanoid(), ...options } = {}) =>
+    register: async (name, offer, { id = newId(copse), ...options } = {}) =>
       new Registrar(copse, `${root}/${name}`, id, offer, options).start(),
     discover: (name, options = {}) => {
       const [
@@ -149,7 +150,7 @@ function clientOf(directory: ServiceDirectory, closed: () => void): ServiceClien
       await Promise.race([live, directory.starting]);
       if (directory.book.targets.length === 0 || instances.status !== "waiting") await live;
     },
-    pick: ({ zone, random = Math.random } = {}) => {
+    pick: ({ zone, random = randomOf(directory.copse) } = {}) => {
       const { pickable } = directory;
       return (pickable.inZone(zone) ?? pickable).at(random())?.instance ?? null;
     },

@@ -47,6 +47,7 @@ export class ClientNetwork {
       now: () => world.now * speed,
       after: (ms, run) => world.after(ms / speed, run),
       random: () => world.random.next(),
+      id: (length) => Array.from({ length }, () => world.random.below(36).toString(36)).join(""),
       onWake: () => () => {},
       transport: Object.assign(dial, { isDirect: true }),
     };

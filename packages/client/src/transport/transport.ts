@@ -30,6 +30,8 @@ export interface ClientPorts extends Clock {
   readonly transport: Transport;
   /** In [0, 1). */
   readonly random: () => number;
+  /** Names a znode of a recipe, with this many letters and digits. Default: `nanoid`. */
+  readonly id?: (length: number) => string;
   readonly name?: () => string | undefined;
   /**
    * `look`: the host may have slept or its network has changed. `leave`: the page closes or, with

@@ -5,7 +5,6 @@
  */
 import {
   type CacheSlot,
-  type ClientPorts,
   type Copse,
   CopseError,
   type LiveZnode,
@@ -16,6 +15,7 @@ import {
   type ValueCache,
 } from "@copse/client";
 import { keepObserving } from "../waiting/observing.ts";
+import { randomOf } from "../waiting/random.ts";
 import { warn } from "../waiting/report.ts";
 import { AddressBook } from "./address-book.ts";
 import { listService, parseInstance, type ServiceEntry, type ServiceInstance } from "./entries.ts";
@@ -59,11 +59,10 @@ export class ServiceDirectory {
 
   constructor(copse: Copse, path: string, { keepMs = 600_000, onError }: DiscoverOptions) {
     if (!(keepMs >= 0)) throw new RangeError("keepMs must not be negative");
-    const { random = Math.random } = copse.clock as Partial<ClientPorts>;
     this.copse = copse;
     this.path = path;
     this.#onError = onError;
-    this.book = new AddressBook(keepMs, random, () => this.#save());
+    this.book = new AddressBook(keepMs, randomOf(copse), () => this.#save());
     this.starting = new Promise((resolve) => (this.#endStart = resolve));
     this.#startTimers.push(copse.clock.after(firstListMs, this.#started));
     this.#outages = reportOutages(copse, `the discovery of ${path}`, onError);

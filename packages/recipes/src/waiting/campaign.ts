@@ -4,7 +4,10 @@ import { acquire } from "./acquire.ts";
 import { exclusive, type Naming } from "./naming.ts";
 import type { HeldPlace, PlaceKind, PlaceOptions } from "./place.ts";
 
-export const candidateKind: (naming?: Naming) => PlaceKind = exclusive("candidate", "latch");
+export const candidateKind: (copse: Copse, naming?: Naming) => PlaceKind = exclusive(
+  "candidate",
+  "latch",
+);
 
 /** Resolves when this client leads. */
 export function campaign(
@@ -12,5 +15,5 @@ export function campaign(
   path: string,
   { acl, data, naming, policy, signal }: PlaceOptions & { readonly naming?: Naming | undefined },
 ): Promise<HeldPlace> {
-  return acquire(copse, path, candidateKind(naming), { acl, data, policy, signal });
+  return acquire(copse, path, candidateKind(copse, naming), { acl, data, policy, signal });
 }

@@ -1,5 +1,8 @@
 /** The names of places in a queue. */
+
+import type { Copse } from "@copse/client";
 import type { PlaceKind } from "./place.ts";
+import { randomOf } from "./random.ts";
 
 /**
  * `curator` is for queues with clients of ZooKeeper: Curator unchanged, kazoo with a lock class
@@ -7,18 +10,21 @@ import type { PlaceKind } from "./place.ts";
  */
 export type Naming = "copse" | "curator";
 
-export function exclusive(own: string, curators: string = own): (naming?: Naming) => PlaceKind {
+export function exclusive(
+  own: string,
+  curators: string = own,
+): (copse: Copse, naming?: Naming) => PlaceKind {
   const name = new RegExp(`(^|-)(${own}|${curators})-\\d+$`);
   const waitsFor = (other: string): boolean => name.test(other);
-  return (naming) => ({
-    prefix: naming === "curator" ? `_c_${uuid()}-${curators}-` : `${own}-`,
+  return (copse, naming) => ({
+    prefix: naming === "curator" ? `_c_${uuid(randomOf(copse))}-${curators}-` : `${own}-`,
     waitsFor,
   });
 }
 
 /** Only the format matters. */
-function uuid(): string {
+function uuid(random: () => number): string {
   return "xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx".replace(/x/g, () =>
-    Math.floor(Math.random() * 16).toString(16),
+    Math.floor(random() * 16).toString(16),
   );
 }
