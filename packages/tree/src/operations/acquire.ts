@@ -50,15 +50,15 @@ export function acquire(
     return mayWrite(tree, create, caller)
       ? {}
       : refuse("NO_AUTH", "needs the permission to create", write.path);
-  work.hasTransientAncestors = write.acl === null && isTransientPlace(nameOf(write.path));
-  const isRevised = work.hasTransientAncestors && work.format >= txnFormat.recentSets;
-  if (isRevised) work.topFolder = topFolderOf(folder);
-  work.skipsTakenNames = true;
-  const created = createOwned(work, create, caller, session);
+  const hasTransientAncestors = write.acl === null && isTransientPlace(nameOf(write.path));
+  const isRevised = hasTransientAncestors && work.format >= txnFormat.recentSets;
+  const topFolder = isRevised ? topFolderOf(folder) : null;
+  const mode = { hasTransientAncestors, topFolder, skipsTakenNames: true };
+  const created = createOwned(work, create, caller, session, mode);
   if (isRefusal(created)) return created;
   if (isRevised) tree.sweptFolders ??= sweptFoldersOf();
   // An earlier lock may have created it as a transient folder.
-  if (work.topFolder !== null) tree.persist(tree.find(work.topFolder)!);
+  if (topFolder !== null) tree.persist(tree.find(topFolder)!);
   const place = { path: created.path!, czxid: work.zxid };
   return blocker === undefined ? place : { ...place, waitsFor: blocker.znode.name };
 }

@@ -30,10 +30,10 @@ import { notesKeyOf } from "../creators.ts";
 import { txnFormat } from "../formats.ts";
 import type { Tree } from "../tree.ts";
 import { persistent, type Znode } from "../znode.ts";
+import { exempt, type ZnodeOrigin } from "./create-mode.ts";
 import { operate } from "./operation.ts";
 import { allOrNothing, createOf, createOwned } from "./owned.ts";
-import { schemaRefusal } from "./schema-check.ts";
-import type { Work, ZnodeOrigin } from "./work.ts";
+import type { Work } from "./work.ts";
 
 const { jobs, leases, failed } = folderName;
 
@@ -75,10 +75,9 @@ export function createDelay(
   // A delay outlives a job that is deleted by hand, so the number of jobs does not bound them.
   const beyond = notesBeyond(work, job, 1, 0);
   if (beyond !== null) return refuse("QUOTA_EXCEEDED", `the creator has ${beyond}`, at);
-  work.isExempt = true;
   const origin = { ...aclOf(job), creator: notesKeyFor(job) };
   const create = createOf(at, { value, acl, ttl: delayMs });
-  const created = createOwned(work, create, caller, session, origin);
+  const created = createOwned(work, create, caller, session, { ...exempt, origin });
   return isRefusal(created) ? created : null;
 }
 
@@ -92,20 +91,19 @@ export function failJob(
   const { tree } = work;
   const [at, lease] = [`${path}/${jobs}/${name}`, `${path}/${leases}/${name}`];
   const job = tree.find(at)!;
-  work.isExempt = true;
   return allOrNothing(work, () => {
     const refusal = runAll(work, [checkOf(at), deleteOf(lease), deleteOf(at)], caller, session);
     if (refusal !== null) return refusal;
     if (work.format < txnFormat.delays) return storeRenumbered(work, write, job, caller, session);
     const wanted = `${path}/${failed}/${name}`;
     const isSequential = tree.find(wanted) !== undefined;
-    work.skipsTakenNames = true;
     const copy = createOf(isSequential ? `${wanted}-` : wanted, {
       value: job.value,
       acl,
       isSequential,
     });
-    const moved = createOwned(work, copy, caller, session, originOf(job));
+    const mode = { ...exempt, skipsTakenNames: true, origin: originOf(job) };
+    const moved = createOwned(work, copy, caller, session, mode);
     if (isRefusal(moved)) return moved;
     // Without checks, because the job's ACL need not let its worker create children.
     const parent = tree.find(moved.path!)!;
@@ -129,10 +127,11 @@ function storeRenumbered(
 ): WriteResult | Refusal {
   const copy = { value: job.value, acl, isSequential: true };
   const create = createOf(`${path}/${failed}/${jobPrefix}`, copy);
-  const moved = createOwned(work, create, caller, session);
+  const moved = createOwned(work, create, caller, session, exempt);
   if (isRefusal(moved)) return moved;
   const note = createOf(`${moved.path}/${jobErrorName}`, { value: noteOf(job, error), acl });
-  return runAll(work, [note], caller, session) ?? { path: moved.path! };
+  const noted = operate(work, note, caller, session, exempt);
+  return isRefusal(noted) ? noted : { path: moved.path! };
 }
 
 /** The create that a retry makes, for the check of schemas. None if it would be refused. */
@@ -160,18 +159,15 @@ export function retryJob(
   if (hidden !== null) return hidden;
   const job = work.tree.find(at)!;
   const create = retryCreatesOf(work.tree, write, caller)[0]!;
-  work.isExempt = true;
+  // Data that has changed since the member checked it must be checked again.
+  if (job.mzxid > (work.schemas?.zxid ?? job.mzxid)) work.schemas = null;
   return allOrNothing(work, () => {
     const note = job.child(jobErrorName);
     if (note?.numChildren === 0) work.remove(`${at}/${jobErrorName}`, note);
     const created =
       runAll(work, [deleteOf(at)], caller, session) ??
-      createOwned(work, create, caller, session, originOf(job));
-    if (isRefusal(created)) return created;
-    // Data that has changed since the member checked it must be checked again.
-    if (job.mzxid > (work.schemas?.zxid ?? job.mzxid)) work.schemas = null;
-    const invalid = schemaRefusal(work, create.path, create.value, create.isSequential);
-    return invalid ?? { path: created.path! };
+      createOwned(work, create, caller, session, { needsNoRoom: true, origin: originOf(job) });
+    return isRefusal(created) ? created : { path: created.path! };
   });
 }
 

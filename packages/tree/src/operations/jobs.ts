@@ -36,6 +36,7 @@ import { interruptionsOf } from "../job-index.ts";
 import { besides } from "../queues.ts";
 import type { Tree } from "../tree.ts";
 import type { Znode } from "../znode.ts";
+import { exempt } from "./create-mode.ts";
 import { aclOf, createDelay } from "./job-failures.ts";
 import { roomRefusal } from "./job-room.ts";
 import { allOrNothing, createOf, createOwned } from "./owned.ts";
@@ -143,11 +144,10 @@ function lease(
   const delay = work.tree.find(own);
   // A worker may write the job's error into its lease.
   const origin = work.format >= txnFormat.delays && acl === null ? aclOf(job) : null;
-  work.isExempt = true;
   const take = (): TakenJob | Refusal => {
     if (delay !== undefined) work.remove(own, delay);
     const create = createOf(own, { acl, isEphemeral: true });
-    const created = createOwned(work, create, caller, session, origin);
+    const created = createOwned(work, create, caller, session, { ...exempt, origin });
     if (isRefusal(created)) return created;
     return { path: at, czxid: work.zxid, attempt: work.setValue(at, job, job.value).version };
   };

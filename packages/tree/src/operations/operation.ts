@@ -33,6 +33,7 @@ import { txnFormat } from "../formats.ts";
 import { type ReservedSetting, reservedKindAt, settingAt } from "../reserved.ts";
 import { wasSwept } from "../transient.ts";
 import { kindOf, pathOf, persistent, statOf, transient, type Znode } from "../znode.ts";
+import { asRequested, type CreateMode } from "./create-mode.ts";
 import { dataRefusal, ruleRefusal } from "./rule-check.ts";
 import { schemaRefusal } from "./schema-check.ts";
 import type { Work } from "./work.ts";
@@ -44,12 +45,13 @@ export function operate(
   write: SingleWrite,
   caller: Caller,
   session: string,
+  mode: CreateMode = asRequested,
 ): WriteResult | Refusal {
   const refusal = ruleRefusal(work.tree, write, caller);
   if (refusal !== null) return refusal;
   switch (write.op) {
     case "create":
-      return create(work, write, caller, session);
+      return create(work, write, caller, session, mode);
     case "set":
       return set(work, write, caller);
     case "delete":
@@ -65,7 +67,13 @@ export function operate(
 
 const ancestorsMax = 10_000;
 
-function create(work: Work, write: Create, caller: Caller, session: string): WriteResult | Refusal {
+function create(
+  work: Work,
+  write: Create,
+  caller: Caller,
+  session: string,
+  mode: CreateMode,
+): WriteResult | Refusal {
   const { tree } = work;
   const pattern = write.isSequential ? `${write.path}0` : write.path;
   const setting = settingAt(pattern, work.format);
@@ -77,13 +85,13 @@ function create(work: Work, write: Create, caller: Caller, session: string): Wri
   const { znode: nearest, missing } = tree.findNearest(parentPath);
   if (missing.length > 0 && !write.parents)
     return wasSwept(tree.sweptFolders, parentPath, missing.length)
-      ? operate(work, { ...write, parents: true }, caller, session)
+      ? operate(work, { ...write, parents: true }, caller, session, mode)
       : refuse("NO_NODE", "the parent does not exist", parentPath);
   if (!mayDo(nearest.acl, "create", caller)) return noAuth("create", write.path);
   const number =
     missing.length > 0
       ? tree.brokenLocks.firstNumberOf(parentPath)
-      : nextNumberOf(work, write, nearest);
+      : nextNumberOf(mode, write, nearest);
   const path = write.isSequential ? write.path + sequenceSuffix(number) : write.path;
   if (path === "/" || (missing.length === 0 && nearest.child(nameOf(path)) !== undefined))
     return refuse("NODE_EXISTS", "the znode exists", path);
@@ -92,27 +100,32 @@ function create(work: Work, write: Create, caller: Caller, session: string): Wri
   if (write.counter !== undefined && !isAdmin(tree, caller, work.isWorldAdmin))
     return refuse("NO_AUTH", "counter is for those who may administer the root", path);
   const { value, isEphemeral, isContainer, ttl } = write;
+  const znodes = mode.needsNoRoom ? 0 : missing.length + 1;
+  const bytes = mode.needsNoRoom ? 0 : (value?.bytes ?? 0);
   const refusal =
     limitRefusal(work, write, path, missing.length, session) ??
     (setting === null
-      ? quotaRefusal(work, path, missing.length + 1, value?.bytes ?? 0)
+      ? quotaRefusal(work, path, znodes, bytes)
       : settingRefusal(work, setting, path, value, caller)) ??
     dataRefusal(tree, path, "create", caller, { isEphemeral, value, bytesBefore: 0 }) ??
-    creatorRefusal(work, write, path, missing.length + 1) ??
-    (work.isExempt ? null : schemaRefusal(work, write.path, value, write.isSequential));
+    creatorRefusal(work, write, path, znodes, bytes) ??
+    (mode.skipsSchemas ? null : schemaRefusal(work, write.path, value, write.isSequential));
   if (refusal !== null) return refusal;
   if (missing.length === 0 && number > nearest.creations) tree.raiseCounter(nearest, number);
   const inherited = tree.acls.inherited(nearest.acl);
-  const parent = missing.length > 0 ? createAncestors(work, nearest, missing, inherited) : nearest;
-  const acl = given === null ? inherited : tree.acls.of(given, null);
+  const parent =
+    missing.length > 0 ? createAncestors(work, nearest, missing, inherited, mode) : nearest;
+  const { origin, revived } = mode;
+  const items = revived?.acl.items ?? given;
+  const acl = items === null ? inherited : tree.acls.of(items, revived?.acl.defaultItems ?? null);
   const kind = kindOf(isEphemeral ? session : null, ttl ?? 0, isContainer);
-  const born = work.origin === null ? { value, acl, kind } : { value, acl, kind, ...work.origin };
-  const stat = work.create(path, parent, born, write.counter);
+  const born = origin ? { value, acl, kind, ...origin } : { value, acl, kind };
+  const stat = work.create(path, parent, born, revived?.creations ?? write.counter);
   return new StatReply(work.zxid, path, stat);
 }
 
 /** The folder of another lock may have the name that the next place would get. */
-function nextNumberOf({ skipsTakenNames }: Work, { path }: Create, parent: Znode): number {
+function nextNumberOf({ skipsTakenNames }: CreateMode, { path }: Create, parent: Znode): number {
   let number = parent.creations;
   while (skipsTakenNames && parent.child(nameOf(path) + sequenceSuffix(number))) number++;
   return number;
@@ -151,7 +164,7 @@ function limitRefusal(
 }
 
 function quotaRefusal(work: Work, path: string, znodes: number, bytes: number): Refusal | null {
-  const full = work.isExempt ? null : work.tree.quotas.exceeded(path, znodes, bytes);
+  const full = work.tree.quotas.exceeded(path, znodes, bytes);
   return full === null ? null : refuse("QUOTA_EXCEEDED", `the quota of ${full} is used up`, path);
 }
 
@@ -170,27 +183,30 @@ function settingRefusal(
 }
 
 function creatorRefusal(
-  { tree, budget, isExempt }: Work,
-  { value, isEphemeral }: Create,
+  { tree, budget }: Work,
+  { isEphemeral }: Create,
   path: string,
   znodes: number,
+  bytes: number,
 ): Refusal | null {
   if (budget === null) return null;
-  const ephemerals = isEphemeral ? 1 : 0;
-  const more = isExempt
-    ? { znodes: 0, bytes: 0, ephemerals }
-    : { znodes, bytes: value?.bytes ?? 0, ephemerals };
-  const beyond = tree.creators.exceeded(budget, more);
+  const beyond = tree.creators.exceeded(budget, { znodes, bytes, ephemerals: isEphemeral ? 1 : 0 });
   return beyond === null ? null : refuse("QUOTA_EXCEEDED", `the creator has ${beyond}`, path);
 }
 
 /** Returns the last one. */
-function createAncestors(work: Work, top: Znode, names: readonly string[], acl: Acl): Znode {
+function createAncestors(
+  work: Work,
+  top: Znode,
+  names: readonly string[],
+  acl: Acl,
+  { hasTransientAncestors, topFolder }: CreateMode,
+): Znode {
   work.ancestors += names.length;
   let [parent, path] = [top, pathOf(top)];
   for (const name of names) {
     path = joinPath(path, name);
-    const kind = work.hasTransientAncestors && path !== work.topFolder ? transient : persistent;
+    const kind = hasTransientAncestors && path !== topFolder ? transient : persistent;
     work.create(path, parent, { value: null, acl, kind });
     parent = parent.child(name)!;
   }

@@ -11,8 +11,9 @@ import {
   type WriteResult,
 } from "@copse/protocol";
 import type { Caller } from "../access/acl.ts";
+import { asRequested, type CreateMode } from "./create-mode.ts";
 import { operate } from "./operation.ts";
-import type { Work, ZnodeOrigin } from "./work.ts";
+import type { Work } from "./work.ts";
 
 type CreateFields = Partial<Pick<Create, "value" | "acl" | "isEphemeral" | "isSequential" | "ttl">>;
 
@@ -36,19 +37,18 @@ export function createOwned(
   create: Create,
   caller: Caller,
   session: string,
-  origin: Partial<ZnodeOrigin> | null = null,
+  mode: CreateMode = asRequested,
 ): StatReply | Refusal {
   const { acl } = create;
   const folder = parentOf(create.path);
-  const own = (): StatReply | Refusal => {
-    work.origin = origin;
-    const created = operate(work, create, caller, session) as StatReply | Refusal;
-    work.origin = null;
-    return created;
-  };
+  const own = (): StatReply | Refusal =>
+    operate(work, create, caller, session, mode) as StatReply | Refusal;
   if (acl === null || work.tree.find(folder) !== undefined) return own();
   return allOrNothing(work, () => {
-    const made = operate(work, createOf(folder, { acl }), caller, session);
+    const made = operate(work, createOf(folder, { acl }), caller, session, {
+      ...mode,
+      origin: null,
+    });
     return isRefusal(made) ? made : own();
   });
 }

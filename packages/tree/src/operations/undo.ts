@@ -27,6 +27,7 @@ import {
 } from "../history/change.ts";
 import { couldRead, HistoryVisibility, mayFollow } from "../history/visibility.ts";
 import type { Tree } from "../tree.ts";
+import type { CreateMode } from "./create-mode.ts";
 import { operate } from "./operation.ts";
 import { Work } from "./work.ts";
 
@@ -40,7 +41,7 @@ interface ZnodeRevert {
 /** With the znode that a create brings back, which has more than a request can give it. */
 interface RevertingWrite {
   readonly write: SingleWrite;
-  readonly revived?: NonNullable<Work["revived"]>;
+  readonly mode?: CreateMode;
 }
 
 /** Returns why the caller can't revert this change, or null. */
@@ -88,9 +89,8 @@ export function undo(
   }
   let refusal: Refusal | null = null;
   tree.atomically(() => {
-    for (const { write: one, revived } of revertingWrites(tree, found)) {
-      if (revived !== undefined) work.revived = revived;
-      const result = operate(work, one, caller, session);
+    for (const { write: one, mode } of revertingWrites(tree, found)) {
+      const result = operate(work, one, caller, session, mode);
       if (isRefusal(result)) refusal = result;
       if (refusal !== null) return false;
     }
@@ -225,7 +225,7 @@ function restoring(
       acl: acl.items,
       parents: false,
     };
-    return [{ write, revived: { path, acl, creations } }];
+    return [{ write, mode: { revived: { acl, creations } } }];
   }
   const writes: SingleWrite[] = [];
   if (!isSameValue(znode.value, value)) writes.push({ op: "set", path, value, version: -1 });

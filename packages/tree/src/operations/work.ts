@@ -21,18 +21,13 @@ import { hasSettings, isAbandoned, isTransientPlace } from "../transient.ts";
 import type { Tree } from "../tree.ts";
 import { type Kind, persistent, statOf, transient, Znode } from "../znode.ts";
 import type { Change } from "./change.ts";
+import type { ZnodeOrigin } from "./create-mode.ts";
 
 /** `state` is null if there was no persistent znode. */
 interface FormerZnode {
   readonly path: string;
   readonly state: ZnodeState | null;
   readonly czxid: number;
-}
-
-export interface ZnodeOrigin {
-  readonly acl: Acl;
-  /** The key of the budget for which the znode counts. Default: the writer's. */
-  readonly creator?: string | null;
 }
 
 const untouched: readonly never[] = [];
@@ -60,19 +55,7 @@ export class Work {
   op = 0;
   /** Other schemas apply, so the data must be checked again. */
   isUnchecked = false;
-  /** A deleted znode that an undo restores. */
-  revived: { readonly path: string; readonly acl: Acl; readonly creations: number } | null = null;
   #policies: Set<string> | null = null;
-  /** For `acquire`: `parents` creates transient folders. */
-  hasTransientAncestors = false;
-  /** The one of them that is persistent. */
-  topFolder: string | null = null;
-  /** For `acquire`: a sequential create passes over a number whose name exists. */
-  skipsTakenNames = false;
-  /** For the lease or the error of a job: quotas, budgets of znodes and schemas do not apply. */
-  isExempt = false;
-  /** For a znode that stands for a job: what `create` takes from the job. */
-  origin: Partial<ZnodeOrigin> | null = null;
   /** The places in queues that it has deleted. */
   left: QueuedZnode[] | undefined;
   /** Folders that have lost their last child, by path. */
@@ -107,7 +90,6 @@ export class Work {
     this.#remember(path, null);
     const { creator: key = this.budget?.creator ?? null } = born;
     const creator = key === null ? null : tree.creators.of(key);
-    const revived = this.revived?.path === path ? this.revived : null;
     const znode = new Znode({
       name: nameOf(path),
       parent,
@@ -116,9 +98,9 @@ export class Work {
       creator,
       value: besideHeap(born.value, tree.texts),
       kind: born.kind,
-      acl: revived === null ? born.acl : tree.acls.of(revived.acl.items, revived.acl.defaultItems),
+      acl: born.acl,
     });
-    const creations = Math.max(revived?.creations ?? counter, tree.brokenLocks.firstNumberOf(path));
+    const creations = Math.max(counter, tree.brokenLocks.firstNumberOf(path));
     if (creations > 0) znode.becomeParent().creations = creations;
     tree.attach(znode, path, zxid);
     this.#touched(path, parent);
