@@ -237,6 +237,9 @@ importers:
       '@copse/etcd':
         specifier: workspace:*
         version: link:../../packages/etcd
+      '@copse/protocol':
+        specifier: workspace:*
+        version: link:../../packages/protocol
       '@copse/recipes':
         specifier: workspace:*
         version: link:../../packages/recipes
@@ -418,6 +421,9 @@ importers:
       '@copse/client':
         specifier: workspace:*
         version: link:../../packages/client
+      '@copse/protocol':
+        specifier: workspace:*
+        version: link:../../packages/protocol
       '@copse/recipes':
         specifier: workspace:*
         version: link:../../packages/recipes
@@ -528,6 +534,9 @@ importers:
       '@copse/client':
         specifier: workspace:*
         version: link:../client
+      '@copse/protocol':
+        specifier: workspace:*
+        version: link:../protocol
     devDependencies:
       '@openfeature/core':
         specifier: 'catalog:'
@@ -567,6 +576,9 @@ importers:
       '@copse/client':
         specifier: workspace:*
         version: link:../client
+      '@copse/protocol':
+        specifier: workspace:*
+        version: link:../protocol
       croner:
         specifier: 'catalog:'
         version: 11.2.0

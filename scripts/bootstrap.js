@@ -149,6 +149,7 @@ export function build() {
     showProgress("building the packages");
     run(process.execPath, [toolOf("typescript"), "-b"], { quiet: true });
     removeOrphans();
+    copyLayouts();
     // Errors link to this page.
     copyFileSync(errors, join(root, "packages/client/dist/errors.md"));
   });
@@ -164,7 +165,7 @@ export function build() {
     {
       app: "examples",
       result: "apps/examples/dist/page",
-      uses: ["packages/client", "packages/recipes"],
+      uses: ["packages/client", "packages/protocol", "packages/recipes"],
     },
   ];
   for (const { app, result, uses, pages = [] } of bundles)
@@ -220,6 +221,20 @@ function filesBelow(folder) {
     const path = join(folder, entry.name);
     return entry.isDirectory() ? filesBelow(path) : [path];
   });
+}
+
+/** Pages without a bundler can load only the packages that their import map names. */
+function copyLayouts() {
+  const from = join(root, "packages/protocol/dist");
+  const parts = readdirSync(join(from, "layouts")).filter((file) => file.endsWith(".js"));
+  for (const name of ["recipes", "openfeature"]) {
+    const dist = join(root, "packages", name, "dist");
+    mkdirSync(join(dist, "layouts"), { recursive: true });
+    for (const file of ["layouts.js", ...parts.map((part) => join("layouts", part))]) {
+      const code = readFileSync(join(from, file), "utf8");
+      writeFileSync(join(dist, file), code.replace(/^\/\/# sourceMappingURL=.*$/m, ""));
+    }
+  }
 }
 
 /** The compiler leaves the output of a source that was moved, and a pack would publish it. */

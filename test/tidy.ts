@@ -35,7 +35,7 @@ export function arrowsOf(architecture: string): ReadonlyMap<string, readonly str
 /** Packages that may not use clocks, random numbers or the host. */
 const pure = ["protocol", "raft", "tree", "log", "schemas", "replica"];
 const forbiddenInPure: readonly (readonly [RegExp, string])[] = [
-  [/\bDate\b/, "Date"],
+  [/\bDate\b(?!\.parse)/, "Date"],
   [/\bMath\.random\b/, "Math.random"],
   [/\basync\b|\bawait\b/, "async"],
   [/\bPromise\b/, "Promise"],

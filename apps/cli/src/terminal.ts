@@ -34,8 +34,7 @@ export interface SharedFlags {
 
 /** The name of the command's client, which operators and the history show. */
 export const commandName = "copse command";
-/** `apply` has its own, so that its changes can be told from changes by hand. */
-export const applierName = "copse apply";
+export { applierName } from "@copse/protocol/layouts";
 
 /** Control characters except the tab, line separators, and overrides of the text's direction. */
 const unprintable = /(?!\t)[\p{Cc}\u2028\u2029\u202a-\u202e\u2066-\u2069]/gu;

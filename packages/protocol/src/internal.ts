@@ -1,5 +1,6 @@
 /** What only copse's own packages need. These names may change in any release. */
 export { assert } from "./assert.ts";
+export { folderName, jobErrorName, jobPrefix } from "./layouts.ts";
 export * from "./replies/alive.ts";
 export * from "./replies/chunk-kind.ts";
 export * from "./replies/queue.ts";

@@ -18,6 +18,14 @@ import {
 } from "@copse/client";
 import { Cron } from "croner";
 import type { Term } from "./election.ts";
+import {
+  type CronRun,
+  type CronState,
+  cronStateIn,
+  jsonIn,
+  nextRunInMs,
+  timeIn,
+} from "./layouts.ts";
 import { Backoff, backoffMs } from "./waiting/backoff.ts";
 import { awaitCallback } from "./waiting/callback.ts";
 import { campaign } from "./waiting/campaign.ts";
@@ -141,26 +149,6 @@ interface Timetable {
   readonly timeZone: string;
 }
 
-/** The znode's data. Workers of older versions write no timetable. */
-interface CronProgress extends Partial<Timetable> {
-  /** Set when the timetable changes: only later times are due. */
-  readonly from?: string;
-  readonly ended: string;
-  readonly begun: string;
-  readonly attempt: number;
-  /** When the last attempt began. */
-  readonly attempted?: string;
-  /** From this write to the run after `begun`, so that the hub can tell when that is overdue. */
-  readonly next?: { readonly after: string; readonly inMs: number | null };
-  /** For operators. Workers of older versions keep it as it is, so it has its own time. */
-  readonly lastRun?: {
-    readonly at: string;
-    readonly outcome: "done" | "failed";
-    readonly durationMs: number;
-    readonly error?: string;
-  };
-}
-
 class Scheduler implements Schedule {
   readonly #copse: Copse;
   readonly #path: string;
@@ -237,15 +225,15 @@ class Scheduler implements Schedule {
   }
 
   /** The delay counts from the stored start of the last attempt, so it outlasts a restart. */
-  async #pace(last: CronProgress, signal: AbortSignal): Promise<void> {
+  async #pace(last: CronState, signal: AbortSignal): Promise<void> {
     if (last.begun === last.ended || last.attempt < 2 || this.#options.missed === "skip") return;
     const { clock } = this.#copse;
     const delayMs = backoffMs(repeatMs, last.attempt - 1, repeatMsMax);
-    const leftMs = delayMs - Math.max(0, wallNow(clock) - timeOf(last.attempted));
+    const leftMs = delayMs - Math.max(0, wallNow(clock) - timeIn(last.attempted));
     if (leftMs > 0) await sleep(clock, leftMs, signal);
   }
 
-  async #run(term: HeldPlace, last: CronProgress, at: Date): Promise<void> {
+  async #run(term: HeldPlace, last: CronState, at: Date): Promise<void> {
     const begun = at.toISOString();
     const attempt = last.ended === last.begun ? 1 : last.attempt + 1;
     const { clock } = this.#copse;
@@ -260,7 +248,7 @@ class Scheduler implements Schedule {
     const startedAt = clock.now();
     const outcome = await this.#call(term, { at, since: new Date(last.ended), attempt });
     if (outcome === "interrupted") return;
-    const lastRun = {
+    const lastRun: CronRun = {
       at: begun,
       durationMs: Math.round(clock.now() - startedAt),
       ...(outcome === "done"
@@ -275,7 +263,7 @@ class Scheduler implements Schedule {
   }
 
   /** A job that crashes its process can't store its failure, so the next attempt does. */
-  #crashes({ ended }: CronProgress, attempt: number): Pick<CronProgress, "lastRun"> {
+  #crashes({ ended }: CronState, attempt: number): Pick<CronState, "lastRun"> {
     // A deployment or an outage can interrupt a run twice.
     if (attempt <= 3) return {};
     const error = `${attempt - 1} attempts in a row have not finished: the job may crash its process`;
@@ -313,7 +301,7 @@ class Scheduler implements Schedule {
     return isLost || isHeeded ? "interrupted" : "done";
   }
 
-  async #due({ ended, begun, from = ended }: CronProgress, signal: AbortSignal): Promise<Date> {
+  async #due({ ended, begun, from = ended }: CronState, signal: AbortSignal): Promise<Date> {
     const { clock } = this.#copse;
     const isSkipping = this.#options.missed === "skip";
     const after = Math.max(Date.parse(isSkipping ? begun : ended), Date.parse(from));
@@ -329,7 +317,7 @@ class Scheduler implements Schedule {
     }
   }
 
-  async #progress(term: HeldPlace): Promise<CronProgress> {
+  async #progress(term: HeldPlace): Promise<CronState> {
     const { data, stat } = await withRetries(this.#copse, term.signal, () =>
       this.#copse.get(this.#path),
     );
@@ -339,7 +327,7 @@ class Scheduler implements Schedule {
     const last = notAhead(progressOf(data, this.#path), Math.max(nowMs, stat.mtime));
     // The first write of the znode only notes the start.
     if (!this.#isChanged(last, stat.version > 1, nowMs))
-      return last.expression === undefined || last.next?.after === last.begun
+      return last.expression === undefined || nextRunInMs(last) !== undefined
         ? last
         : this.#write(term, last);
     const from = new Date(Math.min(this.#startedMs, nowMs)).toISOString();
@@ -347,7 +335,7 @@ class Scheduler implements Schedule {
   }
 
   /** True if the timetable of `last` differs from this one, and did not have its latest time. */
-  #isChanged(last: CronProgress, hasRun: boolean, nowMs: number): boolean {
+  #isChanged(last: CronState, hasRun: boolean, nowMs: number): boolean {
     const { expression, timeZone = "UTC" } = last;
     if (expression === undefined) return hasRun && !has(this.#times, Date.parse(last.begun));
     if (expression === this.#timetable.expression && timeZone === this.#timetable.timeZone)
@@ -358,9 +346,9 @@ class Scheduler implements Schedule {
     return !(isMissed && isValid && has(timesOf({ expression, timeZone }), latest));
   }
 
-  async #write({ guard, signal }: HeldPlace, progress: CronProgress): Promise<CronProgress> {
+  async #write({ guard, signal }: HeldPlace, progress: CronState): Promise<CronState> {
     const { begun, from = begun } = progress;
-    const next = this.#times.nextRun(new Date(Math.max(timeOf(begun), timeOf(from))));
+    const next = this.#times.nextRun(new Date(Math.max(timeIn(begun), timeIn(from))));
     const inMs = next && Math.round(next.getTime() - wallNow(this.#copse.clock));
     const data = JSON.stringify({ ...progress, ...this.#timetable, next: { after: begun, inMs } });
     const backoff = new Backoff(this.#copse);
@@ -389,31 +377,18 @@ class Scheduler implements Schedule {
   }
 }
 
-function progressOf(data: string, path: string): CronProgress {
-  try {
-    const progress = JSON.parse(data) as CronProgress;
-    const { ended, begun, from = ended, expression = "", timeZone = "" } = progress;
-    const attempt = Number.isSafeInteger(progress.attempt) ? progress.attempt : 1;
-    const hasTexts = typeof expression === "string" && typeof timeZone === "string";
-    if (hasTexts && timeOf(ended) <= timeOf(begun) && timeOf(from) >= 0)
-      return { ...progress, attempt };
-  } catch {
-    // Reported below.
-  }
+function progressOf(data: string, path: string): CronState {
+  const state = cronStateIn(jsonIn(data));
+  if (state !== null) return state;
   throw new CopseError("SCHEMA", "the znode's data is not the state of a schedule", { path });
 }
 
 /** A worker whose clock was years ahead must not stop the job for years. */
-function notAhead(progress: CronProgress, nowMs: number): CronProgress {
+function notAhead(progress: CronState, nowMs: number): CronState {
   const { ended, begun, from = ended } = progress;
   if (Math.max(Date.parse(begun), Date.parse(from)) <= nowMs + aheadMsMax) return progress;
   const past = (time: string): string => new Date(Math.min(Date.parse(time), nowMs)).toISOString();
   return { ...progress, ended: past(ended), begun: past(begun), from: past(from) };
-}
-
-/** NaN unless it is a time. */
-function timeOf(stored: unknown): number {
-  return typeof stored === "string" ? Date.parse(stored) : Number.NaN;
 }
 
 function timesOf({ expression, timeZone }: Timetable): Cron {

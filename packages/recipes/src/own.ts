@@ -5,9 +5,9 @@
  * Only that lock makes a worker the owner, so a key never has two, whatever the workers believe.
  */
 import { type Copse, compareSequences, liveStore, type Store } from "@copse/client";
+import { hashOf, partitionsMax } from "./layouts.ts";
 import { KeyWorker, type Owner, type OwnOptions } from "./owners/owner.ts";
 import type { OwnedKey } from "./owners/ownership.ts";
-import { hashOf } from "./owners/plan.ts";
 import { liveChildren } from "./waiting/live-children.ts";
 
 export type { OwnedKey, Owner, OwnOptions };
@@ -17,9 +17,6 @@ export interface KeyOwner {
   readonly data: string | null;
   readonly token: number;
 }
-
-/** Each partition is a lock, and a session has no more ephemerals. */
-const partitionsMax = 100_000;
 
 /**
  * Joins the workers at `path`, and calls `run` for each key that this worker gets. `run` should go

@@ -6,6 +6,7 @@
  */
 /// <reference lib="esnext.disposable" preserve="true" />
 import type { Copse, Store } from "@copse/client";
+import { servicesRoot } from "./layouts.ts";
 import { type DiscoverOptions, ServiceDirectory } from "./services/directory.ts";
 import { instanceIn, type ServiceInstance, type ServiceOffer } from "./services/entries.ts";
 import { fetchFrom, type ServiceFetchOptions } from "./services/http.ts";
@@ -104,7 +105,7 @@ export function services<
 export function services(copse: Copse, options?: { readonly root?: string }): Services;
 export function services(
   copse: Copse,
-  { root = "/services" }: { readonly root?: string } = {},
+  { root = servicesRoot }: { readonly root?: string } = {},
 ): ServiceRegistry {
   const byRoot = known.get(copse) ?? new Map<string, ServiceRegistry>();
   known.set(copse, byRoot);

@@ -9,7 +9,6 @@ export {
   type TxnFormat,
   txnFormat,
 } from "./formats.ts";
-export { applierName } from "./history/applied.ts";
 export { completeAt } from "./history/moment.ts";
 export { coveredBy, schemaUnitsMax } from "./history/policy.ts";
 export type { Schemas } from "./history/schemas.ts";

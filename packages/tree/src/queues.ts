@@ -7,8 +7,9 @@
  * - Each lane of a queue is in the order of the numbers, and the queues are sorted by path.
  * - No lookup visits the places that it does not return, because every member runs it.
  */
-import { joinPath, literalIn, parentOf } from "@copse/protocol";
+import { documentIn, joinPath, literalIn, parentOf } from "@copse/protocol";
 import { folderName, jobPrefix, laneOf, type QueueLane } from "@copse/protocol/internal";
+import { cronStateBytesMax, cronStateIn } from "@copse/protocol/layouts";
 import { SortedList } from "./collections/sorted-list.ts";
 import type { Znode } from "./znode.ts";
 
@@ -191,7 +192,8 @@ export class Queues {
     if (queue.size > 0) return;
     this.#queues.delete(queue.path);
     this.contended.delete(queue);
-    if (this.elections.delete(queue) && mayBeCron(queue.folder)) this.cronFolders.add(queue.folder);
+    if (this.elections.delete(queue) && hasCronState(queue.folder))
+      this.cronFolders.add(queue.folder);
   }
 
   /** Called for every znode that enters or leaves the tree. */
@@ -206,19 +208,16 @@ export class Queues {
     if (delta > 0) folders?.add(znode);
     else folders?.delete(znode);
     if (delta < 0) this.cronFolders.delete(znode);
-    else if (mayBeCron(znode)) this.cronFolders.add(znode);
+    else if (hasCronState(znode)) this.cronFolders.add(znode);
   }
 }
 
-/** Every release begins the state of a cron job with this, as the start of a JSON literal. */
-const cronHead = JSON.stringify('{"ended":').slice(0, -1);
-const cronHeadBytes = Array.from(cronHead, (letter) => letter.charCodeAt(0));
-
-function mayBeCron({ value }: Znode): boolean {
-  const literal = value === null ? "" : literalIn(value);
-  return typeof literal === "string"
-    ? literal.startsWith(cronHead)
-    : cronHeadBytes.every((byte, at) => literal.bytes[at] === byte);
+function hasCronState({ value, dataLength, creations }: Znode): boolean {
+  if (value === null || dataLength > cronStateBytesMax) return false;
+  const literal = literalIn(value);
+  // Every create passes here, so data is parsed only if it has the key, or may have had workers.
+  const isCandidate = typeof literal === "string" ? literal.includes("begun") : creations > 0;
+  return isCandidate && cronStateIn(documentIn(value)) !== null;
 }
 
 /** The path of the folder with this name beside `folder`. */

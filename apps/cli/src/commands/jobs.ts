@@ -5,6 +5,7 @@
  */
 import { type Copse, CopseError, isCopseError } from "@copse/client";
 import { nameOf } from "@copse/client/path";
+import { jobFailureIn, jsonIn } from "@copse/protocol/layouts";
 import { discardJob, retryJob } from "@copse/recipes/work-queue";
 import { inBatches } from "../in-batches.ts";
 import { note, print, printTable, type SharedFlags, shellWord, withClient } from "../terminal.ts";
@@ -91,16 +92,9 @@ async function readFromOlderHub(copse: Copse, path: string, most: number): Promi
   });
   const failed = await inBatches(all.slice(0, most), async ({ name, stat }) => {
     // Any client may have written, protected or deleted the error.
-    const { error, attempts } = await copse
-      .get(`${path}/failed/${name}/error`)
-      .then(({ data }) => Object(JSON.parse(data ?? "")) as Record<string, unknown>)
-      .catch((): Record<string, unknown> => ({}));
-    return {
-      name,
-      time: stat.ctime,
-      attempts: typeof attempts === "number" ? attempts : 0,
-      error: typeof error === "string" ? error : "",
-    };
+    const stored = await copse.get(`${path}/failed/${name}/error`).catch(() => null);
+    const { error = "", attempts = 0 } = jobFailureIn(jsonIn(stored?.data ?? null));
+    return { name, time: stat.ctime, attempts, error };
   });
   const retrying = leases.filter(({ stat }) => stat.version > 0).length;
   const waiting = Math.max(0, jobs.numChildren - leases.length);

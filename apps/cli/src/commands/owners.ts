@@ -2,11 +2,16 @@
 import { CopseError, type LiveZnode } from "@copse/client";
 import { nameOf, parentOf } from "@copse/client/path";
 import { readSubtree } from "@copse/client/subtree";
+import {
+  cronStateIn,
+  fleetIn,
+  jsonIn,
+  lastRunOf,
+  workerDescriptionIn,
+} from "@copse/protocol/layouts";
 import { note, print, printTable, type SharedFlags, withClient } from "../terminal.ts";
 
 const namedKeysMax = 10;
-/** The limit of `own`. */
-const partitionsMax = 100_000;
 
 export async function showOwners(path: string, shared: SharedFlags): Promise<void> {
   await withClient(shared, { readOnly: true }, async (copse) => {
@@ -15,24 +20,18 @@ export async function showOwners(path: string, shared: SharedFlags): Promise<voi
     const group = znodes.find((znode) => znode.path === `${path}/workers`);
     if (group === undefined)
       throw new CopseError("NO_NODE", "no worker has ever owned keys here", { path });
-    const { partitions } = fieldsOf(group.data);
-    const keys = Number.isInteger(partitions)
-      ? Array.from({ length: Math.min(partitions as number, partitionsMax) }, (_, key) =>
-          String(key),
-        )
-      : folder(`${path}/keys`).map((key) => nameOf(key.path));
+    const partitions = fleetIn(jsonIn(group.data))?.partitions;
+    const keys =
+      partitions !== undefined
+        ? Array.from({ length: partitions }, (_, key) => String(key))
+        : folder(`${path}/keys`).map((key) => nameOf(key.path));
     const holders = new Map(keys.map((key) => [key, folder(`${path}/owners/${key}`)[0]]));
     const unowned = keys.filter((key) => holders.get(key) === undefined);
     // Only admins may see the names of clients.
     const { sessions = [] } = await copse.sessions().catch(() => ({ sessions: undefined }));
     const workers = folder(group.path).map(
       ({ path: at, data: text, stat: { ephemeralOwner: session } }) => {
-        const fields = fieldsOf(text);
-        const data = textIn(fields["data"]);
-        const { count, key, error } = Object(fields["failing"]);
-        const failing = Number.isInteger(count)
-          ? { count, key: textIn(key), error: textIn(error) }
-          : undefined;
+        const { data = null, failing } = workerDescriptionIn(jsonIn(text)) ?? {};
         const isOwn = (place: LiveZnode | undefined): boolean =>
           place?.stat.ephemeralOwner === session && place.data === data;
         const name = sessions.find(({ id }) => id === session)?.name;
@@ -70,16 +69,20 @@ export async function showSchedules(shared: SharedFlags): Promise<void> {
     const schedules = (ops.length === 0 ? [] : await copse.read(ops)).flatMap((znode, at) => {
       if (znode instanceof Error) return [];
       const path = paths[at]!;
-      const { expression, ended, lastRun } = fieldsOf(znode.data);
-      const run = Object(lastRun).at === ended ? Object(lastRun) : {};
-      const state = overdue.includes(path) ? "overdue" : run.outcome === "failed" ? "failed" : "ok";
+      const stored = cronStateIn(jsonIn(znode.data));
+      const run = stored && lastRunOf(stored);
+      const state = overdue.includes(path)
+        ? "overdue"
+        : run?.outcome === "failed"
+          ? "failed"
+          : "ok";
       return {
         path,
-        expression: textIn(expression),
+        expression: stored?.expression ?? null,
         workers: znode.stat.numChildren,
         state,
-        lastRun: textIn(run.at),
-        error: textIn(run.error),
+        lastRun: run?.at ?? null,
+        error: run?.error ?? null,
       };
     });
     if (shared.output === "json") return print(JSON.stringify({ schedules, more }));
@@ -87,10 +90,6 @@ export async function showSchedules(shared: SharedFlags): Promise<void> {
     printTable([["cron job", "schedule", "workers", "state", "last run", "error"], ...rows]);
     if (more) note("the list may be incomplete; jobs with a problem come first");
   });
-}
-
-function textIn(field: unknown): string | null {
-  return typeof field === "string" ? field : null;
 }
 
 /** Returns a function that lists the children of a path, in the order of their names. */
@@ -102,13 +101,4 @@ function childrenIn(znodes: readonly LiveZnode[]): (path: string) => readonly Li
     siblings.push(znode);
   }
   return (path) => byParent.get(path) ?? [];
-}
-
-/** Any client may have written the data. */
-function fieldsOf(data: string | null): Readonly<Record<string, unknown>> {
-  try {
-    return Object(JSON.parse(data ?? "{}")) as Record<string, unknown>;
-  } catch {
-    return {};
-  }
 }

@@ -3,26 +3,19 @@
  * them, and the state of a cron job, as `@copse/recipes/cron` writes it.
  */
 import { nameOf } from "@copse/client/path";
+import {
+  type CronState,
+  cronStateIn,
+  flagKindOf,
+  isFields,
+  type JsonFields,
+  lastRunOf,
+} from "@copse/protocol/layouts";
 
 /** Longer values are only text for this page. */
 export const jsonUnitsMax = 262_144;
 
-export type JsonFields = Readonly<Record<string, unknown>>;
-
-export interface CronState {
-  readonly begun: string;
-  readonly ended: string;
-  readonly attempt: number;
-  /** Workers of older versions write neither. */
-  readonly expression?: string;
-  readonly timeZone?: string;
-  readonly lastRun?: {
-    readonly at: string;
-    readonly outcome: string;
-    readonly durationMs: unknown;
-    readonly error?: unknown;
-  };
-}
+export { type CronState, flagKindOf, isFields, type JsonFields, lastRunOf };
 
 /** Views are drawn often, and ask about the same text. */
 let last: { text: string | null; value: unknown } = { text: null, value: undefined };
@@ -39,22 +32,9 @@ export function parsed(text: string | null): unknown {
   return last.value;
 }
 
-export function isFields(value: unknown): value is JsonFields {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
-}
-
 /** `String` throws for an object whose `toString` a client has set. */
 export function textIn(field: unknown): string {
   return typeof field === "object" || field === undefined ? "" : String(field);
-}
-
-export function flagKindOf(flag: unknown): "share" | "variants" | null {
-  if (!isFields(flag)) return null;
-  const { variants, defaultVariant, state, share } = flag;
-  const isChosen =
-    typeof defaultVariant === "string" || state === "ENABLED" || state === "DISABLED";
-  if (isFields(variants) && isChosen) return "variants";
-  return typeof share === "number" && "on" in flag && "off" in flag ? "share" : null;
 }
 
 /** True for one boolean, and for an object that has flags by its content or by its name. */
@@ -78,20 +58,14 @@ export function isSettings(path: string, data: string | null, value: unknown): b
 }
 
 export function isCronState(value: unknown): value is CronState {
-  if (!isFields(value) || typeof value["attempt"] !== "number") return false;
-  const { ended, begun, expression = "", timeZone = "" } = value;
-  if ([ended, begun, expression, timeZone].some((text) => typeof text !== "string")) return false;
-  return Date.parse(ended as string) <= Date.parse(begun as string);
+  const state = cronStateIn(value);
+  // A worker would add a missing `attempt`, but until then the value may be a user's own.
+  return state !== null && state.attempt === (value as JsonFields)["attempt"];
 }
 
 /** The names of sequential znodes end with ten digits. */
 export function isNumbered(path: string): boolean {
   return /\d{10}$/.test(path);
-}
-
-/** Undefined if a worker of an older version, which keeps an earlier outcome, did the last run. */
-export function lastRunOf({ lastRun, ended }: CronState): CronState["lastRun"] {
-  return lastRun?.at === ended ? lastRun : undefined;
 }
 
 /** The error of the last run that has ended, or null. */

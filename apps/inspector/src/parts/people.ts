@@ -2,8 +2,7 @@
 import type { Identity } from "@copse/client";
 import { html, type TemplateResult } from "lit";
 
-/** The name of this page as a client. */
-export const pageName = "inspector";
+export { inspectorName as pageName } from "@copse/protocol/layouts";
 
 export function identityText({ scheme, id }: Pick<Identity, "scheme" | "id">): string {
   if (scheme === "super" || scheme === "admin") return scheme;

@@ -5,6 +5,8 @@
  * providers of released builds. They need no `targetingKey` for variants, and ignore `metadata`, so
  * such a flag is written as variants, and its share and lists wait in `metadata`.
  */
+
+import { isDisabled } from "@copse/protocol/layouts";
 import { flagKindOf, isFields, type JsonFields } from "../parts/kinds.ts";
 import { nodeAt, sourceOf, treeOf, withValue } from "./json-text.ts";
 
@@ -22,11 +24,6 @@ export function isSwitchedOn(flag: JsonFields): boolean {
   const isOff =
     flagKindOf(flag) === "variants" && hasSides(flag) && flag["defaultVariant"] === "off";
   return !isDisabled(flag) && !isOff;
-}
-
-/** In flagd's form or OpenFeature's. Programs then use their own default. */
-export function isDisabled(flag: JsonFields): boolean {
-  return flag["state"] === "DISABLED" || flag["disabled"] === true;
 }
 
 /** Gives a flag a share without changing who gets it. Null unless it has exactly two sides. */

@@ -1,9 +1,10 @@
 /** Says who gets a flag, by the rules of `@copse/openfeature`. */
+
+import { flagFaultOf, isDisabled } from "@copse/protocol/layouts";
 import { flagKindOf, isFields, type JsonFields, textIn } from "../parts/kinds.ts";
-import { hasSides, isDisabled, isSwitchedOn, rememberedShare } from "./flag-switch.ts";
+import { hasSides, isSwitchedOn, rememberedShare } from "./flag-switch.ts";
 
 const namedMax = 3;
-const restrictingKeys = ["targeting", "rules", "segments", "conditions", "strategies", "enabled"];
 
 /** The entries of a flag's `for`, such as "ann" and "plan = pro". */
 export function listedIn({ for: lists }: JsonFields): readonly string[] {
@@ -46,17 +47,19 @@ export function stateOf(flag: JsonFields): string {
 }
 
 function faultOf(flag: JsonFields): string | null {
-  const { share, variants, defaultVariant, state = "ENABLED", for: lists = {} } = flag;
-  if (state !== "ENABLED") return "its state must be ENABLED or DISABLED";
-  const foreign = restrictingKeys.find(
-    (key) => key in flag && !(key === "targeting" && JSON.stringify(flag[key]) === "{}"),
-  );
-  if (foreign !== undefined) return `copse does not evaluate “${foreign}”`;
-  if (flagKindOf(flag) === "variants")
-    return typeof defaultVariant !== "string" || Object.hasOwn(variants as object, defaultVariant)
-      ? null
-      : `it has no variant “${defaultVariant}”`;
-  if (!isFields(lists) || !Object.values(lists).every(Array.isArray))
-    return "“for” needs a list for each key";
-  return Number(share) >= 0 && Number(share) <= 100 ? null : "its share must be from 0 to 100";
+  const fault = flagFaultOf(flag);
+  switch (fault?.kind) {
+    case undefined:
+      return null;
+    case "foreign":
+      return `copse does not evaluate “${fault.key}”`;
+    case "state":
+      return "its state must be ENABLED or DISABLED";
+    case "defaultVariant":
+      return `it has no variant “${flag["defaultVariant"]}”`;
+    case "for":
+      return "“for” needs a list for each key";
+    case "share":
+      return "its share must be from 0 to 100";
+  }
 }

@@ -19,7 +19,7 @@ function lastOf(state: CronState, { version, numChildren }: Stat): string {
   if (begun === ended) {
     const run = lastRunOf(state);
     const how = run?.outcome === "failed" ? "failed after" : "took";
-    return `${ageOf(at)} ago${run === undefined ? "" : `, ${how} ${spanOf(typeof run.durationMs === "number" ? run.durationMs : 0)}`}`;
+    return `${ageOf(at)} ago${run === undefined ? "" : `, ${how} ${spanOf(run.durationMs)}`}`;
   }
   const how = numChildren === 0 ? "interrupted" : "not finished";
   return `${ageOf(at)} ago, ${how}${attempt > 1 ? ` (attempt ${attempt})` : ""}`;

@@ -3,30 +3,13 @@
  * Each is an op of its own, because a hub that ignores a new field would do something else.
  */
 import { type AclItem, decodeAcl } from "../acl.ts";
+import { folderName, jobPrefix } from "../layouts.ts";
 import { type Limits, ttlMsMax } from "../limits.ts";
 import { nameOf, parentOf, sequentialPathFault } from "../path.ts";
 import { isRefusal, type Refusal, refuse } from "../replies/error-code.ts";
 import { literal } from "../text/literal.ts";
 import { decodeValue, encodeData, isValue, type Value } from "../text/value.ts";
 import { FieldReader } from "./field-reader.ts";
-
-/** The folders of a work queue, a semaphore and the recipe `own`. */
-export const folderName = {
-  jobs: "jobs",
-  leases: "leases",
-  failed: "failed",
-  /** The lock that workers without `takeJob` hold while they take a job. */
-  takers: "takers",
-  /** The lock in front of a semaphore. */
-  turns: "queue",
-  workers: "workers",
-  keys: "keys",
-  owners: "owners",
-} as const;
-
-export const jobPrefix = "job-";
-/** The child of a failed job. */
-export const jobErrorName = "error";
 
 /** `retrying` jobs wait after a failed attempt, and `delayed` jobs before their first. */
 export const jobStates = ["waiting", "running", "retrying", "delayed", "failed"] as const;

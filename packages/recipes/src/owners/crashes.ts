@@ -8,13 +8,13 @@
  * Invariant: a mark that can't be written never keeps a key from running.
  */
 import { type Copse, CopseError } from "@copse/client";
+import { hashOf } from "../layouts.ts";
 import { backoffMs } from "../waiting/backoff.ts";
 import { whileNone } from "../waiting/joined.ts";
 import { ignoreFailure, vanished } from "../waiting/own-znode.ts";
 import { createOwned, type OwnedOptions } from "../waiting/owned.ts";
 import { sleep } from "../waiting/sleep.ts";
 import type { FleetView } from "./fleet.ts";
-import { hashOf } from "./plan.ts";
 
 /** A later crash is not blamed on the key. */
 const trialMs = 5_000;

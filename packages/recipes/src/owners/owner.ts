@@ -10,6 +10,7 @@
 /// <reference lib="esnext.disposable" preserve="true" />
 import { type Copse, CopseError, type Outages, reportOutages, type Store } from "@copse/client";
 import { group, type Membership } from "../group.ts";
+import { fleetText } from "../layouts.ts";
 import { Backoff } from "../waiting/backoff.ts";
 import { onAbort } from "../waiting/joined.ts";
 import { ignoreFailure } from "../waiting/own-znode.ts";
@@ -310,7 +311,7 @@ export class KeyWorker implements Owner {
   /** Lets operators find the keys that have no owner, even if no worker is left. */
   async #describe(): Promise<void> {
     const folder = `${this.#path}/workers`;
-    const description = JSON.stringify({ recipe: "own", partitions: this.#options.partitions });
+    const description = fleetText(this.#options.partitions);
     if ((await this.#copse.get(folder)).data !== description)
       await this.#copse.set(folder, description);
   }

@@ -1,7 +1,8 @@
 /** This worker's phase and failing keys, which it publishes in its group (`workers.ts`). */
 import type { Copse } from "@copse/client";
+import type { WorkerPhase } from "../layouts.ts";
 import { backoffMs } from "../waiting/backoff.ts";
-import { isMixed, type ListedWorker, type WorkerPhase } from "./workers.ts";
+import { isMixed, type ListedWorker } from "./workers.ts";
 
 /** A member that has not confirmed a newcomer by then has probably crashed. */
 const confirmMs = 750;
@@ -53,7 +54,7 @@ export class WorkerStanding {
       return;
     }
     // If most workers fail, the cause is not this worker, and the rest could not carry all keys.
-    const healthy = workers.filter(({ phase, isFailing }) => phase === "working" && !isFailing);
+    const healthy = workers.filter(({ phase, failing }) => phase === "working" && !failing);
     if (keys === 0 || this.failing.size < keys || 2 * healthy.length < workers.length)
       this.#since = null;
     else if (this.#hasWaited(brokenMs)) {

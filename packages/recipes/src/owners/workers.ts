@@ -8,43 +8,21 @@
  * A process in a crash loop therefore waits behind its own ghosts, and takes no keys.
  */
 import type { LiveZnode } from "@copse/client";
+import { jsonIn, type WorkerDescription, workerDescriptionIn } from "../layouts.ts";
 import { nameOf } from "../waiting/paths.ts";
 
-const phases = ["waiting", "joining", "working", "resting"] as const;
-export type WorkerPhase = (typeof phases)[number];
-
-export interface ListedWorker {
+export interface ListedWorker extends WorkerDescription {
   readonly id: string;
   readonly token: number;
   readonly session: string;
-  readonly partitions: number | undefined;
-  /** Undefined for a worker of an older version, which confirms nobody. */
-  readonly phase: WorkerPhase | undefined;
-  /** The token of the newest member that it has confirmed. */
-  readonly seen: number;
-  readonly isFailing: boolean;
 }
 
 /** Returns nothing for a znode that no worker has written. */
 export function workerIn({ path, data, stat }: LiveZnode): ListedWorker[] {
-  try {
-    const { partitions, phase, seen, failing } = JSON.parse(data ?? "");
-    const { czxid: token, ephemeralOwner: session } = stat;
-    if (session === null || data![0] !== "{" || !Number.isInteger(partitions ?? 0)) return [];
-    return [
-      {
-        id: nameOf(path),
-        token,
-        session,
-        partitions,
-        phase: phases.find((one) => one === phase),
-        seen: typeof seen === "number" ? seen : 0,
-        isFailing: failing !== undefined,
-      },
-    ];
-  } catch {
-    return [];
-  }
+  const description = workerDescriptionIn(jsonIn(data));
+  const { czxid: token, ephemeralOwner: session } = stat;
+  if (session === null || description === null) return [];
+  return [{ ...description, id: nameOf(path), token, session }];
 }
 
 /** An older worker plans with all members and without claims, so the others must do the same. */

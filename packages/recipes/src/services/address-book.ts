@@ -7,7 +7,9 @@
  * - Retries on resting addresses are paid from a budget that calls fill, so a service that fails as
  *   a whole gets a fifth more requests, not three times as many.
  */
-import { addressOf, type ServiceInstance, type ServiceListing } from "./entries.ts";
+
+import { addressOf } from "../layouts.ts";
+import type { ServiceInstance, ServiceListing } from "./entries.ts";
 import { WeightedPool } from "./pool.ts";
 import { ServiceTarget } from "./target.ts";
 

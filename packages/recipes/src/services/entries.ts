@@ -1,36 +1,24 @@
 /**
- * What the children of a service's folder mean, for callers, commands and the inspector alike.
+ * Lists the children of a service's folder, for callers, commands and the inspector alike.
  *
- * Invariants:
- * - Any client may have written a child, so an invalid one is marked and hides no other.
- * - Whatever must get no traffic has `isDraining`, which is all that released callers understand.
- *   An operator's mark has no data, so they skip it.
+ * Invariant: any client may have written a child, so an invalid one is marked and hides no other.
  */
 import { type Copse, CopseError, isCopseError, type LiveZnode, type Stat } from "@copse/client";
+import {
+  addressOf,
+  type InstanceState,
+  jsonIn,
+  markedAddress,
+  markPathOf,
+  offerFault,
+  type ServiceInstance,
+  type ServiceOffer,
+  serviceInstanceIn,
+  withStates,
+} from "../layouts.ts";
 import { nameOf, parentOf } from "../waiting/paths.ts";
 
-export interface ServiceOffer {
-  readonly url: string;
-  readonly zone?: string;
-  /** Relative. Default 1; with 0 the instance is never selected. */
-  readonly weight?: number;
-  readonly isDraining?: boolean;
-  readonly meta?: Readonly<Record<string, unknown>>;
-}
-
-export interface ServiceInstance extends ServiceOffer {
-  readonly id: string;
-  readonly weight: number;
-  readonly isDraining: boolean;
-  /** Why it is draining, if the instance has not asked for that itself. */
-  readonly drainedBy?: "check" | "operator";
-}
-
-/**
- * draining: by its own wish, or with the weight 0. drained: by an operator. replaced: a newer
- * registration has its address.
- */
-export type InstanceState = "healthy" | "unhealthy" | "draining" | "drained" | "replaced";
+export type { InstanceState, ServiceInstance, ServiceOffer };
 
 export interface ServiceEntry {
   /** The URL without slashes at its end. */
@@ -49,7 +37,6 @@ export interface ServiceListing {
   readonly invalid: readonly string[];
 }
 
-const markPrefix = "drained:";
 const parsed: WeakMap<LiveZnode, ServiceInstance | null> = new WeakMap();
 
 /**
@@ -62,7 +49,6 @@ export function listService(path: string, znodes: Iterable<LiveZnode>): ServiceL
   const drained = new Set<string>();
   const invalid: string[] = [];
   const found: Omit<ServiceEntry, "state">[] = [];
-  const newest = new Map<string, Stat>();
   for (const znode of znodes) {
     if (znode.path === path || parentOf(znode.path) !== path) continue;
     const instance = instanceIn(znode);
@@ -72,15 +58,9 @@ export function listService(path: string, znodes: Iterable<LiveZnode>): ServiceL
       else drained.add(marked);
       continue;
     }
-    const [address, { stat }] = [addressOf(instance.url), znode];
-    found.push({ address, instance, stat });
-    if (stat.czxid > (newest.get(address)?.czxid ?? 0)) newest.set(address, stat);
+    found.push({ address: addressOf(instance.url), instance, stat: znode.stat });
   }
-  const entries = found.map((entry): ServiceEntry => {
-    const isNewest = newest.get(entry.address) === entry.stat;
-    const state = drained.has(entry.address) ? "drained" : ownStateOf(entry.instance);
-    return { ...entry, state: isNewest ? state : "replaced" };
-  });
+  const entries = withStates(found, drained);
   entries.sort((one, other) => (one.instance.id < other.instance.id ? -1 : 1));
   return { entries, drained, invalid };
 }
@@ -107,32 +87,6 @@ export async function setDrained(
   }
 }
 
-export function ownStateOf({ weight, isDraining, drainedBy }: ServiceInstance): InstanceState {
-  if (weight === 0) return "draining";
-  if (!isDraining) return "healthy";
-  return drainedBy === "check" ? "unhealthy" : drainedBy === "operator" ? "drained" : "draining";
-}
-
-export function addressOf(url: string): string {
-  let end = url.length;
-  while (url[end - 1] === "/") end--;
-  return url.slice(0, end);
-}
-
-export function markPathOf(path: string, url: string): string {
-  // A lone surrogate would make the encoder throw.
-  const address = addressOf(url).replace(/\p{Cs}/gu, "\ufffd");
-  return `${path}/${markPrefix}${encodeURIComponent(address)}`;
-}
-
-function markedAddress(name: string): string | null {
-  try {
-    return name.startsWith(markPrefix) ? decodeURIComponent(name.slice(markPrefix.length)) : null;
-  } catch {
-    return null;
-  }
-}
-
 /** The same znode gives the same object. */
 export function instanceIn(znode: LiveZnode): ServiceInstance | null {
   if (!parsed.has(znode)) parsed.set(znode, parseInstance(znode.data, nameOf(znode.path)));
@@ -140,22 +94,11 @@ export function instanceIn(znode: LiveZnode): ServiceInstance | null {
 }
 
 export function parseInstance(data: string | null, id: string): ServiceInstance | null {
-  try {
-    const { zone, ...offer } = checkOffer(JSON.parse(data ?? "") as ServiceOffer, id);
-    const defaults = { weight: offer.weight ?? 1, isDraining: offer.isDraining ?? false };
-    // An object would fail wherever the zone is shown as text.
-    const isPlain = zone !== undefined && Object(zone) !== zone;
-    return { ...offer, ...(isPlain && { zone }), id, ...defaults };
-  } catch {
-    return null;
-  }
+  return serviceInstanceIn(jsonIn(data), id);
 }
 
 export function checkOffer(offer: ServiceOffer, path: string): ServiceOffer {
-  const { url, weight = 1 } = offer;
-  if (typeof url !== "string" || url === "")
-    throw new CopseError("SCHEMA", "an instance must have a url", { path });
-  if (!Number.isFinite(weight) || weight < 0)
-    throw new CopseError("SCHEMA", "weight must be a non-negative number", { path });
+  const fault = offerFault(offer);
+  if (fault !== null) throw new CopseError("SCHEMA", fault, { path });
   return offer;
 }

@@ -7,6 +7,7 @@
  *   merely vanishes.
  */
 import { type Copse, isCopseError } from "@copse/client";
+import { markPathOf } from "../layouts.ts";
 import {
   type KeepOptions,
   type PersistentEphemeral,
@@ -18,7 +19,7 @@ import { ignoreFailure } from "../waiting/own-znode.ts";
 import { warn } from "../waiting/report.ts";
 import { pause } from "../waiting/retries.ts";
 import { untilSeen } from "../waiting/until-seen.ts";
-import { checkOffer, markPathOf, parseInstance, type ServiceOffer } from "./entries.ts";
+import { checkOffer, parseInstance, type ServiceOffer } from "./entries.ts";
 import { HealthCheck, type HealthOptions } from "./health.ts";
 
 export interface RegisterOptions extends KeepOptions, HealthOptions {

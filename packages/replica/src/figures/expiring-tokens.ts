@@ -2,6 +2,8 @@
  * The long-lived tokens in use that expire soon. No program renews such a token, so an operator
  * must. A token stays listed after its client has left, because a nightly job connects briefly.
  */
+
+import { inspectorName } from "@copse/protocol/layouts";
 import type { Proof } from "@copse/tree";
 import type { Connection } from "../connections/connection.ts";
 
@@ -16,7 +18,7 @@ const namedMax = 5;
 
 /** A person whose login to the inspector expires asks for a new link, which needs no alert. */
 export function programProofsOf({ name, identities }: Connection): readonly Proof[] {
-  return name === "inspector" ? [] : identities.held.proofs;
+  return name === inspectorName ? [] : identities.held.proofs;
 }
 
 export class ExpiringTokens {

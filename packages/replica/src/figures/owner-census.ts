@@ -8,6 +8,7 @@
  *   and the memory for a path has a fixed limit.
  */
 import { folderName } from "@copse/protocol/internal";
+import { fleetIn, workerDescriptionIn } from "@copse/protocol/layouts";
 import { pathOf, type Tree, type Znode } from "@copse/tree";
 import { fieldsIn, firstOf } from "./recipe-znodes.ts";
 
@@ -88,10 +89,10 @@ export class OwnerCensus {
 
   *#described() {
     for (const workers of firstOf(this.#tree.queues.workerFolders)) {
-      const { recipe, partitions } = fieldsIn(workers, descriptionBytesMax);
-      if (recipe !== "own") continue;
+      const fleet = fleetIn(fieldsIn(workers, descriptionBytesMax));
+      if (fleet === null) continue;
       const path = pathOf(workers.parent!);
-      yield { path, workers, partitions: countIn(partitions), before: this.#known.get(path) };
+      yield { path, workers, ...fleet, before: this.#known.get(path) };
     }
   }
 
@@ -127,16 +128,11 @@ export class OwnerCensus {
     let failure: OwnedKeys["failure"];
     for (const worker of workers.children?.copyAfter(null, workersMax) ?? []) {
       this.#visits += 1 + Math.min(worker.dataLength, workerBytesMax) / bytesPerVisit;
-      const { count, key, error } = Object(fieldsIn(worker, workerBytesMax)["failing"]);
-      if (worker.kind.owner === null || typeof key !== "string" || typeof error !== "string")
-        continue;
-      failing += countIn(count) ?? 0;
-      failure ??= { key, error };
+      const own = workerDescriptionIn(fieldsIn(worker, workerBytesMax))?.failing;
+      if (worker.kind.owner === null || own === undefined) continue;
+      failing += own.count;
+      failure ??= { key: own.key, error: own.error };
     }
     return { failing: Math.min(failing, keys), failure };
   }
-}
-
-function countIn(given: unknown): number | undefined {
-  return Number.isInteger(given) ? Math.max(0, Math.min(given as number, keysMax)) : undefined;
 }

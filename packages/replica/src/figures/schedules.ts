@@ -4,6 +4,8 @@
  *
  * Invariant: a state is parsed once, and one read parses a limited number of bytes.
  */
+
+import { cronStateBytesMax, cronStateIn, lastRunOf, nextRunInMs } from "@copse/protocol/layouts";
 import { pathOf, type Tree, type Znode } from "@copse/tree";
 import { fieldsIn, firstOf } from "./recipe-znodes.ts";
 
@@ -21,7 +23,6 @@ interface StoredRuns {
   readonly openAt: number;
 }
 
-const stateBytesMax = 16_384;
 const parsedBytesMax = 2_097_152;
 const lateMsMax = 60_000;
 
@@ -34,7 +35,7 @@ export function schedulesOf({ queues }: Tree, now: number): ScheduleFigures[] {
   let bytes = 0;
   return [...new Set([...elected, ...firstOf(queues.cronFolders)])].flatMap((folder) => {
     if (parsed.get(folder)?.mzxid !== folder.mzxid && bytes < parsedBytesMax) {
-      bytes += Math.min(folder.dataLength, stateBytesMax);
+      bytes += Math.min(folder.dataLength, cronStateBytesMax);
       parsed.set(folder, { mzxid: folder.mzxid, runs: runsIn(folder) });
     }
     const runs = parsed.get(folder)?.runs;
@@ -46,13 +47,11 @@ export function schedulesOf({ queues }: Tree, now: number): ScheduleFigures[] {
 }
 
 function runsIn(folder: Znode): StoredRuns | null {
-  const { begun, ended, lastRun, next } = fieldsIn(folder, stateBytesMax);
-  if (typeof begun !== "string") return null;
-  // A worker of an older version leaves both from an earlier run in place.
-  const [last, { after, inMs }] = [Object(lastRun), Object(next)];
+  const state = cronStateIn(fieldsIn(folder, cronStateBytesMax));
+  if (state === null) return null;
   return {
-    hasFailed: last.outcome === "failed" && last.at === ended,
-    nextAt: after === begun && typeof inMs === "number" ? folder.mtime + inMs : Number.NaN,
-    openAt: begun === ended ? Number.NaN : folder.mtime,
+    hasFailed: lastRunOf(state)?.outcome === "failed",
+    nextAt: folder.mtime + (nextRunInMs(state) ?? Number.NaN),
+    openAt: state.begun === state.ended ? Number.NaN : folder.mtime,
   };
 }

@@ -15,6 +15,7 @@ import {
   textOf,
 } from "@copse/protocol";
 import { folderName, jobErrorName, type ShownJob } from "@copse/protocol/internal";
+import { jobFailureIn } from "@copse/protocol/layouts";
 import { pathOf, type Tree, type Znode } from "@copse/tree";
 import { queueCounts } from "../figures/queue-counts.ts";
 import { pageItemsMax } from "./inspection.ts";
@@ -79,14 +80,14 @@ export function jobsPage(
 }
 
 function shownJob(job: Znode, note: unknown, dueAt: number | undefined): ShownJob {
-  const { error, attempts } = (note ?? {}) as Readonly<Record<string, unknown>>;
+  const { error, attempts = job.version } = jobFailureIn(note);
   return {
     name: job.name,
     time: job.mtime,
-    attempts: Number.isSafeInteger(attempts) ? (attempts as number) : job.version,
+    attempts,
     bytes: job.dataLength,
     ...(dueAt === undefined ? {} : { dueAt }),
-    ...(typeof error === "string" ? { error } : {}),
+    ...(error === undefined ? {} : { error }),
   };
 }
 

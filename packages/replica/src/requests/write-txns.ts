@@ -15,6 +15,7 @@ import {
   type Write,
   withUniqueAcls,
 } from "@copse/protocol";
+import { applierName } from "@copse/protocol/layouts";
 import {
   type Authenticate,
   type CheckedSchemas,
@@ -27,14 +28,7 @@ import {
   type WriteTxn,
   writeAndPrint,
 } from "@copse/tree";
-import {
-  applierName,
-  declaredFormat,
-  newerFormat,
-  opOf,
-  type TxnFormat,
-  txnFormat,
-} from "@copse/tree/internal";
+import { declaredFormat, newerFormat, opOf, type TxnFormat, txnFormat } from "@copse/tree/internal";
 import type { Connection } from "../connections/connection.ts";
 import type { Roster } from "../ensemble/roster.ts";
 import type { Clock, Hash } from "../ports.ts";

@@ -4,9 +4,6 @@
  */
 import { RecentSet, type StoredRecentSet } from "../recent-set.ts";
 
-/** The name that the command gives its client. */
-export const applierName = "copse apply";
-
 const appliedTxnsMin = 4_096;
 
 export function appliedTxnsOf(stored?: StoredRecentSet<number>): RecentSet<number> {

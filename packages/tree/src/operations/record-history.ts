@@ -3,9 +3,10 @@
  * changes back from the history.
  */
 
+import { applierName } from "@copse/protocol/layouts";
 import type { Caller } from "../access/acl.ts";
 import { txnFormat } from "../formats.ts";
-import { appliedTxnsOf, applierName } from "../history/applied.ts";
+import { appliedTxnsOf } from "../history/applied.ts";
 import { historyAuthor } from "../history/history-authors.ts";
 import { coveredBy, policyOf } from "../history/policy.ts";
 import type { WriteTxn } from "../txn.ts";

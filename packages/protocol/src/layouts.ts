@@ -1,0 +1,17 @@
+/**
+ * The znodes of the recipes: their names, types and parsers, for the hub, the recipes, the command
+ * and the inspector alike (`packages/recipes/SPEC.md`). These names may change in any release.
+ *
+ * Invariants:
+ * - Any client may have written the data, so a parser accepts any value and never throws.
+ * - These files import only each other, because the build copies them into packages for pages.
+ */
+export * from "./layouts/clients.ts";
+export * from "./layouts/cron.ts";
+export * from "./layouts/fields.ts";
+export * from "./layouts/flags.ts";
+export * from "./layouts/folders.ts";
+export * from "./layouts/hash.ts";
+export * from "./layouts/jobs.ts";
+export * from "./layouts/owners.ts";
+export * from "./layouts/services.ts";

@@ -1,0 +1,97 @@
+/**
+ * The children of a service's folder: registrations, and an operator's marks.
+ *
+ * Invariant: whatever must get no traffic has `isDraining`, which is all that released callers
+ * understand. A mark has no data, so they skip it.
+ */
+import { fieldsOf } from "./fields.ts";
+
+export interface ServiceOffer {
+  readonly url: string;
+  readonly zone?: string;
+  /** Relative. Default 1; with 0 the instance is never selected. */
+  readonly weight?: number;
+  readonly isDraining?: boolean;
+  readonly meta?: Readonly<Record<string, unknown>>;
+}
+
+export interface ServiceInstance extends ServiceOffer {
+  readonly id: string;
+  readonly weight: number;
+  readonly isDraining: boolean;
+  /** Why it is draining, if the instance has not asked for that itself. */
+  readonly drainedBy?: "check" | "operator";
+}
+
+/**
+ * draining: by its own wish, or with the weight 0. drained: by an operator. replaced: a newer
+ * registration has its address.
+ */
+export type InstanceState = "healthy" | "unhealthy" | "draining" | "drained" | "replaced";
+
+export interface RegisteredInstance {
+  /** The URL without slashes at its end. */
+  readonly address: string;
+  readonly instance: ServiceInstance;
+  readonly stat: { readonly czxid: number };
+}
+
+export const servicesRoot = "/services";
+const markPrefix = "drained:";
+
+/** Why callers skip this registration, or null. */
+export function offerFault(value: unknown): string | null {
+  const { url, weight = 1 } = fieldsOf(value);
+  if (typeof url !== "string" || url === "") return "an instance must have a url";
+  const isWeight = Number.isFinite(weight) && (weight as number) >= 0;
+  return isWeight ? null : "weight must be a non-negative number";
+}
+
+export function serviceInstanceIn(value: unknown, id: string): ServiceInstance | null {
+  if (offerFault(value) !== null) return null;
+  const { zone, ...offer } = value as ServiceOffer;
+  const defaults = { weight: offer.weight ?? 1, isDraining: offer.isDraining ?? false };
+  // An object would fail wherever the zone is shown as text.
+  const isPlain = zone !== undefined && Object(zone) !== zone;
+  return { ...offer, ...(isPlain && { zone }), id, ...defaults };
+}
+
+/** @param drained the addresses that have a mark */
+export function withStates<Found extends RegisteredInstance>(
+  found: readonly Found[],
+  drained: ReadonlySet<string>,
+): (Found & { readonly state: InstanceState })[] {
+  const deciding = new Map<string, number>();
+  for (const { address, stat } of found)
+    deciding.set(address, Math.max(stat.czxid, deciding.get(address) ?? 0));
+  return found.map((one) => {
+    if (one.stat.czxid < deciding.get(one.address)!) return { ...one, state: "replaced" };
+    return { ...one, state: drained.has(one.address) ? "drained" : ownStateOf(one.instance) };
+  });
+}
+
+function ownStateOf({ weight, isDraining, drainedBy }: ServiceInstance): InstanceState {
+  if (weight === 0) return "draining";
+  if (!isDraining) return "healthy";
+  return drainedBy === "check" ? "unhealthy" : drainedBy === "operator" ? "drained" : "draining";
+}
+
+export function addressOf(url: string): string {
+  let end = url.length;
+  while (url[end - 1] === "/") end--;
+  return url.slice(0, end);
+}
+
+export function markPathOf(path: string, url: string): string {
+  // A lone surrogate would make the encoder throw.
+  const address = addressOf(url).replace(/\p{Cs}/gu, "\ufffd");
+  return `${path}/${markPrefix}${encodeURIComponent(address)}`;
+}
+
+export function markedAddress(name: string): string | null {
+  try {
+    return name.startsWith(markPrefix) ? decodeURIComponent(name.slice(markPrefix.length)) : null;
+  } catch {
+    return null;
+  }
+}
