@@ -22,7 +22,7 @@ export const shards = ["core", ...Object.keys(foldersOf)];
  */
 export function pathsOf(shard) {
   const paths = (foldersOf[shard] ?? [""]).flatMap(withoutNamed);
-  return shard === "core" ? [join(root, "packages"), ...paths] : paths;
+  return shard === "core" ? [join(root, "apps"), join(root, "packages"), ...paths] : paths;
 }
 
 /**

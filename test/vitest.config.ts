@@ -23,7 +23,9 @@ const json: ["json", { outputFile: string }][] =
 /** `npm test` without a path prints only progress, failures and the summary. */
 const isBrief = process.env["COPSE_TEST_BRIEF"] !== undefined;
 
-const marked = (mark: string): string[] => [`{test,packages/*/test}/**/*.${mark}.?(*.)test.ts`];
+const marked = (mark: string): string[] => [
+  `{test,{apps,packages}/*/test}/**/*.${mark}.?(*.)test.ts`,
+];
 const simulation = ["test/simulation/**/*.test.ts"];
 const quick = [
   "packages/*/test/**/*.test.ts",
@@ -79,7 +81,7 @@ export default defineConfig({
       tier === "quick"
         ? [project("quick", quick)]
         : [
-            project("all", ["{test,packages/*/test}/**/*.test.ts"], {
+            project("all", ["{test,{apps,packages}/*/test}/**/*.test.ts"], {
               exclude: [
                 ...excluded,
                 ...simulation,

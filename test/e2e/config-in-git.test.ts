@@ -4,9 +4,10 @@ import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { type Copse, connect } from "@copse/client";
 import { history } from "@copse/client/history";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { pino } from "pino";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Hub, startHub, temporaryFolder } from "../support/hub.ts";
-import { copse } from "../support/processes.ts";
+import { copse, until } from "../support/processes.ts";
 
 let hub: Hub;
 let ada: Copse;
@@ -22,8 +23,12 @@ function write(folder: string, files: Readonly<Record<string, string>>): string 
   return folder;
 }
 
+function folderOf(files: Readonly<Record<string, string>>): string {
+  return write(temporaryFolder("files"), files);
+}
+
 /** @param seconds from now, because git's times have whole seconds */
-function commit(folder: string, subject: string, seconds: number): void {
+function commit(folder: string, subject: string, seconds = 0): string {
   const env = {
     ...process.env,
     GIT_COMMITTER_DATE: `${Math.floor(Date.now() / 1e3) + seconds} +0000`,
@@ -35,6 +40,7 @@ function commit(folder: string, subject: string, seconds: number): void {
     [...person, "commit", "-qm", subject],
   ])
     execFileSync("git", args, { cwd: folder, env });
+  return folder;
 }
 
 beforeAll(async () => {
@@ -164,4 +170,120 @@ it("schema set, get and remove; forget", async () => {
   await ada.set("/h/key", "1");
   expect((await run("forget", "/h/key", "--why", "leaked")).code).toBe(0);
   expect(JSON.stringify((await history(ada, "/h/key")).changes)).not.toContain("secret");
+});
+
+describe.concurrent("drift", () => {
+  it("is found after the hotfix has left the history, unless a commit has the value", async () => {
+    await ada.create("/copse/history/lost", "{}", { parents: true });
+    const folder = commit(folderOf({ "flags.txt": "on", "web.txt": "1" }), "Begin");
+    const apply = () => run("apply", folder, "--to", "/lost", "--on-drift", "fail");
+    expect((await apply()).code).toBe(0);
+    await ada.set("/lost/flags", "off");
+    await ada.create("/lost/neighbour");
+    for (let at = 0; at < 45; at++) await ada.set("/lost/neighbour", `${at}`.padEnd(400_000));
+    commit(write(folder, { "web.txt": "2" }), "Raise it");
+    const [applied, listed] = await Promise.all([apply(), run("history", "/lost/flags")]);
+    expect(applied).toMatchObject({
+      code: 4,
+      err: expect.stringMatching(
+        /\.git: .*\n\/lost\/flags was changed.*left the history.*\n.*this change/,
+      ),
+    });
+    expect(listed).toMatchObject({
+      out: "",
+      err: expect.stringMatching(/^the history is incomplete[^\n]*\n$/),
+    });
+    expect(await dataOf("/lost/flags")).toBe("off");
+  });
+
+  it("is not apply's own write that has left the history, even without git", async () => {
+    await ada.create("/copse/history/own", '{"bytes":5000}', { parents: true });
+    const apply = (files: Record<string, string>) =>
+      run("apply", folderOf(files), "--to", "/own", "--on-drift", "fail");
+    await apply({ "a.txt": "1", "b.txt": "1" });
+    await ada.set("/own/b", "hotfix");
+    for (let at = 0; at < 20; at++) await ada.create(`/own/${at}`, "x".repeat(1_000));
+    expect(await apply({ "a.txt": "2" })).toEqual({ code: 0, out: "changed /own/a\n", err: "" });
+    expect(await apply({ "b.txt": "2" })).toMatchObject({
+      code: 4,
+      err: expect.stringContaining("left the history"),
+    });
+  });
+
+  it("another order of YAML keys is a change, unless an older release stored the file that way", async () => {
+    await ada.create("/order/menu", '{"top":{"home":1,"shop":2}}', { parents: true });
+    await ada.create("/order/codes", '[{"404":2,"500":1,"other":0}]');
+    const folder = folderOf({
+      "menu.yaml": "top: { shop: 2, home: 1 }",
+      "codes.yaml": "- { other: 0, 500: 1, 404: 2 }",
+    });
+    expect((await run("apply", folder, "--to", "/order")).out).toBe("changed /order/menu\n");
+    expect(await dataOf("/order/menu")).toBe('{"top":{"shop":2,"home":1}}');
+  });
+
+  it("export --dir names the committed change that it overwrites, and no other file", async () => {
+    await ada.create("/copse/history/both", "{}", { parents: true });
+    const folder = commit(
+      folderOf({ "web.yaml": "limit: 1\nsale: true\n", "fixed.txt": "1" }),
+      "Begin",
+    );
+    await run("apply", folder, "--to", "/both");
+    await ada.set("/both/web", '{"limit":1,"sale":false}');
+    await ada.set("/both/fixed", "2");
+    commit(write(folder, { "web.yaml": "limit: 2\nsale: true\n" }), "Raise the limit");
+    const { code, err } = await run("export", "/both", "--dir", folder);
+    expect([code, err.match(/warning/g)?.length]).toEqual([0, 1]);
+    expect(err).toMatch(
+      /web\.yaml had a change.*Raise the limit.*\n +- +"limit": 1,\n +\+ +"limit": 2,\n$/,
+    );
+  });
+});
+
+describe.concurrent("a schema", () => {
+  const schemaOf = (property: (at: number) => object): string =>
+    JSON.stringify({
+      properties: Object.fromEntries(
+        Array.from({ length: 200 }, (_, at) => [`p${at}`, property(at)]),
+      ),
+    });
+
+  it("of 80 kB with descriptions is accepted by check and apply, and a longer one by neither", async () => {
+    const described = schemaOf(() => ({ type: "number", description: "words ".repeat(65) }));
+    const folder = folderOf({ "web.json": "{}", ".web.schema.json": described });
+    const tooLong = folderOf({
+      ".web.schema.json": schemaOf((at) => ({ const: `${at}`.padEnd(400) })),
+    });
+    const codes = await Promise.all(
+      [folder, tooLong].flatMap((one, at) => [
+        run("check", one),
+        run("apply", one, "--to", `/long${at}`),
+      ]),
+    );
+    expect(codes.map(({ code }) => code)).toEqual([0, 0, 2, 2]);
+    await expect(ada.set("/long0/web", '{"p1":""}')).rejects.toMatchObject({ code: "SCHEMA" });
+    expect((await run("apply", folder, "--to", "/long0")).err).not.toContain("schema");
+  });
+
+  it("[V22] with a maximum that draft-07 ignores gets a warning: from the command, and in the log", async () => {
+    const $schema = "http://json-schema.org/draft-07/schema#";
+    const schema = {
+      $schema,
+      definitions: { port: {} },
+      $ref: "#/definitions/port",
+      maximum: 65_535,
+    };
+    const file = join(folderOf({ "s.json": JSON.stringify(schema) }), "s.json");
+    const lines: string[] = [];
+    const logger = pino({ level: "warn" }, { write: (line) => lines.push(line) });
+    let own = await startHub({ logger });
+    expect((await copse(own.url, "schema", "set", "/port", file)).err).toContain(
+      "/maximum is ignored",
+    );
+    const warnings = () => lines.filter((line) => /history\/port.*maximum is ignored/.test(line));
+    await until(async () => warnings().length === 1);
+    await own.stop();
+    own = await startHub({ logger }, own.data);
+    await until(async () => warnings().length === 2);
+    await own.destroy();
+  });
 });

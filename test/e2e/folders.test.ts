@@ -4,7 +4,7 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { dirname, join } from "node:path";
 import { type Copse, connect } from "@copse/client";
 import { history } from "@copse/client/history";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
 import { copse, freePort, killAll, type ServedHub, serve } from "../support/processes.ts";
 
@@ -12,8 +12,10 @@ let hub: ServedHub;
 let client: Copse;
 const run = (...args: string[]): ReturnType<typeof copse> => copse(hub.url, ...args);
 
-function folderOf(files: Readonly<Record<string, string | Uint8Array>>): string {
-  const folder = temporaryFolder("files");
+function folderOf(
+  files: Readonly<Record<string, string | Uint8Array>>,
+  folder = temporaryFolder("files"),
+): string {
   for (const [name, data] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), data);
@@ -329,4 +331,75 @@ it("shows one changed flag among 1 000 equal objects as two lines", async () => 
   // It takes a fraction of a second. A search of all pairs of equal lines takes over 25 s.
   expect(performance.now() - began).toBeLessThan(20_000);
   expect(out.match(/^[-+] .*/gm)).toEqual(['-     "on": false,', '+     "on": true,']);
+});
+
+describe.concurrent("a folder", () => {
+  it("has every name of a .env file, and a warning for each line that is skipped or cut", async () => {
+    const lines = [
+      "Logging:Level=warn",
+      "hosts[0]=a",
+      "export GRÖSSE = 3",
+      "PASSWORD=abc#123",
+      "words",
+    ];
+    const fine = [
+      'KEY="one',
+      "two=2",
+      'three\\nfour" # comment',
+      "A=1 # comment",
+      "B: 'x#y'",
+      "A=2",
+    ];
+    const folder = folderOf({ "app.env": [...lines, ...fine].join("\n") });
+    const { err } = await run("apply", folder, "--to", "/env");
+    expect(JSON.parse((await client.get("/env/app")).data!)).toEqual({
+      ...{ "Logging:Level": "warn", "hosts[0]": "a", GRÖSSE: "3", PASSWORD: "abc" },
+      ...{ KEY: "one\ntwo=2\nthree\nfour", A: "2", B: "x#y" },
+    });
+    expect(err.match(/line \d+: \w+ \w*/g)).toEqual(["line 4: the value"]);
+    expect(err.match(/line \d+(?=: skipped)/g)).toEqual(["line 5", "line 9"]);
+    expect(err).not.toContain("abc");
+    await client.set("/env/app", '{"Logging:Level":"info","hosts[0]":"a"}');
+    await run("export", "/env", "--dir", folder);
+    expect(readFileSync(join(folder, "app.env"), "utf8")).toMatch(
+      /^Logging:Level=info\nhosts\[0\]=a\n/,
+    );
+  });
+
+  it("that df677e91 has applied changes nothing with --prune", async () => {
+    const files = {
+      ".eslintrc.json": "{}",
+      ".web.schema.json": "{}",
+      "NOTES.TXT": "a",
+      "web.env": "B=1\nA=2",
+    };
+    const folder = folderOf({ ...files, "ports.yaml": "443: a\n80: b" });
+    // What that release has stored for them.
+    const stored = {
+      ".eslintrc": "{}",
+      ".web.schema": "{}",
+      "NOTES.TXT": "a",
+      web: '{"A":"2","B":"1"}',
+    };
+    for (const [name, data] of Object.entries({ ...stored, ports: '{"80":"b","443":"a"}' }))
+      await client.create(`/older/${name}`, data, { parents: true });
+    const apply = () => run("apply", folder, "--to", "/older", "--prune");
+    expect(await apply()).toMatchObject({ code: 0, out: "" });
+    folderOf({ "NOTES.TXT": "b", "NEW.TXT": "c" }, folder);
+    expect((await apply()).out).toBe("created /older/NEW\nchanged /older/NOTES.TXT\n");
+  });
+
+  it("is compared by --dry-run for a client that may only read", async () => {
+    const acl = [{ perms: ["read"], scheme: "world", id: "anyone" }];
+    await client.create("/closed");
+    await client.create("/closed/web", "1", { acl });
+    await client.setAcl("/closed", acl);
+    expect(
+      await run("apply", folderOf({ "web.txt": "2" }), "--to", "/closed", "--dry-run"),
+    ).toMatchObject({
+      code: 0,
+      out: expect.stringContaining("- 1\n+ 2\n"),
+      err: expect.stringContaining("no verdict"),
+    });
+  });
 });

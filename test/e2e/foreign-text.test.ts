@@ -1,8 +1,8 @@
 /** Text of other clients can't forge lines or control the terminal of an operator. */
 import { connect } from "@copse/client";
 import { lock } from "@copse/recipes/lock";
-import { afterAll, expect, it } from "vitest";
-import { temporaryFolder } from "../support/hub.ts";
+import { afterAll, expect, it, onTestFinished } from "vitest";
+import { startHub, temporaryFolder } from "../support/hub.ts";
 import { copse, freePort, killAll, serve } from "../support/processes.ts";
 
 afterAll(killAll);
@@ -41,4 +41,19 @@ it("escapes names, values and messages in each command but get", async () => {
   expect((await copse(url, "get", `/app/${name}`)).out).toBe(`${text}\n`);
   await held.close();
   await client.close();
+});
+
+it("no text of a client becomes a command to a CI system", async () => {
+  const hub = await startHub();
+  const ada = await connect(hub.url);
+  onTestFinished(() => ada.close().then(() => hub.destroy()));
+  const run = (...args: string[]) => copse(hub.url, ...args);
+  const names = [" ::error file=a::b", "##[error]a", "::1", "a ###vso[task.complete]"];
+  for (const name of names) await ada.create(`/ci/${name}`, null, { parents: true });
+  const [text, json] = await Promise.all([run("ls", "/ci"), run("ls", "/ci", "-o", "json")]);
+  expect(text.out).toBe(
+    " \\u003a:error file=a::b\n\\u0023#[error]a\n::1\na #\\u0023#vso[task.complete]\n",
+  );
+  expect(json.out).not.toContain("##");
+  expect(Object.values(JSON.parse(json.out.split("\n")[1]!)).join()).toContain(names[1]);
 });

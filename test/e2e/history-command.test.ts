@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect, type Znode } from "@copse/client";
 import { asOf, history, restore, undo } from "@copse/client/history";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
 import { copse, freePort, killAll, type ServedHub, serve, until } from "../support/processes.ts";
 import { long } from "../support/sizes.ts";
@@ -218,4 +218,24 @@ it("claims no past as complete where no versions are kept", async () => {
   expect(page.complete).toBeGreaterThanOrEqual(mzxid);
   expect(page.since).toBeNull();
   await client.close();
+});
+
+describe("a moment", () => {
+  it("[V17] in the future is refused, and an ETag is a zxid", async () => {
+    const ada = await connect(hub.url);
+    await ada.create("/copse/history/when", "{}", { parents: true });
+    await ada.create("/when", "1");
+    const { headers } = await fetch(`${hub.url.replace("ws:", "http:")}/v1/znodes/when`, {
+      method: "PUT",
+      body: "2",
+    });
+    for (const at of ["1798300000", "2999-01-01"])
+      expect(await run("restore", "/when", "--at", at)).toMatchObject({
+        code: 2,
+        err: expect.stringContaining("expected a zxid, a time such as"),
+      });
+    expect((await run("undo", headers.get("etag")!)).code).toBe(0);
+    expect((await ada.get("/when")).data).toBe("1");
+    await ada.close();
+  });
 });

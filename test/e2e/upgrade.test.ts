@@ -3,17 +3,27 @@
 import { connect } from "@copse/client";
 import { history, undo } from "@copse/client/history";
 import { lock } from "@copse/recipes/lock";
+import { workQueue } from "@copse/recipes/work-queue";
+import { pino } from "pino";
 import { afterEach, expect, it } from "vitest";
 import { EnsembleProcesses, type MemberProcess } from "../support/ensemble.ts";
+import { type Hub, startHub } from "../support/hub.ts";
 import { hasCommit } from "../support/missing.ts";
 import { buildCommit, bundleCommit, previousCommit } from "../support/older-build.ts";
-import { command, killAll, until } from "../support/processes.ts";
+import { command, copse, freePort, killAll, until } from "../support/processes.ts";
 import { expectRollingRestart } from "../support/rolling-restart.ts";
 import { isFull, long } from "../support/sizes.ts";
 
 afterEach(killAll);
 
 const beforeQueues = "fb1369bf";
+
+async function tokenOn({ url }: Hub): Promise<number> {
+  const client = await connect(url);
+  const { token } = await lock(client, "/locks/a");
+  await client.close();
+  return token;
+}
 
 it.each(isFull ? [previousCommit(), beforeQueues] : [previousCommit()])(
   "[F1] [L11] an ensemble that is mixed with release %s has one state, whichever build leads",
@@ -118,5 +128,40 @@ long(
     const { members } = await client.ensemble({ compare: true });
     expect(new Set(members.map(({ hash }) => hash)).size).toBe(1);
     await client.close();
+  },
+);
+
+it.each([14, 15])(
+  "[F1] one member holds all at format %i, and the log says when it rises",
+  async (heldFormat) => {
+    const peers = [
+      { id: "1", address: `127.0.0.1:${await freePort()}` },
+      { id: "2", address: `127.0.0.1:${await freePort()}` },
+    ];
+    const raised: number[] = [];
+    const logger = pino(
+      {},
+      { write: (line) => line.includes("format-raised") && raised.push(JSON.parse(line).format) },
+    );
+    const common = { peers, peerListen: peers[0]!.address, peerSecret: "a secret of both members" };
+    const [held, other] = await Promise.all([
+      startHub({ ...common, heldFormat }),
+      startHub({ ...common, member: "2", peerListen: peers[1]!.address, logger }),
+    ]);
+    const client = await connect(other.url);
+    const queue = workQueue(client, "/queue");
+    await queue.put("job");
+    await (await queue.take()).done();
+    await client.close();
+    await tokenOn(other);
+    await held.stop();
+    const { out } = await copse(other.url, "log", held.data);
+    const formats = [...out.matchAll(/"format":(\d+)/g)].map(([, format]) => Number(format));
+    expect(out).toContain("/locks/a");
+    expect(Math.max(...formats)).toBeLessThanOrEqual(heldFormat);
+    await startHub(common, held.data);
+    await tokenOn(other);
+    expect(raised).toEqual(heldFormat === 15 ? [15, 16] : [16]);
+    await expect(startHub({ heldFormat: 3 })).rejects.toThrow("hold-format");
   },
 );

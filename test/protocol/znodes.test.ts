@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import * as http from "node:http";
 import { connect } from "@copse/client";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { type Hub, nativeUws, startHub } from "../support/hub.ts";
 import { mayUse } from "../support/machine.ts";
 import { Process, root } from "../support/processes.ts";
@@ -220,4 +220,11 @@ describe.each(transports)("a znode over HTTP, by %s", (transport) => {
   it("[N4] can be uploaded for longer than the timeout of its session", async () => {
     expect(await slow).toBe(201);
   });
+});
+
+it("[N2] ?wait=500 is half a second", async () => {
+  const hub = await startHub();
+  onTestFinished(() => hub.destroy());
+  const signal = AbortSignal.timeout(20_000);
+  expect((await fetch(`${hub.page}/v1/znodes/?wait=500`, { signal })).status).toBe(200);
 });

@@ -3,7 +3,7 @@ import { connect } from "@copse/client";
 import { afterEach, describe, expect, it } from "vitest";
 import { CertificateAuthority } from "../../support/certificates.ts";
 import { EnsembleProcesses } from "../../support/ensemble.ts";
-import { temporaryFolder } from "../../support/hub.ts";
+import { startHub, temporaryFolder } from "../../support/hub.ts";
 import { freePort, killAll, serve, until } from "../../support/processes.ts";
 
 afterEach(killAll);
@@ -103,4 +103,17 @@ describe("readiness", () => {
     await until(async () => (await ready(one!.port)).includes("[-] quorum: no quorum\n"));
     expect(await ready(one!.port)).toMatch(/^503\n[\s\S]*not ready: no quorum\n$/);
   });
+});
+
+it("[C3] scrapes without a pause have to wait, and all are answered", async () => {
+  const { page } = await startHub();
+  const endsAt = performance.now() + 4_000;
+  let answers = 0;
+  const scrape = async (): Promise<void> => {
+    for (; performance.now() < endsAt; answers++)
+      expect(await (await fetch(`${page}/metrics`)).text()).toContain("copse_build_info");
+  };
+  await Promise.all([scrape(), scrape(), scrape(), scrape()]);
+  // About 24 without a wait, and four for each quarter of a second.
+  expect(answers).toBeLessThan(100);
 });

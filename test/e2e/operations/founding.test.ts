@@ -1,10 +1,22 @@
 /** New ensembles need all members, and members without data can't found another one. */
+
+import * as fs from "node:fs";
 import { cpSync, rmSync } from "node:fs";
+import { join } from "node:path";
 import { connect } from "@copse/client";
 import { afterEach, describe, expect, it } from "vitest";
 import { EnsembleProcesses, type MemberProcess } from "../../support/ensemble.ts";
 import { temporaryFolder } from "../../support/hub.ts";
-import { copse, freePort, killAll, serve, until } from "../../support/processes.ts";
+import {
+  command,
+  copse,
+  freePort,
+  killAll,
+  Process,
+  serve,
+  until,
+} from "../../support/processes.ts";
+import { copseOffline, serveFolder } from "../../support/written-hub.ts";
 
 afterEach(killAll);
 
@@ -16,6 +28,11 @@ const isReady = (port: number): Promise<unknown> =>
   until(async () => (await readiness(port)).startsWith("200"));
 const killed = (members: readonly MemberProcess[]): Promise<unknown> =>
   Promise.all(members.map(({ process }) => process.kill9()));
+
+const address = async (): Promise<string> => `127.0.0.1:${await freePort()}`;
+const settingsIn = (file: string) => JSON.parse(fs.readFileSync(file, "utf8"));
+const change = (file: string, more: object): void =>
+  fs.writeFileSync(file, JSON.stringify({ ...settingsIn(file), ...more }));
 
 describe("founding", () => {
   it("needs all configured members: two that lost their disks can't found one beside the member with the data", async () => {
@@ -150,4 +167,52 @@ describe("an older copy of a data directory", () => {
     expect((await copse(member.url, "get", "/a")).out.trim()).toBe("after");
     await client.close();
   });
+});
+
+it("the first member of a grown hub never serves alone", { timeout: 120_000 }, async () => {
+  const top = join(temporaryFolder("grown"), "hub");
+  const config = join(top, "copse.json");
+  await copseOffline("init", top, "--listen", await address());
+  const first = await serveFolder(config);
+  const add = async (id: string) =>
+    copseOffline(
+      "member",
+      "add",
+      id,
+      "--peer",
+      await address(),
+      "--listen",
+      await address(),
+      "--hub-peer",
+      await address(),
+      "--config",
+      config,
+    );
+  const added = [await add("2"), await add("3")];
+  expect(added.map(({ err }) => err.includes("add a third"))).toEqual([true, false]);
+  await until(async () => (first.out + first.err).includes("would found a second hub"));
+  const { peers } = settingsIn(config);
+  expect(peers).toMatch(/^1=.*,2=.*,3=/);
+  change(config, { peers: undefined, id: undefined });
+  expect((await copseOffline("init", top, "--update")).out).toContain("its peers");
+  expect(settingsIn(config).peers).toBe(peers);
+
+  await first.kill9();
+  const restarted = await serveFolder(config);
+  await Promise.all(added.map(({ out }) => serveFolder(/--config (\S+)/.exec(out)![1]!)));
+  expect(restarted.out + restarted.err).not.toContain("second hub");
+  await restarted.kill9();
+  fs.rmSync(join(top, "data"), { recursive: true });
+  const admin = await address();
+  const empty = new Process(process.execPath, [
+    command,
+    "serve",
+    "--config",
+    config,
+    "--admin-listen",
+    admin,
+  ]);
+  await until(async () => /refused by member/.test(empty.out + empty.err));
+  expect((await fetch(`http://${admin}/readyz`)).status).toBe(503);
+  killAll();
 });

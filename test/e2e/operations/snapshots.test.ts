@@ -14,10 +14,13 @@ import {
   truncateSync,
   writeFileSync,
 } from "node:fs";
+import { join } from "node:path";
 import { connect } from "@copse/client";
+import { lock } from "@copse/recipes/lock";
+import { describeSnapshot, restoreSnapshot } from "@copse/server";
 import { afterEach, describe, expect, it } from "vitest";
 import { EnsembleProcesses } from "../../support/ensemble.ts";
-import { temporaryFolder } from "../../support/hub.ts";
+import { type Hub, startHub, temporaryFolder } from "../../support/hub.ts";
 import {
   command,
   copse,
@@ -45,6 +48,13 @@ function interruptRewrite(data: string): void {
   const middle = whole.findLastIndex((byte) => byte !== 0) >> 1;
   writeFileSync(`${log}.${middle}.end`, whole.subarray(middle));
   truncateSync(log, middle);
+}
+
+async function tokenOn({ url }: Hub): Promise<number> {
+  const client = await connect(url);
+  const { token } = await lock(client, "/locks/a");
+  await client.close();
+  return token;
 }
 
 describe("a snapshot", () => {
@@ -493,4 +503,23 @@ describe("a data directory without a running hub", () => {
       "is not a data directory",
     );
   });
+});
+
+it("fencing tokens keep rising, whichever backup is restored and however often", async () => {
+  let hub = await startHub();
+  const folder = temporaryFolder("backups");
+  const save = (name: string) => copse(hub.url, "snapshot", "save", join(folder, name));
+  await save("older");
+  let last = await tokenOn(hub);
+  await save("newer");
+  for (const name of ["newer", "newer", "older", "newer", "restored", "restored"]) {
+    const data = temporaryFolder("restored");
+    const { zxid, raisedBy } = await restoreSnapshot(join(folder, name), data, "1");
+    expect(zxid - raisedBy).toBe(describeSnapshot(join(folder, name)).zxid);
+    hub = await startHub({}, data);
+    const token = await tokenOn(hub);
+    expect(token).toBeGreaterThan(last);
+    last = token;
+    if (name === "older") await save("restored");
+  }
 });

@@ -1,11 +1,23 @@
 /** Export and import keep every property of a znode, or fail before anything is written. */
+
 import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { type AclItem, type Copse, connect } from "@copse/client";
 import { carrySubtree, withAcls } from "@copse/client/subtree";
 import { planRestore, restoreSubtree } from "@copse/client/subtree-restore";
 import { afterEach, describe, expect, it } from "vitest";
 import { temporaryFolder } from "../../support/hub.ts";
-import { copse, freePort, killAll, type ServedHub, serve } from "../../support/processes.ts";
+import {
+  command,
+  copse,
+  copseWith,
+  freePort,
+  killAll,
+  Process,
+  type ServedHub,
+  serve,
+  until,
+} from "../../support/processes.ts";
 
 afterEach(killAll);
 
@@ -323,3 +335,52 @@ async function exportedText(url: string): Promise<object[]> {
   const lines = out.trimEnd().split("\n").slice(1, -1);
   return lines.map((line) => ({ ...(JSON.parse(line) as object), counter: null }));
 }
+
+describe("an import", () => {
+  it("without permission for a part writes nothing", async () => {
+    const hub = await started();
+    const closed = [{ scheme: "digest", id: "ann:28CharactersOfSomething=", perms: ["read"] }];
+    const lines = [
+      ...Array.from({ length: 600 }, (_, at) => ({ path: `open-${at}`, data: "x" })),
+      { path: "closed", acl: closed },
+      { path: "closed/child" },
+    ];
+    const text = lines.map((line) => JSON.stringify(line)).join("\n");
+    const refused = await copseWith(text, hub.url, "import", "/locked", "--unchecked");
+    expect([refused.code, refused.err]).toEqual([6, expect.stringContaining("/locked/closed")]);
+    expect(refused.err).toContain("nothing was imported");
+    expect((await copse(hub.url, "stat", "/locked")).code).toBe(3);
+  });
+
+  it("reports its progress when Ctrl-C ends it", async () => {
+    const hub = await started();
+    const data = "x".repeat(100_000);
+    const text = Array.from({ length: 600 }, (_, at) => JSON.stringify({ path: `n${at}`, data }));
+    const file = join(temporaryFolder("import"), "lines");
+    writeFileSync(file, text.join("\n"));
+    const args = ["--url", hub.url, "import", "/stopped", "--unchecked", "--file", file];
+    const importing = new Process(command, args);
+    const watcher = await connect(hub.url);
+    await until(async () => (await watcher.exists("/stopped/n0")) !== null);
+    importing.child.kill("SIGINT");
+    await watcher.close();
+    expect(await importing.exited).toBe(130);
+    const [, count] = /stopped after (\d+) of 600 znodes; what was imported stays/.exec(
+      importing.err,
+    )!;
+    const { out } = await copse(hub.url, "ls", "/stopped");
+    expect(out.trim().split("\n")).toHaveLength(Number(count));
+  });
+});
+
+describe("an export of the whole tree", () => {
+  it("names the omitted parts of the system's own tree", async () => {
+    const hub = await started();
+    await copse(hub.url, "create", "/from");
+    expect((await copse(hub.url, "export", "/")).err).toBe("");
+    await copse(hub.url, "quota", "set", "/from", "--count", "9");
+    expect((await copse(hub.url, "export", "/")).err).toBe(
+      "left out quotas (copse quota list): snapshots have them\n",
+    );
+  });
+});

@@ -3,7 +3,6 @@
 import { generateKeyPairSync } from "node:crypto";
 import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { connect } from "@copse/client";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
 import {
@@ -15,7 +14,6 @@ import {
   Process,
   type ServedHub,
   serve,
-  until,
 } from "../support/processes.ts";
 
 let hub: ServedHub;
@@ -151,47 +149,5 @@ describe("an import", () => {
       saved(windows1252(lines)),
     );
     expect([code, err]).toEqual([2, expect.stringContaining("is not UTF-8 text (line 3")]);
-  });
-
-  it("without permission for a part writes nothing", async () => {
-    const closed = [{ scheme: "digest", id: "ann:28CharactersOfSomething=", perms: ["read"] }];
-    const lines = [
-      ...Array.from({ length: 600 }, (_, at) => ({ path: `open-${at}`, data: "x" })),
-      { path: "closed", acl: closed },
-      { path: "closed/child" },
-    ];
-    const text = lines.map((line) => JSON.stringify(line)).join("\n");
-    const refused = await copseWith(text, hub.url, "import", "/locked", "--unchecked");
-    expect([refused.code, refused.err]).toEqual([6, expect.stringContaining("/locked/closed")]);
-    expect(refused.err).toContain("nothing was imported");
-    expect((await copse(hub.url, "stat", "/locked")).code).toBe(3);
-  });
-
-  it("reports its progress when Ctrl-C ends it", async () => {
-    const data = "x".repeat(100_000);
-    const text = Array.from({ length: 600 }, (_, at) => JSON.stringify({ path: `n${at}`, data }));
-    const file = saved(text.join("\n"));
-    const args = ["--url", hub.url, "import", "/stopped", "--unchecked", "--file", file];
-    const started = new Process(command, args);
-    const watcher = await connect(hub.url);
-    await until(async () => (await watcher.exists("/stopped/n0")) !== null);
-    started.child.kill("SIGINT");
-    await watcher.close();
-    expect(await started.exited).toBe(130);
-    const [, count] = /stopped after (\d+) of 600 znodes; what was imported stays/.exec(
-      started.err,
-    )!;
-    const { out } = await copse(hub.url, "ls", "/stopped");
-    expect(out.trim().split("\n")).toHaveLength(Number(count));
-  });
-});
-
-describe("an export of the whole tree", () => {
-  it("names the omitted parts of the system's own tree", async () => {
-    expect((await copse(hub.url, "export", "/")).err).toBe("");
-    await copse(hub.url, "quota", "set", "/from", "--count", "9");
-    expect((await copse(hub.url, "export", "/")).err).toBe(
-      "left out quotas (copse quota list): snapshots have them\n",
-    );
   });
 });

@@ -3,10 +3,10 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { contentFor, valueIn } from "../../apps/cli/src/folders/file-values.ts";
-import { hasOracle } from "../support/missing.ts";
+import { hasOracle } from "../../../test/support/missing.ts";
+import { contentFor, valueIn } from "../src/folders/file-values.ts";
 
-const suite = join(import.meta.dirname, "../../../shared/oracles/yaml/cases.ndjson");
+const suite = join(import.meta.dirname, "../../../../shared/oracles/yaml/cases.ndjson");
 const yaml = { file: "a.yaml", ending: ".yaml" } as const;
 
 interface SuiteCase {

@@ -1,13 +1,16 @@
-/** The commands of the second day, on a folder that `copse init` of fb1369bf wrote. */
+/** `copse member add` and `copse key` keep the folders of all members in step. */
+
+import * as fs from "node:fs";
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { type Copse, connect } from "@copse/client";
+import type { Copse } from "@copse/client";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { restoreInitSamples } from "../released/record/init.ts";
+import { CertificateAuthority } from "../support/certificates.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { run } from "../support/machine.ts";
 import { copse, freePort, killAll, until } from "../support/processes.ts";
-import { copseOffline, serveFolder, tokenFrom } from "../support/written-hub.ts";
+import { copseOffline, serveFolder, startWritten, tokenFrom } from "../support/written-hub.ts";
 
 const { top: samples } = restoreInitSamples("fb1369bf");
 const top = join(samples, "single");
@@ -17,11 +20,6 @@ const onFolder = (...args: string[]): ReturnType<typeof copse> =>
   copse(url, ...args, "--config", config);
 const clients: Copse[] = [];
 let url = "";
-
-async function clientOf(name: string, role: string): Promise<Copse> {
-  clients.push(await connect(url, { token: await tokenFrom(config, name, role) }));
-  return clients.at(-1)!;
-}
 
 beforeAll(async () => {
   const listen = `127.0.0.1:${await freePort()}`;
@@ -35,90 +33,12 @@ afterAll(async () => {
   killAll();
 });
 
-it("init --update gives older folders the role deployer, snapshots and today's block", async () => {
-  const early = await onFolder("token", "create", "ci", "--role", "deployer");
-  expect(early).toMatchObject({ code: 2, err: expect.stringContaining("--update adds it") });
-  const members = join(samples, "members");
-  for (const { code, err } of await Promise.all(
-    [top, members].map((one) => copseOffline("init", one, "--update")),
-  ))
-    expect([code, err]).toEqual([0, ""]);
-  expect((await copseOffline("init", members, "--update")).out).toContain("is up to date");
-  expect(textOf(top, "Caddyfile")).not.toContain("fail_duration");
-  expect(textOf(members, "nginx.conf").match(/:7181 max_fails=0;/g)).toHaveLength(3);
-  expect(textOf(members, "nginx.conf")).toContain("Copse-Failover");
-  expect(JSON.parse(textOf(members, "10.0.0.3/copse.json"))).toMatchObject({
-    proxyHops: 1,
-    snapshotEvery: "6h",
-  });
-  expect(textOf(members, "10.0.0.3/identity.json")).toContain("role=deployer");
-});
-
-it("[V2] a deployer changes schemas and values together, and nothing else; an editor gains nothing", async () => {
-  const folder = temporaryFolder("config");
-  const [token, editorToken] = await Promise.all([
-    tokenFrom(config, "ci", "deployer"),
-    tokenFrom(config, "ed", "editor"),
-  ]);
-  const deployer = await until(async () => {
-    const client = await connect(url, { token });
-    clients.push(client);
-    return (await client.whoami()).some(({ id }) => id.endsWith("=deployer")) && client;
-  });
-  const apply = (limit: number, as = token): ReturnType<typeof copse> => {
-    writeFileSync(join(folder, "limit.json"), `${limit}`);
-    writeFileSync(join(folder, ".limit.schema.json"), JSON.stringify({ maximum: limit }));
-    return copse(url, "--token", as, "apply", folder, "--to", "/config");
-  };
-  expect((await apply(10)).err).toBe("stored the schema of /config/limit\n");
-  expect((await apply(20)).out).toBe("changed /config/limit\n");
-  await expect(deployer.set("/config/limit", "21")).rejects.toMatchObject({ code: "SCHEMA" });
-  expect(await apply(30, editorToken)).toMatchObject({
-    code: 1,
-    err: expect.stringContaining("a deployer"),
-  });
-
-  const path = "/copse/history/config";
-  const { data, stat } = await deployer.get(path);
-  const [admin, editor] = await Promise.all([clientOf("ada", "admin"), clientOf("ed", "editor")]);
-  await admin.create("/copse/quota/config", '{"bytes":2}', { parents: true });
-  expect((await apply(300)).err).toContain("QUOTA_EXCEEDED");
-  await admin.delete("/copse/quota/config");
-  expect((await deployer.get(path)).data).toBe(data);
-
-  const { version } = (await deployer.get(path)).stat;
-  await admin.create("/copse/history/services", "{}");
-  const set = (settings: object) =>
-    ({ op: "set", path, data: JSON.stringify(settings), version }) as const;
-  const attempts = [
-    deployer.multi([set({ versions: 0 })]),
-    deployer.multi([set({ versions: 1 })]),
-    deployer.multi([set({ bytes: 1 })]),
-    deployer.multi([set({}), { op: "create", path: "/locks/mine" }]),
-    deployer.set(path, "{}"),
-    deployer.set(path, null, { version }),
-    deployer.delete(path),
-    deployer.create(`${path}/limit`, '{"versions":0}'),
-    deployer.set("/copse/history/services", '{"schema":{"*":false}}', { version: 0 }),
-    deployer.setAcl("/config", [{ perms: ["read"], scheme: "world", id: "anyone" }]),
-    editor.multi([set({})]),
-  ];
-  const codes = await Promise.all(
-    attempts.map((one) =>
-      one.then(
-        () => "done",
-        ({ code }) => code,
-      ),
-    ),
-  );
-  expect(codes).toEqual(attempts.map(() => "NO_AUTH"));
-  await expect(
-    deployer.multi([set({ schema: { limit: { type: "text" } } })]),
-  ).rejects.toMatchObject({ code: "BAD_ARGUMENTS" });
-  expect(stat.version).toBeGreaterThan(1);
-});
-
 let second = "";
+
+const address = async (): Promise<string> => `127.0.0.1:${await freePort()}`;
+const settingsIn = (file: string) => JSON.parse(fs.readFileSync(file, "utf8"));
+const change = (file: string, more: object): void =>
+  fs.writeFileSync(file, JSON.stringify({ ...settingsIn(file), ...more }));
 
 it("[I1] member add writes a member that accepts the hub's tokens, and status names one that differs", async () => {
   const [listen, peer, hubPeer] = [await freePort(), await freePort(), await freePort()].map(
@@ -140,9 +60,9 @@ it("[I1] member add writes a member that accepts the hub's tokens, and status na
   expect(textOf(top, "Caddyfile")).toContain(`${url.slice(5)} ${listen} {`);
   await serveFolder(second);
   const token = await tokenFrom(config, "ed", "editor");
-  expect((await copse(`ws://${listen}`, "--token", token, "set", "/config/limit", "1")).code).toBe(
-    0,
-  );
+  expect(
+    (await copse(`ws://${listen}`, "--token", token, "create", "/config/limit", "1")).code,
+  ).toBe(0);
   const status = async (): Promise<string> => (await onFolder("member", "status")).out;
   // Both advertise the proxy, which does not run.
   expect(await status()).toMatch(/\n1 +leader +up +\d.*\n2 +observer +up +\d.*\n$/);
@@ -204,4 +124,52 @@ it("a hub beside the folder is none of its members", async () => {
   writeFileSync(file, JSON.stringify({ ...JSON.parse(textOf(file)), peers: "1=127.0.0.1:7281" }));
   expect((await copseOffline("key", "rotate", "--config", file)).code).toBe(0);
   expect(readdirSync(join(parent, "production"))).not.toContain("token-2-secret");
+});
+
+it("member add checks the proxy's file first, and keeps the mode of a key", async () => {
+  const { config } = await startWritten();
+  const beside = (name: string): string => join(config, "..", name);
+  const { cert, key } = new CertificateAuthority().sign("copse", "localhost");
+  fs.copyFileSync(cert, beside("cert.pem"));
+  fs.writeFileSync(beside("key.pem"), fs.readFileSync(key), { mode: 0o600 });
+  change(config, { tlsCert: "cert.pem", tlsKey: "key.pem" });
+  const add = [
+    "member",
+    "add",
+    "2",
+    "--peer",
+    await address(),
+    "--hub-peer",
+    await address(),
+    "--config",
+    config,
+    "-o",
+    "json",
+  ];
+  fs.writeFileSync(beside("Caddyfile"), "import elsewhere\n");
+  expect((await copseOffline(...add)).code).toBe(2);
+  expect((await copseOffline("member", "list", "--config", config)).out).not.toMatch(/^2 /m);
+  fs.rmSync(beside("Caddyfile"));
+  const { folder } = JSON.parse((await copseOffline(...add)).out);
+  expect(fs.statSync(join(folder, "key.pem")).mode & 0o777).toBe(0o600);
+});
+
+it("key retire keeps the new key of an interrupted rotation, and an installed folder names all members", async () => {
+  const top = join(temporaryFolder("keys"), "hub");
+  await copseOffline("init", top, "--advertise", "wss://copse.example.com", "--members", "a,b,c");
+  const key = (verb: string, folder: string) =>
+    copseOffline("key", verb, "--config", join(folder, "copse.json"));
+  const before = fs.readFileSync(join(top, "c/identity.json"));
+  await key("rotate", join(top, "c"));
+  fs.writeFileSync(join(top, "c/identity.json"), before);
+  expect(await key("retire", join(top, "c"))).toMatchObject({
+    code: 2,
+    err: expect.stringContaining("nothing was retired"),
+  });
+  expect(fs.readdirSync(join(top, "a"))).toContain("token-2-secret");
+
+  const installed = join(temporaryFolder("installed"), "copse");
+  fs.renameSync(join(top, "a"), installed);
+  for (const verb of ["rotate", "retire"])
+    expect((await key(verb, installed)).out).toMatch(/to member 1\n.*to member 2\n.*to member 3\n/);
 });

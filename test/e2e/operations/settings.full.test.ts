@@ -1,29 +1,14 @@
-import { spawnSync } from "node:child_process";
+/** Files of settings are checked strictly, and those of ZooKeeper are translated. */
+
 import { readFileSync, writeFileSync } from "node:fs";
-import { connect } from "@copse/client";
-import { lock } from "@copse/recipes/lock";
+import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
 import { settings } from "../../../apps/cli/src/settings/settings.ts";
 import { CertificateAuthority } from "../../support/certificates.ts";
 import { temporaryFolder } from "../../support/hub.ts";
-import {
-  command,
-  copse,
-  freePort,
-  killAll,
-  oneProcess,
-  Process,
-  root,
-  type ServedHub,
-  serve,
-  until,
-} from "../../support/processes.ts";
-import { RawClient } from "../../support/raw-client.ts";
+import { command, killAll, Process, root } from "../../support/processes.ts";
 
 afterEach(killAll);
-
-const started = async (...flags: string[]): Promise<ServedHub> =>
-  serve(temporaryFolder("tools"), await freePort(), "--log-level", "warn", ...oneProcess, ...flags);
 const ran = async (
   ...args: string[]
 ): Promise<{ code: number | null; out: string; err: string }> => {
@@ -149,106 +134,33 @@ describe("the command", () => {
     writeFileSync(file, JSON.stringify(others));
     expect(await ran("check-config", file)).toMatchObject({ code: 0 });
   });
-
-  it("completes its words in a shell, also those of commands below commands", async () => {
-    const completed = (...words: string[]): string[] => {
-      const script = `source <(${process.execPath} ${command} completion bash)
-COMP_WORDS=(copse ${words.map((word) => `"${word}"`).join(" ")}); COMP_CWORD=${words.length}; _copse; printf '%s\\n' "\${COMPREPLY[@]}"`;
-      return spawnSync("bash", ["-c", script], { encoding: "utf8" }).stdout.trim().split("\n");
-    };
-    expect(completed("sna")).toEqual(["snapshot"]);
-    expect(completed("snapshot", "").sort()).toEqual(
-      expect.arrayContaining(["restore", "save", "status", "verify"]),
-    );
-    expect(completed("snapshot", "restore", "--d")).toEqual(["--data"]);
-    expect(completed("serve", "--snapshot-e")).toEqual(["--snapshot-every"]);
-    for (const shell of ["zsh", "fish"])
-      expect((await ran("completion", shell)).out).toContain("snapshot");
-    expect(await ran("completion", "csh")).toMatchObject({ code: 2 });
-  });
-
-  it("prints errors as JSON on request, and ends quietly if its output is closed", async () => {
-    const hub = await started();
-    const { code, err } = await copse(hub.url, "-o", "json", "get", "/missing");
-    expect([code, JSON.parse(err)]).toEqual([
-      3,
-      { error: { code: "NO_NODE", path: "/missing", message: expect.any(String) } },
-    ]);
-    const client = await connect(hub.url);
-    for (let at = 0; at < 20; at++) {
-      await client.multi(
-        Array.from(
-          { length: 500 },
-          (_, each) =>
-            ({ op: "create", path: `/n${at * 500 + each}`, data: "x".repeat(50) }) as const,
-        ),
-      );
-    }
-    await client.close();
-    const piped = `${process.execPath} ${command} --url ${hub.url} export / | head -n 1; echo "\${PIPESTATUS[0]}"`;
-    const { stdout, stderr } = spawnSync("bash", ["-c", piped], { encoding: "utf8" });
-    expect([stdout.trim().split("\n").at(-1), stderr]).toEqual(["0", ""]);
-  });
 });
 
-describe("locks and sessions", () => {
-  it("can be listed and broken, with their holders; a busy lock has its own exit code", async () => {
-    const audit = `${temporaryFolder("audit")}/log`;
-    const hub = await started("--audit-file", audit);
-    const client = await connect(hub.url, { name: "billing worker" });
-    const held = await lock(client, "/locks/a");
-    const busy = await copse(hub.url, "lock", "/locks/a", "--wait", "200", "true");
-    expect([busy.code, busy.err]).toEqual([4, expect.stringContaining("is held")]);
-    const shown = JSON.parse((await copse(hub.url, "-o", "json", "locks", "/locks")).out) as {
-      path: string;
-      places: { czxid: number; session: string }[];
-    }[];
-    expect(shown).toMatchObject([
-      {
-        path: "/locks/a",
-        places: [{ czxid: held.token, session: client.sessionId, client: "billing worker" }],
-      },
-    ]);
-    expect((await copse(hub.url, "locks")).out).toMatch(
-      /\/locks\/a +lock-\d+ +holds +\d+ +billing worker/,
-    );
-    await until(async () =>
-      /"op":"create".*"name":"billing worker"/.test(readFileSync(audit, "utf8")),
-    );
-    expect(
-      await copse(hub.url, "unlock", "/locks/a", "--token", String(held.token + 1)),
-    ).toMatchObject({ code: 4 });
-    expect(held.signal.aborted).toBe(false);
-    expect(await copse(hub.url, "unlock", "/locks/a", "--token", String(held.token))).toMatchObject(
-      { code: 0, out: expect.stringMatching(/^broke \/locks\/a\/\S+: session \S+ is told\n$/) },
-    );
-    await until(async () => held.signal.aborted);
-    expect(
-      await copse(hub.url, "lock", "/locks/a", "--wait", "5000", "--", "sh", "-c", "kill -TERM $$"),
-    ).toMatchObject({ code: 143 });
-    const id = client.sessionId!;
-    expect((await copse(hub.url, "session", "list")).out).toMatch(
-      new RegExp(`${id}.*billing worker.*127\\.0\\.0\\.1`),
-    );
-    for (const name of ["x".repeat(129), "red \u001b[31m", "two\nlines", "\ud800"]) {
-      const odd = await RawClient.open(`${hub.url}/v1`);
-      expect([name, await odd.ask({ op: "connect", name })]).toMatchObject([
-        name,
-        { error: { code: "BAD_ARGUMENTS" } },
+describe("a configuration file", () => {
+  it("is strict: an unknown setting or wrong type is reported with its position, and nothing starts", async () => {
+    const wrong: [object, RegExp][] = [
+      [
+        { "trust-proxy": ["10.0.0.0/8"] },
+        /copse\.json:1:\d+: trust-proxy: there is no such setting; it is trustProxy/,
+      ],
+      [{ colour: "blue" }, /colour: there is no such setting/],
+      [{ insecure: "no" }, /insecure: must be true or false/],
+      [{ segmentBytes: -1 }, /segmentBytes: must be a positive integer/],
+      [{ limits: { watches: "many" } }, /limits: must be an object of positive numbers/],
+      [{ budgets: { wishes: 3 } }, /budgets\.wishes: there is no such budget/],
+    ];
+    for (const [config, words] of wrong) {
+      const file = join(temporaryFolder("config"), "copse.json");
+      writeFileSync(file, JSON.stringify(config));
+      const hub = new Process(process.execPath, [
+        command,
+        "serve",
+        "--config",
+        file,
+        "--data",
+        temporaryFolder("never"),
       ]);
+      expect([config, await hub.exited, words.test(hub.err)]).toEqual([config, 2, true]);
     }
-    expect(await copse(hub.url, "session", "kill", id)).toMatchObject({ code: 0 });
-    // An id may begin with a dash, like a flag.
-    const reader = await connect(hub.url, { readOnly: true, name: "a reader" });
-    const row = /(connection-\S+) +reads .*a reader/;
-    const [, readerId = ""] = row.exec((await copse(hub.url, "session", "list")).out)!;
-    expect(await copse(hub.url, "session", "kill", readerId)).toMatchObject({ code: 0 });
-    expect((await copse(hub.url, "session", "list")).out).not.toContain(`${readerId} `);
-    await reader.close();
-    expect(await copse(hub.url, "session", "kill", "-abcdefghijklmnopqrstu")).toMatchObject({
-      err: expect.stringContaining("SESSION_EXPIRED"),
-    });
-    expect((await copse(hub.url, "session", "list")).out).not.toContain(id);
-    await client.close().catch(() => {});
   });
 });

@@ -1,0 +1,119 @@
+/** `copse init --update` on a folder that fb1369bf wrote, and the role that it adds. */
+
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { type Copse, connect } from "@copse/client";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { restoreInitSamples } from "../released/record/init.ts";
+import { temporaryFolder } from "../support/hub.ts";
+import { copse, freePort, killAll, until } from "../support/processes.ts";
+import { copseOffline, serveFolder, tokenFrom } from "../support/written-hub.ts";
+
+const { top: samples } = restoreInitSamples("fb1369bf");
+const top = join(samples, "single");
+const config = join(top, "copse.json");
+const textOf = (...names: string[]): string => readFileSync(join(...names), "utf8");
+const onFolder = (...args: string[]): ReturnType<typeof copse> =>
+  copse(url, ...args, "--config", config);
+const clients: Copse[] = [];
+let url = "";
+
+async function clientOf(name: string, role: string): Promise<Copse> {
+  clients.push(await connect(url, { token: await tokenFrom(config, name, role) }));
+  return clients.at(-1)!;
+}
+
+beforeAll(async () => {
+  const listen = `127.0.0.1:${await freePort()}`;
+  url = `ws://${listen}`;
+  for (const name of ["copse.json", "Caddyfile"])
+    writeFileSync(join(top, name), textOf(top, name).replace("127.0.0.1:7181", listen));
+  await serveFolder(config);
+});
+afterAll(async () => {
+  await Promise.all(clients.map((client) => client.close()));
+  killAll();
+});
+
+it("init --update gives older folders the role deployer, snapshots and today's block", async () => {
+  const early = await onFolder("token", "create", "ci", "--role", "deployer");
+  expect(early).toMatchObject({ code: 2, err: expect.stringContaining("--update adds it") });
+  const members = join(samples, "members");
+  for (const { code, err } of await Promise.all(
+    [top, members].map((one) => copseOffline("init", one, "--update")),
+  ))
+    expect([code, err]).toEqual([0, ""]);
+  expect((await copseOffline("init", members, "--update")).out).toContain("is up to date");
+  expect(textOf(top, "Caddyfile")).not.toContain("fail_duration");
+  expect(textOf(members, "nginx.conf").match(/:7181 max_fails=0;/g)).toHaveLength(3);
+  expect(textOf(members, "nginx.conf")).toContain("Copse-Failover");
+  expect(JSON.parse(textOf(members, "10.0.0.3/copse.json"))).toMatchObject({
+    proxyHops: 1,
+    snapshotEvery: "6h",
+  });
+  expect(textOf(members, "10.0.0.3/identity.json")).toContain("role=deployer");
+});
+
+it("[V2] a deployer changes schemas and values together, and nothing else; an editor gains nothing", async () => {
+  const folder = temporaryFolder("config");
+  const [token, editorToken] = await Promise.all([
+    tokenFrom(config, "ci", "deployer"),
+    tokenFrom(config, "ed", "editor"),
+  ]);
+  const deployer = await until(async () => {
+    const client = await connect(url, { token });
+    clients.push(client);
+    return (await client.whoami()).some(({ id }) => id.endsWith("=deployer")) && client;
+  });
+  const apply = (limit: number, as = token): ReturnType<typeof copse> => {
+    writeFileSync(join(folder, "limit.json"), `${limit}`);
+    writeFileSync(join(folder, ".limit.schema.json"), JSON.stringify({ maximum: limit }));
+    return copse(url, "--token", as, "apply", folder, "--to", "/config");
+  };
+  expect((await apply(10)).err).toBe("stored the schema of /config/limit\n");
+  expect((await apply(20)).out).toBe("changed /config/limit\n");
+  await expect(deployer.set("/config/limit", "21")).rejects.toMatchObject({ code: "SCHEMA" });
+  expect(await apply(30, editorToken)).toMatchObject({
+    code: 1,
+    err: expect.stringContaining("a deployer"),
+  });
+
+  const path = "/copse/history/config";
+  const { data, stat } = await deployer.get(path);
+  const [admin, editor] = await Promise.all([clientOf("ada", "admin"), clientOf("ed", "editor")]);
+  await admin.create("/copse/quota/config", '{"bytes":2}', { parents: true });
+  expect((await apply(300)).err).toContain("QUOTA_EXCEEDED");
+  await admin.delete("/copse/quota/config");
+  expect((await deployer.get(path)).data).toBe(data);
+
+  const { version } = (await deployer.get(path)).stat;
+  await admin.create("/copse/history/services", "{}");
+  const set = (settings: object) =>
+    ({ op: "set", path, data: JSON.stringify(settings), version }) as const;
+  const attempts = [
+    deployer.multi([set({ versions: 0 })]),
+    deployer.multi([set({ versions: 1 })]),
+    deployer.multi([set({ bytes: 1 })]),
+    deployer.multi([set({}), { op: "create", path: "/locks/mine" }]),
+    deployer.set(path, "{}"),
+    deployer.set(path, null, { version }),
+    deployer.delete(path),
+    deployer.create(`${path}/limit`, '{"versions":0}'),
+    deployer.set("/copse/history/services", '{"schema":{"*":false}}', { version: 0 }),
+    deployer.setAcl("/config", [{ perms: ["read"], scheme: "world", id: "anyone" }]),
+    editor.multi([set({})]),
+  ];
+  const codes = await Promise.all(
+    attempts.map((one) =>
+      one.then(
+        () => "done",
+        ({ code }) => code,
+      ),
+    ),
+  );
+  expect(codes).toEqual(attempts.map(() => "NO_AUTH"));
+  await expect(
+    deployer.multi([set({ schema: { limit: { type: "text" } } })]),
+  ).rejects.toMatchObject({ code: "BAD_ARGUMENTS" });
+  expect(stat.version).toBeGreaterThan(1);
+});
