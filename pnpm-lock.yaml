@@ -827,6 +827,9 @@ importers:
       lit:
         specifier: 'catalog:'
         version: 3.3.3
+      marked:
+        specifier: 'catalog:'
+        version: 16.4.0
       node-cron:
         specifier: 4.6.0
         version: 4.6.0

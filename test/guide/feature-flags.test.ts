@@ -39,5 +39,5 @@ it("a component renders again when the share of its flag changes", async () => {
 
 it("the guide shows the tested file", () => {
   const page = readFileSync(join(docs, "feature-flags.md"), "utf8");
-  expect(page).toContain("<<< ./snippets/flags.tsx");
+  expect(page).toContain("<!-- file: ./snippets/flags.tsx");
 });

@@ -142,5 +142,5 @@ it("the guide shows the tested files", () => {
     "lit.ts",
   ];
   for (const name of [...names, "vue.ts", "solid.ts", "angular.ts"])
-    expect(page).toContain(`<<< ./snippets/${name}`);
+    expect(page).toContain(`<!-- file: ./snippets/${name}`);
 });

@@ -81,5 +81,5 @@ long("leads again after the hub was away for longer than its session", async () 
 
 it("is the file that the guide shows", () => {
   const page = readFileSync(join(docs, "worker.md"), "utf8");
-  expect(page).toContain("<<< ./snippets/worker.ts");
+  expect(page).toContain("<!-- file: ./snippets/worker.ts");
 });

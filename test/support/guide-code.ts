@@ -8,11 +8,11 @@ export interface Block {
   readonly code: string;
 }
 
+/** Without the copies of files, because other tests run the files themselves. */
 export function blocksIn(text: string): Block[] {
-  return [...text.matchAll(/^```(\S*)\n([\s\S]*?)^```/gm)].map((found) => ({
-    language: found[1] ?? "",
-    code: found[2] ?? "",
-  }));
+  return [...text.matchAll(/^(<!-- file: \S+ -->\n)?```(\S*)\n([\s\S]*?)^```/gm)]
+    .filter(([, fileMark]) => fileMark === undefined)
+    .map(([, , language = "", code = ""]) => ({ language, code }));
 }
 
 /** The blocks of a page as a reader pastes them, but for the hub's address; null without any. */

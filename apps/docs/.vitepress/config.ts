@@ -1,22 +1,24 @@
-/** The pages of the guide, in reading order. */
-import { defineConfig } from "vitepress";
+/** The guide as a site. Its pages are plain Markdown, and `index.md` has their order. */
+import { defineConfig, type MarkdownRenderer } from "vitepress";
+import { hero, sidebar, withoutOpening } from "./first-page.ts";
 
-const recipes: readonly (readonly [string, string])[] = [
-  ["lock", "Lock"],
-  ["locks", "Other locks"],
-  ["election", "Election"],
-  ["barrier", "Barriers"],
-  ["group", "Group membership"],
-  ["service", "Services"],
-  ["presence", "Presence"],
-  ["counter", "Counter"],
-  ["work-queue", "Work queue"],
-  ["cron", "Cron job"],
-  ["own", "Owners"],
-  ["rollout", "Rollout"],
-  ["tree-cache", "Cached tree"],
-  ["failures", "When things fail"],
-];
+/** Pages name files of the repository. The site has some of those at other addresses. */
+function adaptToSite(markdown: MarkdownRenderer): void {
+  markdown.core.ruler.after("normalize", "adapt-to-site", (state) => {
+    const source = state.env.relativePath === "index.md" ? withoutOpening(state.src) : state.src;
+    state.src = source
+      .replace(/\]\([./]+public\//g, "](/")
+      .replace(/\]\([./]+packages\/protocol\/SPEC\.md/g, "](/protocol.md");
+  });
+  // Links use GitHub's anchors, which differ from those of VitePress in punctuation.
+  markdown.renderer.rules["heading_open"] = (tokens, at, options, _env, renderer) => {
+    const title = tokens[at + 1]!.content.toLowerCase();
+    const anchor = title.replace(/[^\p{L}\p{N} _-]/gu, "").replaceAll(" ", "-");
+    const heading = renderer.renderToken(tokens, at, options);
+    const isKnown = tokens.some((token) => token.attrGet("id") === anchor);
+    return isKnown ? heading : `<div id="${anchor}"></div>${heading}`;
+  };
+}
 
 // VitePress reads its settings from the default export.
 // biome-ignore lint/style/noDefaultExport: the tool asks for one
@@ -25,6 +27,9 @@ export default defineConfig({
   description: "Coordination for the web",
   cleanUrls: true,
   head: [["link", { rel: "icon", href: "/icon.svg" }]],
+  markdown: { config: adaptToSite },
+  transformPageData: ({ relativePath }) =>
+    relativePath === "index.md" ? { frontmatter: { layout: "home", hero } } : {},
   themeConfig: {
     logo: "/icon.svg",
     nav: [
@@ -46,75 +51,6 @@ export default defineConfig({
       },
     },
     outline: [2, 3],
-    sidebar: [
-      {
-        text: "Begin",
-        items: [
-          { text: "Start in 60 seconds", link: "/start" },
-          { text: "From laptop to production", link: "/production" },
-          { text: "The second day", link: "/second-day" },
-          { text: "Znodes and the tree", link: "/concepts/tree" },
-          { text: "Sessions and time", link: "/concepts/sessions" },
-          { text: "Reading and following", link: "/concepts/watches" },
-          { text: "History and undo", link: "/concepts/history" },
-          { text: "The client", link: "/client" },
-          { text: "Writing and guarantees", link: "/concepts/guarantees" },
-          { text: "Fencing", link: "/concepts/fencing" },
-        ],
-      },
-      {
-        text: "Recipes",
-        items: [
-          { text: "Which one?", link: "/recipes/" },
-          ...recipes.map(([name, text]) => ({ text, link: `/recipes/${name}` })),
-        ],
-      },
-      {
-        text: "In your application",
-        items: [
-          { text: "A hub with your app", link: "/with-your-app" },
-          { text: "Letting browsers in", link: "/browsers" },
-          { text: "In a framework", link: "/frameworks" },
-          { text: "Next.js", link: "/next" },
-          { text: "Feature flags", link: "/feature-flags" },
-          { text: "Configuration in git", link: "/git" },
-          { text: "The inspector", link: "/inspector" },
-          { text: "Changing a value safely", link: "/rollouts" },
-          { text: "A worker that survives", link: "/worker" },
-          { text: "Other programs", link: "/other-programs" },
-          { text: "Over plain HTTP", link: "/http" },
-          { text: "Tests of your own", link: "/testing" },
-        ],
-      },
-      {
-        text: "Running it",
-        items: [
-          { text: "Deploying", link: "/operating/deploying" },
-          { text: "Access", link: "/operating/access" },
-          { text: "Configuration", link: "/operating/configuration" },
-          { text: "Members", link: "/operating/members" },
-          { text: "Edges", link: "/operating/edges" },
-          { text: "Order by etcd", link: "/operating/etcd" },
-          { text: "ZooKeeper clients", link: "/operating/zookeeper" },
-          { text: "Health, metrics and logs", link: "/operating/metrics" },
-          { text: "Problems and runbooks", link: "/operating/runbooks" },
-          { text: "Backup and disaster", link: "/operating/backup" },
-          { text: "Upgrading", link: "/operating/upgrading" },
-          { text: "Capacity", link: "/capacity" },
-        ],
-      },
-      {
-        text: "Reference",
-        items: [
-          { text: "API, from the types", link: "/reference/" },
-          { text: "Commands", link: "/commands" },
-          { text: "Protocol", link: "/protocol" },
-          { text: "Errors", link: "/errors" },
-          { text: "Glossary", link: "/glossary" },
-          { text: "Coming from ZooKeeper, etcd, redlock or Firebase", link: "/from" },
-          { text: "Comparison with other systems", link: "/comparison" },
-        ],
-      },
-    ],
+    sidebar: sidebar(),
   },
 });

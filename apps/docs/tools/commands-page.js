@@ -22,7 +22,7 @@ export function commandsText() {
     "# Commands",
     "",
     "This page lists every command of `copse` with its flags. `copse COMMAND --help` prints the same.",
-    "The flags of `serve` and `edge` are on the page [Configuration](./operating/configuration).",
+    "The flags of `serve` and `edge` are on the page [Configuration](./operating/configuration.md).",
     "",
     "## Flags of all commands",
     ...flagsOf(program),
