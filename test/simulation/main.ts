@@ -5,6 +5,7 @@ export { runCanaries } from "./canaries.ts";
 export { parseJepsenHistory } from "./checkers/jepsen-history.ts";
 export { isRegisterLinearizable } from "./checkers/linearizability.ts";
 export { runLateGreetings } from "./late-greetings.ts";
+export { runOffers } from "./offers.ts";
 export { runRecipes } from "./recipes.ts";
 export { runRenewals } from "./renewals.ts";
 export { type RunReport, runSeed } from "./run.ts";

@@ -44,6 +44,8 @@ export interface RaftOptions {
   readonly stepsDownOnRemoval: boolean;
   /** The host prevents overlapping membership changes. */
   readonly skipsChangeValidation: boolean;
+  /** True for the voters that may commit early (R12). Without it, a leader makes no offers. */
+  readonly offersTo?: (voter: MemberId) => boolean;
   readonly random: (below: number) => number;
   readonly snapshot: () => SnapshotHead;
 }
@@ -86,6 +88,12 @@ export class Core {
   readIndex: ReadIndex = new ReadIndex();
   /** Reads that came before the leader had committed an entry of its own term. */
   waitingReads: Message[] = [];
+  /** The highest index that this member has offered as the leader of this term. */
+  sentOffer = 0;
+  /** The highest index that the leader of this term has offered to this member. */
+  receivedOffer = 0;
+  /** Up to this index, the log on this follower's disk equals that of this term's leader. */
+  acknowledged = 0;
   electionElapsed = 0;
   heartbeatElapsed = 0;
   /** Ticks, drawn anew for each term so that members rarely campaign together. */
@@ -135,6 +143,9 @@ export class Core {
     if (this.term !== term) {
       this.term = term;
       this.vote = nobody;
+      this.sentOffer = 0;
+      this.receivedOffer = 0;
+      this.acknowledged = 0;
     }
     this.lead = nobody;
     this.electionElapsed = 0;

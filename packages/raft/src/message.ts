@@ -10,6 +10,7 @@ export type MessageKind =
   | "propose"
   | "append"
   | "append-reply"
+  | "commit-offer"
   | "vote"
   | "vote-reply"
   | "pre-vote"

@@ -24,6 +24,7 @@ import { RaftLog } from "./raft-log.ts";
 import { mustStore, type Ready } from "./ready.ts";
 import { hup } from "./roles/campaign.ts";
 import { candidate } from "./roles/candidate.ts";
+import { countOwnCopy } from "./roles/early-commit.ts";
 import { follower } from "./roles/follower.ts";
 import { leader } from "./roles/leader.ts";
 import { switchMembers } from "./roles/replication.ts";
@@ -259,6 +260,7 @@ export class Raft {
     ) {
       this.#storing.shift();
       for (const own of first.own) this.#step(own);
+      for (const reply of first.ready.messagesAfterStore) countOwnCopy(this.#changing, reply);
       if (first.ready.snapshot !== null)
         this.#changing.log.storedSnapshot(first.ready.snapshot.index);
     }

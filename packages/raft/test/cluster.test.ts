@@ -54,6 +54,7 @@ class Member {
       // need. A real host hands over first.
       stepsDownOnRemoval: false,
       skipsChangeValidation: false,
+      offersTo: () => true,
       random: this.random,
       snapshot: () => this.disk.snapshot,
     };

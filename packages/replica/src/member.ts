@@ -7,7 +7,7 @@
 import { type SnapshotReading, snapshotName, type Wal } from "@copse/log";
 import type { ShownEdge } from "@copse/protocol";
 import { emptyConfiguration, type MemberId } from "@copse/raft";
-import { configPath, isRootOpen, type Tree } from "@copse/tree";
+import { isRootOpen, type Tree } from "@copse/tree";
 import { Agenda } from "./agenda.ts";
 import { Completions } from "./completions.ts";
 import { Deliveries } from "./connections/deliveries.ts";
@@ -90,22 +90,13 @@ export class Member {
       defer,
       send: (edge, message) => this.#outbox.add(edge, message),
     });
-    outbox.connect({ ...parts, isPatient: () => this.#isPatient() });
+    outbox.connect(parts);
     order.connect({
       touch: (sessions) => parts.sessions.touchAll(sessions),
       isReadable: (payload) => parts.proposals.isReadable(payload),
       writeSnapshot: () => snapshots.save(),
     });
     loop.connect(this.#turnPhases(new Dispatch(options, this.#state, host, parts, this.#feeder)));
-  }
-
-  /** True if no client or edge of this member waits for the next commit. */
-  #isPatient(): boolean {
-    const { proposals, watches, subscriptions } = this.#parts;
-    // Every client watches the list of members, which is never urgent.
-    const watched = watches.paths - (watches.at(configPath) === undefined ? 0 : 1);
-    const followers = watched + subscriptions.size + this.#feeder.size;
-    return followers + proposals.size + this.tree.queues.contended.size === 0;
   }
 
   #turnPhases(dispatch: Dispatch): TurnPhases {
@@ -116,10 +107,7 @@ export class Member {
         turn.begin(ms);
         identityExpiry.beginTurn();
       },
-      receive: (input) => {
-        if (input.kind === "peer") this.#outbox.notices.heard(input.member, input.messages);
-        dispatch.receive(input);
-      },
+      receive: (input) => dispatch.receive(input),
       flush: () => {
         agenda.finish();
         this.#order.flush();

@@ -82,8 +82,6 @@ export interface Gateway {
 export interface Mesh {
   /** Sends messages in order. After a loss, all later ones are lost until the link is reopened. */
   send(member: string, messages: readonly PeerMessage[]): void;
-  /** Sends it within a millisecond or two, unless a later append makes it unnecessary. */
-  sendCommitNotice?(member: string, notice: PeerMessage): void;
   /** Keeps links with these members only. `own` is this member's address, or "". */
   connect(peers: readonly PeerPlace[], own: string): void;
   leaveFeeder?(): void;

@@ -35,6 +35,8 @@ export class FaultDisk implements Disk {
   #power = 0;
   #busyUntil = 0;
   faults: DiskFaults;
+  /** Is added to the time of each operation. */
+  delayMs: () => number = () => 0;
 
   constructor(world: World, faults: DiskFaults) {
     this.#world = world;
@@ -130,6 +132,11 @@ export class FaultDisk implements Disk {
   remove(name: string, done: Done): void {
     this.#files.delete(name);
     this.#perform(done);
+  }
+
+  /** No operation that begins within this time ends before the time is over. */
+  hang(ms: number): void {
+    this.#busyUntil = Math.max(this.#busyUntil, this.#world.now + ms);
   }
 
   wipe(): void {
@@ -228,7 +235,7 @@ export class FaultDisk implements Disk {
     const { latencyMsMax, stalls, errors } = this.faults;
     const power = this.#power;
     const latencyMs = random.chance(stalls) ? 1_000 : random.next() * latencyMsMax;
-    this.#busyUntil = Math.max(this.#busyUntil, this.#world.now) + latencyMs;
+    this.#busyUntil = Math.max(this.#busyUntil, this.#world.now) + latencyMs + this.delayMs();
     const error = random.chance(errors) ? new Error("EIO: simulated") : null;
     this.#world.after(this.#busyUntil - this.#world.now, () => power === this.#power && end(error));
   }

@@ -48,6 +48,8 @@ export class SimulatedEnsemble {
   readonly #quietUntil: Map<string, number> = new Map();
   /** Messages between members can be lost, duplicated and reordered. */
   isRough = true;
+  /** Is added to the delay of each message between members. */
+  linkDelayMs: (from: string, to: string, message: PeerMessage) => number = () => 0;
 
   constructor(
     world: World,
@@ -249,7 +251,8 @@ export class SimulatedEnsemble {
       for (let copy = 0; copy < copies; copy++) {
         const extra = this.isRough && random.chance(reordering) ? random.between(0, 300) : 0;
         const { life: targetLife } = target;
-        this.#world.after(random.between(...delayMs) + extra, () => {
+        const linkMs = this.linkDelayMs(from.id, to, message);
+        this.#world.after(random.between(...delayMs) + extra + linkMs, () => {
           if (this.#reaches(from.id, to)) {
             target.within(targetLife, () =>
               target.member?.submit({

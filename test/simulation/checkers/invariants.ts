@@ -47,8 +47,6 @@ interface Sniffed {
  * Clocks run at most ten percent fast, so a timeout takes at least this share of simulated time.
  */
 const fastClock = 1.1;
-/** Share of commits after which the synced logs are read. */
-const syncedShare = 0.02;
 /** Share of acknowledgements after which the member's log is read. */
 const acknowledgedShare = 0.005;
 /** A membership change may be applied up to this number of entries late. */
@@ -59,6 +57,8 @@ const digestShare = 0.03;
 export class Invariants implements EnsembleWatcher {
   readonly #world: World;
   ensemble!: SimulatedEnsemble;
+  /** Share of commits after which the synced logs are read. */
+  syncedShare = 0.02;
   /** At its first turn as leader of its term. */
   onLeader: (node: SimulatedMember) => void = () => {};
   onDelivery: (connection: ClientConnection, text: string) => void = () => {};
@@ -267,7 +267,7 @@ export class Invariants implements EnsembleWatcher {
       if (txn.kind === "expire" && applied.outcome === "done") this.#checkExpiry(txn.session);
     }
     this.reference.index = entry.index;
-    if (this.#world.random.chance(syncedShare)) this.#checkSynced(entry);
+    if (this.#world.random.chance(this.syncedShare)) this.#checkSynced(entry);
   }
 
   #checkExpiry(session: string): void {

@@ -5,6 +5,7 @@
 import { canaryMutations } from "./canaries.js";
 import { edgeMutations } from "./edges.js";
 import { identityMutations } from "./identities.js";
+import { offerMutations } from "./offers.js";
 import { recipeMutations } from "./recipes.js";
 
 const raft = "packages/raft/src";
@@ -550,6 +551,7 @@ export const mutations = [
     ],
   },
   ...identityMutations,
+  ...offerMutations,
   ...edgeMutations,
   ...recipeMutations,
   ...canaryMutations,

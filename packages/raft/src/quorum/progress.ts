@@ -27,6 +27,8 @@ export class Progress {
   isFlowPaused = false;
   /** The highest commit index on its way to the follower, so that none is sent twice. */
   sentCommit = 0;
+  /** The highest index that was offered to the follower in this state. */
+  offered = 0;
   /** Empty except in the state replicate. */
   inflights: Inflights;
 
@@ -51,6 +53,7 @@ export class Progress {
       pendingSnapshot: this.pendingSnapshot,
       isFlowPaused: this.isFlowPaused,
       sentCommit: this.sentCommit,
+      offered: this.offered,
     });
   }
 
@@ -92,7 +95,7 @@ export class Progress {
   }
 
   canBumpCommit(index: number): boolean {
-    return index > this.sentCommit && this.sentCommit < this.next - 1;
+    return index > Math.max(this.sentCommit, this.offered) && this.sentCommit < this.next - 1;
   }
 
   /** Returns false if that was known. */
@@ -122,6 +125,7 @@ export class Progress {
   #enter(state: ProgressState): void {
     this.isFlowPaused = false;
     this.pendingSnapshot = 0;
+    this.offered = 0;
     this.state = state;
     this.inflights.reset();
   }

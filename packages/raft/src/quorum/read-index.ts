@@ -1,6 +1,6 @@
 /**
  * Reads that wait until the leader has confirmed that it still leads (dissertation, section 6.4). A
- * read gets the commit index at the time of its request.
+ * read gets the highest committed or offered index at the time of its request.
  *
  * Invariant: a read is answered only after a quorum has acknowledged a heartbeat that was sent
  * later than the request. An earlier one proves nothing: another leader may have been elected

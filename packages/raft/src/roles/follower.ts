@@ -10,6 +10,7 @@ import { nobody, type SnapshotHead } from "../entry.ts";
 import type { Message } from "../message.ts";
 import { restoreMembers } from "../quorum/membership.ts";
 import { hup } from "./campaign.ts";
+import { receiveOffer } from "./early-commit.ts";
 import { switchMembers } from "./replication.ts";
 
 export const follower: Role = { step, tick: tickElection };
@@ -33,6 +34,9 @@ function step(core: Core, received: Message): StepResult {
       core.electionElapsed = 0;
       core.lead = received.from;
       acceptFromLeader(core, received);
+      return "done";
+    case "commit-offer":
+      receiveOffer(core, received);
       return "done";
     case "transfer-leader":
       if (core.lead !== nobody) core.forward({ ...received, term: core.term }, core.lead);

@@ -13,7 +13,14 @@ import type { Message } from "../message.ts";
 import { leavesJoint } from "../quorum/membership.ts";
 import type { Progress } from "../quorum/progress.ts";
 import { jointVoteResult, votersOf } from "../quorum/quorum.ts";
-import { broadcastAppend, broadcastHeartbeat, maybeSendAppend, sendAppend } from "./replication.ts";
+import { readableIndex, sendOffers } from "./early-commit.ts";
+import {
+  broadcastAppend,
+  broadcastCommit,
+  broadcastHeartbeat,
+  maybeSendAppend,
+  sendAppend,
+} from "./replication.ts";
 
 export const leader: Role = { step, tick };
 
@@ -135,9 +142,11 @@ function receiveAcknowledgement(core: Core, { from, index }: Message, progress: 
     progress.becomeProbe();
     progress.becomeReplicate();
   } else if (progress.state === "replicate") progress.inflights.free(index);
-  if (core.maybeCommit()) {
+  const hasCommitted = core.maybeCommit();
+  if (from === core.id) sendOffers(core, progress.match);
+  if (hasCommitted) {
     releaseWaitingReads(core);
-    broadcastAppend(core);
+    broadcastCommit(core);
   } else if (from !== core.id && progress.canBumpCommit(log.committed)) sendAppend(core, from);
   if (from === core.id) return;
   while (maybeSendAppend(core, from, false));
@@ -180,8 +189,8 @@ function confirmWithQuorum(core: Core, request: Message): void {
   const voters = votersOf(core.members.voters);
   const isAlone = voters.length === 1 && voters[0] === core.id;
   if (isAlone || core.options.reads === "lease")
-    return answerRead(core, request, core.log.committed);
-  core.readIndex.add(request, core.log.committed, core.id);
+    return answerRead(core, request, readableIndex(core));
+  core.readIndex.add(request, readableIndex(core), core.id);
   broadcastHeartbeat(core, request.context);
 }
 

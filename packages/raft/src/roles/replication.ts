@@ -48,6 +48,12 @@ export function broadcastAppend(core: Core): void {
     if (member !== core.id) sendAppend(core, member);
 }
 
+/** A follower with an offer needs no notice. If the offer is lost, a heartbeat has the commit. */
+export function broadcastCommit(core: Core): void {
+  for (const [member, { offered }] of core.members.progress)
+    if (member !== core.id) maybeSendAppend(core, member, offered < core.log.committed);
+}
+
 export function broadcastHeartbeat(core: Core, context: string): void {
   for (const [member, progress] of core.members.progress) {
     if (member === core.id) continue;

@@ -30,6 +30,7 @@ import { foundingPlace, type OrderEvent } from "../order/order.ts";
 import { orderedEntry, stamped } from "../order/stamp.ts";
 import { SyncTimes } from "../order/sync-times.ts";
 import { type EnsembleFacts, nothingRelayed } from "../peers/edge-message.ts";
+import type { PeerFacts } from "../peers/peer-facts.ts";
 import type { PeerMessage } from "../peers/peer-message.ts";
 import { SnapshotExchange } from "../snapshots/snapshot-exchange.ts";
 import type { Restorer } from "../snapshots/snapshot-receiving.ts";
@@ -62,6 +63,8 @@ export class RaftOrder implements Engine {
   readonly #leaders: LeaderCount;
   readonly #exchange: SnapshotExchange;
   readonly #earlyElection: EarlyElection;
+  /** The linked members whose build knows early commit. */
+  readonly #takingOffers: Set<MemberId> = new Set();
 
   /** @param start an empty log for a member that waits for `found`, or for members that add it */
   constructor(options: RaftOrderOptions, state: RaftOrderState, start: RaftStart) {
@@ -76,7 +79,10 @@ export class RaftOrder implements Engine {
     const { id, times, sizes } = options;
     const { random, store } = state;
     const raft = new Raft(
-      raftOptions(id, times, sizes, random, () => store.newest!),
+      {
+        ...raftOptions(id, times, sizes, random, () => store.newest!),
+        offersTo: (voter) => this.#takingOffers.has(voter),
+      },
       start,
     );
     this.#raft = raft;
@@ -209,7 +215,10 @@ export class RaftOrder implements Engine {
     this.#earlyElection.tick();
   }
 
-  linked(): void {} // Consensus contacts all its members, linked or not.
+  linked({ member, takesOffers = false }: PeerFacts): void {
+    if (takesOffers) this.#takingOffers.add(Number(member));
+    else this.#takingOffers.delete(Number(member));
+  }
 
   receive(peer: string, received: PeerMessage): void {
     const from = Number(peer);
@@ -228,6 +237,7 @@ export class RaftOrder implements Engine {
   /** Prepares an election if the leader is lost. */
   lost(peer: string): void {
     const member = Number(peer);
+    this.#takingOffers.delete(member);
     this.#exchange.lost(member);
     this.#raft.reportUnreachable(member);
     if (this.#raft.lead !== member || this.#raft.role !== "follower") return;
@@ -388,7 +398,7 @@ export class RaftOrder implements Engine {
     this.#leaders.note(this.#raft);
     if (member !== null) this.#earlyElection.cancel();
     if (this.#raft.role !== "leader") this.#exchange.stopSending();
-    this.#barriers.again();
+    this.#barriers.restart();
     this.#state.deliver(this.#announced);
   }
 }

@@ -76,10 +76,6 @@ export class Feeder {
     return this.#feeds.size < edgesMax;
   }
 
-  get size(): number {
-    return this.#feeds.size;
-  }
-
   has(edge: string): boolean {
     return this.#feeds.has(edge);
   }

@@ -5,7 +5,6 @@
 
 import type { EnsembleTable } from "@copse/tree";
 import type { Agenda } from "../agenda.ts";
-import { CommitNotices, isAcknowledgement } from "../consensus/commit-notices.ts";
 import type { PeerMessage } from "../peers/peer-message.ts";
 import type { Mesh } from "../ports.ts";
 import type { Trace } from "../trace.ts";
@@ -16,12 +15,9 @@ import { traceMembers } from "./upkeep.ts";
 interface OutboxSources {
   readonly peers: Pick<Peers, "statusFor">;
   readonly roster: Pick<Roster, "places" | "ownAddress">;
-  /** True if no client of this member waits for the next commit. */
-  readonly isPatient?: () => boolean;
 }
 
 export class PeerOutbox {
-  readonly notices: CommitNotices = new CommitNotices();
   readonly #mesh: Mesh;
   readonly #trace: Trace | null;
   #messages: Map<string, PeerMessage[]> = new Map();
@@ -45,9 +41,7 @@ export class PeerOutbox {
   addOrder(to: string, sent: PeerMessage): void {
     if (sent.kind === "raft" && sent.message.kind === "vote-reply")
       this.add(to, this.#sources!.peers.statusFor(to));
-    if (isAcknowledgement(sent) && this.#sources!.isPatient?.())
-      this.add(to, { kind: "raft", message: sent.message, touched: sent.touched, isPatient: true });
-    else this.add(to, sent);
+    this.add(to, sent);
   }
 
   add(to: string, message: PeerMessage): void {
@@ -68,10 +62,6 @@ export class PeerOutbox {
   #send(): void {
     const messages = this.#messages;
     this.#messages = new Map();
-    for (const [to, sent] of messages) {
-      if (this.#mesh.sendCommitNotice && this.notices.mayWait(to, sent))
-        this.#mesh.sendCommitNotice(to, sent.at(-1)!);
-      else this.#mesh.send(to, sent);
-    }
+    for (const [to, sent] of messages) this.#mesh.send(to, sent);
   }
 }

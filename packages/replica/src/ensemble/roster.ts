@@ -79,7 +79,7 @@ export class Roster {
       founders: founders.map(({ id }) => id).sort(),
       reads: this.#reads,
       time: time.told,
-      ...(this.#options.isEdge === true ? { isEdge: true } : {}),
+      ...(this.#options.isEdge === true ? { isEdge: true } : { takesOffers: true }),
       ...(migrator === null ? {} : { canMoveTo: migrator.to }),
     };
   }

@@ -83,7 +83,17 @@ export class Barriers {
     return over.flatMap(({ tickets }) => tickets.map(({ number }) => number));
   }
 
-  /** Repeats a request after a change of leader. */
+  /**
+   * Asks again for all tickets, after a change of leader. An answer may name an entry that was only
+   * offered, and the log of the next leader may never get that long.
+   */
+  restart(): void {
+    this.again();
+    this.#waiting = [...this.#answered.flatMap(({ tickets }) => tickets), ...this.#waiting];
+    this.#answered = [];
+  }
+
+  /** Repeats the open request. */
   again(): void {
     if (this.#asked === null) return;
     this.#waiting = [...this.#asked.tickets, ...this.#waiting];

@@ -26,6 +26,8 @@ export interface PeerFacts {
   /** The state's time, in ms since the epoch; 0 if unknown. */
   readonly time: number;
   readonly isEdge?: boolean;
+  /** True if it can commit early. An older build would close the link at an offer. */
+  readonly takesOffers?: boolean;
   readonly canMoveTo?: EngineName;
 }
 

@@ -42,8 +42,6 @@ export type PeerMessage =
       readonly kind: "raft";
       readonly message: Message;
       readonly touched: readonly string[];
-      /** In an acknowledgement: no client of the sender waits for the next commit. */
-      readonly isPatient?: true;
     }
   /** Offers a snapshot; the answer is the first piece that the receiver needs. */
   | {
@@ -149,9 +147,7 @@ function decode(head: MessageHead, nextLines: NextLines): PeerMessage {
     case "raft": {
       const message = decodeMessage(head["message"], nextLines);
       const touched = list(head["touched"]).map(text);
-      return head["isPatient"] === true
-        ? { kind: "raft", message, touched, isPatient: true }
-        : { kind: "raft", message, touched };
+      return { kind: "raft", message, touched };
     }
     case "offer":
       return {
@@ -211,6 +207,7 @@ const kinds: readonly MessageKind[] = [
   "propose",
   "append",
   "append-reply",
+  "commit-offer",
   "vote",
   "vote-reply",
   "pre-vote",

@@ -35,7 +35,6 @@ export class EdgeChannel {
   beside(mesh: PeerMesh): Mesh {
     return {
       send: (peer, messages) => (this.#mesh.isUp(peer) ? this.#mesh : mesh).send(peer, messages),
-      sendCommitNotice: (peer, notice) => mesh.sendCommitNotice(peer, notice),
       connect: (peers, own) => mesh.connect(peers, own),
       leaveFeeder: () => mesh.leaveFeeder?.(),
     };

@@ -19,8 +19,6 @@ import { Handshake, HandshakeError, type HandshakeOptions } from "./peer-handsha
 const handshakeMsMax = 5_000;
 /** Interval of checks for silence: members send something every 250 ms. */
 const checkMs = 250;
-/** A timer of 1 ms may fire at once. Readers on the follower see a write this much later. */
-const noticeMs = 2;
 const silentChecksMax = 6;
 const backlogBytesMax = 268_435_456;
 
@@ -43,8 +41,6 @@ export class PeerLink {
   #seal: Sealer = checksum;
   #why = "the connection closed";
   #isUp = false;
-  #notice: PeerMessage | null = null;
-  #noticeTimer: NodeJS.Timeout | undefined;
   readonly #deadline: NodeJS.Timeout;
   #looking: NodeJS.Timeout | undefined;
   /** A paused process makes no checks, so it cuts no link when it resumes. */
@@ -72,16 +68,7 @@ export class PeerLink {
     });
   }
 
-  sendCommitNotice(notice: PeerMessage): void {
-    if (this.#notice === null) this.#noticeTimer = setTimeout(() => this.send([]), noticeMs);
-    this.#notice = notice;
-  }
-
-  send(given: readonly PeerMessage[]): void {
-    const notice = this.#notice;
-    if (notice !== null) clearTimeout(this.#noticeTimer);
-    this.#notice = null;
-    const messages = notice === null || given.some(isAppend) ? given : [notice, ...given];
+  send(messages: readonly PeerMessage[]): void {
     if (!this.#isUp || this.#socket.destroyed) return;
     const body = bytesOfLines(encodePeerLines(messages));
     if (typeof body === "string") this.#socket.write(encodePeerFrame(body, this.#seal));
@@ -137,9 +124,4 @@ export class PeerLink {
     this.#looking.unref();
     this.#events.onUp(this, { ...met.facts, reads: met.reads }, met.isProved);
   }
-}
-
-/** Every append has the leader's commit index. */
-function isAppend(sent: PeerMessage): boolean {
-  return sent.kind === "raft" && sent.message.kind === "append";
 }

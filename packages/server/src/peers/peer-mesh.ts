@@ -137,10 +137,6 @@ export class PeerMesh implements Mesh {
     this.#up.get(member)?.link.send(messages);
   }
 
-  sendCommitNotice(member: string, notice: PeerMessage): void {
-    this.#up.get(member)?.link.sendCommitNotice(notice);
-  }
-
   connect(peers: readonly PeerPlace[], own: string): void {
     if (own !== "" && peers.length > 0 && this.#server === null && !this.#isStopping) {
       this.listen(own).catch((error: Error) => this.#options.logger.error(error.message));
