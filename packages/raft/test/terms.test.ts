@@ -29,3 +29,19 @@ it.each(["append-reply", "heartbeat-reply", "vote-reply"] as const)(
     expect([raft.role, raft.term]).toEqual(["follower", 5]);
   },
 );
+
+it("[R1] a candidate leads only once its term is durable, or it could win that term twice", () => {
+  const configuration = { ...emptyConfiguration, voters: [1, 2, 3] };
+  const base = { index: 1, term: 1 };
+  const snapshot = () => ({ ...base, configuration });
+  const raft = new Raft(
+    { ...options, id: 1, checksQuorum: false, preVotes: false, snapshot },
+    { hardState: { term: 1, vote: 0, commit: 1 }, base, configuration, entries: [] },
+  );
+  raft.campaign();
+  raft.ready();
+  for (const from of [2, 3]) raft.step(message("vote-reply", { from, to: 1, term: 2 }));
+  expect(raft.role).toBe("candidate");
+  raft.advance();
+  expect(raft.role).toBe("leader");
+});

@@ -41,7 +41,9 @@ function count(core: Core, { from, isRejected, commit, logTerm }: Message): void
   const result = core.countVote(from, !isRejected);
   // A refusal may have shown it the commit of its own removal.
   if (result === "lost" || !core.isPromotable) return core.becomeFollower(core.term, nobody);
-  if (result !== "won") return;
+  // Its own vote proves that the term is durable. Otherwise it could crash, win the same term
+  // again, and give other entries the same places. A member whose disk hangs can't win either.
+  if (result !== "won" || !core.votes.has(core.id)) return;
   if (core.role === "pre-candidate") return startCampaign(core, "election");
   core.becomeLeader();
   broadcastAppend(core);
