@@ -5,20 +5,23 @@
  * Invariants:
  * - The command does not outlive its wrapper. A guard process waits on a pipe that closes when the
  *   wrapper dies. On Windows, Node's job object does that.
- * - A command that exits by itself keeps the daemons that it has started.
+ * - A command that got a signal together with its wrapper gets no second one while it cleans up.
+ * - A command that exits by itself keeps the daemons that it has started. One that is killed had no
+ *   chance to stop its processes, so they are ended.
  */
-import { spawn } from "node:child_process";
+import { type ChildProcess, spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { existsSync } from "node:fs";
-import { constants } from "node:os";
 import { delimiter, join } from "node:path";
 import { isSea } from "node:sea";
 import type { Writable } from "node:stream";
 import { text } from "node:stream/consumers";
+import { setTimeout as sleep } from "node:timers/promises";
 import spawnCommand from "cross-spawn";
-import { exitCode, UsageError } from "./exit-code.ts";
+import { UsageError } from "./exit-code.ts";
 import { marksVariable, ProcessFamily } from "./process-tree.ts";
-import { note } from "./terminal.ts";
+import { exitCodeOf, type SignalWitness, startWitness } from "./signal-witness.ts";
+import { note, repeatedInterrupt } from "./terminal.ts";
 
 export interface SupervisionOptions {
   readonly env?: NodeJS.ProcessEnv;
@@ -32,7 +35,10 @@ export interface SupervisedCommand {
    * @throws UsageError if there is no such command
    */
   readonly ended: Promise<number>;
-  /** Sends SIGTERM to the command, and after its exit to what it has left. It has no time limit. */
+  /**
+   * Sends SIGTERM to the command, and after its exit to what it has left, unless they got the
+   * wrapper's signal themselves. It has no time limit.
+   */
   stop(): void;
   /** Sends SIGTERM to all its processes, and SIGKILL after `graceMs`. It may follow `stop`. */
   kill(): void;
@@ -42,6 +48,11 @@ export interface SupervisedCommand {
 export const guardCommand = "end-orphans";
 /** The wrapper may have used up most of its time before it died. */
 const orphanGraceMsMax = 1_000;
+/** systemd signals the processes of a service one after the other. */
+const signalSpreadMs = 100;
+/** Until SIGTERM follows another signal, which the command may not take as an order to stop. */
+const otherSignalMsMax = 30_000;
+const lastSignal = 31;
 const shell = "/bin/sh";
 /** A shell waits at almost no cost, and becomes copse only if the second line never comes. */
 const guardScript = 'read pid; read over || echo "$pid" | "$@"';
@@ -52,6 +63,7 @@ export function supervise(
 ): SupervisedCommand {
   const mark = randomUUID();
   const guard = startGuard(mark, Math.min(graceMs / 2, orphanGraceMsMax));
+  const witness = startWitness();
   const marks = `${env[marksVariable] ?? ""} ${mark}`.trim();
   // On Windows, `npm` and `vite` are batch files, which Node itself neither finds nor runs.
   const child = spawnCommand(program, args, {
@@ -59,38 +71,88 @@ export function supervise(
     env: { ...env, [marksVariable]: marks },
   });
   guard?.write(`${child.pid ?? ""}\n`);
-  const family = new ProcessFamily(child.pid);
-  let phase: "running" | "stopping" | "over" = "running";
   const exited = new Promise<number>((resolve, reject) => {
     child.once("error", (error: NodeJS.ErrnoException) =>
       reject(isUnknown(program, error) ? new UsageError(`${program}: no such command`) : error),
     );
-    child.once("exit", (code, killed) => resolve(code ?? signalCode(killed)));
+    child.once("exit", (code, killed) => resolve(code ?? exitCodeOf(killed!)));
   });
-  const ended = exited.finally(async () => {
-    if (phase === "stopping") {
-      family.terminateAll();
-      await family.ended();
-    }
-    phase = "over";
-    guard?.end("over\n");
-  });
+  const ending = new CommandEnding(child, new ProcessFamily(child.pid, mark), witness, graceMs);
   return {
-    ended,
-    stop: () => {
-      if (phase !== "running") return;
-      phase = "stopping";
-      family.ask();
-    },
-    kill: () => {
-      if (phase === "over") return;
-      phase = "stopping";
-      family.force(mark, graceMs);
-      // Without `ps`, the family finds nobody.
-      setTimeout(() => child.kill("SIGKILL"), graceMs).unref();
-      void family.ended();
-    },
+    ended: ending.after(exited).finally(() => guard?.end("over\n")),
+    stop: () => ending.stop(),
+    kill: () => ending.kill(),
   };
+}
+
+class CommandEnding {
+  readonly #child: ChildProcess;
+  readonly #family: ProcessFamily;
+  readonly #witness: SignalWitness;
+  readonly #graceMs: number;
+  #isOver = false;
+  /** Null until the command must end. Resolves when it has its first signal. */
+  #signalled: Promise<void> | null = null;
+
+  constructor(child: ChildProcess, family: ProcessFamily, witness: SignalWitness, graceMs: number) {
+    this.#child = child;
+    this.#family = family;
+    this.#witness = witness;
+    this.#graceMs = graceMs;
+  }
+
+  /** Resolves to the exit code when no process is left that must end. */
+  async after(exited: Promise<number>): Promise<number> {
+    try {
+      const code = await exited;
+      // A shell or npm reports the signal that has killed its child in the same way.
+      const wasKilled = code > 128 && code <= 128 + lastSignal;
+      if (wasKilled) await sleep(signalSpreadMs);
+      // The exit may arrive before the wrapper's own copy of the signal.
+      if (this.#signalled === null && (await this.#witness()) !== null) this.stop();
+      if (this.#signalled === null && wasKilled) this.kill();
+      if (this.#signalled === null) return code;
+      await this.#signalled;
+      await this.#family.ended(() => this.#family.terminateOthers());
+      return code;
+    } finally {
+      this.#isOver = true;
+      await this.#witness();
+    }
+  }
+
+  stop(): void {
+    if (!this.#isOver) this.#signalled ??= this.#signalOnce();
+  }
+
+  kill(): void {
+    if (this.#isOver) return;
+    this.#signalled ??= Promise.resolve();
+    this.#family.force(this.#graceMs);
+    // Without `ps`, the family finds nobody.
+    if (this.#isRunning) this.#family.ask();
+    setTimeout(() => this.#child.kill("SIGKILL"), this.#graceMs).unref();
+    void this.#family.ended();
+  }
+
+  get #isRunning(): boolean {
+    return this.#child.exitCode === null && this.#child.signalCode === null;
+  }
+
+  async #signalOnce(): Promise<void> {
+    await sleep(signalSpreadMs);
+    const shared = await this.#witness();
+    if (shared !== null) this.#family.received(shared);
+    if (this.#isRunning) this.#family.ask();
+    if (shared !== null) void this.#insistLater();
+  }
+
+  async #insistLater(): Promise<void> {
+    // The abort only shortens the pause.
+    await sleep(otherSignalMsMax, null, { signal: repeatedInterrupt, ref: false }).catch(() => {});
+    this.#family.stopSparing();
+    if (this.#isRunning) this.#family.ask();
+  }
 }
 
 function startGuard(mark: string, graceMs: number): Writable | undefined {
@@ -113,13 +175,10 @@ export async function endOrphans(mark: string, graceMs: number): Promise<void> {
   if (!/^[\da-f-]{36}$/.test(mark)) throw new UsageError(`only copse itself runs ${guardCommand}`);
   const [pid, over] = (await text(process.stdin)).split("\n");
   if (over) return;
-  const family = new ProcessFamily(Number(pid) > 1 ? Number(pid) : undefined);
-  family.force(mark, graceMs);
+  const family = new ProcessFamily(Number(pid) > 1 ? Number(pid) : undefined, mark);
+  family.force(graceMs);
+  family.ask();
   await family.ended();
-}
-
-function signalCode(signal: NodeJS.Signals | null): number {
-  return signal === null ? exitCode.done : 128 + constants.signals[signal];
 }
 
 /** If PATH has a folder that the user may not read, a failed search ends with EACCES. */

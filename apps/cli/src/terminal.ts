@@ -250,15 +250,26 @@ export function tokenIn(file: string): string {
   }
 }
 
+export const stopSignals = ["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT"] as const;
+/** npm and shells pass on a signal that the terminal has sent to their children too. */
+const sameInterruptMs = 500;
+const repetition = new AbortController();
+/** Aborts at the second signal. */
+export const repeatedInterrupt: AbortSignal = repetition.signal;
+
 /** A second signal ends the command, unless `isProtecting`. */
 export function interruptSignal(isProtecting: () => boolean = () => false): AbortSignal {
   isLasting = true;
   const controller = new AbortController();
-  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const)
-    process.on(signal, () => {
-      if (controller.signal.aborted && !isProtecting()) process.exit(exitCode.unavailable);
-      controller.abort();
-    });
+  let firstAt: number | undefined;
+  const onSignal = (): void => {
+    controller.abort();
+    firstAt ??= performance.now();
+    if (performance.now() - firstAt < sameInterruptMs) return;
+    if (!isProtecting()) process.exit(exitCode.unavailable);
+    repetition.abort();
+  };
+  for (const signal of stopSignals) process.on(signal, onSignal);
   return controller.signal;
 }
 

@@ -6,7 +6,7 @@ import { mkdirSync, rmSync } from "node:fs";
 import { exitCode } from "../exit-code.ts";
 import { SavedFiles } from "../folders/saved-files.ts";
 import { type AppHub, type AppHubTerms, startAppHub } from "../serving/app-hub.ts";
-import { print } from "../terminal.ts";
+import { print, stopSignals } from "../terminal.ts";
 
 interface ParentTerms extends AppHubTerms {
   readonly apply?: string;
@@ -23,7 +23,8 @@ export async function serveParent(json: string): Promise<void> {
   // The parent may be dead.
   process.stderr.on("error", () => {});
   process.stdin.once("end", end).once("error", end).resume();
-  for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, end);
+  // systemd signals app and hub together, but the app needs its hub while it cleans up.
+  for (const signal of stopSignals) process.on(signal, () => {});
   try {
     if (terms.isTemporary === true) {
       // This fails if it exists, so only a new directory is ever removed.
