@@ -2,7 +2,7 @@
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { connect } from "@copse/client";
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { afterEach, beforeEach, expect, it, onTestFinished } from "vitest";
 import { startHub, temporaryFolder } from "../support/hub.ts";
 import { command, freePort, killAll, Process } from "../support/processes.ts";
 
@@ -102,4 +102,42 @@ it("says when a fault holds back the whole folder, and catches up afterwards", a
   expect(line).toContain("no file is applied");
   rmSync(join(app, "config", "shop.json"));
   await running.printed(/created \/config\/other/);
+});
+
+it("is the hub of the commands in its project, unless they name another", async () => {
+  const other = await startHub();
+  onTestFinished(() => other.destroy());
+  save("shop.yaml", "n: 1");
+  const running = dev(["--data", temporaryFolder("elsewhere")]);
+  await running.printed(/serves/);
+  const get = (url?: string): Process =>
+    new Process(process.execPath, [command, "get", "/config/shop"], {
+      cwd: join(app, "config"),
+      env: { ...process.env, COPSE_URL: url },
+    });
+  await get().printed(/\{"n":1\}/);
+  await get(other.url).printed(/NO_NODE/);
+
+  await running.kill9();
+  port = String(await freePort());
+  save("shop.yaml", "n: 2");
+  await dev([]).printed(/serves/);
+  await get().printed(/\{"n":2\}/);
+});
+
+it("ends the session of a dead process soon, but not that of a paused one", async () => {
+  save("shop.yaml", "n: 1");
+  const [, url] = await dev([]).printed(/serves (\S+),/);
+  const hold = async (path: string): Promise<Process> => {
+    const holder = new Process(process.execPath, [command, "--url", url!, "lock", path]);
+    await holder.printed(/locked/);
+    return holder;
+  };
+  (await hold("/locks/paused")).child.kill("SIGSTOP");
+  await (await hold("/locks/dead")).kill9();
+  const client = await connect(url!);
+  onTestFinished(() => client.close());
+  await expect.poll(() => client.exists("/locks/dead"), { timeout: 10_000 }).toBeNull();
+  expect((await client.children("/locks/paused")).children).toHaveLength(1);
+  expect(await client.calls.read({ op: "whoami" }, {})).toMatchObject({ development: true });
 });

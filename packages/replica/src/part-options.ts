@@ -31,8 +31,10 @@ export interface PartOptions
   readonly advice: Advice;
   /** A new value at each start. */
   readonly boot: string;
-  /** Milliseconds between checks of containers and TTL znodes. */
+  /** Milliseconds between checks of containers. */
   readonly reapMs: number;
+  /** For development: the timeout of a session while it has no connection. */
+  readonly lostSessionMs?: number | undefined;
   /** Receives each client's write and each failed credential. */
   readonly audit: Audit | null;
   /** Receives requests that lacked a permission. */

@@ -2,3 +2,13 @@
 export class ConfigError extends Error {
   override readonly name: string = "ConfigError";
 }
+
+/** Another process has the directory or the address that a setting names. */
+export class InUseError extends ConfigError {
+  readonly setting: string;
+
+  constructor(setting: string, value: string, advice?: string) {
+    super(`${setting}: ${value} is in use by another process${advice ? `. ${advice}` : ""}`);
+    this.setting = setting;
+  }
+}

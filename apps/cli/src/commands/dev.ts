@@ -3,10 +3,12 @@
  *
  * Invariant: the hub outlives the command, so that the command can close its sessions.
  */
+
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ConfigError } from "@copse/server";
+import { announceDevHub } from "../dev-address.ts";
 import { exitCode, UsageError } from "../exit-code.ts";
 import { listFolder } from "../folders/folder-listing.ts";
 import { SavedFiles } from "../folders/saved-files.ts";
@@ -22,6 +24,11 @@ export interface DevFlags {
 }
 
 const dataDefault = ".copse/dev";
+/**
+ * A watcher kills the app at each save, and the next process needs its locks. A living client on
+ * this machine reconnects within a tenth of a second.
+ */
+const lostSessionMs = 750;
 /** They belong to another hub, and this hub would refuse them. */
 const credentials = /^COPSE_(TOKEN|TOKEN_FILE|AUTH|SUPER)$/;
 
@@ -36,6 +43,7 @@ export async function dev(command: readonly string[], flags: DevFlags): Promise<
   let stopApplying: (() => Promise<void>) | undefined;
   try {
     if (flags.data === undefined) writeFileSync(join(hub.data, ".gitignore"), "*\n");
+    announceDevHub(hub.url);
     if (apply !== undefined) stopApplying = await new SavedFiles(apply, hub).follow();
     print(`copse serves ${hub.url}, the inspector is at ${hub.page}/`);
     if (interrupt.aborted) process.exitCode = exitCode.interrupted;
@@ -51,10 +59,10 @@ export async function dev(command: readonly string[], flags: DevFlags): Promise<
 async function start({ port, data = dataDefault }: DevFlags): Promise<AppHub> {
   if (data === "") throw new UsageError("--data is empty: give a value, or leave it out");
   try {
-    return await startAppHub({ data, port: port ?? portDefault });
+    return await startAppHub({ data, port: port ?? portDefault }, { lostSessionMs });
   } catch (error) {
     if (port !== undefined || !isInUse(error, "listen")) throw error;
-    return startAppHub({ data });
+    return startAppHub({ data }, { lostSessionMs });
   }
 }
 

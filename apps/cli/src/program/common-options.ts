@@ -1,8 +1,9 @@
 /** The options that all commands share. */
 import { type Command, Option } from "commander";
+import { findDevHub } from "../dev-address.ts";
 import { UsageError } from "../exit-code.ts";
 import { duration } from "../settings/flags.ts";
-import type { SharedFlags } from "../terminal.ts";
+import { note, type SharedFlags } from "../terminal.ts";
 
 /** @throws UsageError if a value is empty */
 export type FlagSource = () => SharedFlags;
@@ -17,6 +18,8 @@ interface Opts {
   readonly timeout: number;
   readonly reconnectTimeout?: number;
 }
+
+const urlDefault = "ws://127.0.0.1:7181";
 
 /** Every command that writes has this option, and refuses an empty path because of it. */
 export function whyOption(): Option {
@@ -59,12 +62,21 @@ export function addConfigOption(command: Command): void {
     command.option("--config <file>", "the hub's settings, in place of --url and --token");
 }
 
+function preferDevHub(program: Command, command: Command): void {
+  if (program.getOptionValueSource("url") !== "default") return;
+  const dev = findDevHub();
+  if (dev === null) return;
+  if (dev.isRunning) program.setOptionValueWithSource("url", dev.url, "default");
+  else if (isWriting(command) && program.opts<Opts>().output === "text")
+    note(`copse: this project's copse dev is not running, so this goes to ${urlDefault}`);
+}
+
 export function addCommonOptions(program: Command): FlagSource {
   program
     .addOption(
       new Option("--url <url>", "one or more members, separated by commas")
         .env("COPSE_URL")
-        .default("ws://127.0.0.1:7181"),
+        .default(urlDefault, `this project's copse dev, or else ${urlDefault}`),
     )
     .addOption(
       new Option("-o, --output <form>", "text or json").choices(["text", "json"]).default("text"),
@@ -105,6 +117,7 @@ export function addCommonOptions(program: Command): FlagSource {
   program.hook("preAction", async (_, command) => {
     why = command.opts<{ why?: string }>().why;
     const { config } = command.optsWithGlobals<{ config?: string }>();
+    if (config === undefined) preferDevHub(program, command);
     if (config === undefined || !takesHubConfig(command)) return;
     // Lazy: it loads the code of a server.
     const { accessTo } = await import("../setup/hub-access.ts");

@@ -5,7 +5,7 @@
  * to this hub and no other.
  */
 import { setTimeout as sleep } from "node:timers/promises";
-import { ConfigError, settingTable } from "@copse/server";
+import { InUseError, type ServerConfig, settingTable } from "@copse/server";
 import { type ServingProcess, startServing } from "../commands/serve.ts";
 import { UsageError } from "../exit-code.ts";
 import type { AppliedHub } from "../folders/saved-files.ts";
@@ -31,7 +31,10 @@ const handOverPausesMs = [200, 400, 800, 1_600];
 const connectMsMax = 30_000;
 
 /** @throws UsageError, ConfigError, CorruptLogError */
-export async function startAppHub(terms: AppHubTerms): Promise<AppHub> {
+export async function startAppHub(
+  terms: AppHubTerms,
+  rest: Partial<ServerConfig> = {},
+): Promise<AppHub> {
   const { config } = terms;
   // Not `process.env.NODE_ENV`, which a bundler may replace.
   const { NODE_ENV: mode } = process.env;
@@ -39,7 +42,7 @@ export async function startAppHub(terms: AppHubTerms): Promise<AppHub> {
     throw new UsageError(
       "with NODE_ENV=production, a hub needs a config from copse init, for startHub or copse serve: replicas that each start a hub would have two holders for each lock",
     );
-  const { server, complete, flags, stop } = await afterHandOver(flagsOf(terms));
+  const { server, complete, flags, stop } = await afterHandOver(flagsOf(terms), rest);
   const host = complete.host.replace(/^\[|\]$/g, "").replace(/^(0\.0\.0\.0|::)$/, "127.0.0.1");
   const direct = `ws://${host.includes(":") ? `[${host}]` : host}:${server.port}`;
   // A certificate is valid only for the advertised name.
@@ -79,18 +82,21 @@ function flagsOf({ port, data, config }: AppHubTerms): ServeFlags {
     : moved;
 }
 
-async function afterHandOver(flags: ServeFlags): Promise<ServingProcess> {
+async function afterHandOver(
+  flags: ServeFlags,
+  rest: Partial<ServerConfig>,
+): Promise<ServingProcess> {
   for (const pauseMs of handOverPausesMs) {
     try {
-      return await startServing(flags);
+      return await startServing(flags, rest);
     } catch (error) {
       if (!isInUse(error, "data")) throw error;
       await sleep(pauseMs);
     }
   }
-  return startServing(flags);
+  return startServing(flags, rest);
 }
 
 export function isInUse(error: unknown, setting: "data" | "listen"): boolean {
-  return error instanceof ConfigError && new RegExp(`^${setting}: .* in use`).test(error.message);
+  return error instanceof InUseError && error.setting === setting;
 }

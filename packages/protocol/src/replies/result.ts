@@ -111,6 +111,8 @@ export interface Results extends WriteResults {
     readonly identities: readonly { readonly scheme: string; readonly id: string }[];
     readonly admin: boolean;
     readonly rootOpen?: true;
+    /** The hub of `copse dev`, where workers are killed at each save. */
+    readonly development?: true;
     readonly expiresAt?: number;
   };
   explain: Explanation;

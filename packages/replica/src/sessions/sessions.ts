@@ -37,6 +37,7 @@ export interface SessionsState {
   readonly roster: Pick<Roster, "others">;
   /** Sessions that this member served last, without a connection now. */
   readonly lost: Set<string>;
+  readonly lostSessionMs?: number | undefined;
   readonly tally: Tally;
   readonly trace: Trace | null;
 }
@@ -56,12 +57,17 @@ export class Sessions {
     this.#expiry = new SessionExpiry(this.#tickedAt);
   }
 
+  get isForDevelopment(): boolean {
+    return this.#state.lostSessionMs !== undefined;
+  }
+
   /** Replaces the session's earlier connection. */
   admitted(connection: Connection, isResumed: boolean): void {
     const { identityExpiry, trace } = this.#state;
     if (connection.session !== null) {
       this.#bySession.set(connection.session.id, connection);
       this.#state.lost.delete(connection.session.id);
+      if (this.#state.lostSessionMs !== undefined) this.#goOn(connection.session.id);
     }
     trace?.tell({ kind: "client-connected", ...connection.who, isResumed });
     identityExpiry.admitted(connection);
@@ -217,10 +223,12 @@ export class Sessions {
       if (memberOf(connection) === member) this.#goOn(id);
   }
 
-  /** Restarts the timer of a session that proved to be alive before its expiry was applied. */
+  /** Restarts a session's timer, even if its expiry has been proposed. */
   #goOn(id: string): void {
     const session = this.#state.tree.sessions.get(id);
-    if (session !== undefined) this.#expiry.start(id, session.timeoutMs, this.#state.clock.now());
+    if (session === undefined) return;
+    const { clock, lost, lostSessionMs = session.timeoutMs } = this.#state;
+    this.#expiry.start(id, lost.has(id) ? lostSessionMs : session.timeoutMs, clock.now());
   }
 
   #fence(session: string): void {
@@ -244,6 +252,7 @@ export class Sessions {
     const isHere = connection.startsWith(`${member}.`);
     if (isHere && !this.#bySession.has(session)) lost.add(session);
     else lost.delete(session);
+    if (this.#state.lostSessionMs !== undefined) this.#goOn(session);
   }
 
   /** Finds sessions without a connection to any member, as far as this one knows. */

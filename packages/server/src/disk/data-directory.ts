@@ -7,7 +7,7 @@ import { createHash } from "node:crypto";
 import * as fs from "node:fs";
 import * as net from "node:net";
 import { join, relative } from "node:path";
-import { ConfigError } from "../config-error.ts";
+import { ConfigError, InUseError } from "../config-error.ts";
 import { type DirectoryIdentity, identityFile, readIdentity, writeIdentity } from "./identity.ts";
 import { finishReplacement, identityFolder } from "./replacement.ts";
 
@@ -97,7 +97,7 @@ function closeToOthers(path: string): void {
 async function acquireLock(path: string, token: () => string): Promise<net.Server> {
   const lock = await (process.platform === "win32" ? lockPipe(path) : lockSocket(path, token));
   if (lock !== null) return lock;
-  throw new ConfigError(`data: ${path} is in use by another process. Is copse running already?`);
+  throw new InUseError("data", path, "Is copse running already?");
 }
 
 async function lockPipe(path: string): Promise<net.Server | null> {

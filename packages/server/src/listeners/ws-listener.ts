@@ -22,7 +22,7 @@ import { failoverHeader, passedOn } from "../clients/failover.ts";
 import type { CompressedValues } from "../compression/compressed-values.ts";
 import { Inflations } from "../compression/inflations.ts";
 import { acceptance, offersDeflate } from "../compression/offer.ts";
-import { ConfigError } from "../config-error.ts";
+import { ConfigError, InUseError } from "../config-error.ts";
 import { certificateProof } from "../credentials/certificate.ts";
 import type { Address, ClientTls } from "../endpoint.ts";
 import { answerSafely } from "../http/failure.ts";
@@ -302,9 +302,8 @@ export function addressRefused(
   { host, port }: Address,
   code = "EADDRINUSE",
 ): ConfigError {
-  return new ConfigError(
-    `${setting}: ${host}:${port} ${code === "EADDRINUSE" ? "is in use by another process" : `can't be used (${code})`}`,
-  );
+  if (code === "EADDRINUSE") return new InUseError(setting, `${host}:${port}`);
+  return new ConfigError(`${setting}: ${host}:${port} can't be used (${code})`);
 }
 
 function joinHeader(header: string | string[] | undefined): string | undefined {

@@ -69,6 +69,11 @@ export interface ServerConfig extends SettingFields {
   readonly peerSecret: string | null;
   readonly peerTls: PeerTls | null;
   readonly times: ElectionTimes;
+  /**
+   * Ends a session this long after its connection has closed. Only for `copse dev`, and no setting,
+   * because a client that is cut off trusts its locks for longer.
+   */
+  readonly lostSessionMs?: number | undefined;
   readonly superHash: string | null;
   readonly identityFile: string | null;
   /** Applies if the identity file does not set it; null for the safe default. */

@@ -45,6 +45,7 @@ export function memberSettings(
     timeoutMsDefault,
     reapMs,
     compareMs,
+    lostSessionMs: config.lostSessionMs,
     heldFormat: config.heldFormat,
     migrator: config.migrator,
     historyBytes,
