@@ -360,3 +360,67 @@ describe("explain", () => {
     );
   });
 });
+
+describe("[P4] a page", () => {
+  const readable = (path: string, identity: Message = everyone): Message => ({
+    path,
+    allow: [{ perms: ["read"], ...identity }],
+  });
+
+  async function createHidden(thousands: number): Promise<void> {
+    for (let batch = 0; batch < thousands; batch++) {
+      const ops = Array.from({ length: 1_000 }, (_, at) => ({
+        op: "create",
+        path: `/t/${"bsx"[at % 3]}-secret-${batch}-${at}`,
+      }));
+      expect(code(await root.ask({ op: "multi", ops }))).toBe("done");
+    }
+  }
+
+  test("of children is the same with and without hidden siblings", async () => {
+    for (const path of ["/t", "/t/ada", "/t/public", "/t/t1"])
+      await root.ask({ op: "create", path });
+    await rule(
+      readable("/t"),
+      readable("/*/public"),
+      readable("/t/{user}", { scheme: "token", id: "acme:{user}" }),
+      readable("/t/{tenant}/**", { scheme: "claim", id: "acme:tenant={tenant}" }),
+    );
+    const kinds = [{}, { limit: 1 }, { limit: 2, stats: true }, { limit: 1, contains: "secret" }];
+    const requests = [undefined, "ada", "c", "t1", "y"].flatMap((after) =>
+      kinds.map((kind) => ({ op: "children", path: "/t", after, ...kind })),
+    );
+    const pages = async (): Promise<Message[]> => {
+      const replies = await Promise.all(requests.map((request) => ada.ask(request)));
+      return replies.map(({ children, more, after }) => ({ children, more, after }));
+    };
+    const alone = await pages();
+    expect(alone[0]).toEqual({ children: ["ada", "public", "t1"] });
+    await createHidden(4);
+    expect(await pages()).toEqual(alone);
+  });
+
+  test("of quotas has no `more` for hidden quotas", async () => {
+    await root.ask({ op: "create", path: "/copse/quota" });
+    for (const name of ["public", "secret"])
+      await root.ask({ op: "create", path: `/copse/quota/${name}`, data: '{"count":9}' });
+    await rule(readable("/public"));
+    const page = await ada.ask({ op: "quotas", limit: 1 });
+    expect(page["quotas"]).toMatchObject([{ path: "/public" }]);
+    expect(page["more"]).toBeFalsy();
+  });
+
+  test("of a search goes on after a hidden znode without naming it", async () => {
+    for (const path of ["/t", "/t/zebra"]) await root.ask({ op: "create", path });
+    await createHidden(11);
+    const admin = { path: "/", allow: [{ ...operator, scheme: "token", id: "acme:ada" }] };
+    await rule(admin, readable("/t"), readable("/t/zebra"));
+    const search = { op: "search", path: "/t", contains: "e" };
+    const { after } = await ada.ask(search);
+    expect(after).not.toContain("secret");
+    expect(await ada.ask({ ...search, after })).toMatchObject({
+      paths: ["/t/zebra"],
+      looked: 1_001,
+    });
+  });
+});

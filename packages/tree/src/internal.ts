@@ -1,5 +1,6 @@
 /** Exports for copse's own packages. These names may change in any release. */
 export { mayWrite } from "./access/single-write.ts";
+export { specialNamesAt } from "./access/special-names.ts";
 export { type Canary, canaryOf } from "./canaries.ts";
 export {
   type DeclaredFormat,

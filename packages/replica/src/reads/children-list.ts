@@ -9,7 +9,6 @@ import {
   type Children,
   type ChildrenWriter,
   type Fields,
-  joinPath,
   type Refusal,
   refuse,
   reservedRoot,
@@ -21,6 +20,7 @@ import {
 import { statOf, type Tree, type Znode } from "@copse/tree";
 import { reservedKindAt } from "@copse/tree/internal";
 import type { Reader } from "./reader.ts";
+import { shownChildren } from "./shown-children.ts";
 import type { SlicedWriter } from "./sliced-read.ts";
 
 /** Items of one request: about 1 ms to read. */
@@ -35,14 +35,11 @@ const pageUnits = 2_097_152;
 /** Costs relative to a name. */
 const statCost = 10;
 const ruleCost = 5;
-/** Names read beyond a page, because rules may hide some. */
-const spareNames = 1_024;
 /** Names encoded between two reads of the clock. */
 const namesPerLook = 512;
 
 export class ChildrenList implements SlicedWriter {
   readonly #read: Children;
-  readonly #reader: Reader;
   readonly #stat: WrittenStat;
   readonly #list: ChildrenWriter;
   /** Only the names are used later; they never change. */
@@ -55,7 +52,7 @@ export class ChildrenList implements SlicedWriter {
   #next = 0;
 
   constructor(
-    { rules }: Tree,
+    tree: Tree,
     znode: Znode,
     read: Children,
     stat: WrittenStat,
@@ -63,32 +60,28 @@ export class ChildrenList implements SlicedWriter {
     budget: ListBudget,
   ) {
     this.#read = read;
-    this.#reader = reader;
     this.#stat = stat;
     this.#list = reader.replies.children();
     this.#isFiltered =
       read.contains !== undefined ||
-      rules !== null ||
+      tree.rules !== null ||
       read.path === reservedRoot ||
       reservedKindAt(read.path) !== undefined;
-    const { limit, after, stats } = read;
-    const most =
-      limit === null || read.contains !== undefined
-        ? listedMax
-        : limit + (this.#isFiltered ? spareNames : 0);
+    const { limit, stats } = read;
+    const most = limit === null || read.contains !== undefined ? listedMax : limit;
     const cost = stats ? statCost : this.#isFiltered ? ruleCost : 1;
     const count = Math.max(0, Math.min(most, Math.ceil(budget.left / cost)));
-    const looked = znode.children?.copyAfter(after, count + 1) ?? [];
-    this.#isCut = looked.length > count;
+    const { znodes: looked, checks } =
+      count === 0 ? { znodes: [], checks: 0 } : shownChildren(tree, znode, read, reader, count + 1);
+    this.#isCut = count === 0 ? znode.numChildren > 0 : looked.length > count;
     if (this.#isCut) looked.pop();
-    budget.left -= looked.length * cost;
+    budget.left -= Math.max(looked.length * cost, Math.min(checks, znode.numChildren) * ruleCost);
     this.#znodes = looked;
     this.#stats = stats ? looked.map(statOf) : [];
   }
 
   write(turn: TurnLeft): Fields | Refusal | null {
     const { limit, path, stats, after } = this.#read;
-    const { visibility, caller } = this.#reader;
     const list = this.#list;
     const wanted = this.#read.contains?.toLowerCase();
     if (this.#isCut && limit === null) return tooMany(path);
@@ -100,8 +93,7 @@ export class ChildrenList implements SlicedWriter {
         wanted === undefined ||
         name.toLowerCase().includes(wanted) ||
         (this.#read.folders === true && (this.#stats[this.#next]?.numChildren ?? 0) > 0);
-      if (isWanted && (!this.#isFiltered || visibility.isShown(joinPath(path, name), caller)))
-        list.add(name, stats ? this.#stats[this.#next] : undefined);
+      if (isWanted) list.add(name, stats ? this.#stats[this.#next] : undefined);
       if (++this.#next % namesPerLook === 0 && turn.isOver) return null;
     }
     return this.#isCut ? this.#page(after) : list.end(this.#stat, false, null);

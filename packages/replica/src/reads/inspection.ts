@@ -35,7 +35,7 @@ import { search } from "./search.ts";
 
 export interface InspectionSources {
   readonly connections: Iterable<Connection> & { get(number: number): Connection | undefined };
-  readonly sessions: Pick<Sessions, "nameOf" | "remainingMs" | "isLost">;
+  readonly sessions: Pick<Sessions, "nameOf" | "remainingMs" | "isLost" | "isForDevelopment">;
   readonly watches: Pick<WatchTable, "watchersOf">;
   readonly observed: Observations;
   readonly recent: RecentChanges;
@@ -255,8 +255,8 @@ function shownQueues(
   let room = placesMax;
   for (const queue of isNotable === true ? notableQueues(tree) : tree.queues.after(after)) {
     const { path, heldSince } = queue;
-    if (items.length === size) return { items, more: true };
     if (!isShown(path)) continue;
+    if (items.length === size) return { items, more: true };
     const places = queue
       .places(Math.max(1, room))
       .filter((place) => isShown(place.path))

@@ -135,6 +135,7 @@ function answer(
         identities: all,
         admin: reader.isAdmin,
         ...exposed,
+        ...(reader.inspected.sessions.isForDevelopment && { development: true as const }),
         ...ends,
       });
     }
@@ -262,11 +263,13 @@ function page<T>(
 ): Fields | Refusal {
   let looked = 0;
   for (const item of all) {
+    const one = shown(item);
+    // `more` must not tell of a hidden item.
+    if (one === null) continue;
     if (limit !== null && (items.count >= limit || items.units > pageUnits)) return items.end(true);
     if (++looked > listedMax || items.units > serverFrameBytesMax)
       return refuse("TOO_LARGE", `${op}: too much for one reply; ask for pages`);
-    const one = shown(item);
-    if (one !== null) items.add(one);
+    items.add(one);
   }
   return items.end(false);
 }

@@ -2,7 +2,8 @@
  * Finds names below a path that contain a string, ignoring case.
  *
  * Invariants: one request looks at a limited number of znodes, so none blocks the loop for long.
- * The next continues after the last path, so nothing is kept between requests.
+ * The next continues after the last path, so nothing is kept between requests. In that cursor, a
+ * hidden name is replaced by its rank among its siblings.
  */
 import { joinPath } from "@copse/protocol";
 import type { Tree, Znode } from "@copse/tree";
@@ -26,6 +27,7 @@ const looksMax = 10_000;
 /** UTF-16 units of names checked by one request. */
 const unitsMax = 1_000_000;
 const pathsMax = 1_000;
+const rankPattern = /^~rank-(\d+)$/;
 
 interface SearchLevel {
   readonly path: string;
@@ -45,10 +47,10 @@ export function search(
   const levels = levelsBehind(tree, path, after);
   let looked = 0;
   let units = 0;
-  let last = after;
+  let last = path;
   for (let level = levels.at(-1); level !== undefined; level = levels.at(-1)) {
     if (looked >= looksMax || units >= unitsMax || paths.length >= size)
-      return { paths, looked, after: last };
+      return { paths, looked, after: cursorOf(tree, path, last, isShown) };
     const { done, value: znode } = level.children.next();
     if (done === true) {
       levels.pop();
@@ -63,6 +65,28 @@ export function search(
   return { paths, looked, after: null };
 }
 
+function namesBelow(top: string, path: string): readonly string[] {
+  return path.slice(top === "/" ? 1 : top.length + 1).split("/");
+}
+
+function cursorOf(
+  tree: Tree,
+  top: string,
+  last: string,
+  isShown: (path: string) => boolean,
+): string {
+  const isLastShown = isShown(last);
+  let path = top;
+  let cursor = top;
+  for (const name of namesBelow(top, last)) {
+    const rank = tree.find(path)!.children!.countWhile((sibling) => sibling.name < name);
+    path = joinPath(path, name);
+    const isNamed = (isLastShown || isShown(path)) && !rankPattern.test(name);
+    cursor = joinPath(cursor, isNamed ? name : `~rank-${rank}`);
+  }
+  return cursor;
+}
+
 /** Returns the levels after a position, innermost last. */
 function levelsBehind(tree: Tree, top: string, after: string | null): SearchLevel[] {
   let znode = tree.find(top);
@@ -71,8 +95,12 @@ function levelsBehind(tree: Tree, top: string, after: string | null): SearchLeve
     return znode.children === null ? [] : [{ path: top, children: znode.children.after(null) }];
   const levels: SearchLevel[] = [];
   let path = top;
-  for (const name of after.slice(top === "/" ? 1 : top.length + 1).split("/")) {
+  for (const segment of namesBelow(top, after)) {
     if (znode?.children == null) return levels;
+    const rank = Number(rankPattern.exec(segment)?.[1] ?? -1);
+    const name: string | undefined =
+      rank < 0 ? segment : znode.children.slice(rank, rank + 1)[0]?.name;
+    if (name === undefined) return levels;
     levels.push({ path, children: znode.children.after(name) });
     znode = znode.child(name);
     path = joinPath(path, name);
