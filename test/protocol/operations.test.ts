@@ -136,15 +136,40 @@ describe("create", () => {
     }
   });
 
+  it("a ttl follows writes, children, refused txns and restarts, to the second", async () => {
+    const ensemble = await testEnsemble();
+    const copse = await ensemble.connect();
+    for (const path of ["/top/written", "/top/parent", "/top/refused"])
+      await copse.create(path, null, { ttl: 10_000, parents: true });
+    await copse.create("/top/parent/child");
+    const leftAfter = async (ms: number): Promise<string[]> => {
+      await ensemble.advance(ms);
+      return (await ensemble.until(copse.children("/top"))).children;
+    };
+    expect(await leftAfter(9_500)).toHaveLength(3);
+    await copse.set("/top/written", "x");
+    const refused = copse.multi([
+      { op: "set", path: "/top/refused", data: "x" },
+      { op: "create", path: "/top/refused/child" },
+      { op: "delete", path: "/missing" },
+    ]);
+    await expect(refused).rejects.toMatchObject({ code: "NO_NODE" });
+    expect(await leftAfter(1_000)).toEqual(["parent", "written"]);
+    await copse.delete("/top/parent/child");
+    expect(await leftAfter(1_000)).toEqual(["written"]);
+    ensemble.restart();
+    expect(await leftAfter(9_000)).toEqual([]);
+    await ensemble.close();
+  });
+
   it("znodes with a ttl end soon after it, however many there are", async () => {
-    const reapMs = 60_000;
-    const ensemble = await testEnsemble({ reapMs });
+    const ensemble = await testEnsemble();
     const copse = await ensemble.connect();
     const ops = Array.from({ length: 5_000 }, (_, at) => ({
       ...{ op: "create" as const, path: `/n${at}`, ttl: 1_000 },
     }));
     await ensemble.until(copse.multi(ops));
-    await ensemble.advance(reapMs + 10_000);
+    await ensemble.advance(2_000);
     expect(await ensemble.until(copse.children("/"))).toMatchObject({ children: ["copse"] });
     await ensemble.close();
   });

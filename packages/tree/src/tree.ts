@@ -36,6 +36,7 @@ import { AsideBudget, copier, MomentView, TreeReader } from "./reader.ts";
 import type { RecentSet } from "./recent-set.ts";
 import { type Session, type SessionTable, sessionTable } from "./session-table.ts";
 import { BrokenLocks } from "./transient.ts";
+import { TtlIndex } from "./ttl-index.ts";
 import {
   addBytes,
   bareZnode,
@@ -73,6 +74,7 @@ const replaced = [
   "sessions",
   "restricted",
   "reapable",
+  "ttls",
   "transientFolders",
   "brokenLocks",
   "sweptFolders",
@@ -98,7 +100,9 @@ export class Tree {
   sessions: SessionTable = sessionTable();
   /** The number of znodes that not all callers may read. */
   restricted = 0;
+  /** The containers. */
   reapable: Set<Znode> = new Set();
+  ttls: TtlIndex = new TtlIndex();
   transientFolders = 0;
   brokenLocks: BrokenLocks = new BrokenLocks();
   /**
@@ -200,6 +204,7 @@ export class Tree {
     this.acls = new AclTable();
     this.creators = new Creators();
     this.reapable.clear();
+    this.ttls = new TtlIndex();
     this.transientFolders = 0;
     this.queues = new Queues();
     this.#count(root, 1);
@@ -249,12 +254,13 @@ export class Tree {
 
   setValue(znode: Znode, path: string, value: Value | null, zxid: number): void {
     this.#keep(path, znode);
-    if (this.#journal !== null) this.#journal.push(undoOfValue(znode, this.jobs));
+    if (this.#journal !== null) this.#journal.push(undoOfValue(znode, this));
     addBytes(znode, (value?.bytes ?? 0) - znode.dataLength);
     znode.value = besideHeap(value, this.texts);
     znode.mzxid = zxid;
     znode.mtime = this.time;
     znode.version = nextVersion(znode.version);
+    this.ttls.update(znode);
     this.jobs.update(znode);
     this.#noteQuota(path, value);
     if (path === rulesPath) this.#noteRules(value);
@@ -438,7 +444,9 @@ export class Tree {
     const { creator, kind } = znode;
     if (creator !== null)
       this.creators.count(creator, delta, znode.dataLength, kind.owner !== null);
-    if (!znode.kind.isContainer && znode.kind.ttl === 0) return;
+    this.ttls.update(znode);
+    if (znode.parent !== null) this.ttls.update(znode.parent);
+    if (!kind.isContainer) return;
     if (kind === transient) this.transientFolders += delta;
     else if (delta > 0) this.reapable.add(znode);
     else this.reapable.delete(znode);
@@ -457,11 +465,12 @@ function undoOfCounts(parentState: ParentState): () => void {
   return () => Object.assign(parentState, { pzxid, cversion, size, creations });
 }
 
-function undoOfValue(znode: Znode, jobs: JobIndex): () => void {
+function undoOfValue(znode: Znode, { jobs, ttls }: Tree): () => void {
   const { value, mzxid, mtime, version } = znode;
   return () => {
     addBytes(znode, (value?.bytes ?? 0) - znode.dataLength);
     Object.assign(znode, { value, mzxid, mtime, version });
     jobs.update(znode);
+    ttls.update(znode);
   };
 }

@@ -1,16 +1,17 @@
 /**
  * The coordinator finds containers and TTL znodes that are due, and proposes their removal, a
- * limited number at a time.
+ * limited number at a time. TTL znodes come from an index at each tick, and containers from a scan
+ * every `reapMs`.
  *
  * Invariant: it only proposes. The tree checks the znode again, by the entry's time.
  */
-import { isReapable, pathOf, type Tree } from "@copse/tree";
+import { isReapable, pathOf, type Tree, type TxnResult, type Znode } from "@copse/tree";
 import type { Proposals } from "../order/proposals.ts";
 import type { StateTime } from "../order/state-time.ts";
 import type { Clock } from "../ports.ts";
 
 const proposalsMax = 1_000;
-/** Milliseconds before the next ones if there are more. */
+/** Before the next proposals if more containers are due, or if the last ones were lost. */
 const pauseMsMax = 1_000;
 
 interface ReaperState {
@@ -23,26 +24,52 @@ interface ReaperState {
 
 export class Reaper {
   readonly #state: ReaperState;
-  #nextAt: number;
+  #containersAt: number;
+  #ttlsAt = 0;
 
   constructor(state: ReaperState) {
     this.#state = state;
-    this.#nextAt = state.clock.now() + state.reapMs;
+    this.#containersAt = state.clock.now() + state.reapMs;
   }
 
   tick(): void {
-    const { tree, proposals, clock, time, reapMs } = this.#state;
-    if (clock.now() < this.#nextAt) return;
-    this.#nextAt = clock.now() + reapMs;
-    const now = time.now();
+    const now = this.#state.clock.now();
+    if (now >= this.#ttlsAt) this.#reapTtls();
+    if (now >= this.#containersAt) this.#reapContainers(now);
+  }
+
+  #reapTtls(): void {
+    const { tree, time, clock } = this.#state;
+    const stateTime = Math.floor(time.peek());
+    let applied = 0;
+    const proposed = this.#propose(tree.ttls.expiredAt(stateTime), stateTime, (result) => {
+      if (++applied < proposed) return;
+      this.#ttlsAt = 0;
+      if (proposed === proposalsMax && result?.outcome === "done") this.#reapTtls();
+    });
+    // Until they are applied, the index would give the same znodes again.
+    if (proposed > 0) this.#ttlsAt = clock.now() + pauseMsMax;
+  }
+
+  #reapContainers(now: number): void {
+    const { tree, time, reapMs } = this.#state;
+    const isCut = this.#propose(tree.reapable, time.now(), () => {}) === proposalsMax;
+    this.#containersAt = now + (isCut ? Math.min(pauseMsMax, reapMs) : reapMs);
+  }
+
+  /** Returns how many it has proposed. */
+  #propose(
+    znodes: Iterable<Znode>,
+    stateTime: number,
+    onApplied: (result: TxnResult | null) => void,
+  ): number {
+    const { proposals } = this.#state;
     let proposed = 0;
-    for (const znode of tree.reapable) {
-      if (!isReapable(znode, now)) continue;
-      if (++proposed > proposalsMax) {
-        this.#nextAt = clock.now() + Math.min(pauseMsMax, reapMs);
-        return;
-      }
-      proposals.add({ kind: "reap", path: pathOf(znode), czxid: znode.czxid }, () => {});
+    for (const znode of znodes) {
+      if (!isReapable(znode, stateTime)) continue;
+      proposals.add({ kind: "reap", path: pathOf(znode), czxid: znode.czxid }, onApplied);
+      if (++proposed === proposalsMax) break;
     }
+    return proposed;
   }
 }

@@ -453,7 +453,7 @@ export const settingTable = {
   reapMs: {
     group: "times",
     kind: "duration",
-    words: "how often to check for empty containers and expired TTL znodes, in milliseconds",
+    words: "how often to check for empty containers, in milliseconds",
     default: 60_000,
     field: "reapMs",
   },
