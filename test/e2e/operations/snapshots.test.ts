@@ -17,7 +17,7 @@ import {
 import { join } from "node:path";
 import { connect } from "@copse/client";
 import { lock } from "@copse/recipes/lock";
-import { describeSnapshot, restoreSnapshot } from "@copse/server";
+import { describeSnapshot, recoverAlone, restoreSnapshot } from "@copse/server";
 import { afterEach, describe, expect, it } from "vitest";
 import { EnsembleProcesses } from "../../support/ensemble.ts";
 import { type Hub, startHub, temporaryFolder } from "../../support/hub.ts";
@@ -521,5 +521,23 @@ it("fencing tokens keep rising, whichever backup is restored and however often",
     expect(token).toBeGreaterThan(last);
     last = token;
     if (name === "older") await save("restored");
+  }
+});
+
+it("fencing tokens keep rising through restores and recoveries in turn", async () => {
+  const first = await startHub();
+  const file = join(temporaryFolder("backups"), "backup");
+  await copse(first.url, "snapshot", "save", file);
+  let last = await tokenOn(first);
+  for (let round = 0; round < 2; round++) {
+    const data = temporaryFolder("restored");
+    for (const begin of [() => restoreSnapshot(file, data, "1"), () => recoverAlone(data)]) {
+      await begin();
+      const hub = await startHub({}, data);
+      const token = await tokenOn(hub);
+      await hub.stop();
+      expect(token).toBeGreaterThan(last);
+      last = token;
+    }
   }
 });

@@ -25,7 +25,7 @@ import { pieceUnits } from "./pieces.ts";
 import { recoverState } from "./recovered-state.ts";
 import { SnapshotRestorer } from "./restorer.ts";
 
-/** The least distance to the old zxid, even with a wrong clock. */
+/** The least distance to the old zxid if the clock can't be followed. */
 export const zxidStep = 1_000_000_000;
 
 /** More than any cluster writes. From 2025 on, zxids stay safe integers for 285 years. */
@@ -34,13 +34,16 @@ const clockStartMs = 1_735_689_600_000;
 
 /**
  * Returns how far a restore raises the zxid. It can't know the clusters that were restored before,
- * from this snapshot or another, so it follows the clock, which outruns them all.
+ * from this snapshot or another, so it follows the clock, which outruns them all. Any step beyond
+ * the clock would put this cluster ahead of the next one.
  * @param now ms since the epoch
  */
 export function zxidStepAt({ tree: { zxid, time } }: StoredState, now: number): number {
-  // For a state whose zxid is ahead of the clock.
+  const toClock = (now - clockStartMs) * zxidsPerMs - zxid;
+  if (toClock > 0 && now >= time) return toClock;
+  // The state is ahead of the clock, so this clock is wrong, or an earlier one was.
   const ageMs = Math.max(0, Math.floor(now - Math.max(time, clockStartMs)));
-  return Math.max(zxidStep + ageMs * zxidsPerMs, (now - clockStartMs) * zxidsPerMs - zxid);
+  return Math.max(zxidStep + ageMs * zxidsPerMs, toClock);
 }
 
 export interface StoredState {
