@@ -256,6 +256,15 @@ describe("[C4] [C5] a compressed message of a client", () => {
         const rest = [frame(0, bytes.subarray(3), { fin: false }), frame(0, Buffer.alloc(0))];
         return Buffer.concat([compressedFrame(bytes.subarray(0, 3), false), ...rest]);
       },
+      // Final blocks in the middle, and a reference across them.
+      (text) => {
+        const bytes = Buffer.from(text);
+        const dictionary = bytes.subarray(0, bytes.length >> 1);
+        const last = deflated(bytes.subarray(dictionary.length), { dictionary });
+        return compressedFrame(
+          Buffer.concat([deflateRawSync(""), deflateRawSync(dictionary), deflateRawSync(""), last]),
+        );
+      },
       (text) => frame(1, Buffer.from(text)),
     ];
     const texts = ["é", catalog(2_000), "x".repeat(16_300), "x".repeat(16_400), catalog(300_000)];
@@ -283,6 +292,12 @@ describe("[C4] [C5] a compressed message of a client", () => {
 
   it.each([
     ["a bomb", 1009, () => deflated(Buffer.alloc(50_000_000, " "))],
+    [
+      "a bomb in several streams",
+      1009,
+      () => Buffer.concat(Array(50).fill(deflateRawSync(Buffer.alloc(1_000_000, " ")))),
+    ],
+    ["countless final blocks", 1009, () => Buffer.alloc(60_000, deflateRawSync(""))],
     ["no DEFLATE", 1007, () => Buffer.from([0xff, 0xff, 0xff])],
     ["no UTF-8", 1007, () => deflated(Buffer.from([0xc3, 0x28]))],
     [
@@ -335,6 +350,7 @@ describe("[N8] over HTTP", () => {
       await get("/brief?children", gzip),
       await get("/random", gzip),
       await get("/shop", { "Accept-Encoding": "gzip;q=0" }),
+      await get("/shop", { "Accept-Encoding": "gzip;Q=0" }),
     ];
     expect(answers.map(({ status, headers }) => [status, headers["content-encoding"]])).toEqual(
       answers.map(() => [200, undefined]),

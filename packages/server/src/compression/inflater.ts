@@ -7,9 +7,8 @@
  */
 import { closeCode } from "@copse/protocol";
 import type { Inflations } from "./inflations.ts";
+import { messageEnding } from "./message-blocks.ts";
 
-/** The end of the last block, which the sender has removed, and an empty final block. */
-const ending: Buffer = Buffer.from([0, 0, 0xff, 0xff, 3, 0]);
 const nothing: Buffer = Buffer.alloc(0);
 const invalidData = 1007;
 
@@ -43,7 +42,7 @@ export class Inflater {
       sender.checkFragments();
       return void setImmediate(done, null, nothing);
     }
-    const blocks = Buffer.concat([...(this.#fragments ?? []), fragment, ending]);
+    const blocks = Buffer.concat([...(this.#fragments ?? []), fragment, messageEnding]);
     this.#fragments = null;
     this.#inflations.add({
       blocks,

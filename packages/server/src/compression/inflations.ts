@@ -9,10 +9,11 @@
  * - Addresses take turns.
  * - An address whose long messages exceed its rate waits. Nothing is refused for that.
  */
-import { inflateRawSync } from "node:zlib";
+
 import { accountKey } from "@copse/replica";
 import { FairQueue } from "@copse/replica/internal";
 import { type Rate, turnOfLoop } from "../rates.ts";
+import { inflateBlocks } from "./message-blocks.ts";
 
 /** Each message gets this limit first, because only inflating it shows its length. */
 const shortBytesMax = 16_384;
@@ -99,12 +100,11 @@ export class Inflations {
   #run(job: InflationJob, now: number): void {
     if (!job.sender.isOpen) return job.done("unwanted");
     const bytesMax = job.isLong ? this.#frameBytes : Math.min(shortBytesMax, this.#frameBytes);
-    const inflated = inflate(job.blocks, bytesMax);
+    // With zlib's own 16 kB, each ping would get a buffer outside of Node's pool.
+    const chunkSize = job.isLong ? 131_072 : 1_024;
+    const { plain: inflated, workBytes } = inflateBlocks(job.blocks, bytesMax, chunkSize);
     // A long input can be empty blocks, which take time and yield nothing.
-    const made = Math.max(
-      typeof inflated === "string" ? bytesMax : inflated.length,
-      job.blocks.length,
-    );
+    const made = Math.max(workBytes, job.blocks.length);
     (job.isLong ? this.#long : this.#short).turnBytes += Math.max(made, messageBytesMin);
     if (job.isLong) this.#charge(job.account, made, now);
     if (inflated !== "too large" || bytesMax === this.#frameBytes) job.done(inflated);
@@ -124,16 +124,5 @@ export class Inflations {
 
   #msFor(bytes: number): number {
     return (1_000 * bytes) / this.#rate.perSecond;
-  }
-}
-
-function inflate(blocks: Buffer, maxOutputLength: number): Inflated {
-  try {
-    // With zlib's own 16 kB, each ping would get a buffer outside of Node's pool.
-    const chunkSize = maxOutputLength > shortBytesMax ? 131_072 : 1_024;
-    return inflateRawSync(blocks, { maxOutputLength, chunkSize });
-  } catch (error) {
-    const isTooLarge = (error as NodeJS.ErrnoException).code === "ERR_BUFFER_TOO_LARGE";
-    return isTooLarge ? "too large" : "invalid";
   }
 }

@@ -66,7 +66,7 @@ function pagePolicy(tokenOrigins: readonly string[]): string {
 const always = { "X-Content-Type-Options": "nosniff", "Referrer-Policy": "no-referrer" } as const;
 
 const zippedBytesMin = 1_024;
-export const acceptsGzip: RegExp = /\bgzip\b(?!\s*;\s*q=0(\.0*)?\s*(,|$))/;
+export const acceptsGzip: RegExp = /\bgzip\b(?!\s*;\s*q=0(\.0*)?\s*(,|$))/i;
 const gzipped = promisify(gzip);
 
 export function createHttp(
