@@ -1,4 +1,5 @@
 /** D10 to D13: the commands for services, with real Python servers, nginx and Prometheus. */
+
 import { chmodSync, existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Copse, connect } from "@copse/client";
@@ -9,6 +10,7 @@ import { temporaryFolder } from "../support/hub.ts";
 import { initHub } from "../support/init-hub.js";
 import { mayUse } from "../support/machine.ts";
 import { command, copse, freePort, killAll, Process, until } from "../support/processes.ts";
+import { isFull, long } from "../support/sizes.ts";
 
 let top: string;
 let url: string;
@@ -278,4 +280,69 @@ it("Python servers restart behind nginx without a failed request, and Prometheus
         ports.map((port) => ({ instance: `127.0.0.1:${port}`, job: "app", service: "service" })),
       ),
     );
+});
+
+it("two follows set up a new nginx, whose check needs both files", async () => {
+  mayUse("nginx's check", ["nginx", "nginx"]);
+  const names = ["cart", "search"];
+  const upstreams = names.map((name) => `upstream ${name} { include ${top}/${name}.servers; }`);
+  const temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"].map(
+    (kind) => `${kind}_temp_path ${top}/${kind};`,
+  );
+  const http = ["access_log off;", ...temporary, ...upstreams].join(" ");
+  writeFileSync(join(top, "new.conf"), `pid ${top}/new.pid; events {} http { ${http} }`);
+  const follow = async (name: string): Promise<Process> => {
+    await services(admin).register(name, { url: "http://127.0.0.1:8000" });
+    const flags = ["--format", "nginx", "--check", `nginx -t -e stderr -c ${top}/new.conf`];
+    return begin("reader", "follow", `/services/${name}`, "--file", `${name}.servers`, ...flags);
+  };
+  const first = await follow("cart");
+  await first.printed(/the check failed/);
+  await (await follow("search")).printed(/updated/);
+  await first.printed(/updated/);
+  for (const name of names) expect(textOf(`${name}.servers`)).toBe("server 127.0.0.1:8000;\n");
+});
+
+it("a file keeps its last newline through apply and follow, which HAProxy needs", async () => {
+  const text = "defaults\n  mode http\nlisten web\n  bind 127.0.0.1:8000\n";
+  const folder = temporaryFolder("haproxy");
+  writeFileSync(join(folder, "haproxy.txt"), text);
+  expect((await run("admin", "apply", folder, "--to", "/config")).code).toBe(0);
+  if (isFull) mayUse("HAProxy's check", ["haproxy", "haproxy"]);
+  const check = isFull ? ["--check", 'haproxy -c -f "$COPSE_NEW_FILE"'] : [];
+  await begin("reader", "follow", "/config/haproxy", "--file", "haproxy.cfg", ...check).printed(
+    /updated/,
+  );
+  expect(textOf("haproxy.cfg")).toBe(text);
+});
+
+/** Returns the longest answer, in ms, of a server with one thread that is checked meanwhile. */
+async function longestAnswerOf(server: (port: number) => readonly string[]): Promise<number> {
+  const port = await freePort();
+  const address = `http://127.0.0.1:${port}`;
+  const terms = ["--check", "/", "--check-every", "2s", "--linger", "0"];
+  const running = begin("admin", "register", "single", address, ...terms, "--", ...server(port));
+  await running.printed(/passes/);
+  let longestMs = 0;
+  for (const end = performance.now() + 4_500; performance.now() < end; ) {
+    const begunAt = performance.now();
+    await (await fetch(address, { headers: { connection: "close" } })).text();
+    longestMs = Math.max(longestMs, performance.now() - begunAt);
+  }
+  await stop(running);
+  return longestMs;
+}
+
+long("register --check stalls neither gunicorn nor Python's plain server", async () => {
+  mayUse("Python servers", ["python3", "python3"], ["gunicorn", "gunicorn"]);
+  const app = "def app(_, start):\n  start('200 OK', [])\n  return [b'x' * 200000]\n";
+  writeFileSync(join(top, "shop.py"), app);
+  const gunicorn = (port: number) => ["gunicorn", "-b", `127.0.0.1:${port}`, "shop:app"];
+  const plain = (port: number) => [
+    "python3",
+    "-c",
+    `import shop, wsgiref.simple_server as s; s.make_server('127.0.0.1', ${port}, shop.app).serve_forever()`,
+  ];
+  expect(await longestAnswerOf(gunicorn)).toBeLessThan(1_000);
+  expect(await longestAnswerOf(plain)).toBeLessThan(1_000);
 });

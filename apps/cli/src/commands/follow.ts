@@ -26,9 +26,12 @@ interface FollowFlags extends FileCommands {
 /** Well below the second for which an instance lingers. */
 const burstMs = 150;
 const [retryMsFirst, retryMsMax] = [3_000, 30_000];
+/** `nginx -t` fails while any included file is missing, also for the followers of other files. */
+const nginxStandIn = "# No list has passed the check yet.\nserver 127.0.0.1:1 down;\n";
 
 export async function follow(path: string, flags: FollowFlags, shared: SharedFlags): Promise<void> {
-  const file = new FollowedFile(flags.file, flags);
+  const standIn = flags.format === "nginx" ? nginxStandIn : undefined;
+  const file = new FollowedFile(flags.file, flags, standIn);
   const signal = interruptSignal();
   const copse = openLasting(shared, "follow", { readOnly: true });
   try {
@@ -122,7 +125,7 @@ class FileFollower {
     const [path, znode] = [this.#path, znodes.get(this.#path)];
     const content = this.#service
       ? this.#service.textOf(znodes.values())
-      : (znode?.bytes ?? znode?.data);
+      : (znode?.bytes ?? withLastNewline(znode?.data ?? null));
     if (znode === undefined) this.#tell(`${path} does not exist yet, or was deleted`);
     else if (content == null)
       this.#keep(
@@ -171,4 +174,13 @@ class FileFollower {
     if (line !== this.#lastNote) note(`copse: ${line}`);
     this.#lastNote = line;
   }
+}
+
+/**
+ * `copse apply` and a shell's `$(cat …)` drop a file's last newline, without which HAProxy and cron
+ * refuse it. A value without line breaks, such as a password, stays exact.
+ */
+function withLastNewline(text: string | null): string | null {
+  if (text === null || text.endsWith("\n")) return text;
+  return text + (/\r?\n/.exec(text)?.[0] ?? "");
 }

@@ -5,7 +5,10 @@
  * - No outage of the hub stops the command, or keeps it from starting. Callers may still reach it.
  * - On SIGTERM the address leaves first, and the command stops afterwards.
  */
+
 import { once } from "node:events";
+import * as http from "node:http";
+import * as https from "node:https";
 import { nameOf, parentOf } from "@copse/client/path";
 import { services, type TryContext } from "@copse/recipes/service";
 import { UsageError } from "../exit-code.ts";
@@ -96,16 +99,35 @@ function httpCheck(url: string): (context: TryContext) => Promise<void> {
   return async ({ signal }) => {
     const hadPassed = hasPassed;
     hasPassed = false;
+    const status = await statusOf(url, signal);
     // A redirect, such as to a login page, is no sign of health.
-    const { ok, status, body } = await fetch(url, { signal, redirect: "manual" }).catch(
-      (error: Error) => {
-        const { code, message } = (error.cause ?? error) as NodeJS.ErrnoException;
-        throw new Error(`${url}: ${code ?? message}`);
-      },
-    );
-    await body?.cancel();
-    if (!ok) throw new Error(`${url} has answered ${status}`);
+    if (status < 200 || status > 299) throw new Error(`${url} has answered ${status}`);
     hasPassed = true;
     if (!hadPassed) note(`copse: the check of ${url} passes`);
   };
+}
+
+const bodyMsMax = 5_000;
+
+/**
+ * Uses one connection, and closes it after the body. A server with one thread serves nobody else
+ * while a connection is open, and `fetch` opens an idle one after each abort.
+ */
+function statusOf(url: string, signal: AbortSignal): Promise<number> {
+  const { get } = /^https:/i.test(url) ? https : http;
+  const headers = { Accept: "*/*", Connection: "close", "User-Agent": "node" };
+  return new Promise((resolve, reject) => {
+    const request = get(url, { agent: false, headers });
+    const giveUp = (): void => void request.destroy(signal.reason);
+    signal.addEventListener("abort", giveUp);
+    request.on("error", ({ code, message }: NodeJS.ErrnoException) =>
+      reject(new Error(`${url}: ${code ?? message}`)),
+    );
+    request.once("response", (response) => {
+      // Only the status decides, but a server logs an error if its body isn't read.
+      signal.removeEventListener("abort", giveUp);
+      setTimeout(() => request.destroy(), bodyMsMax).unref();
+      resolve(response.resume().statusCode!);
+    });
+  });
 }

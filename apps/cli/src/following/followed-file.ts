@@ -46,8 +46,10 @@ export class FollowedFile {
   /** Exists from a replacement until its reload has succeeded, also across a restart. */
   readonly #unloaded: string;
   readonly #commands: FileCommands;
+  readonly #standIn: string | undefined;
 
-  constructor(given: string, commands: FileCommands) {
+  /** @param standIn takes the place of a last good file if the first check fails */
+  constructor(given: string, commands: FileCommands, standIn?: string) {
     // A link stays a link.
     const file = existsSync(given) ? realpathSync(given) : resolve(given);
     if (statSync(file, { throwIfNoEntry: false })?.isFile() === false)
@@ -59,6 +61,7 @@ export class FollowedFile {
     }
     this.#file = file;
     this.#commands = commands;
+    this.#standIn = standIn;
     // These names match neither `*` nor `*.conf`.
     this.#staged = join(dirname(file), `.${basename(file)}.new`);
     this.#lastGood = join(dirname(file), `.${basename(file)}.good`);
@@ -78,7 +81,9 @@ export class FollowedFile {
     const { check } = this.#commands;
     const isCheckedInPlace = check !== undefined && !check.includes(newFileVariable);
     try {
-      if (isCheckedInPlace && before !== null) renameSync(this.#stage(before), this.#lastGood);
+      const lastGood = before ?? this.#standIn;
+      if (isCheckedInPlace && lastGood !== undefined)
+        renameSync(this.#stage(lastGood), this.#lastGood);
       this.#stage(content);
       if (wasLoaded) writeFileSync(this.#unloaded, "", { flag: "wx" });
       if (!isCheckedInPlace) await this.#check();
@@ -108,7 +113,7 @@ export class FollowedFile {
     if (failure !== null) throw new Error(`the check ${failure}`);
   }
 
-  #stage(content: Uint8Array): string {
+  #stage(content: Uint8Array | string): string {
     const staged = this.#staged;
     const present = statSync(this.#file, { throwIfNoEntry: false });
     rmSync(staged, { force: true });
