@@ -81,7 +81,7 @@ it("Vite follows a saved file, keeps its hub in a restart, and runs Vitest and P
     "vitest@4",
     "@playwright/test@1",
   );
-  paste("vite", "src");
+  paste("vite");
   const opened = await develop("vite");
   await opened.page.getByText("new checkout").waitFor();
   save("config/flags.yaml", "new-checkout: false");
@@ -91,8 +91,6 @@ it("Vite follows a saved file, keeps its hub in a restart, and runs Vitest and P
   await stopAll();
 
   paste("next", "config");
-  const generated = readFileSync(join(app, "vite.config.ts"), "utf8");
-  paste("vite");
   const port = await freePort();
   const vite = start(`npx --no -- vite --port ${port}`);
   await vite.printed(/ready in/);
@@ -104,11 +102,13 @@ it("Vite follows a saved file, keeps its hub in a restart, and runs Vitest and P
   await reloaded;
   await page.getByText("new checkout").waitFor();
   await page.close();
+  paste("testing", "unit");
+  edit("unit/flags.spec.ts", "process.env.COPSE_URL", "import.meta.env.VITE_COPSE_URL");
+  expect(await runIn(app, "npx", "--no", "vitest", "run")).toContain("1 passed");
   await stopAll();
   await runIn(app, "npm", "run", "build");
 
   // Last, because Playwright kills Vite, whose lock then stays for a moment.
-  save("vite.config.ts", generated);
   paste("testing");
   const launchOptions = JSON.stringify({ executablePath: chromiumPath(), args: chromiumFlags });
   edit("playwright.config.ts", "testDir", `use: { launchOptions: ${launchOptions} }, testDir`);

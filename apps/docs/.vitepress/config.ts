@@ -26,6 +26,7 @@ export default defineConfig({
   title: "copse",
   description: "Coordination for the web",
   cleanUrls: true,
+  cacheDir: "node_modules/.cache/vitepress",
   head: [["link", { rel: "icon", href: "/icon.svg" }]],
   markdown: { config: adaptToSite },
   transformPageData: ({ relativePath }) =>

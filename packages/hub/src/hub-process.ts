@@ -31,13 +31,17 @@ export class HubProcess {
   /** Null once the hub is ready, and its log goes to standard error. */
   #log: string | null = "";
 
-  constructor(terms: Readonly<Record<string, string | number | undefined>>, onEnd: () => void) {
+  constructor(
+    command: string,
+    terms: Readonly<Record<string, string | number | undefined>>,
+    onEnd: () => void,
+  ) {
     const isTemporary = (terms["data"] ?? terms["config"]) === undefined;
     const temporary = join(tmpdir(), `copse-hub-${randomBytes(6).toString("hex")}`);
     const given = JSON.stringify(isTemporary ? { ...terms, data: temporary, isTemporary } : terms);
     // Detached, so that an app can still release its locks after Ctrl-C.
     const options = { detached: true, windowsHide: true, env: environment() };
-    const child = spawn(process.execPath, [commandFile(), "serve-parent", given], options);
+    const child = spawn(process.execPath, [command, "serve-parent", given], options);
     this.#child = child;
     child.on("error", ({ message }) => this.#note(message));
     child.stdin.on("error", () => {}); // The exit reports a hub that has died.
@@ -96,15 +100,4 @@ export class HubProcess {
 function environment(): NodeJS.ProcessEnv {
   const kept = process.env["NODE_OPTIONS"]?.match(/--max-[\w-]+=\d+|--use-\w+-ca/g) ?? [];
   return { ...process.env, NODE_OPTIONS: kept.join(" ") };
-}
-
-function commandFile(): string {
-  try {
-    // With an import of `node:module`, bundlers would pull the whole server into the app.
-    const beside = process.getBuiltinModule("node:module").createRequire(import.meta.url);
-    return beside.resolve("@copse/cli/bin/copse.js");
-  } catch (cause) {
-    const advice = "If your server is bundled, mark the package copse as external";
-    throw new Error(`startHub: the copse command was not found. ${advice}`, { cause });
-  }
 }

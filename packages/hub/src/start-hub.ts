@@ -8,6 +8,7 @@
 /// <reference lib="esnext.disposable" preserve="true" />
 import { existsSync, realpathSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
+import { commandFile } from "./command-file.ts";
 import { HubProcess } from "./hub-process.ts";
 
 export interface StartHubOptions {
@@ -50,6 +51,7 @@ export async function startHub(options: StartHubOptions = {}): Promise<StartedHu
   const [data, apply, config] = [options.data, options.apply, options.config].map(
     (path) => path && resolve(path),
   );
+  const command = await commandFile();
   const host = process as { [everyCopy]?: Map<string | symbol, KnownHub> };
   host[everyCopy] ??= new Map();
   const hubs = host[everyCopy];
@@ -61,7 +63,9 @@ export async function startHub(options: StartHubOptions = {}): Promise<StartedHu
   if (known !== undefined && data !== undefined && known.config !== config)
     throw new Error(`startHub: ${data} is in use by a hub with another config`);
   if (known !== undefined) return known.hub;
-  const child = new HubProcess({ port: options.port, data, apply, config }, () => hubs.delete(key));
+  const child = new HubProcess(command, { port: options.port, data, apply, config }, () =>
+    hubs.delete(key),
+  );
   const close = (): Promise<void> => child.close();
   const hub = child.ready.then(({ url, page }) => ({
     url,

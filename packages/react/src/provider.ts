@@ -14,13 +14,14 @@ import { renderedContext, useRendered } from "./rendered.ts";
 import { closeAfterRenewals } from "./renewals.ts";
 
 const context = createContext<Copse | null>(null);
+let hasWarned = false;
 
 export interface CopseProviderProps {
   /** The component opens and closes this client. */
   readonly url?: string | readonly string[];
   /** Read only when the URL changes. */
   readonly options?: ConnectOptions;
-  /** Your own client, which you must close. */
+  /** Your own client, which you must close. Pass null while you have none. */
   readonly value?: Copse | null;
   /** By path: what the server has read, for each `useNode` without its own `hydrated`. */
   readonly hydrated?: Readonly<Record<string, HydratedValue>>;
@@ -34,7 +35,7 @@ export interface CopseProviderProps {
 export function CopseProvider({
   url,
   options,
-  value = null,
+  value,
   hydrated,
   children,
 }: CopseProviderProps): ReactElement {
@@ -50,7 +51,15 @@ export function CopseProvider({
       closeAfterRenewals(copse);
     };
   }, [urls]);
-  const client = url === undefined ? value : own;
+  const hasNoHub = url === undefined && value === undefined;
+  useEffect(() => {
+    if (!hasNoHub || hasWarned) return;
+    hasWarned = true;
+    console.warn(
+      "copse: CopseProvider has no url, so the page shows only defaults. Was a variable such as VITE_COPSE_URL missing in the build?",
+    );
+  }, [hasNoHub]);
+  const client = url === undefined ? (value ?? null) : own;
   const rendered = useRendered(client, hydrated);
   return createElement(
     context.Provider,

@@ -27,7 +27,7 @@ export interface LiveProviderProps {
 /** Renders its children with the present values, which then stay live in the browser. */
 export async function LiveProvider(props: LiveProviderProps): Promise<ReactElement> {
   await props.waitFor?.();
-  const url = props.url ?? (process.env["COPSE_URL"] || "ws://127.0.0.1:7181");
+  const url = props.url ?? (process.env["COPSE_URL"] || localUrl());
   const values = props.values ?? liveValues(url, { allowClusterChange: true });
   const reads = props.read.map(async (node) => {
     const { data, stat } = await values.read(node as NodeDefinition<unknown>);
@@ -39,4 +39,15 @@ export async function LiveProvider(props: LiveProviderProps): Promise<ReactEleme
   const readOnly = props.options?.readOnly ?? true;
   const options = { allowClusterChange: readOnly, ...props.options, readOnly };
   return createElement(CopseProvider, { url, options, hydrated }, props.children);
+}
+
+let hasWarned = false;
+
+function localUrl(): string {
+  const url = "ws://127.0.0.1:7181";
+  if (process.env["NODE_ENV"] === "production" && !hasWarned) {
+    hasWarned = true;
+    console.warn(`copse: LiveProvider has neither url nor COPSE_URL, so browsers will try ${url}`);
+  }
+  return url;
 }

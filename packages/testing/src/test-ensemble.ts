@@ -5,6 +5,7 @@
  * `advance` or `until`.
  */
 /// <reference lib="esnext.disposable" preserve="true" />
+import { scheduler } from "node:timers/promises";
 import { type ClientPorts, type ConnectOptions, Copse } from "@copse/client";
 import { defaultLimits, type Limits } from "@copse/protocol";
 import type { Member } from "@copse/replica";
@@ -20,7 +21,7 @@ export interface TestEnsembleOptions {
   readonly members?: number;
   readonly seed?: number;
   readonly limits?: Partial<Limits>;
-  /** Between checks of containers and TTL znodes. */
+  /** Between checks of containers. */
   readonly reapMs?: number;
   readonly watcher?: EnsembleWatcher;
 }
@@ -328,7 +329,7 @@ export class TestEnsemble {
   #pump(): void {
     if (this.#isPumping || this.#isRunning) return;
     this.#isPumping = true;
-    setImmediate(() => {
+    void hostSettled().then(() => {
       this.#isPumping = false;
       if (this.#world.isDue && !this.#isRunning) void this.#run(this.#world.now);
     });
@@ -361,6 +362,7 @@ export async function testEnsemble(options: TestEnsembleOptions = {}): Promise<T
   return ensemble;
 }
 
-async function hostSettled(): Promise<void> {
-  await new Promise((resolve) => setImmediate(resolve));
+/** Like `setImmediate`, but the fake timers of Vitest, Jest and Node don't replace it. */
+function hostSettled(): Promise<void> {
+  return scheduler.yield();
 }

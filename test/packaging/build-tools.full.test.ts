@@ -1,0 +1,100 @@
+/** The guide's lines for Jest, Turborepo, esbuild and Next's standalone output work. */
+import { cpSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { afterEach, beforeAll, expect, it, onTestFinished } from "vitest";
+import { blocksIn } from "../support/guide-code.ts";
+import { temporaryFolder } from "../support/hub.ts";
+import { freePort, killAll, Process, root } from "../support/processes.ts";
+import { gitUrl, runIn, userEnv } from "../support/user-project.ts";
+import { copseOffline } from "../support/written-hub.ts";
+
+const app = temporaryFolder("tools");
+const guide = blocksIn(readFileSync(join(root, "apps/docs/with-your-app.md"), "utf8"));
+const lineWith = (word: string): string => guide.find(({ code }) => code.includes(word))!.code;
+const shell = (line: string): Promise<string> =>
+  runIn(app, "sh", "-c", `export PATH="$PWD/node_modules/.bin:$PATH"; exec 2>&1; ${line}`);
+
+function save(file: string, text: string): void {
+  mkdirSync(dirname(join(app, file)), { recursive: true });
+  writeFileSync(join(app, file), text);
+}
+
+const usingHub = `
+  import { connect } from "copse/client";
+  import { startHub } from "copse/hub";
+  async function useHub() {
+    const hub = await startHub();
+    const copse = await connect(hub.url);
+    const { path } = await copse.create("/works");
+    await copse.close();
+    await hub.close();
+    return path;
+  }`;
+
+beforeAll(async () => {
+  const scripts = { show: "printenv COPSE_URL VITE_COPSE_URL" };
+  save("package.json", JSON.stringify({ name: "app", packageManager: "npm@10.9.0", scripts }));
+  const tools = "jest@30 @babel/preset-env@7 turbo@2 esbuild@0.25 next@16 react@19 react-dom@19";
+  await shell(`npm install --no-audit --no-fund "./$(npm pack '${gitUrl}' | tail -1)" ${tools}`);
+});
+afterEach(killAll);
+
+it("Jest runs startHub, and testEnsemble under fake timers, as CommonJS and as modules", async () => {
+  const tests = `${usingHub}
+    import { jest } from "@jest/globals";
+    import { testEnsemble } from "copse/testing";
+    test("hub", async () => expect(await useHub()).toBe("/works"), 60_000);
+    test("ensemble", async () => {
+      jest.useFakeTimers({ doNotFake: ["queueMicrotask"] });
+      const copse = await (await testEnsemble({ members: 3 })).connect();
+      expect((await copse.create("/works")).path).toBe("/works");
+    }, 60_000);`;
+  save("module.test.mjs", tests);
+  save("common.test.js", tests);
+  expect(await shell("NODE_OPTIONS=--experimental-vm-modules jest module.test")).toContain(
+    "2 passed",
+  );
+  cpSync(join(root, "apps/examples/testing/jest.config.cjs"), join(app, "jest.config.cjs"));
+  expect(await shell("jest common.test")).toContain("2 passed");
+});
+
+it("Turborepo passes the hub's URL to its tasks", async () => {
+  save("turbo.json", `{ ${lineWith("PassThrough")}, "tasks": { "show": { "cache": false } } }`);
+  save(".gitignore", "node_modules");
+  const quiet = "TURBO_TELEMETRY_DISABLED=1 TURBO_NO_UPDATE_NOTIFIER=1";
+  const out = await shell(`${quiet} copse dev --port ${await freePort()} -- turbo run show`);
+  expect(out.match(/show: ws:/g)).toHaveLength(2);
+});
+
+it("an ESM bundle of esbuild connects, and starts a hub", async () => {
+  save("app.js", `${usingHub} console.log(await useHub());`);
+  await shell(lineWith("esbuild"));
+  expect(await shell("node out/app.mjs")).toBe("/works");
+});
+
+it.each(["turbopack", "webpack"])("Next's standalone output starts a hub (%s)", async (bundler) => {
+  const hub = join(temporaryFolder("standalone"), "hub");
+  await copseOffline("init", hub, "--listen", `127.0.0.1:${await freePort()}`);
+  save("next.config.mjs", `export default { output: "standalone", ${lineWith("Tracing")} };`);
+  save("app/route.js", "export const GET = () => new Response();");
+  save(
+    "instrumentation.js",
+    `export async function register() {
+      if (process.env.NEXT_RUNTIME === "nodejs") {
+        const { startHub } = await import("copse/hub");
+        console.log("inspector", (await startHub({ config: "${hub}/copse.json" })).page);
+      }
+    }`,
+  );
+  expect(await shell(`next build --${bundler}`)).not.toMatch(/warning/i);
+  // As in a container, which has nothing of the build's folder.
+  const cwd = join(hub, "../server");
+  renameSync(join(app, ".next/standalone"), cwd);
+  renameSync(app, `${app}-away`);
+  onTestFinished(() => renameSync(`${app}-away`, app));
+  const env = { ...userEnv, HOSTNAME: "127.0.0.1", PORT: String(await freePort()) };
+  const [, page] = await new Process("node", ["server.js"], { cwd, env }).printed(
+    /inspector (\S+)/,
+  );
+  expect((await fetch(page!)).status).toBe(200);
+});
