@@ -16,6 +16,9 @@ export const constantClasses: Plugin = {
 const core =
   /[\\/]packages[\\/](protocol|buffers|raft|log|tree|replica)[\\/]dist[\\/](?!json-schemas)/;
 
+/** Commands need them without the core. */
+const layouts = /[\\/]packages[\\/]protocol[\\/]dist[\\/]layouts/;
+
 /** The build for Node reads `process.env` for each token, which takes a fifth of its time. */
 const yaml = join(import.meta.dirname, "node_modules/yaml/browser/index.js");
 
@@ -40,7 +43,10 @@ export default defineConfig({
         topLevelVar: false,
         codeSplitting: {
           includeDependenciesRecursively: false,
-          groups: [{ name: "core", test: core }],
+          groups: [
+            { name: "layouts", test: layouts },
+            { name: "core", test: core },
+          ],
         },
       },
     },
