@@ -204,5 +204,8 @@ it("the record has each op that the release wrote", () => {
     "putDelayedJob",
     "delayJob",
     "retryJob",
+    "putUniqueJob",
+    "returnJob",
+    "isolateJob",
   ]);
 });

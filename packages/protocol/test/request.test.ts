@@ -122,7 +122,7 @@ describe("requests", () => {
     { op: "set", path: "/a", version: 2 ** 31 },
     { op: "set", path: "/a", guard: 1 },
     { op: "set", path: "/a", guard: { path: "/g" } },
-    { op: "set", path: "/a", guard: Array(17).fill({ path: "/g", czxid: 1 }) },
+    { op: "set", path: "/a", guard: Array(257).fill({ path: "/g", czxid: 1 }) },
     { op: "create", path: "/a", ttl: 0 },
     { op: "create", path: "/a", ttl: 2 ** 40 },
     { op: "create", path: "/a", ephemeral: true, ttl: 1 },

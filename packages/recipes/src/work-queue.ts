@@ -5,16 +5,24 @@
  * that the job changes, or make the job safe to repeat.
  */
 import { type CallOptions, type Copse, CopseError, type Data, isCopseError } from "@copse/client";
+import { delayMsMax } from "./jobs/attempt.ts";
 import type { ExtendableJob, Job } from "./jobs/lease.ts";
-import { aclToKeep } from "./jobs/queue-znodes.ts";
 import { Taker } from "./jobs/taker.ts";
-import { delayMsMax, type QueueWorker, WorkLoops, type WorkOptions } from "./jobs/worker.ts";
+import { type QueueWorker, WorkLoops, type WorkOptions } from "./jobs/worker.ts";
 import { triesOnce, type WaitOptions, withinTime } from "./waiting/acquire.ts";
 import { unlessAborted } from "./waiting/joined.ts";
 import { ignoreFailure } from "./waiting/own-znode.ts";
 import { createOwned, type OwnedOptions } from "./waiting/owned.ts";
 import { ifSupported } from "./waiting/queue-ops.ts";
 
+export {
+  cancelJob,
+  clearJobs,
+  countJobs,
+  discardJob,
+  type JobCounts,
+  retryJob,
+} from "./jobs/operations.ts";
 export type { ExtendableJob, Job, QueueWorker, WorkOptions };
 
 export interface WorkQueueOptions extends OwnedOptions {
@@ -27,6 +35,8 @@ export interface WorkQueueOptions extends OwnedOptions {
 export interface PutOptions extends CallOptions {
   /** The job starts after this time at the earliest. */
   readonly delayMs?: number | undefined;
+  /** While a job with this key waits, is delayed or runs, `put` only returns that job's path. */
+  readonly key?: string | undefined;
 }
 
 export interface WorkQueue<Taken extends Job = Job> {
@@ -85,7 +95,7 @@ export function workQueue(
   const bound = jobsMax > Number.MAX_SAFE_INTEGER ? undefined : Math.max(0, Math.ceil(jobsMax));
   return {
     size,
-    put: async (data, { delayMs = 0, ...options } = {}) => {
+    put: async (data, { delayMs = 0, key, ...options } = {}) => {
       if (typeof delayMs !== "number" || !(delayMs <= delayMsMax))
         throw new RangeError(`delayMs must be a number of at most ${delayMsMax}`);
       const request = {
@@ -96,9 +106,14 @@ export function workQueue(
         jobsMax: bound,
       } as const;
       // A time that has passed, as in `at - Date.now()`, means no delay.
+      const delay = { delayMs: Math.max(0, Math.ceil(delayMs)) };
+      if (key !== undefined) {
+        const unique = { ...request, op: "putUniqueJob", ...delay, key } as const;
+        return (await copse.calls.write(unique, options).catch(needing("key", "0.7"))).path;
+      }
       if (delayMs > 0) {
-        const delayed = { ...request, op: "putDelayedJob", delayMs: Math.ceil(delayMs) } as const;
-        return (await copse.calls.write(delayed, options).catch(explainOldHub)).path;
+        const delayed = { ...request, op: "putDelayedJob", ...delay } as const;
+        return (await copse.calls.write(delayed, options).catch(needing("delayMs", "0.6"))).path;
       }
       const put = await ifSupported(copse, () => copse.calls.write(request, options));
       return (put ?? (await putByCreate(data, options))).path;
@@ -108,63 +123,21 @@ export function workQueue(
         const taking = taker.take(signal, triesOnce(options));
         const lease = await unlessAborted(signal, taking).catch((error: unknown) => {
           // A job that arrives after the abort must go to another worker.
-          taking.then((late) => late?.release()).catch(ignoreFailure);
+          taking.then((late) => late?.giveBack()).catch(ignoreFailure);
           throw error;
         });
         if (lease === null) throw new CopseError("TIMEOUT", "no job is free", { path });
+        lease.limit(() => lease.release().catch(ignoreFailure));
         return lease.job;
       }),
     work: (run, options = {}) => new WorkLoops(queue, taker, run, options),
   };
 }
 
-function explainOldHub(error: unknown): never {
-  if (!isCopseError(error, "UNIMPLEMENTED")) throw error;
-  throw new CopseError("UNIMPLEMENTED", "delayMs needs a hub whose members all run 0.6 or newer");
-}
-
-/**
- * Puts a failed job back at the end of its queue, with its name and no attempts. Returns its path.
- * @param name a child of `PATH/failed`
- * @throws CopseError NO_NODE
- * @example
- * const failed = await copse.children("/queues/resize/failed").catch(() => ({ children: [] }));
- * for (const name of failed.children) await retryJob(copse, "/queues/resize", name);
- */
-export async function retryJob(copse: Copse, path: string, name: string): Promise<string> {
-  const request = { op: "retryJob", path, name } as const;
-  const moved = await ifSupported(copse, () => copse.calls.write(request, {}), "delays");
-  if (moved !== undefined) return moved.path;
-  const failed = `${path}/failed/${name}`;
-  const { data, bytes, stat } = await copse.get(failed);
-  const acl = await aclToKeep(copse, failed);
-  const [, created] = await copse.multi(
-    [
-      { op: "delete", path: failed, recursive: true },
-      {
-        op: "create",
-        path: `${path}/jobs/job-`,
-        data: bytes ?? data,
-        sequential: true,
-        parents: true,
-        acl,
-      },
-    ],
-    { guard: { path: failed, czxid: stat.czxid } },
-  );
-  return created.path;
-}
-
-/**
- * Deletes a failed job with its error.
- * @param name a child of `PATH/failed`
- * @throws CopseError NO_NODE, BAD_ARGUMENTS
- * @example
- * const gone = await copse.children("/queues/resize/failed").catch(() => ({ children: [] }));
- * for (const name of gone.children) await discardJob(copse, "/queues/resize", name);
- */
-export async function discardJob(copse: Copse, path: string, name: string): Promise<void> {
-  if (name === "" || name.includes("/"))
-    throw new CopseError("BAD_ARGUMENTS", "name: must be the name of a job", { path });
-  await copse.delete(`${path}/failed/${name}`, { recursive: true });
+function needing(option: string, release: string): (error: unknown) => never {
+  return (error) => {
+    if (!isCopseError(error, "UNIMPLEMENTED")) throw error;
+    const why = `${option} needs a hub whose members all run ${release} or newer`;
+    throw new CopseError("UNIMPLEMENTED", why);
+  };
 }

@@ -29,6 +29,7 @@ import { configPath, type EnsembleTable } from "./ensemble.ts";
 import { txnFormat } from "./formats.ts";
 import { isSameRequest } from "./large-value.ts";
 import type { Change } from "./operations/change.ts";
+import { noteCrash } from "./operations/job-notes.ts";
 import { showConfig } from "./operations/reconfigure.ts";
 import { recordHistory } from "./operations/record-history.ts";
 import { Work } from "./operations/work.ts";
@@ -62,6 +63,8 @@ export interface TxnResult {
   readonly changes: readonly Change[];
   /** The places in queues that it has deleted. */
   readonly left?: readonly QueuedZnode[] | undefined;
+  /** True if its author may not know that one of its own places is among them. */
+  readonly hasEvicted?: boolean;
   /** Null for txns without a client. */
   author: Session | null;
 }
@@ -127,6 +130,7 @@ function done(work: Work, result: WriteResult): TxnResult {
     reply: writeDone(work.zxid, result),
     changes,
     left: work.left,
+    hasEvicted: work.hasEvicted,
     author: null,
   };
 }
@@ -314,6 +318,7 @@ function endSession(tree: Tree, session: Session | undefined, txn: EndTxn | Expi
   if (session.generation !== txn.generation)
     return refused(tree, refuse("SESSION_MOVED", "the session has a newer connection"));
   const work = new Work(tree);
+  if (txn.kind === "expire" && txn.format !== undefined) noteCrash(work, session);
   removeSession(work, session);
   return done(work, {});
 }

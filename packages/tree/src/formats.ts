@@ -33,7 +33,13 @@ export const txnFormat = {
   delays: 16,
   /** Of the same release: the state remembers swept folders and the txns of `apply`. */
   recentSets: 16,
+  /** Notes and keys of jobs; jobs are taken by name; a job's lease and delay go with the job. */
+  jobNotes: 17,
+  /** Of the same release: more than `fewGuardsMax` guards on a write. */
+  manyGuards: 17,
 } as const;
+
+export const fewGuardsMax = 16;
 
 type FormatNames = typeof txnFormat;
 

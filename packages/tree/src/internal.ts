@@ -5,6 +5,7 @@ export { type Canary, canaryOf } from "./canaries.ts";
 export {
   type DeclaredFormat,
   declaredFormat,
+  fewGuardsMax,
   heldFormatMin,
   newerFormat,
   type TxnFormat,
@@ -14,6 +15,7 @@ export { completeAt } from "./history/moment.ts";
 export { coveredBy, schemaUnitsMax } from "./history/policy.ts";
 export type { Schemas } from "./history/schemas.ts";
 export { HistoryVisibility } from "./history/visibility.ts";
+export { concernsJobs, hasLeases } from "./job-znodes.ts";
 export { driverRefusal } from "./operations/canary.ts";
 export type { Queue, QueuedZnode } from "./queues.ts";
 export { reservedKindAt } from "./reserved.ts";

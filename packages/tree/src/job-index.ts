@@ -7,12 +7,17 @@
  * every name in `leases`, so they respect a delay without knowing it.
  *
  * Invariants:
- * - The index follows from stats alone, never from data or from the order of changes. So snapshots
- *   do not contain it, and all members choose the same job.
+ * - The index follows from stats and notes alone, never from the order of changes. So snapshots do
+ *   not contain it, and all members choose the same job.
  * - Each job is in exactly one list.
  */
+
+import { sequenceSuffix } from "@copse/protocol";
 import { folderName, type JobState, jobPrefix } from "@copse/protocol/internal";
+import { keySuffixIn } from "@copse/protocol/layouts";
 import { SortedList } from "./collections/sorted-list.ts";
+import { noteOf } from "./job-znodes.ts";
+import { compareText } from "./queues.ts";
 import type { Znode } from "./znode.ts";
 
 type JobList = SortedList<Znode, Znode>;
@@ -23,24 +28,41 @@ const interruptionsMax = 2;
 /** In each list, the jobs that a take passes over because its worker may not have them. */
 const skippedMax = 100;
 
-/** Attempts that ended without a report: `version` counts all attempts, `aversion` the reports. */
-export function interruptionsOf({ version, aversion }: Znode): number {
-  return Math.max(0, Math.min(interruptionsMax, version - aversion));
-}
-
 export class QueueJobs {
+  /** False for the order and the interruptions of format 16, which has no notes. */
+  readonly usesNotes: boolean;
+  /** The name by which a retried job is sorted. */
+  readonly #places: Map<Znode, string> = new Map();
+  /** By the suffix of their names. Only a plain create can give two jobs one key. */
+  readonly #keyed: SortedList<Znode> = new SortedList((key, job) =>
+    compareText(key, keyOrderOf(job)),
+  );
   readonly #dueAt: Map<Znode, number> = new Map();
   readonly #wasDueAt: WeakMap<Znode, number> = new WeakMap();
   /** These two have a list for each number of interruptions. */
-  readonly #free: readonly JobList[] = byInterruptions(listByAge);
+  readonly #free: readonly JobList[] = byInterruptions(() => this.#listByPlace());
   readonly #retrying: readonly JobList[] = byInterruptions(() => this.#listByTime());
   /** Delayed before their first attempt. */
   readonly #scheduled: JobList = this.#listByTime();
-  readonly #running: JobList = listByAge();
+  readonly #running: JobList = this.#listByPlace();
   /** A worker without `delayJob` keeps its lease during the delay, and writes the error into it. */
-  readonly #postponed: JobList = listByAge();
+  readonly #postponed: JobList = this.#listByPlace();
   readonly #timed: readonly JobList[] = [...this.#retrying, this.#scheduled];
   readonly #untimed: readonly JobList[] = [this.#running, ...this.#free, this.#postponed];
+
+  constructor(usesNotes: boolean) {
+    this.usesNotes = usesNotes;
+  }
+
+  interruptionsOf(job: Znode): number {
+    const count = this.usesNotes ? (noteOf(job).crashes ?? 0) : job.version - job.aversion;
+    return Math.max(0, Math.min(interruptionsMax, count));
+  }
+
+  withKey(suffix: string): Znode | undefined {
+    const [job] = this.#keyed.copyAfter(`${suffix}/`, 1);
+    return job !== undefined && keySuffixIn(job.name) === suffix ? job : undefined;
+  }
 
   dueAt(job: Znode): number | undefined {
     return this.#dueAt.get(job);
@@ -59,8 +81,8 @@ export class QueueJobs {
   ): Znode | undefined {
     let oldest = this.#firstIn(this.#scheduled, now, isWanted);
     for (let count = 0; count <= Math.min(interruptions, interruptionsMax); count++) {
-      oldest = older(oldest, this.#firstIn(this.#free[count]!, now, isWanted));
-      oldest = older(oldest, this.#firstIn(this.#retrying[count]!, now, isWanted));
+      oldest = this.#earlier(oldest, this.#firstIn(this.#free[count]!, now, isWanted));
+      oldest = this.#earlier(oldest, this.#firstIn(this.#retrying[count]!, now, isWanted));
     }
     return oldest;
   }
@@ -104,6 +126,9 @@ export class QueueJobs {
   add(job: Znode, lease: Znode | undefined): void {
     const ttl = lease?.kind.ttl ?? 0;
     if (ttl > 0) this.#dueAt.set(job, lease!.mtime + ttl);
+    const { place } = noteOf(job);
+    if (place !== undefined) this.#places.set(job, jobPrefix + sequenceSuffix(place));
+    if (keySuffixIn(job.name) !== "") this.#keyed.insert(keyOrderOf(job), job);
     this.#listOf(job, lease).insert(job, job);
   }
 
@@ -111,15 +136,17 @@ export class QueueJobs {
     const dueAt = this.#dueAt.get(job);
     for (const list of dueAt === undefined ? this.#untimed : this.#timed)
       if (list.size > 0 && list.delete(job)) break;
+    this.#places.delete(job);
+    if (this.#keyed.size > 0) this.#keyed.delete(keyOrderOf(job));
     if (dueAt === undefined) return;
     this.#wasDueAt.set(job, dueAt);
     this.#dueAt.delete(job);
   }
 
   #listOf(job: Znode, lease: Znode | undefined): JobList {
-    if (lease === undefined) return this.#free[interruptionsOf(job)]!;
+    if (lease === undefined) return this.#free[this.interruptionsOf(job)]!;
     if (lease.kind.ttl === 0) return lease.version === 0 ? this.#running : this.#postponed;
-    return job.version === 0 ? this.#scheduled : this.#retrying[interruptionsOf(job)]!;
+    return job.version === 0 ? this.#scheduled : this.#retrying[this.interruptionsOf(job)]!;
   }
 
   #firstIn(list: JobList, now: number, isWanted: (job: Znode) => boolean): Znode | undefined {
@@ -155,8 +182,28 @@ export class QueueJobs {
 
   #listByTime(): JobList {
     return new SortedList(
-      (one, other) => this.#dueAt.get(one)! - this.#dueAt.get(other)! || compareAge(one, other),
+      (one, other) => this.#dueAt.get(one)! - this.#dueAt.get(other)! || this.#compare(one, other),
     );
+  }
+
+  #listByPlace(): JobList {
+    return new SortedList((one, other) => this.#compare(one, other));
+  }
+
+  #compare(one: Znode, other: Znode): number {
+    const byName = compareText(one.name, other.name);
+    if (!this.usesNotes) {
+      const isByAge = one.name.startsWith(jobPrefix) && other.name.startsWith(jobPrefix);
+      return (isByAge && one.czxid - other.czxid) || byName;
+    }
+    const places = this.#places;
+    if (places.size === 0) return byName;
+    return compareText(places.get(one) ?? one.name, places.get(other) ?? other.name) || byName;
+  }
+
+  #earlier(one: Znode | undefined, other: Znode | undefined): Znode | undefined {
+    const isOther = one === undefined || (other !== undefined && this.#compare(other, one) < 0);
+    return isOther ? other : one;
   }
 }
 
@@ -170,15 +217,27 @@ export class JobIndex {
     return folder === undefined ? undefined : this.#queues.get(folder);
   }
 
+  /** For a take, whose format decides. A queue is sorted again only around an upgrade. */
+  sorted(top: Znode | undefined, usesNotes: boolean): QueueJobs | undefined {
+    const known = this.of(top);
+    if (known === undefined || known.usesNotes === usesNotes) return known;
+    const folder = top!.child(folderName.jobs)!;
+    this.#queues.set(folder, new QueueJobs(usesNotes));
+    for (const job of folder.children?.after(null) ?? []) this.update(job);
+    return this.of(top);
+  }
+
   /** Call it after any znode has entered the tree, left it, or changed. */
   update(znode: Znode): void {
-    if (znode.parent?.name !== folderName.jobs && znode.parent?.name !== folderName.leases) return;
-    const top = znode.parent.parent!;
+    const name = znode.parent?.name;
+    if (name !== folderName.jobs && name !== folderName.leases && name !== folderName.jobNotes)
+      return;
+    const top = znode.parent!.parent!;
     const folder = top.child(folderName.jobs);
     const present = folder?.child(znode.name);
     const job = znode.parent === folder ? znode : present;
     if (folder === undefined || job === undefined) return;
-    const jobs = this.#queues.get(folder) ?? new QueueJobs();
+    const jobs = this.#queues.get(folder) ?? new QueueJobs(true);
     this.#queues.set(folder, jobs);
     jobs.remove(job);
     if (job === present) jobs.add(job, top.child(folderName.leases)?.child(job.name));
@@ -189,18 +248,6 @@ function byInterruptions(list: () => JobList): JobList[] {
   return Array.from({ length: interruptionsMax + 1 }, list);
 }
 
-function listByAge(): JobList {
-  return new SortedList(compareAge);
-}
-
-/** A failed job that is put back keeps its name, but goes to the end. Other names sort as text. */
-function compareAge(one: Znode, other: Znode): number {
-  if (one.czxid !== other.czxid)
-    if (one.name.startsWith(jobPrefix) && other.name.startsWith(jobPrefix))
-      return one.czxid - other.czxid;
-  return one.name < other.name ? -1 : one.name === other.name ? 0 : 1;
-}
-
-function older(one: Znode | undefined, other: Znode | undefined): Znode | undefined {
-  return one === undefined || (other !== undefined && compareAge(other, one) < 0) ? other : one;
+function keyOrderOf({ name }: Znode): string {
+  return `${keySuffixIn(name)}/${name}`;
 }

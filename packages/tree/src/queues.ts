@@ -9,7 +9,7 @@
  */
 import { documentIn, joinPath, literalIn, parentOf } from "@copse/protocol";
 import { folderName, jobPrefix, laneOf, type QueueLane } from "@copse/protocol/internal";
-import { cronStateBytesMax, cronStateIn } from "@copse/protocol/layouts";
+import { cronStateBytesMax, cronStateIn, keySuffixIn } from "@copse/protocol/layouts";
 import { SortedList } from "./collections/sorted-list.ts";
 import type { Znode } from "./znode.ts";
 
@@ -166,7 +166,8 @@ export class Queues {
   /** @param time null while a snapshot is loaded */
   add(path: string, ephemeral: Znode, time: number | null): void {
     const { name, parent } = ephemeral;
-    const [, prefix, number] = numbered.exec(name) ?? [];
+    const key = keySuffixIn(name);
+    const [, prefix, number] = numbered.exec(name.slice(0, name.length - key.length)) ?? [];
     const lane = prefix === undefined ? null : listedLaneOf(prefix, parent!);
     if (lane === null || parent!.parent === null) return;
     const folder = parentOf(path);
@@ -175,7 +176,7 @@ export class Queues {
       queue = new Queue(folder, parent!, time);
       this.#queues.insert(folder, queue);
     }
-    const order = number!.padStart(orderDigits, "0") + prefix;
+    const order = number!.padStart(orderDigits, "0") + prefix + key;
     const place = { path, znode: ephemeral, queue, lane, order };
     this.#places.set(ephemeral, place);
     queue.add(place);
@@ -239,6 +240,6 @@ function compareOrder(order: string, place: QueuedZnode): number {
   return compareText(order, place.order);
 }
 
-function compareText(one: string, other: string): number {
+export function compareText(one: string, other: string): number {
   return one < other ? -1 : one === other ? 0 : 1;
 }

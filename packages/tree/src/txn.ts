@@ -80,6 +80,8 @@ export interface ExpireTxn {
   readonly term?: number;
   /** The newest write at the time of the decision. */
   readonly lastId?: number;
+  /** The session's jobs get a note of the crash. */
+  readonly format?: typeof txnFormat.jobNotes;
 }
 
 export interface LapseTxn {

@@ -21,7 +21,14 @@ import { newerFormat, type TxnFormat, txnFormat } from "./formats.ts";
 import { acquire, placeCreateOf } from "./operations/acquire.ts";
 import { setOf, startCanary, stepCanary, withdraw } from "./operations/canary.ts";
 import { forget, forgetRuleRefusal } from "./operations/forget.ts";
-import { delayJob, failJob, retryCreatesOf, retryJob } from "./operations/job-failures.ts";
+import {
+  delayJob,
+  failJob,
+  isolateJob,
+  retryCreatesOf,
+  retryJob,
+  returnJob,
+} from "./operations/job-failures.ts";
 import {
   foreignLeaseRefusal,
   isLeasePath,
@@ -319,6 +326,18 @@ const writeOps: { readonly [Op in AnyWrite["op"]]: WriteOp<Extract<AnyWrite, { o
     }),
     found: { ruleRefusal: () => null, writes: retryCreatesOf },
   },
+  putUniqueJob: jobOp(txnFormat.jobNotes, {
+    apply: (work, write, { caller, session }) => putJob(work, write, caller, session.id),
+    named: (write) => [jobCreateOf(write)],
+  }),
+  returnJob: jobOp(txnFormat.jobNotes, {
+    apply: (work, write, { caller, session }) => returnJob(work, write, caller, session.id),
+    named: (write) => [jobsCheckOf(write)],
+  }),
+  isolateJob: jobOp(txnFormat.jobNotes, {
+    apply: (work, write, { caller, session }) => isolateJob(work, write, caller, session.id),
+    named: (write) => [jobsCheckOf(write)],
+  }),
   auth: stateOp({
     apply: (work, write, { session, at }) => authenticate(work, write, session, at),
     formatNeeded: ({ proofs }) => (proofs === undefined ? txnFormat.first : txnFormat.identities),

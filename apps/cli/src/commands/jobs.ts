@@ -1,12 +1,19 @@
 /**
- * jobs: the state of a work queue, and what an operator does with its failed jobs.
+ * jobs: the state of a work queue, and what an operator does with its jobs.
  *
  * Invariant: it downloads only what it prints, however many jobs wait.
  */
 import { type Copse, CopseError, isCopseError } from "@copse/client";
 import { nameOf } from "@copse/client/path";
 import { jobFailureIn, jsonIn } from "@copse/protocol/layouts";
-import { discardJob, retryJob } from "@copse/recipes/work-queue";
+import {
+  cancelJob,
+  clearJobs,
+  countJobs,
+  discardJob,
+  type JobCounts,
+  retryJob,
+} from "@copse/recipes/work-queue";
 import { inBatches } from "../in-batches.ts";
 import { note, print, printTable, type SharedFlags, shellWord, withClient } from "../terminal.ts";
 
@@ -17,16 +24,12 @@ interface PrintedJob {
   readonly error: string;
 }
 
-interface JobCounts {
-  readonly waiting: number;
-  readonly running: number;
-  readonly retrying: number;
-  readonly failed: number;
+type ShownCounts = Omit<JobCounts, "delayed"> & {
   readonly delayed?: number;
   readonly waitingSince?: number;
-}
+};
 
-type JobReport = readonly [counts: JobCounts, failed: readonly PrintedJob[]];
+type JobReport = readonly [counts: ShownCounts, failed: readonly PrintedJob[]];
 
 /** Failed jobs on a terminal. Scripts get all of them. */
 const shownDefault = 50;
@@ -86,19 +89,37 @@ async function readJobs(copse: Copse, path: string, most: number): Promise<JobRe
 async function readFromOlderHub(copse: Copse, path: string, most: number): Promise<JobReport> {
   const jobs = await copse.exists(`${path}/jobs`);
   if (jobs === null) throw new CopseError("NO_NODE", "no job was ever put here", { path });
-  const [leases = [], all = []] = await inBatches(["leases", "failed"], async (folder) => {
-    const found = await copse.childrenWithStats(`${path}/${folder}`).catch(unlessGone);
-    return found?.children;
-  });
+  const { delayed: _, ...counts } = await countJobs(copse, path);
+  const all = (await copse.childrenWithStats(`${path}/failed`).catch(unlessGone))?.children ?? [];
   const failed = await inBatches(all.slice(0, most), async ({ name, stat }) => {
     // Any client may have written, protected or deleted the error.
     const stored = await copse.get(`${path}/failed/${name}/error`).catch(() => null);
     const { error = "", attempts = 0 } = jobFailureIn(jsonIn(stored?.data ?? null));
     return { name, time: stat.ctime, attempts, error };
   });
-  const retrying = leases.filter(({ stat }) => stat.version > 0).length;
-  const waiting = Math.max(0, jobs.numChildren - leases.length);
-  return [{ waiting, running: leases.length - retrying, retrying, failed: all.length }, failed];
+  return [counts, failed];
+}
+
+/** @param which a job's name or its path */
+export async function cancelOne(path: string, which: string, shared: SharedFlags): Promise<void> {
+  await withClient(shared, {}, async (copse) => {
+    const job = `${path}/jobs/${nameOf(which)}`;
+    if (!(await cancelJob(copse, path, which)))
+      throw new CopseError("NO_NODE", "no such job waits, is delayed or runs", { path: job });
+    print(shared.output === "json" ? JSON.stringify({ jobs: [job] }) : `cancelled ${job}`);
+  });
+}
+
+export async function clearQueue(path: string, shared: SharedFlags): Promise<void> {
+  await withClient(shared, {}, async (copse) => {
+    if ((await copse.exists(`${path}/jobs`)) === null)
+      throw new CopseError("NO_NODE", "no job was ever put here", { path });
+    const cleared = await clearJobs(copse, path);
+    const text = `cleared ${cleared} job${cleared === 1 ? "" : "s"} of ${path}`;
+    print(shared.output === "json" ? JSON.stringify({ cleared }) : text);
+    const { running, failed } = await countJobs(copse, path);
+    if (running + failed > 0) note(`${running} running and ${failed} failed jobs stay`);
+  });
 }
 
 /** @param which a job's name or its path, as `onError` has it, or `all` */

@@ -2,7 +2,7 @@
 import type { Command } from "commander";
 import { Option } from "commander";
 import { campaign, holdLock } from "../commands/holding.ts";
-import { resolveJobs, showJobs } from "../commands/jobs.ts";
+import { cancelOne, clearQueue, resolveJobs, showJobs } from "../commands/jobs.ts";
 import { listLocks, unlock } from "../commands/locks.ts";
 import { showOwners, showSchedules } from "../commands/owners.ts";
 import { pruneLocks } from "../commands/prune-locks.ts";
@@ -15,6 +15,8 @@ import { type FlagSource, whyOption } from "./common-options.ts";
 const heldToken = "--held-token";
 
 interface JobFlags {
+  readonly cancel?: string;
+  readonly clear?: boolean;
   readonly retry?: string;
   readonly discard?: string;
   readonly limit?: number;
@@ -91,16 +93,31 @@ export function addLockCommands(program: Command, shared: FlagSource): void {
         "retry",
       ),
     )
+    .addOption(
+      new Option("--cancel <name>", "delete a job that waits, is delayed or runs").conflicts([
+        "retry",
+        "discard",
+      ]),
+    )
+    .addOption(
+      new Option("--clear", "delete all jobs, except running and failed jobs").conflicts([
+        "retry",
+        "discard",
+        "cancel",
+      ]),
+    )
     .option(
       "--limit <count>",
       "list this many failed jobs (default: 50 on a terminal, else all)",
       integer,
     )
     .addOption(whyOption())
-    .action((path: string, { retry, discard, limit }: JobFlags) => {
+    .action((path: string, { retry, discard, cancel, clear, limit }: JobFlags) => {
       if (limit !== undefined && limit < 0) throw new UsageError("--limit must not be negative");
       if (retry !== undefined) return resolveJobs(path, "retry", retry, shared());
       if (discard !== undefined) return resolveJobs(path, "discard", discard, shared());
+      if (cancel !== undefined) return cancelOne(path, cancel, shared());
+      if (clear) return clearQueue(path, shared());
       return showJobs(path, limit, shared());
     });
   program

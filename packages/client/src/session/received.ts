@@ -168,6 +168,7 @@ const checks: Readonly<
   acquire: isPlaceOrNone,
   putJob: hasPath,
   putDelayedJob: hasPath,
+  putUniqueJob: hasPath,
   takeJob: isPlaceOrNone,
   failJob: hasPath,
   retryJob: hasPath,

@@ -470,7 +470,9 @@ export class ClientSession {
   /** The next session must not use this connection. */
   #expire(why: string): void {
     if (this.#state === "closed") return;
-    const error = new CopseError("SESSION_EXPIRED", why);
+    // The cause tells an outage from the hub's own decision, such as an operator's.
+    const outage = why === unproved ? { cause: new CopseError("UNAVAILABLE", "no answer") } : {};
+    const error = new CopseError("SESSION_EXPIRED", why, outage);
     const { credentials, timeoutMs } = this.facts;
     // Another page may have resumed a session that is kept.
     if (why === unproved && credentials !== null && this.#options.keep === undefined)

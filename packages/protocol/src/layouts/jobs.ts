@@ -15,3 +15,43 @@ export function jobFailureIn(value: unknown): JobFailure {
   const { error, attempts } = fieldsOf(value);
   return { error: typeof error === "string" ? error : undefined, attempts: countIn(attempts) };
 }
+
+/** A job has its key in its name, so the key lasts exactly as long as the job. */
+export function keySuffix(key: string): string {
+  return `@${encodeURIComponent(key)}`;
+}
+
+/** Empty for a job without a key. */
+export function keySuffixIn(name: string): string {
+  return name.includes("@") ? (/^job-\d{10}[\d-]*(@.+)$/.exec(name)?.[1] ?? "") : "";
+}
+
+/** Undefined unless a folder's counter could have given the name. */
+export function jobNumberIn(name: string): number | undefined {
+  const digits = /^job-(\d{10,16})(?:@|$)/.exec(name)?.[1];
+  return digits === undefined ? undefined : Number(digits);
+}
+
+/** What the hub has recorded about a job in `PATH/job-notes`. Most jobs have no note. */
+export interface JobNote {
+  /** Sessions that have expired with its lease, since it last reported an error. */
+  readonly crashes?: number | undefined;
+  /** Attempts that a worker has handed back, and that don't count. */
+  readonly returns?: number | undefined;
+  /** The last attempt in which it was the only suspect of its process, without the returns. */
+  readonly alone?: number | undefined;
+  /** A retried job is taken as if it had this number. */
+  readonly place?: number | undefined;
+}
+
+export const jobNoteBytesMax = 256;
+
+export function jobNoteIn(value: unknown): JobNote {
+  const { crashes, returns, alone, place } = fieldsOf(value);
+  return {
+    crashes: countIn(crashes),
+    returns: countIn(returns),
+    alone: countIn(alone),
+    place: countIn(place),
+  };
+}

@@ -3,9 +3,9 @@
  * Each is an op of its own, because a hub that ignores a new field would do something else.
  */
 import { type AclItem, decodeAcl } from "../acl.ts";
-import { folderName, jobPrefix } from "../layouts.ts";
+import { folderName, jobErrorName, jobPrefix, keySuffix } from "../layouts.ts";
 import { type Limits, ttlMsMax } from "../limits.ts";
-import { nameOf, parentOf, sequentialPathFault } from "../path.ts";
+import { nameOf, parentOf, sequenceSuffix, sequentialPathFault } from "../path.ts";
 import { isRefusal, type Refusal, refuse } from "../replies/error-code.ts";
 import { literal } from "../text/literal.ts";
 import { decodeValue, encodeData, isValue, type Value } from "../text/value.ts";
@@ -56,6 +56,14 @@ export interface PutDelayedJob extends Omit<PutJob, "op"> {
   readonly delayMs: number;
 }
 
+/** Adds no job while one with this key is in the queue. */
+export interface PutUniqueJob extends Omit<PutDelayedJob, "op"> {
+  readonly op: "putUniqueJob";
+  readonly key: string;
+}
+
+export type AnyPut = PutJob | PutDelayedJob | PutUniqueJob;
+
 export interface TakeJob extends QueueRequest {
   readonly op: "takeJob";
   /** Asks for a notice if no job is free. */
@@ -83,7 +91,26 @@ export interface RetryJob extends QueueRequest {
   readonly name: string;
 }
 
-export type QueueWrite = Acquire | PutJob | PutDelayedJob | TakeJob | FailJob | DelayJob | RetryJob;
+/** Ends an attempt that has not failed and doesn't count, as when its worker stops. */
+export interface ReturnJob extends Omit<RetryJob, "op"> {
+  readonly op: "returnJob";
+  readonly delayMs: number;
+}
+
+/** Says that the job `name` starts on trial, so a crash of this session is its fault. */
+export interface IsolateJob extends Omit<RetryJob, "op"> {
+  readonly op: "isolateJob";
+}
+
+export type QueueWrite =
+  | Acquire
+  | AnyPut
+  | TakeJob
+  | FailJob
+  | DelayJob
+  | RetryJob
+  | ReturnJob
+  | IsolateJob;
 
 export interface QueueResults {
   /** Empty if no place was created. `waitsFor` is absent if the place holds at once. */
@@ -98,6 +125,9 @@ export interface QueueResults {
     readonly job?: { readonly bytes: number; readonly data?: string; readonly data64?: string };
     /** The remaining fields answer `interruptionsMax`. */
     readonly interruptions?: number;
+    /** From the job's note. */
+    readonly returns?: number;
+    readonly alone?: number;
     /** A job is ready that has more interruptions. */
     readonly skipped?: true;
     /** Without a job: when the next delay ends. */
@@ -107,6 +137,9 @@ export interface QueueResults {
   putDelayedJob: { readonly path: string };
   delayJob: Record<never, never>;
   retryJob: { readonly path: string };
+  putUniqueJob: { readonly path: string };
+  returnJob: Record<never, never>;
+  isolateJob: Record<never, never>;
 }
 
 /** UTF-16 units. */
@@ -141,7 +174,10 @@ function decodeOwn(
       return { op, path, acl, waits: reader.flag("wait"), interruptionsMax };
     }
     case "retryJob":
+    case "isolateJob":
       return { op, path, acl, name: decodeName(reader) };
+    case "returnJob":
+      return { op, path, acl, name: decodeName(reader), delayMs: decodeDelay(reader) };
     case "failJob":
       return { op, path, acl, name: decodeName(reader), error: decodeError(reader) };
     case "delayJob": {
@@ -155,7 +191,7 @@ function decodeOwn(
 
 function decodeWithData(
   reader: FieldReader,
-  op: "acquire" | "putJob" | "putDelayedJob",
+  op: "acquire" | AnyPut["op"],
   path: string,
   acl: QueueRequest["acl"],
 ): QueueWrite | Refusal {
@@ -163,9 +199,11 @@ function decodeWithData(
   if (!isValue(value)) return value;
   if (op !== "acquire") {
     const jobsMax = reader.optionalInteger("jobsMax", 0);
-    return op === "putJob"
-      ? { op, path, acl, value, jobsMax }
-      : { op, path, acl, value, jobsMax, delayMs: decodeDelay(reader) };
+    if (op === "putJob") return { op, path, acl, value, jobsMax };
+    const delayed = { path, acl, value, jobsMax, delayMs: decodeDelay(reader) };
+    return op === "putDelayedJob"
+      ? { op, ...delayed }
+      : { op, ...delayed, key: decodeKey(reader, path) };
   }
   const lane = laneOf(nameOf(path));
   if (lane === null || parentOf(path) === "/")
@@ -179,6 +217,21 @@ function decodeName(reader: FieldReader): string {
   const name = reader.text("name");
   if (name === "" || name.includes("/")) reader.blame("name", "must be the name of a job");
   return name;
+}
+
+function decodeKey(reader: FieldReader, queue: string): string {
+  const key = reader.text("key");
+  const { pathBytes, pathDepth } = reader.limits;
+  // The longest path of the job is that of its error, if its name is taken among the failed jobs.
+  const longest = (): string =>
+    `${queue}/${folderName.failed}/${jobPrefix}${sequenceSuffix(0)}-${keySuffix(key)}-${jobErrorName}`;
+  if (key === "" || !key.isWellFormed()) reader.blame("key", "must be text, and not empty");
+  else if (key.length > pathBytes || sequentialPathFault(longest(), pathBytes, pathDepth) !== null)
+    reader.blame(
+      "key",
+      `is too long: it is a part of the job's path, of at most ${pathBytes} bytes`,
+    );
+  return key;
 }
 
 function decodeError(reader: FieldReader): string {
@@ -207,7 +260,12 @@ function encodeOwn(write: QueueWrite): string {
       return encodeOwn({ ...write, op: "putJob" }) + count("delayMs", write.delayMs);
     case "delayJob":
       return encodeOwn({ ...write, op: "failJob" }) + count("delayMs", write.delayMs);
+    case "putUniqueJob":
+      return `${encodeOwn({ ...write, op: "putDelayedJob" })},"key":${JSON.stringify(write.key)}`;
+    case "returnJob":
+      return encodeOwn({ ...write, op: "retryJob" }) + count("delayMs", write.delayMs);
     case "retryJob":
+    case "isolateJob":
       return `,"name":${JSON.stringify(write.name)}`;
     case "takeJob":
       return (

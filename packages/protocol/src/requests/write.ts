@@ -174,6 +174,9 @@ export const writeCodecs: {
   putDelayedJob: ofQueues,
   delayJob: ofQueues,
   retryJob: ofQueues,
+  putUniqueJob: ofQueues,
+  returnJob: ofQueues,
+  isolateJob: ofQueues,
 };
 
 const codecsByName: ReadonlyMap<unknown, Pick<WriteCodec, "decode">> = new Map(

@@ -5,11 +5,12 @@
  * can't finish the job or declare it failed.
  */
 /// <reference lib="esnext.disposable" preserve="true" />
-import type { Guard } from "@copse/client";
+import { type Guard, isCopseError } from "@copse/client";
+import { type JobNote, jobErrorName } from "../layouts.ts";
 import { OwnNotices } from "../waiting/own-notices.ts";
 import { ignoreFailure, removeOwn } from "../waiting/own-znode.ts";
 import { nameOf } from "../waiting/paths.ts";
-import { ifSupported } from "../waiting/queue-ops.ts";
+import { ifSupported, type OpGroup } from "../waiting/queue-ops.ts";
 import { withRetries } from "../waiting/retries.ts";
 import { Tenure } from "../waiting/tenure.ts";
 import { aclToKeep, type QueueContext } from "./queue-znodes.ts";
@@ -26,7 +27,7 @@ export interface Job {
   readonly guard: Guard;
   /** Deletes the job. @throws CopseError GUARD_FAILED if the lease was lost */
   done(): Promise<void>;
-  /** Returns the job to the queue. */
+  /** Returns the job to the queue. In a running `work`, it gets the delay of a retry. */
   close(): Promise<void>;
   [Symbol.asyncDispose](): Promise<void>;
 }
@@ -38,15 +39,25 @@ export interface ExtendableJob extends Job {
 
 export type JobFacts = Pick<Job, "path" | "data" | "bytes" | "attempt">;
 
+interface LeaseWrite {
+  readonly op: "delayJob" | "failJob" | "returnJob" | "isolateJob";
+  readonly error?: string;
+  readonly delayMs?: number;
+}
+
 export class JobLease {
   readonly tenure: Tenure = new Tenure();
   readonly notices: OwnNotices;
+  /** What the hub knows of the job's earlier attempts. */
+  note: JobNote = {};
+  /** What `job.close()` does. */
+  close: () => Promise<void> = () => this.release();
   readonly #queue: QueueContext;
   #own: { readonly guard: Guard; readonly session: AbortSignal } | null = null;
   #job: ExtendableJob | null = null;
   #released: Promise<void> | undefined;
-  /** What `leaseMs` does with the lease. A worker keeps it, in order to store the failure. */
-  #whenLate: "release" | "keep" | "kept" = "release";
+  /** The znode that holds the error of this attempt. */
+  #storedError: Guard | null = null;
 
   constructor(queue: QueueContext) {
     this.#queue = queue;
@@ -68,14 +79,9 @@ export class JobLease {
 
   hold({ path, attempt, data, bytes }: JobFacts): this {
     const { tenure } = this;
-    const { copse, leaseMs } = this.#queue;
     const { guard } = this.#own!;
-    const close = async (): Promise<void> => (this.isOverrun ? undefined : this.release());
+    const close = (): Promise<void> => this.close();
     this.notices.keep();
-    tenure.limit(copse.clock, leaseMs, path, () => {
-      if (this.#whenLate === "keep") this.#whenLate = "kept";
-      else this.release().catch(ignoreFailure);
-    });
     this.#job = {
       path,
       attempt,
@@ -94,18 +100,55 @@ export class JobLease {
     return this;
   }
 
-  keepWhenLate(): void {
-    this.#whenLate = "keep";
+  /** Starts `leaseMs`. @param late is called after the signal has aborted */
+  limit(late: () => void): void {
+    const { copse, leaseMs } = this.#queue;
+    this.tenure.limit(copse.clock, leaseMs, this.job.path, late);
   }
 
-  /** True if the attempt has exceeded `leaseMs`, and the lease is kept for its worker. */
-  get isOverrun(): boolean {
-    return this.tenure.isOver && this.#whenLate === "kept" && this.#released === undefined;
+  /** True if the job was cancelled. Its path may belong to a newer job. */
+  async isDeleted(): Promise<boolean> {
+    const { guard, session } = this.#own!;
+    const read = this.#queue.copse.exists(this.job.path, { signal: session });
+    return read.then(
+      (stat) => stat === null || stat.czxid > guard.czxid,
+      () => false,
+    );
+  }
+
+  /** Ends an attempt that doesn't count. The request leaves within this call. */
+  async giveBack(delayMs = 0): Promise<void> {
+    this.end("the job was released");
+    const { session } = this.#own!;
+    // A write would wait for the next session.
+    if (session.aborted && !isCopseError(session.reason, "CLOSED")) return;
+    // An older hub counts the attempt, and a closed session has released the job.
+    const returned = await this.#write({ op: "returnJob", delayMs }, "notes").catch(ignoreFailure);
+    if (returned !== undefined) this.#released = Promise.resolve();
+    await this.release();
+  }
+
+  /** Makes a crash from here on this job's fault. Returns false if the hub is too old. */
+  async isolate(): Promise<boolean> {
+    return (await this.#write({ op: "isolateJob" }, "notes")) !== undefined;
+  }
+
+  /** Undefined if the hub lacks the op. */
+  #write(
+    request: LeaseWrite,
+    group: OpGroup,
+  ): Promise<{ readonly zxid: number; readonly path?: string } | undefined> {
+    const { copse, path, acl } = this.#queue;
+    const { guard, session } = this.#own!;
+    const whole = { ...request, path, name: nameOf(guard.path), acl };
+    return withRetries(copse, session, () =>
+      ifSupported(copse, () => copse.calls.write(whole, { guard }), group),
+    );
   }
 
   /** Also resolves when the session ends. */
   release(): Promise<void> {
-    this.#end("the job was released");
+    this.end("the job was released");
     if (this.#own !== null)
       this.#released ??= removeOwn(this.#queue.copse, this.#own.guard, this.#own.session);
     return this.#released ?? Promise.resolve();
@@ -113,22 +156,29 @@ export class JobLease {
 
   /** Ends the attempt, and lets the hub hold the job back. Returns false if the hub is too old. */
   async delay(error: string, delayMs: number): Promise<boolean> {
-    const { copse, path, acl } = this.#queue;
     const { guard, session } = this.#own!;
-    this.#end("the attempt has failed");
+    this.end("the attempt has failed");
     session.throwIfAborted();
-    const name = nameOf(guard.path);
-    const request = { op: "delayJob", path, name, error, delayMs, acl } as const;
-    const delayed = await withRetries(copse, session, () =>
-      ifSupported(copse, () => copse.calls.write(request, { guard }), "delays"),
-    );
-    if (delayed !== undefined) this.#released = Promise.resolve();
-    return delayed !== undefined;
+    const delayed = await this.#write({ op: "delayJob", error, delayMs }, "delays");
+    if (delayed === undefined) return false;
+    this.#released = Promise.resolve();
+    this.#storedError = { path: guard.path, czxid: delayed.zxid };
+    return true;
+  }
+
+  /** Replaces the error that `delay` or `fail` has stored, unless the job has moved on. */
+  async correctError(error: string): Promise<void> {
+    const guard = this.#storedError;
+    if (guard === null) return;
+    const data = JSON.stringify({ error, attempts: this.job.attempt });
+    await this.#queue.copse
+      .set(guard.path, data, { guard, signal: this.#own!.session })
+      .catch(ignoreFailure);
   }
 
   /** Ends the attempt, but keeps the lease until `release`, so that no worker repeats it yet. */
   async postpone(error: string): Promise<void> {
-    this.#end("the attempt has failed");
+    this.end("the attempt has failed");
     const { guard, session } = this.#own!;
     // Only operators read it, so a full quota may refuse it.
     await this.#queue.copse
@@ -138,15 +188,13 @@ export class JobLease {
 
   /** Moves the job to the failed ones. */
   async fail(error: string): Promise<void> {
-    const { copse, path, acl } = this.#queue;
-    const { guard, session } = this.#own!;
-    this.#end("the job has failed");
+    const { session } = this.#own!;
+    this.end("the job has failed");
     session.throwIfAborted();
-    const request = { op: "failJob", path, name: nameOf(guard.path), error, acl } as const;
-    await withRetries(copse, session, async () => {
-      const moved = await ifSupported(copse, () => copse.calls.write(request, { guard }));
-      if (moved === undefined) await this.#failByMulti(error);
-    });
+    const moved = await this.#write({ op: "failJob", error }, "queues");
+    if (moved === undefined)
+      await withRetries(this.#queue.copse, session, () => this.#failByMulti(error));
+    else this.#storedError = { path: `${moved.path}/${jobErrorName}`, czxid: moved.zxid };
     this.#released = Promise.resolve();
   }
 
@@ -181,10 +229,11 @@ export class JobLease {
       return deleted;
     });
     this.#released = Promise.resolve();
-    this.#end("the job is done");
+    this.end("the job is done");
   }
 
-  #end(why: string): void {
+  /** Aborts the signal, and keeps the znode. */
+  end(why: string): void {
     this.tenure.fail("CLOSED", why, this.#job?.path ?? this.#queue.path);
   }
 }

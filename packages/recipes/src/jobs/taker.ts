@@ -5,12 +5,9 @@
  * - A waiting taker holds nothing, so it never delays another worker, even if it hangs or crashes.
  * - A notice wakes one of this client's takers. That one wakes others unless it finds the queue
  *   empty, which also asks the hub for the next notice.
- * - A client runs at most one *suspect*: a job that was interrupted so often that it may be what
- *   crashes its process. The jobs that a crash takes along become suspects too, so they never run
- *   beside the guilty job again, and keep their last attempt.
  */
 import { type Copse, isCopseError } from "@copse/client";
-import { onAbort } from "../waiting/joined.ts";
+import { joined, onAbort } from "../waiting/joined.ts";
 import { ignoreFailure } from "../waiting/own-znode.ts";
 import { nameOf } from "../waiting/paths.ts";
 import { ifSupported } from "../waiting/queue-ops.ts";
@@ -22,12 +19,9 @@ import { takeByLock } from "./take-by-lock.ts";
 /** Each taker that finds a job wakes this many, so a burst soon has them all. */
 const fanOut = 2;
 /** The hub counts interruptions up to this number, so it skips no job. */
-const anyInterruptions = 2;
+const interruptionsMax = 2;
 /** The hub wakes idle workers too, but only four times a second. That is enough for long delays. */
 const timedMsMax = 300_000;
-
-/** Exists while a client has a suspect or asks for one, and aborts afterwards. */
-const suspectTurns: WeakMap<Copse, AbortSignal> = new WeakMap();
 
 export class Taker {
   readonly #queue: QueueContext;
@@ -37,8 +31,6 @@ export class Taker {
   #takers = 0;
   #stopListening: () => void = () => {};
   #cancelTimer: () => void = () => {};
-  /** True if the hub has skipped a suspect in its last answer. */
-  #hasSuspects = false;
   /** The session in which the queue's folders were created or found. */
   #preparedIn: AbortSignal | null = null;
 
@@ -49,12 +41,12 @@ export class Taker {
   /**
    * A request that is under way when the signal aborts is finished, and may still return a lease.
    * @param isOnce returns null if no job is free
-   * @param interruptionsMax a job with more interruptions is a suspect
+   * @param pauseOf no job is taken until the signal that it returns aborts
    */
   async take(
     signal: AbortSignal | undefined,
     isOnce: boolean,
-    interruptionsMax: number = anyInterruptions,
+    pauseOf?: () => AbortSignal | undefined,
   ): Promise<JobLease | null> {
     const { copse, path, acl } = this.#queue;
     if (this.#takers++ === 0)
@@ -64,18 +56,20 @@ export class Taker {
         if (copse.state !== "connected") await copse.connected(signal);
         signal?.throwIfAborted();
         if (acl !== undefined) await this.#prepare(signal);
+        const pause = pauseOf?.();
+        if (pause !== undefined) {
+          await new Promise<void>((resolve) => onAbort(joined(pause, signal).signal, resolve));
+          continue;
+        }
         const [connection, notices] = [copse.connectionSignal, this.#notices];
         const ask = (): Promise<JobLease | null | undefined> =>
-          ifSupported(copse, () => this.#ask(!isOnce, interruptionsMax));
+          ifSupported(copse, () => this.#ask(!isOnce));
         const lease = await withRetries(copse, signal, ask);
         if (lease === undefined) return await takeByLock(this.#queue, signal, isOnce);
         if (lease !== null) return lease;
         await this.#prepare(signal);
         if (isOnce) return null;
-        const wantsTurn = this.#hasSuspects && interruptionsMax < anyInterruptions;
-        const turn = wantsTurn ? suspectTurns.get(copse) : undefined;
-        if (notices === this.#notices && (!wantsTurn || turn !== undefined))
-          await this.#woken([connection, signal, turn]);
+        if (notices === this.#notices) await this.#woken([connection, signal]);
       }
     } finally {
       if (--this.#takers === 0) {
@@ -135,28 +129,22 @@ export class Taker {
     for (const stop of stops) stop();
   }
 
-  async #ask(wait: boolean, interruptionsMax: number): Promise<JobLease | null> {
+  async #ask(wait: boolean): Promise<JobLease | null> {
     const { copse, path: queue, acl } = this.#queue;
     const lease = new JobLease(this.#queue);
-    const endTurn =
-      this.#hasSuspects && interruptionsMax < anyInterruptions ? beginTurn(copse) : null;
-    if (endTurn !== null) lease.tenure.atEnd(endTurn);
     try {
       lease.notices.expect();
-      const most = endTurn === null ? interruptionsMax : anyInterruptions;
-      const request = { op: "takeJob", path: queue, acl, wait, interruptionsMax: most } as const;
+      const request = { op: "takeJob", path: queue, acl, wait, interruptionsMax } as const;
       const taken = await copse.calls.write(request, {});
-      const { path, czxid, attempt = 1, interruptions = 0, job } = taken;
-      const isSuspect = interruptions > interruptionsMax;
-      this.#hasSuspects = isSuspect || taken.skipped === true;
-      if (!isSuspect) endTurn?.();
+      const { path, czxid, attempt = 1, interruptions, returns, alone, job } = taken;
+      lease.note = { crashes: interruptions, returns, alone };
       if (path !== undefined && czxid !== undefined) {
         lease.begin({ path: `${queue}/leases/${nameOf(path)}`, czxid });
         const value = job === undefined ? await dataOf(copse, path) : copse.calls.decodeData(job);
         if (value !== null)
           return lease.hold({ path, attempt, data: value.data, bytes: value.bytes });
         await lease.release();
-        return await this.#ask(wait, interruptionsMax);
+        return await this.#ask(wait);
       }
       this.#wakeIn(taken.dueInMs);
       await lease.release();
@@ -166,17 +154,6 @@ export class Taker {
       throw error;
     }
   }
-}
-
-/** Returns a function that ends the turn, or null if another take of this client has it. */
-function beginTurn(copse: Copse): (() => void) | null {
-  if (suspectTurns.has(copse)) return null;
-  const turn = new AbortController();
-  suspectTurns.set(copse, turn.signal);
-  return () => {
-    if (suspectTurns.get(copse) === turn.signal) suspectTurns.delete(copse);
-    turn.abort();
-  };
 }
 
 /** Null if an operator has deleted the job. */

@@ -1,27 +1,24 @@
 /**
- * Runs a function for each job, repeats a job that throws, and gives it up after the last attempt.
+ * The slots of `work`: each takes a job, decides whether and when it starts, and runs an attempt.
  *
- * Invariants:
- * - The hub stores the delay before a job's next attempt, so it costs the worker nothing and
- *   outlasts it. Only if the hub can't, the worker keeps the job's lease for that time.
- * - A function that has lost its job loses its slot too, even if it never returns.
+ * Invariant: a job's time begins when its function is called, and not when it is taken.
  */
 /// <reference lib="esnext.disposable" preserve="true" />
 import { CopseError, isCopseError, type Outages, reportOutages } from "@copse/client";
-import { Backoff, backoffMs } from "../waiting/backoff.ts";
-import { awaitCallback } from "../waiting/callback.ts";
+import { Backoff } from "../waiting/backoff.ts";
 import { type JoinedSignal, joined, whileNone } from "../waiting/joined.ts";
-import { ignoreFailure } from "../waiting/own-znode.ts";
-import { messageOf, report } from "../waiting/report.ts";
-import { sleep } from "../waiting/sleep.ts";
-import type { ExtendableJob, Job, JobLease } from "./lease.ts";
+import { report, warn } from "../waiting/report.ts";
+import { pause } from "../waiting/retries.ts";
+import { type AttemptTerms, JobAttempt } from "./attempt.ts";
+import type { ExtendableJob, Job } from "./lease.ts";
 import type { QueueContext } from "./queue-znodes.ts";
 import type { Taker } from "./taker.ts";
+import { pauseMs, Trials } from "./trials.ts";
 
 export interface WorkOptions {
   /** Jobs at the same time. Default 1. */
   readonly concurrency?: number | undefined;
-  /** An attempt that a crash or an outage interrupts counts too. Default 5. */
+  /** A crash or an outage uses up an attempt too, but an orderly stop does not. Default 5. */
   readonly attemptsMax?: number | undefined;
   /** The delay after the first attempt. It doubles each time, up to five minutes. Default 1 000. */
   readonly retryMs?: number | undefined;
@@ -37,22 +34,21 @@ export interface QueueWorker {
   [Symbol.asyncDispose](): Promise<void>;
 }
 
-const retryMsMax = 300_000;
-/** The longest delay that the hub stores: 34 years. */
-export const delayMsMax: number = 2 ** 40 - 1;
+/** After a call that has computed for this long, other work gets a turn before the next call. */
+const blockedMs = 10;
 
 export class WorkLoops implements QueueWorker {
   readonly #queue: QueueContext;
   readonly #outages: Outages;
   readonly #taker: Taker;
   readonly #run: (job: ExtendableJob) => unknown;
-  readonly #attemptsMax: number;
-  readonly #retryMs: number;
-  readonly #onError: WorkOptions["onError"];
+  readonly #terms: AttemptTerms;
+  readonly #trials: Trials;
   readonly #closing: AbortController = new AbortController();
   readonly #over: JoinedSignal;
   readonly #unsettled: Set<Promise<void>> = new Set();
   readonly #ended: Promise<void>;
+  #nextTurn: Promise<void> | undefined;
 
   constructor(
     queue: QueueContext,
@@ -68,12 +64,18 @@ export class WorkLoops implements QueueWorker {
     this.#queue = queue;
     this.#taker = taker;
     this.#run = run;
-    this.#attemptsMax = attemptsMax;
-    this.#retryMs = retryMs;
-    this.#onError = onError;
     const onOutage = onError && ((error: unknown): void => onError(error, undefined));
     this.#outages = reportOutages(queue.copse, `the worker of ${queue.path}`, onOutage);
     this.#over = joined(options.signal, this.#closing.signal);
+    this.#trials = new Trials(queue.copse, (error) => warn(onOutage, error));
+    this.#terms = {
+      queue,
+      attemptsMax,
+      retryMs,
+      stopping: this.#over.signal,
+      report: (error, job) => report(onError, error, job),
+      track: (work) => this.#track(work),
+    };
     this.#ended = this.#runAll(concurrency);
   }
 
@@ -97,14 +99,12 @@ export class WorkLoops implements QueueWorker {
     const { signal } = this.#over;
     const { copse } = this.#queue;
     const backoff = new Backoff(copse);
-    // One interruption is usually a deployment or an outage, but the last attempt must be safe.
-    const interruptionsMax = this.#attemptsMax > 2 ? 1 : 0;
     while (!signal.aborted) {
       try {
-        const lease = await this.#taker.take(signal, false, interruptionsMax);
+        const lease = await this.#taker.take(signal, false, this.#trials.pause);
         this.#outages.worked();
         backoff.reset();
-        await this.#attempt(lease!);
+        await this.#attempt(new JobAttempt(this.#terms, lease!));
       } catch (error) {
         if (signal.aborted || copse.state === "closed" || isCopseError(error, "CLOSED")) return;
         this.#outages.failed(error);
@@ -113,84 +113,54 @@ export class WorkLoops implements QueueWorker {
     }
   }
 
-  async #attempt(lease: JobLease): Promise<void> {
-    lease.keepWhenLate();
-    const failure = await this.#failureOf(lease);
-    if (failure !== null) report(this.#onError, failure.error, lease.job);
-    // The hub keeps a client's writes in order, so the next take can share this round trip.
-    this.#track(this.#settle(lease, failure));
+  /** The hub keeps a client's writes in order, so the next take shares the ending's round trip. */
+  async #attempt(attempt: JobAttempt): Promise<void> {
+    const { lease, count } = attempt;
+    const { attemptsMax } = this.#terms;
+    const { crashes = 0, alone = 0 } = lease.note;
+    try {
+      if (crashes > 0 && count >= attemptsMax && alone < attemptsMax && attemptsMax >= 2)
+        await this.#onTrial(attempt);
+      else if (count > attemptsMax) attempt.giveUp();
+      // It was on its way when the pause began, and another worker may be free.
+      else if (this.#trials.pause() !== undefined) attempt.giveBack();
+      else {
+        this.#trials.enter(lease);
+        await this.#start(attempt);
+      }
+    } finally {
+      this.#trials.leave(lease);
+    }
+  }
+
+  async #onTrial(attempt: JobAttempt): Promise<void> {
+    const { lease, count } = attempt;
+    const { attemptsMax, stopping } = this.#terms;
+    // Past its last attempt, a job runs only if a crash would decide its case.
+    const isExtra = count > attemptsMax;
+    const mayStart = await whileNone([stopping, lease.tenure.signal], (ended) =>
+      this.#trials.admit(lease, !isExtra, ended),
+    );
+    if (!mayStart) return attempt.giveBack(stopping.aborted ? 0 : pauseMs);
+    const isIsolated = await lease.isolate().catch(() => false);
+    if (isExtra && !isIsolated && !lease.tenure.isOver) attempt.giveUp();
+    else await this.#start(attempt);
+  }
+
+  async #start(attempt: JobAttempt): Promise<void> {
+    const { copse } = this.#queue;
+    const { job, tenure } = attempt.lease;
+    while (this.#nextTurn !== undefined) await this.#nextTurn;
+    const calledAt = copse.clock.now();
+    const ended = attempt.run(() => (tenure.isOver ? undefined : this.#run(job)));
+    // Otherwise a batch of such calls would use up the `leaseMs` of the first, or even the session.
+    if (copse.clock.now() - calledAt > blockedMs)
+      this.#nextTurn = pause(copse, 0).then(() => (this.#nextTurn = undefined));
+    await ended;
   }
 
   #track(work: Promise<void>): void {
     const tracked = work.finally(() => this.#unsettled.delete(tracked));
     this.#unsettled.add(tracked);
   }
-
-  async #settle(lease: JobLease, failure: { readonly error: unknown } | null): Promise<void> {
-    const { job, tenure } = lease;
-    try {
-      if (failure !== null && (lease.isOverrun || !tenure.isOver))
-        await this.#failed(lease, storedText(failure.error, job));
-      // The function has ended the lease itself, or it is lost.
-      else if (tenure.isOver) await lease.release();
-      else await job.done();
-    } catch (error) {
-      report(this.#onError, error, job);
-      // Otherwise a write that is refused for good would repeat the job without a pause.
-      this.#postpone(lease, storedText(error, job));
-    }
-  }
-
-  async #failureOf(lease: JobLease): Promise<{ readonly error: unknown } | null> {
-    const { job, tenure } = lease;
-    const { copse, leaseMs } = this.#queue;
-    if (job.attempt > this.#attemptsMax) {
-      const cause = "a crash, an outage or a blocked event loop interrupted the last one";
-      return { error: new Error(`none of its ${job.attempt - 1} attempts has finished: ${cause}`) };
-    }
-    const run = (): unknown => (tenure.isOver ? undefined : this.#run(job));
-    const end = await awaitCallback(copse.clock, tenure, () => this.#graceMs(job), run);
-    const timeout = (why: string): { error: CopseError } => ({
-      error: new CopseError("TIMEOUT", why, { path: job.path }),
-    });
-    if (lease.isOverrun) return timeout(`the job ran for longer than its leaseMs of ${leaseMs} ms`);
-    if (end.kind === "abandoned")
-      return timeout("the function has not returned after its signal aborted");
-    if (end.kind === "threw") return end;
-    // The job will run again although the function has returned.
-    const isLost = tenure.isOver && !isCopseError(job.signal.reason, "CLOSED");
-    return isLost ? { error: job.signal.reason } : null;
-  }
-
-  /** How long a function keeps its slot after its signal has aborted. */
-  #graceMs({ signal: { reason } }: Job): number {
-    const { copse, leaseMs = Number.POSITIVE_INFINITY } = this.#queue;
-    if (isCopseError(reason, "TIMEOUT")) return 0;
-    // A function that has called `done` itself may go on with other work.
-    return isCopseError(reason, "CLOSED") ? leaseMs : Math.min(leaseMs, copse.sessionTimeoutMs);
-  }
-
-  async #failed(lease: JobLease, error: string): Promise<void> {
-    if (lease.job.attempt >= this.#attemptsMax) await lease.fail(error);
-    else if (!(await lease.delay(error, this.#delayMs(lease.job)))) this.#postpone(lease, error);
-  }
-
-  #delayMs({ attempt }: Job): number {
-    return Math.min(Math.ceil(backoffMs(this.#retryMs, attempt, retryMsMax)), delayMsMax);
-  }
-
-  #postpone(lease: JobLease, error: string): void {
-    const { clock, sessionSignal } = this.#queue.copse;
-    const delayMs = this.#delayMs(lease.job);
-    const waited = whileNone([this.#over.signal, sessionSignal], async (ended) => {
-      await Promise.all([lease.postpone(error), sleep(clock, delayMs, ended)]);
-    });
-    const release = (): Promise<void> => lease.release().catch(ignoreFailure);
-    this.#track(waited.then(release, release));
-  }
-}
-
-/** Failed jobs are grouped by this text, so it leaves out the job's own path. */
-function storedText(error: unknown, { path }: Job): string {
-  return messageOf(error).replace(` (${path})`, "");
 }

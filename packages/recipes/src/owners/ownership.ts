@@ -8,7 +8,7 @@
 import { type Copse, CopseError } from "@copse/client";
 import { type Lock, type LockOptions, lock } from "../lock.ts";
 import { Backoff } from "../waiting/backoff.ts";
-import { awaitCallback } from "../waiting/callback.ts";
+import { awaitCallback, isAbortOf } from "../waiting/callback.ts";
 import { onAbort } from "../waiting/joined.ts";
 import { messageOf } from "../waiting/report.ts";
 import { Tenure } from "../waiting/tenure.ts";
@@ -131,10 +131,4 @@ export class Ownership {
     running.fail("CLOSED", "the callback has ended", guard.path);
     return hasFailed ? messageOf(end.error) : null;
   }
-}
-
-/** Throwing is a usual way to obey a signal, and no failure. */
-function isAbortOf(running: Tenure, error: unknown): boolean {
-  if (!running.isOver) return false;
-  return error === running.signal.reason || (error as Error | null)?.name === "AbortError";
 }

@@ -38,3 +38,9 @@ export async function awaitCallback<T>(
   for (const stop of stops) stop();
   return end;
 }
+
+/** Throwing is a usual way to obey a signal, and no failure. */
+export function isAbortOf(running: Tenure, error: unknown): boolean {
+  if (!running.isOver) return false;
+  return error === running.signal.reason || (error as Error | null)?.name === "AbortError";
+}

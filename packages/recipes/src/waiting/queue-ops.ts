@@ -8,11 +8,12 @@ import { type Copse, isCopseError } from "@copse/client";
 const askAgainMs = 60_000;
 
 /** The groups of ops, in the order in which hubs got them. */
-type OpGroup = "queues" | "delays";
+export type OpGroup = "queues" | "delays" | "notes";
 
 const lacksUntil: Readonly<Record<OpGroup, WeakMap<Copse, number>>> = {
   queues: new WeakMap(),
   delays: new WeakMap(),
+  notes: new WeakMap(),
 };
 
 export function lacksQueueOps(copse: Copse, group: OpGroup = "queues"): boolean {

@@ -90,10 +90,16 @@ export class Tenure {
     const limit = { clock, ms, late, until: clock.now() + ms };
     this.#limit = limit;
     const look = (): void => {
-      if (!this.isOver) cancel = clock.after(Math.max(1, limit.until - clock.now()), look);
+      if (this.#limit === limit && !this.isOver)
+        cancel = clock.after(Math.max(1, limit.until - clock.now()), look);
     };
     let cancel = clock.after(ms, look);
     this.atEnd(() => cancel());
+  }
+
+  /** Ends the limit without a look at the clock. */
+  unlimit(): void {
+    this.#limit = null;
   }
 
   /** Starts the limit again. @throws the signal's reason if it is over */

@@ -84,6 +84,7 @@ const basicOps: Partial<Record<WriteTxn["write"]["op"], string>> = {
   acquire: "create",
   putJob: "create",
   putDelayedJob: "create",
+  putUniqueJob: "create",
   takeJob: "multi",
   retryJob: "multi",
 };

@@ -47,8 +47,8 @@ export class QueueNotices {
     return refusal;
   }
 
-  applied({ left, changes, author }: TxnResult): void {
-    if (left !== undefined) this.#placesLeft(left, author?.id);
+  applied({ left, changes, author, hasEvicted }: TxnResult): void {
+    if (left !== undefined) this.#placesLeft(left, hasEvicted ? undefined : author?.id);
     if (this.#state.watches.size === 0) return;
     for (const { kind, path } of changes) {
       if (kind !== "deleted" && kind !== "created") continue;

@@ -28,7 +28,15 @@ import {
   type WriteTxn,
   writeAndPrint,
 } from "@copse/tree";
-import { declaredFormat, newerFormat, opOf, type TxnFormat, txnFormat } from "@copse/tree/internal";
+import {
+  concernsJobs,
+  declaredFormat,
+  fewGuardsMax,
+  newerFormat,
+  opOf,
+  type TxnFormat,
+  txnFormat,
+} from "@copse/tree/internal";
 import type { Connection } from "../connections/connection.ts";
 import type { Roster } from "../ensemble/roster.ts";
 import type { Clock, Hash } from "../ports.ts";
@@ -85,12 +93,13 @@ export class WriteTxns {
     schemas: CheckedSchemas | null,
   ): WrittenTxn | Refusal {
     const write = this.#readByAll(given);
-    const needed = opOf(write).formatNeeded(write);
-    if (needed === txnFormat.queues || needed === txnFormat.delays) {
+    const own = opOf(write).formatNeeded(write);
+    const needed = request.guards.length > fewGuardsMax ? txnFormat.manyGuards : own;
+    if (needed >= txnFormat.queues) {
       // If the first copy was applied, all members read its format.
       const isApplied = this.#keptPrint(connection, request.id) !== undefined;
       if (!isApplied && !this.#state.roster.canUse(needed)) return unknownToSome;
-      connection.hearsQueues = true;
+      connection.hearsQueues ||= own >= txnFormat.queues;
     } else if (needed > txnFormat.first && !this.#state.roster.canUse(needed)) return unread;
     const plain = this.#plain(write);
     const { id, ack, guards } = request;
@@ -188,10 +197,10 @@ export class WriteTxns {
     const budget = op.isBudgeted ? (holder?.created ?? null) : null;
     const isOfApply =
       name === applierName && tree.history.isOn && roster.canUse(txnFormat.recentSets);
-    const wanted = newerFormat(
-      op.formatWanted(write),
-      isOfApply ? txnFormat.recentSets : txnFormat.first,
-    );
+    const isOfJobs = concernsJobs(write) && roster.canUse(txnFormat.jobNotes);
+    const wanted = isOfJobs
+      ? txnFormat.jobNotes
+      : newerFormat(op.formatWanted(write), isOfApply ? txnFormat.recentSets : txnFormat.first);
     const isRevised = wanted > txnFormat.first && roster.canUse(wanted);
     const newest = isRevised ? newerFormat(wanted, needed) : needed;
     const usesIdentities =

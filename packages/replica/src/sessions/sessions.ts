@@ -8,6 +8,7 @@
  */
 import { closeCode, type Revoke } from "@copse/protocol";
 import type { Session, Tree, Txn, TxnResult, WriteTxn } from "@copse/tree";
+import { hasLeases, txnFormat } from "@copse/tree/internal";
 import type { Budgets } from "../connections/budgets.ts";
 import type { Connection } from "../connections/connection.ts";
 import type { Turn } from "../connections/turn.ts";
@@ -34,7 +35,7 @@ export interface SessionsState {
   readonly connections: Iterable<Connection>;
   readonly member: string;
   readonly peers: Pick<Peers, "linked">;
-  readonly roster: Pick<Roster, "others">;
+  readonly roster: Pick<Roster, "others" | "canUse">;
   /** Sessions that this member served last, without a connection now. */
   readonly lost: Set<string>;
   readonly lostSessionMs?: number | undefined;
@@ -323,8 +324,10 @@ export class Sessions {
     if (!this.#state.timing.counts(connection)) return this.#goOn(session);
     const { term } = this.#state.coordinator;
     const isStillDue = (): boolean => this.#state.timing.isIn(term);
+    const isNoted = hasLeases(storedSession) && this.#state.roster.canUse(txnFormat.jobNotes);
+    const format = isNoted ? { format: txnFormat.jobNotes } : {};
     this.#state.proposals.add(
-      { kind: "expire", session, generation, term, lastId },
+      { kind: "expire", session, generation, term, lastId, ...format },
       () => {},
       isStillDue,
     );

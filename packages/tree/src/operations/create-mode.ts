@@ -15,6 +15,8 @@ export interface CreateMode {
   readonly skipsSchemas?: boolean;
   /** A sequential create passes over a number whose name exists. */
   readonly skipsTakenNames?: boolean;
+  /** Follows the number of a sequential create. */
+  readonly suffix?: string;
   /** `parents` creates transient folders, but `topFolder` is persistent. */
   readonly hasTransientAncestors?: boolean;
   readonly topFolder?: string | null;

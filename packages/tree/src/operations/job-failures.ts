@@ -1,6 +1,6 @@
 /**
- * What happens to a job after a failed attempt: it gets a delay, or moves to `failed`, from where
- * an operator can put it back (SPEC.md, part L).
+ * What happens to a job whose attempt has not finished it: it returns, gets a delay, or moves to
+ * `failed`, from where an operator can put it back (SPEC.md, part L).
  *
  * Invariants:
  * - A job keeps its name, its ACL and its creator wherever it moves, and its errors have its ACL.
@@ -20,17 +20,21 @@ import {
   type DelayJob,
   type FailJob,
   folderName,
+  type IsolateJob,
   jobErrorName,
   jobPrefix,
   type RetryJob,
+  type ReturnJob,
 } from "@copse/protocol/internal";
+import { jobNumberIn, keySuffixIn } from "@copse/protocol/layouts";
 import { type Caller, open } from "../access/acl.ts";
 import { permits } from "../access/permission.ts";
-import { notesKeyOf } from "../creators.ts";
 import { txnFormat } from "../formats.ts";
+import { noteOf } from "../job-znodes.ts";
 import type { Tree } from "../tree.ts";
-import { persistent, type Znode } from "../znode.ts";
+import { pathOf, persistent, type Znode } from "../znode.ts";
 import { exempt, type ZnodeOrigin } from "./create-mode.ts";
+import { amendNote, countedAttemptOf, notesKeyFor } from "./job-notes.ts";
 import { operate } from "./operation.ts";
 import { allOrNothing, createOf, createOwned } from "./owned.ts";
 import type { Work } from "./work.ts";
@@ -46,20 +50,64 @@ export function delayJob(
   caller: Caller,
   session: string,
 ): WriteResult | Refusal {
-  const { path, name, error } = write;
-  const [at, lease] = [`${path}/${jobs}/${name}`, `${path}/${leases}/${name}`];
   return allOrNothing(work, () => {
-    const isOwn = work.tree.find(lease)?.kind.owner === session;
-    const refusal = runAll(work, [checkOf(at), deleteOf(lease)], caller, session);
-    if (refusal !== null) return refusal;
-    if (!isOwn) return refuse("GUARD_FAILED", "another worker has the lease", lease);
-    const job = work.tree.find(at)!;
-    if (!permits(work.tree, "write", at, job.acl, caller))
-      return refuse("NO_AUTH", "needs the permission to write", at);
-    // Raises `aversion`, which tells this attempt from an interrupted one (`job-index.ts`).
-    work.setAcl(at, job, job.acl);
-    return createDelay(work, write, job, errorValueOf(work, job, error), caller, session) ?? {};
+    const job = ownJob(work, write, deleteOf, caller, session);
+    if (isRefusal(job)) return job;
+    // Raises `aversion`, which counts the reported attempts.
+    work.setAcl(pathOf(job), job, job.acl);
+    if (work.format >= txnFormat.jobNotes && noteOf(job).crashes !== undefined)
+      amendNote(work, job, { crashes: undefined, alone: undefined });
+    const error = errorValueOf(work, job, write.error);
+    return createDelay(work, write, job, error, caller, session) ?? {};
   });
+}
+
+export function returnJob(
+  work: Work,
+  write: ReturnJob,
+  caller: Caller,
+  session: string,
+): WriteResult | Refusal {
+  return allOrNothing(work, () => {
+    const job = ownJob(work, write, deleteOf, caller, session);
+    if (isRefusal(job)) return job;
+    const { returns = 0, alone } = noteOf(job);
+    // A trial that ends in this way has shown nothing.
+    const earlier = alone === countedAttemptOf(job) ? undefined : alone;
+    amendNote(work, job, { returns: returns + 1, alone: earlier });
+    return createDelay(work, write, job, null, caller, session) ?? {};
+  });
+}
+
+export function isolateJob(
+  work: Work,
+  write: IsolateJob,
+  caller: Caller,
+  session: string,
+): WriteResult | Refusal {
+  const job = ownJob(work, write, checkOf, caller, session);
+  if (isRefusal(job)) return job;
+  amendNote(work, job, { alone: countedAttemptOf(job) });
+  return {};
+}
+
+/** Returns the job if this session has its lease and may write it. */
+function ownJob(
+  work: Work,
+  { path, name }: Pick<DelayJob, "path" | "name">,
+  leaseWriteOf: (lease: string) => SingleWrite,
+  caller: Caller,
+  session: string,
+): Znode | Refusal {
+  const [at, lease] = [`${path}/${jobs}/${name}`, `${path}/${leases}/${name}`];
+  const isOwn = work.tree.find(lease)?.kind.owner === session;
+  const refusal = runAll(work, [checkOf(at), leaseWriteOf(lease)], caller, session);
+  if (refusal !== null) return refusal;
+  if (!isOwn) return refuse("GUARD_FAILED", "another worker has the lease", lease);
+  const job = work.tree.find(at)!;
+  return permits(work.tree, "write", at, job.acl, caller)
+    ? job
+    : refuse("NO_AUTH", "needs the permission to write", at);
 }
 
 export function createDelay(
@@ -72,7 +120,7 @@ export function createDelay(
 ): Refusal | null {
   if (delayMs === 0) return null;
   const at = `${path}/${leases}/${job.name}`;
-  // A delay outlives a job that is deleted by hand, so the number of jobs does not bound them.
+  // A delay can outlive its job, so the number of jobs does not bound them.
   const beyond = notesBeyond(work, job, 1, 0);
   if (beyond !== null) return refuse("QUOTA_EXCEEDED", `the creator has ${beyond}`, at);
   const origin = { ...aclOf(job), creator: notesKeyFor(job) };
@@ -97,12 +145,14 @@ export function failJob(
     if (work.format < txnFormat.delays) return storeRenumbered(work, write, job, caller, session);
     const wanted = `${path}/${failed}/${name}`;
     const isSequential = tree.find(wanted) !== undefined;
-    const copy = createOf(isSequential ? `${wanted}-` : wanted, {
+    const suffix = work.format >= txnFormat.jobNotes ? keySuffixIn(name) : "";
+    const numbered = `${wanted.slice(0, wanted.length - suffix.length)}-`;
+    const copy = createOf(isSequential ? numbered : wanted, {
       value: job.value,
       acl,
       isSequential,
     });
-    const mode = { ...exempt, skipsTakenNames: true, origin: originOf(job) };
+    const mode = { ...exempt, skipsTakenNames: true, suffix, origin: originOf(job) };
     const moved = createOwned(work, copy, caller, session, mode);
     if (isRefusal(moved)) return moved;
     // Without checks, because the job's ACL need not let its worker create children.
@@ -113,6 +163,8 @@ export function failJob(
       kind: persistent,
       creator: notesKeyFor(job),
     });
+    // Raises `aversion`, which shows that the name is the job's own (`hasOwnName`).
+    if (work.format >= txnFormat.jobNotes) work.setAcl(moved.path!, parent, parent.acl);
     return { path: moved.path! };
   });
 }
@@ -129,23 +181,44 @@ function storeRenumbered(
   const create = createOf(`${path}/${failed}/${jobPrefix}`, copy);
   const moved = createOwned(work, create, caller, session, exempt);
   if (isRefusal(moved)) return moved;
-  const note = createOf(`${moved.path}/${jobErrorName}`, { value: noteOf(job, error), acl });
+  const note = createOf(`${moved.path}/${jobErrorName}`, {
+    value: failureValueOf(job, error),
+    acl,
+  });
   const noted = operate(work, note, caller, session, exempt);
   return isRefusal(noted) ? noted : { path: moved.path! };
 }
 
-/** The create that a retry makes, for the check of schemas. None if it would be refused. */
-export function retryCreatesOf(tree: Tree, write: RetryJob, caller: Caller): readonly Create[] {
-  const { path, name, acl } = write;
+/**
+ * The create that a retry makes, for the check of schemas. None if it would be refused.
+ * @param usesNotes true if the txn has the format `jobNotes`
+ */
+export function retryCreatesOf(
+  tree: Tree,
+  { path, name, acl }: RetryJob,
+  caller: Caller,
+  usesNotes: boolean = tree.isReadBy(txnFormat.jobNotes),
+): readonly Create[] {
   const at = `${path}/${failed}/${name}`;
   const job = tree.find(at);
   if (job === undefined || !permits(tree, "read", at, job.acl, caller)) return [];
   const top = tree.find(path)!;
   // A number that the folder has yet to give would make that later put fail.
   const isAhead = Number(name.slice(jobPrefix.length)) >= (top.child(jobs)?.creations ?? 0);
-  const isSequential = isAhead || [jobs, leases].some((folder) => top.child(folder)?.child(name));
+  const isTaken = [jobs, leases].some((folder) => top.child(folder)?.child(name));
+  const isSequential = isAhead || isTaken || (usesNotes && !hasOwnName(job, top.child(jobs)));
   const target = `${path}/${jobs}/${isSequential ? jobPrefix : name}`;
   return [createOf(target, { value: job.value, acl, isSequential })];
+}
+
+/** False if another job of this folder may have had the failed job's name. */
+function hasOwnName({ name, czxid, aversion, parent }: Znode, folder: Znode | undefined): boolean {
+  const number = jobNumberIn(name);
+  // A name that was taken among the failed jobs has a second number.
+  if (number === undefined) return !/^job-\d{10}-\d{10}/.test(name);
+  // A folder that was deleted counts from 0 again. Format 15 numbered the failed jobs anew.
+  if (folder === undefined || folder.czxid > czxid) return false;
+  return aversion > 0 || number >= parent!.creations;
 }
 
 export function retryJob(
@@ -158,7 +231,11 @@ export function retryJob(
   const hidden = runAll(work, [checkOf(at)], caller, session);
   if (hidden !== null) return hidden;
   const job = work.tree.find(at)!;
-  const create = retryCreatesOf(work.tree, write, caller)[0]!;
+  const usesNotes = work.format >= txnFormat.jobNotes;
+  const create = retryCreatesOf(work.tree, write, caller, usesNotes)[0]!;
+  const suffix = usesNotes ? keySuffixIn(write.name) : "";
+  if (suffix !== "" && work.tree.jobs.of(job.parent!.parent!)?.withKey(suffix))
+    return refuse("NODE_EXISTS", "a job with its key is in the queue", at);
   // Data that has changed since the member checked it must be checked again.
   if (job.mzxid > (work.schemas?.zxid ?? job.mzxid)) work.schemas = null;
   return allOrNothing(work, () => {
@@ -166,8 +243,16 @@ export function retryJob(
     if (note?.numChildren === 0) work.remove(`${at}/${jobErrorName}`, note);
     const created =
       runAll(work, [deleteOf(at)], caller, session) ??
-      createOwned(work, create, caller, session, { needsNoRoom: true, origin: originOf(job) });
-    return isRefusal(created) ? created : { path: created.path! };
+      createOwned(work, create, caller, session, {
+        needsNoRoom: true,
+        suffix,
+        origin: originOf(job),
+      });
+    if (isRefusal(created)) return created;
+    const moved = work.tree.find(created.path!)!;
+    if (usesNotes && !create.isSequential && moved.name.startsWith(jobPrefix))
+      amendNote(work, moved, { place: moved.parent!.creations - 1 });
+    return { path: created.path! };
   });
 }
 
@@ -178,10 +263,6 @@ export function aclOf({ acl }: Znode): Partial<ZnodeOrigin> | null {
 
 function originOf(job: Znode): Partial<ZnodeOrigin> {
   return { ...aclOf(job), creator: job.creator?.key ?? null };
-}
-
-function notesKeyFor({ creator }: Znode): string | null {
-  return creator === null ? null : notesKeyOf(creator.key);
 }
 
 function notesBeyond(
@@ -196,12 +277,12 @@ function notesBeyond(
 }
 
 function errorValueOf(work: Work, job: Znode, error: string): Value {
-  const whole = noteOf(job, error);
+  const whole = failureValueOf(job, error);
   const fits = notesBeyond(work, job, 0, whole.bytes) === null;
-  return fits ? whole : noteOf(job, error.slice(0, shortErrorLength));
+  return fits ? whole : failureValueOf(job, error.slice(0, shortErrorLength));
 }
 
-function noteOf({ version: attempts }: Znode, error: string): Value {
+function failureValueOf({ version: attempts }: Znode, error: string): Value {
   return textValue(JSON.stringify({ error, attempts }), Number.POSITIVE_INFINITY) as Value;
 }
 

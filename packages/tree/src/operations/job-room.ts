@@ -6,6 +6,7 @@
  */
 import { parentOf, type Refusal, refuse } from "@copse/protocol";
 import { folderName, type PutJob } from "@copse/protocol/internal";
+import { txnFormat } from "../formats.ts";
 import type { Work } from "./work.ts";
 
 /** A queue leaves a ninth of its size free, so it gets nine tenths of the room at most. */
@@ -14,7 +15,7 @@ const sizePerReserve = 9;
 const reserveShareMin = 0.02;
 
 export function roomRefusal(
-  { tree, budget }: Work,
+  { tree, budget, format }: Work,
   { path, value }: Pick<PutJob, "path" | "value">,
 ): Refusal | null {
   const top = tree.find(path);
@@ -36,9 +37,11 @@ export function roomRefusal(
     });
     if (beyond !== null) return full(`the creator's budget of ${beyond}`);
   }
-  // An operator's quota is exact for a healthy queue. In a failing one, each job may gain an error.
+  // An operator's quota is exact for a healthy queue. Failed jobs stay, so they leave room.
   if (failed === undefined || failures === 0) return null;
-  const znodes = 2 + pending + reserveOf(failed.descendants);
+  // Format 16 expected every job to fail and gain an error, once a single job had.
+  const errors = format < txnFormat.jobNotes ? 1 + pending : 0;
+  const znodes = 1 + errors + reserveOf(failed.descendants);
   const more = bytes + reserveOf(failed.subtreeBytes);
   const quota = tree.quotas.lackingRoom(parentOf(path), znodes, more);
   return quota === null ? null : full(`the quota of ${quota}`);

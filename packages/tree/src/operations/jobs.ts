@@ -21,21 +21,21 @@ import {
   type WriteResult,
 } from "@copse/protocol";
 import {
+  type AnyPut,
   folderName,
   jobPrefix,
-  type PutDelayedJob,
-  type PutJob,
   type QueueResults,
   type TakeJob,
 } from "@copse/protocol/internal";
+import { keySuffix } from "@copse/protocol/layouts";
 import type { Caller } from "../access/acl.ts";
 import { permits } from "../access/permission.ts";
 import { mayWrite } from "../access/single-write.ts";
 import { txnFormat } from "../formats.ts";
-import { interruptionsOf } from "../job-index.ts";
+import { namesake, noteOf } from "../job-znodes.ts";
 import { besides } from "../queues.ts";
 import type { Tree } from "../tree.ts";
-import type { Znode } from "../znode.ts";
+import { persistent, type Znode } from "../znode.ts";
 import { exempt } from "./create-mode.ts";
 import { aclOf, createDelay } from "./job-failures.ts";
 import { roomRefusal } from "./job-room.ts";
@@ -49,7 +49,7 @@ type TakenJob = {
   -readonly [Field in keyof QueueResults["takeJob"]]: QueueResults["takeJob"][Field];
 };
 
-export function jobCreateOf({ path, value, acl }: PutJob | PutDelayedJob): Create {
+export function jobCreateOf({ path, value, acl }: AnyPut): Create {
   return createOf(`${path}/${jobs}/${jobPrefix}`, { value, acl, isSequential: true });
 }
 
@@ -60,12 +60,18 @@ export function jobsCheckOf({ path }: Pick<TakeJob, "path">): SingleWrite {
 
 export function putJob(
   work: Work,
-  write: PutJob | PutDelayedJob,
+  write: AnyPut,
   caller: Caller,
   session: string,
 ): WriteResult | Refusal {
   const { path, jobsMax } = write;
   const create = jobCreateOf(write);
+  const suffix = write.op === "putUniqueJob" ? keySuffix(write.key) : "";
+  const twin = suffix === "" ? undefined : work.tree.jobs.of(work.tree.find(path))?.withKey(suffix);
+  if (twin !== undefined)
+    return mayWrite(work.tree, create, caller)
+      ? { path: `${path}/${jobs}/${twin.name}` }
+      : noAuth("create", create.path);
   const size = work.tree.find(parentOf(create.path))?.numChildren ?? 0;
   if (jobsMax !== null && size >= jobsMax && mayWrite(work.tree, create, caller))
     return refuse(
@@ -76,11 +82,15 @@ export function putJob(
   const full = work.format >= txnFormat.delays ? roomRefusal(work, write) : null;
   if (full !== null && mayWrite(work.tree, create, caller)) return full;
   const put = (): WriteResult | Refusal => {
-    const created = createOwned(work, create, caller, session);
+    const created = createOwned(work, create, caller, session, { suffix });
     if (isRefusal(created)) return created;
     const result = { path: created.path! };
+    const job = work.tree.find(result.path)!;
+    // An older format has left the lease or the delay of a deleted job with this name.
+    const stale = work.format >= txnFormat.jobNotes ? namesake(job, leases) : undefined;
+    if (stale?.kind !== persistent) work.evict(stale);
     if (write.op === "putJob") return result;
-    return createDelay(work, write, work.tree.find(result.path)!, null, caller, session) ?? result;
+    return createDelay(work, write, job, null, caller, session) ?? result;
   };
   return write.op === "putJob" ? put() : allOrNothing(work, put);
 }
@@ -98,7 +108,7 @@ export function takeJob(
   const folderAcl = missing.length === 0 ? znode.acl : tree.acls.inherited(znode.acl);
   if (!permits(tree, "read", folder, folderAcl, caller)) return noAuth("read", folder);
   const top = missing.length === 0 ? znode.parent! : undefined;
-  const queue = tree.jobs.of(top);
+  const queue = tree.jobs.sorted(top, work.format >= txnFormat.jobNotes);
   if (top === undefined || queue === undefined) return {};
   let denial: Refusal | null = null;
   const isAllowed = ({ name, acl }: Znode): boolean => {
@@ -114,11 +124,16 @@ export function takeJob(
     return lease(work, write, first, caller, session);
   }
   const job = queue.next(tree.time, interruptionsMax ?? undefined, isAllowed);
-  const interruptions = job === undefined ? 0 : interruptionsOf(job);
+  const interruptions = job === undefined ? 0 : queue.interruptionsOf(job);
   const taken: TakenJob | Refusal =
     job === undefined ? (denial ?? {}) : lease(work, write, job, caller, session);
   if (isRefusal(taken) || interruptionsMax === null) return taken;
   if (interruptions > 0) taken.interruptions = interruptions;
+  if (job !== undefined && queue.usesNotes) {
+    const { returns, alone } = noteOf(job);
+    if (returns !== undefined) taken.returns = returns;
+    if (alone !== undefined) taken.alone = alone;
+  }
   if (queue.hasInterrupted(tree.time, interruptionsMax)) taken.skipped = true;
   const dueAt = job === undefined ? queue.nextDueAt(tree.time) : undefined;
   if (dueAt !== undefined) taken.dueInMs = dueAt - tree.time;

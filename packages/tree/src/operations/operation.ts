@@ -92,7 +92,9 @@ function create(
     missing.length > 0
       ? tree.brokenLocks.firstNumberOf(parentPath)
       : nextNumberOf(mode, write, nearest);
-  const path = write.isSequential ? write.path + sequenceSuffix(number) : write.path;
+  const path = write.isSequential
+    ? write.path + sequenceSuffix(number) + (mode.suffix ?? "")
+    : write.path;
   if (path === "/" || (missing.length === 0 && nearest.child(nameOf(path)) !== undefined))
     return refuse("NODE_EXISTS", "the znode exists", path);
   if (nearest.kind.owner !== null)

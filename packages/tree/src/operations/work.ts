@@ -16,10 +16,11 @@ import { isSameState, stateOf, type ZnodeState } from "../history/change.ts";
 import type { ZnodeTransition } from "../history/history-store.ts";
 import { isPolicyPath } from "../history/policy.ts";
 import type { CheckedSchemas } from "../history/schemas.ts";
+import { holdOf, noteZnodeOf } from "../job-znodes.ts";
 import { besides, type QueuedZnode } from "../queues.ts";
 import { hasSettings, isAbandoned, isTransientPlace } from "../transient.ts";
 import type { Tree } from "../tree.ts";
-import { type Kind, persistent, statOf, transient, Znode } from "../znode.ts";
+import { type Kind, pathOf, persistent, statOf, transient, Znode } from "../znode.ts";
 import type { Change } from "./change.ts";
 import type { ZnodeOrigin } from "./create-mode.ts";
 
@@ -58,6 +59,10 @@ export class Work {
   #policies: Set<string> | null = null;
   /** The places in queues that it has deleted. */
   left: QueuedZnode[] | undefined;
+  /** True if it has deleted a lease or a delay that its request does not name. */
+  hasEvicted = false;
+  /** The jobs that it has deleted. */
+  #jobs: Znode[] | null = null;
   /** Folders that have lost their last child, by path. */
   #emptied: string[] | null = null;
   /** Swept folders that a client has deleted. Applied at the end, because a multi may fail. */
@@ -113,6 +118,8 @@ export class Work {
     const place = znode.kind.owner === null ? undefined : this.tree.queues.placeOf(znode);
     if (place !== undefined) this.left = appended(this.left, place);
     this.tree.detach(znode, path, this.zxid);
+    if (this.format >= txnFormat.jobNotes && parent.name === folderName.jobs)
+      this.#jobs = appended(this.#jobs, znode);
     const mayEndFolder = parent.kind === transient || parent.name === folderName.turns;
     if (mayEndFolder && parent.numChildren === 0)
       this.#emptied = appended(this.#emptied, parentOf(path));
@@ -129,6 +136,16 @@ export class Work {
       parentAcl: parent.acl,
       isEphemeral: znode.kind.owner !== null || znode.kind === transient,
     });
+  }
+
+  /** Deletes the lease, delay or note of a job that is gone, unless this txn has created it. */
+  evict(znode: Znode | undefined): void {
+    if (znode === undefined || znode.czxid === this.zxid || znode.numChildren > 0) return;
+    const folder = znode.parent!;
+    this.remove(pathOf(znode), znode);
+    if (folder.name !== folderName.jobNotes) this.hasEvicted = true;
+    else if (folder.kind.isContainer && folder.numChildren === 0)
+      this.remove(pathOf(folder), folder);
   }
 
   /** After a client's delete, the path is missing like any other. */
@@ -159,6 +176,12 @@ export class Work {
   }
 
   finish(): readonly Change[] {
+    // Not earlier, because a later op of a multi may delete these znodes itself.
+    if (this.#jobs !== null)
+      for (const job of this.#jobs) {
+        this.evict(holdOf(job));
+        this.evict(noteZnodeOf(job));
+      }
     if (this.#forgotten !== null)
       for (const path of this.#forgotten) this.tree.sweptFolders!.delete(path);
     // Not earlier, because a later op of a multi may need the folder. This list grows meanwhile.

@@ -1,0 +1,175 @@
+/**
+ * One attempt of `work` at a job: it calls the function, and stores how that has ended.
+ *
+ * Invariants:
+ * - Exactly one ending is stored: done, failed, or handed back by a worker that stops.
+ * - The hub stores the delay before a job's next attempt, so it costs the worker nothing and
+ *   outlasts it. Only if the hub can't, the worker keeps the job's lease for that time.
+ * - A function loses its slot without returning only at `leaseMs`, or if an operator has ended it.
+ */
+import { CopseError, isCopseError } from "@copse/client";
+import { backoffMs } from "../waiting/backoff.ts";
+import { awaitCallback, type CallbackEnd, isAbortOf } from "../waiting/callback.ts";
+import { beforeClose } from "../waiting/closing.ts";
+import { whileNone } from "../waiting/joined.ts";
+import { ignoreFailure } from "../waiting/own-znode.ts";
+import { messageOf } from "../waiting/report.ts";
+import { sleep } from "../waiting/sleep.ts";
+import type { Job, JobLease } from "./lease.ts";
+import type { QueueContext } from "./queue-znodes.ts";
+
+export interface AttemptTerms {
+  readonly queue: QueueContext;
+  readonly attemptsMax: number;
+  readonly retryMs: number;
+  readonly stopping: AbortSignal;
+  readonly report: (error: unknown, job: Job) => void;
+  /** `close()` of the worker waits for it. */
+  readonly track: (work: Promise<void>) => void;
+}
+
+const retryMsMax = 300_000;
+/** The longest delay that the hub stores: 34 years. */
+export const delayMsMax: number = 2 ** 40 - 1;
+
+export class JobAttempt {
+  readonly lease: JobLease;
+  /** Its number, without the attempts that stopping workers have handed back. */
+  readonly count: number;
+  readonly #terms: AttemptTerms;
+  readonly #stopListening: () => void;
+  #isLate = false;
+  /** Set once the ending is decided. It never rejects. */
+  #ending: Promise<void> | undefined;
+
+  constructor(terms: AttemptTerms, lease: JobLease) {
+    const { returns = 0 } = lease.note;
+    this.lease = lease;
+    // A program that allows one attempt relies on a job never starting twice.
+    this.count = Math.max(1, lease.job.attempt - (terms.attemptsMax < 2 ? 0 : returns));
+    this.#terms = terms;
+    this.#stopListening = beforeClose(terms.queue.copse, () => lease.giveBack());
+    lease.close = () => this.#close();
+  }
+
+  /** Resolves when the slot is free. The ending may still be on its way to the hub. */
+  async run(call: () => unknown): Promise<void> {
+    const { lease } = this;
+    const { copse } = this.#terms.queue;
+    lease.limit(() => (this.#isLate = true));
+    const end = await awaitCallback(copse.clock, lease.tenure, () => this.#graceMs(), call);
+    // Other jobs may have blocked the loop since. If the signal has not aborted, the work counts.
+    lease.tenure.unlimit();
+    this.#conclude(end);
+  }
+
+  /** Ends an attempt that doesn't count. */
+  giveBack(delayMs = 0): void {
+    this.#end(() => this.lease.giveBack(delayMs));
+  }
+
+  /** Ends a job that has no attempt left. */
+  giveUp(): void {
+    const { job, note } = this.lease;
+    const cause =
+      note.returns === job.attempt - 1
+        ? "its worker was stopped"
+        : "a crash, an outage or a blocked event loop interrupted the last one";
+    this.#fail(new Error(`none of its ${this.count - 1} attempts has finished: ${cause}`));
+  }
+
+  #fail(error: unknown): void {
+    this.#terms.report(error, this.lease.job);
+    this.#end(() => this.#storeFailure(error));
+  }
+
+  #conclude(end: CallbackEnd<unknown>): void {
+    const { lease } = this;
+    const { job, tenure } = lease;
+    const { queue, report, track } = this.#terms;
+    const timeout = (why: string): CopseError => new CopseError("TIMEOUT", why, { path: job.path });
+    if (this.#isLate)
+      return this.#fail(timeout(`the job ran for longer than its leaseMs of ${queue.leaseMs} ms`));
+    if (!tenure.isOver)
+      return end.kind === "threw" ? this.#fail(end.error) : this.#end(() => job.done());
+    // The function has ended the lease itself, or it is lost.
+    this.#end(() => lease.release());
+    if (end.kind === "abandoned")
+      report(timeout("the function has not returned after its signal aborted"), job);
+    else if (end.kind === "threw" && !isAbortOf(tenure, end.error)) {
+      report(end.error, job);
+      // A `finally` has closed the job before its error arrived here.
+      track(this.#ending!.then(() => lease.correctError(storedText(end.error, job))));
+    } else if (!isCopseError(job.signal.reason, "CLOSED"))
+      track(this.#reportLoss(job.signal.reason));
+  }
+
+  async #close(): Promise<void> {
+    const { lease } = this;
+    if (this.#ending !== undefined || lease.tenure.isOver) return this.#ending;
+    this.#end(async () => {
+      // A handler of SIGTERM may close its jobs first, and its worker or client right after them.
+      await Promise.resolve();
+      const { stopping, attemptsMax, report, queue } = this.#terms;
+      if (stopping.aborted || queue.copse.sessionSignal.aborted) return lease.giveBack();
+      const error = new Error("the function has handed the job back with job.close()");
+      if (this.count >= attemptsMax) report(error, lease.job);
+      return this.#storeFailure(error);
+    });
+    lease.end("the job was released");
+    return this.#ending;
+  }
+
+  #end(store: () => Promise<void>): void {
+    if (this.#ending !== undefined) return;
+    this.#ending = store().then(this.#stopListening, (error: unknown) => {
+      this.#stopListening();
+      // Otherwise a write that is refused for good would repeat the job without a pause.
+      this.#postpone(storedText(error, this.lease.job));
+      return this.#reportLoss(error);
+    });
+    this.#terms.track(this.#ending);
+  }
+
+  /** The job will run again, unless it was cancelled. */
+  async #reportLoss(error: unknown): Promise<void> {
+    if (!(await this.lease.isDeleted())) this.#terms.report(error, this.lease.job);
+  }
+
+  /** How long a function keeps its slot after its signal has aborted. */
+  #graceMs(): number {
+    const { copse, leaseMs = Number.POSITIVE_INFINITY } = this.#terms.queue;
+    const { reason } = this.lease.job.signal;
+    if (isCopseError(reason, "TIMEOUT")) return 0;
+    // Neither the function's own `done` nor an outage says that it hangs.
+    if (isCopseError(reason, "CLOSED") || isCopseError(reason.cause, "UNAVAILABLE")) return leaseMs;
+    return Math.min(leaseMs, copse.sessionTimeoutMs);
+  }
+
+  async #storeFailure(error: unknown): Promise<void> {
+    const { lease } = this;
+    const text = storedText(error, lease.job);
+    if (this.count >= this.#terms.attemptsMax) await lease.fail(text);
+    else if (!(await lease.delay(text, this.#delayMs))) this.#postpone(text);
+  }
+
+  get #delayMs(): number {
+    return Math.min(Math.ceil(backoffMs(this.#terms.retryMs, this.count, retryMsMax)), delayMsMax);
+  }
+
+  #postpone(error: string): void {
+    const { lease } = this;
+    const { queue, stopping, track } = this.#terms;
+    const { clock, sessionSignal } = queue.copse;
+    const waited = whileNone([stopping, sessionSignal], async (ended) => {
+      await Promise.all([lease.postpone(error), sleep(clock, this.#delayMs, ended)]);
+    });
+    const release = (): Promise<void> => lease.release().catch(ignoreFailure);
+    track(waited.then(release, release));
+  }
+}
+
+/** Failed jobs are grouped by this text, so it leaves out the job's own path. */
+function storedText(error: unknown, { path }: Job): string {
+  return messageOf(error).replace(` (${path})`, "");
+}

@@ -1,0 +1,181 @@
+/**
+ * What programs and operators do with the jobs of a queue, apart from putting and running them.
+ *
+ * Invariant: a job that was read is deleted only under its czxid, because its path may be reused.
+ */
+import { type Copse, CopseError, isCopseError, type Stat } from "@copse/client";
+import { nameOf, parentOf } from "../waiting/paths.ts";
+import { ifSupported } from "../waiting/queue-ops.ts";
+import { withRetries } from "../waiting/retries.ts";
+import { aclToKeep } from "./queue-znodes.ts";
+
+export interface JobCounts {
+  /** Jobs that could start at once. */
+  readonly waiting: number;
+  readonly running: number;
+  /** Jobs that wait for their next attempt, and for the end of their `delayMs`. */
+  readonly retrying: number;
+  readonly delayed: number;
+  readonly failed: number;
+}
+
+/** Jobs that `clearJobs` deletes side by side. */
+const pageSize = 200;
+const overtakenCodes = ["NO_NODE", "BAD_VERSION", "GUARD_FAILED"] as const;
+
+/**
+ * Puts a failed job back at the end of its queue, with its name and no attempts. Returns its path.
+ * @param name a child of `PATH/failed`
+ * @throws CopseError NO_NODE; NODE_EXISTS while another job has its key
+ * @example
+ * const failed = await copse.children("/queues/resize/failed").catch(() => ({ children: [] }));
+ * for (const name of failed.children) await retryJob(copse, "/queues/resize", name);
+ */
+export async function retryJob(copse: Copse, path: string, name: string): Promise<string> {
+  const request = { op: "retryJob", path, name } as const;
+  const moved = await ifSupported(copse, () => copse.calls.write(request, {}), "delays");
+  if (moved !== undefined) return moved.path;
+  const failed = `${path}/failed/${name}`;
+  const { data, bytes, stat } = await copse.get(failed);
+  const acl = await aclToKeep(copse, failed);
+  const [, created] = await copse.multi(
+    [
+      { op: "delete", path: failed, recursive: true },
+      {
+        op: "create",
+        path: `${path}/jobs/job-`,
+        data: bytes ?? data,
+        sequential: true,
+        parents: true,
+        acl,
+      },
+    ],
+    { guard: { path: failed, czxid: stat.czxid } },
+  );
+  return created.path;
+}
+
+/**
+ * Deletes a failed job with its error.
+ * @param name a child of `PATH/failed`
+ * @throws CopseError NO_NODE, BAD_ARGUMENTS
+ * @example
+ * const gone = await copse.children("/queues/resize/failed").catch(() => ({ children: [] }));
+ * for (const name of gone.children) await discardJob(copse, "/queues/resize", name);
+ */
+export async function discardJob(copse: Copse, path: string, name: string): Promise<void> {
+  if (name === "" || name.includes("/"))
+    throw new CopseError("BAD_ARGUMENTS", "name: must be the name of a job", { path });
+  await copse.delete(`${path}/failed/${name}`, { recursive: true });
+}
+
+/**
+ * Deletes a job that waits, is delayed or runs. The signal of a running job aborts. Returns false
+ * if the queue has no such job, for example because it is done or has failed.
+ * @param job its name, or the path that `put` has returned
+ * @throws CopseError BAD_ARGUMENTS, NO_AUTH
+ * @example
+ * const later = await workQueue(copse, "/queues/mail").put("reminder", { delayMs: 60_000 });
+ * await cancelJob(copse, "/queues/mail", later);
+ */
+export async function cancelJob(copse: Copse, path: string, job: string): Promise<boolean> {
+  const name = typeof job !== "string" ? "" : parentOf(job) === `${path}/jobs` ? nameOf(job) : job;
+  if (name === "" || name.includes("/"))
+    throw new CopseError(
+      "BAD_ARGUMENTS",
+      "job: must be the name or the path of a job of this queue",
+      { path },
+    );
+  const read = (): Promise<Stat | null> =>
+    copse.exists(`${path}/jobs/${name}`, { linearizable: true });
+  const first = await read();
+  for (let stat = first; stat !== null && stat.czxid === first!.czxid; stat = await read())
+    if (await deleteJob(copse, path, name, stat, true)) return true;
+  return false;
+}
+
+/**
+ * Deletes the jobs that wait, are delayed or wait for a retry, and returns their number. Running
+ * jobs finish, and failed jobs stay, as do the jobs that are put meanwhile.
+ * @throws CopseError NO_AUTH
+ * @example console.log(await clearJobs(copse, "/queues/mail"));
+ */
+export async function clearJobs(copse: Copse, path: string): Promise<number> {
+  const folder = `${path}/jobs`;
+  const before = await copse.exists(folder, { linearizable: true });
+  if (before === null) return 0;
+  let deleted = 0;
+  for (let page = {}; ; ) {
+    const { children } = await copse.childrenWithStats(folder, { ...page, limit: pageSize });
+    const old = children.filter(({ stat }) => stat.czxid <= before.pzxid);
+    const results = await Promise.all(
+      old.map(({ name, stat }) => deleteJob(copse, path, name, stat, false)),
+    );
+    deleted += results.filter(Boolean).length;
+    if (children.length < pageSize) return deleted;
+    page = { after: children.at(-1)!.name };
+  }
+}
+
+/** Returns false if a worker was faster. An older hub needs the lease or delay to be named. */
+function deleteJob(
+  copse: Copse,
+  queue: string,
+  name: string,
+  { czxid, version }: Stat,
+  mayRun: boolean,
+): Promise<boolean> {
+  const [path, lease] = [`${queue}/jobs/${name}`, `${queue}/leases/${name}`];
+  return withRetries(copse, undefined, async () => {
+    const held = await copse.exists(lease);
+    if (!mayRun && held !== null && isRunning(held)) return false;
+    const ops = [
+      { op: "delete", path, version } as const,
+      ...(held === null ? [] : [{ op: "delete", path: lease } as const]),
+    ];
+    try {
+      await copse.multi(ops, { guard: { path, czxid } });
+      return true;
+    } catch (error) {
+      if (overtakenCodes.some((code) => isCopseError(error, code))) return false;
+      throw error;
+    }
+  });
+}
+
+/**
+ * Counts the jobs of a queue by their state, with one request for any size.
+ * @throws CopseError NO_AUTH
+ * @example const { waiting, failed } = await countJobs(copse, "/queues/mail");
+ */
+export async function countJobs(copse: Copse, path: string): Promise<JobCounts> {
+  try {
+    const counts = await copse.calls.read({ op: "jobs", path }, {});
+    const { waiting, running, retrying, delayed = 0, failed } = counts;
+    return { waiting, running, retrying, delayed, failed };
+  } catch (error) {
+    if (!isCopseError(error, "NO_NODE") && !isCopseError(error, "UNIMPLEMENTED")) throw error;
+    return countZnodes(copse, path);
+  }
+}
+
+/** For a queue that was never used, and for a hub without `jobs`, which has no delays either. */
+async function countZnodes(copse: Copse, path: string): Promise<JobCounts> {
+  const sizeOf = async (folder: string): Promise<number> =>
+    (await copse.exists(`${path}/${folder}`))?.numChildren ?? 0;
+  const [jobs, leased, failed] = await Promise.all([
+    sizeOf("jobs"),
+    sizeOf("leases"),
+    sizeOf("failed"),
+  ]);
+  const leases =
+    jobs === 0 || leased === 0 ? [] : (await copse.childrenWithStats(`${path}/leases`)).children;
+  const running = leases.filter(({ stat }) => isRunning(stat)).length;
+  const waiting = Math.max(0, jobs - leases.length);
+  return { waiting, running, retrying: leases.length - running, delayed: 0, failed };
+}
+
+/** A worker of an older release keeps its lease until the retry, and writes the error into it. */
+function isRunning({ ephemeralOwner, version }: Stat): boolean {
+  return ephemeralOwner !== null && version === 0;
+}

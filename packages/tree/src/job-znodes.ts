@@ -1,0 +1,63 @@
+/**
+ * Finds the znodes that belong to a job: its lease or delay, and its note (SPEC.md, L18 and L19).
+ *
+ * Invariant: names alone prove nothing, because other programs have folders called `jobs` and
+ * `leases` too. The stats must show that a put or a take has made the znode.
+ */
+import { documentIn, type SingleWrite, type Write } from "@copse/protocol";
+import {
+  folderName,
+  type JobNote,
+  jobNoteBytesMax,
+  jobNoteIn,
+  jobNumberIn,
+} from "@copse/protocol/layouts";
+import type { Session } from "./session-table.ts";
+import type { Znode } from "./znode.ts";
+
+const { jobs, leases, jobNotes } = folderName;
+const noNote: JobNote = {};
+const inJobs = new RegExp(`/${jobs}(?:/|$)`);
+
+/** The znode with the same name in another folder of the queue. */
+export function namesake({ name, parent }: Znode, folder: string): Znode | undefined {
+  return parent?.parent?.child(folder)?.child(name);
+}
+
+/** A note is a TTL znode, so the history ignores it, as it does the expiry that writes it. */
+export function noteZnodeOf(job: Znode): Znode | undefined {
+  const note = namesake(job, jobNotes);
+  return note !== undefined && note.kind.ttl > 0 ? note : undefined;
+}
+
+export function noteOf(job: Znode): JobNote {
+  const note = noteZnodeOf(job);
+  if (!note?.value || note.czxid < job.czxid || note.dataLength > jobNoteBytesMax) return noNote;
+  return jobNoteIn(documentIn(note.value));
+}
+
+/** The job's lease or delay. */
+export function holdOf(job: Znode): Znode | undefined {
+  const hold = namesake(job, leases);
+  if (hold === undefined) return undefined;
+  const isNumbered = jobNumberIn(job.name) !== undefined;
+  if (hold.kind.ttl > 0) return isNumbered || job.aversion > 0 ? hold : undefined;
+  // A take writes the job in the txn that creates the lease. Its worker may write it again.
+  const isTaken = job.mzxid === hold.czxid || (isNumbered && job.mzxid > hold.czxid);
+  return hold.kind.owner !== null && job.version > 0 && isTaken ? hold : undefined;
+}
+
+export function leasePathsOf({ ephemerals }: Session): string[] {
+  return ephemerals.copyAfter(null, ephemerals.size).filter((path) => path.includes(`/${leases}/`));
+}
+
+/** True if the session's expiry may have to be noted. */
+export function hasLeases(session: Session): boolean {
+  return leasePathsOf(session).length > 0;
+}
+
+/** True if the format `jobNotes` may change the effect of this write. */
+export function concernsJobs(write: Write | SingleWrite | { readonly op: "auth" }): boolean {
+  if (write.op === "multi") return write.ops.some(concernsJobs);
+  return write.op === "delete" ? inJobs.test(write.path) : write.op.endsWith("Job");
+}

@@ -1,0 +1,60 @@
+/**
+ * Records how the attempts of a job have ended, so that workers need not guess (SPEC.md, L19).
+ *
+ * Invariants:
+ * - Only the expiry of a session is a crash.
+ * - A job has at most one note, which goes with the job. So no quota or budget refuses a note.
+ */
+import { parentOf, textValue, ttlMsMax, type Value } from "@copse/protocol";
+import { folderName, type JobNote } from "@copse/protocol/layouts";
+import { notesKeyOf } from "../creators.ts";
+import { holdOf, leasePathsOf, namesake, noteOf, noteZnodeOf } from "../job-znodes.ts";
+import { besides } from "../queues.ts";
+import type { Session } from "../session-table.ts";
+import { kindOf, pathOf, persistent, type Znode } from "../znode.ts";
+import type { Work } from "./work.ts";
+
+export function notesKeyFor({ creator }: Znode): string | null {
+  return creator === null ? null : notesKeyOf(creator.key);
+}
+
+/** The number of the job's latest attempt, without those that don't count. */
+export function countedAttemptOf(job: Znode): number {
+  return job.version - (noteOf(job).returns ?? 0);
+}
+
+/** Leaves another program's znodes alone if they are in the way. */
+export function amendNote(work: Work, job: Znode, change: JobNote): void {
+  if (job.kind !== persistent) return;
+  const text = JSON.stringify({ ...noteOf(job), ...change });
+  const value = textValue(text, Number.POSITIVE_INFINITY) as Value;
+  const folderPath = besides(parentOf(pathOf(job)), folderName.jobNotes);
+  const path = `${folderPath}/${job.name}`;
+  const note = noteZnodeOf(job);
+  if (note !== undefined && note.czxid >= job.czxid) return void work.setValue(path, note, value);
+  if (note?.numChildren === 0) work.remove(path, note);
+  const creator = notesKeyFor(job);
+  const { parent: top, acl } = job.parent!;
+  if (top!.child(folderName.jobNotes) === undefined)
+    work.create(folderPath, top!, { value: null, acl, kind: kindOf(null, 0, true), creator });
+  const folder = top!.child(folderName.jobNotes)!;
+  if (folder.kind.owner !== null || folder.child(job.name) !== undefined) return;
+  work.create(path, folder, { value, acl: job.acl, kind: kindOf(null, ttlMsMax, false), creator });
+}
+
+/** Call it before the leases of an expired session are deleted. */
+export function noteCrash(work: Work, session: Session): void {
+  const running = leasePathsOf(session).flatMap((path) => {
+    const lease = work.tree.find(path)!;
+    const job = namesake(lease, folderName.jobs);
+    // A lease with an error in it only held its job back until the next attempt.
+    return job !== undefined && holdOf(job) === lease && lease.version === 0 ? [job] : [];
+  });
+  const onTrial = new Set(running.filter((job) => noteOf(job).alone === countedAttemptOf(job)));
+  for (const job of running) {
+    const { crashes = 0, alone: before } = noteOf(job);
+    const isShared = onTrial.size > 1 && onTrial.has(job);
+    const alone = running.length === 1 ? countedAttemptOf(job) : isShared ? undefined : before;
+    amendNote(work, job, { crashes: crashes + 1, alone });
+  }
+}
