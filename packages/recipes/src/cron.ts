@@ -29,6 +29,7 @@ import {
 import { Backoff, backoffMs } from "./waiting/backoff.ts";
 import { awaitCallback } from "./waiting/callback.ts";
 import { campaign } from "./waiting/campaign.ts";
+import { beforeClose } from "./waiting/closing.ts";
 import type { Extendable, TimedArgument, WithHold } from "./waiting/handle.ts";
 import { heeded } from "./waiting/heeded.ts";
 import { whileNone } from "./waiting/joined.ts";
@@ -44,7 +45,7 @@ const aheadMsMax = 3_600_000;
 /** For a run whose term is lost. The worker then campaigns again without it. */
 const stopMs = 30_000;
 /** Before the third attempt of a run, which probably crashes its workers. */
-const [repeatMs, repeatMsMax] = [1_000, 300_000];
+const [repeatMs, repeatMsMax] = [1_000, 55_000];
 
 export interface ScheduleOptions extends PlaceOptions {
   /** Such as `Europe/Berlin`. Default: `UTC`. */
@@ -238,16 +239,16 @@ class Scheduler implements Schedule {
     const attempt = last.ended === last.begun ? 1 : last.attempt + 1;
     const { clock } = this.#copse;
     const attempted = new Date(wallNow(clock)).toISOString();
-    await this.#write(term, {
-      ...last,
-      begun,
-      attempt,
-      attempted,
-      ...this.#crashes(last, attempt),
-    });
+    const running = { ...last, begun, attempt, attempted, ...this.#crashes(last, attempt) };
+    // Without `attempted`, the next worker knows that this attempt has not crashed.
+    const noteStop = (): Promise<unknown> =>
+      this.#write(term, { ...running, attempted: undefined });
+    const stopListening = beforeClose(this.#copse, noteStop);
     const startedAt = clock.now();
-    const outcome = await this.#call(term, { at, since: new Date(last.ended), attempt });
-    if (outcome === "interrupted") return;
+    const outcome = await this.#write(term, running)
+      .then(() => this.#call(term, { at, since: new Date(last.ended), attempt }))
+      .finally(stopListening);
+    if (outcome === "interrupted") return void (term.isHeld && (await noteStop()));
     const lastRun: CronRun = {
       at: begun,
       durationMs: Math.round(clock.now() - startedAt),
@@ -263,9 +264,9 @@ class Scheduler implements Schedule {
   }
 
   /** A job that crashes its process can't store its failure, so the next attempt does. */
-  #crashes({ ended }: CronState, attempt: number): Pick<CronState, "lastRun"> {
-    // A deployment or an outage can interrupt a run twice.
-    if (attempt <= 3) return {};
+  #crashes({ ended, attempted }: CronState, attempt: number): Pick<CronState, "lastRun"> {
+    // An outage can interrupt a run twice.
+    if (attempt <= 3 || attempted === undefined) return {};
     const error = `${attempt - 1} attempts in a row have not finished: the job may crash its process`;
     warn(this.#options.onError, new Error(`${error} (${this.#path})`));
     return { lastRun: { at: ended, outcome: "failed", durationMs: 0, error } };

@@ -34,9 +34,10 @@ export interface Leader {
   readonly token: number;
 }
 
-/** A body that ends sooner has probably failed. A few such terms in a row cost no pause. */
-const shortTermMs = 1_000;
-const shortTermsMax = 5;
+/** A loop whose terms end within this time, and without `resign`, spins against the hub. */
+const spinMs = 50;
+const spinsMax = 5;
+const [pauseMs, pauseMsMax] = [100, 1_000];
 /** It outlives a loop, because a body that throws ends the loop, and its caller begins again. */
 const lastRuns: WeakMap<Copse, Map<string, ShortTerms>> = new WeakMap();
 /** For each client. */
@@ -51,7 +52,7 @@ const neverAborts: AbortSignal = new AbortController().signal;
 
 /**
  * Campaigns at `path` again and again, until the loop is left, the signal aborts or the client is
- * closed. After several short terms in a row, it pauses before it campaigns again.
+ * closed. A loop that spins without resigning is slowed down to a term each second.
  * @throws CopseError NO_AUTH, or another error that waiting does not cure
  * @example
  * for await (const term of election(copse, "/election/cron", { data: "host-a" })) {
@@ -73,8 +74,9 @@ export async function* election(
   try {
     while (!isWithdrawn()) {
       const last = runs.get(path);
-      const count = last && copse.clock.now() - last.endedAt < shortTermMs ? last.count : 0;
-      if (count >= shortTermsMax) await new Backoff(copse).wait(signal, count - shortTermsMax + 1);
+      const count = last && copse.clock.now() - last.endedAt < pauseMsMax ? last.count : 0;
+      if (count >= spinsMax)
+        await new Backoff(copse, pauseMs, pauseMsMax).wait(signal, count - spinsMax + 1);
       let held: HeldPlace;
       try {
         held = await campaign(copse, path, options);
@@ -95,7 +97,8 @@ export async function* election(
         const endedAt = copse.clock.now();
         runs.delete(path);
         if (runs.size >= rememberedPathsMax) runs.clear();
-        if (endedAt - begunAt < shortTermMs) runs.set(path, { count: count + 1, endedAt });
+        if (held.isHeld && endedAt - begunAt < spinMs)
+          runs.set(path, { count: count + 1, endedAt });
         await held.close();
       }
     }

@@ -18,7 +18,7 @@ export interface CronState {
   readonly timeZone?: string;
   /** Set when the timetable changes: only later times are due. */
   readonly from?: string;
-  /** When the last attempt began. */
+  /** When the last attempt began. A worker that stops a run in an orderly way removes it. */
   readonly attempted?: string | undefined;
   /** Read it with `nextRunInMs`. */
   readonly next?: unknown;

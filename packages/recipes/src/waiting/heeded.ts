@@ -1,6 +1,6 @@
 /**
  * The rule for a function that ends during a shutdown: it was interrupted if it throws, reads its
- * aborted signal, or was waiting for that signal; otherwise it is done.
+ * aborted signal, or still listens to that signal; otherwise it is done.
  *
  * Invariant: in doubt it was interrupted, because repeated work is better than lost work.
  */
@@ -38,7 +38,7 @@ export function heeded(
   const shutDown = (): void => {
     // `AbortSignal.any` does not listen, but a host may attach the derived signal to its source.
     const isFollowed = Reflect.ownKeys(signal).length > size;
-    if (isFollowed || ![...listeners].every(isOfFetch)) return abort("noticed");
+    if (isFollowed || listeners.size > 0) return abort("noticed");
     // The abort gets a task of its own, so a function that ends in that task was woken by it.
     const wake = (): void => {
       if (phase !== "running") return;
@@ -74,16 +74,4 @@ function trackListeners(signal: AbortSignal, listeners: Set<unknown>): void {
     listeners.delete(given[1]);
     remove.apply(signal, given);
   };
-}
-
-/**
- * Node's `fetch` leaves its listener behind when it has finished. A request that is never sent
- * shows what that listener looks like.
- */
-function isOfFetch(listener: unknown): boolean {
-  const { signal } = new AbortController();
-  const samples = new Set<unknown>();
-  trackListeners(signal, samples);
-  if (typeof Request === "function") new Request("http://localhost", { signal });
-  return [...samples].some((sample) => String(sample) === String(listener));
 }
