@@ -223,6 +223,7 @@ export class Copse extends Operations {
 
   /**
    * Reports a part of the tree, then its changes without gaps.
+   * @param options.brief saves bytes: of each stat, only `czxid` and `ephemeralOwner` are valid
    * @param options.known is not sent again
    * @example
    * copse.observe(
@@ -233,12 +234,17 @@ export class Copse extends Operations {
    */
   observe(
     path: string,
-    options: { scope?: Scope; data?: boolean; known?: CachedValue | undefined },
+    options: {
+      scope?: Scope;
+      data?: boolean;
+      brief?: boolean | undefined;
+      known?: CachedValue | undefined;
+    },
     observer: Observer,
   ): () => void {
-    const { scope = "node", data = true, known } = options;
+    const { scope = "node", data = true, brief, known } = options;
     if (this.state !== "closed")
-      return this.#subscriptions.observe({ path, scope, data }, observer, known);
+      return this.#subscriptions.observe({ path, scope, data, brief }, observer, known);
     queueMicrotask(() => observer.failed(this.#why));
     return ignoreAnswer;
   }

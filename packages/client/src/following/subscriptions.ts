@@ -57,6 +57,7 @@ export interface SubscriptionRequest {
   readonly path: string;
   readonly scope: Scope;
   readonly data: boolean;
+  readonly brief?: boolean | undefined;
 }
 
 export interface CachedValue {
@@ -112,7 +113,7 @@ export class ClientSubscriptions {
 
   /** A known state is reported in a microtask, never within this call. */
   observe(wanted: SubscriptionRequest, observer: Observer, known?: CachedValue): () => void {
-    const key = `${wanted.scope} ${wanted.data} ${wanted.path}`;
+    const key = `${wanted.scope} ${wanted.data} ${wanted.brief} ${wanted.path}`;
     let feed = this.#feeds.get(key);
     if (feed === undefined) {
       // `known` comes from storage. The server refuses a subscription with other numbers.

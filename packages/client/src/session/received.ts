@@ -215,7 +215,7 @@ function fits(message: unknown): message is UncheckedMessage {
     if (!isCount(sub) || zxid === undefined) return false;
     if (message["nodes"] !== undefined) return isListOf(message["nodes"], isNode);
     if (!changeKinds.has(change)) return isText(change);
-    return isPath(path) && isValue(message) && (change === "deleted" || isStat(message["stat"]));
+    return isPath(path) && isValue(message) && (change === "deleted" || isStat(statIn(message)));
   }
   if (watchEvents.has(event)) return isPath(path) && zxid !== undefined;
   if (event === "queue") return isPath(path);
@@ -243,8 +243,18 @@ function isNamed(child: unknown): boolean {
 }
 
 function isNode(node: unknown): boolean {
-  return isObject(node) && isPath(node["path"]) && isStat(node["stat"]) && isValue(node);
+  return isObject(node) && isPath(node["path"]) && isStat(statIn(node)) && isValue(node);
 }
+
+/** Gives a brief znode a whole stat, whose other counts are 0. */
+function statIn(znode: UncheckedMessage): unknown {
+  const { brief } = znode;
+  if (Array.isArray(brief))
+    znode["stat"] = { ...emptyStat, czxid: brief[0], ephemeralOwner: brief[1] ?? null };
+  return znode["stat"];
+}
+
+const emptyStat = Object.fromEntries(statCounts.map((count) => [count, 0]));
 
 function isValue({ data, data64, delta }: UncheckedMessage): boolean {
   return (

@@ -96,9 +96,15 @@ export interface SubscriptionPiece {
 /** Null for no data; "unasked" if the subscription omits data. */
 export type SeenData = Value | null | "denied" | "unasked";
 
-export function encodeNode(path: string, data: SeenData, stat: Stat): Text {
+export function encodeNode(path: string, data: SeenData, stat: Stat, isBrief = false): Text {
   const before = `{"path":${JSON.stringify(path)}`;
-  return enclose(before, dataMembers(data), `,"stat":${encodeStat(stat)}}`);
+  return enclose(before, dataMembers(data), `${statMember(stat, isBrief)}}`);
+}
+
+function statMember(stat: Stat, isBrief: boolean): string {
+  if (!isBrief) return `,"stat":${encodeStat(stat)}`;
+  const { czxid, ephemeralOwner: owner } = stat;
+  return `,"brief":[${czxid}${owner === null ? "" : `,${literal(owner)}`}]`;
 }
 
 /** @param piece `nodes` from `encodeNode` */
@@ -126,11 +132,12 @@ export function encodeChangeText(
   data: SeenData | Delta,
   stat: Stat | null,
   keeper: TextKeeper = heapTexts,
+  isBrief = false,
 ): ChangeText {
   // A join is one flat string. A template is a tree of eight, which the collector would copy.
   const before = ['"zxid":', zxid, ',"change":"', kind, '","path":', literal(path)].join("");
   const hasData = kind === "created" || kind === "changed";
-  const after = stat === null ? "" : `,"stat":${encodeStat(stat)}`;
+  const after = stat === null ? "" : statMember(stat, isBrief);
   return enclose(before, hasData ? dataMembers(data, keeper) : "", after);
 }
 

@@ -30,6 +30,8 @@ export interface Subscribe {
   readonly path: string;
   readonly scope: Scope;
   readonly data: boolean;
+  /** Asks only which znodes exist, and whose they are (SPEC.md, U11). */
+  readonly isBrief?: boolean;
   readonly since: number | null;
   /** The change that the client's data are from, and its time. */
   readonly known: { readonly mzxid: number; readonly mtime: number } | null;
@@ -97,6 +99,7 @@ export function decodeFollow(reader: FieldReader): Follow {
         path: reader.path(),
         scope,
         data: reader.flag("data", true),
+        ...(reader.flag("brief") && { isBrief: true }),
         since: reader.optionalInteger("since", 0),
         known:
           reader.message["known"] === undefined

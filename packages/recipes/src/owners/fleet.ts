@@ -20,6 +20,9 @@ export class FleetView {
   readonly #partitions: number | undefined;
   readonly #events: FleetEvents;
   readonly #znodes: Partial<Record<FleetFolder, ReadonlyMap<string, LiveZnode>>> = {};
+  /** Lists of thousands, which are made again only after their folder has changed. */
+  #keys: ReadonlySet<string> | undefined;
+  readonly #places: Map<string, readonly LiveZnode[]> = new Map();
   readonly #stops: (() => void)[];
   /** The zxids of the latest deletions of either kind. */
   readonly #deletions = { workers: new Set<number>(), owners: new Set<number>() };
@@ -45,23 +48,33 @@ export class FleetView {
     return this.#below("workers").flatMap(workerIn);
   }
 
-  /** Null until the keys and their locks are known. */
-  get keys(): readonly string[] | null {
+  /** Sorted. Null until the keys and their locks are known. */
+  get keys(): ReadonlySet<string> | null {
     const length = this.#partitions;
-    if (this.#znodes.owners === undefined) return null;
-    if (length !== undefined) return Array.from({ length }, (_, key) => String(key));
-    return this.#znodes.keys ? this.#below("keys").map(({ path }) => nameOf(path)) : null;
+    const { owners, keys } = this.#znodes;
+    if (owners === undefined || (length ?? keys) === undefined) return null;
+    const names = (): string[] =>
+      length === undefined
+        ? this.#below("keys").map(({ path }) => nameOf(path))
+        : Array.from({ length }, (_, key) => String(key));
+    this.#keys ??= new Set(names().sort());
+    return this.#keys;
   }
 
-  /** The last place in the lock of each key: its next owner, or else its owner. */
-  get lastPlaces(): ReadonlyMap<string, LiveZnode["stat"]> {
-    const last = new Map<string, LiveZnode["stat"]>();
-    for (const { path, stat } of this.#below("owners")) {
-      if (stat.ephemeralOwner === null || !nameOf(path).startsWith("lock-")) continue;
-      const key = nameOf(parentOf(path));
-      if (stat.czxid > (last.get(key)?.czxid ?? 0)) last.set(key, stat);
-    }
-    return last;
+  /** The last place in the key's lock: its next owner, or else its owner. */
+  lastPlaceOf(key: string): LiveZnode["stat"] | undefined {
+    return this.#places.get(key)?.at(-1)?.stat;
+  }
+
+  /** @param znode null if it was deleted */
+  #notePlace(path: string, znode: LiveZnode | null): void {
+    if (!nameOf(path).startsWith("lock-")) return;
+    const key = nameOf(parentOf(path));
+    const places = (this.#places.get(key) ?? []).filter((other) => other.path !== path);
+    if (znode !== null && znode.stat.ephemeralOwner !== null) places.push(znode);
+    places.sort((one, other) => one.stat.czxid - other.stat.czxid);
+    if (places.length === 0) this.#places.delete(key);
+    else this.#places.set(key, places);
   }
 
   child(folder: FleetFolder, name: string): LiveZnode | undefined {
@@ -81,22 +94,35 @@ export class FleetView {
       // Rules that were written for an older version may not allow it, and the keys still run.
       if (folder !== "crashes") events.refused(path, error);
     };
+    const brief = folder === "keys" || folder === "owners";
     const options = {
       scope: folder === "owners" ? "tree" : "children",
-      data: folder === "workers" || folder === "crashes",
+      data: !brief,
+      brief,
     } as const;
     return keepObserving(copse, path, options, {
       state: (znodes, _zxid, isHidden) => {
         if (isHidden || znodes.get(path)?.isDenied === true)
           return failed(new CopseError("NO_AUTH", `the ${folder} may not be read`, { path }));
         this.#znodes[folder] = znodes;
+        if (folder === "keys") this.#keys = undefined;
+        if (folder === "owners") {
+          this.#places.clear();
+          for (const [at, znode] of znodes) this.#notePlace(at, znode);
+        }
         events.refused(path, undefined);
         events.changed();
       },
       changes: (changes) => {
-        for (const change of changes)
+        if (folder === "keys") {
+          if (changes.every(({ kind }) => kind === "changed")) return;
+          this.#keys = undefined;
+        }
+        for (const change of changes) {
+          if (folder === "owners") this.#notePlace(change.path, change.znode);
           if (change.kind === "deleted" && change.path !== path) this.#deleted(folder, change);
-        if (folder !== "keys" || changes.some(({ kind }) => kind !== "changed")) events.changed();
+        }
+        events.changed();
       },
       failed,
     });

@@ -8,7 +8,14 @@
  * - While nothing changes, it has no timer and sends no request.
  */
 /// <reference lib="esnext.disposable" preserve="true" />
-import { type Copse, CopseError, type Outages, reportOutages, type Store } from "@copse/client";
+import {
+  type Copse,
+  CopseError,
+  isCopseError,
+  type Outages,
+  reportOutages,
+  type Store,
+} from "@copse/client";
 import { group, type Membership } from "../group.ts";
 import { fleetText } from "../layouts.ts";
 import { Backoff } from "../waiting/backoff.ts";
@@ -235,29 +242,23 @@ export class KeyWorker implements Owner {
 
   #plan(self: ListedWorker, workers: readonly ListedWorker[]): void {
     if (!this.#isSettled(workers) || workers.length === 0) return;
-    const { keys, lastPlaces } = this.#fleet;
+    const fleet = this.#fleet;
+    const { keys } = fleet;
     if (keys === null) return;
-    const claims = new Map<string, string>();
-    const ids = new Map(workers.map(({ session, id }) => [session, id]));
-    if (keepsClaims(workers))
-      for (const [key, place] of lastPlaces) claims.set(key, ids.get(place.ephemeralOwner!) ?? "");
-    const wanted = keysFor(
-      self.id,
-      workers.map(({ id }) => id),
-      keys,
-      claims,
-    );
-    const existing = new Set(keys);
+    const ids = new Map<unknown, string>(workers.map(({ session, id }) => [session, id]));
+    const claimOf = (key: string): string | undefined =>
+      ids.get(fleet.lastPlaceOf(key)?.ephemeralOwner);
+    const wanted = keysFor(self.id, workers, keys, keepsClaims(workers) ? claimOf : null);
     const moved = new CopseError("CLOSED", "the key moves to another worker", { path: this.#path });
     for (const [key, ownership] of this.#ownerships) {
       const { token } = ownership;
-      const mayStop = token === null || (lastPlaces.get(key)?.czxid ?? 0) > token;
-      if (!existing.has(key)) ownership.stop(this.#deletion);
+      const mayStop = token === null || (fleet.lastPlaceOf(key)?.czxid ?? 0) > token;
+      if (!keys.has(key)) ownership.stop(this.#deletion);
       else if (!wanted.has(key) && mayStop) ownership.stop(moved);
     }
     for (const key of wanted) this.#start(key);
     const isClaimed = (key: string): boolean =>
-      lastPlaces.get(key)?.ephemeralOwner === self.session ||
+      fleet.lastPlaceOf(key)?.ephemeralOwner === self.session ||
       this.#refused.has(key) ||
       this.#ownerships.get(key)!.token !== null;
     if (
@@ -301,6 +302,10 @@ export class KeyWorker implements Owner {
     // After a lost session, the others have the keys. Asking for them again would move them twice.
     this.#stopSession = onAbort(session, () => {
       this.#followedToken = 0;
+      // A worker that vanishes together with its locks has crashed, so this one leaves first.
+      const { path, guard } = this.#membership!;
+      if (isCopseError(session.reason, "CLOSED"))
+        this.#copse.delete(path, { guard }).catch(ignoreFailure);
       this.#standing.enter("waiting");
       for (const ownership of this.#ownerships.values()) ownership.stop(session.reason);
     });

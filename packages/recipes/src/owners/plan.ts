@@ -6,7 +6,8 @@
  * that comes or goes moves only its own share. A worker that is full passes a key to its next
  * choice.
  *
- * A key that a worker holds or waits for stays there, unless that worker has too many.
+ * A key that a worker holds or waits for stays there, unless that worker has too many, or a worker
+ * that joins takes it. So a join moves no key between the other workers.
  *
  * Invariant: the plan only spreads the keys. If two workers disagree, the key's lock decides.
  */
@@ -15,39 +16,98 @@ import { hashOf, mixedHash } from "../layouts.ts";
 /** No worker gets more than this times the average. */
 const loadMax = 1.25;
 
-/** @param claims the worker of each key that should stay where it is */
+/** A newcomer takes no key from a worker that has only this part of the average. */
+const loadMin = 0.75;
+
+export interface PlannedWorker {
+  readonly id: string;
+  readonly phase: string | undefined;
+}
+
+interface WorkerShare {
+  readonly id: string;
+  readonly hash: number;
+  readonly keys: string[];
+}
+
+/**
+ * @param keys sorted
+ * @param claimOf the worker that holds the key or waits for it. Null for a plan by hash alone.
+ */
 export function keysFor(
   worker: string,
-  workers: readonly string[],
-  keys: readonly string[],
-  claims: ReadonlyMap<string, string> = new Map(),
+  workers: readonly PlannedWorker[],
+  keys: ReadonlySet<string>,
+  claimOf: ((key: string) => string | undefined) | null,
 ): Set<string> {
-  const average = keys.length / workers.length;
+  const average = keys.size / workers.length;
   const most = Math.max(Math.ceil(average), Math.floor(average * loadMax));
-  const shares = [...workers].sort().map((id) => ({ id, hash: hashOf(id), count: 0 }));
-  const byId = new Map<string | undefined, (typeof shares)[number]>(
-    shares.map((one) => [one.id, one]),
-  );
-  const own = new Set<string>();
+  const kept = Math.ceil(average * loadMax);
+  const shares = emptyShares(workers);
   const free: string[] = [];
-  for (const key of [...keys].sort()) {
-    const share = byId.get(claims.get(key));
-    if (share === undefined || share.count >= Math.ceil(average * loadMax)) free.push(key);
-    else {
-      share.count++;
-      if (share.id === worker) own.add(key);
+  for (const key of keys) (shares.get(claimOf?.(key))?.keys ?? free).push(key);
+  const newcomers = workers.filter(({ phase }) => phase === "joining").map(({ id }) => id);
+  if (newcomers.length > 0 && claimOf !== null) {
+    spread(free.splice(0), shares, most);
+    // The others need not compute this: they give a key up when a newcomer waits for its lock.
+    if (newcomers.includes(worker)) {
+      const ideal = emptyShares(workers);
+      spread(keys, ideal, most);
+      for (const id of newcomers.sort())
+        takeShare(shares.get(id)!, ideal.get(id)!, shares, average);
     }
+  } else {
+    const excess = [...shares.values()].flatMap((share) => share.keys.splice(kept));
+    spread([...free, ...excess].sort(), shares, most);
   }
-  for (const key of free) {
+  return new Set(shares.get(worker)?.keys);
+}
+
+type WorkerShares = ReadonlyMap<string | undefined, WorkerShare>;
+
+function emptyShares(workers: readonly PlannedWorker[]): WorkerShares {
+  const ids = workers.map(({ id }) => id).sort();
+  return new Map(ids.map((id) => [id, { id, hash: hashOf(id), keys: [] }]));
+}
+
+/** Gives each key to its favourite among the workers that have fewer than `most`. */
+function spread(keys: Iterable<string>, shares: WorkerShares, most: number): void {
+  const all = [...shares.values()];
+  for (const key of keys) {
     const hash = hashOf(key);
-    let best: (typeof shares)[number] | undefined;
+    let best: WorkerShare | undefined;
     let highest = -1;
-    for (const share of shares) {
-      const score = share.count < most ? mixedHash(hash ^ share.hash) : -1;
+    for (const share of all) {
+      const score = share.keys.length < most ? mixedHash(hash ^ share.hash) : -1;
       if (score > highest) [best, highest] = [share, score];
     }
-    best!.count++;
-    if (best!.id === worker) own.add(key);
+    best!.keys.push(key);
   }
-  return own;
+}
+
+/** @param ideal what the newcomer would have if no key had an owner yet */
+function takeShare(
+  own: WorkerShare,
+  ideal: WorkerShare,
+  shares: WorkerShares,
+  average: number,
+): void {
+  const least = Math.max(1, Math.floor(average * loadMin));
+  const kept = Math.ceil(average * loadMax);
+  const wanted = Math.max(ideal.keys.length, least);
+  const favourites = new Set(ideal.keys);
+  const others = [...shares.values()].filter((share) => share !== own);
+  /** Takes keys from each worker that has more than `left`, until it has `count` itself. */
+  const take = (left: number, count: number, isWanted: (key: string) => boolean): void => {
+    for (const { keys } of others) {
+      let spare = Math.min(keys.length - left, count - own.keys.length);
+      if (spare <= 0) continue;
+      for (const key of keys.splice(0)) (isWanted(key) && spare-- > 0 ? own.keys : keys).push(key);
+    }
+  };
+  // Keys above the limit would have to move anyway.
+  take(kept, kept, (key) => favourites.has(key));
+  take(kept, kept, () => true);
+  take(least, wanted, (key) => favourites.has(key));
+  take(least, least, () => true);
 }

@@ -1,14 +1,13 @@
 /** This worker's phase and failing keys, which it publishes in its group (`workers.ts`). */
 import type { Copse } from "@copse/client";
 import type { WorkerPhase } from "../layouts.ts";
-import { backoffMs } from "../waiting/backoff.ts";
 import { isMixed, type ListedWorker } from "./workers.ts";
 
 /** A member that has not confirmed a newcomer by then has probably crashed. */
 const confirmMs = 750;
 /** All keys must have been failing for this long before they move. */
 const brokenMs = 10_000;
-const [restMs, restMsMax] = [60_000, 600_000];
+const restMs = 55_000;
 /** UTF-16 units. Every worker receives the text. */
 const failureUnitsMax = 200;
 
@@ -21,7 +20,6 @@ export class WorkerStanding {
   #seen = 0;
   /** The start of the wait that ends this phase. */
   #since: number | null = null;
-  #rests = 0;
 
   constructor(copse: Copse, lookIn: (ms: number) => void) {
     this.#copse = copse;
@@ -50,17 +48,14 @@ export class WorkerStanding {
     this.#seen = this.phase === "waiting" ? newest : Math.max(this.#seen, newest);
     if (this.phase === "waiting") return this.#wait(self, workers);
     if (this.phase === "resting") {
-      if (this.#hasWaited(backoffMs(restMs, this.#rests, restMsMax))) this.enter("joining");
+      if (this.#hasWaited(restMs)) this.enter("joining");
       return;
     }
     // If most workers fail, the cause is not this worker, and the rest could not carry all keys.
     const healthy = workers.filter(({ phase, failing }) => phase === "working" && !failing);
     if (keys === 0 || this.failing.size < keys || 2 * healthy.length < workers.length)
       this.#since = null;
-    else if (this.#hasWaited(brokenMs)) {
-      this.#rests++;
-      this.enter("resting");
-    }
+    else if (this.#hasWaited(brokenMs)) this.enter("resting");
   }
 
   #wait(self: ListedWorker, workers: readonly ListedWorker[]): void {

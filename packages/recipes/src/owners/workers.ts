@@ -36,12 +36,8 @@ export function planned(workers: readonly ListedWorker[]): readonly ListedWorker
   return active.length > 0 ? active : workers.filter(({ phase }) => phase === "resting");
 }
 
-/** A newcomer gets its share by hash. Locks name only a session, which two workers may share. */
+/** Locks name only a session, which two workers may share. */
 export function keepsClaims(workers: readonly ListedWorker[]): boolean {
   const sessions = new Set(workers.map(({ session }) => session));
-  return (
-    sessions.size === workers.length &&
-    !isMixed(workers) &&
-    workers.every(({ phase }) => phase !== "joining")
-  );
+  return sessions.size === workers.length && !isMixed(workers);
 }

@@ -6,7 +6,7 @@ import { Backoff } from "./backoff.ts";
 export function keepObserving(
   copse: Copse,
   path: string,
-  options: { readonly scope: Scope; readonly data?: boolean },
+  options: { readonly scope: Scope; readonly data?: boolean; readonly brief?: boolean },
   observer: Observer,
 ): () => void {
   const ended = new AbortController();

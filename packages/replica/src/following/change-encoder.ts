@@ -28,6 +28,7 @@ interface SubscriptionView {
   readonly path: string;
   readonly scope: Scope;
   readonly withData: boolean;
+  readonly isBrief: boolean;
   readonly connection: { readonly caller: Caller; readonly takesDeltas: boolean };
 }
 
@@ -51,6 +52,7 @@ export function seenData(value: Value | null, seen: SeenPart, withData: boolean)
 
 interface DataView {
   readonly withData: boolean;
+  readonly isBrief: boolean;
   readonly isPublic: boolean;
   readonly takesDeltas: boolean;
 }
@@ -124,7 +126,8 @@ export class ChangeEncoder {
       seesTheSame &&
       one.path === other.path &&
       one.scope === other.scope &&
-      one.withData === other.withData
+      one.withData === other.withData &&
+      one.isBrief === other.isBrief
     );
   }
 
@@ -140,7 +143,7 @@ export class ChangeEncoder {
   }
 
   #encodingFor(
-    { path, scope, withData, connection }: SubscriptionView,
+    { path, scope, withData, isBrief, connection }: SubscriptionView,
     changes: readonly Change[],
   ): ViewEncoding {
     const seen = changes.map((change) =>
@@ -151,10 +154,10 @@ export class ChangeEncoder {
       changes.some((change) => change.path === configPath) &&
       !this.#visibility.isAdmin(connection.caller);
     const takesDeltas = connection.takesDeltas && this.#replaced.size > 0;
-    const key = `${withData} ${isPublic} ${takesDeltas} ${scope} ${seen.join("")} ${path}`;
+    const key = `${withData} ${isBrief} ${isPublic} ${takesDeltas} ${scope} ${seen.join("")} ${path}`;
     let encoding = this.#encodings.get(key);
     if (encoding === undefined) {
-      const view = { withData, isPublic, takesDeltas };
+      const view = { withData, isBrief, isPublic, takesDeltas };
       encoding = { frames: this.#frames(changes, seen, view), chunks: new Map() };
       this.#encodings.set(key, encoding);
     }
@@ -170,7 +173,7 @@ export class ChangeEncoder {
     let units = 0;
     for (const [at, change] of changes.entries()) {
       const sightOf = seen[at]!;
-      if (sightOf === "nothing") continue;
+      if (sightOf === "nothing" || (view.isBrief && change.kind === "children")) continue;
       const text = this.#text(change, sightOf, view);
       if (units + text.length > changeFrameBytesMax && units > 0) {
         frames.push([]);
@@ -186,8 +189,8 @@ export class ChangeEncoder {
     const { kind, path, stat } = change;
     // The end of a session has thousands of these. Each is quicker to write than to look up.
     if (kind === "deleted") return encodeChangeText(this.#zxid, kind, path, null, null);
-    const { withData, isPublic, takesDeltas } = view;
-    const key = `${kind} ${seen} ${withData} ${isPublic} ${takesDeltas} ${path}`;
+    const { withData, isBrief, isPublic, takesDeltas } = view;
+    const key = `${kind} ${seen} ${withData} ${isBrief} ${isPublic} ${takesDeltas} ${path}`;
     const known = this.#texts.get(key);
     if (known?.change === change) return known.text;
     const value = isPublic ? publicValue(path, change.value) : change.value;
@@ -195,7 +198,15 @@ export class ChangeEncoder {
     const data = seenData(value, seen, withData);
     const former = takesDeltas && data === value ? this.#replaced.get(change) : undefined;
     const delta = former === undefined ? null : deltaOf(former, value!);
-    const text = encodeChangeText(this.#zxid, kind, path, delta ?? data, shown, this.#keeper);
+    const text = encodeChangeText(
+      this.#zxid,
+      kind,
+      path,
+      delta ?? data,
+      shown,
+      this.#keeper,
+      isBrief,
+    );
     this.#texts.set(key, { change, text });
     return text;
   }

@@ -54,7 +54,10 @@ export class Followers {
     return this.alike(connection, { path, scope: "node" }) > 0;
   }
 
-  add(connection: Connection, { path, scope, data, known }: Subscribe): Subscription {
+  add(
+    connection: Connection,
+    { path, scope, data, isBrief = false, known }: Subscribe,
+  ): Subscription {
     let followed = this.#byConnection.get(connection);
     if (followed === undefined) {
       followed = { byNumber: new Map(), lowest: 1, alike: null };
@@ -65,7 +68,7 @@ export class Followers {
     while (byNumber.has(number)) number++;
     followed.lowest = number + 1;
     const state = { kind: "live" } as const;
-    const subscription = { number, connection, path, scope, withData: data, known, state };
+    const subscription = { number, connection, path, scope, withData: data, isBrief, known, state };
     byNumber.set(number, subscription);
     if (alike !== null) countAlike(alike, subscription, 1);
     else if (byNumber.size > uncountedMax) {

@@ -23,6 +23,7 @@ export interface Subscription {
   readonly path: string;
   readonly scope: Scope;
   readonly withData: boolean;
+  readonly isBrief: boolean;
   /** Data that the client has already, until its first state is sent. */
   known: Subscribe["known"];
   state: SubscriptionState;

@@ -368,7 +368,7 @@ export class Subscriptions {
     const value = isPublic ? publicValue(path, znode.value) : znode.value;
     const stat = isPublic ? statBeside(statOf(znode), value) : statOf(znode);
     const withData = seen === "name" ? subscription.withData : wantsData(subscription, path, stat);
-    return encodeNode(path, seenData(value, seen, withData), stat);
+    return encodeNode(path, seenData(value, seen, withData), stat, subscription.isBrief);
   }
 
   /** Restarts the subscription if the buffer lacks the changes made meanwhile. */
