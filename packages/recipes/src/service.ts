@@ -16,7 +16,12 @@ import {
   type Registration,
   type ServiceRegistration,
 } from "./services/registrar.ts";
-import { type ServiceCallOptions, type TryContext, withTries } from "./services/tries.ts";
+import {
+  isConnectError,
+  type ServiceCallOptions,
+  type TryContext,
+  withTries,
+} from "./services/tries.ts";
 import { newId } from "./waiting/ids.ts";
 import { liveChildren } from "./waiting/live-children.ts";
 import { randomOf } from "./waiting/random.ts";
@@ -162,6 +167,7 @@ function clientOf(directory: ServiceDirectory, closed: () => void): ServiceClien
           needsHttp: false,
           isRepeatable: true,
           run: ({ instance }, context) => ask(instance, context),
+          isAnswer: (error) => !isConnectError(error),
           judge: (error) => ((options.isRetryable?.(error) ?? true) ? "retry" : "rethrow"),
         },
         options,

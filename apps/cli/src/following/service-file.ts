@@ -4,11 +4,17 @@
  * Invariants:
  * - Any worker can register any text, so only a checked host, a port and a number reach nginx's
  *   file. Prometheus's file is JSON.
- * - The list becomes empty only if its addresses were drained. If they merely vanish, the instances
- *   have probably lost the hub, so the file stays.
+ * - The list has the addresses that a caller would try first. It becomes empty only if its
+ *   addresses were drained.
  */
 import type { LiveZnode } from "@copse/client";
 import { nameOf } from "@copse/client/path";
+import {
+  fallbackKeepMs,
+  fallbacksAmong,
+  healthyOrAll,
+  withFallbacks,
+} from "@copse/protocol/layouts";
 import { listService, type ServiceEntry } from "@copse/recipes/service";
 import { note } from "../terminal.ts";
 
@@ -16,6 +22,7 @@ export type ServiceFormat = "nginx" | "prometheus";
 
 interface ServerEntry extends ServiceEntry {
   readonly hostAndPort: string;
+  readonly vanishedAt?: number;
 }
 
 const defaultPorts: Readonly<Record<string, string>> = {
@@ -26,27 +33,23 @@ const defaultPorts: Readonly<Record<string, string>> = {
 };
 /** nginx would take the host `unix` for a socket file. */
 const safeHost = /^(?!unix$)(?:\w[\w.-]{0,252}|\[[\da-f:]+\])$/i;
-/** The sessions of one outage expire within a third of their timeout, which is 120 s at most. */
-const togetherMs = 40_000;
-const vanishedMax = 1_000;
 const nginxWeightMax = 10_000;
 
 export class ServiceFile {
   readonly #path: string;
   readonly #format: ServiceFormat;
-  /** Those of the last text, or null if that is a file of an earlier run. */
-  #used: readonly ServerEntry[] | null;
-  #vanished: readonly (readonly [entry: ServerEntry, at: number])[] = [];
+  /** Running and vanished instances, or null while the file is that of an earlier run. */
+  #known: readonly ServerEntry[] | null;
   #isKeeping = false;
   #skipped: ReadonlySet<string> = new Set();
 
   constructor(path: string, format: ServiceFormat, hasFile: boolean) {
     this.#path = path;
     this.#format = format;
-    this.#used = hasFile ? null : [];
+    this.#known = hasFile ? null : [];
   }
 
-  /** Call it for every change. Returns null if the last text must stay. */
+  /** Call it for every change, and now and then. Returns null if the last text must stay. */
   textOf(znodes: Iterable<LiveZnode>): string | null {
     const { entries, drained, invalid } = listService(this.#path, znodes);
     const skipped = new Set(invalid.map(nameOf));
@@ -60,12 +63,15 @@ export class ServiceFile {
         note(`copse: ${this.#path}/${id} is skipped: it has no URL with a host and a port`);
     this.#skipped = skipped;
     const running = listed.filter(({ state }) => state === "healthy" || state === "unhealthy");
-    const healthy = running.filter(({ state }) => state === "healthy");
+    if (this.#known === null && listed.length === 0) return null;
+    const fallbacks = this.#fallbacks(running, entries, drained);
+    const all = withFallbacks(
+      running,
+      new Set(listed.map(({ address }) => address)).size,
+      fallbacks,
+    );
     // The metrics of an unhealthy instance are the most wanted.
-    const wanted = this.#format === "nginx" && healthy.length > 0 ? healthy : running;
-    const left = new Set([...drained, ...listed.map(({ address }) => address)]);
-    if (this.#used === null && listed.length === 0) return null;
-    const used = this.#withVanished(wanted, left);
+    const used = this.#format === "nginx" ? healthyOrAll(all) : all;
     const servers = [...new Map(used.map((one) => [one.hostAndPort, one])).values()].sort(
       (one, other) => (one.hostAndPort < other.hostAndPort ? -1 : 1),
     );
@@ -74,23 +80,22 @@ export class ServiceFile {
       : prometheusText(servers, nameOf(this.#path));
   }
 
-  /**
-   * If the last address vanishes, all that have vanished with it return.
-   * @param left the addresses that are listed or drained
-   */
-  #withVanished(wanted: readonly ServerEntry[], left: ReadonlySet<string>): readonly ServerEntry[] {
+  #fallbacks(
+    running: readonly ServerEntry[],
+    entries: readonly ServiceEntry[],
+    drained: ReadonlySet<string>,
+  ): readonly ServerEntry[] {
     const now = performance.now();
-    const gone = (this.#used ?? []).filter(({ address }) => !left.has(address));
-    const earlier = this.#isKeeping
-      ? []
-      : this.#vanished.filter(([{ address }, at]) => !left.has(address) && now - at < togetherMs);
-    this.#vanished = [...gone.map((one) => [one, now] as const), ...earlier].slice(0, vanishedMax);
-    const isKeeping = wanted.length === 0 && gone.length > 0;
+    // An empty list would help nobody, so fallbacks expire only while an instance runs.
+    const fallbacks = fallbacksAmong(this.#known ?? [], entries, drained)
+      .map((one) => ({ vanishedAt: now, ...one }))
+      .filter(({ vanishedAt }) => running.length === 0 || now - vanishedAt < fallbackKeepMs);
+    this.#known = [...running, ...fallbacks];
+    const isKeeping = running.length === 0 && fallbacks.length > 0;
     if (isKeeping && !this.#isKeeping)
       note(`copse: all instances of ${this.#path} have vanished, so their list stays as it is`);
     this.#isKeeping = isKeeping;
-    this.#used = isKeeping ? this.#vanished.map(([one]) => one) : wanted;
-    return this.#used;
+    return fallbacks;
   }
 }
 

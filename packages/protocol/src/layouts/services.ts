@@ -56,16 +56,27 @@ export function serviceInstanceIn(value: unknown, id: string): ServiceInstance |
   return { ...offer, ...(isPlain && { zone }), id, ...defaults };
 }
 
-/** @param drained the addresses that have a mark */
+/**
+ * Processes may share an address. One that drains speaks only for itself, and of the others the
+ * newest decides, because an older one may have crashed.
+ * @param drained the addresses that have a mark
+ */
 export function withStates<Found extends RegisteredInstance>(
   found: readonly Found[],
   drained: ReadonlySet<string>,
 ): (Found & { readonly state: InstanceState })[] {
-  const deciding = new Map<string, number>();
-  for (const { address, stat } of found)
-    deciding.set(address, Math.max(stat.czxid, deciding.get(address) ?? 0));
+  const deciding = new Map<string, Found>();
+  const isLeaving = ({ instance }: Found): boolean => ownStateOf(instance) === "draining";
+  for (const one of found) {
+    const other = deciding.get(one.address) ?? one;
+    const isNewer = one.stat.czxid >= other.stat.czxid;
+    if (isLeaving(one) === isLeaving(other) ? isNewer : isLeaving(other))
+      deciding.set(one.address, one);
+  }
   return found.map((one) => {
-    if (one.stat.czxid < deciding.get(one.address)!) return { ...one, state: "replaced" };
+    const decider = deciding.get(one.address)!;
+    if (one !== decider && one.stat.czxid <= decider.stat.czxid)
+      return { ...one, state: "replaced" };
     return { ...one, state: drained.has(one.address) ? "drained" : ownStateOf(one.instance) };
   });
 }

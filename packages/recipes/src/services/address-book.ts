@@ -2,13 +2,13 @@
  * The addresses that a caller may use, and the choice among them. It does not know the hub.
  *
  * Invariants:
- * - An address is dropped at once only if somebody wanted that. One that merely vanishes stays as a
- *   *fallback*, because its instance may have lost the hub and nothing else.
+ * - A listed address that answers ranks above fallbacks, which another program may have by now,
+ *   and above addresses that are silent.
  * - Retries on resting addresses are paid from a budget that calls fill, so a service that fails as
  *   a whole gets a fifth more requests, not three times as many.
  */
 
-import { addressOf } from "../layouts.ts";
+import { addressOf, fallbacksAmong, healthyOrAll, withFallbacks } from "../layouts.ts";
 import type { ServiceInstance, ServiceListing } from "./entries.ts";
 import { WeightedPool } from "./pool.ts";
 import { ServiceTarget } from "./target.ts";
@@ -23,7 +23,6 @@ export interface TargetWish {
 
 type TargetPool = WeightedPool<ServiceTarget>;
 
-const fallbacksMax = 1_000;
 const [retriesPerCall, savedRetriesMax] = [0.2, 10];
 /** For this long after a rest, only a request that can be repeated is used as the probe. */
 const probeLeadMs = 1_000;
@@ -37,9 +36,11 @@ export class AddressBook {
   #targets: ReadonlyMap<string, ServiceTarget> = new Map();
   /** Addresses that the hub lists, also draining ones. */
   #listed = 0;
-  /** Each in the order of preference. */
-  #forFirstTries: readonly TargetPool[] = [];
-  #forRetries: readonly TargetPool[] = [];
+  /** The listed addresses, and these with the fallbacks that share their traffic. */
+  #running: TargetPool = new WeightedPool([]);
+  #serving: TargetPool = this.#running;
+  /** In the order of preference. */
+  #fallbacks: readonly TargetPool[] = [];
   #expiresAt = Number.POSITIVE_INFINITY;
   #savedRetries = savedRetriesMax;
 
@@ -55,29 +56,18 @@ export class AddressBook {
 
   /** @param reachedMs for how long the hub has been reachable, in total */
   update({ entries, drained }: ServiceListing, reachedMs: number): void {
-    const current = entries.filter(({ state }) => state !== "replaced");
-    const listed = new Set(current.map(({ address }) => address));
-    const registrations = new Set(
-      entries.map(({ instance, stat }) => `${stat.czxid} ${instance.id}`),
-    );
-    const usable = current
+    const usable = entries
       .filter(({ state }) => state === "healthy" || state === "unhealthy")
       .map(({ address, instance, stat: { czxid } }) => {
         const known = this.#targets.get(address);
         // A new process does not inherit the rest of the one that crashed.
-        if (known?.czxid !== czxid) return new ServiceTarget(address, instance, czxid);
+        if (known?.stat.czxid !== czxid) return new ServiceTarget(address, instance, czxid);
         return Object.assign(known, { instance, vanishedAt: null });
       });
-    // A registration that is still there has moved to another address.
-    const vanished = this.targets.filter(
-      ({ address, czxid, instance }) =>
-        !listed.has(address) &&
-        !drained.has(address) &&
-        !registrations.has(`${czxid} ${instance.id}`),
-    );
+    const vanished = fallbacksAmong(this.targets, entries, drained);
     for (const target of vanished) target.vanishedAt ??= reachedMs;
-    this.#listed = listed.size;
-    this.#arrange([...usable, ...vanished.slice(0, fallbacksMax)]);
+    this.#listed = new Set(entries.map(({ address }) => address)).size;
+    this.#arrange([...usable, ...vanished]);
   }
 
   /** Call it only before the first `update`. */
@@ -111,21 +101,36 @@ export class AddressBook {
       (!needsHttp || httpBase !== null) && tried.every((other) => other.address !== address);
     const probeTime = isRepeatable ? now : now - probeLeadMs;
     const isAwake = (target: ServiceTarget): boolean => target.isAwake(probeTime) && fits(target);
-    if (tried.length === 0) {
+    const isAnswering = (target: ServiceTarget): boolean => target.answers && fits(target);
+    const failed = tried.at(-1);
+    if (failed === undefined) {
       this.#savedRetries = Math.min(savedRetriesMax, this.#savedRetries + retriesPerCall);
-      const pools = this.#forFirstTries;
-      return this.#draw(pools, zone, isAwake) ?? this.#draw(pools, undefined, fits);
+      return (
+        this.#draw([this.#serving], zone, isAwake) ??
+        this.#draw([this.#serving], undefined, isAnswering) ??
+        this.#draw(this.#fallbacks, zone, isAwake) ??
+        this.#draw([this.#serving, ...this.#fallbacks], undefined, fits)
+      );
     }
-    const pools = this.#forRetries;
+    const listed = [this.#running];
     const isSound = (target: ServiceTarget): boolean => target.failures === 0 && fits(target);
     const isZoneDown =
       tried.length >= zoneTriesMax && tried.every(({ instance }) => instance.zone === zone);
-    const elsewhere = isZoneDown
-      ? pools[0]?.draw(this.#random, (target) => target.instance.zone !== zone && isSound(target))
-      : undefined;
-    const awake = elsewhere ?? this.#draw(pools, zone, isSound) ?? this.#draw(pools, zone, isAwake);
-    if (awake !== undefined || this.#savedRetries < 1) return awake;
-    const resting = this.#draw(pools, undefined, fits);
+    const isElsewhere = (target: ServiceTarget): boolean =>
+      target.instance.zone !== zone && isSound(target);
+    // Such a retry adds no load to a service that fails as a whole, so it needs no budget.
+    const isBetter = (target: ServiceTarget): boolean =>
+      isAnswering(target) && (!failed.answers || isAwake(target) || target.outdoes(failed, now));
+    const free =
+      (isZoneDown ? this.#draw(listed, undefined, isElsewhere) : undefined) ??
+      this.#draw(listed, zone, isSound) ??
+      this.#draw(listed, zone, isBetter) ??
+      this.#draw(this.#fallbacks, zone, isSound) ??
+      this.#draw([...listed, ...this.#fallbacks], zone, isAwake);
+    if (free !== undefined || this.#savedRetries < 1) return free;
+    const resting =
+      this.#draw(listed, undefined, isAnswering) ??
+      this.#draw([...listed, ...this.#fallbacks], undefined, fits);
     if (resting !== undefined) this.#savedRetries--;
     return resting;
   }
@@ -148,18 +153,11 @@ export class AddressBook {
     const listed = healthyOrAll(targets.filter(({ vanishedAt }) => vanishedAt === null));
     const fallbacks = targets.filter(({ vanishedAt }) => vanishedAt !== null);
     // A cache may be weeks old, so an address that is only there never shares the traffic.
-    const seen = fallbacks.filter(({ czxid }) => czxid !== 0);
-    const first = this.#listed < seen.length ? healthyOrAll([...listed, ...seen]) : listed;
-    const last = [healthyOrAll(fallbacks), fallbacks].map((list) => new WeightedPool(list));
-    this.#forFirstTries = [new WeightedPool(first), ...last];
-    this.#forRetries = [new WeightedPool(listed), ...last];
+    const seen = fallbacks.filter(({ stat }) => stat.czxid !== 0);
+    this.#running = new WeightedPool(listed);
+    this.#serving = new WeightedPool(healthyOrAll(withFallbacks(listed, this.#listed, seen)));
+    this.#fallbacks = [healthyOrAll(fallbacks), fallbacks].map((list) => new WeightedPool(list));
     this.#expiresAt = Math.min(...fallbacks.map(({ vanishedAt }) => vanishedAt!)) + this.#keepMs;
     this.#changed();
   }
-}
-
-/** If every check fails, the checks may be what is broken. */
-function healthyOrAll(targets: readonly ServiceTarget[]): readonly ServiceTarget[] {
-  const healthy = targets.filter(({ instance }) => !instance.isDraining);
-  return healthy.length > 0 ? healthy : targets;
 }

@@ -14,6 +14,7 @@ import {
   type Stat,
   type ValueCache,
 } from "@copse/client";
+import { fallbackKeepMs } from "../layouts.ts";
 import { keepObserving } from "../waiting/observing.ts";
 import { randomOf } from "../waiting/random.ts";
 import { warn } from "../waiting/report.ts";
@@ -57,7 +58,7 @@ export class ServiceDirectory {
   #reachedMs = 0;
   #reachedSince: number | null = null;
 
-  constructor(copse: Copse, path: string, { keepMs = 600_000, onError }: DiscoverOptions) {
+  constructor(copse: Copse, path: string, { keepMs = fallbackKeepMs, onError }: DiscoverOptions) {
     if (!(keepMs >= 0)) throw new RangeError("keepMs must not be negative");
     this.copse = copse;
     this.path = path;

@@ -6,31 +6,30 @@
  * - The path is appended to the instance's URL and never resolved against it, so it can't select
  *   another origin or leave the base path.
  */
+
+import { type DialWatch, watchDialling } from "./dialling.ts";
 import type { ServiceDirectory } from "./directory.ts";
-import {
-  causesOf,
-  refusedCodes,
-  type ServiceCallOptions,
-  type TryPlan,
-  withTries,
-} from "./tries.ts";
+import { isConnectError, type ServiceCallOptions, type TryPlan, withTries } from "./tries.ts";
 
 export type ServiceFetchOptions = Omit<RequestInit, "signal"> & ServiceCallOptions;
 
 const idempotent = /^(?:GET|HEAD|OPTIONS|TRACE|PUT|DELETE)$/i;
 const unavailableStatuses = [502, 503, 504];
 const redirectStatuses = [301, 302, 303, 307, 308];
-const unsentCodes = [...refusedCodes, "ENOTFOUND", "EAI_AGAIN", "UND_ERR_CONNECT_TIMEOUT"];
 /** Browsers hide the reason of a network error, and the target of a redirect. */
 const isServer =
   (globalThis as { process?: { versions?: { node?: string } } }).process?.versions?.node !==
   undefined;
 
+/** `AbortSignal.any` holds its sources weakly, and a timeout that is collected never aborts. */
+const signalsOfBodies: WeakMap<object, readonly unknown[]> = new WeakMap();
+
 export async function fetchFrom(
   directory: ServiceDirectory,
   path: string,
-  options: ServiceFetchOptions,
+  given: ServiceFetchOptions,
 ): Promise<Response> {
+  const options = plainOptions(given);
   const { zone: _zone, triesMax: _triesMax, tryMs: _tryMs, signal, isRetryable, ...init } = options;
   const suffix = suffixOf(path);
   const isStream = [Symbol.asyncIterator, "getReader"].some((key) => key in Object(init.body));
@@ -40,12 +39,15 @@ export async function fetchFrom(
     isServer && !isRepeatable && !isStream && (init.redirect ?? "follow") === "follow";
   let last: Response | undefined;
   let isAnswered = false;
+  let dialling: DialWatch | undefined;
   const plan: TryPlan<Response> = {
     needsHttp: true,
     isRepeatable,
     run: async ({ httpBase }, { signal: limit }) => {
       // The caller's signal must also abort the body, which outlives the try.
       const own = { ...init, signal: signal ? AbortSignal.any([signal, limit]) : limit };
+      dialling?.close();
+      dialling = !isRepeatable && !isStream ? watchDialling(httpBase!) : undefined;
       let response = await fetch(
         httpBase + suffix,
         followsItself ? { ...own, redirect: "manual" } : own,
@@ -58,13 +60,16 @@ export async function fetchFrom(
       }
       discard(last);
       last = response;
+      if (signal && response.body) signalsOfBodies.set(response.body, [given, signal, own.signal]);
       const { status } = response;
       if (!unavailableStatuses.includes(status)) return response;
       throw Object.assign(new Error(`status ${status}`), { status });
     },
+    isAnswer: (error) => "status" in Object(error),
     judge: (error) => {
       if (!isAnswered && !isStream && !isValid(init)) return "rethrow";
-      const isSafe = isRepeatable || (!isStream && !isAnswered && wasNeverSent(error));
+      const isUnsent = isConnectError(error) || dialling?.isUnsent() === true;
+      const isSafe = isRepeatable || (!isStream && !isAnswered && isUnsent);
       return isSafe && (isRetryable?.(error) ?? true) ? "retry" : "stop";
     },
   };
@@ -74,6 +79,8 @@ export async function fetchFrom(
     if (last !== undefined && signal?.aborted !== true) return last;
     discard(last);
     throw error;
+  } finally {
+    dialling?.close();
   }
 }
 
@@ -87,10 +94,11 @@ function suffixOf(path: string): string {
   return pathname + search;
 }
 
-function wasNeverSent(error: unknown): boolean {
-  return causesOf(error).some(
-    ({ code, syscall }) => unsentCodes.includes(code) || syscall === "connect",
-  );
+/** A `Request` has its fields on its prototype, where a spread would not find them. */
+function plainOptions(given: ServiceFetchOptions): ServiceFetchOptions {
+  const plain: Record<string, unknown> = {};
+  for (const name in given) plain[name] = given[name as keyof ServiceFetchOptions];
+  return plain;
 }
 
 /** An invalid header or body is the caller's mistake, and must not give every address a rest. */

@@ -10,7 +10,7 @@ import type { CallbackEnd } from "../waiting/callback.ts";
 import { onAbort, unlessAborted } from "../waiting/joined.ts";
 import { messageOf } from "../waiting/report.ts";
 import type { ServiceDirectory } from "./directory.ts";
-import type { ServiceTarget } from "./target.ts";
+import type { ServiceTarget, TryOutcome } from "./target.ts";
 
 export interface ServiceCallOptions {
   /** Preferred while it has an instance that works. */
@@ -33,6 +33,8 @@ export interface TryPlan<T> {
   readonly needsHttp: boolean;
   readonly isRepeatable: boolean;
   run(target: ServiceTarget, context: TryContext): T | PromiseLike<T>;
+  /** False if the error says that the instance was not reached. */
+  isAnswer(error: unknown): boolean;
   /** retry, stop: the instance has failed. rethrow: the error is the caller's to handle. */
   judge(error: unknown): "retry" | "stop" | "rethrow";
 }
@@ -65,7 +67,7 @@ export async function withTries<T>(
     const target = book.choose(wish, now);
     if (target === undefined) break;
     const finish = target.beginTry();
-    let outcome: Parameters<typeof finish>[0] = "unknown";
+    let outcome: TryOutcome = "unknown";
     try {
       const end = await tryOnce(directory, (context) => plan.run(target, context), tryMs, signal);
       if (end.kind === "returned") {
@@ -77,7 +79,8 @@ export async function withTries<T>(
       const isRefused = causesOf(error).some(({ code }) => refusedCodes.includes(code));
       if (isRefused) book.refused(target);
       const verdict = plan.judge(error);
-      if (verdict !== "rethrow" || isRefused || end.kind === "abandoned") outcome = "failed";
+      if (isRefused || end.kind === "abandoned") outcome = "silent";
+      else if (verdict !== "rethrow") outcome = plan.isAnswer(error) ? "failed" : "silent";
       if (verdict === "rethrow") throw error;
       tried.push(target);
       errors.push(error);
@@ -124,10 +127,17 @@ function lateness(tryMs: number): CopseError {
 }
 
 /** Of Node and of Bun. */
-export const refusedCodes: readonly unknown[] = ["ECONNREFUSED", "ConnectionRefused"];
+const refusedCodes: readonly unknown[] = ["ECONNREFUSED", "ConnectionRefused"];
+const unsentCodes = [...refusedCodes, "ENOTFOUND", "EAI_AGAIN", "UND_ERR_CONNECT_TIMEOUT"];
+
+export function isConnectError(error: unknown): boolean {
+  return causesOf(error).some(
+    ({ code, syscall }) => unsentCodes.includes(code) || syscall === "connect",
+  );
+}
 
 /** The error itself, its cause, and so on. */
-export function causesOf(error: unknown): Readonly<Record<string, unknown>>[] {
+function causesOf(error: unknown): Readonly<Record<string, unknown>>[] {
   const causes: Readonly<Record<string, unknown>>[] = [];
   for (let at = error; Object(at) === at && causes.length < causesMax; at = causes.at(-1)!["cause"])
     causes.push(at as Record<string, unknown>);
