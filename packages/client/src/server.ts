@@ -17,7 +17,7 @@ import type { Defined } from "./following/fitting.ts";
 import { deepFreeze } from "./following/live-store.ts";
 import { type NodeDefinition, textNode } from "./following/node-schema.ts";
 import { sharedValues } from "./following/shared-values.ts";
-import type { ValueCache } from "./following/store.ts";
+import { mendedValue, type ValueCache } from "./following/store.ts";
 import type { CachedValue, LiveZnode } from "./following/subscriptions.ts";
 import { type OutageOptions, type Outages, reportOutages } from "./outages.ts";
 import type { ConnectOptions } from "./session/connect-options.ts";
@@ -253,16 +253,21 @@ class ServerValues implements LiveValues {
         );
       const newest = znode ? { data: znode.data, stat: znode.stat } : null;
       followed.newest = newest;
-      if (newest !== null && !this.#parse(followed.node, newest))
+      const { node, good } = followed;
+      const parsed = newest && this.#parse(node, newest);
+      if (newest !== null && !parsed)
         return this.#note(followed, new CopseError("SCHEMA", "the value is invalid", { path }));
-      followed.good = newest;
-      this.#note(followed, undefined);
+      const mended = parsed && node.mend?.(parsed.value, (good && this.#parse(node, good))?.value);
+      if (mended) followed.newest = mendedValue(node, mended.value, newest!.stat);
+      followed.good = followed.newest;
+      this.#note(followed, mended?.error);
     };
     // The store shares the subscription, writes the cache, and answers `copse subscribers`.
-    const reporting = {
+    const reporting: NodeDefinition<unknown> = {
       path,
       parse: (data: string | null) => followed.node.parse(data),
-      format: String,
+      format: (value) => followed.node.format(value),
+      mend: (value, last) => followed.node.mend?.(value, last) ?? null,
     };
     const stops = [
       client.store(reporting, cache ? { cache } : {}).subscribe(() => {}),

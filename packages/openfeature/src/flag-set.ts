@@ -149,7 +149,34 @@ export function flagSet(path: string): NodeDefinition<FlagSet> {
         throw new CopseError("SCHEMA", "flags must be an object of names and values", { path });
       return flags as FlagSet;
     },
+    mend: (flags, last = {}) => {
+      const lastOf = (name: string): FlagSet[string] | undefined =>
+        Object.hasOwn(last, name) ? last[name] : undefined;
+      let first: string | undefined;
+      const mended = Object.entries(flags).map(([name, flag]) => {
+        const typo = typoIn(name, flag, lastOf(name));
+        first ??= typo;
+        return [name, typo === undefined ? flag : (lastOf(name) ?? flag)] as const;
+      });
+      if (first === undefined) return null;
+      return {
+        value: Object.fromEntries(mended),
+        error: new CopseError("SCHEMA", first, { path }),
+      };
+    },
   };
+}
+
+/** Another product's rule is no typo: it restricts the flag, so the last form must not stay. */
+function typoIn(name: string, flag: unknown, last: unknown): string | undefined {
+  const fault = flagFaultOf(flag);
+  if (fault !== null) return fault.kind === "foreign" ? undefined : faultText(name, flag, fault);
+  const kind = flagKindOf(last);
+  if (kind === null || flagKindOf(flag) !== null) return undefined;
+  const keys = kind === "share" ? ["share", "on", "off"] : ["variants", "defaultVariant"];
+  // With one key misspelt, a definition would pass for the value of an object flag.
+  if (keys.filter((key) => !(key in fieldsOf(flag))).length > 1) return undefined;
+  return `flag ${name} needs valid values for ${keys.map((key) => `"${key}"`).join(", ")}`;
 }
 
 function hasVariants(flag: unknown): flag is Variants {
@@ -186,6 +213,8 @@ function faultText(name: string, flag: unknown, fault: FlagFault): string {
       return `flag ${name} has "${fault.key}", which copse does not evaluate`;
     case "state":
       return `the state of flag ${name} must be "ENABLED" or "DISABLED"`;
+    case "disabled":
+      return `"disabled" of flag ${name} must be true or false`;
     case "defaultVariant":
       return `flag ${name} has no variant ${(flag as Variants).defaultVariant}`;
     case "for":

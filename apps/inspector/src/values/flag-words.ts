@@ -27,7 +27,8 @@ function receiversOf(terms: JsonFields): string {
 export function effectOf(flag: JsonFields): string {
   if (isDisabled(flag)) return "off, so programs use their own default";
   const fault = faultOf(flag);
-  if (fault !== null) return `invalid, so programs use their own default: ${fault}`;
+  const instead = flagFaultOf(flag)?.kind === "foreign" ? "" : " or its last valid form";
+  if (fault !== null) return `invalid, so programs use their own default${instead}: ${fault}`;
   if (flagKindOf(flag) === "share") return `on for ${receiversOf(flag)}`;
   if (rememberedShare(flag) !== undefined)
     return `off for everyone (when on: ${receiversOf(flag["metadata"] as JsonFields)})`;
@@ -55,6 +56,8 @@ function faultOf(flag: JsonFields): string | null {
       return `copse does not evaluate “${fault.key}”`;
     case "state":
       return "its state must be ENABLED or DISABLED";
+    case "disabled":
+      return "“disabled” must be true or false";
     case "defaultVariant":
       return `it has no variant “${flag["defaultVariant"]}”`;
     case "for":

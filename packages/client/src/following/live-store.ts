@@ -109,6 +109,10 @@ export class LiveStore<T> implements NodeStore<T> {
     this.#become("cached", deepFreeze(value), null, stat);
   }
 
+  showMended(value: T, error: CopseError, stat: Stat): void {
+    this.#become("live", deepFreeze(value), error, stat);
+  }
+
   subscribe = (listener: (value: T) => void): (() => void) => {
     const own = (value: T): void => {
       try {

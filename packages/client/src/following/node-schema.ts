@@ -21,6 +21,11 @@ export interface NodeDefinition<T> {
   /** @throws CopseError SCHEMA */
   parse(data: string | null): T;
   format(value: T): string;
+  /**
+   * For a value whose parts are independent: replaces invalid parts with those of the last value.
+   * A store shows the result, and reports the error. Null if all parts are valid.
+   */
+  mend?(value: T, last: T | undefined): { readonly value: T; readonly error: CopseError } | null;
 }
 
 /**

@@ -79,6 +79,11 @@ export function cacheSlot(
   return { read: () => cache.read(key), write: (value) => cache.write(key, value) };
 }
 
+/** No change has this data, so its stat must not make the hub leave out the stored data. */
+export function mendedValue<T>(definition: NodeDefinition<T>, value: T, stat: Stat): CachedValue {
+  return { data: definition.format(value), stat: { ...stat, mtime: 0 } };
+}
+
 export function createStore<T>(
   definition: NodeDefinition<T>,
   options: StoreOptions<T> & { readonly initial: T },
@@ -135,6 +140,11 @@ export function createStore<T>(
         // For binary values, `data` is always null.
         if (parsed?.data !== znode.data || znode.bytes !== null)
           parsed = { data: znode.data, value: definition.parse(znode.data) };
+        const mended = definition.mend?.(parsed.value, store.get());
+        if (mended) {
+          cache?.write(mendedValue(definition, mended.value, znode.stat));
+          return store.showMended(mended.value, mended.error, znode.stat);
+        }
         cache?.write(znode.bytes === null ? { data: znode.data, stat: znode.stat } : null);
         sink.live(parsed.value, znode.stat);
       } catch (error) {

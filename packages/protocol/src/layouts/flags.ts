@@ -9,7 +9,7 @@ import { isFields, type JsonFields } from "./fields.ts";
 /** The key that makes a definition unusable. */
 export type FlagFault =
   | { readonly kind: "foreign"; readonly key: string }
-  | { readonly kind: "state" | "share" | "for" | "defaultVariant" };
+  | { readonly kind: "state" | "disabled" | "share" | "for" | "defaultVariant" };
 
 const restrictingKeys = ["targeting", "rules", "segments", "conditions", "strategies", "enabled"];
 
@@ -34,6 +34,7 @@ export function flagFaultOf(flag: unknown): FlagFault | null {
   if (kind === null || !isFields(flag) || isDisabled(flag)) return null;
   const { share, variants, defaultVariant, state = "ENABLED", for: lists = {} } = flag;
   if (state !== "ENABLED") return { kind: "state" };
+  if ((flag["disabled"] ?? false) !== false) return { kind: "disabled" };
   // Tools for flagd write an empty rule for a flag without one.
   const key = restrictingKeys.find(
     (one) => one in flag && !(one === "targeting" && JSON.stringify(flag[one]) === "{}"),
