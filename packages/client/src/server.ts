@@ -4,7 +4,7 @@
  *
  * Invariants:
  * - Nothing connects before the first read, so a build needs no hub.
- * - Callers with different credentials never share a client.
+ * - Callers with different identities never share a client.
  * - A read never fails and never hangs because of the hub. It waits only for the first value of its
  *   path. After one such wait in vain, no read waits until the hub is back.
  */
@@ -16,7 +16,7 @@ import { CopseError } from "./errors.ts";
 import type { Defined } from "./following/fitting.ts";
 import { deepFreeze } from "./following/live-store.ts";
 import { type NodeDefinition, textNode } from "./following/node-schema.ts";
-import { sharedValues } from "./following/shared-values.ts";
+import { type EarlierValues, sharedValues } from "./following/shared-values.ts";
 import { mendedValue, type ValueCache } from "./following/store.ts";
 import type { CachedValue, LiveZnode } from "./following/subscriptions.ts";
 import { type OutageOptions, type Outages, reportOutages } from "./outages.ts";
@@ -69,10 +69,10 @@ export function liveValues(
   urls: string | readonly string[],
   options: LiveValuesOptions = {},
 ): LiveValues {
-  return sharedValues<LiveValues>(
+  return sharedValues<ServerValues>(
     urls,
     options,
-    (findTwin) => new ServerValues(urls, options, findTwin),
+    (earlier) => new ServerValues(urls, options, earlier),
   );
 }
 
@@ -103,23 +103,61 @@ class ServerValues implements LiveValues {
   #isSilent = false;
 
   #outages: Outages | null = null;
-  readonly #findTwin: () => Promise<LiveValues | null>;
+  readonly #earlier: EarlierValues<ServerValues>;
   #search: Promise<void> | undefined;
   /** Has the same credentials, and serves in place of this object. */
   #twin: LiveValues | null = null;
+  /** Serves while it has the identities that this object's own token proves. */
+  #peer: { readonly values: ServerValues; readonly isValid: () => boolean } | null = null;
+  /** True once the program has this object's client, which therefore must stay open. */
+  #isClientShown = false;
 
   constructor(
     urls: string | readonly string[],
     options: LiveValuesOptions,
-    findTwin: () => Promise<LiveValues | null>,
+    earlier: EarlierValues<ServerValues>,
   ) {
-    this.#findTwin = findTwin;
+    this.#earlier = earlier;
     this.#urls = urls;
     this.#options = options;
   }
 
   get client(): Copse {
-    if (this.#twin !== null) return this.#twin.client;
+    if (this.#deputy !== null) return this.#deputy.client;
+    this.#isClientShown = true;
+    return this.#opened;
+  }
+
+  /** What the hub has confirmed, or null. It is no private field, because other bundles read it. */
+  get identity(): string | null {
+    const client = this.#client;
+    if (client === null || client.state === "closed" || client.refusal !== null) return null;
+    const names = client.identities.get().map(({ scheme, id }) => `${scheme} ${id}`);
+    return names.length === 0 ? null : JSON.stringify(names.sort());
+  }
+
+  get #deputy(): LiveValues | null {
+    if (this.#peer?.isValid() === false) this.#peer = null;
+    return this.#twin ?? this.#peer?.values ?? null;
+  }
+
+  /** An `auth` that signs a new token each time never returns the same credentials twice. */
+  #joinPeer(): void {
+    const { identity } = this;
+    if (identity === null || this.#isClientShown) return;
+    const values = this.#earlier.find((other) => other.identity === identity);
+    if (values === undefined || [...this.#paths.values()].some(({ first }) => first)) return;
+    const { expiresAt, clock } = this.#client!;
+    // Without a hub no new token can be proved, and only the peer has the last good values.
+    const hasExpired = (): boolean =>
+      expiresAt !== null &&
+      (clock.wallNow?.() ?? 0) >= expiresAt &&
+      values.client.state === "connected";
+    void this.close();
+    this.#peer = { values, isValid: () => values.identity === identity && !hasExpired() };
+  }
+
+  get #opened(): Copse {
     const known = this.#client;
     if (
       known !== null &&
@@ -159,14 +197,15 @@ class ServerValues implements LiveValues {
   ): Promise<RenderedValue<never>> {
     const node = (typeof given === "string" ? textNode(given) : given) as NodeDefinition<unknown>;
     if (this.#options.auth !== undefined && this.#client === null) {
-      this.#search ??= this.#findTwin().then((twin) => {
+      this.#search ??= this.#earlier.withSameCredentials().then((twin) => {
         if (this.#client === null) this.#twin = twin;
       });
       await this.#search;
-      if (this.#twin !== null) return this.#twin.read(node, { initial: initial as never }) as never;
+      const deputy = this.#deputy;
+      if (deputy !== null) return deputy.read(node, { initial: initial as never }) as never;
     }
     const followed = this.#followed(node);
-    await followed.first;
+    if (followed.first !== null) await followed.first.then(() => this.#joinPeer());
     for (const one of [followed.newest, followed.good]) {
       const parsed = one && this.#parse(node, one);
       if (parsed) return { value: parsed.value as never, ...one };
@@ -175,7 +214,7 @@ class ServerValues implements LiveValues {
   }
 
   async close(): Promise<void> {
-    if (this.#twin !== null) return this.#twin.close();
+    if (this.#deputy !== null) return this.#deputy.close();
     this.#outages?.close();
     const client = this.#client;
     this.#client = null;
@@ -205,7 +244,7 @@ class ServerValues implements LiveValues {
     };
     followed.node = node;
     const { failedAt } = followed;
-    const isPaused = failedAt !== undefined && this.client.clock.now() < failedAt + retryMs;
+    const isPaused = failedAt !== undefined && this.#opened.clock.now() < failedAt + retryMs;
     if (followed.stop === null && !isPaused) this.#follow(followed, known === undefined);
     this.#paths.delete(node.path);
     this.#paths.set(node.path, followed);
@@ -218,7 +257,7 @@ class ServerValues implements LiveValues {
   }
 
   #follow(followed: FollowedPath, waits: boolean): void {
-    const { client } = this;
+    const client = this.#opened;
     const { path } = followed.node;
     let answered = (): void => {};
     if (waits)

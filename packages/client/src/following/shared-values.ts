@@ -1,8 +1,9 @@
 /**
  * Decides which callers of `liveValues` share an object, across hot reloads and bundles.
  *
- * Invariant: two `auth` functions are the same only if they return the same credentials. Their
- * source proves nothing, because one factory makes the functions of an admin and of a visitor.
+ * Invariant: two `auth` functions are the same only if they return the same credentials, or while
+ * the hub gives them the same identities. Their source proves nothing, because one factory makes
+ * the functions of an admin and of a visitor.
  */
 import type { ConnectOptions } from "../session/connect-options.ts";
 import { hostPorts } from "../transport/host-ports.ts";
@@ -18,22 +19,28 @@ interface SharedObjects<T> {
   readonly originals: Map<T, NonNullable<AuthSource>>;
 }
 
+export interface EarlierValues<T> {
+  /** Compares credentials which are not known synchronously. */
+  withSameCredentials(): Promise<T | null>;
+  /** Returns the first object that fits, which then serves in place of the caller. */
+  find(fits: (other: T) => boolean): T | undefined;
+}
+
 const everyCopy = Symbol.for("copse shared live values");
 /** A new function is compared with this many, because each comparison calls one. */
 const originalsMax = 16;
 const compareMsMax = 500;
 
-/** @param make gets a function that compares credentials which are not known synchronously */
 export function sharedValues<T>(
   urls: string | readonly string[],
   options: ConnectOptions,
-  make: (findTwin: () => Promise<T | null>) => T,
+  make: (earlier: EarlierValues<T>) => T,
 ): T {
   const shared = objectsFor<T>(urls, options);
   const { auth, ports = hostPorts } = options;
   const { byAuth, originals } = shared;
   if (auth === undefined) {
-    shared.plain ??= make(async () => null);
+    shared.plain ??= make({ withSameCredentials: async () => null, find: () => undefined });
     return shared.plain;
   }
   if (byAuth.has(auth)) return byAuth.get(auth)!;
@@ -41,7 +48,7 @@ export function sharedValues<T>(
   const own = earlier.length === 0 ? null : credentialsOf(auth);
   const same =
     typeof own === "string" ? earlier.find(([, other]) => credentialsOf(other) === own) : undefined;
-  const findTwin = async (): Promise<T | null> => {
+  const withSameCredentials = async (): Promise<T | null> => {
     if (!(own instanceof Promise)) return null;
     let cancel = (): void => {};
     const late = new Promise<null>(
@@ -54,7 +61,12 @@ export function sharedValues<T>(
     if (twin !== undefined) originals.delete(values);
     return twin?.[0] ?? null;
   };
-  const values = same?.[0] ?? make(findTwin);
+  const find = (fits: (other: T) => boolean): T | undefined => {
+    const peer = earlier.find(([other]) => fits(other))?.[0];
+    if (peer !== undefined) originals.delete(values);
+    return peer;
+  };
+  const values = same?.[0] ?? make({ withSameCredentials, find });
   byAuth.set(auth, values);
   if (same === undefined && originals.size < originalsMax) originals.set(values, auth);
   return values;
