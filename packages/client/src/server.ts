@@ -15,7 +15,7 @@ import { open } from "./connect.ts";
 import { CopseError } from "./errors.ts";
 import type { Defined } from "./following/fitting.ts";
 import { deepFreeze } from "./following/live-store.ts";
-import { type NodeDefinition, textNode } from "./following/node-schema.ts";
+import { mend, type NodeDefinition, textNode } from "./following/node-schema.ts";
 import { type EarlierValues, sharedValues } from "./following/shared-values.ts";
 import { mendedValue, type ValueCache } from "./following/store.ts";
 import type { CachedValue, LiveZnode } from "./following/subscriptions.ts";
@@ -296,7 +296,7 @@ class ServerValues implements LiveValues {
       const parsed = newest && this.#parse(node, newest);
       if (newest !== null && !parsed)
         return this.#note(followed, new CopseError("SCHEMA", "the value is invalid", { path }));
-      const mended = parsed && node.mend?.(parsed.value, (good && this.#parse(node, good))?.value);
+      const mended = parsed && mend(node, parsed.value, (good && this.#parse(node, good))?.value);
       if (mended) followed.newest = mendedValue(node, mended.value, newest!.stat);
       followed.good = followed.newest;
       this.#note(followed, mended?.error);
@@ -304,9 +304,10 @@ class ServerValues implements LiveValues {
     // The store shares the subscription, writes the cache, and answers `copse subscribers`.
     const reporting: NodeDefinition<unknown> = {
       path,
-      parse: (data: string | null) => followed.node.parse(data),
+      parse: Object.assign((data: string | null) => followed.node.parse(data), {
+        mend: (value: unknown, last: unknown) => mend(followed.node, value, last),
+      }),
       format: (value) => followed.node.format(value),
-      mend: (value, last) => followed.node.mend?.(value, last) ?? null,
     };
     const stops = [
       client.store(reporting, cache ? { cache } : {}).subscribe(() => {}),

@@ -135,36 +135,37 @@ function percentOf(text: string): number {
 }
 
 export function flagSet(path: string): NodeDefinition<FlagSet> {
-  return {
-    path,
-    format: (flags) => JSON.stringify(flags),
-    parse: (data) => {
-      let flags: unknown;
-      try {
-        flags = JSON.parse((data ?? "").replace(/^\ufeff/, ""));
-      } catch {
-        throw new CopseError("SCHEMA", "the flags are not JSON", { path });
-      }
-      if (!isFields(flags))
-        throw new CopseError("SCHEMA", "flags must be an object of names and values", { path });
-      return flags as FlagSet;
-    },
-    mend: (flags, last = {}) => {
-      const lastOf = (name: string): FlagSet[string] | undefined =>
-        Object.hasOwn(last, name) ? last[name] : undefined;
-      let first: string | undefined;
-      const mended = Object.entries(flags).map(([name, flag]) => {
-        const typo = typoIn(name, flag, lastOf(name));
-        first ??= typo;
-        return [name, typo === undefined ? flag : (lastOf(name) ?? flag)] as const;
-      });
-      if (first === undefined) return null;
-      return {
-        value: Object.fromEntries(mended),
-        error: new CopseError("SCHEMA", first, { path }),
-      };
-    },
+  const parse = (data: string | null): FlagSet => {
+    let flags: unknown;
+    try {
+      flags = JSON.parse((data ?? "").replace(/^\ufeff/, ""));
+    } catch {
+      throw new CopseError("SCHEMA", "the flags are not JSON", { path });
+    }
+    if (!isFields(flags))
+      throw new CopseError("SCHEMA", "flags must be an object of names and values", { path });
+    return flags as FlagSet;
   };
+  // Stores and `liveValues` call it (`Mending` of the client), so a typo harms no caller.
+  const mend = (
+    flags: FlagSet,
+    last: FlagSet = {},
+  ): { value: FlagSet; error: CopseError } | null => {
+    const lastOf = (name: string): FlagSet[string] | undefined =>
+      Object.hasOwn(last, name) ? last[name] : undefined;
+    let first: string | undefined;
+    const mended = Object.entries(flags).map(([name, flag]) => {
+      const typo = typoIn(name, flag, lastOf(name));
+      first ??= typo;
+      return [name, typo === undefined ? flag : (lastOf(name) ?? flag)] as const;
+    });
+    if (first === undefined) return null;
+    return {
+      value: Object.fromEntries(mended),
+      error: new CopseError("SCHEMA", first, { path }),
+    };
+  };
+  return { path, format: (flags) => JSON.stringify(flags), parse: Object.assign(parse, { mend }) };
 }
 
 /** Another product's rule is no typo: it restricts the flag, so the last form must not stay. */

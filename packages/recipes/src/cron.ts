@@ -26,6 +26,7 @@ import {
   nextRunInMs,
   timeIn,
 } from "./layouts.ts";
+import { checkOptions, checkOrder, placeOptions } from "./waiting/arguments.ts";
 import { Backoff, backoffMs } from "./waiting/backoff.ts";
 import { awaitCallback } from "./waiting/callback.ts";
 import { campaign } from "./waiting/campaign.ts";
@@ -107,6 +108,8 @@ export function schedule(
   job: CronJob,
   options: ScheduleOptions = {},
 ): Schedule {
+  checkOrder("schedule(copse, path, expression, fn, options)", job, options);
+  checkOptions("schedule", options, [...placeOptions, "timeZone", "missed", "holdMs", "onError"]);
   checkHold(options);
   const { timeZone: timezone = "UTC" } = options;
   const checked = Cron.validate(expression, { timezone });

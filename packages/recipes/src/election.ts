@@ -11,6 +11,7 @@ import {
   type OutageOptions,
   reportOutages,
 } from "@copse/client";
+import { checkOptions, placeOptions } from "./waiting/arguments.ts";
 import { Backoff } from "./waiting/backoff.ts";
 import { campaign, candidateKind } from "./waiting/campaign.ts";
 import type { Naming } from "./waiting/naming.ts";
@@ -65,6 +66,7 @@ export async function* election(
   path: string,
   options: ElectionOptions = {},
 ): AsyncGenerator<Term, void> {
+  checkOptions("election", options, [...placeOptions, "naming", "onError"]);
   const { signal, onError } = options;
   const isWithdrawn = (): boolean => signal?.aborted === true;
   const outages = reportOutages(copse, `the election ${path}`, onError);

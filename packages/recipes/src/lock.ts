@@ -6,6 +6,7 @@
  */
 import type { Copse } from "@copse/client";
 import { acquire, reach, type WaitOptions } from "./waiting/acquire.ts";
+import { checkOptions, checkOrder, waitOptions } from "./waiting/arguments.ts";
 import type { Extendable, TimedArgument, TimedResult, WithHold } from "./waiting/handle.ts";
 import { exclusive, type Naming } from "./waiting/naming.ts";
 import type { HeldPlace } from "./waiting/place.ts";
@@ -22,6 +23,7 @@ export interface LockOptions extends WaitOptions, HoldOptions {
 
 type TryOptions = Omit<LockOptions, "waitMs">;
 
+const known = [...waitOptions, "naming"];
 const kindOf = exclusive("lock");
 
 /**
@@ -38,6 +40,7 @@ export function lock<Stub>(
 ): Promise<TimedResult<Lock, Stub>>;
 export function lock<_Stub>(copse: Copse, path: string, options?: LockOptions): Promise<Lock>;
 export function lock(copse: Copse, path: string, options: LockOptions = {}): Promise<Lock> {
+  checkOptions("lock", options, known);
   return acquire(copse, path, kindOf(copse, options.naming), options);
 }
 
@@ -63,6 +66,7 @@ export async function tryLock(
   path: string,
   options: TryOptions = {},
 ): Promise<Lock | null> {
+  checkOptions("tryLock", options, known);
   const once = { ...options, waitMs: 0 };
   const place = await reach(copse, path, kindOf(copse, options.naming), once, { isTry: true });
   return place?.hold(options.holdMs) ?? null;
@@ -76,18 +80,27 @@ export async function tryLock(
  *   await copse.set("/app/title", `Written under ${token}`, { guard });
  * });
  */
+export function withLock<T, _Hold extends HoldOptions = WithHold>(
+  copse: Copse,
+  path: string,
+  // These types keep wrappers and stubs of the signature with options assignable to both.
+  work: ((lock: Lock) => Promise<T>) & LockOptions,
+  ...none: never[]
+): Promise<T>;
 export function withLock<T, Hold extends HoldOptions = WithHold>(
   copse: Copse,
   path: string,
   options: LockOptions,
   work: (lock: TimedArgument<Lock, Hold>) => Promise<T>,
+  ...none: never[]
 ): Promise<T>;
-export async function withLock<T>(
-  copse: Copse,
-  path: string,
-  options: LockOptions,
-  work: (lock: TimedLock) => Promise<T>,
-): Promise<T> {
+export async function withLock<T>(copse: Copse, path: string, ...rest: unknown[]): Promise<T> {
+  const [options = {}, work] = (rest.length === 1 ? [{}, ...rest] : rest) as [
+    LockOptions | undefined,
+    (lock: TimedLock) => Promise<T>,
+  ];
+  checkOrder("withLock(copse, path, options, fn) or withLock(copse, path, fn)", work, options);
+  checkOptions("withLock", options, known);
   const held = await acquire(copse, path, kindOf(copse, options.naming), options);
   try {
     return await work(held);

@@ -1,12 +1,17 @@
 /**
- * Several locks at once, or none. All clients lock the paths in code-unit order, so overlapping
- * sets cause no deadlock.
+ * Several locks at once, or none. It tries all paths in one round trip.
+ *
+ * Invariants:
+ * - While it waits for a path, it holds only paths before it in code-unit order. So overlapping
+ *   sets cause no deadlock.
+ * - A try never overtakes a waiter, so each lock stays fair.
  */
 import type { Copse, Guard } from "@copse/client";
-import { lock } from "./lock.ts";
-import { triesOnce, type WaitOptions, withinTime } from "./waiting/acquire.ts";
+import { notFree, reach, triesOnce, type WaitOptions, withinTime } from "./waiting/acquire.ts";
+import { checkOptions, waitOptions } from "./waiting/arguments.ts";
 import { type Handle, heldBy, type TimedResult } from "./waiting/handle.ts";
 import { whileNone } from "./waiting/joined.ts";
+import { exclusive } from "./waiting/naming.ts";
 import { ignoreFailure } from "./waiting/own-znode.ts";
 import type { HeldPlace } from "./waiting/place.ts";
 import { checkHold, type HoldOptions, Tenure } from "./waiting/tenure.ts";
@@ -22,7 +27,8 @@ export interface MultiLock extends Handle {
 }
 
 /** Equals `guardsMax`: each lock adds a guard. */
-const pathsMax = 16;
+const pathsMax = 256;
+const kindOf = exclusive("lock");
 
 /**
  * Waits for all the locks.
@@ -48,7 +54,7 @@ export function multiLock(
   options: WaitOptions & HoldOptions = {},
 ): Promise<MultiLock> {
   checkHold(options);
-  const waitMs = triesOnce(options) ? 0 : undefined;
+  checkOptions("multiLock", options, waitOptions);
   const sorted = [...new Set(paths)].sort();
   if (sorted.length === 0 || sorted.length > pathsMax)
     throw new RangeError(`a multi-lock needs 1 to ${pathsMax} paths`);
@@ -58,15 +64,7 @@ export function multiLock(
       await Promise.all(held.map((one) => one.close()));
     };
     try {
-      for (const path of sorted) {
-        const { acl, data, policy } = options;
-        const ends = [signal, ...held.map((one) => one.signal)];
-        held.push(
-          await whileNone(ends, (ended) =>
-            lock(copse, path, { acl, data, policy, waitMs, signal: ended }),
-          ),
-        );
-      }
+      await lockAll(copse, sorted, { ...options, signal }, held);
     } catch (error) {
       // Without a connection, this lasts until the session ends.
       close().catch(ignoreFailure);
@@ -90,4 +88,35 @@ export function multiLock(
     );
     return heldBy(tenure, facts, close);
   });
+}
+
+/** Adds each lock to `held`, which the caller releases if this throws. */
+async function lockAll(
+  copse: Copse,
+  paths: readonly string[],
+  options: WaitOptions,
+  held: HeldPlace[],
+): Promise<void> {
+  const { acl, data, policy } = options;
+  const kind = kindOf(copse);
+  let count = paths.length;
+  while (held.length < paths.length) {
+    const next = paths.slice(held.length, held.length + count);
+    await whileNone([options.signal, ...held.map((one) => one.signal)], async (signal) => {
+      const mayWait = count === 1 && !triesOnce(options);
+      const tries = next.map((path) =>
+        reach(copse, path, kind, { acl, data, policy, signal }, { isTry: !mayWait }),
+      );
+      const results = await Promise.allSettled(tries);
+      const places = results.map((one) => (one.status === "fulfilled" ? one.value : null));
+      const missed = places.indexOf(null);
+      for (const later of missed < 0 ? [] : places.splice(missed))
+        later?.leave().catch(ignoreFailure);
+      for (const place of places) held.push(place!.hold(undefined));
+      for (const one of results) if (one.status === "rejected") throw one.reason;
+      if (missed >= 0 && triesOnce(options)) throw notFree(next[missed]!, 0);
+      // It waits for the busy path, and then tries only a few, because more may be busy.
+      count = missed < 0 ? 4 * count : 1;
+    });
+  }
 }

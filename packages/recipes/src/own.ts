@@ -8,6 +8,7 @@ import { type Copse, compareSequences, liveStore, type Store } from "@copse/clie
 import { hashOf, partitionsMax } from "./layouts.ts";
 import { KeyWorker, type Owner, type OwnOptions } from "./owners/owner.ts";
 import type { OwnedKey } from "./owners/ownership.ts";
+import { checkOptions, checkOrder, placeOptions } from "./waiting/arguments.ts";
 import { liveChildren } from "./waiting/live-children.ts";
 
 export type { OwnedKey, Owner, OwnOptions };
@@ -36,6 +37,8 @@ export function own(
   options: OwnOptions,
   run: (key: string, owned: OwnedKey) => unknown,
 ): Owner {
+  checkOrder("own(copse, path, options, fn)", run, options);
+  checkOptions("own", options, [...placeOptions, "partitions", "stopMs", "onError"]);
   if (options.partitions !== undefined) checkPartitions(options.partitions);
   if (!((options.stopMs ?? 0) >= 0)) throw new RangeError("stopMs must not be negative");
   return new KeyWorker(copse, path, options, run);

@@ -5,6 +5,7 @@
  */
 import type { Copse } from "@copse/client";
 import { acquire, acquirePlace, type WaitOptions } from "./waiting/acquire.ts";
+import { checkOptions, waitOptions } from "./waiting/arguments.ts";
 import type { TimedResult } from "./waiting/handle.ts";
 import type { HeldPlace, PlaceKind } from "./waiting/place.ts";
 import type { HoldOptions } from "./waiting/tenure.ts";
@@ -49,6 +50,7 @@ export function readLock(
   path: string,
   options: WaitOptions & HoldOptions = {},
 ): Promise<HeldPlace> {
+  checkOptions("readLock", options, waitOptions);
   return acquire(copse, path, reader, options);
 }
 
@@ -75,6 +77,7 @@ export async function writeLock(
   path: string,
   options: WaitOptions & HoldOptions = {},
 ): Promise<WriteLock> {
+  checkOptions("writeLock", options, waitOptions);
   const place = await acquirePlace(copse, path, writer, options);
   const held = place.hold(options.holdMs);
   return Object.assign(held, {

@@ -9,6 +9,7 @@
 import { type Copse, isCopseError } from "@copse/client";
 import { lock } from "./lock.ts";
 import { notFree, reach, triesOnce, type WaitOptions, withinTime } from "./waiting/acquire.ts";
+import { checkOptions, waitOptions } from "./waiting/arguments.ts";
 import type { TimedResult } from "./waiting/handle.ts";
 import { whileNone } from "./waiting/joined.ts";
 import { ignoreFailure } from "./waiting/own-znode.ts";
@@ -47,6 +48,7 @@ export async function semaphore(
   path: string,
   options: SemaphoreOptions,
 ): Promise<HeldPlace> {
+  checkOptions("semaphore", options, [...waitOptions, "permits"]);
   const { acl, data, permits, holdMs } = options;
   if (!Number.isSafeInteger(permits) || permits < 1)
     throw new RangeError("permits must be a positive integer");

@@ -22,9 +22,11 @@ import {
   type TryContext,
   withTries,
 } from "./services/tries.ts";
+import { checkOptions } from "./waiting/arguments.ts";
 import { newId } from "./waiting/ids.ts";
 import { liveChildren } from "./waiting/live-children.ts";
 import { randomOf } from "./waiting/random.ts";
+import type { Stubbed } from "./waiting/stubs.ts";
 
 export {
   type InstanceState,
@@ -89,8 +91,38 @@ export interface Services<
   discover(name: string, options?: DiscoverOptions): Found;
 }
 
+/** Its calls give all members, but a stub of its type needs no `leave`, `call` or `fetch`. */
+export interface OpenServices<Own extends Registration, Found extends Discovery> {
+  /** As in {@link Services}. */
+  register<Given extends Own = Own>(
+    name: string,
+    offer: ServiceOffer,
+    options?: RegisterOptions,
+  ): Promise<Given>;
+  register<_Given extends Own = Own>(
+    name: string,
+    offer: ServiceOffer,
+    options?: RegisterOptions,
+  ): Promise<Stubbed<Own, Registration>>;
+  discover<Given extends Found = Found>(name: string, options?: DiscoverOptions): Given;
+  discover<_Given extends Found = Found>(
+    name: string,
+    options?: DiscoverOptions,
+  ): Stubbed<Found, Discovery>;
+}
+
 type ServiceRegistry = Services<ServiceRegistration, ServiceClient>;
 
+const registerOptions = [
+  "id",
+  "check",
+  "checkMs",
+  "acl",
+  "signal",
+  "onError",
+  "otherPath",
+  "takesOver",
+];
 const known: WeakMap<Copse, Map<string, ServiceRegistry>> = new WeakMap();
 
 /**
@@ -105,9 +137,12 @@ const known: WeakMap<Copse, Map<string, ServiceRegistry>> = new WeakMap();
 export function services<
   Own extends ServiceRegistration = ServiceRegistration,
   Found extends ServiceClient = ServiceClient,
->(copse: Copse, options?: { readonly root?: string }): Services<Own, Found>;
+>(copse: Copse, options?: { readonly root?: string }): OpenServices<Own, Found>;
 /** `typeof services` and `ReturnType` use this signature, so stubs need no `call` or `leave`. */
-export function services(copse: Copse, options?: { readonly root?: string }): Services;
+export function services<
+  _Own extends ServiceRegistration = ServiceRegistration,
+  _Found extends ServiceClient = ServiceClient,
+>(copse: Copse, options?: { readonly root?: string }): Services;
 export function services(
   copse: Copse,
   { root = servicesRoot }: { readonly root?: string } = {},
@@ -122,9 +157,12 @@ export function services(
 function createServices(copse: Copse, root: string): ServiceRegistry {
   const open = new Map<string, readonly [ServiceDirectory, ServiceClient]>();
   return {
-    register: async (name, offer, { id = newId(copse), ...options } = {}) =>
-      new Registrar(copse, `${root}/${name}`, id, offer, options).start(),
+    register: async (name, offer, { id = newId(copse), ...options } = {}) => {
+      checkOptions("register", options, registerOptions);
+      return new Registrar(copse, `${root}/${name}`, id, offer, options).start();
+    },
     discover: (name, options = {}) => {
+      checkOptions("discover", options, ["cache", "keepMs", "onError"]);
       const [
         directory = new ServiceDirectory(copse, `${root}/${name}`, options),
         client = clientOf(directory, () => open.delete(name)),

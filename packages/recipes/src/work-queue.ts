@@ -10,10 +10,14 @@ import type { ExtendableJob, Job } from "./jobs/lease.ts";
 import { Taker } from "./jobs/taker.ts";
 import { type QueueWorker, WorkLoops, type WorkOptions } from "./jobs/worker.ts";
 import { triesOnce, type WaitOptions, withinTime } from "./waiting/acquire.ts";
+import { checkOptions } from "./waiting/arguments.ts";
+import type { TimedArgument, WithHold } from "./waiting/handle.ts";
 import { unlessAborted } from "./waiting/joined.ts";
 import { ignoreFailure } from "./waiting/own-znode.ts";
 import { createOwned, type OwnedOptions } from "./waiting/owned.ts";
 import { ifSupported } from "./waiting/queue-ops.ts";
+import type { Stubbed } from "./waiting/stubs.ts";
+import type { HoldOptions } from "./waiting/tenure.ts";
 
 export {
   cancelJob,
@@ -57,6 +61,22 @@ export interface Workable<Taken extends Job = Job> {
   work(run: (job: Taken) => unknown, options?: WorkOptions): QueueWorker;
 }
 
+type TakeOptions = Pick<WaitOptions, "signal" | "waitMs">;
+
+/** Its calls give jobs with `extend`, but a stub of its type may give jobs without. */
+export interface OpenQueue<Taken extends Job> extends Omit<WorkQueue, "take"> {
+  /** @throws CopseError TIMEOUT, SESSION_EXPIRED */
+  take<Own extends Taken = Taken>(options?: TakeOptions): Promise<Own>;
+  take<_Own extends Taken = Taken>(options?: TakeOptions): Promise<Stubbed<Taken, Job>>;
+  /** As in {@link Workable}. */
+  work<Hold extends HoldOptions = WithHold>(
+    run: (job: TimedArgument<Job, Hold, Taken>) => unknown,
+    options?: WorkOptions,
+  ): QueueWorker;
+}
+
+const putOptions = ["delayMs", "key", "signal", "timeoutMs", "traceparent", "guard", "why"];
+
 /**
  * Returns the queue at `path`.
  * @example
@@ -69,9 +89,9 @@ export function workQueue<Taken extends ExtendableJob = ExtendableJob>(
   copse: Copse,
   path: string,
   options?: WorkQueueOptions,
-): WorkQueue<Taken> & Workable<Taken>;
+): OpenQueue<Taken>;
 /** `typeof workQueue` and `ReturnType` use this signature, so stubs of jobs need no `extend`. */
-export function workQueue(
+export function workQueue<_Taken extends ExtendableJob = ExtendableJob>(
   copse: Copse,
   path: string,
   options?: WorkQueueOptions,
@@ -79,8 +99,10 @@ export function workQueue(
 export function workQueue(
   copse: Copse,
   path: string,
-  { jobsMax = 10_000, leaseMs, acl = copse.acl }: WorkQueueOptions = {},
+  options: WorkQueueOptions = {},
 ): WorkQueue<ExtendableJob> & Workable<ExtendableJob> {
+  checkOptions("workQueue", options, ["jobsMax", "leaseMs", "acl"]);
+  const { jobsMax = 10_000, leaseMs, acl = copse.acl } = options;
   const queue = { copse, path, leaseMs, acl };
   const taker = new Taker(queue);
   const size = async (options: CallOptions = {}): Promise<number> =>
@@ -96,6 +118,7 @@ export function workQueue(
   return {
     size,
     put: async (data, { delayMs = 0, key, ...options } = {}) => {
+      checkOptions("put", options, putOptions);
       if (typeof delayMs !== "number" || !(delayMs <= delayMsMax))
         throw new RangeError(`delayMs must be a number of at most ${delayMsMax}`);
       const request = {
@@ -120,6 +143,7 @@ export function workQueue(
     },
     take: (options = {}) =>
       withinTime(copse, path, options, async (signal) => {
+        checkOptions("take", options, ["waitMs", "signal"]);
         const taking = taker.take(signal, triesOnce(options));
         const lease = await unlessAborted(signal, taking).catch((error: unknown) => {
           // A job that arrives after the abort must go to another worker.

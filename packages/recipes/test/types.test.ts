@@ -1,10 +1,25 @@
 /** The types of the recipes, checked by the compiler before the tests run. */
 import type { Copse, Guard, StoreOptions } from "@copse/client";
-import { describe, expectTypeOf, it } from "vitest";
+import { describe, expectTypeOf, it, vi } from "vitest";
 import { counter } from "../src/counter.ts";
 import { type Run, type Schedule, schedule } from "../src/cron.ts";
 import { election, type Term } from "../src/election.ts";
 import { type Lock, lock, type tryLock, withLock } from "../src/lock.ts";
+import {
+  type Discovery,
+  type Registration,
+  type ServiceClient,
+  type Services,
+  services,
+} from "../src/service.ts";
+import {
+  type ExtendableJob,
+  type Job,
+  type QueueWorker,
+  type Workable,
+  type WorkQueue,
+  workQueue,
+} from "../src/work-queue.ts";
 
 describe("the types of", () => {
   it("a lock: a token, a guard and a signal; null if `try` fails", () => {
@@ -45,6 +60,61 @@ describe("the types of", () => {
       return Number(hydrated?.stat.version);
     };
     expectTypeOf(timed).returns.resolves.toBeNumber();
+  });
+
+  it("`withLock` without options", () => {
+    const work = (copse: Copse) => withLock(copse, "/a", async ({ token }) => token);
+    expectTypeOf(work).returns.resolves.toBeNumber();
+  });
+
+  it("a work queue: wrappers and inferred stubs need no `extend`, which its jobs have", () => {
+    const wrapper: typeof workQueue = (copse, path, options) =>
+      workQueue(copse, `/a${path}`, options);
+    const program = async (
+      copse: Copse,
+      job: Job,
+      worker: QueueWorker,
+      plain: WorkQueue & Workable,
+    ) => {
+      const queue = wrapper(copse, "/q");
+      const stub: typeof queue = {
+        put: async (data) => String(data),
+        size: async () => 0,
+        take: async (_options) => job,
+        work: (run) => {
+          run(job);
+          return worker;
+        },
+      };
+      vi.spyOn(queue, "take").mockResolvedValue(job);
+      const named: Awaited<ReturnType<typeof queue.take>> = await queue.take();
+      named.extend();
+      const extend = (taken: ExtendableJob) => taken.extend();
+      queue.work(extend);
+      queue.work((taken) => extend(taken));
+      extend(await queue.take());
+      const exact: WorkQueue<ExtendableJob> & Workable<ExtendableJob> = queue;
+      const stubs: (typeof queue)[] = [stub, plain, exact];
+      return stubs.length;
+    };
+    expectTypeOf(program).returns.resolves.toBeNumber();
+  });
+
+  it("a registry: inferred stubs need no `call` or `leave`, which its results have", () => {
+    const wrapper: typeof services = (copse, options) => services(copse, options);
+    const program = (copse: Copse, found: Discovery, own: Registration, plain: Services) => {
+      const registry = wrapper(copse);
+      const stubs: (typeof registry)[] = [
+        plain,
+        { discover: (_name) => found, register: async () => own },
+      ];
+      vi.spyOn(registry, "discover").mockReturnValue(found);
+      const exact: ServiceClient = stubs[0]!.discover("pay");
+      const named: ReturnType<typeof registry.discover> = exact;
+      void named.fetch("/");
+      return registry.discover("pay").call(({ url }) => url);
+    };
+    expectTypeOf(program).returns.resolves.toBeString();
   });
 
   it("an election: one term after the other", () => {

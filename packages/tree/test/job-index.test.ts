@@ -1,15 +1,16 @@
 /** The index of jobs agrees with the znodes after any changes, also those that are taken back. */
+
+import { textValue, type Value } from "@copse/protocol";
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { open } from "../src/access/acl.ts";
-import { interruptionsOf } from "../src/job-index.ts";
 import { Work } from "../src/operations/work.ts";
 import { Tree } from "../src/tree.ts";
 import { kindOf, persistent, type Znode } from "../src/znode.ts";
 
 const step = fc.record({
   op: fc.constantFrom("toggle", "toggle", "set", "setAcl"),
-  folder: fc.constantFrom("jobs", "leases"),
+  folder: fc.constantFrom("jobs", "leases", "job-notes"),
   name: fc.constantFrom("job-1", "job-2", "job-3", "other"),
   ttl: fc.nat(6),
 });
@@ -17,10 +18,11 @@ const txns = fc.array(fc.tuple(fc.array(step, { maxLength: 4 }), fc.boolean()), 
 
 it("lists each job under the state that its znodes give it", () => {
   fc.assert(
-    fc.property(txns, (all) => {
+    fc.property(txns, fc.boolean(), (all, usesNotes) => {
       const tree = new Tree();
       const born = { value: null, acl: open, kind: persistent };
-      for (const path of ["/jobs", "/leases"]) new Work(tree).create(path, tree.root, born);
+      for (const path of ["/jobs", "/leases", "/job-notes"])
+        new Work(tree).create(path, tree.root, born);
       for (const [steps, isKept] of all) {
         const work = new Work(tree);
         tree.atomically(() => {
@@ -29,7 +31,7 @@ it("lists each job under the state that its znodes give it", () => {
             const znode = tree.find(path);
             const kind = kindOf(null, ttl, false);
             if (znode === undefined) work.create(path, tree.root.child(folder)!, { ...born, kind });
-            else if (op === "set") work.setValue(path, znode, null);
+            else if (op === "set") work.setValue(path, znode, noteOf(ttl));
             else if (op === "setAcl") work.setAcl(path, znode, open);
             else work.remove(path, znode);
           }
@@ -37,13 +39,13 @@ it("lists each job under the state that its znodes give it", () => {
         });
         tree.zxid = ++tree.time;
         const jobs = [...(tree.find("/jobs")!.children?.after(null) ?? [])];
-        const index = tree.jobs.of(tree.root);
+        const index = tree.jobs.sorted(tree.root, usesNotes);
         for (const state of ["waiting", "running", "retrying", "delayed"] as const)
           expect(namesOf(index?.page(state, tree.time, 0, 9) ?? [])).toEqual(
             namesOf(jobs.filter((job) => stateOf(tree, job) === state)),
           );
         const fresh = jobs.filter(
-          (job) => stateOf(tree, job) === "waiting" && !interruptionsOf(job),
+          (job) => stateOf(tree, job) === "waiting" && !index!.interruptionsOf(job),
         );
         expect(fresh.length === 0 ? [undefined] : namesOf(fresh)).toContain(
           index?.next(tree.time, 0)?.name,
@@ -53,6 +55,8 @@ it("lists each job under the state that its znodes give it", () => {
   );
 });
 
+const noteOf = (number: number) =>
+  textValue(JSON.stringify({ crashes: number % 3, place: number }), 99) as Value;
 const namesOf = (jobs: readonly Znode[]) => jobs.map(({ name }) => name).sort();
 
 function stateOf(tree: Tree, job: Znode): string {

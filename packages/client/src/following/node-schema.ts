@@ -21,11 +21,23 @@ export interface NodeDefinition<T> {
   /** @throws CopseError SCHEMA */
   parse(data: string | null): T;
   format(value: T): string;
+}
+
+/** A definition's `parse` may have this, if the parts of its value are independent. */
+export interface Mending<T> {
   /**
-   * For a value whose parts are independent: replaces invalid parts with those of the last value.
-   * A store shows the result, and reports the error. Null if all parts are valid.
+   * Replaces invalid parts with those of the last value. A store shows the result, and reports the
+   * error. Null if all parts are valid.
    */
-  mend?(value: T, last: T | undefined): { readonly value: T; readonly error: CopseError } | null;
+  mend(value: T, last: T | undefined): { readonly value: T; readonly error: CopseError } | null;
+}
+
+export function mend<T>(
+  { parse }: NodeDefinition<T>,
+  value: T,
+  last: T | undefined,
+): ReturnType<Mending<T>["mend"]> {
+  return (parse as Partial<Mending<T>>).mend?.(value, last) ?? null;
 }
 
 /**

@@ -7,7 +7,7 @@
 import type { Stat } from "@copse/protocol";
 import { CopseError } from "../errors.ts";
 import { LiveStore, type NodeStore, type StoreJudge, type StoreSink } from "./live-store.ts";
-import type { NodeDefinition } from "./node-schema.ts";
+import { mend, type NodeDefinition } from "./node-schema.ts";
 import type { Reporter, StoreReports } from "./reports.ts";
 import type { CachedValue, LiveZnode, Observer } from "./subscriptions.ts";
 
@@ -140,7 +140,7 @@ export function createStore<T>(
         // For binary values, `data` is always null.
         if (parsed?.data !== znode.data || znode.bytes !== null)
           parsed = { data: znode.data, value: definition.parse(znode.data) };
-        const mended = definition.mend?.(parsed.value, store.get());
+        const mended = mend(definition, parsed.value, store.get());
         if (mended) {
           cache?.write(mendedValue(definition, mended.value, znode.stat));
           return store.showMended(mended.value, mended.error, znode.stat);

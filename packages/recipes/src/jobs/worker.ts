@@ -5,6 +5,7 @@
  */
 /// <reference lib="esnext.disposable" preserve="true" />
 import { CopseError, isCopseError, type Outages, reportOutages } from "@copse/client";
+import { checkOptions, checkOrder } from "../waiting/arguments.ts";
 import { Backoff } from "../waiting/backoff.ts";
 import { type JoinedSignal, joined, whileNone } from "../waiting/joined.ts";
 import { report, warn } from "../waiting/report.ts";
@@ -56,6 +57,8 @@ export class WorkLoops implements QueueWorker {
     run: (job: ExtendableJob) => unknown,
     options: WorkOptions,
   ) {
+    checkOrder("work(fn, options)", run, options);
+    checkOptions("work", options, ["concurrency", "attemptsMax", "retryMs", "onError", "signal"]);
     const { concurrency = 1, attemptsMax = 5, retryMs = 1_000, onError } = options;
     if (!Number.isSafeInteger(concurrency) || concurrency < 1)
       throw new RangeError("concurrency must be a positive integer");
