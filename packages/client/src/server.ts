@@ -144,9 +144,10 @@ class ServerValues implements LiveValues {
   /** An `auth` that signs a new token each time never returns the same credentials twice. */
   #joinPeer(): void {
     const { identity } = this;
-    if (identity === null || this.#isClientShown) return;
-    const values = this.#earlier.find((other) => other.identity === identity);
-    if (values === undefined || [...this.#paths.values()].some(({ first }) => first)) return;
+    if (identity === null) return;
+    const values = this.#earlier.serving(identity, (other) => other.identity === identity);
+    const isBusy = [...this.#paths.values()].some(({ first }) => first !== null);
+    if (values === this || isBusy || this.#isClientShown) return;
     const { expiresAt, clock } = this.#client!;
     // Without a hub no new token can be proved, and only the peer has the last good values.
     const hasExpired = (): boolean =>

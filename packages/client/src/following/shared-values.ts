@@ -14,6 +14,7 @@ interface SharedObjects<T> {
   /** Their own transport may prove an identity, such as a certificate. */
   readonly transport: unknown;
   plain?: T;
+  byIdentity?: Map<string, T>;
   readonly byAuth: WeakMap<NonNullable<AuthSource>, T>;
   /** Those that have a client of their own, or may get one. */
   readonly originals: Map<T, NonNullable<AuthSource>>;
@@ -22,13 +23,14 @@ interface SharedObjects<T> {
 export interface EarlierValues<T> {
   /** Compares credentials which are not known synchronously. */
   withSameCredentials(): Promise<T | null>;
-  /** Returns the first object that fits, which then serves in place of the caller. */
-  find(fits: (other: T) => boolean): T | undefined;
+  /** The object that serves these identities: an earlier one if that still has them. */
+  serving(identity: string, hasIt: (other: T) => boolean): T;
 }
 
 const everyCopy = Symbol.for("copse shared live values");
 /** A new function is compared with this many, because each comparison calls one. */
 const originalsMax = 16;
+const identitiesMax = 1_000;
 const compareMsMax = 500;
 
 export function sharedValues<T>(
@@ -40,7 +42,7 @@ export function sharedValues<T>(
   const { auth, ports = hostPorts } = options;
   const { byAuth, originals } = shared;
   if (auth === undefined) {
-    shared.plain ??= make({ withSameCredentials: async () => null, find: () => undefined });
+    shared.plain ??= make({ withSameCredentials: async () => null, serving: () => shared.plain! });
     return shared.plain;
   }
   if (byAuth.has(auth)) return byAuth.get(auth)!;
@@ -61,12 +63,16 @@ export function sharedValues<T>(
     if (twin !== undefined) originals.delete(values);
     return twin?.[0] ?? null;
   };
-  const find = (fits: (other: T) => boolean): T | undefined => {
-    const peer = earlier.find(([other]) => fits(other))?.[0];
-    if (peer !== undefined) originals.delete(values);
-    return peer;
+  const serving = (identity: string, hasIt: (other: T) => boolean): T => {
+    shared.byIdentity ??= new Map();
+    const { byIdentity } = shared;
+    const peer = byIdentity.get(identity);
+    if (peer !== undefined && hasIt(peer)) return peer;
+    if (byIdentity.size >= identitiesMax) byIdentity.clear();
+    byIdentity.set(identity, values);
+    return values;
   };
-  const values = same?.[0] ?? make({ withSameCredentials, find });
+  const values = same?.[0] ?? make({ withSameCredentials, serving });
   byAuth.set(auth, values);
   if (same === undefined && originals.size < originalsMax) originals.set(values, auth);
   return values;
