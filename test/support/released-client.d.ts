@@ -1,9 +1,5 @@
-export type ClientBuild = Pick<typeof import("@copse/client"), "Copse" | "connect"> &
-  typeof import("@copse/recipes/lock") &
-  typeof import("@copse/recipes/read-write-lock") &
-  typeof import("@copse/recipes/semaphore") &
-  typeof import("@copse/recipes/election") &
-  Pick<typeof import("@copse/recipes/work-queue"), "workQueue">;
+/** An older release has only a part of this. */
+export type ClientBuild = typeof import("../contracts/generated/this-build.ts");
 
 export const releasedCommit: string;
-export function releasedClient(): Promise<ClientBuild | null>;
+export function releasedClient(commit?: string): Promise<ClientBuild | null>;

@@ -1,9 +1,9 @@
 /**
  * A hub, an operator, and processes that run one recipe below `/app`. The rules F1 to F7 of the
- * guide's page "When things fail" are its assertions.
+ * recipes' SPEC.md are its assertions.
  */
 import { type ClientPorts, type ConnectOptions, Copse, isCopseError } from "@copse/client";
-import { TestEnsemble } from "@copse/testing";
+import { TestEnsemble, type TestEnsembleOptions } from "@copse/testing";
 import { expect } from "vitest";
 import { pathsIn } from "../../support/worker-clients.ts";
 
@@ -38,6 +38,8 @@ export class AppProcess {
   readonly errors: unknown[] = [];
   readonly recipe: RunningRecipe;
   isAlive = true;
+  /** Those of its client that have neither run nor been cancelled. */
+  readonly timers = new Set<object>();
   readonly #rig: Rig;
   #copse: Copse | undefined;
 
@@ -68,7 +70,17 @@ export class AppProcess {
         ...ports,
         transport,
         wallNow: () => rig.wall,
-        after: (ms, run) => ports.after(ms, whileAlive(run)),
+        after: (ms, run) => {
+          const cancel = ports.after(ms, () => {
+            this.timers.delete(cancel);
+            if (this.isAlive) run();
+          });
+          this.timers.add(cancel);
+          return () => {
+            this.timers.delete(cancel);
+            cancel();
+          };
+        },
       },
       ...options,
     };
@@ -76,7 +88,11 @@ export class AppProcess {
   }
 
   get copse(): Copse {
-    this.#copse ??= new Copse([url], this.options);
+    const { hub, Client } = this.#rig;
+    this.#copse ??= new Client(
+      hub.members.map((id) => `ws://member-${id}`),
+      this.options,
+    );
     return this.#copse;
   }
 
@@ -115,12 +131,11 @@ export class AppProcess {
 }
 
 export class Rig {
-  readonly hub = new TestEnsemble();
+  readonly hub: TestEnsemble;
   readonly adapter: RecipeAdapter;
-  readonly admin: Copse = this.hub.client({
-    auth: () => [{ scheme: "super", credential: "secret" }],
-    allowClusterChange: true,
-  });
+  readonly admin: Copse;
+  /** The processes' client, which may be that of a release. */
+  readonly Client: typeof Copse;
   readonly processes: AppProcess[] = [];
   readonly holders = new Map<string, { process: AppProcess; signal: AbortSignal }>();
   readonly overlaps: string[] = [];
@@ -131,7 +146,13 @@ export class Rig {
   calls = 0;
   frames = 0;
 
-  constructor(adapter: RecipeAdapter) {
+  constructor(adapter: RecipeAdapter, options: TestEnsembleOptions = {}, Client = Copse) {
+    this.hub = new TestEnsemble(options);
+    this.admin = this.hub.client({
+      auth: () => [{ scheme: "super", credential: "secret" }],
+      allowClusterChange: true,
+    });
+    this.Client = Client;
     this.adapter = adapter;
     this.issueToken();
   }

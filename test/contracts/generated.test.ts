@@ -1,0 +1,61 @@
+/** Generated programs keep the properties G1 to G7 of the recipes' SPEC.md. */
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { hasCommit } from "../support/missing.ts";
+import { releasedClient } from "../support/released-client.js";
+import { seed } from "../support/seed.ts";
+import { long, sized } from "../support/sizes.ts";
+import { type Program, programs } from "./generated/program.ts";
+import { run } from "./generated/run.ts";
+import * as build from "./generated/this-build.ts";
+
+const batchSize = 10;
+const batches = Array.from({ length: sized(3, 100) }, (_, batch) => seed + batch);
+
+async function holdFor(hasFailures: boolean, seed: number): Promise<void> {
+  const property = fc.asyncProperty(programs(hasFailures), async (program) => {
+    expect((await run(program, build)).violations).toEqual({});
+  });
+  await fc.assert(property, { seed, numRuns: batchSize, unbiased: true });
+}
+
+it.each(batches)(
+  "G1, G2, G3, G4, G6: healthy programs are safe, quiet, busy and tidy (seed %i)",
+  (seed) => holdFor(false, seed),
+);
+
+it.each(batches)("G5: programs recover from failures (seed %i)", (seed) => holdFor(true, seed));
+
+/** Without the calls that 0.5 lacks, and without a hand-back, whose delay is intended. */
+function forReleases(program: Program): Program {
+  const plain = (put: Program["backlog"]): Program["backlog"] => ({
+    ...put,
+    key: undefined,
+    delayMs: 0,
+    body: put.body === "hands back once" ? "works" : put.body,
+  });
+  const steps = program.steps.filter((step) => !("which" in step));
+  return {
+    ...program,
+    jobs: { ...program.jobs, leaseMs: undefined },
+    carts: program.carts && { articles: 2 },
+    service: null,
+    others: [],
+    backlog: plain(program.backlog),
+    steps: steps.map((step) => (step.do === "put" ? plain(step) : step)),
+  };
+}
+
+for (const commit of ["a868a07b", "6755fa89"])
+  long(`G7: the release ${commit} gets no more work done`, async () => {
+    if (!hasCommit("its recipes", commit)) return;
+    const released = (await releasedClient(commit))!;
+    const property = fc.asyncProperty(programs(false).map(forReleases), async (program) => {
+      const { done } = await run(program, build);
+      // Which worker gets which job is chance, and a deploy may interrupt one batch more.
+      const chance = program.jobs.concurrency ?? 1;
+      for (const [what, count] of Object.entries((await run(program, released)).done))
+        expect((done[what] ?? 0) + chance + 1, what).toBeGreaterThanOrEqual(0.9 * count);
+    });
+    await fc.assert(property, { numRuns: 60, unbiased: true });
+  });

@@ -1,0 +1,153 @@
+/** The models of the recipes in which one worker holds something: owners, cron, elections, locks. */
+import type { Program } from "./program.ts";
+import type { Model, Stage } from "./stage.ts";
+
+function isHeld({ rig }: Stage, subject: string): boolean {
+  return rig.holders.get(subject)?.process.isAlive === true;
+}
+
+export async function ownersModel(
+  stage: Stage,
+  options: NonNullable<Program["owners"]>,
+): Promise<Model> {
+  const keys = Array.from({ length: options.partitions ?? 5 }, (_, key) => String(key));
+  if (options.partitions === undefined)
+    for (const key of keys)
+      await stage.rig.admin.create(`/app/bots/keys/${key}`, "", { parents: true });
+  return {
+    start: (worker) => {
+      const { process, stopping } = worker;
+      const own = { ...options, signal: stopping.signal, onError: stage.onError("own", worker) };
+      const owner = stage.build.own(process.copse, "/app/bots", own, (key, { signal }) =>
+        process.call(`key ${key}`, signal, async () => {
+          await stage.useDependency(worker);
+          await stage.work(worker, Number.POSITIVE_INFINITY, signal);
+        }),
+      );
+      return () => owner.close();
+    },
+    check: () => {
+      // By the guide, keys wait while workers are joining.
+      const limitMs = stage.now - stage.joinedAt < 1_000 ? 4_000 : 250;
+      for (const key of keys) {
+        const hasOwner = isHeld(stage, `key ${key}`);
+        if (hasOwner) stage.count("owned keys");
+        stage.idle("a key has no owner", !hasOwner, limitMs, key);
+      }
+    },
+  };
+}
+
+export function cronModel(stage: Stage, { ms, ...options }: NonNullable<Program["cron"]>): Model {
+  const periodMs = 10_000;
+  /** The time of the last run that returned or threw by itself. */
+  let endedAt = 0;
+  let isInterrupted = false;
+  let begunAt = Number.POSITIVE_INFINITY;
+  return {
+    start: (worker) => {
+      const { process, stopping } = worker;
+      const own = { ...options, signal: stopping.signal, onError: stage.onError("cron", worker) };
+      const job = stage.build.schedule(
+        process.copse,
+        "/app/cron",
+        "*/10 * * * * *",
+        ({ at, since, signal, extend }) =>
+          process.call("run", signal, async () => {
+            if (+at <= endedAt && !stage.hasFailed)
+              stage.violate("quiet", "a finished run is repeated");
+            if (isInterrupted && +since >= begunAt)
+              stage.violate("safe", "an interrupted run is lost");
+            begunAt = +at;
+            isInterrupted = false;
+            await stage.useDependency(worker);
+            isInterrupted = options.missed !== "skip";
+            if (!(await stage.work(worker, ms, signal, options.holdMs ? extend : undefined)))
+              return;
+            isInterrupted = false;
+            endedAt = +at;
+            stage.count("runs");
+          }),
+        own,
+      );
+      return () => job.close();
+    },
+    check: () => {
+      const isDue = isInterrupted || stage.rig.wall >= begunAt + periodMs;
+      stage.idle("a run is due", isDue && !isHeld(stage, "run"), 1_000);
+    },
+  };
+}
+
+export function electionModel(
+  stage: Stage,
+  { ms, resigns }: NonNullable<Program["election"]>,
+): Model {
+  return {
+    start: (worker) => {
+      const { process } = worker;
+      const leaving = new AbortController();
+      const onError = stage.onError("election", worker);
+      const lead = async () => {
+        for await (const term of stage.build.election(process.copse, "/app/leader", {
+          signal: leaving.signal,
+          onError,
+        })) {
+          const signal = AbortSignal.any([term.signal, leaving.signal]);
+          await process.call("term", term.signal, () => stage.work(worker, ms, signal));
+          stage.count("terms");
+          if (resigns) await term.resign();
+        }
+      };
+      const ended = lead().catch(onError);
+      return () => {
+        leaving.abort();
+        return ended;
+      };
+    },
+    check: () => stage.idle("nobody leads", !isHeld(stage, "term"), 250),
+  };
+}
+
+/** Each worker locks the articles of its cart again and again, and the carts overlap. */
+export function cartsModel(stage: Stage, { articles }: NonNullable<Program["carts"]>): Model {
+  let checkouts = 0;
+  return {
+    start: (worker) => {
+      const { process } = worker;
+      const leaving = new AbortController();
+      const checkOut = async () => {
+        const first = checkouts++;
+        const paths = Array.from(
+          { length: articles },
+          (_, at) => `/locks/${(first + at) % (articles + 3)}`,
+        );
+        const held = await stage.build.multiLock(process.copse, paths, { signal: leaving.signal });
+        try {
+          await process.copse.multi([], { guard: held.guard });
+          const work = stage.work(worker, 20_000, AbortSignal.any([held.signal, leaving.signal]));
+          await Promise.all(paths.map((path) => process.call(path, held.signal, () => work)));
+          stage.count("checkouts");
+        } finally {
+          await held.close();
+        }
+      };
+      const shop = async () => {
+        while (!worker.isStopping)
+          await checkOut().catch((error) => {
+            if (!worker.isStopping) stage.onError("multiLock", worker)(error);
+            return stage.work(worker, 1_000);
+          });
+      };
+      const ended = shop();
+      return () => {
+        leaving.abort();
+        return ended;
+      };
+    },
+    check: () => {
+      const paths = [...stage.rig.holders.keys()].filter((one) => one.startsWith("/locks/"));
+      stage.idle("all carts wait", !paths.some((path) => isHeld(stage, path)), 1_000);
+    },
+  };
+}

@@ -1,0 +1,275 @@
+/** Two work queues on each client. A job of the first may wait for a job of the second. */
+import type { ExtendableJob } from "@copse/recipes/work-queue";
+import { never } from "../under-failure/rig.ts";
+import type { Put, Step, Stop } from "./program.ts";
+import type { Model, Stage, Worker } from "./stage.ts";
+
+const queues = ["/app/orders", "/app/mails"] as const;
+const [orders, mails] = queues;
+
+interface KnownJob {
+  readonly queue: string;
+  readonly body: Put["body"] | "crashes";
+  readonly ms: number;
+  readonly key: string | undefined;
+  path: string;
+  /** The earliest and the latest time at which its next attempt becomes due. */
+  notBefore: number;
+  dueAt: number;
+  finishes: number;
+  isHandedBack: boolean;
+  /** True if it may end up among the failed jobs. */
+  mayFail: boolean;
+  isCancelled: boolean;
+  child?: KnownJob | null;
+}
+
+interface Attempt {
+  readonly known: KnownJob;
+  readonly worker: Worker;
+  readonly job: ExtendableJob;
+  readonly startedAt: number;
+  isAbandoned: boolean;
+}
+
+export class JobsModel implements Model {
+  readonly #stage: Stage;
+  readonly #all: KnownJob[] = [];
+  readonly #open = new Set<KnownJob>();
+  readonly #running = new Set<Attempt>();
+  readonly #attempts = new WeakMap<object, Attempt>();
+  #hasEndedSessions = false;
+
+  constructor(stage: Stage) {
+    this.#stage = stage;
+  }
+
+  start(worker: Worker) {
+    const { build, program } = this.#stage;
+    const { leaseMs, ...options } = program.jobs;
+    const started = queues.map((path) =>
+      build
+        .workQueue(worker.process.copse, path, leaseMs === undefined ? {} : { leaseMs })
+        .work((job) => this.#attempt(worker, job), {
+          ...options,
+          signal: worker.stopping.signal,
+          onError: (error, job) =>
+            this.#reported(worker, error, job && this.#attempts.get(job), job?.data),
+        }),
+    );
+    return (how: Stop) => {
+      const own = how === "hand back" ? this.#runningIn(worker) : [];
+      return Promise.all([
+        ...own.map(({ job }) => job.close()),
+        ...started.map((one) => one.close()),
+      ]);
+    };
+  }
+
+  #runningIn(worker: Worker, queue?: string): Attempt[] {
+    return [...this.#running].filter(
+      (one) =>
+        one.worker === worker && !one.isAbandoned && one.known.queue === (queue ?? one.known.queue),
+    );
+  }
+
+  #reported(worker: Worker, error: unknown, attempt: Attempt | undefined, data: unknown): void {
+    const stage = this.#stage;
+    if (attempt !== undefined && String(error).includes("TIMEOUT")) attempt.isAbandoned = true;
+    const known = this.#all[Number(data)];
+    // With one attempt, the guide lets every interruption end a job.
+    if (known?.mayFail || (attempt !== undefined && attempt.startedAt <= stage.calmAt)) return;
+    if (attempt?.isAbandoned && known?.body === "ignores its signal") return;
+    stage.onError("work", worker)(error);
+  }
+
+  async #attempt(worker: Worker, job: ExtendableJob): Promise<void> {
+    if (!worker.process.isAlive) return never();
+    const stage = this.#stage;
+    const { concurrency = 1, leaseMs } = stage.program.jobs;
+    const known = this.#all[Number(job.data)]!;
+    if (this.#runningIn(worker, known.queue).length >= concurrency)
+      stage.violate("safe", "more jobs run than concurrency allows");
+    const isBesideItself = [...this.#running].some(
+      (one) => one.worker === worker && one.known === known,
+    );
+    if (isBesideItself && concurrency === 1 && leaseMs === undefined && !this.#hasEndedSessions)
+      stage.violate("safe", "a job runs beside itself");
+    if (stage.now < known.notBefore) stage.violate("safe", "a job starts before its delay ends");
+    if (known.finishes > 0 && !stage.hasFailed)
+      stage.violate("quiet", "a finished job is repeated");
+    const attempt = { known, worker, job, startedAt: stage.now, isAbandoned: false };
+    this.#running.add(attempt);
+    this.#attempts.set(job, attempt);
+    try {
+      await worker.process.call(`job ${job.data}`, job.signal, () => this.#body(attempt));
+    } catch (error) {
+      this.#expectRetry(attempt);
+      throw error;
+    } finally {
+      this.#running.delete(attempt);
+    }
+  }
+
+  #expectRetry({ known, job }: Attempt): void {
+    const { now, program } = this.#stage;
+    const { retryMs = 1_000 } = program.jobs;
+    known.dueAt = now + Math.min(300_000, retryMs * 2 ** Math.min(32, job.attempt - 1));
+  }
+
+  async #body(attempt: Attempt): Promise<void> {
+    const stage = this.#stage;
+    const { known, worker, job } = attempt;
+    const { retryMs = 1_000, leaseMs } = stage.program.jobs;
+    // Messages take no time here, so attempts without a delay would stop the clock.
+    if (stage.faults.size > 0) await stage.work(worker, 200);
+    await stage.useDependency(worker);
+    if (known.body === "crashes" && job.attempt < 12) {
+      await stage.work(worker, 100);
+      stage.crash(worker);
+    }
+    if (known.body === "hands back once" && !known.isHandedBack) {
+      known.isHandedBack = true;
+      this.#expectRetry(attempt);
+      if (!worker.isStopping && !stage.hasFailed) known.notBefore = stage.now + retryMs;
+      return job.close();
+    }
+    const extend = leaseMs === undefined ? undefined : () => job.signal.aborted || job.extend();
+    if (known.body === "waits for a child") {
+      known.child ??= await this.#put(mails, { body: "works", ms: known.ms });
+      while (this.#open.has(known.child!) && !job.signal.aborted)
+        await stage.work(worker, 1_000, job.signal, extend);
+    } else
+      await stage.work(
+        worker,
+        known.ms,
+        known.body === "ignores its signal" ? undefined : job.signal,
+        extend,
+      );
+    if (job.signal.aborted) return;
+    if (known.finishes++ === 0) stage.count("jobs");
+  }
+
+  async #put(
+    queue: string,
+    {
+      body,
+      ms,
+      delayMs = 0,
+      key,
+    }: Pick<KnownJob, "body" | "ms"> & Partial<Pick<Put, "delayMs" | "key">>,
+  ): Promise<KnownJob | null> {
+    const stage = this.#stage;
+    const dueAt = stage.now + delayMs;
+    const mayFail = body === "crashes" || stage.program.jobs.attemptsMax === 1;
+    const known = {
+      queue,
+      body,
+      ms,
+      key,
+      path: "",
+      notBefore: dueAt,
+      dueAt,
+      finishes: 0,
+      isHandedBack: false,
+      mayFail,
+      isCancelled: false,
+    };
+    const data = String(this.#all.push(known) - 1);
+    try {
+      known.path = await stage.build.workQueue(stage.rig.admin, queue).put(data, { delayMs, key });
+    } catch (error) {
+      if (stage.isCalm) stage.violate("quiet", "a put is refused", error);
+      return null;
+    }
+    const twin = [...this.#open].find(
+      (one) =>
+        key !== undefined &&
+        one.key === key &&
+        (one.path === known.path || this.#isIn("jobs", one)),
+    );
+    if (twin?.path === known.path) return null;
+    if (twin !== undefined) stage.violate("safe", "two jobs have one key");
+    this.#open.add(known);
+    return known;
+  }
+
+  #isIn(folder: "jobs" | "failed", known: KnownJob): boolean {
+    const { tree } = this.#stage.rig.hub.member();
+    const json = `"${this.#all.indexOf(known)}"`;
+    if (folder === "jobs") return tree.find(known.path)?.value?.json === json;
+    const failed = tree.find(`${known.queue}/failed`)?.children?.after(null) ?? [];
+    return [...failed].some(({ value }) => value?.json === json);
+  }
+
+  async act(step: Step): Promise<void> {
+    if (step.do === "put") {
+      const count = step.ms < 600_000 ? step.count : 1;
+      for (let at = 0; at < count; at++) await this.#put(orders, step);
+    } else if (step.do === "fail") {
+      this.#hasEndedSessions ||= step.faults.some((one) => /ended|revoked/.test(one));
+      if (step.faults.includes("jobs crash their process"))
+        for (let at = 0; at < 3; at++) await this.#put(orders, { body: "crashes", ms: 0 });
+    } else if ("which" in step) await this.#remove(step.do, step.which);
+  }
+
+  async #remove(how: Extract<Step, { which: number }>["do"], which: number): Promise<void> {
+    const { rig, build } = this.#stage;
+    const open = [...this.#open].filter((one) => one.queue === orders && this.#isIn("jobs", one));
+    const chosen = open[which % open.length];
+    if (chosen === undefined) return;
+    const mayGo =
+      how === "delete the folder"
+        ? open
+        : how === "clear"
+          ? open.filter((one) => !this.#isHeld(one))
+          : [chosen];
+    if (how === "cancel") await build.cancelJob(rig.admin, orders, chosen.path);
+    else if (how === "clear") await build.clearJobs(rig.admin, orders);
+    else
+      await rig.admin.delete(how === "delete a job" ? chosen.path : `${orders}/jobs`, {
+        recursive: true,
+      });
+    for (const known of mayGo) {
+      known.isCancelled = !this.#isIn("jobs", known);
+      if (known.isCancelled) this.#open.delete(known);
+      else if (this.#stage.isCalm && !this.#isHeld(known))
+        this.#stage.violate("tidy", "a cancelled job stays");
+    }
+    if (how !== "clear" || !this.#stage.isCalm) return;
+    const { waiting, delayed } = await build.countJobs(rig.admin, orders);
+    if (waiting + delayed > 0) this.#stage.violate("tidy", "cleared jobs are counted");
+  }
+
+  #isHeld(known: KnownJob): boolean {
+    return [...this.#running].some((one) => one.known === known && !one.job.signal.aborted);
+  }
+
+  check(): void {
+    const stage = this.#stage;
+    for (const attempt of this.#running)
+      if (!attempt.worker.process.isAlive) this.#running.delete(attempt);
+    // Only a job that crashes its process must harm no other job of its queue.
+    const isHarmful = [...stage.faults].some((one) => !/jobs crash|503|silent/.test(one));
+    for (const known of this.#open) {
+      known.mayFail ||= isHarmful || (stage.hasFailed && known.queue === mails);
+      if (stage.rig.hub.leader === null || this.#isIn("jobs", known)) continue;
+      this.#open.delete(known);
+      if (!this.#isIn("failed", known)) {
+        if (known.finishes === 0) stage.violate("safe", "a job is lost", known.path);
+      } else if (!known.mayFail) stage.violate("quiet", "a good job has failed", known.path);
+    }
+    const { concurrency = 1 } = stage.program.jobs;
+    for (const queue of queues) {
+      const due = [...this.#open].find(
+        (one) => one.queue === queue && one.dueAt <= stage.now && !this.#isHeld(one),
+      );
+      const hasSlot = stage.serving.some((one) => this.#runningIn(one, queue).length < concurrency);
+      stage.idle("a slot is free while a job is due", due !== undefined && hasSlot, 1_000, queue);
+    }
+  }
+
+  isFinished(): boolean {
+    return this.#open.size === 0;
+  }
+}

@@ -1,0 +1,115 @@
+/** A program that uses recipes, and what happens to it, as plain data that fast-check can shrink. */
+import fc from "fast-check";
+
+const oneOf = fc.constantFrom;
+const orNone = <T>(some: fc.Arbitrary<T>) => fc.oneof(fc.constant(null), some);
+/** Simulating ten minutes is slow, so it is rare. */
+const durationMs = fc.oneof(
+  { weight: 30, arbitrary: oneOf(0, 300, 2_000, 12_000, 40_000) },
+  { weight: 1, arbitrary: fc.constant(600_000) },
+);
+
+/** `client` is `copse.close()` alone. `hand back` calls `job.close()` on the running jobs. */
+const stop = oneOf("close", "signal", "client", "hand back");
+
+const put = fc.record({
+  do: fc.constant("put" as const),
+  count: fc.integer({ min: 1, max: 8 }),
+  ms: durationMs,
+  body: oneOf("works", "ignores its signal", "hands back once", "waits for a child"),
+  delayMs: oneOf(0, 0, 1, 20_000),
+  key: oneOf(undefined, undefined, "a", "b/ü"),
+});
+
+const ordinary = fc.oneof(
+  { weight: 3, arbitrary: put },
+  {
+    weight: 2,
+    arbitrary: fc.record({ do: fc.constant("wait" as const), ms: oneOf(250, 3_000, 20_000) }),
+  },
+  {
+    weight: 2,
+    arbitrary: fc.record({
+      do: fc.constant("deploy" as const),
+      stop,
+      times: oneOf(1, 2, 6),
+    }),
+  },
+  fc.record({ do: fc.constant("scale" as const), stop, to: fc.integer({ min: 1, max: 8 }) }),
+  fc.record({
+    do: oneOf("cancel", "clear", "delete a job", "delete the folder"),
+    which: fc.nat(7),
+  }),
+  fc.record({ do: fc.constant("change the leader" as const) }),
+);
+
+const fault = oneOf(
+  "a worker is killed",
+  "a worker is in a crash loop",
+  "the hub is down",
+  "sessions are ended",
+  "the token is revoked",
+  "the quota is full",
+  "a dependency throws",
+  "a dependency ends processes",
+  "jobs crash their process",
+  "a route answers 503",
+  "an address is silent",
+);
+
+const failure = fc.record({
+  do: fc.constant("fail" as const),
+  faults: fc.uniqueArray(fault, { minLength: 1, maxLength: 2 }),
+  ms: oneOf(2_000, 15_000, 75_000),
+});
+
+export function programs(hasFailures: boolean) {
+  const step = fc.oneof(
+    { weight: 3, arbitrary: ordinary },
+    { weight: Number(hasFailures), arbitrary: failure },
+  );
+  return fc.record({
+    seed: fc.noShrink(fc.integer({ min: 1, max: 1_000_000 })),
+    workers: fc.integer({ min: 1, max: 8 }),
+    sessionTimeoutMs: oneOf(4_000, 30_000),
+    /** After its signal has aborted, a function goes on for this long. */
+    cleanupMs: oneOf(0, 1_500),
+    jobs: fc.record({
+      concurrency: oneOf(undefined, 2, 8),
+      attemptsMax: oneOf(undefined, 2, 3, Number.POSITIVE_INFINITY, 1),
+      retryMs: oneOf(undefined, 0, 5_000),
+      leaseMs: oneOf(undefined, 3_000),
+    }),
+    owners: orNone(
+      fc.record({ partitions: oneOf(1, 12, undefined), stopMs: oneOf(undefined, 2_000) }),
+    ),
+    cron: orNone(
+      fc.record({
+        ms: durationMs,
+        missed: oneOf(undefined, "skip"),
+        holdMs: oneOf(undefined, 3_000),
+      }),
+    ),
+    election: orNone(fc.record({ ms: oneOf(600_000, 5_000, 300), resigns: fc.boolean() })),
+    service: orNone(
+      fc.record({
+        addresses: oneOf(1, 3, Number.POSITIVE_INFINITY),
+        triesMax: oneOf(undefined, 1, 9),
+        keepMs: oneOf(undefined, 0),
+      }),
+    ),
+    carts: orNone(fc.record({ articles: oneOf(2, 20) })),
+    /** Adapters of the failure suite, which run on the same client. */
+    others: fc.subarray(["group.join", "presence", "persistentEphemeral"]),
+    /** Most events matter only while there are jobs. */
+    backlog: put,
+    steps: fc.array(step, { maxLength: 8 }),
+  });
+}
+
+type Drawn<Of> = Of extends fc.Arbitrary<infer T> ? T : never;
+export type Program = Drawn<ReturnType<typeof programs>>;
+export type Step = Program["steps"][number];
+export type Put = Drawn<typeof put>;
+export type Stop = Drawn<typeof stop>;
+export type Fault = Drawn<typeof fault>;

@@ -1,0 +1,194 @@
+/** Runs a program on simulated time, as its deployment tool and its supervisor would. */
+import type { ClientBuild } from "../../support/released-client.js";
+import { pathsIn } from "../../support/worker-clients.ts";
+import { adapters } from "../under-failure/adapters.ts";
+import { Rig } from "../under-failure/rig.ts";
+import { cartsModel, cronModel, electionModel, ownersModel } from "./holders.ts";
+import { JobsModel } from "./jobs.ts";
+import type { Fault, Program, Step, Stop } from "./program.ts";
+import { serviceModel } from "./service.ts";
+import { type Model, Stage, type Worker } from "./stage.ts";
+
+const tickMs = 250;
+const restartMs = 2_000;
+const finishMsMax = 4 * 3_600_000;
+/** Whatever a program has done, only these may remain. */
+const lasting =
+  /^\/(?:locks|services(?:\/pay)?|app(?:\/\w+(?:\/(?:jobs|leases|workers|owners|crashes|(?:failed|keys).*))?)?)$/;
+
+export interface Outcome {
+  readonly violations: Readonly<Record<string, string>>;
+  /** Until the last step has ended. */
+  readonly done: Readonly<Record<string, number>>;
+}
+
+export async function run(program: Program, build: ClientBuild): Promise<Outcome> {
+  const members = program.steps.some((step) => step.do === "change the leader") ? 3 : 1;
+  const bare = { name: "bare", start: () => ({ works: async () => true, close: async () => {} }) };
+  const rig = new Rig(bare, { members, seed: program.seed }, build.Copse);
+  const stage = new Stage(rig, program, build);
+  const { owners, cron, election, service, carts } = program;
+  await rig.prepare();
+  const models = [
+    new JobsModel(stage),
+    owners && (await ownersModel(stage, owners)),
+    cron && cronModel(stage, cron),
+    election && electionModel(stage, election),
+    service && serviceModel(stage, service),
+    carts && cartsModel(stage, carts),
+  ].filter((model) => model !== null);
+  const fleet = new Fleet(stage, models);
+  await fleet.act({ do: "scale", stop: "close", to: program.workers });
+  for (const step of [program.backlog, ...program.steps]) await fleet.act(step);
+  await fleet.pass(10_000);
+  const done = { ...stage.done };
+  await fleet.finish();
+  for (const subject of rig.overlaps.splice(0)) stage.violate("safe", "two holders", subject);
+  await rig.close();
+  return { violations: Object.fromEntries(stage.violations), done };
+}
+
+class Fleet {
+  readonly #stage: Stage;
+  readonly #models: readonly Model[];
+  #size = 0;
+
+  constructor(stage: Stage, models: readonly Model[]) {
+    this.#stage = stage;
+    this.#models = models;
+  }
+
+  async act(step: Step): Promise<void> {
+    const stage = this.#stage;
+    const { hub, admin } = stage.rig;
+    for (const model of this.#models) if (model.act) await hub.until(model.act(step));
+    if (step.do === "wait") await this.pass(step.ms);
+    else if (step.do === "fail") await this.#fail(step.faults, step.ms);
+    else if (step.do === "scale") {
+      this.#size = step.to;
+      for (const worker of stage.serving.slice(step.to)) void this.#stop(worker, step.stop);
+      while (stage.serving.length < step.to) this.#start();
+      await this.pass(1_500);
+    } else if (step.do === "deploy") {
+      for (let round = 0; round < step.times; round++)
+        for (const old of stage.serving) {
+          this.#start();
+          await this.pass(1_500);
+          void this.#stop(old, step.stop);
+          await this.pass(500);
+        }
+    } else if (step.do === "change the leader") {
+      const lead = hub.members.find((id) => id !== hub.leader);
+      await hub.until(admin.calls.write({ op: "reconfig", lead }, {}));
+    }
+    await this.pass(tickMs);
+  }
+
+  async pass(ms: number): Promise<void> {
+    const stage = this.#stage;
+    for (const end = stage.now + ms; stage.now < end; ) {
+      await stage.rig.hub.advance(tickMs);
+      for (const model of this.#models) model.check();
+      for (const worker of stage.serving)
+        for (const error of worker.process.errors.splice(0))
+          stage.onError("an ephemeral", worker)(error);
+      if (stage.now % restartMs >= tickMs) continue;
+      const newest = stage.serving.at(-1);
+      if (newest && stage.faults.has("a worker is in a crash loop")) stage.crash(newest);
+      while (stage.serving.length < this.#size) this.#start();
+      if (!stage.hasFailed) this.#checkAttention();
+    }
+  }
+
+  #checkAttention(): void {
+    const { work } = this.#stage.rig.hub.member();
+    for (const figure of [
+      "failingKeys",
+      "unownedKeys",
+      "failingSchedules",
+      "overdueSchedules",
+      "downServices",
+    ] as const)
+      if (work[figure] > 0) this.#stage.violate("quiet", `the hub shows ${figure}`);
+  }
+
+  #start(): void {
+    const stage = this.#stage;
+    const { sessionTimeoutMs, others } = stage.program;
+    const process = stage.rig.start({ sessionTimeoutMs });
+    const worker: Worker = {
+      process,
+      stopping: new AbortController(),
+      closes: [],
+      isStopping: false,
+    };
+    stage.workers.push(worker);
+    stage.joinedAt = stage.now;
+    for (const model of this.#models) worker.closes.push(model.start(worker));
+    // Their first write rejects if the hub refuses it, and the adapters don't expect that.
+    if (!stage.isCalm) return;
+    for (const adapter of adapters)
+      if (others.includes(adapter.name))
+        worker.closes.push(adapter.start(process, stage.rig).close);
+  }
+
+  async #stop(worker: Worker, how: Stop): Promise<void> {
+    const stage = this.#stage;
+    const { process } = worker;
+    worker.isStopping = true;
+    if (how === "signal") worker.stopping.abort();
+    if (how !== "client") await Promise.all(worker.closes.map((close) => close(how)));
+    await process.copse.close();
+    await stage.rig.sleep(stage.program.cleanupMs + 100);
+    if (how !== "client" && process.isAlive && !stage.hasFailed && process.timers.size > 0)
+      stage.violate("tidy", "a timer outlives its client");
+    process.kill();
+  }
+
+  async #fail(faults: readonly Fault[], ms: number): Promise<void> {
+    const stage = this.#stage;
+    const { rig } = stage;
+    const { hub, admin } = rig;
+    const has = (fault: Fault) => faults.includes(fault);
+    stage.failedAt = stage.now;
+    for (const fault of faults) stage.faults.add(fault);
+    if (has("the quota is full"))
+      await admin.create("/copse/quota/app", '{"count":0}', { parents: true });
+    if (has("sessions are ended")) await hub.until(rig.endSessions());
+    if (has("the token is revoked")) await admin.revoke("token sim:app", { before: rig.wall + 1 });
+    const killed = has("a dependency ends processes")
+      ? stage.serving
+      : has("a worker is killed")
+        ? stage.serving.slice(0, 1)
+        : [];
+    for (const worker of killed) stage.crash(worker);
+    if (has("the hub is down")) for (const id of hub.members) hub.kill(id);
+    await this.pass(ms);
+    if (has("the hub is down")) for (const id of hub.members) hub.start(id);
+    rig.issueToken();
+    while (admin.state !== "connected" || hub.leader === null) await this.pass(tickMs);
+    if (has("the quota is full")) await hub.until(admin.delete("/copse/quota/app"));
+    stage.faults.clear();
+    stage.failedAt = stage.now;
+  }
+
+  async finish(): Promise<void> {
+    const stage = this.#stage;
+    const { hub } = stage.rig;
+    const isFinished = () =>
+      stage.now > stage.calmAt + 3_000 &&
+      this.#models.every((model) => model.isFinished?.() ?? true);
+    while (!isFinished() && stage.violations.size === 0 && stage.now < finishMsMax)
+      await this.pass(tickMs);
+    if (stage.violations.size > 0) return;
+    if (!isFinished()) return stage.violate("busy", "the work never ends");
+    for (const worker of stage.serving) void this.#stop(worker, "signal");
+    while (stage.workers.some(({ process }) => process.isAlive)) {
+      if (stage.now > finishMsMax) return stage.violate("tidy", "a worker never stops");
+      await hub.advance(1_000);
+    }
+    const left = pathsIn(hub).filter((path) => !lasting.test(path));
+    if (left.length > 0) stage.violate("tidy", "znodes remain", left);
+    if (hub.member().figures.sessions > 1) stage.violate("tidy", "sessions remain");
+  }
+}

@@ -1,0 +1,11 @@
+/** The client and the recipes in one module, as `releasedClient` gives those of a release. */
+export * from "@copse/client";
+export * from "@copse/recipes/cron";
+export * from "@copse/recipes/election";
+export * from "@copse/recipes/lock";
+export * from "@copse/recipes/multi-lock";
+export * from "@copse/recipes/own";
+export * from "@copse/recipes/read-write-lock";
+export * from "@copse/recipes/semaphore";
+export * from "@copse/recipes/service";
+export * from "@copse/recipes/work-queue";
