@@ -630,3 +630,30 @@ it("a recursive delete above its own lock cancels neither itself nor earlier cal
   await expect(a.create("/c", "", { signal })).rejects.toBe(signal.reason);
   expect(pathsIn(hub)).toEqual(["/a", "/b"]);
 });
+
+it("[U11] a brief subscription has only czxids and owners, beside a whole one", async () => {
+  const hub = new TestEnsemble();
+  const copse = await hub.connect();
+  const top = await copse.create("/a", "data");
+  const follow = (brief: boolean) => {
+    const stats: unknown[] = [];
+    copse.observe(
+      "/a",
+      { scope: "tree", brief },
+      {
+        state: (znodes) => stats.push(znodes.get("/a")!.stat),
+        changes: (changes) => stats.push(...changes.map(({ stat }) => stat)),
+        failed: (error) => stats.push(error),
+      },
+    );
+    return stats;
+  };
+  const [brief, whole] = [follow(true), follow(false)];
+  const { stat } = await copse.create("/a/b", null, { ephemeral: true });
+  await hub.advance(0);
+  expect(brief).toMatchObject([
+    { czxid: top.stat.czxid, mtime: 0, ephemeralOwner: null },
+    { czxid: stat.czxid, mtime: 0, ephemeralOwner: copse.sessionId },
+  ]);
+  expect(whole).toMatchObject([top.stat, stat, { numChildren: 1 }]);
+});

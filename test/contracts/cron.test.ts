@@ -112,31 +112,24 @@ describe("a cron run", () => {
   });
 });
 
-it.each([
-  ["done if its fetch had finished", "/done", true],
-  ["repeated if it swallows the abort of its fetch", "/hangs", false],
-])("a run that ends during a shutdown is %s", async (_name, route, isDone) => {
+it("R3: a run is repeated if it goes on after a shutdown has aborted its fetches", async () => {
   const hub = new TestEnsemble();
   const copse = await hub.connect();
   const stopping = new AbortController();
-  const server = createServer((request, response) =>
-    request.url === "/done" ? response.end() : stopping.abort(),
-  );
+  const server = createServer(() => stopping.abort());
   onTestFinished(() => server.close().closeAllConnections());
   await once(server.listen(0, "127.0.0.1"), "listening");
   const job = async ({ signal }: Run): Promise<void> => {
-    await fetch(`http://127.0.0.1:${(server.address() as AddressInfo).port}${route}`, {
-      signal,
-    }).catch(onError);
-    stopping.abort();
-    if (isDone) await new Promise<void>((resolve) => hub.after(100, resolve));
+    const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+    await Promise.allSettled([fetch(url, { signal }), fetch(url, { signal }).catch(onError)]);
+    await after(hub, 100);
   };
   const worker = schedule(copse, "/c", "* * * * * *", job, { signal: stopping.signal });
   await hub.advance(1_500);
   await aborted(stopping.signal);
   await hub.until(worker.close());
   const { begun, ended } = JSON.parse((await copse.get("/c")).data!);
-  expect(begun === ended).toBe(isDone);
+  expect(begun).not.toBe(ended);
 });
 
 it("a cron job that keeps crashing its worker is reported, and counts as failing", async () => {
@@ -154,3 +147,26 @@ it("a cron job that keeps crashing its worker is reported, and counts as failing
     expect.stringContaining("3 attempts in a row"),
   ]);
 });
+
+it.each(["its signal", "copse.close()"])(
+  "R4: deploys that stop a run by %s are no crashes",
+  async (how) => {
+    const hub = new TestEnsemble();
+    const errors: unknown[] = [];
+    const attempts: number[] = [];
+    for (let deploy = 0; deploy < 6; deploy++) {
+      const copse = await hub.connect();
+      const stopping = new AbortController();
+      const run = ({ attempt, signal }: Run) => attempts.push(attempt) && aborted(signal);
+      schedule(copse, "/c", "* * * * * *", run, {
+        signal: stopping.signal,
+        onError: (error) => errors.push(error),
+      });
+      await hub.advance(1_100);
+      if (how === "its signal") stopping.abort();
+      else await copse.close();
+    }
+    expect(attempts).toEqual([1, 2, 3, 4, 5, 6]);
+    expect(errors).toEqual([]);
+  },
+);

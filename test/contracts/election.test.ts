@@ -58,3 +58,23 @@ describe("an election with observers", () => {
     await others[0];
   });
 });
+
+it.each([
+  ["resigns after each batch of 300 ms", 300, true, 34],
+  ["ends its turn after each batch of 300 ms", 300, false, 34],
+  ["resigns after each batch of 10 ms", 10, true, 1_000],
+  ["spins", 0, false, 17],
+])("E2: the terms in ten seconds of a leader that %s", async (_what, ms, resigns, expected) => {
+  const hub = new TestEnsemble();
+  const copse = await hub.connect();
+  let terms = 0;
+  void (async () => {
+    for await (const term of election(copse, "/e")) {
+      terms++;
+      await new Promise<void>((resolve) => hub.after(ms, resolve));
+      if (resigns) await term.resign();
+    }
+  })();
+  await hub.advance(9_999);
+  expect(terms).toBe(expected);
+});

@@ -1,7 +1,10 @@
 /** The state of a flag provider. */
 
-import type { Credential } from "@copse/client";
+import type { ClientPorts, Credential, ValueCache } from "@copse/client";
+import { liveValues } from "@copse/client/server";
+import { subscribers } from "@copse/client/subscribers";
 import { FlagProvider } from "@copse/openfeature/server";
+import { defineFlags, flagValue } from "@copse/openfeature/values";
 import { TestEnsemble } from "@copse/testing";
 import { OpenFeature } from "@openfeature/server-sdk";
 import { expect, it } from "vitest";
@@ -27,4 +30,49 @@ it("a flag provider is stale with kept flags and no hub, and while it may not re
   expect(await later()).toEqual(["READY", true]);
   await copse.setAcl("/flags", nobody);
   expect(await later()).toEqual(["STALE", true]);
+});
+
+const good = { share: 100, on: "new", off: "old" };
+
+it.each([
+  { ...good, share: 1_000 },
+  { ...good, share: "100" },
+  { shar: 100, on: "new", off: "old" },
+  { ...good, on: "newer", disabled: "true" },
+  { ...good, state: "DISABLE" },
+  { variants: { a: "a" }, defaultVariant: "b" },
+])("B1: a flag with a typo keeps its last good form, and is reported: %j", async (typo) => {
+  const hub = new TestEnsemble();
+  const copse = await hub.connect();
+  await copse.create("/flags", JSON.stringify({ header: good, limit: 1 }));
+  const name = JSON.stringify(typo);
+  const kept = new Map();
+  const cache: ValueCache = {
+    read: (key) => kept.get(key) ?? null,
+    write: (key, value) => void kept.set(key, value),
+  };
+  const start = async () => {
+    const provider = new FlagProvider(await hub.connect(), "/flags", { cache, onError });
+    await provider.initialize();
+    return provider;
+  };
+  const providers = [await start()];
+  const values = liveValues("ws://member-1", { name, onError, ports: copse.clock as ClientPorts });
+  const read = async () => (await hub.until(values.read(defineFlags("/flags")))).value;
+  await read();
+  await copse.set("/flags", JSON.stringify({ header: typo, limit: 2 }));
+  providers.push(await start());
+  expect(await hub.until(subscribers(copse, "/flags"))).toMatchObject({ total: 3, rejected: 3 });
+  expect(await read()).toEqual({ header: good, limit: 2 });
+  for (const provider of providers) {
+    expect((await provider.resolveStringEvaluation("header", "default")).value).toBe("new");
+    expect((await provider.resolveNumberEvaluation("limit", 0)).value).toBe(2);
+  }
+  await copse.set("/flags", JSON.stringify({ header: { ...good, share: 0 } }));
+  expect(await hub.until(subscribers(copse, "/flags"))).toMatchObject({ rejected: 0 });
+  expect(flagValue(await read(), "header", "default")).toBe("old");
+});
+
+it('B1: a flag with `disabled: "true"` is invalid', () => {
+  expect(flagValue({ header: { ...good, disabled: "true" } }, "header", "default")).toBe("default");
 });

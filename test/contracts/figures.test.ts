@@ -77,3 +77,19 @@ describe("the hub", () => {
     }
   });
 });
+
+it("finds a cron job by its state, in any order of the keys", async () => {
+  const hub = new TestEnsemble();
+  const copse = await hub.connect();
+  const at = "2001-01-01T00:00:00.000Z";
+  await copse.create("/sorted", JSON.stringify({ attempt: 1, begun: at, ended: at }));
+  await copse.create("/sale", JSON.stringify({ ended: false, begun: "yes" }));
+  expect((await copse.calls.read({ op: "work" }, {})).schedules).toEqual(["/sorted"]);
+});
+
+it("counts a service as down whose only registration callers skip", async () => {
+  const hub = new TestEnsemble();
+  const copse = await hub.connect();
+  await copse.create("/services/pay/a", '{"url":"a","weight":"1"}', { parents: true });
+  expect(hub.member().work.downServices).toBe(1);
+});

@@ -113,3 +113,36 @@ it.each([
     expect(logged.mock.calls).toEqual([line, line]);
   },
 );
+
+it.each(["in turn", "together"])(
+  "B2: 50 `auth` functions that sign fresh tokens %s keep a connection for each identity",
+  async (name) => {
+    const ensemble = new TestEnsemble();
+    const operator = await ensemble.connect();
+    await operator.create("/private", "secret", {
+      acl: [{ scheme: "token", id: "sim:ann", perms: ["read"] }],
+    });
+    let signed = 0;
+    const readAs = async (sub: string) => {
+      const auth = (): Credential[] => [
+        {
+          scheme: "token",
+          credential: JSON.stringify({ sub, iat: 1e12, exp: 1.001e12 + signed++ }),
+        },
+      ];
+      const own = liveValues(url, {
+        name,
+        auth,
+        onError: () => {},
+        ports: operator.clock as ClientPorts,
+      });
+      for (const _ of [1, 2])
+        expect((await own.read("/private")).value).toBe(sub === "ann" ? "secret" : "");
+    };
+    const subjects = Array.from({ length: 50 }, (_, at) => (at % 2 === 0 ? "ann" : "bob"));
+    if (name === "together") await ensemble.until(Promise.all(subjects.map(readAs)));
+    else for (const sub of subjects) await ensemble.until(readAs(sub));
+    await ensemble.advance(100);
+    expect(ensemble.member().figures.connections).toBe(3);
+  },
+);

@@ -7,6 +7,7 @@ import { TestEnsemble } from "@copse/testing";
 import { describe, expect, it } from "vitest";
 import { contend } from "../support/contention.ts";
 import { clientsOf, ghosts, peek, quiet } from "../support/recipe-clients.ts";
+import { linkTo } from "../support/worker-clients.ts";
 
 describe("several locks", () => {
   it("are acquired all or none, in any order, and have one guard", async () => {
@@ -66,5 +67,41 @@ describe("under cuts, lost sessions and restarts", () => {
     expect(tokens.length).toBeGreaterThan(20);
     expect(tokens).toEqual([...new Set(tokens)].sort((a, b) => a - b));
     expect(ghosts(hub, "/shared")).toEqual([]);
+  });
+});
+
+describe("E3: 256 locks", () => {
+  const paths = Array.from({ length: 256 }, (_, at) => `/l/${1_000 + at}`);
+
+  it("take one round trip if they are free, and their guard fences each", async () => {
+    const hub = new TestEnsemble();
+    const { copse, sent, holdReplies } = await linkTo(hub);
+    const release = holdReplies();
+    const locking = multiLock(copse, paths);
+    await hub.advance(10);
+    expect(ghosts(hub, "/l")).toHaveLength(256);
+    release();
+    const { guard } = await locking;
+    expect(sent).toHaveLength(256);
+    await copse.create("/order", "1", { guard });
+    await (await hub.connect()).delete(guard[255]!.path);
+    await expect(copse.set("/order", "2", { guard })).rejects.toMatchObject({
+      code: "GUARD_FAILED",
+    });
+    expect(() => multiLock(copse, [...paths, "/l/more"])).toThrow(RangeError);
+  });
+
+  it("hold no later path while they wait, and a try leaves nothing", async () => {
+    const hub = new TestEnsemble();
+    const [a, b] = (await clientsOf(hub, 2)) as [Copse, Copse];
+    const busy = await lock(a, paths[100]!);
+    await expect(multiLock(b, paths, { waitMs: 0 })).rejects.toThrow("/l/1100 was not free");
+    await hub.advance(10);
+    expect(ghosts(hub, "/l")).toEqual([busy.path]);
+    const waiting = multiLock(b, paths);
+    await hub.advance(10);
+    expect(ghosts(hub, "/l")).toHaveLength(102);
+    await busy.close();
+    expect((await waiting).guard).toHaveLength(256);
   });
 });

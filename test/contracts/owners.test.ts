@@ -308,6 +308,77 @@ describe("owners in processes that fail", () => {
     expect(rig.calls).toBeGreaterThan(calls);
   });
 
+  it("K9: don't rest while all workers fail", async () => {
+    const { rig, hub } = await fleet(3, 30, () => {
+      throw new Error("the database is down");
+    });
+    await hub.advance(20_000);
+    for (const name of (await rig.admin.children("/app/workers")).children)
+      expect((await rig.admin.get(`/app/workers/${name}`)).data).toContain('"phase":"working"');
+  });
+
+  it.each([false, true])(
+    "K9: take copse.close() for no crash (after a real one: %s)",
+    async (hasCrashed) => {
+      const { rig, hub, running } = await fleet(4, 24);
+      if (hasCrashed) rig.processes[0]!.kill();
+      await hub.advance(6_000);
+      for (let at = 1; at < 10; at++) {
+        rig.start();
+        await hub.advance(1_500);
+        await rig.processes[at]!.copse.close();
+        await hub.advance(100);
+        expect(running()).toHaveLength(24);
+      }
+      expect(rig.processes.flatMap(({ errors }) => errors)).toEqual([]);
+      expect(rig.paths.includes("/app/crashes")).toBe(hasCrashed);
+    },
+  );
+
+  it.each([4_000, 30_000])(
+    "K9: run all keys a minute after a database is back (sessions of %i ms)",
+    async (sessionTimeoutMs) => {
+      let isDown = false;
+      const { rig, hub, running } = await fleet(
+        0,
+        12,
+        (_key, process) => isDown && void hub.after(50, () => process.kill()),
+      );
+      const supervise = async (seconds: number) => {
+        for (let second = 0; second < seconds; second++) {
+          while (rig.processes.filter(({ isAlive }) => isAlive).length < 3)
+            rig.start({ sessionTimeoutMs });
+          await hub.advance(1_000);
+        }
+      };
+      await supervise(3);
+      for (const seconds of [75, 400]) {
+        isDown = true;
+        for (const process of rig.processes) process.kill();
+        await supervise(seconds);
+        isDown = false;
+        await supervise(60);
+        expect(running()).toHaveLength(12);
+      }
+    },
+  );
+
+  it.each([12, 16, 100])(
+    "K4: restart only the newcomer's share of %i partitions at a join",
+    async (partitions) => {
+      const { rig, hub, running } = await fleet(2, partitions);
+      let [restarts, shares] = [0, 0];
+      for (let join = 0; join < 6; join++) {
+        const [{ calls }, newcomer] = [rig, rig.start()];
+        await hub.advance(2_000);
+        restarts += rig.calls - calls;
+        shares += running().filter(({ process }) => process === newcomer).length;
+      }
+      expect(restarts).toBe(shares);
+      for (const process of rig.processes) expect(await process.recipe.works()).toBe(true);
+    },
+  );
+
   it("move no key for new keys, and after deletions only for the balance", async () => {
     const { rig, hub, running } = await fleet(10, undefined);
     for (let key = 0; key < 150; key++) {

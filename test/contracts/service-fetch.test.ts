@@ -1,7 +1,13 @@
 /** D2: `fetch` of a discovery, with real HTTP servers and a simulated hub. */
+
+import { spawn } from "node:child_process";
+import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { once } from "node:events";
 import { createServer, type RequestListener } from "node:http";
+import { connect } from "node:net";
 import { text } from "node:stream/consumers";
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
 import { services } from "@copse/recipes/service";
 import { TestEnsemble } from "@copse/testing";
 import { expect, it, onTestFinished } from "vitest";
@@ -33,7 +39,7 @@ async function serviceOf(...listeners: (RequestListener | null)[]) {
     await once(server.listen(port, "127.0.0.1"), "listening");
   }
   await registry.register("pay", { url: "no URL", zone: "0" });
-  return { hub, seen, pay: registry.discover("pay") };
+  return { hub, seen, registry, pay: registry.discover("pay") };
 }
 
 it.each([null, reset, status(502), status(503), status(504)])(
@@ -113,4 +119,71 @@ it("passes on the caller's mistake, and lets its signal abort the body", async (
   stop.abort();
   await expect(body).rejects.toMatchObject({ name: "AbortError" });
   expect(seen).toEqual(["0 GET /api/"]);
+});
+
+it("D2: sends credentials along a redirect only within the origin", async () => {
+  const received: unknown[] = [];
+  const listener: RequestListener = (request, response) => {
+    const { authorization, cookie, "x-to": location } = request.headers;
+    if (request.url === "/api/first") return status(307, { location })(request, response);
+    received.push({ authorization, cookie });
+    return good(request, response);
+  };
+  const { pay } = await serviceOf(listener, listener);
+  await pay.ready();
+  const secrets = { authorization: "Bearer secret", cookie: "a=b" };
+  for (const to of ["/second", pay.pick({ zone: "1" })!.url])
+    await (await pay.fetch("/first", { ...post, headers: { ...secrets, "x-to": to } })).text();
+  expect(received).toEqual([secrets, {}]);
+});
+
+it("D2: takes the method, headers, body and signal of a Request", async () => {
+  const { pay, seen } = await serviceOf((request, response) =>
+    response.end(request.headers["x-id"]),
+  );
+  const request = new Request("http://other/x", { ...post, headers: { "x-id": "7" } });
+  expect(await (await pay.fetch("/orders", request)).text()).toBe("7");
+  const aborted = new Request("http://other/x", { signal: AbortSignal.abort("enough") });
+  await expect(pay.fetch("/orders", aborted)).rejects.toBe("enough");
+  expect(seen).toEqual(["0 POST /api/orders order"]);
+});
+
+it("D2: a timeout ends a stalled body, also after a garbage collection", async () => {
+  setFlagsFromString("--expose-gc");
+  const { pay } = await serviceOf((_, response) => response.write("more"));
+  const collecting = setInterval(runInNewContext("gc"), 400);
+  onTestFinished(() => clearInterval(collecting));
+  const body = pay.fetch("/", { signal: AbortSignal.timeout(1_000) }).then((one) => one.text());
+  await expect(body).rejects.toThrow(/aborted/);
+});
+
+it("D2: does not repeat a POST whose instance hangs", async () => {
+  const { hub, pay, seen } = await serviceOf(() => void hub.advance(5_000), good);
+  await expect(pay.fetch("/", post)).rejects.toThrow("no answer in 5000 ms");
+  expect(seen).toHaveLength(1);
+});
+
+it("D2: repeats a POST to a machine that accepts no connection", async () => {
+  // A process that never accepts, with a full backlog, drops connects as a machine that is off.
+  const code = `const server = require("net").createServer().listen({ host: "127.0.0.1", port: 0, backlog: 1 }, () => {
+    require("fs").writeSync(1, String(server.address().port));
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);
+  })`;
+  const child = spawn(process.execPath, ["-e", code]);
+  const port = Number(await once(child.stdout, "data"));
+  const fillers = [1, 2, 3, 4].map(() => connect(port, "127.0.0.1"));
+  await once(fillers[0]!, "connect");
+  const { hub, registry, pay, seen } = await serviceOf(good);
+  const dialled = () => {
+    unsubscribe("undici:client:beforeConnect", dialled);
+    void hub.advance(5_000);
+  };
+  onTestFinished(() => {
+    for (const filler of fillers) filler.destroy();
+    child.kill("SIGKILL");
+  });
+  await registry.register("pay", { url: `http://127.0.0.1:${port}`, zone: "off" });
+  subscribe("undici:client:beforeConnect", dialled);
+  expect(await (await pay.fetch("/", { ...post, zone: "off" })).text()).toBe("good");
+  expect(seen).toEqual(["0 POST /api/ order"]);
 });

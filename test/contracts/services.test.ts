@@ -148,14 +148,18 @@ describe("D4: an instance that vanishes", () => {
   });
 });
 
-it("D5: an address counts once, and its newest registration decides", async () => {
+it("D5: an address counts once, and serves until all of its processes drain", async () => {
   const { all, pay, served } = await fleet(["a1", "a1/", "a1", "a1", "b1"]);
   await pay.ready();
   const picked = Array.from({ length: 100 }, (_, at) => pay.pick({ random: () => at / 100 })!.url);
   expect([picked.filter((url) => url === "b1").length, pay.instances.get().length]).toEqual([
     50, 5,
   ]);
-  await all[3]!.self.drain();
+  for (const at of [3, 0, 2, 1]) {
+    expect(pay.pick({ zone: "a" })?.url).toMatch(/^a1/);
+    expect(await served({ zone: "a" })).toEqual([expect.stringMatching(/^a1/)]);
+    await all[at]!.self.drain();
+  }
   expect([await served(), pay.pick({ zone: "a" })?.url]).toEqual([["b1"], "b1"]);
 });
 
@@ -245,6 +249,7 @@ it.each([() => false, fail, never])(
     expect([await served(), hub.member().tree.zxid, errors.length]).toEqual([["a1"], zxid + 1, 2]);
     await all[0]!.self.close();
     expect([await served(), pay.instances.get()]).toMatchObject([["b1"], [{ isDraining: true }]]);
+    expect(hub.member().work.downServices).toBe(1);
   },
 );
 
@@ -343,4 +348,37 @@ describe("services", () => {
     await quiet([caller]);
     expect(found.instances.get()).toEqual([]);
   });
+});
+
+it("D3: an address that answers ranks above a fallback", async () => {
+  const { all, pay, faults, call, served } = await fleet(["old", "new"]);
+  await pay.ready();
+  await all[0]!.copse.close();
+  await served();
+  faults["new"] = fail;
+  await expect(call({ triesMax: 1 })).rejects.toThrow("broken");
+  delete faults["new"];
+  expect(await served({ triesMax: 1 })).toEqual(["new"]);
+});
+
+it.each([refuse, fail])(
+  "D3: a route that fails everywhere costs other routes no call (%#)",
+  async (crashed) => {
+    const { hub, pay, faults, call } = await fleet(["a1", "a2", "a3"]);
+    faults["a3"] = crashed;
+    for (let count = 0; count < 500; count++) {
+      expect(await call()).not.toBe("a3");
+      for (const _ of [1, 2]) await pay.call(({ url }) => (faults[url] ?? fail)()).catch(onError);
+      await hub.advance(20);
+    }
+  },
+);
+
+it("D6: users who share a folder share no cached value", async () => {
+  const folder = temporaryFolder("cache");
+  const { caller } = await fleet([]);
+  const value = await caller.get("/");
+  fileCache(folder, { user: "ann" }).write("key", value);
+  expect(await fileCache(folder, { user: "ann" }).read("key")).toMatchObject({ stat: value.stat });
+  expect(await fileCache(folder, { user: "bob" }).read("key")).toBeNull();
 });

@@ -149,6 +149,22 @@ it("jobs reads only what it prints, survives nonsense, and acts on the job that 
   expect((await run("jobs", "/mail", "--discard", "bare")).code).toBe(3);
 });
 
+it("jobs cancels one job, and clears those that don't run", async () => {
+  const jobs = workQueue(client, "/cleared");
+  const paths = await Promise.all(["a", "b", "c", "d"].map((data) => jobs.put(data)));
+  await jobs.take();
+  expect((await run("jobs", "/cleared", "--cancel", paths[1]!)).out).toBe(
+    `cancelled ${paths[1]}\n`,
+  );
+  expect((await run("jobs", "/cleared", "--cancel", paths[1]!)).err).toContain("NO_NODE");
+  expect(await run("jobs", "/cleared", "--clear")).toMatchObject({
+    code: 0,
+    out: "cleared 2 jobs of /cleared\n",
+    err: "1 running and 0 failed jobs stay\n",
+  });
+  expect((await run("jobs", "/claered", "--clear")).code).not.toBe(0);
+});
+
 it("five workers restart one after the other under load: one owner for each key, each job once", async () => {
   const keys = Array.from({ length: 100 }, (_, key) => `bot-${key}`);
   await Promise.all(

@@ -106,3 +106,23 @@ it("[L16] failed jobs leave room in a quota that their queue shares", async () =
   expect((await lock(copse, "/locks/a")).isHeld).toBe(true);
   expect((await copse.exists("/q/failed"))!.numChildren).toBeGreaterThan(35);
 });
+
+it.each(["delayJob", "returnJob", "isolateJob"] as const)(
+  "[L13] [L19] %s needs the lease, and the permission to write the job",
+  async (op) => {
+    const [owner, worker] = await clientsOf();
+    await workQueue(owner, "/q").put("x");
+    const job = await workQueue(worker, "/q").take();
+    const request = { op, path: "/q", name: "job-0000000000", error: "no", delayMs: 1 };
+    await expect(owner.calls.write(request, {})).rejects.toMatchObject({ code: "GUARD_FAILED" });
+    await owner.setAcl(job.path, [{ perms: ["read"], scheme: "world", id: "anyone" }]);
+    await expect(worker.calls.write(request, {})).rejects.toThrow("the permission to write");
+    expect((await owner.exists(job.guard.path))?.czxid).toBe(job.token);
+  },
+);
+
+it("[L20] a key tells a client that may not put nothing", async () => {
+  const [owner, stranger] = await clientsOf();
+  await workQueue(owner, "/q", { acl }).put("x", { key: "a" });
+  await expect(workQueue(stranger, "/q").put("x", { key: "a" })).rejects.toMatchObject(denied);
+});

@@ -56,7 +56,7 @@ export class QueueJobs {
 
   interruptionsOf(job: Znode): number {
     const count = this.usesNotes ? (noteOf(job).crashes ?? 0) : job.version - job.aversion;
-    return Math.max(0, Math.min(interruptionsMax, count));
+    return Math.max(0, Math.min(interruptionsMax, job.version, count));
   }
 
   withKey(suffix: string): Znode | undefined {

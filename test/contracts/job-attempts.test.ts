@@ -1,0 +1,230 @@
+/** What counts as an attempt of a job, and what counts as a crash. On simulated time. */
+import { countJobs, type Job, type WorkOptions, workQueue } from "@copse/recipes/work-queue";
+import { TestEnsemble } from "@copse/testing";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { aborted, pathsIn } from "../support/worker-clients.ts";
+import { type AppProcess, never, Rig } from "./under-failure/rig.ts";
+
+/** Processes that work on `/app/q`, which has a job for each of `data`. */
+async function queueOf(
+  data: readonly string[],
+  options: WorkOptions,
+  run: (job: Job, process: AppProcess) => unknown,
+) {
+  const rig = new Rig({
+    name: "work",
+    start: (process) => {
+      const worker = workQueue(process.copse, "/app/q").work(
+        (job) => (process.isAlive ? run(job, process) : never()),
+        { ...options, onError: process.onError },
+      );
+      return { works: async () => true, close: () => worker.close() };
+    },
+  });
+  onTestFinished(() => rig.close());
+  await rig.prepare();
+  const queue = workQueue(rig.admin, "/app/q");
+  for (const one of data) await queue.put(one);
+  const failed = async () =>
+    (await rig.admin.calls.read({ op: "jobs", path: "/app/q", state: "failed" }, {})).jobs;
+  const errors = () => rig.processes.flatMap((process) => process.errors.map(String));
+  /** Starts a process whenever the last one has crashed and its session has expired. */
+  const supervise = async (ms: number) => {
+    for (const end = rig.hub.now() + ms; rig.hub.now() < end; ) {
+      if (!rig.processes.at(-1)?.isAlive) rig.start();
+      await rig.hub.advance(6_000);
+    }
+  };
+  return { rig, hub: rig.hub, queue, failed, errors, supervise };
+}
+
+const many = (count: number, data = "good") => Array<string>(count).fill(data);
+
+describe("J4: an orderly stop", () => {
+  it.each(["job.close()", "copse.close()"])(
+    "[L19] by %s uses up no attempt, and holds no job back",
+    async (how) => {
+      const running = new Set<Job>();
+      const { rig, hub, errors } = await queueOf(many(13), { concurrency: 24 }, async (job) => {
+        running.add(job);
+        await aborted(job.signal);
+        running.delete(job);
+        job.signal.throwIfAborted();
+      });
+      for (let deploy = 0; deploy < 8; deploy++) {
+        const process = rig.start();
+        await hub.advance(100);
+        expect(running.size).toBe(13);
+        if (how === "copse.close()") await process.copse.close();
+        else
+          await hub.until(Promise.all([...[...running].map((job) => job.close()), process.stop()]));
+      }
+      expect(errors()).toEqual([]);
+    },
+  );
+
+  it("does not start a job twice that may have one attempt", async () => {
+    let calls = 0;
+    const { rig, hub, failed } = await queueOf(
+      ["once"],
+      { attemptsMax: 1 },
+      () => ++calls && never(),
+    );
+    for (const _ of [1, 2]) {
+      const { copse } = rig.start();
+      await hub.advance(100);
+      await copse.close();
+    }
+    expect(calls).toBe(1);
+    expect((await failed())[0]!.error).toContain("its worker was stopped");
+  });
+
+  it("[L14] of an older worker, which only deletes its lease, is no crash", async () => {
+    let calls = 0;
+    const { rig, hub, queue } = await queueOf(
+      many(4),
+      { concurrency: 4, attemptsMax: 3 },
+      () => ++calls && never(),
+    );
+    for (const _ of [1, 2])
+      for (const job of await Promise.all(many(4).map(() => queue.take()))) await job.close();
+    rig.start();
+    await hub.advance(100);
+    expect(calls).toBe(4);
+  });
+});
+
+describe("J3: job.close() in a worker that goes on", () => {
+  it("waits for the retry's delay, quietly", async () => {
+    const attempts: number[] = [];
+    const { rig, hub, errors } = await queueOf(many(10), {}, (job) =>
+      hub.now() < refusedUntil ? job.close() : attempts.push(job.attempt),
+    );
+    const refusedUntil: number = hub.now() + 2_000;
+    rig.start();
+    await hub.advance(4_000);
+    expect(attempts).toEqual(Array(10).fill(3));
+    expect(errors()).toEqual([]);
+  });
+
+  it("stores the true reason, also an error that is thrown after it", async () => {
+    const { rig, hub, failed } = await queueOf(
+      ["returns", "throws"],
+      { attemptsMax: 2 },
+      async (job) => {
+        await job.close();
+        if (job.data === "throws") throw new Error("the partner refuses");
+      },
+    );
+    rig.start();
+    await hub.advance(2_000);
+    expect((await failed()).map(({ error }) => error)).toEqual([
+      expect.stringContaining("job.close()"),
+      "the partner refuses",
+    ]);
+  });
+});
+
+it.each(["returns", "checks its signal later"])(
+  "J5: an attempt's time begins at the call of a function that computes and %s",
+  async (then) => {
+    const hub = new TestEnsemble();
+    const jobs = workQueue(await hub.connect(), "/q", { leaseMs: 1_500 });
+    for (const data of many(24)) await jobs.put(data);
+    let calls = 0;
+    const run = async ({ signal }: Job) => {
+      calls++;
+      hub.freeze(300);
+      if (then === "returns") return;
+      await new Promise<void>((resolve) => hub.after(0, resolve));
+      signal.throwIfAborted();
+    };
+    jobs.work(run, { concurrency: 8 });
+    await hub.advance(60_000);
+    expect(calls).toBe(24);
+    expect(await jobs.size()).toBe(0);
+  },
+);
+
+it("J5: a function that ignores its signal keeps its slot through an outage", async () => {
+  const starts: number[] = [];
+  const { rig, hub } = await queueOf(
+    ["long"],
+    {},
+    () => starts.push(hub.now()) && rig.sleep(60_000),
+  );
+  rig.start();
+  await hub.advance(100);
+  hub.kill("1");
+  await hub.advance(10_000);
+  hub.start("1");
+  await hub.advance(60_000);
+  expect(Math.round(starts[1]! - starts[0]!)).toBe(60_000);
+});
+
+describe("J6: after crashes", () => {
+  it.each([
+    [2, 0],
+    [3, 2],
+    [8, 0],
+    [8, 5],
+  ])(
+    "[L19] a good job of 12 s succeeds beside five that crash (concurrency %i, place %i)",
+    async (concurrency, place) => {
+      const data = many(5, "bad").toSpliced(place, 0, "good");
+      const { rig, hub, queue, failed, supervise } = await queueOf(
+        data,
+        { concurrency },
+        async (job, process) => {
+          await rig.sleep(job.data === "good" ? 12_000 : 100);
+          if (job.data === "bad") process.kill();
+        },
+      );
+      await supervise(240_000);
+      expect(await queue.size()).toBe(0);
+      expect((await failed()).map(({ name }) => data[Number(name.slice(4))])).toEqual(
+        many(5, "bad"),
+      );
+      expect(pathsIn(hub, "/app/q")).not.toContain("/app/q/job-notes");
+    },
+  );
+
+  it("long jobs outlive one that crashes late", async () => {
+    const { rig, failed, queue, supervise } = await queueOf(
+      ["good", "bad", "good"],
+      { concurrency: 3, attemptsMax: 2 },
+      async (job, process) => {
+        await rig.sleep(job.data === "good" ? 200_000 : 90_000);
+        if (job.data === "bad") process.kill();
+      },
+    );
+    await supervise(1_000_000);
+    expect(await queue.size()).toBe(0);
+    expect(await failed()).toMatchObject([{ name: "job-0000000001" }]);
+  });
+
+  it("a trial is reported once, spares other queues, and holds jobs back for under a minute", async () => {
+    const started: unknown[] = [];
+    const { rig, hub, queue, errors } = await queueOf(
+      many(3),
+      { concurrency: 8, attemptsMax: 2 },
+      ({ data }) => started.push(data) && never(),
+    );
+    const first = rig.start();
+    await hub.advance(100);
+    first.kill();
+    await hub.advance(6_000);
+    started.length = 0;
+    const other = workQueue(rig.start().copse, "/app/other");
+    other.work(({ data }) => started.push(data));
+    await hub.advance(100);
+    await queue.put("new");
+    await other.put("other");
+    await hub.advance(50_000);
+    expect(started).toEqual(["good", "other"]);
+    await hub.advance(9_000);
+    expect(started).toHaveLength(5);
+    expect(errors()).toEqual([expect.stringContaining("runs alone")]);
+    expect(await countJobs(rig.admin, "/app/q")).toMatchObject({ running: 4 });
+  });
+});

@@ -1,0 +1,205 @@
+/** Keys, order, cancelling, clearing and counting of jobs. On simulated time. */
+import {
+  cancelJob,
+  clearJobs,
+  countJobs,
+  type Job,
+  retryJob,
+  workQueue,
+} from "@copse/recipes/work-queue";
+import { TestEnsemble } from "@copse/testing";
+import { describe, expect, it } from "vitest";
+import { aborted, linkTo, pathsIn } from "../support/worker-clients.ts";
+
+async function queue() {
+  const hub = new TestEnsemble();
+  const copse = await hub.connect();
+  const jobs = workQueue(copse, "/q");
+  const failAll = async (attemptsMax = 1) => {
+    const worker = jobs.work(() => Promise.reject("broken"), {
+      attemptsMax,
+      retryMs: 60_000,
+      onError: () => {},
+    });
+    await hub.advance(10);
+    await worker.close();
+  };
+  const takeAll = async () => {
+    const taken = await Promise.all(
+      Array.from({ length: await jobs.size() }, () => jobs.take({ waitMs: 0 })),
+    );
+    return taken.map(({ data }) => data);
+  };
+  return { hub, copse, jobs, failAll, takeAll };
+}
+
+const nameOf = (path: string) => path.split("/").at(-1)!;
+const bare = ["/q", "/q/jobs", "/q/leases"];
+
+describe("J7: a job that is deleted", () => {
+  it("[L18] takes its lease along, so its worker can't finish a new job of its name", async () => {
+    const { copse, jobs } = await queue();
+    await jobs.put("old");
+    await jobs.put("later", { delayMs: 60_000 });
+    const old = await jobs.take();
+    await copse.delete("/q/jobs", { recursive: true });
+    expect(old.signal.aborted).toBe(true);
+    for (const data of ["new", "newer"]) await jobs.put(data);
+    await expect(old.done()).rejects.toThrow("was deleted");
+    expect((await jobs.take({ waitMs: 0 })).data).toBe("new");
+    expect((await jobs.take({ waitMs: 0 })).data).toBe("newer");
+  });
+
+  it("[L18] leaves no delay and no note", async () => {
+    const { hub, copse, jobs, failAll } = await queue();
+    const path = await jobs.put("retried");
+    await failAll();
+    await retryJob(copse, "/q", nameOf(path));
+    await copse.delete(path);
+    await copse.delete(await jobs.put("later", { delayMs: 60_000 }));
+    expect(pathsIn(hub).filter((one) => one !== "/q/failed")).toEqual(bare);
+  });
+
+  it("[L18] under an older hub passes its delay on to no new job", async () => {
+    const { copse, jobs, takeAll } = await queue();
+    await copse.create("/q/leases/job-0000000000", null, { ttl: 60_000, parents: true });
+    await jobs.put("new");
+    expect(await takeAll()).toEqual(["new"]);
+  });
+
+  it("[L18] [L19] of another program keeps its lease, and gets no note", async () => {
+    const { hub, copse } = await queue();
+    for (const name of ["job-0000000000", "42", "stays"]) {
+      await copse.create(`/q/jobs/${name}`, null, { parents: true });
+      await copse.create(`/q/leases/${name}`, null, { parents: true, ephemeral: true });
+    }
+    await copse.set("/q/jobs/42", "running");
+    for (const name of ["job-0000000000", "42"]) await copse.delete(`/q/jobs/${name}`);
+    expect(await copse.ephemerals("/q")).toHaveLength(3);
+    await hub.expireSession(copse);
+    expect(await copse.exists("/q/job-notes")).toBeNull();
+  });
+
+  it.each(["its own", "another"])(
+    "by %s client with cancelJob is aborted, without a report",
+    async (whose) => {
+      const { hub, copse, jobs } = await queue();
+      const operator = whose === "another" ? await hub.connect() : copse;
+      const paths = [
+        await jobs.put("runs", { key: "a" }),
+        await jobs.put("later", { delayMs: 9_000 }),
+      ];
+      const errors: unknown[] = [];
+      const run = ({ signal }: Job) => aborted(signal).then(() => signal.throwIfAborted());
+      const worker = jobs.work(run, { onError: (error) => errors.push(error) });
+      await hub.advance(10);
+      expect(await cancelJob(operator, "/q", paths[0]!)).toBe(true);
+      expect(await cancelJob(operator, "/q", nameOf(paths[1]!))).toBe(true);
+      expect(await cancelJob(operator, "/q", paths[0]!)).toBe(false);
+      await hub.until(worker.close());
+      expect(errors).toEqual([]);
+      expect(pathsIn(hub)).toEqual(bare);
+      for (const wrong of ["", "/other/jobs/job-0000000000", "/q/jobs"])
+        await expect(cancelJob(operator, "/q", wrong)).rejects.toMatchObject({
+          code: "BAD_ARGUMENTS",
+        });
+    },
+  );
+});
+
+it("J7: clearJobs leaves running and failed jobs, and countJobs counts each state", async () => {
+  const { copse, jobs, failAll } = await queue();
+  const none = { waiting: 0, running: 0, retrying: 0, delayed: 0, failed: 0 };
+  expect(await countJobs(copse, "/q")).toEqual(none);
+  expect(await clearJobs(copse, "/q")).toBe(0);
+  for (const attemptsMax of [1, 2]) await jobs.put("bad").then(() => failAll(attemptsMax));
+  await Promise.all(Array.from({ length: 451 }, () => jobs.put("x")));
+  await jobs.put("later", { delayMs: 9_000 });
+  const running = await jobs.take();
+  expect(await countJobs(copse, "/q")).toEqual({
+    waiting: 450,
+    running: 1,
+    retrying: 1,
+    delayed: 1,
+    failed: 1,
+  });
+  expect(await clearJobs(copse, "/q")).toBe(452);
+  await running.done();
+  expect(await countJobs(copse, "/q")).toEqual({ ...none, failed: 1 });
+});
+
+describe("J2: a key", () => {
+  it("[L20] admits one job while that is delayed, waits or runs, also after a restart", async () => {
+    const { hub, copse, jobs } = await queue();
+    const key = "user/ü@example.com";
+    const path = await jobs.put("first", { key, delayMs: 1_000 });
+    const again = () => hub.until(workQueue(copse, "/q", { jobsMax: 1 }).put("second", { key }));
+    expect(await again()).toBe(path);
+    hub.restart();
+    await hub.advance(2_000);
+    expect(await again()).toBe(path);
+    const job = await jobs.take();
+    expect(await again()).toBe(path);
+    await job.done();
+    expect(await again()).not.toBe(path);
+    await jobs.put("third", { key: "user" });
+    expect(await jobs.size()).toBe(2);
+  });
+
+  it("[L20] is free once its job has failed, and a retry waits for it", async () => {
+    const { copse, jobs, failAll } = await queue();
+    const path = await jobs.put("first", { key: "a" });
+    await failAll();
+    const second = await jobs.put("second", { key: "a" });
+    await expect(retryJob(copse, "/q", nameOf(path))).rejects.toMatchObject({
+      code: "NODE_EXISTS",
+    });
+    await cancelJob(copse, "/q", second);
+    expect(await retryJob(copse, "/q", nameOf(path))).toBe(path);
+    expect(await jobs.put("third", { key: "a" })).toBe(path);
+  });
+
+  it("is refused clearly if it is invalid, or the hub is old", async () => {
+    const { hub, jobs } = await queue();
+    for (const key of ["", "\ud800", "x".repeat(9_000), 7 as never])
+      await expect(jobs.put("x", { key })).rejects.toThrow(/BAD_ARGUMENTS: key/);
+    const older = workQueue((await linkTo(hub, { isOldHub: true })).copse, "/q");
+    await expect(older.put("x", { key: "a" })).rejects.toThrow("key needs a hub");
+    expect(await jobs.size()).toBe(0);
+  });
+});
+
+describe("J1: the order", () => {
+  it("[L15] is that of the names, but a retried job goes to the end", async () => {
+    const { hub, copse, jobs, failAll, takeAll } = await queue();
+    const path = await jobs.put("retried");
+    await failAll();
+    await jobs.put("earlier");
+    expect(await retryJob(copse, "/q", nameOf(path))).toBe(path);
+    await jobs.put("later");
+    await copse.create("/q/jobs/job-0-urgent", "urgent");
+    hub.restart();
+    await hub.until(copse.sync());
+    expect(await takeAll()).toEqual(["urgent", "earlier", "retried", "later"]);
+  });
+
+  it("[L15] gives a job that was renumbered at its failure a path of its own", async () => {
+    const { copse, jobs } = await queue();
+    const finished = await jobs.put("done");
+    await (await jobs.take()).done();
+    const { path } = await copse.create("/q/failed/job-", "old", {
+      sequential: true,
+      parents: true,
+    });
+    expect(await retryJob(copse, "/q", nameOf(path))).not.toBe(finished);
+  });
+});
+
+it("[L16] one failed job costs a quota only its own two znodes", async () => {
+  const { copse, jobs, failAll } = await queue();
+  await copse.create("/copse/quota", '{"count":1000}');
+  await jobs.put("bad");
+  await failAll();
+  await Promise.allSettled(Array.from({ length: 1_000 }, () => jobs.put("x")));
+  expect((await copse.calls.read({ op: "quotas" }, {})).quotas[0]!.used.count).toBe(1_000);
+});
