@@ -22,6 +22,7 @@ export class FleetView {
   readonly #znodes: Partial<Record<FleetFolder, ReadonlyMap<string, LiveZnode>>> = {};
   /** Lists of thousands, which are made again only after their folder has changed. */
   #keys: ReadonlySet<string> | undefined;
+  #claims: Map<string | null, Set<string>> | undefined;
   readonly #places: Map<string, readonly LiveZnode[]> = new Map();
   readonly #stops: (() => void)[];
   /** The zxids of the latest deletions of either kind. */
@@ -48,7 +49,7 @@ export class FleetView {
     return this.#below("workers").flatMap(workerIn);
   }
 
-  /** Sorted. Null until the keys and their locks are known. */
+  /** Null until the keys and their locks are known. */
   get keys(): ReadonlySet<string> | null {
     const length = this.#partitions;
     const { owners, keys } = this.#znodes;
@@ -57,8 +58,25 @@ export class FleetView {
       length === undefined
         ? this.#below("keys").map(({ path }) => nameOf(path))
         : Array.from({ length }, (_, key) => String(key));
-    this.#keys ??= new Set(names().sort());
+    this.#keys ??= new Set(names());
     return this.#keys;
+  }
+
+  /** The keys by the session of their last place, or by null. Read `keys` first. */
+  get claims(): ReadonlyMap<string | null, ReadonlySet<string>> {
+    if (this.#claims === undefined) {
+      this.#claims = new Map();
+      for (const key of this.keys ?? []) this.#noteClaim(key, true);
+    }
+    return this.#claims;
+  }
+
+  #noteClaim(key: string, isAdded: boolean): void {
+    if (this.#claims === undefined || !this.#keys?.has(key)) return;
+    const session = this.lastPlaceOf(key)?.ephemeralOwner ?? null;
+    const keys = this.#claims.get(session) ?? new Set();
+    if (isAdded) this.#claims.set(session, keys.add(key));
+    else if (keys.delete(key) && keys.size === 0) this.#claims.delete(session);
   }
 
   /** The last place in the key's lock: its next owner, or else its owner. */
@@ -73,8 +91,10 @@ export class FleetView {
     const places = (this.#places.get(key) ?? []).filter((other) => other.path !== path);
     if (znode !== null && znode.stat.ephemeralOwner !== null) places.push(znode);
     places.sort((one, other) => one.stat.czxid - other.stat.czxid);
+    this.#noteClaim(key, false);
     if (places.length === 0) this.#places.delete(key);
     else this.#places.set(key, places);
+    this.#noteClaim(key, true);
   }
 
   child(folder: FleetFolder, name: string): LiveZnode | undefined {
@@ -105,6 +125,7 @@ export class FleetView {
         if (isHidden || znodes.get(path)?.isDenied === true)
           return failed(new CopseError("NO_AUTH", `the ${folder} may not be read`, { path }));
         this.#znodes[folder] = znodes;
+        this.#claims = undefined;
         if (folder === "keys") this.#keys = undefined;
         if (folder === "owners") {
           this.#places.clear();
@@ -117,6 +138,7 @@ export class FleetView {
         if (folder === "keys") {
           if (changes.every(({ kind }) => kind === "changed")) return;
           this.#keys = undefined;
+          this.#claims = undefined;
         }
         for (const change of changes) {
           if (folder === "owners") this.#notePlace(change.path, change.znode);

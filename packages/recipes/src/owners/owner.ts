@@ -245,10 +245,7 @@ export class KeyWorker implements Owner {
     const fleet = this.#fleet;
     const { keys } = fleet;
     if (keys === null) return;
-    const ids = new Map<unknown, string>(workers.map(({ session, id }) => [session, id]));
-    const claimOf = (key: string): string | undefined =>
-      ids.get(fleet.lastPlaceOf(key)?.ephemeralOwner);
-    const wanted = keysFor(self.id, workers, keys, keepsClaims(workers) ? claimOf : null);
+    const wanted = keysFor(self.id, workers, keys, keepsClaims(workers) ? fleet.claims : null);
     const moved = new CopseError("CLOSED", "the key moves to another worker", { path: this.#path });
     for (const [key, ownership] of this.#ownerships) {
       const { token } = ownership;

@@ -21,44 +21,49 @@ const loadMin = 0.75;
 
 export interface PlannedWorker {
   readonly id: string;
+  readonly session: string;
   readonly phase: string | undefined;
 }
 
 interface WorkerShare {
   readonly id: string;
   readonly hash: number;
-  readonly keys: string[];
+  keys: string[];
 }
 
-/**
- * @param keys sorted
- * @param claimOf the worker that holds the key or waits for it. Null for a plan by hash alone.
- */
+/** @param claims all keys, by the session that holds or awaits them. Null for the hash alone. */
 export function keysFor(
   worker: string,
   workers: readonly PlannedWorker[],
   keys: ReadonlySet<string>,
-  claimOf: ((key: string) => string | undefined) | null,
+  claims: ReadonlyMap<string | null, ReadonlySet<string>> | null,
 ): Set<string> {
   const average = keys.size / workers.length;
   const most = Math.max(Math.ceil(average), Math.floor(average * loadMax));
   const kept = Math.ceil(average * loadMax);
   const shares = emptyShares(workers);
-  const free: string[] = [];
-  for (const key of keys) (shares.get(claimOf?.(key))?.keys ?? free).push(key);
+  const ids = new Map<string | null, string>(workers.map(({ session, id }) => [session, id]));
+  const free: string[] = claims === null ? [...keys] : [];
+  for (const [session, claimed] of claims ?? []) {
+    const share = shares.get(ids.get(session));
+    if (share === undefined) for (const key of claimed) free.push(key);
+    else share.keys = [...claimed];
+  }
   const newcomers = workers.filter(({ phase }) => phase === "joining").map(({ id }) => id);
-  if (newcomers.length > 0 && claimOf !== null) {
-    spread(free.splice(0), shares, most);
+  if (newcomers.length > 0 && claims !== null) {
+    spread(free, shares, most);
     // The others need not compute this: they give a key up when a newcomer waits for its lock.
-    if (newcomers.includes(worker)) {
+    if (newcomers.includes(worker) && free.length < keys.size) {
       const ideal = emptyShares(workers);
       spread(keys, ideal, most);
       for (const id of newcomers.sort())
         takeShare(shares.get(id)!, ideal.get(id)!, shares, average);
     }
   } else {
-    const excess = [...shares.values()].flatMap((share) => share.keys.splice(kept));
-    spread([...free, ...excess].sort(), shares, most);
+    const excess = [...shares.values()].flatMap((share) =>
+      share.keys.length > kept ? share.keys.sort().splice(kept) : [],
+    );
+    spread([...free, ...excess], shares, most);
   }
   return new Set(shares.get(worker)?.keys);
 }
@@ -73,7 +78,7 @@ function emptyShares(workers: readonly PlannedWorker[]): WorkerShares {
 /** Gives each key to its favourite among the workers that have fewer than `most`. */
 function spread(keys: Iterable<string>, shares: WorkerShares, most: number): void {
   const all = [...shares.values()];
-  for (const key of keys) {
+  for (const key of [...keys].sort()) {
     const hash = hashOf(key);
     let best: WorkerShare | undefined;
     let highest = -1;
@@ -102,7 +107,8 @@ function takeShare(
     for (const { keys } of others) {
       let spare = Math.min(keys.length - left, count - own.keys.length);
       if (spare <= 0) continue;
-      for (const key of keys.splice(0)) (isWanted(key) && spare-- > 0 ? own.keys : keys).push(key);
+      for (const key of keys.splice(0).sort())
+        (isWanted(key) && spare-- > 0 ? own.keys : keys).push(key);
     }
   };
   // Keys above the limit would have to move anyway.
