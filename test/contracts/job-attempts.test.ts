@@ -2,7 +2,7 @@
 import { countJobs, type Job, type WorkOptions, workQueue } from "@copse/recipes/work-queue";
 import { TestEnsemble } from "@copse/testing";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { aborted, pathsIn } from "../support/worker-clients.ts";
+import { aborted, linkTo, pathsIn } from "../support/worker-clients.ts";
 import { type AppProcess, never, Rig } from "./under-failure/rig.ts";
 
 /** Processes that work on `/app/q`, which has a job for each of `data`. */
@@ -188,6 +188,22 @@ describe("J6: after crashes", () => {
       expect(pathsIn(hub, "/app/q")).not.toContain("/app/q/job-notes");
     },
   );
+
+  it("only the guilty job fails on a hub that can't isolate it either", async () => {
+    const hub = new TestEnsemble();
+    const copse = await hub.connect();
+    for (const data of ["good", "bad", "good"]) await workQueue(copse, "/q").put(data);
+    for (let life = 0; life < 3; life++) {
+      const link = await linkTo(hub, { sessionTimeoutMs: 4_000, lacks: /isolateJob|returnJob/g });
+      const run = ({ data }: Job) =>
+        new Promise<void>((resolve) =>
+          data === "bad" ? link.holdReplies() : hub.after(life === 0 ? 9_000 : 100, resolve),
+        );
+      workQueue(link.copse, "/q").work(run, { concurrency: 3, attemptsMax: 2, onError: () => {} });
+      await hub.advance(15_000);
+    }
+    expect(await countJobs(copse, "/q")).toMatchObject({ waiting: 0, running: 0, failed: 1 });
+  });
 
   it("long jobs outlive one that crashes late", async () => {
     const { rig, failed, queue, supervise } = await queueOf(

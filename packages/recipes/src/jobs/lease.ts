@@ -6,9 +6,10 @@
  */
 /// <reference lib="esnext.disposable" preserve="true" />
 import { type Guard, isCopseError } from "@copse/client";
-import { type JobNote, jobErrorName } from "../layouts.ts";
+import { folderName, type JobNote, jobErrorName } from "../layouts.ts";
 import { OwnNotices } from "../waiting/own-notices.ts";
 import { ignoreFailure, removeOwn } from "../waiting/own-znode.ts";
+import { createOwned } from "../waiting/owned.ts";
 import { nameOf } from "../waiting/paths.ts";
 import { ifSupported, type OpGroup } from "../waiting/queue-ops.ts";
 import { withRetries } from "../waiting/retries.ts";
@@ -44,6 +45,8 @@ interface LeaseWrite {
   readonly error?: string;
   readonly delayMs?: number;
 }
+
+const ownNoteMs = 86_400_000;
 
 export class JobLease {
   readonly tenure: Tenure = new Tenure();
@@ -125,12 +128,20 @@ export class JobLease {
     // An older hub counts the attempt, and a closed session has released the job.
     const returned = await this.#write({ op: "returnJob", delayMs }, "notes").catch(ignoreFailure);
     if (returned !== undefined) this.#released = Promise.resolve();
+    else if (delayMs > 0) await this.delay("it waits for its last attempt", delayMs);
     await this.release();
   }
 
-  /** Makes a crash from here on this job's fault. Returns false if the hub is too old. */
-  async isolate(): Promise<boolean> {
-    return (await this.#write({ op: "isolateJob" }, "notes")) !== undefined;
+  /** Makes a crash from here on this job's fault. It rejects if that can't be recorded. */
+  async isolate(): Promise<void> {
+    if ((await this.#write({ op: "isolateJob" }, "notes")) !== undefined) return;
+    // An older hub keeps no notes. This one exists already if the job has had its trial.
+    const { copse, path, acl } = this.#queue;
+    const note = `${path}/${folderName.jobNotes}/${nameOf(this.job.path)}`;
+    await createOwned(copse, note, JSON.stringify({ alone: this.job.attempt }), {
+      acl,
+      ttl: ownNoteMs,
+    });
   }
 
   /** Undefined if the hub lacks the op. */

@@ -145,7 +145,10 @@ export class WorkLoops implements QueueWorker {
       this.#trials.admit(lease, !isExtra, ended),
     );
     if (!mayStart) return attempt.giveBack(stopping.aborted ? 0 : pauseMs);
-    const isIsolated = await lease.isolate().catch(() => false);
+    const isIsolated = await lease.isolate().then(
+      () => true,
+      () => false,
+    );
     if (isExtra && !isIsolated && !lease.tenure.isOver) attempt.giveUp();
     else await this.#start(attempt);
   }
