@@ -64,6 +64,19 @@ describe("the specification", () => {
     expect(rules.filter((rule) => !tested.has(rule))).toEqual([]);
     expect([...citedRules(sources, true)].filter((rule) => !rules.includes(rule))).toEqual([]);
   });
+
+  it("of the recipes has rules with letters of their own, and tests cite exactly these", () => {
+    const rulesOf = (name: string): string[] =>
+      readFileSync(join(root, `packages/${name}/SPEC.md`), "utf8").match(/(?<=^- \*\*)[A-Z]\d+/gm)!;
+    const rules = rulesOf("recipes");
+    const isOwn = ([letter]: string) => rules.some(([own]) => own === letter);
+    expect(["protocol", "raft", "zookeeper"].flatMap(rulesOf).filter(isOwn)).toEqual([]);
+    // A title or the message of an assertion begins with them.
+    const cited = readSources(root, ["test/contracts", "test/e2e"])
+      .flatMap(({ text }) => text.match(/(?<=["`])[A-Z]\d+(?:, [A-Z]\d+)*(?=[:"])/g) ?? [])
+      .flatMap((list) => list.split(", "));
+    expect([...new Set(cited.filter(isOwn))].sort()).toEqual(rules.sort());
+  });
 });
 
 describe("the rules find", () => {

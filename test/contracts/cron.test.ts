@@ -13,7 +13,7 @@ const after = (hub: TestEnsemble, ms: number) =>
 
 const onError = (): void => {};
 
-describe("a cron run", () => {
+describe("E5: a cron run", () => {
   /** Stops the first worker in its run, and returns the attempts that a second one makes of it. */
   async function repeats(
     job: (run: Run, hub: TestEnsemble) => unknown,
@@ -112,7 +112,7 @@ describe("a cron run", () => {
   });
 });
 
-it("R3: a run is repeated if it goes on after a shutdown has aborted its fetches", async () => {
+it("E6: a run is repeated if it goes on after a shutdown has aborted its fetches", async () => {
   const hub = new TestEnsemble();
   const copse = await hub.connect();
   const stopping = new AbortController();
@@ -149,7 +149,7 @@ it("a cron job that keeps crashing its worker is reported, and counts as failing
 });
 
 it.each(["its signal", "copse.close()"])(
-  "R4: deploys that stop a run by %s are no crashes",
+  "E7: deploys that stop a run by %s are no crashes",
   async (how) => {
     const hub = new TestEnsemble();
     const errors: unknown[] = [];

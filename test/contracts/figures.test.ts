@@ -78,7 +78,7 @@ describe("the hub", () => {
   });
 });
 
-it("finds a cron job by its state, in any order of the keys", async () => {
+it("E4: finds a cron job by its state, in any order of the keys", async () => {
   const hub = new TestEnsemble();
   const copse = await hub.connect();
   const at = "2001-01-01T00:00:00.000Z";

@@ -7,7 +7,7 @@ import { TestEnsemble } from "@copse/testing";
 import { describe, expect, it } from "vitest";
 import { clientsOf, peek, quiet } from "../support/recipe-clients.ts";
 
-describe("a queue with numbers of more than ten digits", () => {
+describe("E1: a queue with numbers of more than ten digits", () => {
   it("still has one holder, in the order of the queue, and a writer that becomes a reader keeps its place", async () => {
     const hub = new TestEnsemble();
     const clients = await clientsOf(hub, 3);

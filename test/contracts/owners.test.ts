@@ -54,7 +54,7 @@ class Fleet {
 }
 
 describe("owners", () => {
-  it("K1: follow the keys that any program creates and deletes, and leave nothing", async () => {
+  it("K1, K2: follow the keys that any program creates and deletes, and leave nothing", async () => {
     const fleet = new Fleet();
     const { hub } = fleet;
     const [worker, admin] = [await fleet.start("a"), await hub.connect()];

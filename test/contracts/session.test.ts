@@ -188,7 +188,7 @@ describe("a lock under faults", () => {
   });
 });
 
-it("F7: a client closes its ghost, but only after the full timeout", async () => {
+it("X7: a client closes its ghost, but only after the full timeout", async () => {
   const hub = new TestEnsemble();
   const copse = await hub.connect();
   const terms = election(copse, "/e", { onError });

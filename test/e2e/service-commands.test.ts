@@ -141,6 +141,23 @@ it("D12: instances that vanish one after the other all stay in the list", async 
   await expect.poll(() => textOf("cut.conf")).toBe(whole);
 });
 
+it("D4, D12: two instances that have lost the hub get the traffic before an unhealthy one", async () => {
+  const unhealthy = { isDraining: true, drainedBy: "check" };
+  for (const [id, more] of [{}, {}, unhealthy].entries())
+    await admin.create(
+      `/services/ill/${id}`,
+      JSON.stringify({ url: `http://127.0.0.1:800${id}`, ...more }),
+      { parents: true },
+    );
+  const flags = ["--file", "ill.conf", "--format", "nginx"];
+  await begin("reader", "follow", "/services/ill", ...flags).printed(/updated/);
+  const healthy = textOf("ill.conf");
+  await admin.delete("/services/ill/0");
+  await expect.poll(() => textOf("ill.conf")).toBe("server 127.0.0.1:8001;\n");
+  await admin.delete("/services/ill/1");
+  await expect.poll(() => textOf("ill.conf")).toBe(healthy);
+});
+
 it("elect --restart names a command's failure, and waits longer each time", async () => {
   const leading = begin("service", "elect", "/election/a", "--restart", "--", "sh", "-c", "exit 3");
   await leading.printed(/exited with 3; campaigning again in 0.5 s\n.*in 1 s\n/);

@@ -45,7 +45,7 @@ it("the upgrade guide and SPEC F1 have each format of entries", () => {
   );
   expect(rows).toEqual(formats);
   const spec = readFileSync(join(root, "packages/protocol/SPEC.md"), "utf8");
-  for (const format of formats.slice(2)) expect(spec).toMatch(new RegExp(`Format\\s${format}:`));
+  for (const format of formats.slice(2)) expect(spec).toContain(`\n| ${format} | `);
 });
 
 interface Schema {

@@ -40,7 +40,7 @@ async function outage(
   for (const _ of [1, 2]) {
     await begin();
     await rig.isPaced(ms);
-    expect(process.errors, "F3: a report during the outage").not.toEqual([]);
+    expect(process.errors, "X3: a report during the outage").not.toEqual([]);
     await end();
     await rig.hub.until(rig.admin.connected());
     await rig.recovers(process);
@@ -62,7 +62,7 @@ export const failures: Record<string, Record<string, (rig: Rig) => Promise<void>
       await rig.isPaced(60_000);
       expect(process.errors).toContain(broken);
       rig.isVisible("failing");
-      expect((await rig.hub.until(lock(process.copse, "/other"))).isHeld, "F1").toBe(true);
+      expect((await rig.hub.until(lock(process.copse, "/other"))).isHeld, "X1").toBe(true);
       await rig.stops(process, 1_000);
     },
     "throws for ten minutes": async (rig) => {
@@ -83,7 +83,7 @@ export const failures: Record<string, Record<string, (rig: Rig) => Promise<void>
         if (!process.isAlive) process = rig.start();
         await rig.hub.advance(1_000);
       }
-      expect(rig.processes.length, "F4: crashes").toBeLessThan(15);
+      expect(rig.processes.length, "X4: crashes").toBeLessThan(15);
       rig.fault = null;
       await rig.recovers(process.isAlive ? process : rig.start(), 600_000);
     },

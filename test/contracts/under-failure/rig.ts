@@ -1,5 +1,5 @@
 /**
- * A hub, an operator, and processes that run one recipe below `/app`. The rules F1 to F7 of the
+ * A hub, an operator, and processes that run one recipe below `/app`. The rules X1 to X7 of the
  * recipes' SPEC.md are its assertions.
  */
 import { type ClientPorts, type ConnectOptions, Copse, isCopseError } from "@copse/client";
@@ -200,7 +200,7 @@ export class Rig {
   async recovers({ recipe }: AppProcess, withinMs = 45_000): Promise<void> {
     const end = this.hub.now() + withinMs;
     while (!(await recipe.works())) {
-      expect(this.hub.now(), "F2: the work resumes").toBeLessThan(end);
+      expect(this.hub.now(), "X2: the work resumes").toBeLessThan(end);
       await this.hub.advance(250);
     }
   }
@@ -208,32 +208,32 @@ export class Rig {
   /** Forgets the reports, so that the next outage can be checked. */
   isLoud({ errors }: AppProcess, code: string): void {
     const codes = errors.splice(0).map((error) => (isCopseError(error) ? error.code : error));
-    expect(codes, "F3: one report of the cause").toEqual([code]);
+    expect(codes, "X3: one report of the cause").toEqual([code]);
   }
 
   /** Lets the time pass. A cron job for every other second is within these rates. */
   async isPaced(ms: number): Promise<void> {
     const { calls, frames } = this;
     await this.hub.advance(ms);
-    expect(this.calls - calls, "F4: calls").toBeLessThan(30 + ms / 1_000);
-    expect(this.frames - frames, "F4: requests").toBeLessThan(100 + ms / 150);
+    expect(this.calls - calls, "X4: calls").toBeLessThan(30 + ms / 1_000);
+    expect(this.frames - frames, "X4: requests").toBeLessThan(100 + ms / 150);
   }
 
   isVisible(what: "failing" | "undone"): void {
     const figure = this.adapter[what];
-    if (figure !== undefined) expect(figure(this), `F5: ${what} work`).toBeGreaterThan(0);
+    if (figure !== undefined) expect(figure(this), `X5: ${what} work`).toBeGreaterThan(0);
   }
 
   async stops(process: AppProcess, withinMs: number): Promise<void> {
     const since = this.hub.now();
     await this.hub.until(process.stop());
-    expect(this.hub.now() - since, "F1: close() returns").toBeLessThanOrEqual(withinMs);
+    expect(this.hub.now() - since, "X1: close() returns").toBeLessThanOrEqual(withinMs);
   }
 
   async close(): Promise<void> {
     for (const process of this.processes) process.kill();
     await this.hub.close();
-    expect(this.overlaps, "F6: one holder").toEqual([]);
+    expect(this.overlaps, "X6: one holder").toEqual([]);
   }
 }
 
