@@ -1,8 +1,11 @@
 /** What counts as an attempt of a job, and what counts as a crash. On simulated time. */
+
+import { connect } from "@copse/client";
 import { countJobs, type Job, type WorkOptions, workQueue } from "@copse/recipes/work-queue";
 import { TestEnsemble } from "@copse/testing";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { aborted, linkTo, pathsIn } from "../support/worker-clients.ts";
+import { startHub } from "../support/hub.ts";
+import { aborted, pathsIn } from "../support/worker-clients.ts";
 import { type AppProcess, never, Rig } from "./under-failure/rig.ts";
 
 /** Processes that work on `/app/q`, which has a job for each of `data`. */
@@ -189,20 +192,28 @@ describe("J6: after crashes", () => {
     },
   );
 
-  it("only the guilty job fails on a hub that can't isolate it either", async () => {
-    const hub = new TestEnsemble();
-    const copse = await hub.connect();
-    for (const data of ["good", "bad", "good"]) await workQueue(copse, "/q").put(data);
-    for (let life = 0; life < 3; life++) {
-      const link = await linkTo(hub, { sessionTimeoutMs: 4_000, lacks: /isolateJob|returnJob/g });
-      const run = ({ data }: Job) =>
-        new Promise<void>((resolve) =>
-          data === "bad" ? link.holdReplies() : hub.after(life === 0 ? 9_000 : 100, resolve),
-        );
-      workQueue(link.copse, "/q").work(run, { concurrency: 3, attemptsMax: 2, onError: () => {} });
-      await hub.advance(15_000);
-    }
-    expect(await countJobs(copse, "/q")).toMatchObject({ waiting: 0, running: 0, failed: 1 });
+  it("only the guilty job fails on a hub that is held at format 16, and has no notes", async () => {
+    const hub = await startHub({ heldFormat: 16 });
+    const copse = await connect(hub.url);
+    onTestFinished(() => copse.close().then(() => hub.destroy()));
+    const jobs = workQueue(copse, "/q");
+    await expect(jobs.put("x", { key: "a" })).rejects.toThrow("key needs a hub");
+    for (const data of ["good", "bad", "good"]) await jobs.put(data);
+    // To such a hub, every attempt that ends without a report is a crash.
+    for (const job of await Promise.all(many(3).map(() => jobs.take()))) await job.close();
+    const options = { concurrency: 3, attemptsMax: 2, onError: () => {} };
+    const doomed = await connect(hub.url);
+    await new Promise((resolve) =>
+      workQueue(doomed, "/q").work(
+        ({ data }) => data === "bad" && resolve(doomed.close()),
+        options,
+      ),
+    );
+    const ran: unknown[] = [];
+    jobs.work(({ data }) => ran.push(data), options);
+    await expect.poll(() => jobs.size()).toBe(0);
+    expect(ran).toEqual(["good"]);
+    expect((await copse.children("/q/failed")).children).toEqual(["job-0000000001"]);
   });
 
   it("long jobs outlive one that crashes late", async () => {

@@ -15,12 +15,10 @@ interface LinkOptions extends ConnectOptions {
   readonly build?: Pick<ClientBuild, "Copse">;
   /** The hub seems to lack the ops of queues. */
   readonly isOldHub?: boolean;
-  /** The hub seems to lack these ops. */
-  readonly lacks?: RegExp;
 }
 
 export async function linkTo(hub: TestEnsemble, options: LinkOptions = {}): Promise<Link> {
-  const { build = { Copse }, isOldHub = false, lacks, ...rest } = options;
+  const { build = { Copse }, isOldHub = false, ...rest } = options;
   const lender = await hub.connect();
   await hub.until(lender.close());
   const ports = lender.clock as NonNullable<ConnectOptions["ports"]>;
@@ -34,8 +32,7 @@ export async function linkTo(hub: TestEnsemble, options: LinkOptions = {}): Prom
     const socket = ports.transport(url, { ...events, received, closed });
     return {
       close: () => socket.close(),
-      send: (given) => {
-        const text = lacks === undefined ? given : given.replace(lacks, "unknown");
+      send: (text) => {
         for (const { op } of [JSON.parse(text)].flat()) if (op !== "ping") sent.push(op);
         socket.send(isOldHub ? text.replace(/"op":"(acquire|\w+Job)"/g, '"op":"unknown"') : text);
       },

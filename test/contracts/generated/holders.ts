@@ -1,4 +1,4 @@
-/** The models of the recipes in which one worker holds something: owners, cron, elections, locks. */
+/** The recipes in which one worker holds something: owners, cron, elections, locks. */
 import type { Program } from "./program.ts";
 import type { Model, Stage } from "./stage.ts";
 

@@ -195,7 +195,11 @@ export class JobsModel implements Model {
   }
 
   #isIn(folder: "jobs" | "failed", known: KnownJob): boolean {
-    const { tree } = this.#stage.rig.hub.member();
+    const { hub } = this.#stage.rig;
+    // A follower may have answered a write that the leader has yet to apply.
+    const tree = hub.members
+      .map((id) => hub.member(id).tree)
+      .reduce((one, other) => (other.zxid > one.zxid ? other : one));
     const json = `"${this.#all.indexOf(known)}"`;
     if (folder === "jobs") return tree.find(known.path)?.value?.json === json;
     const failed = tree.find(`${known.queue}/failed`)?.children?.after(null) ?? [];

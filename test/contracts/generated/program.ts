@@ -1,4 +1,4 @@
-/** A program that uses recipes, and what happens to it, as plain data that fast-check can shrink. */
+/** A program that uses recipes, and what happens to it, as data that fast-check can shrink. */
 import fc from "fast-check";
 
 const oneOf = fc.constantFrom;
