@@ -87,6 +87,21 @@ export class Nemesis {
     strand();
   }
 
+  /** One member after the other gets slow links or a disk that hangs. Used in every fifth seed. */
+  makeMembersLimp(random: Prng): void {
+    const strike = (): void => {
+      if (this.#isOver) return;
+      this.#world.after(random.between(3_000, 12_000), strike);
+      const { id, disk } = random.pick(this.#ensemble.nodes);
+      const fault = random.pick(["slow links", "hanging disk"]);
+      const linkMs = random.pick([35, 150]);
+      if (fault === "hanging disk") disk.hang(random.between(2_000, 13_000));
+      else this.#ensemble.linkDelayMs = (from, to) => (from === id || to === id ? linkMs : 0);
+      this.counts[fault] = (this.counts[fault] ?? 0) + 1;
+    };
+    this.#world.after(1_500, strike);
+  }
+
   troubleEdges(random: Prng): void {
     const { edges } = this.#ensemble;
     const strike = (): void => {
@@ -116,6 +131,7 @@ export class Nemesis {
   stop(): void {
     this.#isOver = true;
     this.#ensemble.isRough = false;
+    this.#ensemble.linkDelayMs = () => 0;
     this.#ensemble.heal();
     for (const node of [...this.#ensemble.nodes, ...this.#ensemble.edges]) {
       node.pausedUntil = 0;

@@ -63,6 +63,7 @@ export async function runSeed(seed: number): Promise<RunReport> {
     // Some situations need seeds of their own, with their own random source, so that other seeds
     // don't change.
     if (seed % 4 === 0) nemesis.killNewLeaders(invariants, new Prng(seed));
+    if (seed % 5 === 0) nemesis.makeMembersLimp(new Prng(seed));
     if (seed % 8 === 1) workload.rewind(new Prng(seed));
     if (seed % 8 === 2) nemesis.troubleEdges(new Prng(seed));
     if (seed % 8 === 3) nemesis.strandLeaders(new Prng(seed));

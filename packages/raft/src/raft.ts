@@ -51,7 +51,7 @@ export class Raft {
   readonly #core: Core;
   #lastSoft: SoftState;
   #lastHard: HardState;
-  /** Readys that are not durable yet, oldest first, and the messages to this member that follow. */
+  /** Readys whose sync has an effect, oldest first, and the messages to this member that follow. */
   readonly #storing: { readonly ready: Ready; readonly own: readonly Message[] }[] = [];
   #newest: Ready | null = null;
   #number = 0;
@@ -232,7 +232,8 @@ export class Raft {
       messagesAfterStore: core.afterStore.filter(({ to }) => to !== core.id && to !== nobody),
       mustStore: mustStore(hardState ?? this.#lastHard, this.#lastHard, entries.length),
     };
-    this.#storing.push({ ready, own: core.afterStore.filter(({ to }) => to === core.id) });
+    if (core.afterStore.length > 0 || ready.snapshot !== null)
+      this.#storing.push({ ready, own: core.afterStore.filter(({ to }) => to === core.id) });
     if (soft !== null) this.#lastSoft = soft;
     if (hardState !== null) this.#lastHard = hardState;
     core.messages = [];

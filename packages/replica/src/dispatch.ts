@@ -46,6 +46,7 @@ export class Dispatch {
       parts.reports.authors.note(txn, applied);
       parts.sessions.applied(txn, applied);
       parts.ensemble.applied(txn);
+      parts.placement.applied(txn, applied);
       parts.notices.applied(applied);
     };
     this.#receivers = { ...parts, onApplied };
@@ -149,6 +150,9 @@ export class Dispatch {
     parts.notices.tick();
     parts.aliveEvents.tick(now);
     parts.connections.closeUnconnected();
+    parts.paces.look();
+    parts.placement.look();
+    parts.limping.look();
     parts.availability.look(parts.readiness.behindMs);
     parts.admission.giveUp();
     parts.intake.lookForStalled();

@@ -1,6 +1,6 @@
 /** An ordering engine for a member's loop: raft, or an edge's feeder. */
 import type { SnapshotPlace } from "@copse/log";
-import type { Payload } from "@copse/raft";
+import type { MemberId, Payload } from "@copse/raft";
 import type { Consensus } from "./ensemble/ensemble-options.ts";
 import type { Order } from "./order/order.ts";
 import type { SyncTimes } from "./order/sync-times.ts";
@@ -14,6 +14,16 @@ export interface OrderHost {
   isReadable(payload: Payload): boolean;
   /** Writes a snapshot for a member that the newest one lacks. */
   writeSnapshot(): void;
+  /** A hand-over prefers the voter with the lowest cost. */
+  costAsLeader?(voter: MemberId): number;
+}
+
+/** The writes of the log that the disk has not confirmed. */
+export interface Unsynced {
+  /** Milliseconds for which they have been waiting without any answer; 0 if there are none. */
+  readonly stalledMs: number;
+  /** True while so many wait that the member accepts no more entries. */
+  readonly isFull: boolean;
 }
 
 export interface Engine extends Order, Consensus {
@@ -23,6 +33,10 @@ export interface Engine extends Order, Consensus {
   readonly coordinates: boolean;
   readonly unreadable: number;
   readonly syncTimes: SyncTimes;
+  /** Null without a log. */
+  readonly unsynced: Unsynced | null;
+  /** These voters get notices of commits instead, until the next call. */
+  withholdOffers(voters: readonly MemberId[]): void;
   found(place: SnapshotPlace): void;
   linked(facts: PeerFacts): void;
   lost(peer: string): void;

@@ -49,6 +49,8 @@ export class Loop {
   #queue: Input[] = [];
   #isScheduled = false;
   #longestTurnMs = 0;
+  /** The time of all turns since the start. */
+  busyMs = 0;
   readonly #turns: Pick<Histogram, "note">;
 
   constructor(options: LoopOptions, turns: Pick<Histogram, "note">) {
@@ -77,6 +79,7 @@ export class Loop {
     const result = work();
     const ms = this.#options.clock.now() - startedAt;
     this.#longestTurnMs = Math.max(this.#longestTurnMs, ms);
+    this.busyMs += ms;
     this.#turns.note(ms);
     if (ms >= slowTurnMs) this.#options.trace?.tell({ kind: "slow-turn", ms: Math.round(ms) });
     return result;

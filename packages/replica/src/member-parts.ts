@@ -32,6 +32,9 @@ import { WatchTable } from "./following/watch-table.ts";
 import { Coordinator } from "./order/coordinator.ts";
 import { Proposals } from "./order/proposals.ts";
 import { changesIn } from "./order/txn-cost.ts";
+import { Limping } from "./pace/limping.ts";
+import { Paces } from "./pace/paces.ts";
+import { Placement } from "./pace/placement.ts";
 import type { PartHost, PartOptions, PartState } from "./part-options.ts";
 import { GatheredReads } from "./reads/gathered-reads.ts";
 import { LongReads } from "./reads/long-reads.ts";
@@ -69,6 +72,9 @@ export interface MemberParts {
   readonly subscriptions: Subscriptions;
   readonly identityExpiry: IdentityExpiry;
   readonly peers: Peers;
+  readonly paces: Paces;
+  readonly placement: Placement;
+  readonly limping: Limping;
   readonly roster: Roster;
   readonly ensemble: Ensemble;
   readonly migration: EngineMove;
@@ -127,6 +133,9 @@ export function connectedParts(
   const { pressures } = budgets;
   const lost = new Set<string>();
   const peers = new Peers({ ...given, coordinator, pressures, lost });
+  const paces = new Paces({ ...given, peers });
+  const placement = new Placement({ ...given, coordinator, peers, paces });
+  const limping = new Limping({ ...given, coordinator, paces });
   const founding = new Founding(table, { ...given, peers });
   const roster = new Roster(table, { ...given, coordinator, peers, founding });
   const upkeep = new Upkeep(table, { ...given, coordinator, proposals, roster });
@@ -140,6 +149,7 @@ export function connectedParts(
     founding,
     upkeep,
     comparison,
+    limping,
   });
   const migration = new EngineMove({ ...given, coordinator, proposals, roster });
   const surveys = new Surveys({ ...given, peers, roster });
@@ -181,7 +191,7 @@ export function connectedParts(
   });
   const recent = new RecentChanges(tree.time, ({ connection }) => clientOf(connection));
   const counted = { ...given, connections, watches, subscriptions, proposals, budgets, holders };
-  const observed = new Observations({ ...given, counted, coordinator, roster });
+  const observed = new Observations({ ...given, counted, coordinator, roster, paces, ensemble });
   const applicants = new Applicants({ ...given, holders, visibility, policy, roster });
   const openings = new Openings({ ...given, budgets, holders, proposals });
   const admission = new Admission(options, {
@@ -259,6 +269,9 @@ export function connectedParts(
     subscriptions,
     identityExpiry,
     peers,
+    paces,
+    placement,
+    limping,
     roster,
     ensemble,
     migration,

@@ -71,6 +71,7 @@ export class Member {
       agenda,
       edges: this.#edges,
       tally,
+      load: () => ({ busyMs: loop.busyMs, logBytes: this.#state.walCounts.bytes }),
       downloads: new Downloads({ snapshots, clock, defer }),
       completions: this.#completions,
       defer,
@@ -95,6 +96,7 @@ export class Member {
       touch: (sessions) => parts.sessions.touchAll(sessions),
       isReadable: (payload) => parts.proposals.isReadable(payload),
       writeSnapshot: () => snapshots.save(),
+      costAsLeader: (voter) => parts.paces.costAsLeader(String(voter)),
     });
     loop.connect(this.#turnPhases(new Dispatch(options, this.#state, host, parts, this.#feeder)));
   }

@@ -14,6 +14,7 @@ import type { EnsembleOptions } from "./ensemble/ensemble-options.ts";
 import type { ChangeBuffer } from "./following/change-buffer.ts";
 import type { Applier } from "./order/applier.ts";
 import type { StateTime } from "./order/state-time.ts";
+import type { PacesState } from "./pace/paces.ts";
 import type { KnownEdges } from "./peers/known-edges.ts";
 import type { PeerMessage } from "./peers/peer-message.ts";
 import type { Clock, Gateway, Hash, Migrator, Random, SchemaCompiler } from "./ports.ts";
@@ -67,6 +68,7 @@ export interface PartHost {
   readonly downloads: Downloads;
   /** Runs a function in a turn of the loop. */
   readonly defer: (run: () => void) => void;
+  readonly load: PacesState["load"];
   readonly tally: Tally;
   readonly completions: Pick<Completions, "run" | "forget">;
   readonly found: (voters: readonly MemberId[]) => void;

@@ -44,7 +44,17 @@ export type TraceEvent =
   /** A peer's tree has another hash at this zxid. */
   | { readonly kind: "members-differ"; readonly peer: string; readonly zxid: number }
   | { readonly kind: "proposed-again"; readonly txns: number }
-  | { readonly kind: "slow-sync" | "slow-turn"; readonly ms: number }
+  | { readonly kind: "slow-sync" | "slow-turn" | "disk-stalled"; readonly ms: number }
+  | { readonly kind: "hand-over-for-disk"; readonly to: string; readonly ms: number }
+  /** The time of a commit here, and with that member as the leader. */
+  | {
+      readonly kind: "hand-over-for-speed";
+      readonly to: string;
+      readonly commitMs: number;
+      readonly expectedMs: number;
+    }
+  | { readonly kind: "limping"; readonly why: string }
+  | { readonly kind: "limping-ended" }
   /** Traced only if `follows`. */
   | {
       readonly kind: "proposed";

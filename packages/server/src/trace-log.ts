@@ -58,6 +58,14 @@ const lines: Readonly<Record<EventKind, readonly [LogLevel, string]>> = {
   "proposed-again": ["warn", "txns seemed lost and were proposed again"],
   "slow-sync": ["warn", "the disk was slow: a write of the log took long"],
   "slow-turn": ["warn", "the event loop was blocked: clients and peers had to wait"],
+  "disk-stalled": [
+    "warn",
+    "the disk does not answer: this member stores nothing, so don't stop another member",
+  ],
+  "hand-over-for-disk": ["warn", "handing over leadership, because the disk does not answer"],
+  "hand-over-for-speed": ["warn", "handing over leadership to a member that commits faster"],
+  limping: ["warn", "this member is slow, and sends its clients to the other members"],
+  "limping-ended": ["info", "this member accepts clients again"],
   proposed: ["debug", "a write was proposed"],
   applied: ["debug", "a write was applied"],
 };
@@ -65,6 +73,7 @@ const lines: Readonly<Record<EventKind, readonly [LogLevel, string]>> = {
 const repeatMs: Partial<Record<EventKind, number>> = {
   "proposed-again": 10_000,
   "slow-sync": 10_000,
+  "disk-stalled": 10_000,
   "slow-turn": 10_000,
   "quorum-lost": 10_000,
   "over-budget": 10_000,

@@ -45,6 +45,7 @@ export interface EnsembleSettings {
   readonly limits: Limits;
   readonly timeoutMsDefault: number;
   readonly reapMs: number;
+  readonly toleratesSlowMembers?: boolean;
   readonly delays: EnsembleDelays;
   readonly schemas: SchemaCompiler | null;
   /** By default the member's process ends. */

@@ -137,6 +137,7 @@ export class SimulatedEnsemble {
       isReadOnly: false,
       advice: { drained: "", removed: "" },
       reapMs,
+      toleratesSlowMembers: this.#settings.toleratesSlowMembers ?? false,
       compareMs: 600_000,
       audit: null,
       denied: null,

@@ -39,6 +39,27 @@ it("of two of three members makes the leader not ready, because it can't commit"
   await copse.close();
 });
 
+it("makes a leader hand over and say why, and the others know of it", async () => {
+  if (!mayUseAsRoot("a disk that hangs", ["strace", "strace"])) return;
+  const ensemble = await EnsembleProcesses.start(3);
+  const hung = await ensemble.leader();
+  const copse = await connect(hung.url);
+  const tracer = await hang(hung.process);
+  await copse.create("/meanwhile");
+  await until(async () => hung.process.err.includes("sends its clients to the other members"));
+  expect(hung.process.err).toContain("handing over leadership, because the disk does not answer");
+  await copse.set("/meanwhile", "elsewhere");
+  const { leader, paces = [] } = await copse.stats();
+  expect(leader).not.toBe(hung.id);
+  expect(paces.find(({ member }) => member === hung.id)?.diskStalledMs).toBeGreaterThan(9_000);
+
+  await tracer.kill9();
+  await until(async () => (await fetch(`http://127.0.0.1:${hung.port}/readyz`)).ok);
+  const back = await connect(hung.url);
+  expect((await back.get("/meanwhile")).data).toBe("elsewhere");
+  await Promise.all([copse.close(), back.close()]);
+});
+
 it("makes a member not ready, and does not prevent its stop", async () => {
   if (!mayUseAsRoot("a disk that hangs", ["strace", "strace"])) return;
   const port = await freePort();

@@ -170,12 +170,24 @@ export async function handOver(wanted: string | undefined, shared: SharedFlags):
       ({ id, role, state, drained }) =>
         role === "follower" && state === "up" && drained !== true && id !== leader,
     );
-    const lead = wanted ?? others.sort((a, b) => b.zxid - a.zxid)[0]?.id;
+    const lead = wanted ?? (await fastestOf(others, client))?.id;
     if (lead === undefined) throw new Error("no other voter can lead: all are down or drained");
     await reconfigure(client, { lead });
     const now = await waitForEnsemble(client, ({ leader: found }) => found === lead);
     print(shared.output === "json" ? JSON.stringify(now) : `member ${lead} leads`);
   });
+}
+
+/** Older builds report no paces: then it is the most up-to-date member. */
+async function fastestOf(
+  members: readonly ShownMember[],
+  client: Copse,
+): Promise<ShownMember | undefined> {
+  const stats = await client.stats();
+  const { paces = [] } = stats.follows ?? stats;
+  const commitMs = ({ id }: ShownMember): number =>
+    paces.find(({ member }) => member === id)?.commitMs ?? Number.MAX_VALUE;
+  return [...members].sort((a, b) => commitMs(a) - commitMs(b) || b.zxid - a.zxid)[0];
 }
 
 export async function move(to: EngineName, shared: SharedFlags): Promise<void> {

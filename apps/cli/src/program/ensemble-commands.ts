@@ -71,7 +71,7 @@ export function addEnsembleCommands(program: Command, shared: FlagSource): void 
     .action((id: string) => changeRole(id, "observer", shared()));
   member
     .command("hand-over [id]")
-    .description("transfer leadership to the named member, or to the most up-to-date follower")
+    .description("transfer leadership to the named member, or to the follower that commits fastest")
     .addOption(whyOption())
     .action((id: string | undefined) => handOver(id, shared()));
   member

@@ -128,6 +128,10 @@ export interface MemberStats {
   readonly snapshots: number;
   readonly snapshotAgeMs: number | null;
   readonly syncMsP99: number | null;
+  /** Of this member and of each linked member that reports one. Absent on edges and with etcd. */
+  readonly paces?: readonly ShownPace[];
+  /** Why this member sends its clients elsewhere, although it is not drained. */
+  readonly limping?: string;
   /** Resources that are nearly full: heap, disk. */
   readonly pressures: readonly string[];
   readonly warnings?: readonly string[];
@@ -136,6 +140,26 @@ export interface MemberStats {
   readonly overBudget: Readonly<Record<string, number>>;
   /** Of an edge: the stats of the member that it follows, some seconds old. */
   readonly follows?: MemberStats;
+}
+
+/** What a member has measured of its disk and its links. */
+export interface MemberPace {
+  /** The median of its newest writes of the log; null before the first. */
+  readonly diskMs: number | null;
+  /** For how long a write of the log has been waiting without any answer from the disk. */
+  readonly diskStalledMs: number;
+  /** The shortest round trip to each linked member in the last five seconds, by id. */
+  readonly linksMs: Readonly<Record<string, number>>;
+  /** True if its load may explain these times. */
+  readonly isBusy: boolean;
+}
+
+export interface ShownPace extends MemberPace {
+  readonly member: string;
+  /** The time of a commit if that member led; null if it could not lead. */
+  readonly commitMs: number | null;
+  /** Since its report arrived. */
+  readonly ageMs: number;
 }
 
 /** Over ten seconds. `time` is their end on the member's wall clock, in ms since the epoch. */

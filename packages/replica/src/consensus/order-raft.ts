@@ -24,7 +24,7 @@ import {
   type RaftStart,
   type Ready,
 } from "@copse/raft";
-import type { Engine, OrderHost } from "../engine.ts";
+import type { Engine, OrderHost, Unsynced } from "../engine.ts";
 import { Barriers } from "../order/barriers.ts";
 import { foundingPlace, type OrderEvent } from "../order/order.ts";
 import { orderedEntry, stamped } from "../order/stamp.ts";
@@ -55,7 +55,7 @@ export class RaftOrder implements Engine {
   readonly relayed: EnsembleFacts = nothingRelayed;
   readonly #barriers: Barriers;
   readonly #acks: RepeatedAcks = new RepeatedAcks();
-  readonly #stores: Stores = new Stores();
+  readonly #stores: Stores;
   readonly #configurations: Configurations;
   readonly committedAtStart: number;
   #given: number;
@@ -65,11 +65,13 @@ export class RaftOrder implements Engine {
   readonly #earlyElection: EarlyElection;
   /** The linked members whose build knows early commit. */
   readonly #takingOffers: Set<MemberId> = new Set();
+  #withheld: readonly MemberId[] = [];
 
   /** @param start an empty log for a member that waits for `found`, or for members that add it */
   constructor(options: RaftOrderOptions, state: RaftOrderState, start: RaftStart) {
     this.#options = options;
     this.#state = state;
+    this.#stores = new Stores(state.clock);
     this.#leaders = new LeaderCount(state.tally);
     this.#barriers = new Barriers(
       `${options.id}.${options.boot}`,
@@ -81,7 +83,7 @@ export class RaftOrder implements Engine {
     const raft = new Raft(
       {
         ...raftOptions(id, times, sizes, random, () => store.newest!),
-        offersTo: (voter) => this.#takingOffers.has(voter),
+        offersTo: (voter) => this.#takingOffers.has(voter) && !this.#withheld.includes(voter),
       },
       start,
     );
@@ -136,7 +138,16 @@ export class RaftOrder implements Engine {
     return this.#raft.role === "leader" && this.#raft.log.term(this.#given) === this.#raft.term;
   }
 
+  get unsynced(): Unsynced {
+    return this.#stores;
+  }
+
+  withholdOffers(voters: readonly MemberId[]): void {
+    this.#withheld = voters;
+  }
+
   propose(payload: Payload): void {
+    if (this.#stores.isFull) return;
     this.#raft.propose(this.#raft.role === "leader" ? this.#stamped(payload) : payload);
   }
 
@@ -196,7 +207,8 @@ export class RaftOrder implements Engine {
   }
 
   handOver(to?: readonly MemberId[]): void {
-    const successor = nextLeader(this.#raft, this.#options.id, to);
+    const costOf = (voter: MemberId): number => this.#host!.costAsLeader?.(voter) ?? 0;
+    const successor = nextLeader(this.#raft, costOf, to);
     if (this.#raft.role === "leader" && successor !== undefined)
       this.#raft.transferLeadership(successor);
   }
@@ -267,6 +279,8 @@ export class RaftOrder implements Engine {
 
   #step(message: Message, touched: readonly string[]): void {
     if (message.to !== this.#options.id) return;
+    // Their senders repeat both.
+    if ((message.kind === "propose" || message.kind === "append") && this.#stores.isFull) return;
     const isLeader = this.#raft.role === "leader";
     if (message.kind === "propose" && isLeader) {
       const readable = message.proposals.filter(
@@ -306,10 +320,9 @@ export class RaftOrder implements Engine {
   #perform(ready: Ready): void {
     const { wal, defer, clock } = this.#state;
     for (const message of ready.messages) this.#send(message);
-    const { number, isWritten } = this.#stores.begin(ready);
-    const from = clock.now();
+    const { number, isWritten, begunAt } = this.#stores.begin(ready);
     const stored = (): void => {
-      const ms = clock.now() - from;
+      const ms = clock.now() - begunAt;
       this.syncTimes.note(ms);
       this.#state.tally?.syncs.note(ms);
       if (ms >= slowSyncMs) this.#state.trace?.tell({ kind: "slow-sync", ms: Math.round(ms) });

@@ -23,12 +23,16 @@ export function acknowledgedBy(raft: Raft, member: MemberId, own: MemberId): num
   return Math.min(match, log.committed);
 }
 
-/** The active voter that lacks the fewest entries. */
+/** The active voter with the lowest cost, of those that have caught up if there are any. */
 export function nextLeader(
-  { members: { voters, progress } }: Raft,
-  own: MemberId,
-  among: readonly MemberId[] = [...voters[0]],
+  raft: Raft,
+  costOf: (voter: MemberId) => number,
+  among: readonly MemberId[] = [...raft.members.voters[0]],
 ): MemberId | undefined {
-  const others = among.filter((id) => id !== own && progress.get(id)?.isActive === true);
-  return others.sort((a, b) => progress.get(b)!.match - progress.get(a)!.match)[0];
+  const { progress } = raft.members;
+  const active = among
+    .filter((id) => id !== raft.id && progress.get(id)?.isActive === true)
+    .sort((a, b) => progress.get(b)!.match - progress.get(a)!.match);
+  const caughtUp = active.filter((id) => isCaughtUp(raft, id));
+  return caughtUp.sort((a, b) => costOf(a) - costOf(b))[0] ?? active[0];
 }

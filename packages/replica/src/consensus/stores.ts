@@ -1,28 +1,64 @@
 /**
  * The writes of the log that are in progress, with the messages to send after each.
  *
- * Invariant: they complete in order, whatever the disk does, because an acknowledgement also
- * promises all earlier entries.
+ * Invariants:
+ * - They complete in order, whatever the disk does, because an acknowledgement also promises all
+ *   earlier entries.
+ * - They are bounded, if the owner accepts no entries while `isFull`. Consensus alone does not
+ *   bound them: the others can commit without this member's disk.
  */
 import type { Message, Ready } from "@copse/raft";
+import type { Unsynced } from "../engine.ts";
+import type { Clock } from "../ports.ts";
+
+/** Limits of unsynced payloads, in UTF-16 units, and of writes. */
+const unsyncedUnitsMax = 67_108_864;
+const unsyncedWritesMax = 65_536;
+/** A burst may exceed the limits for this long, so that a working disk costs no proposal. */
+const burstMsMax = 1_000;
 
 interface LogWrite {
   readonly number: number;
   readonly isWritten: boolean;
   readonly messages: readonly Message[];
+  readonly units: number;
+  readonly begunAt: number;
 }
 
-export class Stores {
-  #underWay: LogWrite[] = [];
+export class Stores implements Unsynced {
+  readonly #clock: Pick<Clock, "now">;
+  readonly #underWay: LogWrite[] = [];
+  #units = 0;
+  #answeredAt = 0;
 
-  begin({ number, mustStore, snapshot, messagesAfterStore: messages }: Ready): LogWrite {
-    const store = { number, isWritten: mustStore || snapshot !== null, messages };
+  constructor(clock: Pick<Clock, "now">) {
+    this.#clock = clock;
+  }
+
+  begin({ number, mustStore, snapshot, entries, messagesAfterStore: messages }: Ready): LogWrite {
+    const last = this.#underWay.at(-1);
+    // The next one implies it. Otherwise each heartbeat would add one while the disk hangs.
+    if (last?.isWritten === false && last.messages.length === 0) this.#underWay.pop();
+    const units = entries.reduce((sum, { payload }) => sum + payload.length, 0);
+    const isWritten = mustStore || snapshot !== null;
+    const store = { number, isWritten, messages, units, begunAt: this.#clock.now() };
     this.#underWay.push(store);
+    this.#units += units;
     return store;
   }
 
   get isFirst(): boolean {
     return this.#underWay.length === 1;
+  }
+
+  get stalledMs(): number {
+    const first = this.#underWay[0];
+    return first === undefined ? 0 : this.#clock.now() - Math.max(first.begunAt, this.#answeredAt);
+  }
+
+  get isFull(): boolean {
+    const isOver = this.#units >= unsyncedUnitsMax || this.#underWay.length >= unsyncedWritesMax;
+    return isOver && this.#clock.now() - this.#underWay[0]!.begunAt >= burstMsMax;
   }
 
   /**
@@ -33,6 +69,8 @@ export class Stores {
     for (let first = this.#underWay[0]; first !== undefined; first = this.#underWay[0]) {
       if (first.number > number && first.isWritten) return;
       this.#underWay.shift();
+      this.#units -= first.units;
+      if (first.isWritten) this.#answeredAt = this.#clock.now();
       yield first;
     }
   }

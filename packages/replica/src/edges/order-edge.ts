@@ -55,6 +55,7 @@ export class EdgeOrder implements Engine {
   readonly #options: EdgeOrderOptions;
   readonly #barriers: Barriers;
   readonly syncTimes: SyncTimes = new SyncTimes();
+  readonly unsynced = null;
   readonly unreadable = 0;
   readonly needsSnapshot = false;
   readonly committedAtStart = 0;
@@ -196,6 +197,8 @@ export class EdgeOrder implements Engine {
   change(): void {}
 
   handOver(): void {}
+
+  withholdOffers(): void {}
 
   isCaughtUp(): boolean {
     return false;

@@ -31,6 +31,8 @@ export interface EnsembleOptions {
   readonly founding: FoundingRule;
   /** It announces no newer format of txns, so no member uses one. */
   readonly heldFormat?: number | null;
+  /** True if neither the lead nor clients move because a member is slow. */
+  readonly toleratesSlowMembers?: boolean;
   readonly limits: TreeLimits;
   /** Milliseconds between comparisons of all trees. */
   readonly compareMs: number;
@@ -54,6 +56,6 @@ export interface Consensus {
   readonly lastIndex: number;
   readonly committedAtStart: number;
   change(changes: readonly MemberChange[]): void;
-  /** Hands over to the voter, among these or all, that lacks the fewest entries. */
+  /** Hands over to the voter, among these or all, that would commit fastest. */
   handOver(to?: readonly MemberId[]): void;
 }

@@ -9,6 +9,7 @@ import type { Results } from "@copse/protocol";
 import { configOf, type EnsembleTable, type Tree, type Txn } from "@copse/tree";
 import type { Pressure } from "../connections/budgets.ts";
 import type { Coordinator } from "../order/coordinator.ts";
+import type { Limping } from "../pace/limping.ts";
 import type { EnsembleFacts } from "../peers/edge-message.ts";
 import type { KnownEdges } from "../peers/known-edges.ts";
 import type { PeerFacts } from "../peers/peer-facts.ts";
@@ -33,6 +34,7 @@ export interface EnsembleState {
   readonly founding: Founding;
   readonly upkeep: Upkeep;
   readonly comparison: Comparison;
+  readonly limping: Pick<Limping, "why">;
 }
 
 type ShownOptions = Pick<EnsembleOptions, "member" | "isEdge" | "isLocalEdge" | "outside">;
@@ -86,6 +88,12 @@ export class Ensemble {
     const { member, isLocalEdge = false } = this.#options;
     if (isLocalEdge) return this.#state.consensus.relayed.isDrained;
     return this.#state.tree.ensemble.members.find(({ id }) => id === member)?.isDrained === true;
+  }
+
+  /** Why it sends its clients elsewhere without being drained, or null. */
+  get limping(): string | null {
+    const { consensus, limping } = this.#state;
+    return this.#options.isLocalEdge === true ? (consensus.relayed.limping ?? null) : limping.why;
   }
 
   heard(member: string, messages: readonly PeerMessage[]): void {
@@ -177,7 +185,7 @@ export class Ensemble {
     if (isEdge || outside !== undefined) return asOf;
     if (coordinator.isHere) return now;
     const peer = peers.linked.get(coordinator.member ?? "");
-    return peer === undefined ? null : (peer.heardAt - (peer.rttUs ?? 0)) / 1_000;
+    return peer === undefined ? null : (peer.heardAt - (peer.recentRttsUs.at(-1) ?? 0)) / 1_000;
   }
 
   #hasReport(coordinator: string): boolean {
@@ -206,6 +214,7 @@ export class Ensemble {
       up: Object.fromEntries(up),
       isPressed,
       isDrained: this.isDrained,
+      ...(this.limping === null ? {} : { limping: this.limping }),
       isRemoved: this.isRemoved,
       waitsFor: this.waitsFor,
     };

@@ -3,10 +3,12 @@
  *
  * Invariant: a member's status is removed with its link.
  */
+import type { MemberPace } from "@copse/protocol";
 import type { Tree } from "@copse/tree";
 import type { Pressure } from "../connections/budgets.ts";
 import type { Coordinator } from "../order/coordinator.ts";
 import type { StateTime } from "../order/state-time.ts";
+import { samplesKept } from "../pace/pace.ts";
 import type { Peer, PeerFacts } from "../peers/peer-facts.ts";
 import type { PeerMessage } from "../peers/peer-message.ts";
 import type { Clock } from "../ports.ts";
@@ -31,6 +33,10 @@ const none: ReadonlySet<string> = new Set();
 export class Peers {
   readonly #state: PeersState;
   readonly #linked: Map<string, Peer> = new Map();
+  /** For this member's status; null without a log. */
+  ownPace: MemberPace | null = null;
+  /** The state's time of the newest hand-over by speed, disk or operator. Statuses spread it. */
+  handedOverAt = 0;
 
   constructor(state: PeersState) {
     this.#state = state;
@@ -49,7 +55,8 @@ export class Peers {
       heardAt: 0,
       isPressed: false,
       lost: none,
-      rttUs: null,
+      recentRttsUs: [],
+      pace: null,
     });
     this.#state.time.learn(facts.time);
   }
@@ -58,15 +65,18 @@ export class Peers {
     this.#linked.delete(member);
   }
 
-  receive(member: string, { zxid, time, sent, echo, heldUs, isPressed, lost }: Status): void {
+  receive(member: string, status: Status): void {
+    const { zxid, time, sent, echo, heldUs, isPressed, lost, pace = null } = status;
+    this.handedOverAt = Math.max(this.handedOverAt, status.handedOverAt ?? 0);
     if (member === this.#state.coordinator.member) this.#state.time.follow(time);
     else this.#state.time.learn(time);
     const peer = this.#linked.get(member);
     if (peer === undefined) return;
     const now = this.#nowUs;
     const lostSessions = lost === undefined ? none : new Set(lost);
-    Object.assign(peer, { zxid, sent, heardAt: now, isPressed, lost: lostSessions });
-    if (echo > 0 && echo <= now - heldUs) peer.rttUs = now - echo - heldUs;
+    Object.assign(peer, { zxid, sent, heardAt: now, isPressed, lost: lostSessions, pace });
+    if (echo > 0 && echo <= now - heldUs) peer.recentRttsUs.push(now - echo - heldUs);
+    if (peer.recentRttsUs.length > samplesKept) peer.recentRttsUs.shift();
   }
 
   statusFor(member: string): Status {
@@ -85,6 +95,7 @@ export class Peers {
       sent: now,
       ...echo,
       isPressed,
+      ...(this.ownPace === null ? {} : { pace: this.ownPace, handedOverAt: this.handedOverAt }),
       ...(lost.size === 0 ? {} : { lost: [...lost].slice(0, lostMax) }),
     };
   }
@@ -92,7 +103,9 @@ export class Peers {
   /** Milliseconds by member. */
   get roundTripsMs(): ReadonlyMap<string, number> {
     return new Map(
-      [...this.#linked].flatMap(([id, { rttUs }]) => (rttUs === null ? [] : [[id, rttUs / 1_000]])),
+      [...this.#linked].flatMap(([id, { recentRttsUs }]) =>
+        recentRttsUs.slice(-1).map((us) => [id, us / 1_000]),
+      ),
     );
   }
 

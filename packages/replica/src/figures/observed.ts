@@ -2,6 +2,7 @@
 import type { MemberSample, MemberStats } from "@copse/protocol";
 import type { Engine } from "../engine.ts";
 import type { Coordinator } from "../order/coordinator.ts";
+import type { Paces } from "../pace/paces.ts";
 import type { Clock } from "../ports.ts";
 import { FigureHistory, sampleEveryMs } from "./figure-history.ts";
 import { type FigureSources, type Figures, figuresOf, statsOf } from "./figures.ts";
@@ -14,6 +15,8 @@ export interface ObservedState {
   readonly order: Pick<Engine, "committed" | "lastIndex" | "syncTimes" | "relayed">;
   readonly member: string;
   readonly coordinator: Coordinator;
+  readonly paces: Pick<Paces, "shown">;
+  readonly ensemble: { readonly limping: string | null };
   readonly roster: { readonly role: string };
 }
 
@@ -56,7 +59,14 @@ export class Observations {
       syncMsP99: order.syncTimes.p99(),
     });
     const follows = order.relayed.stats;
-    return follows === null ? stats : { ...stats, follows };
+    const paces = this.#state.paces.shown;
+    const { limping } = this.#state.ensemble;
+    return {
+      ...stats,
+      ...(paces.length === 0 ? {} : { paces }),
+      ...(limping === null ? {} : { limping }),
+      ...(follows === null ? {} : { follows }),
+    };
   }
 
   get figures(): Figures {

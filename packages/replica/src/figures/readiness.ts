@@ -26,9 +26,9 @@ export interface ReadinessState {
   readonly order: Pick<Engine, "committed">;
   readonly coordinator: Pick<Coordinator, "member">;
   readonly roster: Pick<Roster, "cluster">;
-  readonly ensemble: Pick<Ensemble, "isRemoved" | "isDrained" | "waitsFor" | "lag" | "reportedAt">;
+  readonly ensemble: Pick<Ensemble, "isRemoved" | "waitsFor" | "lag" | "reportedAt">;
   readonly migration: Pick<EngineMove, "hasLeft">;
-  readonly availability: Pick<Availability, "removed" | "drained">;
+  readonly availability: Pick<Availability, "removed" | "draining">;
   readonly observed: Pick<Observations, "stalledMs">;
 }
 
@@ -64,12 +64,12 @@ export class Readiness {
   get checks(): readonly Check[] {
     const { ensemble, availability, observed } = this.#state;
     const { isServing, behindMs } = this;
-    const { isRemoved, isDrained, waitsFor } = ensemble;
+    const { isRemoved, waitsFor } = ensemble;
     const isStalled = observed.stalledMs > stalledMsMax;
     const stalled = isStalled ? "no write was confirmed for a while" : null;
     return [
       { name: "membership", why: isRemoved ? (waitsFor ?? availability.removed.message) : null },
-      { name: "draining", why: isDrained ? availability.drained.message : null },
+      { name: "draining", why: availability.draining?.message ?? null },
       { name: "quorum", why: isServing ? null : (waitsFor ?? "no quorum") },
       { name: "lag", why: behindMs > behindMsMax ? behindText(behindMs) : null },
       { name: "writes", why: (isServing ? waitsFor : null) ?? stalled },

@@ -59,6 +59,8 @@ export interface EnsembleFacts {
   /** The disk or heap that stores writes is nearly full. */
   readonly isPressed: boolean;
   readonly isDrained: boolean;
+  /** Why the feeder sends its clients elsewhere without being drained. */
+  readonly limping?: string;
   readonly isRemoved: boolean;
   /** Milliseconds for which the feeder's writes have been unconfirmed. */
   readonly stalledMs: number;
@@ -171,6 +173,7 @@ function decodeRelayed(head: MessageHead): EnsembleFacts {
     up: Object.fromEntries(zxids),
     isPressed: head["isPressed"] === true,
     isDrained: head["isDrained"] === true,
+    ...(head["limping"] === undefined ? {} : { limping: text(head["limping"]) }),
     isRemoved: head["isRemoved"] === true,
     stalledMs: count(stalledMs),
     waitsFor: waitsFor === null ? null : text(waitsFor),

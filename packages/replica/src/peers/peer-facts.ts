@@ -1,6 +1,6 @@
 /** The facts that members exchange when they connect, and the reasons to refuse a link. */
 
-import type { EngineName } from "@copse/protocol";
+import type { EngineName, MemberPace } from "@copse/protocol";
 import type { MemberRow } from "@copse/tree";
 
 export interface PeerFacts {
@@ -80,7 +80,10 @@ export interface Peer {
   isPressed: boolean;
   /** Sessions that it served last, without a connection now. */
   lost: ReadonlySet<string>;
-  rttUs: number | null;
+  /** The newest round trips, oldest first. */
+  readonly recentRttsUs: number[];
+  /** Null before its first status, and for an older build. */
+  pace: MemberPace | null;
 }
 
 /** Refuses a member that the table lacks, or has with another directory. */

@@ -5,6 +5,7 @@
  * The decoder checks every field: peers are authenticated, but their build may have errors.
  */
 
+import type { MemberPace } from "@copse/protocol";
 import {
   type Configuration,
   type Entry,
@@ -15,6 +16,7 @@ import {
   type Proposal,
   payloadText,
 } from "@copse/raft";
+import { decodePace } from "../pace/pace.ts";
 import {
   decodeEdgeMessage,
   type EdgeMessage,
@@ -82,6 +84,9 @@ export type PeerMessage =
       readonly isPressed: boolean;
       /** Sessions that it served last, without a connection now. */
       readonly lost?: readonly string[];
+      readonly pace?: MemberPace;
+      /** The state's time of the newest hand-over that it knows of. */
+      readonly handedOverAt?: number;
     };
 
 export function encodePeerMessages(messages: readonly PeerMessage[]): string {
@@ -192,6 +197,10 @@ function decode(head: MessageHead, nextLines: NextLines): PeerMessage {
         echo: count(head["echo"] ?? 0),
         heldUs: count(head["heldUs"] ?? 0),
         isPressed: head["isPressed"] === true,
+        ...(head["pace"] === undefined ? {} : { pace: decodePace(head["pace"]) }),
+        ...(head["handedOverAt"] === undefined
+          ? {}
+          : { handedOverAt: count(head["handedOverAt"]) }),
         ...(head["lost"] === undefined ? {} : { lost: list(head["lost"]).map(text) }),
       };
     case "survey":

@@ -28,7 +28,7 @@ export interface AvailabilityState {
   readonly coordinator: Coordinator;
   readonly proposals: Pick<Proposals, "forget">;
   readonly connections: Iterable<Connection>;
-  readonly ensemble: Pick<Ensemble, "isRemoved" | "isDrained" | "waitsFor">;
+  readonly ensemble: Pick<Ensemble, "isRemoved" | "isDrained" | "limping" | "waitsFor">;
   readonly migration: Pick<EngineMove, "hasLeft">;
 }
 
@@ -90,10 +90,18 @@ export class Availability {
     if (ensemble.isRemoved)
       return waitsFor === null ? this.removed : refuse("UNAVAILABLE", waitsFor);
     if (ensemble.isDrained) return this.drained;
-    if (!this.isStale || isReadOnly) return null;
+    if (!this.isStale || isReadOnly) return this.draining;
     if (!this.#isOrphaned)
       return refuse("UNAVAILABLE", `this member is ${behindText(this.#behind.ms)}`);
     return waitsFor === null ? noCoordinator : refuse("UNAVAILABLE", `no quorum: ${waitsFor}`);
+  }
+
+  /** Why this member moves its clients to the others, although its state is current. */
+  get draining(): Refusal | null {
+    const { isDrained, limping } = this.#state.ensemble;
+    if (isDrained) return this.drained;
+    if (limping === null) return null;
+    return refuse("UNAVAILABLE", `this member is slow, so connect to another: ${limping}`);
   }
 
   /** Like `refusal`, for a client that connects: it takes a write to open or resume a session. */
@@ -154,7 +162,8 @@ export class Availability {
     this.#reportStall();
     const why = this.refusal(false);
     if (why === null) return this.#refresh();
-    let most = why === this.drained ? drainedAtOnce : Number.POSITIVE_INFINITY;
+    const isDraining = why.message === this.draining?.message;
+    let most = isDraining ? drainedAtOnce : Number.POSITIVE_INFINITY;
     const { zxid } = this.#state.tree;
     for (const connection of this.#state.connections) {
       // Admission refuses a connect, because only that reply has the cluster's id.
@@ -169,6 +178,6 @@ export class Availability {
         refusal.message,
       );
     }
-    if (why !== this.drained) this.#state.proposals.forget();
+    if (!isDraining) this.#state.proposals.forget();
   }
 }

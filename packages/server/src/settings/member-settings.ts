@@ -47,6 +47,7 @@ export function memberSettings(
     compareMs,
     lostSessionMs: config.lostSessionMs,
     heldFormat: config.heldFormat,
+    toleratesSlowMembers: config.toleratesSlowMembers,
     migrator: config.migrator,
     historyBytes,
     snapshotLogBytes,

@@ -201,6 +201,14 @@ export const settingTable = {
     field: "isJoining",
     isOf: "member",
   },
+  tolerateSlowMembers: {
+    group: "ensemble",
+    kind: "flag",
+    words:
+      "don't move leadership or clients away from a member with slow links. Set it on all members",
+    field: "toleratesSlowMembers",
+    isOf: "member",
+  },
   holdFormat: {
     group: "ensemble",
     kind: "number",
