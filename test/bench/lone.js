@@ -10,7 +10,7 @@ const count = 2_000;
 const warmingCount = 10_000;
 const median = (times) => times.toSorted((one, other) => one - other)[times.length >> 1];
 
-async function leads(system, port) {
+export async function leads(system, port) {
   if (system === "zookeeper") return (await statusOf(port)).includes("Mode: leader");
   if (system === "etcd")
     return /^etcd_server_is_leader 1/m.test(

@@ -17,6 +17,7 @@ import { runCores } from "./cores.js";
 import { linesOfCrowds, measureCrowds, pagesMax } from "./crowd.js";
 import { buildEarlier } from "./earlier-build.js";
 import { compareEqualWork } from "./equal-work.js";
+import { measureFollowers } from "./followers.js";
 import { measureHandOvers } from "./hand-overs.js";
 import { measureLoneWrites } from "./lone.js";
 import { runNats } from "./nats.js";
@@ -35,6 +36,7 @@ import {
 } from "./systems.js";
 import { runWire } from "./wire.js";
 import { measureJobs, measureLocks } from "./workers.js";
+import { loopback, zones } from "./zones.js";
 
 const here = dirname(fileURLToPath(import.meta.url));
 const root = join(here, "../..");
@@ -43,7 +45,10 @@ const given = process.argv.slice(2);
 const isQuick = given.includes("--quick");
 const isAlone = given.includes("--alone");
 const after = (flag) => (given.includes(flag) ? given[given.indexOf(flag) + 1] : undefined);
-const only = after("--only")?.split(",") ?? null;
+const isInZones = given.includes("--zones");
+if (isInZones && given.includes("--only"))
+  throw new Error("--zones delays only the rows of `followers`, so it takes no --only");
+const only = isInZones ? ["followers"] : (after("--only")?.split(",") ?? null);
 const transport = after("--transport") ?? "ws";
 const seconds = Number(after("--seconds") ?? (isQuick ? 0.5 : 5));
 /** Seconds of load before the measurement, because a JVM must compile its code first. */
@@ -209,6 +214,19 @@ for (const [name, measure] of Object.entries({
     ...rivals,
   });
   printTable(report[name]);
+}
+if (only?.includes("followers") ?? !isQuick) {
+  report.followers = await measureFollowers({
+    builds,
+    hasZooKeeper: peers.includes("zookeeper"),
+    hasRedis: !isAlone && hasRedis(given.includes("--install")),
+    place: isInZones ? zones() : loopback,
+    port: port + 1_300,
+    seconds,
+    warmSeconds,
+    rounds,
+  });
+  printTable(report.followers);
 }
 if (only?.includes("cold") ?? !isQuick) {
   const systems = [...Object.keys(builds), ...peers];

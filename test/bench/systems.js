@@ -9,6 +9,7 @@ import https from "node:https";
 import { createConnection } from "node:net";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { loopback } from "./zones.js";
 
 export const zookeeperJars = ["zookeeper", "zookeeper-jute", "slf4j-nop", "slf4j-api"].map(
   (name) => `/usr/share/java/${name}.jar`,
@@ -39,10 +40,11 @@ export async function startCopse(
   more = [],
   node = [],
   under = [],
+  { env, reach } = loopback,
 ) {
   const ids = Array.from({ length: members }, (_, at) => at + 1);
-  const ports = ids.map((id) => firstPort + id);
-  const peers = ids.map((id) => `${id}=127.0.0.1:${firstPort + 50 + id}`).join(",");
+  const ports = ids.map((id) => reach(firstPort + id));
+  const peers = ids.map((id) => `${id}=127.0.0.1:${reach(firstPort + 50 + id)}`).join(",");
   const children = ids.map((id) => {
     const asMember =
       members === 1
@@ -67,7 +69,7 @@ export async function startCopse(
       ...more,
     ];
     const [program, ...args] = [...under, process.execPath, ...node, command, ...flags];
-    const child = spawn(program, args, { stdio: ["ignore", "pipe", "inherit"] });
+    const child = spawn(program, args, { env, stdio: ["ignore", "pipe", "inherit"] });
     child.stdout.resume();
     return child;
   });
@@ -82,15 +84,16 @@ export async function startCopse(
 }
 
 /** Like `startCopse`. It syncs every write by default. */
-export async function startZooKeeper(members, folder, firstPort) {
+export async function startZooKeeper(members, folder, firstPort, { env, reach } = loopback) {
   const ids = Array.from({ length: members }, (_, at) => at + 1);
-  const ports = ids.map((id) => firstPort + id);
+  const ports = ids.map((id) => reach(firstPort + id));
   const children = ids.map((id) => {
     const data = join(folder, String(id));
     mkdirSync(data, { recursive: true });
     writeFileSync(join(data, "myid"), String(id));
+    const peerPort = (one) => (one === id ? firstPort + 30 + one : reach(firstPort + 30 + one));
     const servers = ids.map(
-      (one) => `server.${one}=127.0.0.1:${firstPort + 30 + one}:${firstPort + 60 + one}`,
+      (one) => `server.${one}=127.0.0.1:${peerPort(one)}:${firstPort + 60 + one}`,
     );
     const settings = [
       `dataDir=${data}`,
@@ -107,6 +110,7 @@ export async function startZooKeeper(members, folder, firstPort) {
     writeFileSync(join(data, "zoo.cfg"), `${settings.join("\n")}\n`);
     const main = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
     return spawn("java", ["-Xmx2g", "-cp", zookeeperJars.join(":"), main, join(data, "zoo.cfg")], {
+      env,
       stdio: "ignore",
     });
   });
@@ -151,7 +155,7 @@ export function hasRedis(install) {
 }
 
 /** Independent servers, as redlock needs them. Each syncs every write. */
-export function startRedis(count, folder, firstPort) {
+export async function startRedis(count, folder, firstPort, { env, reach } = loopback) {
   const ports = Array.from({ length: count }, (_, at) => firstPort + at + 1);
   const children = ports.map((port) => {
     const settings = {
@@ -164,9 +168,9 @@ export function startRedis(count, folder, firstPort) {
       save: "",
     };
     const flags = Object.entries(settings).flatMap(([name, value]) => [`--${name}`, String(value)]);
-    return spawn("redis-server", flags, { stdio: "ignore" });
+    return spawn("redis-server", flags, { env, stdio: "ignore" });
   });
-  return running(children, ports, accepts);
+  return { ...(await running(children, ports, accepts)), ports: ports.map(reach) };
 }
 
 export function startBare(firstPort) {

@@ -1,9 +1,10 @@
 /**
- * One client that takes locks or does jobs, with copse or with its rivals on Redis. It runs a round
- * for each message of its parent, so that systems take turns and stay warm.
+ * One client that takes locks or does jobs, with copse or with its rivals. It runs a round for each
+ * message of its parent, so that systems take turns and stay warm.
  */
 import { createRequire } from "node:module";
 import { peerLibraries } from "../support/peer-libraries.js";
+import { zooKeeperSession } from "./zookeeper-session.js";
 
 const { kind, ports, command } = JSON.parse(process.argv[2]);
 // Each build of the hub is measured with its own client.
@@ -15,9 +16,44 @@ const data = "x".repeat(100);
 let keys = 0;
 const newKey = () => `/locks/${kind}-${keys++}`;
 const hub = () => connect(`ws://127.0.0.1:${ports[0]}`);
+const lockOnce = (copse) => withLock(copse, "/lock", { waitMs: 30_000 }, async () => {});
+/** One for each loop, at the first two servers. */
+const contenders = (open) => Promise.all(Array.from({ length: 9 }, (_, at) => open(ports[at % 2])));
 
 /** Each returns the work of one operation, or of a whole round. */
 const kinds = {
+  async set() {
+    const copse = await hub();
+    return repeated(() => copse.set("/", data));
+  },
+  async "ZooKeeper's set"() {
+    const { call } = await zooKeeperSession(ports[0]);
+    return repeated(() => call("setData", "/", Buffer.from(data), -1));
+  },
+  async oneLock() {
+    const clients = await contenders((port) => connect(`ws://127.0.0.1:${port}`));
+    return repeated((loop) => lockOnce(clients[loop]));
+  },
+  async "ZooKeeper's lock"() {
+    const sessions = await contenders(zooKeeperSession);
+    await sessions[0].call("mkdirp", "/lock");
+    return repeated((loop) => sessions[loop].lockAndRelease("/lock"));
+  },
+  async visit() {
+    return repeated(async () => {
+      const copse = await hub();
+      await lockOnce(copse);
+      await copse.close();
+    });
+  },
+  async "ZooKeeper's visit"() {
+    await (await zooKeeperSession(ports[0])).call("mkdirp", "/lock");
+    return repeated(async () => {
+      const session = await zooKeeperSession(ports[0]);
+      await session.lockAndRelease("/lock");
+      await session.close();
+    });
+  },
   async withLock() {
     const copse = await hub();
     await copse.create("/locks").catch(() => {});
@@ -73,8 +109,8 @@ function repeated(work) {
   return async (loops, seconds) => {
     const until = performance.now() + seconds * 1_000;
     let count = 0;
-    const loop = async () => {
-      for (; performance.now() < until; count++) await work();
+    const loop = async (_, at) => {
+      for (; performance.now() < until; count++) await work(at);
     };
     await Promise.all(Array.from({ length: loops }, loop));
     return count;

@@ -36,7 +36,7 @@ async function startLoad(kind, { ports, pids, command }) {
 }
 
 /** Returns each load's median round for each number of loops. Rounds alternate between loads. */
-async function compare(loads, loopCounts, { seconds, warmSeconds, rounds }) {
+export async function compare(loads, loopCounts, { seconds, warmSeconds, rounds }) {
   const running = await Promise.all(loads.map(([kind, servers]) => startLoad(kind, servers)));
   for (const { run } of running) await run(loopCounts.at(-1), warmSeconds);
   const medians = running.map(() => []);

@@ -6,7 +6,13 @@ import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 
-const packages = ["redlock@5.0.0-beta.2", "ioredis@5.11.1", "bullmq@6.9.0", "pg@8.23.1"];
+const packages = [
+  "redlock@5.0.0-beta.2",
+  "ioredis@5.11.1",
+  "bullmq@6.9.0",
+  "pg@8.23.1",
+  "node-zookeeper-client@1.1.3",
+];
 const folder = join(import.meta.dirname, "../.artifacts/peer-libraries");
 
 /** Returns a `require` that finds them. */
