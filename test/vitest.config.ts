@@ -8,10 +8,16 @@ import { defineConfig } from "vitest/config";
 import { Progress } from "./support/progress.ts";
 
 const root = join(import.meta.dirname, "..");
-/** Node loads built packages itself, which is quicker. Errors have the lines of the sources. */
+/** Node loads built packages itself, which is quicker. But coverage is exact only for sources. */
+const fileOf = (name: string): string =>
+  join(
+    root,
+    "packages/$1",
+    process.argv.includes("--coverage") ? `src/${name}.ts` : `dist/${name}.js`,
+  );
 const alias = [
-  { find: /^@copse\/([a-z]+)$/, replacement: join(root, "packages/$1/dist/index.js") },
-  { find: /^@copse\/([a-z]+)\/([a-z-]+)$/, replacement: join(root, "packages/$1/dist/$2.js") },
+  { find: /^@copse\/([a-z]+)$/, replacement: fileOf("index") },
+  { find: /^@copse\/([a-z]+)\/([a-z-]+)$/, replacement: fileOf("$2") },
   { find: /^#web-socket$/, replacement: join(root, "packages/client/src/web-socket-node.ts") },
 ];
 
@@ -77,6 +83,12 @@ export default defineConfig({
     // One more than there are cores, because many tests wait for a real process.
     maxWorkers: Math.min(availableParallelism() + 1, 11),
     reporters: [...(isBrief ? [] : ["default" as const]), new Progress(isBrief), ...json],
+    coverage: {
+      include: ["packages/*/src/**/*.ts"],
+      reporter: ["text-summary", "html", "json"],
+      reportsDirectory: join(root, "test/.artifacts/coverage"),
+      reportOnFailure: true,
+    },
     projects:
       tier === "quick"
         ? [project("quick", quick)]

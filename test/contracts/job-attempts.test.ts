@@ -192,6 +192,22 @@ describe("J6: after crashes", () => {
     },
   );
 
+  it("a good job of 12 s succeeds if a job that crashes arrives during each of its attempts", async () => {
+    const { rig, queue, failed, supervise } = await queueOf(
+      ["good"],
+      { concurrency: 8 },
+      async (job, process) => {
+        await rig.sleep(100);
+        if (job.data === "bad") return process.kill();
+        if (job.attempt <= 5) await queue.put("bad");
+        await rig.sleep(12_000);
+      },
+    );
+    await supervise(240_000);
+    expect(await queue.size()).toBe(0);
+    expect((await failed()).map(({ name }) => name)).not.toContain("job-0000000000");
+  });
+
   it("only the guilty job fails on a hub that is held at format 16, and has no notes", async () => {
     const hub = await startHub({ heldFormat: 16 });
     const copse = await connect(hub.url);

@@ -150,10 +150,14 @@ it("D2: takes the method, headers, body and signal of a Request", async () => {
 
 it("D2: a timeout ends a stalled body, also after a garbage collection", async () => {
   setFlagsFromString("--expose-gc");
-  const { pay } = await serviceOf((_, response) => response.write("more"));
+  const { hub, pay } = await serviceOf((_, response) => response.write("more"));
   const collecting = setInterval(runInNewContext("gc"), 400);
   onTestFinished(() => clearInterval(collecting));
-  const body = pay.fetch("/", { signal: AbortSignal.timeout(1_000) }).then((one) => one.text());
+  const body = pay.fetch("/", { signal: AbortSignal.timeout(1_000) }).then(async (one) => {
+    // The simulated clock holds a cancelled timer, and with it the signal, until its time.
+    await hub.advance(5_000);
+    return one.text();
+  });
   await expect(body).rejects.toThrow(/aborted/);
 });
 
