@@ -8,12 +8,22 @@ import { command, freePort, killAll, Process, root } from "../support/processes.
 afterEach(killAll);
 
 const appOf = (version: number): string => `
+  import { once } from "node:events";
   import { connect } from "${root}/packages/client/dist/index.js";
   import { schedule } from "${root}/packages/recipes/dist/cron.js";
+  import { own } from "${root}/packages/recipes/dist/own.js";
   const copse = await connect(process.env.COPSE_URL);
-  schedule(copse, "/cron", "* * * * * *", () => console.log("cron ${version}"));`;
+  schedule(copse, "/cron", "* * * * * *", () => console.log("cron ${version}"));
+  schedule(copse, "/slow", "* * * * * *", ({ signal }) => {
+    console.log("slow ${version}");
+    return once(signal, "abort");
+  });
+  own(copse, "/bots", { partitions: 1 }, (_key, { signal }) => {
+    console.log("own ${version}");
+    return once(signal, "abort");
+  });`;
 
-it("a cron job runs within three seconds of each save, and of a new start", async () => {
+it("cron and own run within three seconds of each save, and of a new start", async () => {
   const cwd = temporaryFolder("watched");
   const args = [
     command,
@@ -28,7 +38,7 @@ it("a cron job runs within three seconds of each save, and of a new start", asyn
   const save = (version: number): void => writeFileSync(join(cwd, "app.mjs"), appOf(version));
   save(0);
   let dev = new Process(process.execPath, args, { cwd });
-  const times = { cron: [] as number[] };
+  const times = { cron: [] as number[], slow: [] as number[], own: [] as number[] };
   const measure = async (version: number): Promise<void> => {
     await dev.printed(/serves/);
     const begunAt = performance.now();
@@ -49,4 +59,6 @@ it("a cron job runs within three seconds of each save, and of a new start", asyn
   await measure(5);
   console.log(`ms after the start, five saves and a new start: ${JSON.stringify(times)}`);
   expect(Math.max(...times.cron)).toBeLessThan(3_000);
+  expect(Math.max(...times.slow)).toBeLessThan(3_000);
+  expect(Math.max(...times.own)).toBeLessThan(3_000);
 });

@@ -31,6 +31,7 @@ import { Backoff, backoffMs } from "./waiting/backoff.ts";
 import { awaitCallback } from "./waiting/callback.ts";
 import { campaign } from "./waiting/campaign.ts";
 import { beforeClose } from "./waiting/closing.ts";
+import { isDevelopmentHub } from "./waiting/development.ts";
 import type { Extendable, TimedArgument, WithHold } from "./waiting/handle.ts";
 import { heeded } from "./waiting/heeded.ts";
 import { whileNone } from "./waiting/joined.ts";
@@ -231,6 +232,7 @@ class Scheduler implements Schedule {
   /** The delay counts from the stored start of the last attempt, so it outlasts a restart. */
   async #pace(last: CronState, signal: AbortSignal): Promise<void> {
     if (last.begun === last.ended || last.attempt < 2 || this.#options.missed === "skip") return;
+    if (await isDevelopmentHub(this.#copse, signal)) return;
     const { clock } = this.#copse;
     const delayMs = backoffMs(repeatMs, last.attempt - 1, repeatMsMax);
     const leftMs = delayMs - Math.max(0, wallNow(clock) - timeIn(last.attempted));

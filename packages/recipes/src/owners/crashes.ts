@@ -10,6 +10,7 @@
 import { type Copse, CopseError, isCopseError } from "@copse/client";
 import { hashOf } from "../layouts.ts";
 import { backoffMs } from "../waiting/backoff.ts";
+import { isDevelopmentHub } from "../waiting/development.ts";
 import { onAbort, whileNone } from "../waiting/joined.ts";
 import { ignoreFailure, vanished } from "../waiting/own-znode.ts";
 import { createOwned, type OwnedOptions } from "../waiting/owned.ts";
@@ -56,7 +57,7 @@ export class CrashMarks {
     let crashes =
       mark === undefined ? 0 : /^[1-9]\d?$/.test(mark.data ?? "") ? Number(mark.data) : 1;
     if (crashes === 0 && copse.clock.now() >= this.#waryUntil) return;
-    if (crashes > 0) {
+    if (crashes > 0 && !(await isDevelopmentHub(copse, owned))) {
       const ms = this.#delayMs(crashes, mark!.stat.mtime, hashOf(`${key} ${token}`) / 2 ** 32);
       const why = `${crashes} workers in a row crashed soon after starting the key ${key}; it starts again in ${ms} ms`;
       if (crashes > 1) blame(new CopseError("THROTTLED", why, { path }));
