@@ -315,8 +315,12 @@ it("two follows set up a new nginx, whose check needs both files", async () => {
   };
   const first = await follow("cart");
   await first.printed(/the check failed/);
+  const reported = async () =>
+    JSON.parse((await run("admin", "subscribers", "/services/cart", "-o", "json")).out);
+  expect(await reported()).toMatchObject({ total: 1, rejected: 1 });
   await (await follow("search")).printed(/updated/);
   await first.printed(/updated/);
+  expect(await reported()).toMatchObject({ total: 1, current: 1 });
   for (const name of names) expect(textOf(`${name}.servers`)).toBe("server 127.0.0.1:8000;\n");
 });
 

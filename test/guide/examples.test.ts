@@ -161,7 +161,7 @@ describe("the examples in the comments", () => {
     const testing = await import("@copse/testing");
     const subpaths = await Promise.all(
       sources
-        .filter(({ module }) => module.split("/").length === 3)
+        .filter(({ module }) => module.split("/").length === 3 && !module.endsWith("/internal"))
         .map(({ module }) => import(module) as Promise<object>),
     );
     const classes: object[] = [testing.TestEnsemble.prototype];

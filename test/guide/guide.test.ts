@@ -13,6 +13,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Block, blocksIn, identityFile, pastedFrom } from "../support/guide-code.ts";
 import { startHub, temporaryFolder } from "../support/hub.ts";
 import { copse, copseWith, freePort, killAll, Process, root, serve } from "../support/processes.ts";
+import { recipeModules } from "../support/recipe-modules.ts";
 import { long } from "../support/sizes.ts";
 
 const docs = join(root, "apps/docs");
@@ -123,15 +124,12 @@ describe("the guide", () => {
   });
 
   it("has a part for each recipe, with its promise, its failures and its token", () => {
-    const { exports } = JSON.parse(
-      readFileSync(join(root, "packages/recipes/package.json"), "utf8"),
-    ) as { exports: object };
     const parts = pages
       .filter((page) => page.startsWith("recipes/") && page !== "recipes/failures.md")
       .flatMap((page) =>
         textOf(page).split(/^(?=## (?!Guarantees|Failures|Token|How|Cost|A worker))/m),
       );
-    for (const path of Object.keys(exports)) {
+    for (const path of recipeModules) {
       const part = parts.find((text) => text.includes(`"copse/recipes/${path.slice(2)}"`)) ?? "";
       for (const wanted of [/^##+ Failures$/m, /^##+ Guarantees$/m, /oken/])
         expect([path, wanted, wanted.test(part)]).toEqual([path, wanted, true]);
@@ -147,11 +145,8 @@ describe("the guide", () => {
     const shown = new Set(code.match(/[A-Za-z]+/g));
     const client = await import("@copse/client");
     const testing = await import("@copse/testing");
-    const { exports } = JSON.parse(
-      readFileSync(join(root, "packages/recipes/package.json"), "utf8"),
-    ) as { exports: object };
     const recipes = await Promise.all(
-      Object.keys(exports).map(
+      recipeModules.map(
         (path) => import(join(root, "packages/recipes/src", `${path.slice(2)}.ts`)),
       ),
     );

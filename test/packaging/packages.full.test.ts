@@ -2,6 +2,7 @@
  * The published packages work in an empty folder, in each version of Node and in a page without a
  * bundler.
  */
+
 import { spawnSync } from "node:child_process";
 import {
   cpSync,
@@ -28,6 +29,7 @@ import { startHub, temporaryFolder } from "../support/hub.ts";
 import { serveFolder, serveModulePage } from "../support/module-page.ts";
 import { checksInSuite, installPacks, packInto } from "../support/packs.ts";
 import { freePort, killAll, Process, root, type ServedHub } from "../support/processes.ts";
+import { recipeModules } from "../support/recipe-modules.ts";
 
 const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
 const names = [
@@ -179,15 +181,7 @@ describe("installed in an empty folder", () => {
       "openfeature/web",
       "react",
       "testing",
-    ].concat(
-      Object.keys(
-        (
-          JSON.parse(readFileSync(join(root, "packages/recipes/package.json"), "utf8")) as {
-            exports: object;
-          }
-        ).exports,
-      ).map((path) => `recipes/${path.slice(2)}`),
-    );
+    ].concat(recipeModules.map((path) => `recipes/${path.slice(2)}`));
     writeFileSync(
       join(installed, "all.mts"),
       paths.map((path, at) => `export type * as m${at} from "@copse/${path}";\n`).join(""),
@@ -344,13 +338,7 @@ describe("installed in an empty folder", () => {
 });
 
 describe("the size, minified and gzipped, in bytes", () => {
-  const recipes = Object.keys(
-    (
-      JSON.parse(readFileSync(join(root, "packages/recipes/package.json"), "utf8")) as {
-        exports: object;
-      }
-    ).exports,
-  );
+  const recipes = recipeModules;
   const lines = recipes.map(
     (path, at) => `export * as r${at} from "@copse/recipes/${path.slice(2)}";`,
   );

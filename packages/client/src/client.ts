@@ -13,7 +13,7 @@ import type { Defined, Literal } from "./following/fitting.ts";
 import type { NodeStore } from "./following/live-store.ts";
 import { type NodeDefinition, textNode } from "./following/node-schema.ts";
 import type { QueueNotice } from "./following/queue-notices.ts";
-import { StoreReports } from "./following/reports.ts";
+import { reportsOf, StoreReports } from "./following/reports.ts";
 import {
   type CacheSlot,
   cacheSlot,
@@ -75,6 +75,7 @@ export class Copse extends Operations {
       this.#session.flush();
     };
     const reports = new StoreReports(requestHere);
+    reportsOf.set(this, reports);
     this.#place = { url: String(urls), hasAuth: !!(options.auth || options.token), reports };
     this.#ports = options.ports ?? { ...hostPorts, transport: hostTransport() };
     const later = (run: () => void): void => void this.#pause(1_000).then(run);

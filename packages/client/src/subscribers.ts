@@ -1,9 +1,11 @@
 /** Who has a value, and the rollouts that run (SPEC.md, part Y). */
+
 import type { RejectedValue, RolloutAuthor, ShownSubscribers } from "@copse/protocol";
 import { type CallOptions, resultOf, type WriteOptions } from "./calls/call.ts";
 import { pathOfCanary, rolloutRoot } from "./canaries/names.ts";
 import type { Copse } from "./client.ts";
 import { isCopseError } from "./errors.ts";
+import { reportsOf } from "./following/reports.ts";
 
 export type {
   GroupCounts,
@@ -120,4 +122,25 @@ export async function withdraw(
   options: WriteOptions = {},
 ): Promise<void> {
   await copse.calls.write({ op: "withdraw", path }, options);
+}
+
+/**
+ * Reports to `subscribers` for a program that observes a znode without a store. The report holds
+ * until the returned function is called.
+ * @param use.mzxid of the value that the program has
+ * @param use.rejected why it can't use that value
+ * @example
+ * const { reportUse } = await import("@copse/client/subscribers");
+ * const { stat } = await copse.get("/app");
+ * reportUse(copse, "/app", { mzxid: stat.mzxid, rejected: "the check has failed" })();
+ */
+export function reportUse(
+  copse: Copse,
+  path: string,
+  { mzxid, rejected }: { readonly mzxid: number; readonly rejected?: string | undefined },
+): () => void {
+  const reports = reportsOf.get(copse)!;
+  const stop = reports.add(path, { mzxid: () => mzxid, reason: () => rejected, revert: () => {} });
+  reports.send(path);
+  return stop;
 }

@@ -5,8 +5,11 @@
  * - Only a value that passes the check replaces the file. A missing znode or hub changes nothing.
  * - One update runs at a time, with the newest value, so a burst causes few reloads.
  */
+
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Copse, CopseError, type LiveZnode, reportOutages } from "@copse/client";
+import { reportUse } from "@copse/client/subscribers";
+import { backoffMs, keepObserving } from "@copse/recipes/internal";
 import { type FileCommands, FollowedFile } from "../following/followed-file.ts";
 import { ServiceFile, type ServiceFormat } from "../following/service-file.ts";
 import {
@@ -53,6 +56,9 @@ class FileFollower {
   #news: AbortController = new AbortController();
   #fatal: CopseError | null = null;
   #lastNote = "";
+  #mzxid = 0;
+  /** Of the last update. */
+  #outcome: { readonly content: Buffer; readonly rejected: string | undefined } | null = null;
   #stopReporting: () => void = () => {};
 
   constructor(
@@ -73,26 +79,30 @@ class FileFollower {
   async run(signal: AbortSignal): Promise<void> {
     const outages = reportOutages(this.#copse, "follow", noteError);
     signal.addEventListener("abort", () => this.#news.abort());
-    this.#observe(false);
-    for (let retryMs = 0; !signal.aborted && this.#fatal === null; ) {
-      const isNews = await sleep(retryMs || retryMsMax, false, { signal: this.#news.signal }).catch(
-        () => true,
-      );
-      if (isNews) await sleep(burstMs);
-      this.#news = new AbortController();
-      if (this.#wanted === null || signal.aborted || !(isNews || retryMs > 0 || !this.#file.exists))
-        continue;
-      const isSettled = await this.#update(this.#wanted);
-      retryMs = isSettled ? 0 : Math.min(2 * retryMs || retryMsFirst, retryMsMax);
+    this.#observe();
+    let failures = 0;
+    while (!signal.aborted && this.#fatal === null) {
+      const pauseMs = failures > 0 ? backoffMs(retryMsFirst, failures, retryMsMax) : retryMsMax;
+      const isDue = (await this.#hasNewsWithin(pauseMs)) || failures > 0 || !this.#file.exists;
+      if (!isDue || this.#wanted === null || signal.aborted) continue;
+      failures = (await this.#update(this.#wanted)) ? 0 : failures + 1;
     }
     outages.close();
     if (this.#fatal !== null) throw this.#fatal;
   }
 
+  async #hasNewsWithin(ms: number): Promise<boolean> {
+    const hasNews = await sleep(ms, false, { signal: this.#news.signal }).catch(() => true);
+    if (hasNews) await sleep(burstMs);
+    this.#news = new AbortController();
+    return hasNews;
+  }
+
   /** A refusal at the start is a mistake in the command. A later one may pass. */
-  #observe(hasWorked: boolean): void {
+  #observe(): void {
     const [copse, path] = [this.#copse, this.#path];
-    let [znodes, isStarted]: [ReadonlyMap<string, LiveZnode>, boolean] = [new Map(), hasWorked];
+    let znodes: ReadonlyMap<string, LiveZnode> = new Map();
+    let isStarted = false;
     const refused = (error: CopseError): void => {
       if (isStarted && copse.state !== "closed") return this.#keep(error.message);
       this.#fatal = copse.refusal ?? error;
@@ -102,9 +112,20 @@ class FileFollower {
       if (isHidden || znodes.get(path)?.isDenied)
         return refused(new CopseError("NO_AUTH", "needs the permission to read", { path }));
       isStarted = true;
+      this.#mzxid = znodes.get(path)?.stat.mzxid ?? 0;
       this.#take(znodes);
+      this.#report();
     };
-    copse.observe(
+    // Only a client that follows the znode itself counts as its subscriber.
+    if (this.#service)
+      keepObserving(
+        copse,
+        path,
+        { scope: "node" },
+        { state: () => {}, changes: () => {}, failed: () => {} },
+      );
+    keepObserving(
+      copse,
       path,
       { scope: this.#service ? "children" : "node" },
       {
@@ -113,10 +134,7 @@ class FileFollower {
           look(isHidden);
         },
         changes: () => look(),
-        failed: (error) => {
-          refused(error);
-          if (this.#fatal === null) setTimeout(() => this.#observe(true), retryMsFirst).unref();
-        },
+        failed: refused,
       },
     );
   }
@@ -146,24 +164,20 @@ class FileFollower {
     if (reload === true)
       print(this.#shared.output === "json" ? JSON.stringify({ updated: file }) : `updated ${file}`);
     const reason = [refusal, reload].find((one) => typeof one === "string");
-    this.#report(reason, content);
+    this.#outcome = { content, rejected: reason };
+    this.#report();
     if (reason === undefined) this.#lastNote = "";
     else if (reason === refusal) this.#keep(reason);
     else this.#tell(`${reason}. It is tried again`);
     return reason === undefined;
   }
 
-  /** A store that can't parse its value is how `copse subscribers` learns of a rejection. */
-  #report(reason: string | undefined, content: Buffer): void {
-    const parse = (): null => {
-      if (reason !== undefined && this.#wanted?.equals(content)) throw new Error(reason);
-      return null;
-    };
-    const stop = this.#stopReporting;
-    this.#stopReporting = this.#copse
-      .store({ path: this.#path, parse, format: String })
-      .subscribe(() => {});
-    stop();
+  /** For `copse subscribers`. A value counts as received only after its check and its reload. */
+  #report(): void {
+    if (this.#outcome === null || !this.#wanted?.equals(this.#outcome.content)) return;
+    const use = { mzxid: this.#mzxid, rejected: this.#outcome.rejected };
+    this.#stopReporting();
+    this.#stopReporting = reportUse(this.#copse, this.#path, use);
   }
 
   #keep(why: string): void {

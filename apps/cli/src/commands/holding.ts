@@ -7,6 +7,7 @@ import { addAbortListener } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Copse, isCopseError } from "@copse/client";
 import { election } from "@copse/recipes/election";
+import { backoffMs } from "@copse/recipes/internal";
 import { lock } from "@copse/recipes/lock";
 import { exitCode, HeldError } from "../exit-code.ts";
 import { supervise } from "../supervision.ts";
@@ -65,7 +66,7 @@ export async function campaign(
   const signal = interruptSignal(() => isChildRunning);
   const { data = `${process.pid}`, once = false, restart = false } = options;
   let hasConnected = false;
-  let pauseMs = 0;
+  let failures = 0;
   const lead = async (copse: Copse): Promise<void> => {
     hasConnected = true;
     for await (const term of election(copse, path, { data, signal, onError: noteError })) {
@@ -74,9 +75,9 @@ export async function campaign(
       if (signal.aborted || once || (command.length > 0 && !restart)) return;
       const failure = term.signal.aborted ? undefined : process.exitCode;
       if (restart) process.exitCode = undefined;
-      if (!failure || performance.now() - begunAt > restartMsMax) pauseMs = 0;
+      if (!failure || performance.now() - begunAt > restartMsMax) failures = 0;
       if (!failure) continue;
-      pauseMs = Math.min(2 * pauseMs || restartMsFirst, restartMsMax);
+      const pauseMs = backoffMs(restartMsFirst, ++failures, restartMsMax);
       note(
         `copse: ${command[0]} exited with ${failure}; campaigning again in ${pauseMs / 1_000} s`,
       );

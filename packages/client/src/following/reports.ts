@@ -17,6 +17,9 @@ export interface Rejection {
   readonly error: CopseError;
 }
 
+/** By client, for reporters that are no stores. */
+export const reportsOf: WeakMap<object, StoreReports> = new WeakMap();
+
 export class StoreReports {
   /** The stores that follow their znode now. */
   readonly #stores: Map<Reporter, string> = new Map();
