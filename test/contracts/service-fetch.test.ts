@@ -191,3 +191,8 @@ it("D2: repeats a POST to a machine that accepts no connection", async () => {
   expect(await (await pay.fetch("/", { ...post, zone: "off" })).text()).toBe("good");
   expect(seen).toEqual(["0 POST /api/ order"]);
 });
+
+it("D2: follows no redirect that leaves HTTP", async () => {
+  const { pay } = await serviceOf(status(303, { location: "data:,forged" }));
+  await expect(pay.fetch("/", post)).rejects.toThrow("a redirect must lead to HTTP");
+});

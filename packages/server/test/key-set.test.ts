@@ -1,9 +1,11 @@
 /** An issuer's keys over hours, on a simulated clock and with a real HTTP server. */
+
+import { once } from "node:events";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { exportJWK, generateKeyPair, type JWK } from "jose";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { cooldownMs, RemoteKeySet } from "../src/credentials/key-set.ts";
+import { cooldownMs, discover, RemoteKeySet } from "../src/credentials/key-set.ts";
 
 let server: Server;
 let url: string;
@@ -75,4 +77,16 @@ it("keys rotate: new ones are found by id, withdrawn ones expire, and a wrong al
   // The use of an old key fetches the keys again.
   await set.find(header("two"));
   await expect.poll(async () => (await set.find(header("one")))?.length ?? 0).toBe(0);
+});
+
+it.each([
+  ["names the issuer https://other.example", '{"issuer":"https://other.example"}'],
+  ["is too large", " ".repeat(2_000_000)],
+])("refuses metadata that %s", async (message, body) => {
+  const server = createServer((_request, response) => response.end(body));
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const { port } = server.address() as { port: number };
+  await expect(discover(`http://127.0.0.1:${port}`)).rejects.toThrow(message);
+  await expect(discover(`ftp://127.0.0.1:${port}`)).rejects.toThrow("must use https");
+  server.close().closeAllConnections();
 });
