@@ -25,6 +25,12 @@ interface Source {
   readonly file: string;
 }
 
+/** Files whose functions an entry point exports. */
+const passedOn: Record<string, string> = {
+  "services/entries.ts": "service",
+  "jobs/operations.ts": "work-queue",
+};
+
 function sourcesOf(name: string): Source[] {
   const folder = join(root, "packages", name);
   const { exports } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8")) as {
@@ -36,7 +42,7 @@ function sourcesOf(name: string): Source[] {
   return readdirSync(join(folder, "src"), { recursive: true, encoding: "utf8" })
     .filter((file) => file.endsWith(".ts"))
     .map((file) => {
-      const entry = file === "services/entries.ts" ? "service" : file.replace(".ts", "");
+      const entry = passedOn[file] ?? file.replace(".ts", "");
       const path = own.includes(entry) ? `/${entry}` : "";
       return { module: `@copse/${name}${path}`, file: join(folder, "src", file) };
     });

@@ -116,6 +116,11 @@ class FileFollower {
       this.#take(znodes);
       this.#report();
     };
+    // Fallbacks expire without a change, but not while the hub is unreachable.
+    const refresh = (): void => {
+      if (copse.state === "connected" && znodes.get(path)?.isDenied === false) this.#take(znodes);
+    };
+    if (this.#service) setInterval(refresh, retryMsMax).unref();
     // Only a client that follows the znode itself counts as its subscriber.
     if (this.#service)
       keepObserving(

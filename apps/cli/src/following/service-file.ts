@@ -87,9 +87,13 @@ export class ServiceFile {
   ): readonly ServerEntry[] {
     const now = performance.now();
     // An empty list would help nobody, so fallbacks expire only while an instance runs.
-    const fallbacks = fallbacksAmong(this.#known ?? [], entries, drained)
+    const vanished = fallbacksAmong(this.#known ?? [], entries, drained)
       .map((one) => ({ vanishedAt: now, ...one }))
       .filter(({ vanishedAt }) => running.length === 0 || now - vanishedAt < fallbackKeepMs);
+    // No refused connection tells a file to forget unused fallbacks, so the last drain does.
+    const hasVanishedNow = vanished.some(({ vanishedAt }) => vanishedAt === now);
+    const isDrainedOut = running.length === 0 && !this.#isKeeping && !hasVanishedNow;
+    const fallbacks = isDrainedOut && vanished.length <= entries.length ? [] : vanished;
     this.#known = [...running, ...fallbacks];
     const isKeeping = running.length === 0 && fallbacks.length > 0;
     if (isKeeping && !this.#isKeeping)

@@ -75,8 +75,7 @@ export async function discardJob(copse: Copse, path: string, name: string): Prom
  * @param job its name, or the path that `put` has returned
  * @throws CopseError BAD_ARGUMENTS, NO_AUTH
  * @example
- * const later = await workQueue(copse, "/queues/mail").put("reminder", { delayMs: 60_000 });
- * await cancelJob(copse, "/queues/mail", later);
+ * const wasThere = await cancelJob(copse, "/queues/mail", "job-0000000007");
  */
 export async function cancelJob(copse: Copse, path: string, job: string): Promise<boolean> {
   const name = typeof job !== "string" ? "" : parentOf(job) === `${path}/jobs` ? nameOf(job) : job;
