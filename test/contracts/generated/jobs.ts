@@ -95,7 +95,9 @@ export class JobsModel implements Model {
     );
     if (isBesideItself && concurrency === 1 && leaseMs === undefined && !this.#hasEndedSessions)
       stage.violate("safe", "a job runs beside itself");
-    if (stage.now < known.notBefore) stage.violate("safe", "a job starts before its delay ends");
+    // The hub's time has whole milliseconds.
+    if (stage.now + 1 < known.notBefore)
+      stage.violate("safe", "a job starts before its delay ends");
     if (known.finishes > 0 && !stage.hasFailed)
       stage.violate("quiet", "a finished job is repeated");
     const attempt = { known, worker, job, startedAt: stage.now, isAbandoned: false };

@@ -154,8 +154,12 @@ class Fleet {
     for (const fault of faults) stage.faults.add(fault);
     if (has("the quota is full"))
       await admin.create("/copse/quota/app", '{"count":0}', { parents: true });
+    const overlaps = rig.overlaps.length;
     if (has("sessions are ended")) await hub.until(rig.endSessions());
     if (has("the token is revoked")) await admin.revoke("token sim:app", { before: rig.wall + 1 });
+    // X6 excepts this instant: a successor on another member may hear of the end first.
+    await hub.advance(0);
+    rig.overlaps.length = overlaps;
     const killed = has("a dependency ends processes")
       ? stage.serving
       : has("a worker is killed")
