@@ -114,6 +114,25 @@ it("key rotate and retire reach all members' folders, and token list tells the r
   ).toEqual([]);
 });
 
+it("key rotate and retire name neither a removed member nor the folder that was replaced", async () => {
+  const folder = join(second, "..");
+  expect((await onFolder("member", "remove", "2")).code).toBe(0);
+  const { out } = await onFolder("key", "rotate");
+  expect(out.match(/to member \d/g)).toEqual(["to member 1"]);
+
+  const add = ["member", "add", "2", "--observer", "--peer", await address(), "-o", "json"];
+  const replacement = JSON.parse((await onFolder(...add)).out).folder;
+  expect(replacement).not.toBe(folder);
+  const folders = async (verb: string) =>
+    JSON.parse((await onFolder("key", verb, "-o", "json")).out).folders;
+  expect(await folders("retire")).toEqual([top, replacement]);
+
+  expect((await onFolder("member", "remove", "2")).code).toBe(0);
+  expect(await folders("rotate")).toEqual([top]);
+  await onFolder(...add);
+  expect(await folders("rotate")).toEqual([top, replacement]);
+});
+
 it("a hub beside the folder is none of its members", async () => {
   const parent = temporaryFolder("beside");
   for (const name of ["production", "staging"]) {

@@ -8,6 +8,7 @@ import { existsSync, rmSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { UsageError } from "../exit-code.ts";
 import { newSecret, pathWithin } from "../setup/hub-folder.ts";
+import { currentMembers, currentPeerIds } from "../setup/removed-members.ts";
 import { recordedTokens } from "../setup/token-record.ts";
 import {
   completeGitignore,
@@ -22,6 +23,7 @@ import { note, print, printAll, type SharedFlags, shellWord } from "../terminal.
 
 export function rotateKey(config: string, { output }: SharedFlags): void {
   const hub = new WrittenHub(config);
+  const folders = foldersOf(hub);
   const taken = hub.members.flatMap((member) =>
     hub.keysOf(member).map(({ file }) => basename(file)),
   );
@@ -39,7 +41,7 @@ export function rotateKey(config: string, { output }: SharedFlags): void {
       ownIssuerIn(content).keys.secretFiles.unshift(name),
     );
   }
-  if (output === "json") return print(JSON.stringify({ added: name, folders: foldersOf(hub) }));
+  if (output === "json") return print(JSON.stringify({ added: name, folders }));
   printAll([
     `Added the key ${name}. It signs all new tokens, and the old tokens still work.`,
     "",
@@ -53,6 +55,7 @@ export function rotateKey(config: string, { output }: SharedFlags): void {
 
 export function retireKeys(config: string, { output }: SharedFlags): void {
   const hub = new WrittenHub(config);
+  const folders = foldersOf(hub);
   const [newest, ...older] = hub.keysOf();
   const plans = hub.members.map((member) => ({ member, keys: hub.keysOf(member) }));
   // After an interrupted rotation, the newest key of one folder is an old key of another.
@@ -80,7 +83,7 @@ export function retireKeys(config: string, { output }: SharedFlags): void {
   const ended = tokens.filter(({ key }) => older.some(({ fingerprint }) => fingerprint === key));
   const without = [...new Set(ended.map(({ name }) => name))].filter((name) => !renewed.has(name));
   if (without.length > 0) note(`warning: no new token was created for ${without.join(", ")}`);
-  if (output === "json") return print(JSON.stringify({ retired, folders: foldersOf(hub) }));
+  if (output === "json") return print(JSON.stringify({ retired, folders }));
   printAll([
     `Retired ${retired.join(", ") || "the old key"}. A member that has read the change refuses its tokens, and ends their sessions.`,
     "",
@@ -90,18 +93,17 @@ export function retireKeys(config: string, { output }: SharedFlags): void {
   ]);
 }
 
-function foldersOf({ members }: WrittenHub): readonly string[] {
-  return members.map(({ folder }) => folder);
+function foldersOf(hub: WrittenHub): readonly string[] {
+  return currentMembers(hub).map(({ folder }) => folder);
 }
 
 /** An installed folder has only one member, but its settings name the others. */
-function copySteps(
-  { members, own, peers }: WrittenHub,
-  filesOf: (member: WrittenMember) => string,
-): string[] {
+function copySteps(hub: WrittenHub, filesOf: (member: WrittenMember) => string): string[] {
+  const { own, peers } = hub;
+  const members = currentMembers(hub);
   const step = (from: WrittenMember, to: string): string =>
     `    ${filesOf(from)} from ${from.folder} to ${to}`;
-  const elsewhere = [...peers.keys()].filter((id) => !members.some((member) => member.id === id));
+  const elsewhere = currentPeerIds(hub).filter((id) => !members.some((member) => member.id === id));
   const steps = [
     ...members.map((member) => step(member, `member ${member.id}`)),
     ...elsewhere.map((id) => step(own, `member ${id}`)),

@@ -142,7 +142,7 @@ export async function removeMember(
         ? JSON.stringify(await client.ensemble())
         : `removed member ${id}; its process can be stopped`,
     );
-    const proxy = folders?.dropFromProxy(folders.hub, id) ?? null;
+    const proxy = folders?.dropMember(folders.hub, id) ?? null;
     if (proxy !== null) note(`give the proxy ${proxy} again, and reload it`);
   });
 }

@@ -22,6 +22,7 @@ import {
   privateNetworks,
   toPeerPort,
 } from "./hub-plan.ts";
+import { currentMembers, recordRemoval, recordReturn } from "./removed-members.ts";
 import {
   clientAddressesOf,
   completeGitignore,
@@ -91,7 +92,8 @@ export function writeJoiningMember(
     replaceFile(join(member.folder, peerSecretFile), secret);
     editJson(member.config, (settings) => Object.assign(settings, { peerSecretFile }));
   }
-  const others = hub.members.filter((member) => member.id !== id);
+  const current = currentMembers(hub);
+  const others = current.filter((member) => member.id !== id);
   const changed = others.filter((member) => {
     // A member may reach another at an address that only its own settings have.
     const own = [...peersOf(member)].filter(([other]) => other !== id && peers.has(other));
@@ -123,16 +125,19 @@ export function writeJoiningMember(
   }
   completeGitignore(path);
   replaceFile(join(path, settingsFile), jsonOf(settings));
+  recordReturn(hub, id, path);
   const former = addressesOf(hub, id);
   const proxy = hub.changeProxy((all) =>
     all.includes(address) ? all : [...all.filter((one) => !former.includes(one)), address],
   );
   const service = serviceOf(settings.name ?? null);
   return [
-    ...lacking.map(
-      (member) =>
-        `Member ${member.id} had no secret for its peers. Copy ${peerSecretFile} and ${settingsFile} from ${member.folder} to it, and restart it.`,
-    ),
+    ...lacking
+      .filter((member) => current.includes(member))
+      .map(
+        (member) =>
+          `Member ${member.id} had no secret for its peers. Copy ${peerSecretFile} and ${settingsFile} from ${member.folder} to it, and restart it.`,
+      ),
     ...changed.map(
       (member) =>
         `${member.config} has the new list of peers. Copy it to member ${member.id}, unless that runs from this folder${peersOf(member).size > 1 ? "" : ": without the list, it would found a second hub if it lost its data"}.`,
@@ -147,7 +152,8 @@ export function writeJoiningMember(
 }
 
 /** Returns the file of the proxy's block if it has changed. */
-export function dropFromProxy(hub: WrittenHub, id: string): string | null {
+export function dropMember(hub: WrittenHub, id: string): string | null {
+  recordRemoval(hub, id);
   const former = addressesOf(hub, id);
   return hub.changeProxy((all) => all.filter((one) => !former.includes(one)));
 }
