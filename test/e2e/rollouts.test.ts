@@ -326,3 +326,28 @@ describe("the command", () => {
     expect(performance.now() - killedAt).toBeLessThan(13_000);
   });
 });
+
+it("a step counts the subscribers that can't take part", async () => {
+  const hub = await serve(temporaryFolder("outside"), await freePort());
+  await copse(hub.url, "create", "/shop", "1");
+  await page(hub.url, "/shop");
+  for (let count = 0; count < 20; count++) {
+    clients.push(await connect(hub.url, { readOnly: true }));
+    const store = clients.at(-1)!.store("/shop");
+    store.subscribe(() => {});
+    await store.ready();
+  }
+  const { out } = await copse(
+    hub.url,
+    "set",
+    "/shop",
+    "2",
+    "--rollout",
+    "--steps",
+    "50",
+    "--hold",
+    "600ms",
+  );
+  expect(out).toContain("50 %: 1 of 21 subscribers have it\n");
+  await hub.process.kill9();
+});

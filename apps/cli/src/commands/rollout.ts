@@ -78,8 +78,8 @@ export async function drive(
 }
 
 function lineOf({ percent, because, znodes }: RolloutStep): string {
-  const groups = znodes.map(({ path, canary, control }) => {
-    const all = spaced(canary.total + control.total);
+  const groups = znodes.map(({ path, canary, control, outside = 0 }) => {
+    const all = spaced(canary.total + control.total + outside);
     return `${spaced(canary.total)} of ${all} subscribers have ${znodes.length > 1 ? path : "it"}`;
   });
   return `${percent} %${because === null ? "" : ` again (${because})`}: ${groups.join(", ")}`;

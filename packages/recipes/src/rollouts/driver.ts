@@ -25,6 +25,8 @@ export interface RolloutStep {
     readonly path: string;
     readonly canary: GroupCounts;
     readonly control: GroupCounts;
+    /** The subscribers that can't take part, if there are any. */
+    readonly outside?: number;
     /** Both groups by kind, and their trouble by cause since the rollout began. */
     readonly evidence?: readonly ShownEvidence[];
   }[];
@@ -236,6 +238,7 @@ function groupsOf({ counts, evidence }: ZnodeTrial): RolloutStep["znodes"][numbe
     path: counts.path,
     canary: { ...counts.trial.canary, total: sum(kinds, ({ canary }) => canary) },
     control: { ...counts.canary.control, total: sum(kinds, ({ control }) => control) },
+    ...(counts.trial.outside ? { outside: counts.trial.outside } : {}),
     evidence,
   };
 }
