@@ -15,6 +15,7 @@ import { startHub, temporaryFolder } from "../support/hub.ts";
 import { copse, copseWith, freePort, killAll, Process, root, serve } from "../support/processes.ts";
 import { recipeModules } from "../support/recipe-modules.ts";
 import { long } from "../support/sizes.ts";
+import { weakContrastsIn } from "./contrast.ts";
 
 const docs = join(root, "apps/docs");
 const pages = readdirSync(docs, { recursive: true, encoding: "utf8" })
@@ -43,53 +44,58 @@ beforeAll(() => {
 afterAll(killAll);
 
 describe("the guide", () => {
-  long("builds, without broken links, and with a reference of every public name", async () => {
-    const made = spawnSync("npm", ["run", "--silent", "reference"], {
-      cwd: docs,
-      encoding: "utf8",
-    });
-    expect([made.status, made.status === 0 ? "" : made.stdout + made.stderr]).toEqual([0, ""]);
-    const out = temporaryFolder("guide");
-    // Without the scripts of the pages, which take two thirds of the time.
-    const { status, stderr } = spawnSync(
-      join(docs, "node_modules/.bin/vitepress"),
-      ["build", docs, "--outDir", out, "--mpa"],
-      { encoding: "utf8" },
-    );
-    expect([status, status === 0 ? "" : stderr]).toEqual([0, ""]);
-    const built = (page: string): string =>
-      readFileSync(join(out, page.replace(".md", ".html")), "utf8");
-    for (const page of pages) {
-      for (const [, to = "", anchor = ""] of textOf(page).matchAll(
-        /\]\((\.[^)#\s]*)?#([^)\s]+)\)/g,
-      )) {
-        const target = to === "" ? page : join(page, "..", `${to.replace(/\.md$/, "")}.md`);
-        expect([page, target, built(target).includes(`id="${anchor}"`)]).toEqual([
-          page,
-          target,
+  long(
+    "builds, without broken links or weak contrast, and with a reference of every public name",
+    async () => {
+      const made = spawnSync("npm", ["run", "--silent", "reference"], {
+        cwd: docs,
+        encoding: "utf8",
+      });
+      expect([made.status, made.status === 0 ? "" : made.stdout + made.stderr]).toEqual([0, ""]);
+      const out = temporaryFolder("guide");
+      // Without the scripts of the pages, which take two thirds of the time.
+      const { status, stderr } = spawnSync(
+        join(docs, "node_modules/.bin/vitepress"),
+        ["build", docs, "--outDir", out, "--mpa"],
+        { encoding: "utf8" },
+      );
+      expect([status, status === 0 ? "" : stderr]).toEqual([0, ""]);
+      const built = (page: string): string =>
+        readFileSync(join(out, page.replace(".md", ".html")), "utf8");
+      for (const page of pages) {
+        for (const [, to = "", anchor = ""] of textOf(page).matchAll(
+          /\]\((\.[^)#\s]*)?#([^)\s]+)\)/g,
+        )) {
+          const target = to === "" ? page : join(page, "..", `${to.replace(/\.md$/, "")}.md`);
+          expect([page, target, built(target).includes(`id="${anchor}"`)]).toEqual([
+            page,
+            target,
+            true,
+          ]);
+        }
+      }
+      for (const code of [...errorCodes, ...clientCodes]) {
+        const { help } = new CopseError(code as "CLOSED", "x");
+        expect([code, built("errors.md").includes(`id="${new URL(help).hash.slice(1)}"`)]).toEqual([
+          code,
           true,
         ]);
       }
-    }
-    for (const code of [...errorCodes, ...clientCodes]) {
-      const { help } = new CopseError(code as "CLOSED", "x");
-      expect([code, built("errors.md").includes(`id="${new URL(help).hash.slice(1)}"`)]).toEqual([
-        code,
-        true,
-      ]);
-    }
-    const modules = ["client", "client/history", "react", "openfeature/web", "testing"];
-    for (const module of modules) {
-      const exported = await import(`@copse/${module}`);
-      const methods = Object.getOwnPropertyNames(exported.Copse?.prototype ?? {});
-      const page = built(`reference/${module}.md`);
-      const missing = [...Object.keys(exported), ...methods].filter(
-        (name) => name !== "constructor" && !page.includes(name),
-      );
-      expect([module, missing]).toEqual([module, []]);
-    }
-    rmSync(out, { recursive: true, force: true });
-  });
+      const modules = ["client", "client/history", "react", "openfeature/web", "testing"];
+      for (const module of modules) {
+        const exported = await import(`@copse/${module}`);
+        const methods = Object.getOwnPropertyNames(exported.Copse?.prototype ?? {});
+        const page = built(`reference/copse/${module}.md`);
+        expect(page).toContain(`<title>copse/${module} `);
+        const missing = [...Object.keys(exported), ...methods].filter(
+          (name) => name !== "constructor" && !page.includes(name),
+        );
+        expect([module, missing]).toEqual([module, []]);
+      }
+      expect(await weakContrastsIn(out)).toEqual([]);
+      rmSync(out, { recursive: true, force: true });
+    },
+  );
 
   // After the build, so that the pages of the reference compete too.
   long("has a search that finds the right page first", () => {

@@ -8,7 +8,8 @@ function adaptToSite(markdown: MarkdownRenderer): void {
     const source = state.env.relativePath === "index.md" ? withoutOpening(state.src) : state.src;
     state.src = source
       .replace(/\]\([./]+public\//g, "](/")
-      .replace(/\]\([./]+packages\/protocol\/SPEC\.md/g, "](/protocol.md");
+      .replace(/\]\([./]+packages\/protocol\/SPEC\.md/g, "](/protocol.md")
+      .replace(/\]\([./]+apps\/docs\//g, "](/");
   });
   // Links use GitHub's anchors, which differ from those of VitePress in punctuation.
   markdown.renderer.rules["heading_open"] = (tokens, at, options, _env, renderer) => {
@@ -20,15 +21,22 @@ function adaptToSite(markdown: MarkdownRenderer): void {
   };
 }
 
+/** GitHub Pages serves a project's site below the name of its repository. */
+const base = process.env["COPSE_SITE_BASE"] ?? "/";
+
 // VitePress reads its settings from the default export.
 // biome-ignore lint/style/noDefaultExport: the tool asks for one
 export default defineConfig({
   title: "copse",
   description: "Coordination for the web",
+  base,
   cleanUrls: true,
   cacheDir: "node_modules/.cache/vitepress",
-  head: [["link", { rel: "icon", href: "/icon.svg" }]],
-  markdown: { config: adaptToSite },
+  head: [["link", { rel: "icon", href: `${base}icon.svg` }]],
+  markdown: {
+    config: adaptToSite,
+    theme: { light: "github-light-high-contrast", dark: "github-dark-high-contrast" },
+  },
   transformPageData: ({ relativePath }) =>
     relativePath === "index.md" ? { frontmatter: { layout: "home", hero } } : {},
   themeConfig: {

@@ -12,6 +12,11 @@ export const hero = {
   name: "copse",
   text: "Coordination for the web",
   tagline: opening.replace(/^# .*/, "").trim().replaceAll("\n", " "),
+  image: {
+    light: "/inspector-light.png",
+    dark: "/inspector-dark.png",
+    alt: "The inspector shows who changed a value, and why",
+  },
   actions: [
     { theme: "brand", text: "Start in 60 seconds", link: "/start" },
     { theme: "alt", text: "To production", link: "/production" },

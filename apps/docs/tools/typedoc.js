@@ -16,12 +16,13 @@ const ownModules = ["./internal", "./simulation"];
 /** Imports by the file of their types. */
 const imports = new Map(
   ["client", "recipes", "react", "openfeature", "testing", "hub"].flatMap((folder) => {
-    const { name, exports } = JSON.parse(
-      readFileSync(join(packages, folder, "package.json"), "utf8"),
-    );
+    const { exports } = JSON.parse(readFileSync(join(packages, folder, "package.json"), "utf8"));
     return Object.entries(exports)
       .filter(([path]) => !ownModules.includes(path))
-      .map(([path, { types }]) => [join(packages, folder, types), name + path.slice(1)]);
+      .map(([path, { types }]) => [
+        join(packages, folder, types),
+        `copse/${folder}${path.slice(1)}`,
+      ]);
   }),
 );
 
@@ -44,7 +45,6 @@ export default {
   plugin: ["typedoc-plugin-markdown", nameModules],
   out: "../reference",
   outputFileStrategy: "modules",
-  excludeScopesInPaths: true,
   entryFileName: "index",
   readme: "none",
   excludePrivate: true,
