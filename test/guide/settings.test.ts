@@ -1,4 +1,4 @@
-/** The guide's pages of settings and commands, and the JSON Schema, match their definitions. */
+/** The guide's generated pages, and the JSON Schema, match their definitions. */
 import { execFileSync, spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -8,8 +8,9 @@ import { pino } from "pino";
 import { expect, it } from "vitest";
 import { settings } from "../../apps/cli/src/settings/settings.ts";
 import { commandsPage, commandsText } from "../../apps/docs/tools/commands-page.js";
+import { metricsPage, metricsText } from "../../apps/docs/tools/metrics-page.js";
 import { settingsPage, settingsText } from "../../apps/docs/tools/settings-page.js";
-import { temporaryFolder } from "../support/hub.ts";
+import { startHub, temporaryFolder } from "../support/hub.ts";
 import { command, root } from "../support/processes.ts";
 
 it("the page lists the command's flags: node apps/docs/tools/settings-page.js writes it", () => {
@@ -23,6 +24,16 @@ it("a page lists all commands: node apps/docs/tools/commands-page.js writes it",
   const names = [...help.matchAll(/^ {2}(?!help)([a-z][a-z-]*)/gm)].map(([, name]) => name);
   expect(names.length).toBeGreaterThan(40);
   expect(names.filter((name) => !page.includes(`\n### copse ${name}\n`))).toEqual([]);
+});
+
+it("a page lists all metrics: node apps/docs/tools/metrics-page.js writes it", async () => {
+  const page = readFileSync(join(root, "apps/docs", metricsPage), "utf8");
+  expect(page).toBe(metricsText());
+  const hub = await startHub();
+  const scrape = await (await fetch(new URL("/metrics", hub.url.replace("ws", "http")))).text();
+  const served = scrape.match(/(?<=^# TYPE )copse_(?!process_|nodejs_)\w+/gm)!;
+  expect(page.match(/(?<=^\| `)\w+/gm)!.sort()).toEqual(served.sort());
+  await hub.destroy();
 });
 
 it("the page shows the server's defaults", () => {

@@ -15,6 +15,11 @@ const prose = (text) =>
 const cell = (code) => `\`${code.replaceAll("|", "\\|")}\``;
 const sentence = (text) => `${text[0].toUpperCase()}${prose(text.slice(1))}.`;
 
+/** The top of the page explains these flags once. */
+const isShared = ({ long, description }) =>
+  long === "--why" ||
+  (long === "--config" && description.endsWith("in place of --url and --token"));
+
 /** @returns the page's text */
 export function commandsText() {
   const { program } = defineProgram();
@@ -26,6 +31,14 @@ export function commandsText() {
     "",
     "## Flags of all commands",
     ...flagsOf(program),
+    "",
+    "Every command that connects to a hub, except `lock`, `elect` and `register`, also accepts",
+    "`--config <file>`: the settings that `copse init` wrote, in place of `--url` and `--token`. A command",
+    "whose usage shows `--why <text>` stores that reason in the history and the audit log.",
+    "",
+    "In scripts, pass `-o json`. An error is then one line of JSON on standard error, such as",
+    '`{"error":{"code":"NO_NODE","path":"/x","message":"…"}}`. For tab completion, run',
+    "`source <(copse completion bash)`.",
     ...notesOf(program),
   ];
   const groups = new Set(program.commands.map((command) => command.helpGroup()));
@@ -45,11 +58,12 @@ function visibleIn(command) {
 function sectionsOf(command, parent) {
   const name = `${parent} ${command.name()}`;
   const usage = command.usage().replace(/\[options\] ?/, "");
+  const why = command.options.some(({ long, hidden }) => long === "--why" && !hidden);
   return [
     "",
     `### ${name}`,
     "",
-    `\`${`${name} ${usage}`.trim()}\``,
+    `\`${`${name} ${usage}`.trim()}${why ? " [--why <text>]" : ""}\``,
     "",
     sentence(command.description()),
     ...flagsOf(command),
@@ -63,7 +77,7 @@ function flagsOf(command) {
   const rows = [
     ...help.visibleArguments(command).map((one) => [one.name(), help.argumentDescription(one)]),
     ...command.options
-      .filter(({ hidden }) => !hidden)
+      .filter((one) => !one.hidden && !isShared(one))
       .map((one) => [one.flags, help.optionDescription(one)]),
   ].filter(([, words]) => words !== "");
   if (rows.length === 0) return [];

@@ -14,8 +14,8 @@ const text = (value) => String(value).replaceAll("|", "\\|");
 
 /** These differ between machines. */
 const sharesOfHeap = {
-  receivedBytes: "a quarter of the member's",
-  unsentBytes: "a quarter of the member's",
+  receivedBytes: "a quarter of the member's budget",
+  unsentBytes: "a quarter of the member's budget",
 };
 
 /** @returns the page's text */
@@ -23,16 +23,17 @@ export function settingsText() {
   const lines = [
     "# Configuration",
     "",
-    "Every setting is a flag of `copse serve`, a member of the JSON file that `--config`",
-    "names, or both. A flag wins over the file. In the file a name is the flag's in",
-    "camelCase: `--trust-proxy` is `trustProxy`. A name that is not known, or a value of",
-    "another kind, is an error, and nothing starts. `copse check-config FILE` reads a file as",
-    "a start would, `copse config-schema` prints its JSON schema for editors. For settings",
-    "with ↻, the files that they name are read again on SIGHUP and when they change; another",
-    "path needs a restart. `logLevel` is read again from the `--config` file if no flag sets",
-    "it, and the audit log is reopened. Everything else needs a restart.",
+    "You can pass a setting to `copse serve` as a flag, or put it in the JSON file that `--config` names.",
+    "Flags override the file. A key is its flag in camelCase, so `--trust-proxy` becomes `trustProxy`.",
     "",
-    'A time in the file is a number of milliseconds, or a text such as `"5s"`, `"10m"` or `"1.5h"`.',
+    "An unknown key or a value of the wrong type prevents startup. To validate a file in advance, run",
+    "`copse check-config FILE`. `copse config-schema` prints a JSON schema for your editor.",
+    "",
+    "Most changes need a restart. Files marked ↻ are reloaded on SIGHUP and whenever they change, but a",
+    "new path needs a restart. SIGHUP also reopens the audit log, and reloads `logLevel` from the file",
+    "unless a flag sets it.",
+    "",
+    'A duration in the file is a number of milliseconds, or a string such as `"5s"`, `"10m"` or `"1.5h"`.',
     "The file may be UTF-8 or UTF-16, with or without a byte-order mark.",
   ];
   for (const [group, title] of Object.entries(groups)) {
@@ -40,39 +41,40 @@ export function settingsText() {
       "",
       `## ${title}`,
       "",
-      "| in the file | flag | meaning | default |",
+      "| key | flag | meaning | default |",
       "| --- | --- | --- | --- |",
     );
     for (const setting of settings.filter((one) => one.group === group)) {
       const flag = setting.value === null ? "" : `\`${text(flagOf(setting))}\``;
-      const choices = setting.choices === undefined ? "" : ` (${setting.choices.join(", ")})`;
+      const choices =
+        setting.choices === undefined ? "" : `. Values: ${setting.choices.join(", ")}`;
       const words = `${text(setting.words)}${choices}${setting.isReloaded ? " ↻" : ""}`;
       lines.push(`| \`${setting.name}\` | ${flag} | ${words} | ${text(setting.default)} |`);
     }
-    for (const { name, members } of settings.filter(
+    for (const { name, members, meanings } of settings.filter(
       (one) => one.group === group && one.members !== undefined,
     )) {
-      lines.push("", `### ${name}`, "", "| name | default |", "| --- | --- |");
+      lines.push("", `### ${name}`, "", "| key | meaning | default |", "| --- | --- | --- |");
       for (const [member, value] of Object.entries(members))
-        lines.push(`| \`${member}\` | ${text(value)} |`);
+        lines.push(`| \`${member}\` | ${meanings[member]} | ${text(value)} |`);
     }
   }
-  const [first] = Object.values(defaultClassBudgets);
+  const { meanings } = settings.find(({ name }) => name === "classes");
   const kinds = Object.keys(defaultClassBudgets);
   lines.push(
     "",
     "### classes",
     "",
-    "These hold where strangers can reach the port. Where only users of this machine can, no",
-    "class has a bound.",
+    "A budget covers all connections of one token's subject, or all anonymous clients of one address.",
+    "These defaults apply to an exposed hub. A hub that serves only loopback has no such limits.",
     "",
-    `| name | ${kinds.join(" | ")} |`,
-    `| --- |${" --- |".repeat(kinds.length)}`,
+    `| key | meaning | ${kinds.join(" | ")} |`,
+    `| --- | --- |${" --- |".repeat(kinds.length)}`,
   );
   const shown = (name, value) => (Number.isFinite(value) ? (sharesOfHeap[name] ?? value) : "none");
-  for (const name of Object.keys(first)) {
+  for (const name of Object.keys(meanings)) {
     const values = kinds.map((kind) => shown(name, defaultClassBudgets[kind][name]));
-    lines.push(`| \`${name}\` | ${values.join(" | ")} |`);
+    lines.push(`| \`${name}\` | ${meanings[name]} | ${values.join(" | ")} |`);
   }
   return `${lines.join("\n")}\n`;
 }

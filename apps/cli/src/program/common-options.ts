@@ -103,7 +103,7 @@ export function addCommonOptions(program: Command): FlagSource {
     )
     .option(
       "--timeout <ms>",
-      "how long to wait for a connection, in milliseconds or as 5s",
+      "how long to wait for a connection, in milliseconds or with a unit such as 5s",
       duration,
       5_000,
     )

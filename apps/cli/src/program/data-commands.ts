@@ -61,7 +61,7 @@ export function addDataCommands(program: Command, shared: FlagSource): void {
     .option("--cluster <name>", "the cluster's name in that etcd")
     .option("--etcd-ca <file>", "the CA of etcd's certificates")
     .option("--etcd-cert <file>", "client certificate for etcd")
-    .option("--etcd-key <file>", "its key")
+    .option("--etcd-key <file>", "the certificate's private key")
     .option("--etcd-user-file <file>", "file with NAME:PASSWORD of the etcd user")
     .action(async (file: string, flags: RestoreCommandFlags) => {
       const { restore, restoreToEtcd } = await snapshots();
@@ -83,9 +83,7 @@ export function addDataCommands(program: Command, shared: FlagSource): void {
     );
   program
     .command("verify <dir>")
-    .description(
-      "read a data directory as a start would, without changing it; exit code 1 if it is damaged",
-    )
+    .description("check a data directory without changing it; exit code 1 if it is damaged")
     .action(async (directory: string) => (await snapshots()).verify(directory, shared()));
   program
     .command("log <dir>")

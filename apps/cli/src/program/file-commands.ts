@@ -26,7 +26,7 @@ export function addFileCommands(program: Command, shared: FlagSource): void {
     .command("export [path]")
     .description("print a subtree as NDJSON, or as one array with -o json")
     .option("--file <file>", "write to a file")
-    .option("--ephemerals", "ephemerals too; an import leaves them out")
+    .option("--ephemerals", "include ephemerals, which an import skips")
     .option("--no-acls", "without ACLs and sequence counters")
     .option("--format <n>", "1: paths and data only, one line per znode", "2")
     .option("--dir <dir>", "write a folder of files for copse apply: data only")
@@ -101,18 +101,20 @@ export function addFileCommands(program: Command, shared: FlagSource): void {
   );
   program
     .command("check <dir>")
-    .description("check a folder's files, and each value by its .NAME.schema.json; needs no hub")
+    .description("validate a folder's files against their .NAME.schema.json, without a hub")
     .action(async (dir: string) => (await schemas()).checkFolder(dir, shared()));
   const schema = program
     .command("schema")
-    .description("the JSON Schemas by which the hub refuses values; * in a path is any name");
+    .description(
+      "manage the JSON Schemas that the hub validates writes against; * in a path matches any name",
+    );
   schema
     .command("get <path>")
     .description("print the schema that applies to a znode")
     .action(async (path: string) => (await schemas()).getSchema(path, shared()));
   schema
     .command("set <path> <file>")
-    .description("give a path the schema in a JSON or YAML file (admins and deployers)")
+    .description("set a path's schema from a JSON or YAML file (admins and deployers)")
     .addOption(whyOption())
     .action(async (path: string, file: string) =>
       (await schemas()).setSchema(path, file, shared()),

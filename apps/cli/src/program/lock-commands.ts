@@ -29,7 +29,7 @@ export function addLockCommands(program: Command, shared: FlagSource): void {
     .description("hold a lock while a command runs, or until Ctrl-C")
     .option(
       "--wait <ms>",
-      "give up after this many milliseconds, or after 30s; 0 tries once",
+      "timeout, in milliseconds or with a unit such as 10s; 0 tries once (default: wait forever)",
       duration,
     )
     .addOption(sessionTimeoutOption())
@@ -87,11 +87,12 @@ export function addLockCommands(program: Command, shared: FlagSource): void {
   program
     .command("jobs <path>")
     .description("count the jobs of a work queue, and list the failed ones with their errors")
-    .option("--retry <name>", "put a failed job back, or all of them with: all")
+    .option("--retry <name>", "requeue a failed job; the name all selects every failed job")
     .addOption(
-      new Option("--discard <name>", "delete a failed job, or all of them with: all").conflicts(
-        "retry",
-      ),
+      new Option(
+        "--discard <name>",
+        "delete a failed job; the name all selects every failed job",
+      ).conflicts("retry"),
     )
     .addOption(
       new Option("--cancel <name>", "delete a job that waits, is delayed or runs").conflicts([

@@ -16,15 +16,15 @@ export function addRolloutCommands(program: Command, shared: FlagSource): void {
       "wait until this share has it, such as 95%; else exit with 7",
       percent,
     )
-    .option("--wait <ms>", "with --until: for how long (default: 30s)", duration)
+    .option("--wait <ms>", "with --until: the timeout (default: 30s)", duration)
     .action((path: string, flags) => showSubscribers(path, flags, shared()));
   program
     .command("rollouts")
-    .description("list the rollouts that run; set and apply begin one with --rollout")
+    .description("list the running rollouts; start a rollout with set --rollout or apply --rollout")
     .action(() => listRollouts(shared()));
   program
     .command("withdraw <path>")
-    .description("end the rollout of a znode: all return to its stable value")
+    .description("cancel a znode's rollout, so that all subscribers return to the stable value")
     .addOption(whyOption())
     .action((path: string) => withdrawRollout(path, shared()));
 }
@@ -33,14 +33,16 @@ export function withRolloutFlags(command: Command): Command {
   return command
     .option(
       "--rollout",
-      "try it on a few subscribers first, and withdraw it if they are in trouble",
+      "try it on a few subscribers first, and withdraw it if they reject it, throw or crash",
     )
-    .option("--steps <percents>", "with --rollout: the shares (default: 1,10,50)", (text) =>
-      text.split(",").map(percent),
+    .option(
+      "--steps <percents>",
+      "with --rollout: the percentage of participants in each step (default: 1,10,50)",
+      (text) => text.split(",").map(percent),
     )
     .option(
       "--hold <time>",
-      "with --rollout: the time of each step, such as 30s (default: 1m)",
+      "with --rollout: the duration of each step, such as 30s (default: 1m)",
       hold,
     )
     .option(

@@ -41,7 +41,7 @@ export function addServerCommands(program: Command): () => Promise<void> {
   const edge = program
     .command("edge")
     .description(
-      "serve clients from a copy that follows a member, or another edge; no vote, no disk",
+      "serve clients from an in-memory replica of a member or another edge, which doesn't vote",
     )
     .action(async (flags: ServeFlags) => (await serving()).serveEdge(flags));
   const addSettings = async (command: Command): Promise<void> => {
@@ -52,9 +52,7 @@ export function addServerCommands(program: Command): () => Promise<void> {
   program.hook("preSubcommand", (_, command) => addSettings(command));
   program
     .command("check-config <file>")
-    .description(
-      "check a file for --config as serve would, and show its faults; exit code 2 if there are any",
-    )
+    .description("validate a file for --config; exit code 2 if it has errors")
     .action(async (file: string) => (await serving()).checkConfig(file));
   program
     .command("config")

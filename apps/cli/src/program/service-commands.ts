@@ -22,7 +22,7 @@ export function addServiceCommands(program: Command, shared: FlagSource): void {
     );
   services
     .command("undrain <name> <url>")
-    .description("give a drained address its traffic back")
+    .description("send traffic to a drained address again")
     .addOption(whyOption())
     .action(async (name: string, url: string) =>
       (await listing()).drainAddress(name, url, false, shared()),
@@ -41,7 +41,7 @@ export function addServiceCommands(program: Command, shared: FlagSource): void {
     .option("--check <path>", "the instance is healthy while this path below its URL answers 2xx")
     .option(
       "--check-every <ms>",
-      "the time between two checks, and their limit (default: 2s)",
+      "the interval and the timeout of the health check (default: 2s)",
       duration,
     )
     .option(

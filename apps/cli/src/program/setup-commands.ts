@@ -13,31 +13,34 @@ export function addSetupCommands(program: Command, shared: FlagSource): void {
   program
     .command("init <dir>")
     .description(
-      "write the settings, secrets and first rules of a new hub; asks what flags leave open",
+      "write the settings, secrets and first rules of a new hub; prompts for missing options",
     )
-    .option("--name <name>", "such as staging: for the proxy, the unit and the inspector")
-    .option("--advertise <url>", "where clients reach it (default: only on this machine)")
-    .option("--origin <origin>", "a site with pages that connect; may be repeated", collect)
-    .option("--private", "visitors may not follow /config")
+    .option(
+      "--name <name>",
+      "the hub's name in the proxy's configuration, the systemd unit and the inspector, such as staging",
+    )
+    .option("--advertise <url>", "the hub's public URL (default: reachable only from this machine)")
+    .option("--origin <origin>", "a site whose pages may connect; may be repeated", collect)
+    .option("--private", "don't let anonymous clients read /config")
     .option(
       "--members <list>",
-      "the machines of an ensemble, as HOST or HOST:PORT; a folder for each",
+      "the machines of an ensemble, as HOST or HOST:PORT; each gets its own folder",
     )
     .option("--listen <host:port>", "the address of a single member")
     .addOption(
-      new Option("--proxy <name>", "TLS ends at this proxy (default: nginx)").choices([
-        "nginx",
-        "caddy",
-      ]),
+      new Option(
+        "--proxy <name>",
+        "the reverse proxy that terminates TLS (default: nginx)",
+      ).choices(["nginx", "caddy"]),
     )
     .option(
       "--trust-proxy <network>",
       "the proxy's address (default: this machine, or for members elsewhere the private networks)",
       collect,
     )
-    .option("--tls-cert <file>", "TLS ends in copse, with this certificate; with --proxy, there")
-    .option("--tls-key <file>", "its key")
-    .option("--update", "instead, give an existing folder the roles and settings of this release")
+    .option("--tls-cert <file>", "the TLS certificate for copse, or with --proxy for the proxy")
+    .option("--tls-key <file>", "the certificate's private key")
+    .option("--update", "update an existing folder to the roles and settings of this release")
     .action(async (dir: string, { update, ...flags }: InitAnswers & { update?: true }) => {
       if (update === undefined)
         return (await import("../commands/init.ts")).init(dir, flags, shared());
@@ -47,7 +50,7 @@ export function addSetupCommands(program: Command, shared: FlagSource): void {
   const meanings = Object.entries(roles).map(([role, words]) => `  ${role.padEnd(10)}${words}`);
   const token = program
     .command("token")
-    .description("tokens of the hub's own issuer, for workers, CI and people");
+    .description("create and list tokens for workers, CI and people");
   token
     .command("create <name>")
     .description("print a token for this name")
@@ -75,7 +78,7 @@ export function addSetupCommands(program: Command, shared: FlagSource): void {
     .action(async ({ config }: { config: string }) =>
       (await import("../commands/token.ts")).listTokens(config, shared()),
     );
-  const key = program.command("key").description("the key that signs the hub's own tokens");
+  const key = program.command("key").description("manage the key that signs the hub's tokens");
   key
     .command("rotate")
     .description("add a new key for new tokens; the old tokens still work")
@@ -85,7 +88,9 @@ export function addSetupCommands(program: Command, shared: FlagSource): void {
     );
   key
     .command("retire")
-    .description("remove all keys but the newest, which ends their tokens and sessions")
+    .description(
+      "remove all keys but the newest, which invalidates their tokens and closes those sessions",
+    )
     .addOption(configOption())
     .action(async ({ config }: { config: string }) =>
       (await import("../commands/keys.ts")).retireKeys(config, shared()),

@@ -30,7 +30,7 @@ export function addZnodeCommands(program: Command, shared: FlagSource): void {
     .option("--file <file>", "read the data from a file")
     .option("--exact", "keep the byte-order mark and the encoding of a JSON file")
     .option("--ephemeral", "owned by this command's session, and held until Ctrl-C")
-    .option("--sequential", "append a number that no sibling ever had")
+    .option("--sequential", "append the next number of the parent's counter")
     .option("--container", "remove it when its last child is deleted")
     .option(
       "--ttl <ms>",

@@ -8,6 +8,12 @@ import {
 } from "@copse/server";
 import { durationPattern } from "@copse/server/duration";
 import { collect, duration, integer, millisecondsOf } from "./flags.ts";
+import {
+  budgetMeanings,
+  classMeanings,
+  handshakeMeanings,
+  limitMeanings,
+} from "./limit-meanings.ts";
 
 export interface KindRules {
   /** Completes "must be …". */
@@ -19,6 +25,7 @@ export interface KindRules {
   readonly schema: object;
   /** The defaults inside an object; text if one depends on the machine. */
   readonly members?: Readonly<Record<string, number | string>>;
+  readonly meanings?: Readonly<Record<string, string>>;
 }
 
 const heap = "an eighth of the heap, at least 64 MiB";
@@ -71,19 +78,21 @@ export const kindRules: Readonly<Record<SettingKind, KindRules>> = {
     fromFlag: duration,
     schema: { anyOf: [integerSchema, durationSchema] },
   },
-  limits: numbers({ ...defaultLimits }),
-  handshakes: numbers({ ...defaultHandshakes }),
-  budgets: numbers({ ...defaultBudgets, ...sharesOfHeap }),
+  limits: numbers({ ...defaultLimits }, limitMeanings),
+  handshakes: numbers({ ...defaultHandshakes }, handshakeMeanings),
+  budgets: numbers({ ...defaultBudgets, ...sharesOfHeap }, budgetMeanings),
   classes: {
     wanted: "an object",
     fromFile: (value) => (isObject(value) ? withMilliseconds(value) : undefined),
-    schema: objectSchema(Object.keys(defaultClassBudgets), () =>
-      objectSchema(Object.keys(defaultClassBudgets.authenticated), numberSchema),
-    ),
+    schema: objectSchema(Object.keys(defaultClassBudgets), () => numbersSchema(classMeanings)),
+    meanings: classMeanings,
   },
 };
 
-function numbers(members: Readonly<Record<string, number | string>>): KindRules {
+function numbers(
+  members: Readonly<Record<string, number | string>>,
+  meanings: Readonly<Record<string, string>>,
+): KindRules {
   const fromFile = (value: unknown): unknown => {
     if (!isObject(value)) return undefined;
     const read = withMilliseconds(value);
@@ -91,8 +100,8 @@ function numbers(members: Readonly<Record<string, number | string>>): KindRules 
       ? read
       : undefined;
   };
-  const schema = objectSchema(Object.keys(members), numberSchema);
-  return { wanted: "an object of positive numbers", fromFile, schema, members };
+  const schema = numbersSchema(meanings);
+  return { wanted: "an object of positive numbers", fromFile, schema, members, meanings };
 }
 
 /** Inside objects, the name says which numbers are times: "5s" becomes 5000. */
@@ -104,8 +113,11 @@ function withMilliseconds(object: object): Record<string, unknown> {
   return Object.fromEntries(entries);
 }
 
-function numberSchema(name: string): object {
-  return isTime(name) ? { anyOf: [positiveSchema, durationSchema] } : positiveSchema;
+function numbersSchema(meanings: Readonly<Record<string, string>>): object {
+  return objectSchema(Object.keys(meanings), (name) => ({
+    ...(isTime(name) ? { anyOf: [positiveSchema, durationSchema] } : positiveSchema),
+    description: meanings[name],
+  }));
 }
 
 function objectSchema(names: readonly string[], schemaOf: (name: string) => object): object {

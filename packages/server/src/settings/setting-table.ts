@@ -9,7 +9,7 @@ export const settingTable = {
     kind: "numberOrWord",
     value: "<n>",
     words:
-      "this member's id; hostname takes it from the host's name: a-0 is member 1; for an edge, a name",
+      "this member's id, or an edge's name; hostname derives the id from the host name, so a-0 is member 1",
     default: "1",
     defaultWords: "1; for an edge, a random name",
     isNotInherited: true,
@@ -24,7 +24,7 @@ export const settingTable = {
     group: "place",
     kind: "text",
     value: "<host:port>",
-    words: "address for clients and the page",
+    words: "address for clients and the inspector",
     default: "127.0.0.1:7181",
   },
   data: {
@@ -39,7 +39,7 @@ export const settingTable = {
     group: "place",
     kind: "text",
     words:
-      "where relative paths in the file of --config begin: in the working directory (cwd), or beside that file (file)",
+      "whether relative paths in this file are resolved against the working directory or the file's folder",
     choices: ["cwd", "file"],
     default: "cwd",
   },
@@ -63,14 +63,14 @@ export const settingTable = {
     kind: "texts",
     value: "<network>",
     words:
-      "address or network of proxies that are trusted to name a client's address; may be repeated",
+      "address or network of proxies that are trusted to report a client's address; may be repeated",
   },
   proxyHeader: {
     group: "place",
     kind: "text",
     value: "<name>",
     words:
-      "the one header of trusted proxies that names a client's address; Forwarded is parsed according to RFC 7239, any other as a list of addresses",
+      "the header in which trusted proxies report a client's address; Forwarded is parsed according to RFC 7239, any other as a list of addresses",
     default: "X-Forwarded-For",
     field: "proxyHeader",
   },
@@ -114,7 +114,7 @@ export const settingTable = {
     group: "place",
     kind: "text",
     value: "<on|off>",
-    words: "whether values from 4 kB on are compressed for clients that accept it",
+    words: "whether values of 4 kB or more are compressed for clients that accept it",
     choices: ["on", "off"],
     default: "on",
     field: "compression",
@@ -168,7 +168,7 @@ export const settingTable = {
     group: "place",
     kind: "numberOrWord",
     value: "<n>",
-    words: "number of edge processes that serve the clients; auto is one for each core but one",
+    words: "number of edge processes that serve the clients; auto is the number of cores minus one",
     isOf: "member",
   },
   of: {
@@ -182,7 +182,7 @@ export const settingTable = {
     group: "ensemble",
     kind: "text",
     value: "<list>",
-    words: "all members with their addresses for peers: 1=HOST:PORT,2=…",
+    words: "the peer addresses of all members: 1=HOST:PORT,2=…",
     isOf: "member",
   },
   peerListen: {
@@ -232,7 +232,7 @@ export const settingTable = {
     kind: "text",
     value: "<file>",
     words:
-      "the secret that all members share; during a change, a second line holds the other one, which is accepted too",
+      "the secret that all members share; during a rotation, a second secret on the next line is accepted too",
     isNotInherited: true,
     isReloaded: true,
   },
@@ -270,7 +270,7 @@ export const settingTable = {
     group: "etcd",
     kind: "text",
     value: "<file>",
-    words: "its key",
+    words: "the certificate's private key",
     isOf: "member",
   },
   etcdUserFile: {
@@ -283,7 +283,7 @@ export const settingTable = {
   etcdCompact: {
     group: "etcd",
     kind: "flag",
-    words: "compact etcd's history as well: for an etcd without other users",
+    words: "also compact etcd's history; only for an etcd that nothing else uses",
     isOf: "member",
   },
   superFile: {
@@ -306,7 +306,7 @@ export const settingTable = {
     kind: "text",
     value: "<file>",
     words:
-      "rules that a new hub gets, with the znodes below which they let clients create; copse rules set changes them later",
+      "initial access rules of a new hub, which also creates the parent znodes that they need; copse rules set changes them later",
     field: "firstRules",
     isOf: "member",
   },
@@ -321,34 +321,34 @@ export const settingTable = {
   insecure: {
     group: "access",
     kind: "flag",
-    words: "anyone who reaches the port may do anything",
+    words: "give full access to anyone who can reach the port",
     field: "isInsecure",
   },
   readOnly: {
     group: "access",
     kind: "flag",
-    words: "allow no writes",
+    words: "refuse all writes",
     field: "isReadOnly",
   },
   tlsCert: {
     group: "tls",
     kind: "text",
     value: "<file>",
-    words: "certificate: serve wss and https",
+    words: "TLS certificate for wss and https",
     isReloaded: true,
   },
   tlsKey: {
     group: "tls",
     kind: "text",
     value: "<file>",
-    words: "its key",
+    words: "the certificate's private key",
     isReloaded: true,
   },
   tlsClientCa: {
     group: "tls",
     kind: "text",
     value: "<file>",
-    words: "clients may prove who they are with certificates of this CA (x509)",
+    words: "CA for authenticating clients by their certificates (x509)",
     isReloaded: true,
   },
   peerTlsCert: {
@@ -363,7 +363,7 @@ export const settingTable = {
     group: "tls",
     kind: "text",
     value: "<file>",
-    words: "its key",
+    words: "the certificate's private key",
     isNotInherited: true,
     isReloaded: true,
   },
@@ -432,21 +432,21 @@ export const settingTable = {
   timeoutMsMin: {
     group: "times",
     kind: "duration",
-    words: "the shortest timeout of a session, in milliseconds",
+    words: "minimum session timeout, in milliseconds",
     default: 4_000,
     field: "timeoutMsMin",
   },
   timeoutMsMax: {
     group: "times",
     kind: "duration",
-    words: "the longest timeout of a session, in milliseconds",
+    words: "maximum session timeout, in milliseconds",
     default: 120_000,
     field: "timeoutMsMax",
   },
   timeoutMsDefault: {
     group: "times",
     kind: "duration",
-    words: "the timeout of a session that asks for none, in milliseconds",
+    words: "session timeout if a client requests none, in milliseconds",
     default: 30_000,
     field: "timeoutMsDefault",
   },
@@ -489,7 +489,7 @@ export const settingTable = {
   segmentBytes: {
     group: "times",
     kind: "number",
-    words: "bytes of one file of the log",
+    words: "size of one log segment, in bytes",
     default: 67_108_864,
     field: "segmentBytes",
   },
@@ -504,12 +504,12 @@ export const settingTable = {
     group: "bounds",
     kind: "limits",
     words:
-      "limits that clients get when they connect; frameBytes is at least twice dataBytes if it is not set",
+      "limits per request, connection and session; frameBytes is at least twice dataBytes if it is not set",
   },
   handshakes: {
     group: "bounds",
     kind: "handshakes",
-    words: "new connections from one address",
+    words: "rate limit for new connections",
   },
   budgets: {
     group: "bounds",
