@@ -1,18 +1,19 @@
 /** This build keeps what the record of each release holds, except for listed differences. */
 import { spawnSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { connect, hostPorts, textNode } from "@copse/client";
 import { undo } from "@copse/client/history";
 import { sealed } from "@copse/client/sealed";
 import { type Run, schedule } from "@copse/recipes/cron";
+import { workQueue } from "@copse/recipes/work-queue";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { startHub, temporaryFolder } from "../support/hub.ts";
 import { command, killAll, Process, root } from "../support/processes.ts";
 import { RawClient } from "../support/raw-client.ts";
 import { expectOnlyListed } from "./differences.ts";
 import type { ExportedNames } from "./record/exports.ts";
-import { recorded, releases } from "./record/records.ts";
+import { recorded, releases, restoreFiles } from "./record/records.ts";
 import { lastRun, owner, type StoredSamples, sealingKey } from "./record/stored.ts";
 import { type Surface, surfaceOf } from "./record/surface.ts";
 
@@ -22,7 +23,7 @@ const json = <T>(commit: string, name: string): T => JSON.parse(recorded(commit,
 
 it("all releases have a record", () => {
   expect(releases()).toEqual(
-    expect.arrayContaining(["2fcb366", "632986d", "df677e91", "fb1369bf", "a868a07b"]),
+    expect.arrayContaining(["2fcb366", "632986d", "df677e91", "fb1369bf", "a868a07b", "6755fa89"]),
   );
 });
 
@@ -108,12 +109,7 @@ describe("flags, settings, metrics and exit codes", () => {
 
 it.each(releases())("a data directory of %s opens whole, and its state goes on", async (commit) => {
   const data = temporaryFolder("recorded");
-  for (const [name, bytes] of Object.entries(
-    json<Record<string, string>>(commit, "directory.json.gz"),
-  )) {
-    mkdirSync(dirname(join(data, name)), { recursive: true });
-    writeFileSync(join(data, name), bytes, "base64");
-  }
+  restoreFiles(data, json(commit, "directory.json.gz"));
   const { features, session, unacknowledged, reads } = json<StoredSamples>(
     commit,
     "stored.json.gz",
@@ -165,6 +161,12 @@ it.each(releases())("a data directory of %s opens whole, and its state goes on",
   }
   await client.ask({ op: "close" });
   expect(await stranger.exists("/log/ephemeral", { linearizable: true })).toBeNull();
+  for (const top of features.includes("jobs") ? ["/snapshot", "/log"] : []) {
+    // The closed session has held this job. The others have failed or are delayed.
+    const job = await workQueue(ann, `${top}/mail`).take();
+    expect(job).toMatchObject({ path: `${top}/mail/jobs/job-0000000002`, attempt: 2 });
+    await job.done();
+  }
   await Promise.all([ann.close(), stranger.close()]);
   await hub.destroy();
 });

@@ -48,20 +48,26 @@ const differences: Readonly<Record<string, Readonly<Record<string, string>>>> = 
   },
 };
 /** The same for the previous release's tests of programs. Empty it with each new record. */
-const programDifferences: Readonly<Record<string, string>> = {
-  "[I7] is saved from any member under load, complete at one zxid, and becomes a cluster with everything except sessions":
-    "`raisedBy` follows the clock, because a fixed step repeats the tokens of an earlier restore",
-};
+const programDifferences: Readonly<Record<string, string>> = {};
 /** Its tests that use only what programs use, by the start of their paths. */
 const ofPrograms = [
   ...[
+    "after-a-lock",
     "cached-stores",
     "client",
     "coordination",
     "failures",
+    "job-failures",
+    "jobs",
+    "keep-working",
+    "live-values",
+    "lock-per-key",
     "many-listeners",
+    "owners",
     "recipes",
     "registries",
+    "service-fetch",
+    "services",
     "signals",
     "stale-readers",
     "testing",
@@ -76,6 +82,7 @@ const ofPrograms = [
     "config-in-git",
     "cron",
     "denied",
+    "dev.",
     "folder",
     "foreign-text",
     "given-url",
@@ -86,7 +93,11 @@ const ofPrograms = [
     "renewal",
     "rollouts",
     "sealed",
+    "service-commands",
+    "start-hub",
+    "supervision",
     "typed",
+    "work-commands",
     "workers",
   ].map((name) => `e2e/${name}`),
   ...["members", "snapshots", "transfer"].map((name) => `e2e/operations/${name}.`),

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { buildCommit } from "../../support/older-build.ts";
 import { killAll } from "../../support/processes.ts";
+import { appSamplesOf } from "./app-files.ts";
 import { exportsOf } from "./exports.ts";
 import { initSamplesOf } from "./init.ts";
 import { records } from "./records.ts";
@@ -27,6 +28,7 @@ export async function record(commit: string): Promise<string> {
       "stored.json.gz": gzipSync(json(stored)),
       "directory.json.gz": gzipSync(json(files)),
       "init.json.gz": gzipSync(json(initSamplesOf(command))),
+      "app.json.gz": gzipSync(json(await appSamplesOf(build))),
     };
     mkdirSync(folder, { recursive: true });
     for (const [name, text] of Object.entries(texts)) writeFileSync(join(folder, name), text);

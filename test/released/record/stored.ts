@@ -2,16 +2,17 @@
  * Fills a data directory with one sample of each thing that a release can store, with that
  * release's hub and client. The hub is killed, so the directory has a snapshot and a log after it.
  */
-import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { temporaryFolder } from "../../support/hub.ts";
 import { Process, until } from "../../support/processes.ts";
 import { type Message, RawClient } from "../../support/raw-client.ts";
+import { filesIn } from "./records.ts";
 import { serveBuild } from "./surface.ts";
 
 export interface StoredSamples {
-  /** Of the release: "defaults", "history" (with schemas, cron, sealed values), "jobs". */
+  /** Of the release: "defaults", "history" (with schemas, cron, sealed values), "jobs", "notes". */
   readonly features: readonly string[];
   /** A session that is still open, with a write whose reply it has not acknowledged. */
   readonly session: Message;
@@ -47,13 +48,13 @@ export async function storeSamples(
     existsSync(join(build, `packages/client/dist/${module}.js`));
   const features = [...(has("cache") ? ["defaults"] : []), ...(has("history") ? ["history"] : [])];
   if (has("file-cache")) features.push("jobs");
-  const fileNames = (): string[] =>
-    readdirSync(data, { recursive: true, encoding: "utf8" }).filter((name) =>
-      statSync(join(data, name)).isFile(),
-    );
+  if (existsSync(join(build, "packages/recipes/SPEC.md"))) features.push("notes");
 
   for (const request of writesBelow("/snapshot", features)) await done(request);
-  const snapshots = (): string[] => fileNames().filter((name) => name.endsWith(".snap"));
+  const snapshots = (): string[] =>
+    readdirSync(data, { recursive: true, encoding: "utf8" }).filter((name) =>
+      name.endsWith(".snap"),
+    );
   const before = snapshots();
   await done({ op: "create", path: "/filler", data: "x".repeat(100_000) });
   await done({ op: "set", path: "/filler", data: "" });
@@ -80,9 +81,7 @@ export async function storeSamples(
     reads.push([request, reply]);
   }
   await hub.process.kill9();
-  const files = Object.fromEntries(
-    fileNames().map((name) => [name, readFileSync(join(data, name), "base64")]),
-  );
+  const files = filesIn(data);
   return { features, session: client.session["session"], unacknowledged, reads, files };
 }
 
@@ -133,6 +132,14 @@ function writesBelow(top: string, features: readonly string[]): Message[] {
         ]
       : []),
     ...(features.includes("jobs") ? jobWrites(top) : []),
+    ...(features.includes("notes")
+      ? [
+          { op: "putUniqueJob", path: `${top}/keyed`, data: "job", key: "a" },
+          { op: "takeJob", path: `${top}/keyed` },
+          { op: "isolateJob", path: `${top}/keyed`, name: "job-0000000000@a" },
+          { op: "returnJob", path: `${top}/keyed`, name: "job-0000000000@a" },
+        ]
+      : []),
   ];
 }
 

@@ -1,0 +1,43 @@
+/** What a release stores beside an app: a hub with `applied.json`, and a file cache. */
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { temporaryFolder } from "../../support/hub.ts";
+import { freePort, Process } from "../../support/processes.ts";
+import { filesIn } from "./records.ts";
+
+export interface AppSamples {
+  /** The cache belongs to the hub at this address. */
+  readonly url: string;
+  /** In base64, below `config`, `data` and `cache`. */
+  readonly files: Readonly<Record<string, string>>;
+}
+
+export async function appSamplesOf(build: string): Promise<AppSamples> {
+  const cwd = temporaryFolder("app-samples");
+  mkdirSync(join(cwd, "config"));
+  writeFileSync(join(cwd, "config/title.txt"), "from the file");
+  const from = (file: string): string =>
+    JSON.stringify(pathToFileURL(join(build, "packages", `${file.replace("/", "/dist/")}.js`)));
+  const script = `
+    import { connect } from ${from("client/index")};
+    import { fileCache } from ${from("client/file-cache")};
+    import { startHub } from ${from("hub/index")};
+    import { services } from ${from("recipes/service")};
+    const hub = await startHub({ data: "data", apply: "config", port: ${await freePort()} });
+    const [copse, instance] = [await connect(hub.url), await connect(hub.url)];
+    await services(instance).register("payments", { url: "http://127.0.0.1:9" });
+    await copse.set("/config/title", "by hand");
+    const cache = fileCache("cache", { user: "ann" });
+    const title = copse.store("/config/title", { cache });
+    title.subscribe(() => {});
+    await title.ready();
+    await services(copse).discover("payments", { cache }).call(() => {});
+    await copse.close();
+    await instance.close();
+    await hub.close();
+    console.log(hub.url);`;
+  const run = new Process(process.execPath, ["--input-type=module", "--eval", script], { cwd });
+  if ((await run.exited) !== 0) throw new Error(run.err);
+  return { url: run.out.trim().split("\n").at(-1)!, files: filesIn(cwd) };
+}
