@@ -38,6 +38,7 @@ export default defineConfig(({ command }) => ({
     outDir: "../cli/dist/inspector",
     emptyOutDir: true,
     target: "es2022",
+    license: { fileName: "licenses.md" },
     modulePreload: { polyfill: false },
     // The page's policy allows no data: scripts or styles, so nothing is inlined.
     assetsInlineLimit: 0,
