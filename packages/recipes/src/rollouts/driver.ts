@@ -63,6 +63,8 @@ export class Driver {
   readonly #canaries: Canaries;
   readonly #options: DriverOptions;
   readonly #signal: AbortSignal;
+  /** For each znode. The hub counts them only when it asks all subscribers. */
+  #outside: readonly number[] = [];
   #trials: readonly ZnodeTrial[] = [];
   #share = 0;
   /** The last that there were, because a member may take them with it. */
@@ -77,7 +79,7 @@ export class Driver {
 
   /** Subscribers that could not take part, of the znode that has the most. */
   get outside(): number {
-    return Math.max(0, ...this.#trials.map(({ counts }) => counts.trial.outside ?? 0));
+    return Math.max(0, ...this.#outside);
   }
 
   async begin(values: readonly RolloutValue[]): Promise<void> {
@@ -146,7 +148,7 @@ export class Driver {
       percent,
       repeat,
       because,
-      znodes: this.#trials.map(groupsOf),
+      znodes: this.#trials.map((trial, at) => groupsOf(trial, this.#outside[at])),
     });
     const widen = (ms: number): Promise<void> =>
       this.#canaries.widen(this.#share, Math.ceil(ms), `step ${step + 1} of ${steps.length}`);
@@ -224,21 +226,23 @@ export class Driver {
   }
 
   /** @param ask false uses only what the participants have reported by themselves */
-  #count(ask: boolean): ReturnType<Canaries["count"]> {
+  async #count(ask: boolean): ReturnType<Canaries["count"]> {
     const { holdMs, min } = this.#options;
     const wish = { ask, shownMs: wholeHoldMs(holdMs), lowest: Math.max(2, min || defaultMinMax) };
-    return this.#canaries.count(wish, this.#signal);
+    const counts = await this.#canaries.count(wish, this.#signal);
+    if (ask) this.#outside = counts.map(({ trial }) => trial.outside ?? 0);
+    return counts;
   }
 }
 
 /** The sizes are those of the verdict: a visitor who opens many pages is one participant. */
-function groupsOf({ counts, evidence }: ZnodeTrial): RolloutStep["znodes"][number] {
+function groupsOf({ counts, evidence }: ZnodeTrial, outside = 0): RolloutStep["znodes"][number] {
   const kinds = voting(evidence);
   return {
     path: counts.path,
     canary: { ...counts.trial.canary, total: sum(kinds, ({ canary }) => canary) },
     control: { ...counts.canary.control, total: sum(kinds, ({ control }) => control) },
-    ...(counts.trial.outside ? { outside: counts.trial.outside } : {}),
+    ...(outside > 0 ? { outside } : {}),
     evidence,
   };
 }
