@@ -50,6 +50,7 @@ export default {
   excludePrivate: true,
   disableSources: true,
   hideBreadcrumbs: true,
+  hidePageHeader: true,
   skipErrorChecking: true,
   validation: false,
 };
