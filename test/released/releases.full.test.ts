@@ -48,7 +48,12 @@ const differences: Readonly<Record<string, Readonly<Record<string, string>>>> = 
   },
 };
 /** The same for the previous release's tests of programs. Empty it with each new record. */
-const programDifferences: Readonly<Record<string, string>> = {};
+const programDifferences: Readonly<Record<string, string>> = {
+  "a run that ends during a shutdown is done if its fetch had finished":
+    "it can't be told from a run that has caught the abort of its fetch, so it is repeated",
+  "D5: an address counts once, and its newest registration decides":
+    "an address serves while any of its live registrations does",
+};
 /** Its tests that use only what programs use, by the start of their paths. */
 const ofPrograms = [
   ...[
@@ -142,6 +147,9 @@ function failuresOf(commit: string, paths: readonly string[]): string[] {
   run("sh", "-c", `git -C '${root}' archive ${commit} ${parts} | tar -x -C '${tests}'`);
   for (const part of ["apps/cli", "apps/examples", "packages"])
     symlinkSync(join(root, part), join(tests, part));
+  // Some tests build a still older client, with paths from the top of the repository.
+  const history = run("git", "-C", root, "rev-parse", "--absolute-git-dir");
+  writeFileSync(join(tests, ".git"), `gitdir: ${history}`);
   repairAll(tests, commit);
   const report = join(tests, "report.json");
   const env = Object.entries(process.env).filter(
