@@ -46,6 +46,8 @@ export interface EnsembleSettings {
   readonly timeoutMsDefault: number;
   readonly reapMs: number;
   readonly toleratesSlowMembers?: boolean;
+  /** If false, the leader applies each write before any follower does. Default: true. */
+  readonly commitsEarly?: boolean;
   readonly delays: EnsembleDelays;
   readonly schemas: SchemaCompiler | null;
   /** By default the member's process ends. */

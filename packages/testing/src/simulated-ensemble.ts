@@ -329,8 +329,9 @@ export class SimulatedEnsemble {
     )
       return;
     const { linkMs } = this.#settings.delays;
-    const { facts: one } = a.member!;
-    const { facts: other } = b.member!;
+    const withheld = this.#settings.commitsEarly === false ? { takesOffers: false } : {};
+    const one = { ...a.member!.facts, ...withheld };
+    const other = { ...b.member!.facts, ...withheld };
     const refusals = [
       [a, b.member!.refusal(one)],
       [b, a.member!.refusal(other)],

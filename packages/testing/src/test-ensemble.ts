@@ -73,6 +73,8 @@ export class TestEnsemble {
       timeoutMsDefault: 30_000,
       reapMs,
       delays: noDelays,
+      // Tests inspect the leader with `member()` as soon as a write is answered.
+      commitsEarly: false,
       schemas: jsonSchemas,
       // A disk in memory does not fail, so this is a defect.
       onFatal: (error) =>
