@@ -103,6 +103,24 @@ describe("[R13] a follower", () => {
     expect(raft.log.committed).toBe(1);
   });
 
+  it("does not count what it had synced for an earlier leader", () => {
+    const raft = member([1, 2, 3]);
+    raft.step(append(2));
+    settle(raft);
+    raft.step(append(3));
+    raft.step(offer(3));
+    expect(raft.log.committed).toBe(1);
+  });
+
+  it("does not count an append that it has rejected", () => {
+    const raft = member([1, 2, 3]);
+    raft.step(message("append", { from: 2, to: 1, term: 2, index: 2, logTerm: 2 }));
+    settle(raft);
+    raft.step(append(2));
+    raft.step(offer(2));
+    expect(raft.log.committed).toBe(1);
+  });
+
   it("does not count the sync of an entry that a later leader has replaced", () => {
     const raft = member([1, 2, 3]);
     raft.step(append(2));
