@@ -159,6 +159,41 @@ describe("a follower", () => {
     expect(faultsOf(slow)).toEqual([]);
   });
 
+  it("with slow links accepts a new client that knows only its URL, and then moves it", async () => {
+    const hub = await startHub();
+    const [slow] = hub.followers;
+    moveAway(hub, slow, 150);
+    await hub.advance(30_000);
+    const copse = await hub.connect(slow);
+    expect(await hub.time(() => write(copse))).toBeGreaterThan(300);
+    await hub.advance(4_000);
+    expect(await hub.time(() => write(copse))).toBeLessThan(5);
+  });
+
+  it("with slow links keeps a session that can reach no other member", async () => {
+    const hub = await startHub();
+    const [slow] = hub.followers;
+    const copse = hub.clientVia(() => slow);
+    await hub.until(copse.connected());
+    const { sessionId } = copse;
+    moveAway(hub, slow, 150);
+    while (hub.world.now < 2 * minuteMs) await hub.until(copse.get("/", { linearizable: true }));
+    expect(faultsOf(slow)).toHaveLength(1);
+    await hub.until(write(copse));
+    expect(copse.sessionId).toBe(sessionId);
+    expect(hub.ensemble.clients.dialled).toBe(3);
+  });
+
+  it("with slow links stays ready as an observer", async () => {
+    const hub = await startHub({ members: 4 });
+    const [far] = hub.followers;
+    const copse = await hub.connect(hub.leader);
+    await hub.until(copse.reconfig({ add: [{ id: far.id, role: "observer" }] }));
+    moveAway(hub, far, 150);
+    await hub.advance(30_000);
+    expect(faultsOf(far)).toEqual([]);
+  });
+
   it("with slow links serves again when another member is down", async () => {
     const hub = await startHub();
     const [slow, other] = hub.followers;
@@ -232,6 +267,20 @@ describe("a leader whose disk hangs", () => {
     expect(hub.traced("disk-stalled")).not.toEqual([]);
     expect(hub.leader.id).toBe(leader.id);
   });
+});
+
+it("disks that are all very slow cause no hand-over", async () => {
+  const hub = await startHub();
+  const { leader } = hub;
+  const copse = await hub.connect(leader);
+  for (const { disk } of hub.ensemble.nodes) disk.delayMs = () => 9_500;
+  for (let count = 0; count < 4; count++) await hub.until(write(copse));
+  await hub.advance(30_000);
+  leader.disk.delayMs = () => 11_000;
+  await hub.until(write(copse));
+  await hub.advance(30_000);
+  expect(hub.traced("disk-stalled")).not.toEqual([]);
+  expect(hub.traced("hand-over-for-disk")).toEqual([]);
 });
 
 // `test:full` simulates a day, in eight parts.

@@ -75,7 +75,9 @@ export class Placement {
 
   #leaveDisk(stalledMs: number): void {
     const { paces, trace } = this.#state;
-    const to = this.#handOver(paces.healthy);
+    // If all disks are this slow, another may have just answered without being any better.
+    const faster = paces.healthy.filter((id) => paces.commitMs(id) <= stalledMs / gainFactorMin);
+    const to = this.#handOver(faster);
     if (to !== null) trace?.tell({ kind: "hand-over-for-disk", to, ms: Math.round(stalledMs) });
   }
 

@@ -111,7 +111,9 @@ export class Admission {
       name: connect.name,
     });
     const { availability, roster, tree, waits, answers } = this.#state;
-    const refusal = availability.connectRefusal(connect.isReadOnly);
+    const refusal =
+      availability.connectRefusal(connect.isReadOnly) ??
+      (connect.session === null ? null : availability.resumeRefusal(connect.session.id));
     if (refusal !== null) return this.#turnAway(connection, id, unavailable(refusal));
     // Credentials and replies need the cluster's id, and the table defines who owns the root. A
     // resumed session must be known, because its identities are not proved again.

@@ -13,6 +13,7 @@ import type { EngineMove } from "../ensemble/migration.ts";
 import type { Coordinator } from "../order/coordinator.ts";
 import { behindMsMax, behindText } from "../order/lag.ts";
 import type { Proposals } from "../order/proposals.ts";
+import { Referrals } from "../pace/referrals.ts";
 import type { Clock } from "../ports.ts";
 
 /** Instructions to return a member to service, or "". */
@@ -50,6 +51,7 @@ export class Availability {
   readonly drained: Refusal;
   readonly removed: Refusal;
   readonly #state: AvailabilityState;
+  readonly #referrals: Referrals;
   /** True if readers were notified that the state may be old. */
   hasStaleReaders = false;
   #orphanedAt: number | null;
@@ -62,6 +64,7 @@ export class Availability {
   constructor(state: AvailabilityState) {
     this.#state = state;
     const { advice, clock } = state;
+    this.#referrals = new Referrals(clock);
     this.drained = refuse("UNAVAILABLE", `this member is drained${advice.drained}`);
     this.removed = refuse("UNAVAILABLE", `this member was removed${advice.removed}`);
     this.#orphanedAt = clock.now();
@@ -90,7 +93,7 @@ export class Availability {
     if (ensemble.isRemoved)
       return waitsFor === null ? this.removed : refuse("UNAVAILABLE", waitsFor);
     if (ensemble.isDrained) return this.drained;
-    if (!this.isStale || isReadOnly) return this.draining;
+    if (!this.isStale || isReadOnly) return null;
     if (!this.#isOrphaned)
       return refuse("UNAVAILABLE", `this member is ${behindText(this.#behind.ms)}`);
     return waitsFor === null ? noCoordinator : refuse("UNAVAILABLE", `no quorum: ${waitsFor}`);
@@ -108,6 +111,11 @@ export class Availability {
   connectRefusal(isReadOnly: boolean): Refusal | null {
     const stall = isReadOnly ? null : this.#stall;
     return this.refusal(isReadOnly) ?? (stall === null ? null : refuse("UNAVAILABLE", stall));
+  }
+
+  /** Call it once for each attempt to resume a session. */
+  resumeRefusal(session: string): Refusal | null {
+    return this.#referrals.refuses(session) ? this.draining : null;
   }
 
   /** For a write that was never proposed. It would only wait behind those that etcd refuses. */
@@ -156,14 +164,26 @@ export class Availability {
       if (connection.session !== null) connection.sendEvent((events) => events.stalled(stall));
   }
 
+  /** Open requests get no refusal, so the client repeats them and its program sees no error. */
+  #referSessions(): void {
+    const { ensemble, connections } = this.#state;
+    if (ensemble.limping === null) return this.#referrals.end();
+    const bySession = new Map<string, Connection>();
+    for (const connection of connections)
+      if (connection.session !== null && !connection.isConnecting && !connection.isClosed)
+        bySession.set(connection.session.id, connection);
+    for (const session of this.#referrals.take(bySession.keys(), drainedAtOnce))
+      bySession.get(session)!.close(closeCode.unavailable, this.draining!.message);
+  }
+
   /** @param behindMs the age of the state */
   look(behindMs: number): void {
     this.#noteAge(behindMs);
     this.#reportStall();
+    this.#referSessions();
     const why = this.refusal(false);
     if (why === null) return this.#refresh();
-    const isDraining = why.message === this.draining?.message;
-    let most = isDraining ? drainedAtOnce : Number.POSITIVE_INFINITY;
+    let most = why === this.drained ? drainedAtOnce : Number.POSITIVE_INFINITY;
     const { zxid } = this.#state.tree;
     for (const connection of this.#state.connections) {
       // Admission refuses a connect, because only that reply has the cluster's id.
@@ -178,6 +198,6 @@ export class Availability {
         refusal.message,
       );
     }
-    if (!isDraining) this.#state.proposals.forget();
+    if (why !== this.drained) this.#state.proposals.forget();
   }
 }
