@@ -147,9 +147,9 @@ const list = [
     violates: /^recipes: \d+ jobs of/,
     patches: [
       {
-        file: `${recipes}/jobs/worker.ts`,
-        from: "this.#failed(lease, storedText(failure.error, job))",
-        to: "job.done()",
+        file: `${recipes}/jobs/attempt.ts`,
+        from: "this.#fail(end.error)",
+        to: "this.#end(() => job.done())",
       },
     ],
   },
