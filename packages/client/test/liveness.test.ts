@@ -25,6 +25,18 @@ function begun(): { clocks: Clocks; live: Liveness } {
 }
 
 describe("a connection", () => {
+  it("is not silent while it delivers data, but its session still ends in time", () => {
+    const { clocks, live } = begun();
+    live.ping(1);
+    clocks.pass(lifeMs - 1);
+    live.heardAt = clocks.steady;
+    expect(live.verdict(true, true)).toBe("alive");
+    clocks.pass(1);
+    expect(live.verdict(true, true)).toBe("over");
+    clocks.pass(timeoutMs / 6);
+    expect(live.verdict(true, false)).toBe("silent");
+  });
+
   it("has more time to answer during a large upload, within the session timeout", () => {
     const clocks = new Clocks();
     let bytes = 0;

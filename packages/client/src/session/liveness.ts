@@ -25,6 +25,8 @@ const slowestBytesPerMs = 16;
 export class Liveness {
   readonly #clock: Clock;
   readonly #bytesInFlight: () => number;
+  /** When data last arrived. A pong waits behind a download, so such a socket is not silent. */
+  heardAt = 0;
   #timeoutMs = 0;
   #deadline: ClockReading = { steady: 0, wall: 0 };
   #ping: { readonly id: number; readonly sent: ClockReading } | null = null;
@@ -96,8 +98,7 @@ export class Liveness {
     )
       return "over";
     if (!isConnected) return "alive";
-    if (this.#ping !== null)
-      return steady - this.#ping.sent.steady >= this.#answerMs ? "silent" : "alive";
+    if (this.#ping !== null) return steady >= this.#silentAt ? "silent" : "alive";
     const spareMs = this.#spareMs;
     return steady >= this.#deadline.steady - spareMs || wall >= this.#deadline.wall - spareMs
       ? "due"
@@ -105,10 +106,7 @@ export class Liveness {
   }
 
   untilLook(isConnected: boolean, hasSession: boolean): number {
-    const due =
-      this.#ping === null
-        ? this.#deadline.steady - this.#spareMs
-        : this.#ping.sent.steady + this.#answerMs;
+    const due = this.#ping === null ? this.#deadline.steady - this.#spareMs : this.#silentAt;
     const next = !isConnected
       ? this.#deadline.steady
       : hasSession
@@ -125,8 +123,9 @@ export class Liveness {
     return this.#lifeMs - Math.min(quietMsMax + this.#uplinkMs, this.#timeoutMs / 3);
   }
 
-  get #answerMs(): number {
-    return Math.min(answerMsMax + this.#uplinkMs, this.#timeoutMs / 6);
+  get #silentAt(): number {
+    const answerMs = Math.min(answerMsMax + this.#uplinkMs, this.#timeoutMs / 6);
+    return Math.max(this.#ping!.sent.steady, this.heardAt) + answerMs;
   }
 
   get #uplinkMs(): number {

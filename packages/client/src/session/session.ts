@@ -55,7 +55,6 @@ export class ClientSession {
   readonly #liveness: Liveness;
   readonly #ghosts: Ghosts;
   /** When the last frame arrived. */
-  #heardAt = 0;
   readonly renewal: Renewal;
   readonly life: Lifetime = new Lifetime(() => this.look());
   readonly connection: Lifetime = new Lifetime(() => this.look());
@@ -252,7 +251,7 @@ export class ClientSession {
     if (!this.#isPresent(socket)) return;
     const messages = messagesOf(text);
     if (messages === null) return this.#misfit();
-    this.#heardAt = this.#ports.now();
+    this.#liveness.heardAt = this.#ports.now();
     for (const message of messages) {
       if (!this.#isPresent(socket)) break; // The last message has ended the connection.
       if (isReply(message)) this.#reply(message);
@@ -476,7 +475,7 @@ export class ClientSession {
     const { credentials, timeoutMs } = this.facts;
     // Another page may have resumed a session that is kept.
     if (why === unproved && credentials !== null && this.#options.keep === undefined)
-      this.#ghosts.add(credentials, this.#heardAt, timeoutMs);
+      this.#ghosts.add(credentials, this.#liveness.heardAt, timeoutMs);
     this.facts.credentials = null;
     this.#disconnect(error, why);
     this.life.end(error);
