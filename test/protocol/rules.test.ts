@@ -386,19 +386,65 @@ describe("[P4] a page", () => {
       readable("/t/{user}", { scheme: "token", id: "acme:{user}" }),
       readable("/t/{tenant}/**", { scheme: "claim", id: "acme:tenant={tenant}" }),
     );
-    const kinds = [{}, { limit: 1 }, { limit: 2, stats: true }, { limit: 1, contains: "secret" }];
+    const kinds = [
+      {},
+      { limit: 1 },
+      { limit: 2, stats: true },
+      { limit: 1, contains: "secret" },
+      { offset: -1 },
+      { limit: 1, offset: 1 },
+    ];
     const requests = [undefined, "ada", "c", "t1", "y"].flatMap((after) =>
       kinds.map((kind) => ({ op: "children", path: "/t", after, ...kind })),
     );
     const pages = async (): Promise<Message[]> => {
       const replies = await Promise.all(requests.map((request) => ada.ask(request)));
-      return replies.map(({ children, more, after }) => ({ children, more, after }));
+      return replies.map(({ children, more, after, offset, total }) => ({
+        children,
+        more,
+        after,
+        offset,
+        total,
+      }));
     };
     const alone = await pages();
     expect(alone[0]).toEqual({ children: ["ada", "public", "t1"] });
     await createHidden(4);
     expect(await pages()).toEqual(alone);
   });
+
+  test.each([true, false])(
+    "[C18] with an offset is a slice of the list; most are shown: %s",
+    async (areShown) => {
+      const names = [..."abcdefg"];
+      for (const path of ["/t", ...names.map((name) => `/t/${name}`)])
+        await root.ask({ op: "create", path });
+      const special = ["a", "c", "d", "g"].map((name) =>
+        areShown ? { ...operators, path: `/t/${name}` } : readable(`/t/${name}`),
+      );
+      await rule(readable("/t"), ...special);
+      const data = JSON.stringify({ version: 1, otherwise: "allow", rules: special });
+      if (areShown) await root.ask({ op: "set", path: "/copse/rules", data });
+      const shown = [...(areShown ? "bef" : "acdg")];
+      for (const after of [undefined, ...names])
+        for (const moved of [-1, 0, 1, 2, 9]) {
+          const early = shown.filter((name) => name <= (after ?? "")).length;
+          const offset = Math.max(0, Math.min(shown.length, early + moved));
+          const page = await ada.ask({
+            op: "children",
+            path: "/t",
+            after,
+            offset: moved,
+            limit: 2,
+          });
+          expect(page).toMatchObject({
+            children: shown.slice(offset, offset + 2),
+            offset,
+            total: shown.length,
+          });
+        }
+    },
+  );
 
   test("of quotas has no `more` for hidden quotas", async () => {
     await root.ask({ op: "create", path: "/copse/quota" });

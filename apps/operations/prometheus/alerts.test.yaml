@@ -448,3 +448,15 @@ tests:
       - expr: 'count(ALERTS{alertname="CopseConnectionsRefused",alertstate="firing"})'
         eval_time: 200m
         exp_samples: []
+  - name: CopseMemberSlow
+    interval: 1m
+    input_series:
+      - series: 'copse_member_slow{job="copse",instance="a:1"}'
+        values: "1x45 0x200"
+    promql_expr_test:
+      - expr: 'count(ALERTS{alertname="CopseMemberSlow",alertstate="firing"})'
+        eval_time: 40m
+        exp_samples: [{ value: 1 }]
+      - expr: 'count(ALERTS{alertname="CopseMemberSlow",alertstate="firing"})'
+        eval_time: 200m
+        exp_samples: []

@@ -64,6 +64,14 @@ groups:
           description: >-
             The disk of {{ $labels.instance }} has completed no request for {{ $value }} seconds. The member acknowledges no
             writes, and /readyz sends clients elsewhere.
+      - alert: CopseMemberSlow
+        expr: copse_member_slow == 1
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: A member is slow
+          description: >-
+            {{ $labels.instance }} keeps stalling, or its links or its disk are slow. copse status has the reason.
       - alert: CopseLoginsWait
         expr: copse_derivations_waiting > 100
         for: 1m
@@ -148,12 +156,13 @@ groups:
   - name: copse-workers
     rules:
       - alert: CopseLockWaitIsLong
-        expr: max by (job) (copse_lock_wait_max_seconds) > 300
+        expr: max by (job) (copse_lock_wait_max_seconds) > 60
+        for: 1m
         labels: { severity: warning }
         annotations:
-          summary: A client has waited for a lock for five minutes
+          summary: Clients have waited for a lock for over a minute
           description: >-
-            A holder may hang. copse locks shows its process, and copse unlock breaks the lock.
+            A holder may hang, or clients are deadlocked. copse status names them, and copse unlock breaks the lock.
       - alert: CopseCronJobFails
         expr: max by (job) (copse_cron_failing) > 0
         labels: { severity: warning }

@@ -191,7 +191,15 @@ export function connectedParts(
   });
   const recent = new RecentChanges(tree.time, ({ connection }) => clientOf(connection));
   const counted = { ...given, connections, watches, subscriptions, proposals, budgets, holders };
-  const observed = new Observations({ ...given, counted, coordinator, roster, paces, ensemble });
+  const observed = new Observations({
+    ...given,
+    counted,
+    coordinator,
+    roster,
+    peers,
+    paces,
+    ensemble,
+  });
   const applicants = new Applicants({ ...given, holders, visibility, policy, roster });
   const openings = new Openings({ ...given, budgets, holders, proposals });
   const admission = new Admission(options, {

@@ -2,6 +2,7 @@
 
 import { type ErrorCode, type Op, opNames } from "@copse/protocol";
 import { ExpiringTokens } from "./figures/expiring-tokens.ts";
+import { Floods } from "./figures/floods.ts";
 
 /** Upper bounds; a last bucket has all greater values. */
 export const histogramBoundsMs: readonly number[] = [
@@ -43,6 +44,7 @@ export class Tally {
   hashMismatches = 0;
   warnings: readonly string[] = [];
   readonly expiringTokens: ExpiringTokens = new ExpiringTokens();
+  readonly floods: Floods = new Floods();
 
   /** Receives the trace context too, or "". */
   listener: ((op: Op, ms: number, traceparent: string) => void) | null = null;

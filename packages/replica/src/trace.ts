@@ -35,6 +35,7 @@ export type TraceEvent =
   | (Who & { readonly kind: "request-failed"; readonly op: string; readonly cause: string })
   /** A slow client: its subscriptions restart, its requests wait. */
   | (Who & { readonly kind: "congested"; readonly bytes: number })
+  | (Who & { readonly kind: "flooding"; readonly identity: string })
   /** Traced only if `follows`. */
   | (Who & { readonly kind: "refused"; readonly code: ErrorCode; readonly path?: string })
   | { readonly kind: "snapshot-taken" | "snapshot-installed"; readonly index: number }

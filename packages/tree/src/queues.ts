@@ -33,6 +33,15 @@ const blockers: Readonly<Record<QueueLane, readonly QueueLane[]>> = {
   lease: [],
 };
 
+/** Times are the state's: when the first of them began to wait, and when the last one left. */
+export interface GivenUpWaits {
+  readonly count: number;
+  readonly since: number;
+  readonly until: number;
+}
+
+/** Waiters that gave up are forgotten if no other follows within this time. */
+const givenUpMs = 600_000;
 const orderDigits = 16;
 const numbered = /^(.*[-_])(\d{10}|[1-9]\d{10,15})$/;
 const foreignPrefix =
@@ -44,6 +53,7 @@ export class Queue {
   size = 0;
   /** The time since which the first place is the first; null if that was before the snapshot. */
   heldSince: number | null;
+  #givenUp: GivenUpWaits | null = null;
   readonly #lanes: Map<ListedLane, SortedList<QueuedZnode>> = new Map();
 
   constructor(path: string, folder: Znode, heldSince: number | null) {
@@ -109,6 +119,17 @@ export class Queue {
     return isBefore(this.first("read"), writer) ? writer : this.places(2)[1];
   }
 
+  /** The waiters that have left without the lock, while its present holder has held it. */
+  givenUp(now: number): GivenUpWaits | null {
+    return this.#givenUp !== null && now - this.#givenUp.until < givenUpMs ? this.#givenUp : null;
+  }
+
+  /** How long clients have waited: one client, or several that gave up one after the other. */
+  waitMs(now: number): number {
+    const { since = 0, until = 0 } = this.givenUp(now) ?? {};
+    return Math.max(until - since, now - (this.longestWaiter?.znode.ctime ?? now));
+  }
+
   add(place: QueuedZnode): void {
     const lane = this.#lanes.get(place.lane) ?? new SortedList(compareOrder);
     this.#lanes.set(place.lane, lane);
@@ -116,12 +137,24 @@ export class Queue {
     this.size++;
   }
 
-  /** Returns true if it was the first place. */
-  remove(place: QueuedZnode): boolean {
+  remove(place: QueuedZnode, time: number): void {
     this.#lanes.get(place.lane)!.delete(place.order);
     this.size--;
-    for (const lane of this.#lanes.values()) if (isBefore(lane.first, place)) return false;
-    return true;
+    for (const lane of this.#lanes.values())
+      if (isBefore(lane.first, place)) return this.#noteGivenUp(place, time);
+    this.heldSince = time;
+    this.#givenUp = null;
+  }
+
+  #noteGivenUp(place: QueuedZnode, time: number): void {
+    const { lane, znode } = place;
+    const hasWaited =
+      lane === "lock" ||
+      lane === "write" ||
+      (lane === "read" && isBefore(this.first("write"), place));
+    if (!hasWaited || this.folder.name === folderName.takers) return;
+    const { count = 0, since = znode.ctime } = this.givenUp(time) ?? {};
+    this.#givenUp = { count: count + 1, since, until: time };
   }
 }
 
@@ -155,12 +188,11 @@ export class Queues {
     return this.#places.get(znode);
   }
 
-  /** The time at which the longest wait for a lock began, or null if nobody waits. */
-  get waitingSince(): number | null {
-    let since = Number.POSITIVE_INFINITY;
-    for (const { longestWaiter } of this.contended)
-      since = Math.min(since, longestWaiter?.znode.ctime ?? since);
-    return Number.isFinite(since) ? since : null;
+  /** The longest wait for a lock; 0 if nobody waits. */
+  waitMsMax(now: number): number {
+    let most = 0;
+    for (const queue of this.contended) most = Math.max(most, queue.waitMs(now));
+    return most;
   }
 
   /** @param time null while a snapshot is loaded */
@@ -189,7 +221,7 @@ export class Queues {
     if (place === undefined) return;
     this.#places.delete(ephemeral);
     const { queue } = place;
-    if (queue.remove(place)) queue.heldSince = time;
+    queue.remove(place, time);
     if (queue.size > 0) return;
     this.#queues.delete(queue.path);
     this.contended.delete(queue);

@@ -5,3 +5,18 @@ export const applierName = "copse apply";
 
 /** Its tokens are the logins of people, so the hub doesn't warn before they expire. */
 export const inspectorName = "inspector";
+
+interface TimedSession {
+  readonly timeout: number;
+  readonly endsInMs?: number;
+  readonly connection: { readonly silentMs: number } | null;
+}
+
+export function silentMsOf({ timeout, endsInMs, connection }: TimedSession): number | null {
+  return connection?.silentMs ?? (endsInMs === undefined ? null : timeout - endsInMs);
+}
+
+/** A connected client sends something in each third of its timeout. */
+export function isSilentSession(session: TimedSession): boolean {
+  return (silentMsOf(session) ?? 0) > session.timeout / 2;
+}

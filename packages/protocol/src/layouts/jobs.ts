@@ -55,3 +55,15 @@ export function jobNoteIn(value: unknown): JobNote {
     place: countIn(place),
   };
 }
+
+const jobPath = /\/(?:jobs|leases|failed|job-notes)\/job-\d{10}/;
+
+/** True for a job, and for its lease, delay, note and error. */
+export function isJobPath(path: string): boolean {
+  return jobPath.test(path);
+}
+
+/** Errors that differ only in numbers and ids have one pattern, such as "order N not found". */
+export function errorPatternOf(error: string): string {
+  return error.replace(/[\w-]+/g, (word) => (/\d/.test(word) ? "N" : word));
+}

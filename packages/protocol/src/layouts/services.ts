@@ -21,6 +21,8 @@ export interface ServiceInstance extends ServiceOffer {
   readonly isDraining: boolean;
   /** Why it is draining, if the instance has not asked for that itself. */
   readonly drainedBy?: "check" | "operator";
+  /** How its check has failed. */
+  readonly reason?: string;
 }
 
 /**

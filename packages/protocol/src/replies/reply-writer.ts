@@ -78,10 +78,15 @@ interface ListWriter {
   readonly units: number;
 }
 
+interface PagePosition {
+  readonly offset: number;
+  readonly total: number;
+}
+
 export interface ChildrenWriter extends ListWriter {
   add(name: string, stat?: Stat): void;
   /** @param after the last name that was checked, if the page does not end with it */
-  end(stat: WrittenStat, hasMore: boolean, after?: string | null): Fields;
+  end(stat: WrittenStat, hasMore: boolean, after?: string | null, position?: PagePosition): Fields;
 }
 
 export interface ReadWriter extends ListWriter {
@@ -136,10 +141,16 @@ class JsonChildren extends JsonList implements ChildrenWriter {
     this.push(stat === undefined ? text : `{"name":${text},"stat":${encodeStat(stat)}}`);
   }
 
-  end(stat: WrittenStat, hasMore: boolean, after: string | null = null): Fields {
+  end(
+    stat: WrittenStat,
+    hasMore: boolean,
+    after: string | null = null,
+    position?: PagePosition,
+  ): Fields {
     const more = hasMore ? ',"more":true' : "";
     const next = after === null ? "" : `,"after":${JSON.stringify(after)}`;
-    return this.field(`,"stat":${stat}${more}${next}`);
+    const at = position ? `,"offset":${position.offset},"total":${position.total}` : "";
+    return this.field(`,"stat":${stat}${more}${next}${at}`);
   }
 }
 

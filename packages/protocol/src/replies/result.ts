@@ -91,6 +91,9 @@ export interface Results extends WriteResults {
     readonly stat: Stat;
     readonly more?: true;
     readonly after?: string;
+    /** With `offset`: the position of the page among the children that the caller may see. */
+    readonly offset?: number;
+    readonly total?: number;
   };
   snapshot: {
     readonly index: number;

@@ -28,6 +28,8 @@ export interface ShownEdge {
   readonly zxid: number;
   /** With `compare`; null if it did not answer. */
   readonly hash?: string | null;
+  /** With `stats`; absent if it did not answer. */
+  readonly floods?: readonly ShownFlood[];
 }
 
 export type ShownEnsemble = {
@@ -69,6 +71,9 @@ export interface ShownConnection {
   readonly watches: number;
   readonly subscriptions: number;
   readonly queueBytes: number;
+  /** Since it was opened. Members of older builds lack both. */
+  readonly requests?: number;
+  readonly refusals?: number;
 }
 
 /** A connection without a session; `endSession` accepts its id. */
@@ -82,6 +87,8 @@ export interface ShownQueue {
   readonly size: number;
   /** Since when the first place is the first. */
   readonly heldSince?: number;
+  /** Waiters that have left since then: when the first began to wait, and when the last left. */
+  readonly gaveUp?: { readonly count: number; readonly since: number; readonly until: number };
   /** In order. `czxid` is the fencing token, `ctime` the time of entry. */
   readonly places: readonly {
     readonly name: string;
@@ -132,6 +139,8 @@ export interface MemberStats {
   readonly paces?: readonly ShownPace[];
   /** Why this member sends its clients elsewhere, although it is not drained. */
   readonly limping?: string;
+  readonly stalls?: readonly ShownStalls[];
+  readonly floods?: readonly ShownFlood[];
   /** Resources that are nearly full: heap, disk. */
   readonly pressures: readonly string[];
   readonly warnings?: readonly string[];
@@ -140,6 +149,24 @@ export interface MemberStats {
   readonly overBudget: Readonly<Record<string, number>>;
   /** Of an edge: the stats of the member that it follows, some seconds old. */
   readonly follows?: MemberStats;
+}
+
+/** A member that has stalled repeatedly in the last minute: the one that reports, or its peer. */
+export interface ShownStalls {
+  readonly member: string;
+  readonly count: number;
+  readonly longestMs: number;
+}
+
+/** A client with many THROTTLED requests, the last of them within a minute. */
+export interface ShownFlood {
+  readonly session: string | null;
+  /** Not verified; "" if it gave none. */
+  readonly name: string;
+  readonly address: string;
+  /** Such as `token hub:billing`; "" without a token or certificate. */
+  readonly identity: string;
+  readonly refusals: number;
 }
 
 /** What a member has measured of its disk and its links. */

@@ -24,6 +24,8 @@ export interface Children {
   /** Only names with this text, and with `folders` also the children that have children. */
   readonly contains?: string;
   readonly folders?: boolean;
+  /** Moves the start of the page by this many names, and asks for its position. */
+  readonly offset?: number;
   readonly path: string;
   readonly watch: boolean;
   readonly stats: boolean;
@@ -52,6 +54,7 @@ export type Read =
       readonly op: "jobs";
       readonly contains: string | null;
       readonly errors: number | null;
+      readonly groupsSimilar?: boolean;
       readonly path: string;
       readonly state: JobState | null;
       readonly offset: number;
@@ -106,7 +109,12 @@ export interface TrialWish {
 const lowestMax = 10_000;
 
 export type InspectionOp =
-  | { readonly op: "sessions"; readonly after: string | null; readonly limit: number | null }
+  | {
+      readonly op: "sessions";
+      readonly after: string | null;
+      readonly limit: number | null;
+      readonly isNotable?: boolean;
+    }
   | {
       readonly op: "queues";
       readonly after: string | null;
@@ -132,6 +140,7 @@ export type InspectionOp =
       readonly history: number | null;
       readonly changes: number | null;
       readonly isPersistentOnly: boolean;
+      readonly hasJobs?: boolean;
     }
   | { readonly op: "revoked" };
 
@@ -173,7 +182,7 @@ export const readDecoders: Readonly<Record<Read["op"], ReadDecoder>> = {
   }),
   sync: () => ({ op: "sync" }),
   snapshot: (reader) => ({ op: "snapshot", offset: reader.integer("offset", 0, 0) }),
-  sessions: (reader) => ({ op: "sessions", ...page(reader) }),
+  sessions: (reader) => ({ op: "sessions", ...page(reader), isNotable: reader.flag("notable") }),
   queues: (reader) => ({ op: "queues", ...page(reader), isNotable: reader.flag("notable") }),
   work: () => ({ op: "work" }),
   jobs: decodeJobs,
@@ -188,6 +197,7 @@ export const readDecoders: Readonly<Record<Read["op"], ReadDecoder>> = {
     history: reader.optionalInteger("history", 0),
     changes: reader.optionalInteger("changes", 0),
     isPersistentOnly: reader.flag("persistent"),
+    hasJobs: reader.flag("jobs", true),
   }),
   history: decodeHistory,
   rejected: () => ({ op: "rejected" }),
@@ -210,6 +220,7 @@ function decodeJobs(reader: FieldReader): Read {
     op: "jobs",
     contains,
     errors,
+    groupsSimilar: reader.flag("similar"),
     path,
     state,
     offset,
@@ -259,8 +270,10 @@ function decodeSingleRead(reader: FieldReader): SingleRead {
   if (op !== "children") return { op: op === "get" ? "get" : "exists", path, watch };
   const after = reader.optionalText("after");
   const contains = reader.optionalText("contains");
+  const offset = reader.optionalInteger("offset", -1);
   return {
     op: "children",
+    ...(offset !== null && { offset }),
     ...(contains !== null && { contains, folders: reader.flag("folders") }),
     path,
     watch,

@@ -59,6 +59,8 @@ export class Answers {
     const { tally, tree, trace } = this.#state;
     const { code, path } = refusal;
     tally.refused(code);
+    connection.refusals++;
+    if (code === "THROTTLED") tally.floods.throttled(connection, trace);
     if (trace?.follows === true)
       trace.tell({
         kind: "refused",

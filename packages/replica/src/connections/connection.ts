@@ -86,6 +86,9 @@ export class Connection {
   subscriptions = 0;
   holder: Holder | null = null;
   readonly unanswered: UnansweredRequests;
+  /** Counts since it was opened, for operators. */
+  requests = 0;
+  refusals = 0;
   throttledInARow = 0;
   /** Frames without a request. */
   emptyFrames = 0;

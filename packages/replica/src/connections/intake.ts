@@ -191,6 +191,7 @@ export class Intake {
         return this.#handlers!.admission.connect(connection, message);
       return connection.close(closeCode.malformed, "the first message must be connect");
     }
+    connection.requests++;
     if (frame.isThrottled || this.#asksTooOften(connection, frame, now))
       return this.#throttle(connection, message);
     connection.throttledInARow = 0;

@@ -18,6 +18,8 @@ export interface Figures {
   readonly proposedAgain: number;
   /** Milliseconds for which the same txn has been the oldest. */
   readonly stalledMs: number;
+  /** It keeps stalling, or sends its clients elsewhere because of its links or its disk. */
+  readonly isSlow?: boolean;
   /** The state's time, in ms since the epoch, and this machine's offset from it. */
   readonly time: number;
   readonly wallOffsetMs: number;

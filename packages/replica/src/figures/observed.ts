@@ -1,12 +1,14 @@
 /** A member's figures now and in the last hour. */
 import type { MemberSample, MemberStats } from "@copse/protocol";
 import type { Engine } from "../engine.ts";
+import type { Peers } from "../ensemble/peers.ts";
 import type { Coordinator } from "../order/coordinator.ts";
 import type { Paces } from "../pace/paces.ts";
 import type { Clock } from "../ports.ts";
 import { FigureHistory, sampleEveryMs } from "./figure-history.ts";
 import { type FigureSources, type Figures, figuresOf, statsOf } from "./figures.ts";
 import { OwnerCensus } from "./owner-census.ts";
+import { Stalls } from "./stalls.ts";
 import { type WorkFigures, workFigures } from "./work.ts";
 
 export interface ObservedState {
@@ -15,6 +17,7 @@ export interface ObservedState {
   readonly order: Pick<Engine, "committed" | "lastIndex" | "syncTimes" | "relayed">;
   readonly member: string;
   readonly coordinator: Coordinator;
+  readonly peers: Pick<Peers, "linked">;
   readonly paces: Pick<Paces, "shown">;
   readonly ensemble: { readonly limping: string | null };
   readonly roster: { readonly role: string };
@@ -24,10 +27,12 @@ export class Observations {
   readonly #state: ObservedState;
   readonly #history: FigureHistory;
   readonly #census: OwnerCensus;
+  readonly #stalls: Stalls;
   #committed: { readonly index: number; readonly at: number } = { index: 0, at: 0 };
 
   constructor(state: ObservedState) {
     this.#state = state;
+    this.#stalls = new Stalls(state.member);
     this.#history = new FigureHistory(state.counted.tally);
     this.#census = new OwnerCensus(state.counted.tree);
   }
@@ -61,8 +66,12 @@ export class Observations {
     const follows = order.relayed.stats;
     const paces = this.#state.paces.shown;
     const { limping } = this.#state.ensemble;
+    const stalls = this.#stalls.shown;
+    const floods = counted.tally.floods.shown;
     return {
       ...stats,
+      ...(stalls.length === 0 ? {} : { stalls }),
+      ...(floods.length === 0 ? {} : { floods }),
       ...(paces.length === 0 ? {} : { paces }),
       ...(limping === null ? {} : { limping }),
       ...(follows === null ? {} : { follows }),
@@ -70,7 +79,10 @@ export class Observations {
   }
 
   get figures(): Figures {
-    return { ...figuresOf(this.#state.counted), stalledMs: this.stalledMs };
+    const { counted, ensemble, member } = this.#state;
+    const isSlow =
+      ensemble.limping !== null || this.#stalls.shown.some((one) => one.member === member);
+    return { ...figuresOf(counted), stalledMs: this.stalledMs, isSlow };
   }
 
   /**
@@ -93,6 +105,8 @@ export class Observations {
     const { committed: index, lastIndex } = order;
     if (index !== this.#committed.index || lastIndex === index)
       this.#committed = { index, at: clock.now() };
+    this.#stalls.tick(clock.now(), this.#state.peers.linked);
+    this.#state.counted.tally.floods.tick(clock.now());
     this.#census.tick(this.#state.counted.time.peek());
     if (this.#history.isDue(clock.now()))
       this.#history.note(this.figures, clock.now(), clock.wall());

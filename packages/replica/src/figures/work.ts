@@ -44,7 +44,7 @@ export function workFigures(tree: Tree, census: OwnerCensus, now: number): WorkF
     (counted ??= workQueuesOf(tree).map((top) => queueCounts(tree, top, now)));
   return {
     get lockWaitMsMax() {
-      return Math.max(0, now - (tree.queues.waitingSince ?? now));
+      return tree.queues.waitMsMax(now);
     },
     get failedJobs() {
       return queues().reduce((sum, { failed }) => sum + failed, 0);
@@ -93,7 +93,9 @@ export function shownWork(
     [...items]
       .filter(({ path }) => isShown(path))
       .sort((one, other) => (one.path < other.path ? -1 : 1));
-  const queues = shown(workQueuesOf(tree).map((top) => ({ top, path: pathOf(top) })));
+  const queues = shown(
+    workQueuesOf(tree).map((top) => ({ path: pathOf(top), ...queueCounts(tree, top, now) })),
+  );
   const owners = shown(census.known);
   const rank = ({ hasFailed, isOverdue }: ScheduleFigures): number =>
     Number(hasFailed || isOverdue);
@@ -104,10 +106,12 @@ export function shownWork(
   const down = downServicesOf(tree).filter(isShown);
   const isCut = Math.max(down.length, queues.length, owners.length, schedules.length) > itemsMax;
   return {
-    workQueues: queues
-      .slice(0, itemsMax)
-      .map(({ top, path }) => ({ path, ...queueCounts(tree, top, now) })),
-    owners: owners.slice(0, itemsMax).map((keys) => shownOwners(tree, keys, nameOf)),
+    workQueues: worstOf(queues, ({ failed, waitingSince = now }) =>
+      failed > 0 ? now : now - waitingSince,
+    ),
+    owners: worstOf(owners, ({ unowned, failing }) => unowned + failing).map((keys) =>
+      shownOwners(tree, keys, nameOf),
+    ),
     schedules: schedules.slice(0, itemsMax).map(({ path }) => path),
     ...(overdue.length === 0 ? {} : { overdue: overdue.map(({ path }) => path) }),
     ...(down.length === 0 ? {} : { downServices: down.slice(0, itemsMax) }),
@@ -115,8 +119,15 @@ export function shownWork(
   };
 }
 
+/** Keeps the order. A list that is cut must not lose the items that need attention. */
+function worstOf<Item>(items: readonly Item[], troubleOf: (item: Item) => number): Item[] {
+  const ranked = [...items].sort((one, other) => troubleOf(other) - troubleOf(one));
+  const worst = new Set(ranked.slice(0, itemsMax));
+  return items.filter((item) => worst.has(item));
+}
+
 /** Queues with waiters first, and without those that `work` describes. */
-export function* notableQueues({ queues }: Tree): Generator<Queue, undefined> {
+export function* notableQueues({ queues }: Tree, now: number): Generator<Queue, undefined> {
   const isOfWork = (queue: Queue): boolean => {
     const { name, parent } = queue.folder;
     if (queue.count("job") > 0 || name === folderName.takers) return true;
@@ -126,13 +137,10 @@ export function* notableQueues({ queues }: Tree): Generator<Queue, undefined> {
       !!parent.parent?.child(folderName.workers)
     );
   };
-  const waited = firstOf(queues.contended).flatMap((queue) => {
-    const since = queue.longestWaiter?.znode.ctime;
-    return since === undefined ? [] : [{ queue, since }];
-  });
-  const first = new Set(
-    waited.sort((one, other) => one.since - other.since).map(({ queue }) => queue),
-  );
+  const waited = firstOf(queues.contended)
+    .map((queue) => ({ queue, ms: queue.waitMs(now) }))
+    .filter(({ queue, ms }) => ms > 0 || queue.longestWaiter !== undefined);
+  const first = new Set(waited.sort((one, other) => other.ms - one.ms).map(({ queue }) => queue));
   yield* first;
   for (const queue of firstOf(queues.after(null)))
     if (!first.has(queue) && !isOfWork(queue)) yield queue;

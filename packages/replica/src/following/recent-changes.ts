@@ -2,10 +2,11 @@
  * The newest changes with their authors, for operators after an incident. They are only in this
  * member's memory, since its start.
  *
- * Ephemerals have a list of their own, because locks and presence would displace the changes of
+ * Ephemerals and jobs have lists of their own, because they would displace the changes of
  * configuration.
  */
 import type { Identity, ShownChange } from "@copse/protocol";
+import { isJobPath } from "@copse/protocol/layouts";
 import type { Session, Txn, TxnResult } from "@copse/tree";
 
 const changesMax = 2_000;
@@ -34,6 +35,7 @@ export class RecentChanges {
   readonly #nameOf: (session: Session) => string;
   readonly #persistent: ChangeRing;
   readonly #ephemeral: ChangeRing;
+  readonly #jobs: ChangeRing;
   #newest: Author = nobody;
   /** Of the newest author. It determines the name. */
   #connection: string | null = null;
@@ -46,6 +48,7 @@ export class RecentChanges {
     this.#nameOf = nameOf;
     this.#persistent = new ChangeRing(time);
     this.#ephemeral = new ChangeRing(time);
+    this.#jobs = new ChangeRing(time);
   }
 
   note(txn: Txn, { changes, zxid, author: session }: TxnResult, time: number): void {
@@ -56,24 +59,31 @@ export class RecentChanges {
     for (let from = Math.max(0, changes.length - changesMax); from < changes.length; from++) {
       const { kind, path, isEphemeral } = changes[from]!;
       if (kind === "children") continue;
-      const ring = isEphemeral ? this.#ephemeral : this.#persistent;
+      const ring = isEphemeral ? this.#ephemeral : isJobPath(path) ? this.#jobs : this.#persistent;
       ring.add(zxid, time, op, kind, path, author, why);
     }
     this.#persistent.shrink();
     this.#ephemeral.shrink();
+    this.#jobs.shrink();
   }
 
-  after(zxid: number, withEphemerals: boolean): readonly RecentChange[] {
-    const found = [...this.#persistent.after(zxid, false)];
-    if (!withEphemerals) return found;
-    found.push(...this.#ephemeral.after(zxid, true));
-    return found.sort((one, other) => one.zxid - other.zxid);
+  after(zxid: number, withEphemerals: boolean, withJobs = true): readonly RecentChange[] {
+    return this.#ringsOf(withEphemerals, withJobs)
+      .flatMap((ring) => [...ring.after(zxid, ring === this.#ephemeral)])
+      .sort((one, other) => one.zxid - other.zxid);
   }
 
   /** The time since which all changes are here, in ms since the epoch. */
-  since(withEphemerals: boolean): number {
-    const { since } = this.#persistent;
-    return withEphemerals ? Math.max(since, this.#ephemeral.since) : since;
+  since(withEphemerals: boolean, withJobs = true): number {
+    return Math.max(...this.#ringsOf(withEphemerals, withJobs).map(({ since }) => since));
+  }
+
+  #ringsOf(withEphemerals: boolean, withJobs: boolean): readonly ChangeRing[] {
+    return [
+      this.#persistent,
+      ...(withJobs ? [this.#jobs] : []),
+      ...(withEphemerals ? [this.#ephemeral] : []),
+    ];
   }
 
   #authorOf(txn: Txn, asking: TxnResult["author"]): Author {

@@ -20,7 +20,7 @@ import {
 import { statOf, type Tree, type Znode } from "@copse/tree";
 import { reservedKindAt } from "@copse/tree/internal";
 import type { Reader } from "./reader.ts";
-import { shownChildren } from "./shown-children.ts";
+import { type PageStart, pageStartOf, shownChildren } from "./shown-children.ts";
 import type { SlicedWriter } from "./sliced-read.ts";
 
 /** Items of one request: about 1 ms to read. */
@@ -35,6 +35,7 @@ const pageUnits = 2_097_152;
 /** Costs relative to a name. */
 const statCost = 10;
 const ruleCost = 5;
+const offsetCost = 1_000;
 /** Names encoded between two reads of the clock. */
 const namesPerLook = 512;
 
@@ -49,6 +50,7 @@ export class ChildrenList implements SlicedWriter {
   readonly #isFiltered: boolean;
   /** True if there are more children than were read. */
   readonly #isCut: boolean;
+  readonly #start: PageStart | undefined;
   #next = 0;
 
   constructor(
@@ -71,8 +73,15 @@ export class ChildrenList implements SlicedWriter {
     const most = limit === null || read.contains !== undefined ? listedMax : limit;
     const cost = stats ? statCost : this.#isFiltered ? ruleCost : 1;
     const count = Math.max(0, Math.min(most, Math.ceil(budget.left / cost)));
+    if (read.offset !== undefined && count > 0) {
+      this.#start = pageStartOf(tree, znode, read, reader);
+      this.#read = { ...read, after: this.#start.after };
+      budget.left -= offsetCost;
+    }
     const { znodes: looked, checks } =
-      count === 0 ? { znodes: [], checks: 0 } : shownChildren(tree, znode, read, reader, count + 1);
+      count === 0
+        ? { znodes: [], checks: 0 }
+        : shownChildren(tree, znode, this.#read, reader, count + 1);
     this.#isCut = count === 0 ? znode.numChildren > 0 : looked.length > count;
     if (this.#isCut) looked.pop();
     budget.left -= Math.max(looked.length * cost, Math.min(checks, znode.numChildren) * ruleCost);
@@ -96,13 +105,13 @@ export class ChildrenList implements SlicedWriter {
       if (isWanted) list.add(name, stats ? this.#stats[this.#next] : undefined);
       if (++this.#next % namesPerLook === 0 && turn.isOver) return null;
     }
-    return this.#isCut ? this.#page(after) : list.end(this.#stat, false, null);
+    return this.#isCut ? this.#page(after) : list.end(this.#stat, false, null, this.#start);
   }
 
   /** Ends a page that is not the last. */
   #page(after: string | null = this.#read.after): Fields {
     const looked = this.#next === 0 ? after : this.#znodes[this.#next - 1]!.name;
-    return this.#list.end(this.#stat, true, this.#isFiltered ? looked : null);
+    return this.#list.end(this.#stat, true, this.#isFiltered ? looked : null, this.#start);
   }
 }
 

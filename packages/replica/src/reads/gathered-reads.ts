@@ -16,6 +16,7 @@ import {
   refuse,
   type ShownWatcher,
 } from "@copse/protocol";
+import { isSilentSession } from "@copse/protocol/layouts";
 import type { Tree } from "@copse/tree";
 import { canaryOf, driverRefusal } from "@copse/tree/internal";
 import type { AnswerConditions, Answers } from "../answers/answers.ts";
@@ -181,7 +182,7 @@ export class GatheredReads {
           question: {
             about: "sessions",
             ids: items.map(({ id }) => id),
-            withReaders: read.after === null,
+            withReaders: read.after === null && read.isNotable !== true,
           },
           resultOf: ({ answers, missing }: SurveyResult<ConnectionsAnswer>) => {
             const all = [...answers.values()];
@@ -192,7 +193,9 @@ export class GatheredReads {
               connection: found.get(item.id) ?? null,
             }));
             return {
-              sessions,
+              sessions: read.isNotable
+                ? sessions.filter((one) => one.lost || isSilentSession(one))
+                : sessions,
               ...(readers.length === 0 ? {} : { readers }),
               total,
               ...more,

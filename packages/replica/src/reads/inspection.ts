@@ -91,9 +91,7 @@ export function answerInspection(
       return replies.result("stats", {
         stats: inspected.observed.stats(),
         ...(op.history === null ? {} : { history: inspected.observed.history(op.history) }),
-        ...(op.changes === null
-          ? {}
-          : shownChanges(op.changes, !op.isPersistentOnly, inspected, isShown)),
+        ...(op.changes === null ? {} : shownChanges(op.changes, op, inspected, isShown)),
       });
     case "revoked":
       return replies.result("revoked", {
@@ -143,7 +141,7 @@ export function connectionsOf(
 /** Without their connections. */
 export function sessionsPage(
   tree: Tree,
-  paged: PageRequest,
+  paged: PageRequest & { readonly isNotable?: boolean },
   { sessions }: InspectionSources,
 ): ItemPage<ShownSession> {
   const { isLost } = sessions;
@@ -164,7 +162,9 @@ export function sessionsPage(
       connection: null,
     };
   };
-  const { items, ...more } = selectPage(tree.sessions.values(), ({ id }) => id, paged);
+  const all = tree.sessions.values();
+  const wanted = paged.isNotable ? [...all].filter(({ ephemerals }) => ephemerals.size > 0) : all;
+  const { items, ...more } = selectPage(wanted, ({ id }) => id, paged);
   return { items: items.map(shown), ...more };
 }
 
@@ -178,6 +178,8 @@ function shownConnection(connection: Connection, now: number): ShownConnection {
     watches,
     subscriptions,
     queueBytes: unsentBytes,
+    requests: connection.requests,
+    refusals: connection.refusals,
   };
 }
 
@@ -220,11 +222,11 @@ export function endReader(id: string, sources: InspectionSources): boolean {
 
 function shownChanges(
   after: number,
-  withEphemerals: boolean,
+  { isPersistentOnly, hasJobs }: Extract<InspectionOp, { readonly op: "stats" }>,
   { recent }: InspectionSources,
   isShown: (path: string) => boolean,
 ): { readonly changes: readonly ShownChange[]; readonly changesSince: number } {
-  const shown = recent.after(after, withEphemerals).filter(({ path }) => isShown(path));
+  const shown = recent.after(after, !isPersistentOnly, hasJobs).filter(({ path }) => isShown(path));
   const changes = shown
     .slice(-pageItemsMax)
     .map(({ identities, name, isEphemeral, why, ...change }): ShownChange => {
@@ -236,7 +238,7 @@ function shownChanges(
       };
       return { ...change, ...optional, identities: shown };
     });
-  return { changes, changesSince: recent.since(withEphemerals) };
+  return { changes, changesSince: recent.since(!isPersistentOnly, hasJobs) };
 }
 
 /** Omits a password's hash. Ids of tokens are complete. */
@@ -245,7 +247,7 @@ function shownIdentity({ scheme, id }: Identity): Pick<Identity, "scheme" | "id"
 }
 
 function shownQueues(
-  { sessions }: InspectionSources,
+  { sessions, observed: { time } }: InspectionSources,
   { after, limit, isNotable }: PageRequest & { readonly isNotable?: boolean },
   tree: Tree,
   isShown: (path: string) => boolean,
@@ -253,7 +255,7 @@ function shownQueues(
   const size = Math.min(limit ?? pageItemsMax, pageItemsMax);
   const items: ShownQueue[] = [];
   let room = placesMax;
-  for (const queue of isNotable === true ? notableQueues(tree) : tree.queues.after(after)) {
+  for (const queue of isNotable === true ? notableQueues(tree, time) : tree.queues.after(after)) {
     const { path, heldSince } = queue;
     if (!isShown(path)) continue;
     if (items.length === size) return { items, more: true };
@@ -265,10 +267,12 @@ function shownQueues(
         return { name, session: kind.owner!, ...(client === "" ? {} : { client }), czxid, ctime };
       });
     room -= places.length;
+    const gaveUp = queue.givenUp(time);
     items.push({
       path,
       size: queue.size,
       ...(heldSince === null ? {} : { heldSince }),
+      ...(gaveUp === null ? {} : { gaveUp }),
       places,
     });
   }

@@ -15,7 +15,7 @@ import {
   textOf,
 } from "@copse/protocol";
 import { folderName, jobErrorName, type ShownJob } from "@copse/protocol/internal";
-import { jobFailureIn } from "@copse/protocol/layouts";
+import { errorPatternOf, jobFailureIn } from "@copse/protocol/layouts";
 import { pathOf, type Tree, type Znode } from "@copse/tree";
 import { queueCounts } from "../figures/queue-counts.ts";
 import { pageItemsMax } from "./inspection.ts";
@@ -27,7 +27,15 @@ const pageBytesMax = 262_144;
 
 export function jobsPage(
   tree: Tree,
-  { path, state, offset, limit, contains, errors }: Extract<Read, { readonly op: "jobs" }>,
+  {
+    path,
+    state,
+    offset,
+    limit,
+    contains,
+    errors,
+    groupsSimilar,
+  }: Extract<Read, { readonly op: "jobs" }>,
   { visibility, caller, inspected, replies }: Reader,
 ): Fields | Refusal {
   const mayRead = (znode: Znode): boolean => visibility.mayRead(pathOf(znode), znode.acl, caller);
@@ -73,7 +81,7 @@ export function jobsPage(
     return replies.result("jobs", {
       ...counts,
       jobs: [],
-      errors: errorsOf(jobs).slice(0, errors),
+      errors: errorsOf(jobs, groupsSimilar).slice(0, errors),
       ...more,
     });
   return replies.result("jobs", { ...counts, jobs, ...more });
@@ -91,10 +99,16 @@ function shownJob(job: Znode, note: unknown, dueAt: number | undefined): ShownJo
   };
 }
 
-function errorsOf(jobs: readonly ShownJob[]): { error: string; count: number }[] {
-  const counts = new Map<string, number>();
-  for (const { error = "" } of jobs) counts.set(error, (counts.get(error) ?? 0) + 1);
-  return [...counts]
-    .map(([error, count]) => ({ error, count }))
-    .sort((one, other) => other.count - one.count);
+/** A group is named by its error, or by the pattern if its errors differ. */
+function errorsOf(
+  jobs: readonly ShownJob[],
+  groupsSimilar = false,
+): { error: string; count: number }[] {
+  const groups = new Map<string, { error: string; count: number }>();
+  for (const { error = "" } of jobs) {
+    const key = groupsSimilar ? errorPatternOf(error) : error;
+    const known = groups.get(key) ?? { error, count: 0 };
+    groups.set(key, { error: known.error === error ? error : key, count: known.count + 1 });
+  }
+  return [...groups.values()].sort((one, other) => other.count - one.count);
 }

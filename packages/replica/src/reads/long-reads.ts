@@ -70,7 +70,11 @@ export class LongReads {
     this.#begin(connection, id, "ensemble", (answer) =>
       surveys.ask<MemberAnswer>(question, answerMs, ({ answers }) => {
         const shown = ensemble.shown(true);
-        answer({ ...shown, members: withAnswers(shown.members, answers) });
+        const edges = shown.edges?.map((edge) => {
+          const stats = answers.get(edge.id)?.stats;
+          return stats === undefined ? edge : { ...edge, floods: stats.floods ?? [] };
+        });
+        answer({ ...shown, members: withAnswers(shown.members, answers), ...(edges && { edges }) });
       }),
     );
   }

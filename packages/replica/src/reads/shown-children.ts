@@ -42,6 +42,46 @@ export function shownChildren(
   return { znodes: firstWhere(existing, isShown, most), checks };
 }
 
+export interface PageStart {
+  readonly after: string | null;
+  readonly offset: number;
+  readonly total: number;
+}
+
+/** Finds the start of a page with an `offset`, without visiting the children before it. */
+export function pageStartOf(
+  tree: Tree,
+  znode: Znode,
+  { path, after, offset: moved = 0 }: Children,
+  reader: Reader,
+): PageStart {
+  const { children } = znode;
+  const isEarly = ({ name }: Znode): boolean => after !== null && name <= after;
+  const isShown = ({ name }: Znode): boolean =>
+    reader.visibility.isShown(joinPath(path, name), reader.caller);
+  const special =
+    tree.rules === null ? new Set<string>() : specialNamesAt(tree, path, reader.caller);
+  const [ordinary] = firstWhere(children?.after(null) ?? [], ({ name }) => !special.has(name), 1);
+  if (children === null || isReserved(path) || ordinary === undefined || !isShown(ordinary)) {
+    const few = shownChildren(tree, znode, { path, after: null }, reader, znode.numChildren).znodes;
+    const offset = Math.max(0, Math.min(few.filter(isEarly).length + moved, few.length));
+    return { after: few[offset - 1]?.name ?? null, offset, total: few.length };
+  }
+  const hidden = [...special]
+    .sort()
+    .flatMap((name) => children.get(name) ?? [])
+    .filter((child) => !isShown(child));
+  const total = children.size - hidden.length;
+  const early = children.countWhile(isEarly) - hidden.filter(isEarly).length;
+  const offset = Math.max(0, Math.min(early + moved, total));
+  if (offset === 0) return { after: null, offset, total };
+  // Each hidden name before the page moves its start by one.
+  const candidates = children.slice(offset - 1, offset + hidden.length);
+  let skipped = 0;
+  for (const { name } of hidden) if (name <= candidates[skipped]!.name) skipped++;
+  return { after: candidates[skipped]!.name, offset, total };
+}
+
 function firstWhere(
   all: Iterable<Znode>,
   isWanted: (znode: Znode) => boolean,

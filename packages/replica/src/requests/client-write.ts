@@ -91,6 +91,7 @@ export class ClientWrite implements PendingTxn {
   #reportRefusal(code: ErrorCode): void {
     const { tally, trace, tree, denied } = this.#host;
     tally.refused(code);
+    this.#connection.refusals++;
     if (trace?.follows === true) trace.tell({ kind: "refused", ...this.#connection.who, code });
     if (code !== "NO_AUTH") return;
     denied?.(() => writeDenialOf(this.#connection, this.txn.write, tree));

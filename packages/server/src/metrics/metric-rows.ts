@@ -172,7 +172,7 @@ export const numberRows: readonly NumberRow[] = [
     "gauge",
     "lock_wait_max_seconds",
     "own",
-    "The longest present wait for a lock or a permit",
+    "Longest wait for a lock or a permit, including successive waiters that gave up",
     ({ member }) => member.work.lockWaitMsMax / 1_000,
   ],
   [
@@ -430,6 +430,13 @@ export const numberRows: readonly NumberRow[] = [
     ({ audit }) => audit?.dropped ?? 0,
   ],
   // The process.
+  [
+    "gauge",
+    "member_slow",
+    "own",
+    "1 if this member keeps stalling, or sends clients away because of its links or disk",
+    (from) => flag(from.figures.isSlow === true),
+  ],
   [
     "gauge",
     "turn_max_seconds",
