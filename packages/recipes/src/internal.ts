@@ -1,3 +1,23 @@
 /** Exports for copse's own packages. These names may change in any release. */
+
+export { diagnose } from "./diagnosis/diagnose.ts";
+export { gatherFacts, type HubFacts } from "./diagnosis/facts.ts";
+export { clientOf, holdingsOf } from "./diagnosis/locks.ts";
+export {
+  memberProblems,
+  paceOf,
+  spareOf,
+  storesNothing,
+  warningProblems,
+} from "./diagnosis/members.ts";
+export { longWaitMs, type Problem } from "./diagnosis/problem.ts";
+export { countOf, shortId, spanOf } from "./diagnosis/wording.ts";
+export {
+  findWork,
+  type OwnersRow,
+  type ScheduleRow,
+  type WorkQueueRow,
+  type WorkRows,
+} from "./diagnosis/work-rows.ts";
 export { backoffMs } from "./waiting/backoff.ts";
 export { keepObserving } from "./waiting/observing.ts";

@@ -7,6 +7,7 @@ import {
   type MemberWanted,
   type ShownMember,
 } from "@copse/client";
+import { storesNothing } from "@copse/recipes/internal";
 import { UsageError } from "../exit-code.ts";
 import type { WrittenHub } from "../setup/written-hub.ts";
 import {
@@ -50,8 +51,13 @@ export async function listMembers(shared: SharedFlags): Promise<void> {
   await withClient(shared, { readOnly: true }, async (client) => {
     const ensemble = await client.ensemble();
     if (shared.output === "json") return print(JSON.stringify(ensemble));
-    const stateOf = ({ state, drained }: ShownMember): string =>
-      drained === true ? `${state}, drained` : state;
+    // One member knows the disks of all, but tells only admins.
+    const stats = (await client.standing()).isAdmin ? await client.stats() : null;
+    const reports = stats === null ? [] : [{ stats: stats.follows ?? stats }];
+    const stateOf = ({ id, state, drained }: ShownMember): string =>
+      [state, drained ? "drained" : [], storesNothing(id, reports) ? "stores nothing" : []]
+        .flat()
+        .join(", ");
     const rows = ensemble.members.map((one) => [
       one.id,
       one.role,

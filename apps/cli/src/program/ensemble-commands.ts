@@ -23,6 +23,10 @@ const ofInit = "the settings that copse init wrote";
 
 export function addEnsembleCommands(program: Command, shared: FlagSource): void {
   program.commandsGroup("A running ensemble:");
+  program
+    .command("status")
+    .description("list the hub's problems with their causes; exit code 1 if there are any (admins)")
+    .action(async () => (await import("../commands/status.ts")).showStatus(shared()));
   const member = program
     .command("member")
     .description("see and change the members of the ensemble");

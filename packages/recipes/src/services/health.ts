@@ -14,10 +14,13 @@ export interface HealthOptions {
 }
 
 const failuresMax = 2;
+const reasonUnitsMax = 200;
 
 export class HealthCheck {
   /** Null while the instance is healthy. */
   problem: CopseError | null = null;
+  /** The problem in short, for the registration. */
+  reason: string | undefined;
   readonly #clock: Clock;
   readonly #path: string;
   readonly #check: HealthOptions["check"];
@@ -48,10 +51,12 @@ export class HealthCheck {
     tenure.fail("CLOSED", "the check is over", this.#path);
     const isGood = !isLate && end.kind === "returned" && end.value !== false && end.value !== null;
     this.#failures = isGood ? 0 : this.#failures + 1;
-    if (isGood) this.problem = null;
+    if (isGood) [this.problem, this.reason] = [null, undefined];
     if (this.#failures < failuresMax) return;
     const how = end.kind === "threw" ? `threw: ${messageOf(end.error)}` : "returned false or null";
-    const why = `the instance is unhealthy, because its check ${isLate ? "timed out" : how}`;
+    const reason = `its check ${isLate ? "timed out" : how}`;
+    const why = `the instance is unhealthy, because ${reason}`;
+    this.reason ??= reason.slice(0, reasonUnitsMax);
     const cause = end.kind === "threw" ? { cause: end.error } : {};
     this.problem ??= new CopseError("UNAVAILABLE", why, { path: this.#path, ...cause });
   }

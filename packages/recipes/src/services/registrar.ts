@@ -130,7 +130,11 @@ export class Registrar {
     const offer = this.#offer;
     if (this.#isLeaving || offer.isDraining) return JSON.stringify({ ...offer, isDraining: true });
     const drainedBy = this.#health.problem ? "check" : this.#isMarked ? "operator" : null;
-    return JSON.stringify(drainedBy === null ? offer : { ...offer, isDraining: true, drainedBy });
+    return JSON.stringify(
+      drainedBy === null
+        ? offer
+        : { ...offer, isDraining: true, drainedBy, reason: this.#health.reason },
+    );
   }
 
   async #write(): Promise<void> {

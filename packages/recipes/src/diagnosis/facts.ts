@@ -1,0 +1,67 @@
+/**
+ * Asks the hub for the facts of a diagnosis.
+ *
+ * Invariant: a question that fails is listed as unanswered, so it can't pass for good news.
+ */
+import { type Copse, isCopseError, type ShownQueue, type ShownSession } from "@copse/client";
+import type { RejectedValue } from "@copse/client/subscribers";
+import { messageOf } from "../waiting/report.ts";
+import { findWork, type WorkRows } from "./work-rows.ts";
+
+export type MembersAndEdges = Pick<Awaited<ReturnType<Copse["ensemble"]>>, "members" | "edges">;
+
+export interface HubFacts extends MembersAndEdges {
+  /** Others learn only which members are up. */
+  readonly isAdmin: boolean;
+  /** The state's time. */
+  readonly time: number;
+  readonly unanswered: readonly string[];
+  /** The queues with the longest waits. */
+  readonly queues?: readonly ShownQueue[] | undefined;
+  readonly silent?: SilentSessions | undefined;
+  readonly rejected?: readonly RejectedValue[] | undefined;
+  readonly work?: WorkRows | undefined;
+}
+
+export interface SilentSessions {
+  readonly sessions: readonly ShownSession[];
+  /** They show what those sessions hold. */
+  readonly queues: readonly ShownQueue[];
+}
+
+const queuesMax = 50;
+
+export async function gatherFacts(copse: Copse): Promise<HubFacts> {
+  const { isAdmin } = await copse.standing();
+  if (!isAdmin) return { ...(await copse.ensemble()), isAdmin, time: 0, unanswered: [] };
+  const unanswered: string[] = [];
+  const noted = <Answer>(what: string, asked: Promise<Answer>): Promise<Answer | undefined> =>
+    asked.catch((error: unknown) => {
+      if (!isCopseError(error) || error.code === "CLOSED") throw error;
+      unanswered.push(`${what}: ${messageOf(error)}`);
+      return undefined;
+    });
+  const [{ time }, locks, work, ensemble, values, silent] = await Promise.all([
+    copse.stats(),
+    noted("locks", copse.calls.read({ op: "queues", limit: queuesMax, notable: true }, {})),
+    noted("jobs and services", findWork(copse)),
+    copse.ensemble({ stats: true }),
+    noted("values", copse.calls.read({ op: "rejected" }, {})),
+    noted("sessions", findSilent(copse)),
+  ]);
+  return {
+    ...ensemble,
+    isAdmin,
+    time,
+    unanswered,
+    queues: locks?.queues,
+    rejected: values?.values,
+    silent,
+    work,
+  };
+}
+
+async function findSilent(copse: Copse): Promise<SilentSessions> {
+  const { sessions } = await copse.calls.read({ op: "sessions", notable: true }, {});
+  return { sessions, queues: sessions.length === 0 ? [] : (await copse.queues()).queues };
+}

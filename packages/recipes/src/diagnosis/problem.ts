@@ -1,0 +1,31 @@
+/** What a diagnosis finds. Texts contain the names and errors of clients, so they are untrusted. */
+
+export interface Problem {
+  /** `unchecked` is a part of the hub that could not be examined. */
+  readonly kind:
+    | "down"
+    | "member"
+    | "disk"
+    | "memory"
+    | "flood"
+    | "deadlock"
+    | "lock"
+    | "session"
+    | "value"
+    | "service"
+    | "jobs"
+    | "cron"
+    | "owners"
+    | "unchecked";
+  readonly severity: "error" | "warning";
+  readonly text: string;
+  readonly remedy: string;
+  readonly member?: string;
+  readonly session?: string;
+  readonly path?: string;
+  /** Of the change that caused it. */
+  readonly mzxid?: number;
+}
+
+/** A wait for a lock or an owner is a problem from this time on. */
+export const longWaitMs = 60_000;

@@ -1,0 +1,139 @@
+/** The diagnosis names each cause and stays quiet about healthy programs, on simulated time. */
+import type { Copse } from "@copse/client";
+import { election } from "@copse/recipes/election";
+import { diagnose, gatherFacts } from "@copse/recipes/internal";
+import { lock, tryLock } from "@copse/recipes/lock";
+import { workQueue } from "@copse/recipes/work-queue";
+import { TestEnsemble } from "@copse/testing";
+import { describe, expect, it } from "vitest";
+import { TimedHub } from "../support/timed-hub.ts";
+
+const ignore = (): void => {};
+
+async function problemsOf(hub: Pick<TimedHub, "until">, copse: Copse): Promise<string[]> {
+  return diagnose(await hub.until(gatherFacts(copse))).map(({ text }) => text);
+}
+
+async function start(members = 1) {
+  const hub = new TestEnsemble({ members });
+  const [a, b, c] = [
+    await hub.connect({ name: "a" }),
+    await hub.connect({ name: "b" }),
+    await hub.connect({ name: "c" }),
+  ];
+  return { hub, a, b, c, problems: () => problemsOf(hub, c) };
+}
+
+describe("locks", () => {
+  it("[I3] names a holder whose waiters give up, until it lets go", async () => {
+    const { hub, a, b, problems } = await start();
+    const held = await lock(a, "/locks/x");
+    for (let tries = 0; tries < 14; tries++)
+      await hub.until(lock(b, "/locks/x", { waitMs: 5_000 }).catch(ignore));
+    await hub.advance(1);
+    expect(await problems()).toEqual(["/locks/x: a has held it for 70 s, and 14 waiters gave up"]);
+    expect(hub.member().work.lockWaitMsMax).toBeGreaterThan(69_000);
+    const next = lock(b, "/locks/x");
+    await hub.advance(1);
+    await held.close();
+    await next;
+    expect(await problems()).toEqual([]);
+  });
+
+  it("finds a cycle of three clients, and leaves their locks alone", async () => {
+    const { hub, a, b, c, problems } = await start();
+    const held = await Promise.all([a, b, c].map((one, at) => lock(one, `/${at}`)));
+    for (const [at, one] of [a, b, c].entries()) lock(one, `/${(at + 1) % 3}`).catch(ignore);
+    await hub.advance(50_000);
+    expect(await problems()).toEqual([]);
+    await hub.advance(15_000);
+    const [text = "", ...others] = await problems();
+    expect(text.replace("Probable deadlock: ", "").split("; ").sort()).toEqual([
+      "a holds /0 and waits for /1",
+      "b holds /1 and waits for /2",
+      "c holds /2 and waits for /0",
+    ]);
+    expect(others).toEqual([]);
+    expect(held.filter(({ signal }) => signal.aborted)).toEqual([]);
+  });
+
+  it("calls neither a chain nor two tasks of one client a deadlock", async () => {
+    const { hub, a, b, problems } = await start();
+    await Promise.all([lock(a, "/x"), lock(b, "/y")]);
+    for (const path of ["/x", "/y"]) lock(a, path).catch(ignore);
+    await hub.advance(65_000);
+    expect((await problems()).sort()).toEqual([
+      "/x: 1 client waiting for a, for 65 s",
+      "/y: 1 client waiting for b, for 65 s",
+    ]);
+  });
+
+  it("ignores standbys through deploys, tries, and one waiter that gave up", async () => {
+    const { hub, a, b, problems } = await start(3);
+    await hub.until(election(a, "/leader").next());
+    election(b, "/leader").next().catch(ignore);
+    await hub.until(lock(a, "/locks/long"));
+    lock(b, "/locks/long", { waitMs: 5_000 }).catch(ignore);
+    for (let deploys = 0; deploys < 4; deploys++) {
+      const standby = await hub.connect();
+      election(standby, "/leader").next().catch(ignore);
+      await hub.until(tryLock(standby, "/locks/long"));
+      await hub.advance(31_000);
+      await hub.until(standby.close());
+      expect(await problems()).toEqual([]);
+    }
+  });
+});
+
+describe("members", () => {
+  it("[I5] names the member whose links are slow, but none if all are equally far apart", async () => {
+    const hub = await new TimedHub().start();
+    const [slow, other] = hub.followers;
+    const copse = await hub.connect(other);
+    hub.ensemble.linkDelayMs = () => 150;
+    await hub.advance(40_000);
+    expect(await problemsOf(hub, copse)).toEqual([]);
+    hub.ensemble.linkDelayMs = (from, to) => ([from, to].includes(slow.id) ? 300 : 1);
+    await hub.advance(40_000);
+    expect(await problemsOf(hub, copse)).toEqual([
+      `Member ${slow.id} is slow: a round trip to the other members takes 600 ms`,
+    ]);
+  });
+
+  it("reports a member only while it is down during a rolling restart", async () => {
+    const { hub, problems } = await start(3);
+    for (const id of hub.members) {
+      hub.kill(id);
+      await hub.advance(8_000);
+      expect(await problems()).toEqual([`Member ${id} is down`]);
+      hub.start(id);
+      await hub.advance(5_000);
+      expect(await problems()).toEqual([]);
+    }
+  });
+});
+
+it("gives no all-clear for what it could not check", async () => {
+  const { hub, a } = await start(3);
+  const facts = await hub.until(gatherFacts(a));
+  expect(diagnose(facts)).toEqual([]);
+  const { stats: _, ...silent } = facts.members[0]!;
+  const edges = [{ id: "e", url: "", of: "1", zxid: 1 }];
+  const gaps = [
+    { isAdmin: false },
+    { unanswered: ["locks"] },
+    { edges },
+    { members: [silent, ...facts.members.slice(1)] },
+  ];
+  for (const gap of gaps)
+    expect(diagnose({ ...facts, ...gap })).toMatchObject([{ kind: "unchecked" }]);
+});
+
+it("finds a failed job behind a hundred healthy queues", async () => {
+  const { hub, a, problems } = await start();
+  for (let count = 0; count < 100; count++) await workQueue(a, `/jobs/${count}`).put("");
+  await workQueue(a, "/jobs/z").put("");
+  workQueue(a, "/jobs/z").work(() => Promise.reject("no"), { attemptsMax: 1, onError: ignore });
+  await hub.advance(1_000);
+  expect(await problems()).toEqual(["/jobs/z: 1 failed job"]);
+});
