@@ -33,7 +33,11 @@ it("begins with an overview, which marks a lock with a long queue time", async (
   const changed = page.getByRole("listitem").filter({ hasText: "/config/database" });
   await changed.getByText(/^billing 1\.2 · \d+ s ago · 2 earlier changes$/).waitFor();
   await page.getByRole("link", { name: "flags", exact: true }).waitFor();
-  await page.clock.setFixedTime(Date.now() + 120_000);
+  // Waits are measured on the hub's clock, so the reply is aged instead of the page.
+  await page.evaluate(() => {
+    const { parse } = JSON;
+    JSON.parse = (text) => parse(text, (key, value) => (key === "ctime" ? value - 120_000 : value));
+  });
   await page
     .getByRole("link", {
       name: /^\/locks\/billing-run: 1 client waiting for billing 1\.2, for 2 min/,

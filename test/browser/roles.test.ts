@@ -227,6 +227,7 @@ it("lists jobs by state, and retries and discards them", async () => {
 it("drains an instance, and the overview shows that, a rollout and one row for a burst", async () => {
   await open("admin", "#/services");
   await press("Drain http://127.0.0.1:8001");
+  await press("Drain the last healthy instance");
   await see("No instance is healthy");
   await see("pay-1");
   await inspect("services");

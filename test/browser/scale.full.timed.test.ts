@@ -83,7 +83,6 @@ describe(`${siblings} siblings`, () => {
     const expand = `tree.model.expand("/many")`;
     expectWithin("first rows", await paintedMs(page, "/many/n000000", expand), 300);
     expect(await row(page, "/many/n000000").getAttribute("aria-setsize")).toBe(String(siblings));
-    // The first rows come alone, with the total number; then all of them.
     await page.waitForFunction((count) => {
       const view = document.querySelector("copse-inspector") as unknown as {
         model: { rows: { length: number } };
@@ -171,9 +170,9 @@ describe(`${changesPerSecond} changes a second`, () => {
     console.log(`${count} changes in ${busySeconds} s`);
     expectWithin("longest task", longest, 100);
     expectWithin("heap grown", (await heap()) - before, 10, "MiB");
-    const metrics = await (await fetch(`${hub.page}/metrics`)).text();
+    const metrics = async () => (await fetch(`${hub.page}/metrics`)).text();
     // The page follows three parts of the tree: the root, expanded rows, and the selected one.
-    expect(Number(/^copse_subscriptions (\d+)/m.exec(metrics)?.[1])).toBe(3);
+    await expect.poll(metrics).toMatch(/^copse_subscriptions 3$/m);
     expectNoComplaints(opened);
     await page.close();
   });

@@ -62,7 +62,11 @@ export class InspectorView extends PageElement {
     const { signal } = this.#leaving;
     addEventListener("hashchange", () => this.#follow(), { signal });
     addEventListener("keydown", (event) => this.#key(event), { signal });
-    const { copse } = this.model;
+    const { copse, edits } = this.model;
+    const keepDrafts = (event: Event): void => {
+      if ([...edits.values()].some(({ text, base }) => text !== base)) event.preventDefault();
+    };
+    addEventListener("beforeunload", keepDrafts, { signal });
     // A login may be refused immediately, or expire later.
     copse.status.subscribe(({ state }) => {
       this.#onLoginError(copse.refusal);

@@ -4,8 +4,9 @@ import { connect } from "@copse/client";
 import { afterEach, expect, it } from "vitest";
 import { EnsembleProcesses, metric } from "../../support/ensemble.ts";
 import { temporaryFolder } from "../../support/hub.ts";
+import { hang } from "../../support/hung-disk.ts";
 import { mayUseAsRoot } from "../../support/machine.ts";
-import { freePort, killAll, oneProcess, Process, serve, until } from "../../support/processes.ts";
+import { freePort, killAll, oneProcess, serve, until } from "../../support/processes.ts";
 
 afterEach(killAll);
 
@@ -13,14 +14,6 @@ afterEach(killAll);
 function hasEnded(pid: string): boolean {
   const status = `/proc/${pid}/status`;
   return !existsSync(status) || /^State:\tZ/m.test(readFileSync(status, "utf8"));
-}
-
-const slow = ["-e", "trace=pwrite64", "-e", "inject=pwrite64:delay_enter=600s"];
-
-async function hang({ child }: Process): Promise<Process> {
-  const tracer = new Process("strace", ["-f", "-p", `${child.pid}`, "-o", "/dev/null", ...slow]);
-  await tracer.printed(/attached/);
-  return tracer;
 }
 
 it("of two of three members makes the leader not ready, because it can't commit", async () => {

@@ -3,14 +3,14 @@
  * znodes without one.
  *
  * The hub does not know what is configuration. This leaves out what programs write as they work:
- * znodes that end by themselves, numbered znodes, folders, and the state of cron jobs. A change
- * that has a reason or was made in this page is always shown.
+ * znodes that end by themselves, jobs, folders, and the state of cron jobs. Except for jobs, a
+ * change that has a reason or was made in this page is always shown.
  */
 
 import { isCopseError, type Stat } from "@copse/client";
 import { type HistoryChange, history } from "@copse/client/history";
 import type { Model } from "../model/model.ts";
-import { isCronState, isNumbered, parsed } from "../parts/kinds.ts";
+import { isCronState, isJobPath, parsed } from "../parts/kinds.ts";
 import { noteHubTime } from "../parts/wording.ts";
 import { burstsLast } from "./bursts.ts";
 import type { ListedChange } from "./change-list.ts";
@@ -106,7 +106,7 @@ export class ChangeFeed {
   async #look(): Promise<readonly ChangeEntry[]> {
     await this.#model.listed;
     // Taken first, so the history has each of these changes that it will ever have.
-    const log = this.#model.changes.kept.toReversed();
+    const log = (await this.#model.changes.read("persistent")).toReversed();
     const pages = await Promise.all(
       this.#tops.map(async (top) => {
         const since = this.#readUntil.get(top) ?? 0;
@@ -133,13 +133,15 @@ export class ChangeFeed {
 
   /** Undefined until its znodes are examined. */
   #isOfProgram(entry: ChangeEntry): boolean | undefined {
+    // "Retry all" in this page would bury everything else.
+    if (entry.parts.some(({ path }) => isJobPath(path))) return true;
     if (entry.why !== "" || entry.by.usedPage) return false;
     const verdicts = mainPartsOf(entry).map((part) => this.#isRoutine(part));
     return verdicts.includes(false) ? false : verdicts.includes(undefined) ? undefined : true;
   }
 
   #isRoutine({ path, kind }: ChangeEntry["parts"][number]): boolean | undefined {
-    const known = isNumbered(path) ? "routine" : this.#kinds.get(path);
+    const known = this.#kinds.get(path);
     if (known === "folder") return kind === "changed" ? undefined : kind !== "acl";
     return known && known === "routine";
   }
@@ -210,7 +212,7 @@ function newestFirst(one: { readonly zxid: number }, other: { readonly zxid: num
 export function withoutChanges({ changes, standing }: Model): string {
   if (standing?.isAdmin !== true)
     return "Changes of znodes that your identity may read appear here.";
-  return changes.since.persistent === 0
+  return changes.since("persistent") === 0
     ? "No configuration has changed yet."
     : "No recent change of configuration is known.";
 }

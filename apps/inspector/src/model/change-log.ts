@@ -1,8 +1,13 @@
 /**
- * The changes of the whole tree, from a recursive watch. Admins also get authors and earlier
- * changes.
+ * The recent changes of the whole tree. A recursive watch announces them. Admins can ask their
+ * member for authors and earlier changes, which happens only while a view lists them.
+ *
+ * An admin sees every lock, so on a busy hub an admin's watch rests, and its counts are too low.
+ * Other users have only the watch, so theirs never rests.
  */
 import { type Copse, isCopseError, type ShownChange, type WatchEvent } from "@copse/client";
+import { isJobPath } from "@copse/protocol/layouts";
+import { EventRate } from "./rate.ts";
 
 export interface LoggedChange {
   readonly kind: WatchEvent["event"] | ShownChange["kind"];
@@ -14,148 +19,119 @@ export interface LoggedChange {
   readonly report?: ShownChange;
 }
 
+interface KeptChanges {
+  /** Oldest first. */
+  readonly changes: LoggedChange[];
+  /** No change since this time is missing. */
+  since: number;
+}
+
+/** `persistent` is without ephemerals and jobs. */
+type ChangeKinds = "persistent" | "all";
+
 const keptMax = 2_000;
-const pollMs = 500;
-const idleMs = 2_000;
+/** A reply with this many changes may lack earlier ones. */
+const repliedMax = 1_000;
+export const busyRate = 100;
+const restMs = 3_000;
 
 export class ChangeLog {
-  /** Oldest first. */
-  #kept: LoggedChange[] = [];
+  /** Since the page was opened. */
+  total = 0;
+  /** The watch has rested, so counts are lower bounds. */
+  hasGaps = false;
+  readonly #copse: Copse;
   readonly #listeners: Set<(change: LoggedChange) => void> = new Set();
-  readonly #reportListeners: Set<() => void> = new Set();
-  #total = 0;
-  #second = { at: 0, count: 0, before: 0 };
-
-  /** Since these times all changes are known. */
-  #since: { persistent: number; all: number } = { persistent: Date.now(), all: Date.now() };
-
+  readonly #rate: EventRate = new EventRate();
+  readonly #watched: KeptChanges = { changes: [], since: Date.now() };
   /** Null if the member does not report changes to this user. */
-  #reportedZxid: number | null = 0;
-  #isFetching = false;
-  #idle: ReturnType<typeof setTimeout> | undefined;
+  #reported: Record<ChangeKinds, KeptChanges> | null = {
+    persistent: { changes: [], since: 0 },
+    all: { changes: [], since: 0 },
+  };
+  #busyUntil = 0;
 
-  constructor(copse: Copse) {
-    this.#fetchPersistent(copse);
+  constructor(copse: Copse, isAdmin: () => boolean) {
+    this.#copse = copse;
     // The page works without the watch.
-    this.#follow(copse).catch(() => {});
-  }
-
-  get kept(): readonly LoggedChange[] {
-    return this.#kept;
-  }
-
-  get since(): { readonly persistent: number; readonly all: number } {
-    return this.#since;
-  }
-
-  get total(): number {
-    return this.#total;
+    this.#follow(isAdmin).catch(() => {});
   }
 
   get rate(): number {
-    this.#turn(Math.floor(performance.now() / 1_000));
-    return Math.max(this.#second.before, this.#second.count);
+    return this.#rate.perSecond;
   }
 
+  get isBusy(): boolean {
+    return performance.now() < this.#busyUntil || this.rate > busyRate;
+  }
+
+  since(kinds: ChangeKinds): number {
+    return (this.#reported?.[kinds] ?? this.#watched).since;
+  }
+
+  /** After a gap, the listener gets a `resync`. */
   listen(listener: (change: LoggedChange) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
 
-  async #follow(copse: Copse): Promise<void> {
-    for await (const { event, path, zxid } of copse.watch("/", { mode: "recursive" })) {
-      const change = { kind: event, path, zxid, at: Date.now() };
-      this.#turn(Math.floor(performance.now() / 1_000));
-      this.#second.count++;
-      this.#total++;
-      this.#kept.push(change);
-      if (this.#kept.length >= 4 * keptMax) this.#trim();
-      for (const listener of this.#listeners) listener(change);
-      this.#fetchRecent(copse);
-    }
+  /** Oldest first. */
+  async read(kinds: ChangeKinds): Promise<readonly LoggedChange[]> {
+    await Promise.all([this.#fetch("persistent"), kinds === "all" && this.#fetch("all")]);
+    if (this.#reported === null)
+      return this.#watched.changes.filter(({ path }) => kinds === "all" || !isJobPath(path));
+    const newer = kinds === "all" ? this.#reported.all.changes : [];
+    const first = newer[0]?.zxid ?? Number.POSITIVE_INFINITY;
+    return [...this.#reported.persistent.changes.filter(({ zxid }) => zxid < first), ...newer];
   }
 
-  /** Locks displace other changes from the member's reply, so those are requested first. */
-  async #fetchPersistent(copse: Copse): Promise<void> {
+  async #fetch(kinds: ChangeKinds): Promise<void> {
+    const kept = this.#reported?.[kinds];
+    if (kept === undefined) return;
+    const newest = (): number => kept.changes.at(-1)?.zxid ?? 0;
+    const request = {
+      op: "stats",
+      changes: newest(),
+      persistent: kinds !== "all",
+      jobs: kinds === "all",
+    } as const;
     try {
-      const { changes = [], changesSince } = await copse.recent({ changes: 0, persistent: true });
-      const [first] = this.#kept;
-      const older = changes.filter(({ zxid }) => first === undefined || zxid < first.zxid);
-      this.#kept.unshift(...older.map(loggedOf));
-      if (changesSince !== undefined) this.#since.persistent = changesSince;
-    } catch {
-      // The next request handles the error.
+      const { changes = [], changesSince = 0 } = await this.#copse.calls.read(request, {});
+      if (changes.length >= repliedMax) kept.since = changes[0]!.time;
+      else if (kept.changes.length === 0) kept.since = changesSince;
+      // Another view may have asked meanwhile.
+      keep(kept, changes.filter(({ zxid }) => zxid > newest()).map(loggedOf));
+    } catch (error) {
+      if (!isCopseError(error, "NO_AUTH")) throw error;
+      this.#reported = null;
     }
-    this.#fetchRecent(copse);
   }
 
-  #trim(): void {
-    const room = { persistent: keptMax, all: keptMax };
-    const kept: LoggedChange[] = [];
-    for (const change of this.#kept.toReversed()) {
-      const kind = change.report === undefined || change.report.ephemeral ? "all" : "persistent";
-      if (room[kind]-- > 0) kept.push(change);
-      else this.#since[kind] = Math.max(this.#since[kind], change.at);
+  async #follow(isAdmin: () => boolean): Promise<void> {
+    while (this.#copse.state !== "closed") {
+      const events = this.#copse.watch("/", { mode: "recursive" });
+      if (this.hasGaps)
+        this.#announce({ kind: "resync", path: "/", zxid: this.#copse.zxid, at: Date.now() });
+      for await (const { event, path, zxid } of events) {
+        this.total++;
+        this.#announce({ kind: event, path, zxid, at: Date.now() });
+        if (this.#rate.add(1) > busyRate && isAdmin()) break;
+      }
+      this.hasGaps = true;
+      this.#busyUntil = performance.now() + restMs + 1_000;
+      await new Promise((resolve) => setTimeout(resolve, restMs));
     }
-    this.#kept = kept.reverse();
   }
 
-  #fetchRecent(copse: Copse): void {
-    if (this.#isFetching || this.#reportedZxid === null) return;
-    this.#isFetching = true;
-    const after = this.#reportedZxid;
-    let hasReport = false;
-    const again = (): void => {
-      this.#isFetching = false;
-      const isBehind = this.#kept.some(
-        ({ zxid }) => zxid > (this.#reportedZxid ?? Number.POSITIVE_INFINITY),
-      );
-      if (isBehind && hasReport) return this.#fetchRecent(copse);
-      // Changes from before the watch was set are only in the member's reply.
-      clearTimeout(this.#idle);
-      this.#idle = setTimeout(
-        () => document.visibilityState === "visible" && this.#fetchRecent(copse),
-        idleMs,
-      );
-    };
-    const addEarlier = (changes: readonly ShownChange[], since: number | undefined): void => {
-      if (after === 0 && since !== undefined) this.#since.all = since;
-      const [first, last] = [changes[0], changes[changes.length - 1]];
-      if (first === undefined || last === undefined) return;
-      hasReport = true;
-      const newest = last.zxid;
-      this.#reportedZxid = newest;
-      // If one reply has not all changes, those from the watch stay.
-      const older = this.#kept.filter(({ zxid }) => zxid < first.zxid);
-      const newer = this.#kept.filter(({ zxid }) => zxid > newest);
-      this.#kept = [...older, ...changes.map(loggedOf), ...newer];
-      this.#trim();
-      for (const listener of this.#reportListeners) listener();
-    };
-    copse
-      .recent({ changes: after })
-      .then(({ changes = [], changesSince }) => addEarlier(changes, changesSince))
-      .catch((error: unknown) => {
-        // Only admins get reports.
-        if (isCopseError(error, "NO_AUTH") || isCopseError(error, "CLOSED"))
-          this.#reportedZxid = null;
-      })
-      .finally(() => setTimeout(again, pollMs));
+  #announce(change: LoggedChange): void {
+    keep(this.#watched, [change]);
+    for (const listener of this.#listeners) listener(change);
   }
+}
 
-  listenToReports(listener: () => void): () => void {
-    this.#reportListeners.add(listener);
-    return () => this.#reportListeners.delete(listener);
-  }
-
-  #turn(second: number): void {
-    if (second === this.#second.at) return;
-    this.#second = {
-      at: second,
-      count: 0,
-      before: second === this.#second.at + 1 ? this.#second.count : 0,
-    };
-  }
+function keep(kept: KeptChanges, added: readonly LoggedChange[]): void {
+  if (kept.changes.push(...added) < 2 * keptMax) return;
+  kept.since = Math.max(kept.since, kept.changes.splice(0, keptMax).at(-1)!.at);
 }
 
 function loggedOf(report: ShownChange): LoggedChange {

@@ -1,132 +1,192 @@
-/** The children of one expanded znode, in code-unit order. */
-import type { Change, LiveZnode, Stat } from "@copse/client";
-import { joinPath, nameOf } from "@copse/client/path";
+/**
+ * Keeps the children of one expanded znode current. A small folder is one subscription. Of a large
+ * folder, the rows in view are read each second.
+ *
+ * Invariant: a list that is held receives nothing but what the user asks for by scrolling,
+ * filtering or expanding.
+ */
+import { type Copse, isCopseError, type LiveZnode, type Stat } from "@copse/client";
+import { nameOf } from "@copse/client/path";
+import { type Child, ChildRows } from "./child-rows.ts";
+import { ChildWindow, type WindowWish } from "./child-window.ts";
+import { observePaced } from "./paced.ts";
 
-export interface Child {
-  readonly name: string;
-  readonly path: string;
-  stat: Stat;
+export type FlashKind = "created" | "changed" | "deleted";
+
+export interface ListOwner {
+  wish(): Pick<WindowWish, "filter" | "expanded" | "pinned">;
+  changed(): void;
+  marked(path: string, kind: FlashKind): void;
+  failed(): void;
 }
+
+/** About 60 kB. */
+const followedMax = 256;
+const pollMs = 1_000;
+/** A window begins and ends at a multiple of this, so that little scrolling needs no request. */
+const blockRows = 16;
 
 export class ChildList {
   readonly path: string;
-  children: Child[] | null = null;
-  /** Null when all children are loaded. */
-  total: number | null = null;
-  /** It is always current, even if older data is shown. */
-  #mirror: ReadonlyMap<string, LiveZnode> | null = null;
-  #filtered: {
-    readonly of: Child[];
-    readonly size: number;
-    readonly filter: string;
-    readonly names: Child[];
-  } | null = null;
+  /** Null if the znode is missing or hidden. */
+  ownStat: Stat | null = null;
+  readonly #copse: Copse;
+  readonly #owner: ListOwner;
+  readonly #window: ChildWindow;
+  #loaded: { readonly all: readonly Child[] } | { readonly rows: ChildRows } | null = null;
+  #range = { from: 0, count: 3 * blockRows };
+  /** The wish of the last window, as JSON. */
+  #asked = "";
+  #isHeld = false;
+  #isClosed = false;
+  #isReading = false;
+  #stop = (): void => {};
 
-  constructor(path: string) {
+  constructor(copse: Copse, path: string, owner: ListOwner) {
     this.path = path;
+    this.#copse = copse;
+    this.#owner = owner;
+    this.#window = new ChildWindow(copse, path);
+    void this.#load();
   }
 
-  applyState(znodes: ReadonlyMap<string, LiveZnode>, isHeld = false): void {
-    this.#mirror = znodes;
-    if (!isHeld) this.catchUp();
+  get isLoading(): boolean {
+    return this.#loaded === null;
   }
 
-  get isWhole(): boolean {
-    return this.#mirror !== null && this.children !== null && this.total === null;
+  /** All children of a small folder, and some of a large one. */
+  get known(): readonly Child[] {
+    const loaded = this.#loaded ?? { all: [] };
+    return "all" in loaded ? loaded.all : loaded.rows.known;
   }
 
-  get ownStat(): Stat | null {
-    return this.#mirror?.get(this.path)?.stat ?? null;
+  get isLarge(): boolean {
+    return this.#loaded !== null && "rows" in this.#loaded;
   }
 
   /** There are children, but the znode may not be read. */
   get isHidden(): boolean {
-    return this.isWhole && this.children?.length === 0 && (this.ownStat?.numChildren ?? 0) > 0;
+    return (
+      !this.isLoading &&
+      !this.isLarge &&
+      this.known.length === 0 &&
+      (this.ownStat?.numChildren ?? 0) > 0
+    );
   }
 
-  has(path: string): boolean {
-    return this.#mirror?.has(path) === true;
+  /** True until the hub has answered for the present filter and range. */
+  get isOutdated(): boolean {
+    return this.isLarge && JSON.stringify(this.#wish) !== this.#asked;
   }
 
-  preview(
-    children: readonly { readonly name: string; readonly stat: Stat }[],
-    total: number,
-  ): void {
-    if (this.children !== null) return;
-    this.children = children.map(({ name, stat }) => ({
-      name,
-      path: joinPath(this.path, name),
-      stat,
-    }));
-    this.total = total;
+  get rows(): ChildRows {
+    if (this.#loaded !== null && "rows" in this.#loaded) return this.#loaded.rows;
+    const { filter, expanded } = this.#owner.wish();
+    const shown = this.known.filter(
+      ({ name }) => name.toLowerCase().includes(filter) || expanded.includes(name),
+    );
+    return new ChildRows(shown.length, shown.entries());
   }
 
-  catchUp(): void {
-    if (this.#mirror === null) return;
-    const children: Child[] = [];
-    for (const [path, { stat }] of this.#mirror)
-      if (path !== this.path) children.push({ name: nameOf(path), path, stat });
-    this.children = inOrder(children);
-    this.total = null;
-    this.#filtered = null;
+  /** @param positions those of its rows in view, ascending */
+  show(positions: readonly number[]): void {
+    const [first = 0, last = 0] = [positions[0], positions.at(-1)];
+    const from = first - (first % blockRows);
+    if (!this.isLoading)
+      this.#range = { from, count: last - (last % blockRows) + blockRows - from };
+    if (this.isOutdated) void this.#load(this.ownStat);
   }
 
-  applyChange({ kind, path, stat }: Change): boolean {
-    if (path === this.path) return false;
-    const { children } = this;
-    if (children === null || this.total !== null) return false;
-    const name = nameOf(path);
-    const at = lowerBound(children, name);
-    const isThere = children[at]?.name === name;
-    if (kind === "deleted") {
-      if (isThere) children.splice(at, 1);
-    } else if (stat !== null) {
-      if (isThere) children[at]!.stat = stat;
-      else children.splice(at, 0, { name, path, stat });
+  hold(isHeld: boolean): void {
+    if (isHeld === this.#isHeld) return;
+    this.#isHeld = isHeld;
+    if (!isHeld) void this.#load();
+    else if (!this.isLoading) this.#stop();
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#stop();
+  }
+
+  get #wish(): WindowWish {
+    return { ...this.#range, ...this.#owner.wish() };
+  }
+
+  async #load(known: Stat | null = null): Promise<void> {
+    if (this.#isReading) return;
+    this.#stop();
+    this.#isReading = true;
+    try {
+      // A subscription also lists the visible children of a znode that is hidden itself.
+      const stat = known ?? (await this.#copse.exists(this.path).catch(nullIfHidden));
+      if (this.#isClosed) return;
+      if (stat === null || stat.numChildren <= followedMax) return this.#subscribe(stat !== null);
+      await this.#readWindow(stat);
+    } catch (error) {
+      // Otherwise the next look finds the folder's new state.
+      if (!isCopseError(error) || error.code === "BAD_ARGUMENTS") return this.#owner.failed();
+      if (error.code === "CLOSED") return;
+    } finally {
+      this.#isReading = false;
     }
-    if (isThere !== (kind !== "deleted")) this.#filtered = null;
-    return true;
+    if (this.#isHeld || this.#isClosed) return;
+    const timer = setTimeout(() => void this.#load(), pollMs);
+    this.#stop = () => clearTimeout(timer);
   }
 
-  shown(filter: string, isKept: (path: string) => boolean): readonly Child[] {
-    const { children } = this;
-    if (children === null || filter === "") return children ?? [];
-    if (this.#filtered?.filter !== filter) {
-      const names = children.filter(
-        ({ name, path }) => name.toLowerCase().includes(filter) || isKept(path),
-      );
-      this.#filtered = { of: children, size: children.length, filter, names };
+  async #readWindow(stat: Stat): Promise<void> {
+    const wish = this.#wish;
+    const seenZxid = this.ownStat?.pzxid;
+    const rows = await this.#window.read(wish, stat);
+    const before = this.rows;
+    for (const { name, path, stat: now } of seenZxid === undefined ? [] : rows.known) {
+      const was = before.at(before.indexOf(name))?.stat;
+      if (now.czxid > seenZxid!) this.#owner.marked(path, "created");
+      else if (was !== undefined && was.mzxid !== now.mzxid) this.#owner.marked(path, "changed");
     }
-    return this.#filtered.names;
+    this.#asked = JSON.stringify(wish);
+    this.ownStat = stat;
+    this.#loaded = { rows };
+    this.#owner.changed();
   }
 
-  /** Must be called when the results of `isKept` have changed. */
-  refilter(): void {
-    this.#filtered = null;
+  #subscribe(isReadable: boolean): void {
+    if (this.#isHeld && !this.isLoading) return;
+    let mirror: ReadonlyMap<string, LiveZnode> = new Map();
+    let mayGrow = isReadable;
+    const copy = (): void => {
+      const children = [...mirror.values()].filter(({ path }) => path !== this.path);
+      const all = children.map(({ path, stat }) => ({ name: nameOf(path), path, stat }));
+      this.#loaded = { all: all.sort((one, other) => (one.name < other.name ? -1 : 1)) };
+      this.ownStat = mirror.get(this.path)?.stat ?? null;
+      mayGrow ||= all.length <= followedMax;
+      if (this.#isHeld) this.#stop();
+      else if (mayGrow && all.length > followedMax) void this.#load();
+      this.#owner.changed();
+    };
+    this.#stop = observePaced(
+      this.#copse,
+      this.path,
+      { scope: "children", data: false },
+      {
+        state: (znodes) => {
+          mirror = znodes;
+          copy();
+        },
+        changes: (changes) => {
+          copy();
+          for (const { path, kind } of changes)
+            if (path !== this.path)
+              this.#owner.marked(path, kind === "created" || kind === "deleted" ? kind : "changed");
+        },
+        failed: () => this.#owner.failed(),
+      },
+    );
   }
 }
 
-/** Only children that were created later are not in order. */
-function inOrder(children: Child[]): Child[] {
-  const isSorted = children.every(({ name }, at) => at === 0 || children[at - 1]!.name < name);
-  return isSorted ? children : children.sort((a, b) => (a.name < b.name ? -1 : 1));
-}
-
-/** The name's index, or its insertion point. */
-export function lowerBound(children: readonly Child[], name: string): number {
-  let low = 0;
-  let high = children.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (children[middle]!.name < name) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
-
-/** A text directly before all those with this beginning. */
-export function before(prefix: string): string {
-  if (prefix === "") return "";
-  const last = prefix.charCodeAt(prefix.length - 1);
-  return `${prefix.slice(0, -1)}${String.fromCharCode(last - 1)}\uffff`;
+function nullIfHidden(error: unknown): null {
+  if (isCopseError(error, "NO_AUTH")) return null;
+  throw error;
 }

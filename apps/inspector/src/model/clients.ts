@@ -1,7 +1,7 @@
 /** The names of clients, by session. Only admins get them. */
 import { type Copse, isCopseError } from "@copse/client";
 import { shortId } from "../parts/wording.ts";
-import { before } from "./child-list.ts";
+import { before } from "./child-rows.ts";
 
 const keptMax = 5_000;
 

@@ -1,7 +1,7 @@
 /** The values and cron jobs near the root, for the overview. A large tree is not walked. */
 import type { Stat } from "@copse/client";
 import { joinPath } from "@copse/client/path";
-import { type CronState, hasFlags, isCronState, isNumbered, parsed } from "../parts/kinds.ts";
+import { type CronState, hasFlags, isCronState, isJobPath, parsed } from "../parts/kinds.ts";
 import type { Model } from "./model.ts";
 
 const foldersMax = 30;
@@ -28,10 +28,7 @@ export async function findLandmarks(
   const { copse } = model;
   await model.listed;
   const isOwn = ({ path, stat }: Pick<Landmark, "path" | "stat">): boolean =>
-    path !== "/copse" &&
-    !isNumbered(path) &&
-    stat.ephemeralOwner === null &&
-    stat.ttl === undefined;
+    path !== "/copse" && !isJobPath(path) && stat.ephemeralOwner === null && stat.ttl === undefined;
   const rankOf = ({ path }: { path: string }): number =>
     /^\/(config|flags|cron)(\/|$)/.test(path) ? 0 : 1;
   const found: Pick<Landmark, "path" | "stat">[] = [];

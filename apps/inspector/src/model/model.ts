@@ -4,19 +4,19 @@
  */
 
 import type { Copse, CopseError, LiveZnode, SessionState, Stat } from "@copse/client";
-import { parentOf } from "@copse/client/path";
+import { nameOf, parentOf } from "@copse/client/path";
 import type { ShownSubscribers } from "@copse/client/subscribers";
 import { ChangeLog } from "./change-log.ts";
-import { type Child, ChildList } from "./child-list.ts";
+import { ChildList, type FlashKind } from "./child-list.ts";
+import type { Child } from "./child-rows.ts";
 import { Clients } from "./clients.ts";
 import { DrivenRollouts } from "./driven-rollouts.ts";
 import type { Edit } from "./edit.ts";
+import { observePaced } from "./paced.ts";
 import { Permissions } from "./permissions.ts";
 import { Policies } from "./policies.ts";
 import { RowIndex } from "./row-index.ts";
 import { Values } from "./values.ts";
-
-export type FlashKind = "created" | "changed" | "deleted";
 
 export type Selection =
   | { readonly kind: "loading" }
@@ -29,11 +29,8 @@ export type Selection =
 const flashMs = 1_600;
 const flashesMax = 500;
 const hiddenMax = 10_000;
-/** A larger folder is downloaded only if the user expands it, or loads the page inside it. */
-const revealedMax = 10_000;
-const previewed = 200;
-/** Above this rate, updates use fixed intervals. */
-const busyRate = 200;
+/** Other views need these rows, even if the root is large. */
+const topNames = ["config", "cron", "flags", "services"];
 const busyDrawMs = 500;
 /** Ages are shown in seconds. */
 const agesMs = 1_000;
@@ -53,7 +50,6 @@ export class Model {
   readonly hubUrl: string;
   readonly #listeners: Set<() => void> = new Set();
   readonly #lists: Map<string, ChildList> = new Map();
-  readonly #stops: Map<string, () => void> = new Map();
   readonly #flashes: Map<string, { readonly kind: FlashKind; readonly until: number }> = new Map();
   /** By the path of the row that hides the changes. */
   readonly #hidden: Map<string, number> = new Map();
@@ -62,6 +58,7 @@ export class Model {
   #isScheduled = false;
   #ages: ReturnType<typeof setTimeout> | undefined;
   #stopSelected: () => void = () => {};
+  #isTreeShown = false;
   #filter = "";
   #pausedAt: number | null = null;
   /** Kept when another znode is selected. */
@@ -76,14 +73,16 @@ export class Model {
   constructor(copse: Copse, page: string) {
     this.copse = copse;
     this.hubUrl = page.replace(/^http/, "ws").replace(/\/$/, "");
-    this.changes = new ChangeLog(copse);
+    this.changes = new ChangeLog(copse, () => this.standing?.isAdmin === true);
     this.permissions = new Permissions(copse, () => this.#scheduleNotification());
     this.clients = new Clients(copse, () => this.#scheduleNotification());
     this.values = new Values(copse, () => this.#scheduleNotification());
     this.rollouts = new DrivenRollouts(copse, () => this.#scheduleNotification());
     this.policies = new Policies(copse, this.changes, () => this.#scheduleNotification());
-    this.changes.listen(({ path }) => this.#noteHidden(path));
-    this.changes.listenToReports(() => this.#scheduleNotification());
+    this.changes.listen(({ path }) => {
+      this.#noteHidden(path);
+      this.#scheduleNotification();
+    });
     copse.status.subscribe(() => this.#scheduleNotification());
     copse.identities.subscribe(() => this.#scheduleNotification());
     this.expand("/");
@@ -147,24 +146,28 @@ export class Model {
     return this.#pausedAt === null ? 0 : this.changes.total - this.#pausedAt;
   }
 
-  get isBusy(): boolean {
-    return this.changes.rate > busyRate;
-  }
-
   set isPaused(isPaused: boolean) {
     if (isPaused === this.isPaused) return;
     this.#pausedAt = isPaused ? this.changes.total : null;
-    if (!isPaused) this.#catchUp();
+    this.#holdLists();
+  }
+
+  set isTreeShown(isShown: boolean) {
+    this.#isTreeShown = isShown;
+    this.#holdLists();
+  }
+
+  /** Other views need only the root's children. */
+  #holdLists(): void {
+    for (const [path, list] of this.#lists)
+      list.hold(this.#isTreeShown ? this.isPaused : path !== "/");
     this.#scheduleNotification();
   }
 
-  #catchUp(): void {
-    for (const list of this.#lists.values()) list.catchUp();
-    this.#rootStat = this.#lists.get("/")?.ownStat ?? this.#rootStat;
-    for (const path of [...this.#lists.keys()]) {
-      const siblings = path === "/" ? undefined : this.#lists.get(parentOf(path));
-      if (siblings?.isWhole === true && !siblings.has(path)) this.collapse(path);
-    }
+  /** Large folders load these rows. */
+  showRows(first: number, count: number): void {
+    const positions = this.rows.positionsOf(first, count);
+    for (const list of this.#lists.values()) list.show(positions.get(list) ?? []);
   }
 
   get filter(): string {
@@ -179,14 +182,19 @@ export class Model {
 
   get isFilteredOut(): boolean {
     const filter = this.#filter.trim().toLowerCase();
-    const isExpanded = (path: string): boolean => this.isExpanded(path);
-    return ![...this.#lists.values()].some((list) =>
-      list.shown(filter, isExpanded).some(({ name }) => name.toLowerCase().includes(filter)),
+    return ![...this.#lists.values()].some(
+      (list) =>
+        list.isOutdated || list.known.some(({ name }) => name.toLowerCase().includes(filter)),
     );
   }
 
+  /** Of a large folder, only some. */
   childrenOf(path: string): readonly Child[] {
-    return this.#lists.get(path)?.children ?? [];
+    return this.#lists.get(path)?.known ?? [];
+  }
+
+  isLarge(path: string): boolean {
+    return this.#lists.get(path)?.isLarge === true;
   }
 
   isExpanded(path: string): boolean {
@@ -196,61 +204,35 @@ export class Model {
   expand(path: string): void {
     this.#hidden.delete(path);
     if (this.#lists.has(path)) return;
-    const list = new ChildList(path);
-    this.#lists.set(path, list);
-    for (const other of this.#lists.values()) other.refilter();
-    // Its reply would otherwise arrive after the whole state.
-    const preview = this.copse.childrenWithStats(path, { limit: previewed });
-    const stop = this.copse.observe(
-      path,
-      { scope: "children", data: false },
-      {
-        state: (znodes) => {
-          if (path === "/") {
-            this.isRootHidden = !znodes.has("/");
-            this.#noteListed();
-          }
-          list.applyState(znodes, this.isPaused && list.isWhole);
-          if (path === "/" && !this.isPaused) this.#rootStat = znodes.get("/")?.stat ?? null;
-          this.#scheduleNotification();
-        },
-        changes: (changes) => {
-          if (!this.isPaused) {
-            for (const change of changes) {
-              if (list.applyChange(change)) this.#mark(change.path, change.kind);
-              else if (path === "/" && change.stat !== null) this.#rootStat = change.stat;
-              if (change.kind !== "deleted") continue;
-              this.#hidden.delete(change.path);
-              this.collapse(change.path);
-            }
-          }
-          this.#scheduleNotification();
-        },
-        failed: () => this.collapse(path),
-      },
-    );
-    // A large list takes time to arrive.
-    preview.then(
-      ({ children, stat }) => {
-        if (stat.numChildren <= previewed) return;
-        list.preview(children, stat.numChildren);
+    const namesIn = (paths: Iterable<string>): string[] =>
+      [...paths].filter((one) => one !== "/" && parentOf(one) === path).map(nameOf);
+    const list: ChildList = new ChildList(this.copse, path, {
+      wish: () => ({
+        filter: this.#isTreeShown ? this.#filter.trim().toLowerCase() : "",
+        expanded: namesIn(this.#lists.keys()),
+        pinned: [...namesIn([this.selectedPath]), ...(path === "/" ? topNames : [])],
+      }),
+      changed: () => {
+        if (path === "/") {
+          this.#rootStat = list.ownStat;
+          this.isRootHidden = list.ownStat === null;
+          this.#noteListed();
+        }
         this.#scheduleNotification();
       },
-      () => {},
-    );
-    if (this.#lists.get(path) === list) this.#stops.set(path, stop);
-    else stop();
-    this.#scheduleNotification();
+      marked: (child, kind) => this.#mark(child, kind),
+      failed: () => this.collapse(path),
+    });
+    this.#lists.set(path, list);
+    this.#holdLists();
   }
 
   collapse(path: string): void {
-    for (const below of [...this.#lists.keys()]) {
+    for (const [below, list] of this.#lists) {
       if (below !== path && !below.startsWith(path === "/" ? "/" : `${path}/`)) continue;
-      this.#stops.get(below)?.();
-      this.#stops.delete(below);
+      list.close();
       this.#lists.delete(below);
     }
-    for (const list of this.#lists.values()) list.refilter();
     this.#scheduleNotification();
   }
 
@@ -260,7 +242,8 @@ export class Model {
       this.#stopSelected();
       this.selectedPath = path;
       this.selected = { kind: "loading" };
-      this.#stopSelected = this.copse.observe(
+      this.#stopSelected = observePaced(
+        this.copse,
         path,
         { scope: "node" },
         {
@@ -275,26 +258,15 @@ export class Model {
     }
     for (let above = path; above !== "/"; ) {
       above = parentOf(above);
-      if (this.connection === "connecting") this.expand(above);
-      else if (!this.isExpanded(above)) void this.#reveal(above);
+      this.expand(above);
     }
     this.#scheduleNotification();
-  }
-
-  async #reveal(folder: string): Promise<void> {
-    const stat = await this.copse.exists(folder).catch(() => null);
-    if ((stat?.numChildren ?? 0) <= revealedMax && this.connection !== "closed")
-      this.expand(folder);
   }
 
   get rows(): RowIndex {
     const numChildren = this.childrenOf("/").length;
     const root = this.isRootHidden ? { numChildren, ...unknownStat } : this.#rootStat;
-    this.#rows ??= new RowIndex(
-      root as Stat | null,
-      this.#lists,
-      this.#filter.trim().toLowerCase(),
-    );
+    this.#rows ??= new RowIndex(root as Stat | null, this.#lists);
     return this.#rows;
   }
 
@@ -323,15 +295,16 @@ export class Model {
       above = parentOf(above);
     }
     this.#hidden.set(above, (this.#hidden.get(above) ?? 0) + 1);
-    this.#scheduleNotification();
   }
 
-  #mark(path: string, kind: string): void {
+  #mark(path: string, kind: FlashKind): void {
+    if (kind === "deleted") {
+      this.#hidden.delete(path);
+      this.collapse(path);
+    }
     if (this.#flashes.size >= flashesMax) return;
-    const shown: FlashKind =
-      kind === "created" ? "created" : kind === "deleted" ? "deleted" : "changed";
-    const marked = shown === "deleted" ? parentOf(path) : path;
-    this.#flashes.set(marked, { kind: shown, until: performance.now() + flashMs });
+    const marked = kind === "deleted" ? parentOf(path) : path;
+    this.#flashes.set(marked, { kind, until: performance.now() + flashMs });
     setTimeout(() => {
       if ((this.#flashes.get(marked)?.until ?? 0) <= performance.now())
         this.#flashes.delete(marked);
@@ -354,7 +327,7 @@ export class Model {
       if (this.#listeners.size > 0)
         this.#ages = setTimeout(() => this.#scheduleNotification(), agesMs);
     };
-    if (this.isBusy) setTimeout(notify, busyDrawMs);
+    if (this.changes.isBusy) setTimeout(notify, busyDrawMs);
     else requestAnimationFrame(notify);
   }
 }

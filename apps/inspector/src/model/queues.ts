@@ -1,12 +1,11 @@
 /** The queues of locks and elections. */
 import type { Copse, ShownQueue } from "@copse/client";
 import { joinPath, standingOf } from "@copse/client/path";
-import { hubTime, shortId } from "../parts/wording.ts";
-import { before } from "./child-list.ts";
+import { hubTime } from "../parts/wording.ts";
+import { before } from "./child-rows.ts";
 
 export type QueuePlace = ShownQueue["places"][number];
 
-export const longWaitMs = 60_000;
 const queuesMax = 100;
 const dataCharactersMax = 120;
 const placeName = /^(lock|read|write|lease|candidate|job)-\d{10,}$/;
@@ -93,8 +92,4 @@ function queueOf(queue: ShownQueue): QueueRow {
     waitMs: waiting < 0 ? 0 : Math.max(0, hubTime() - queue.places[waiting]!.ctime),
     isElection: names[0]!.startsWith("candidate-"),
   };
-}
-
-export function clientOf({ client, session }: QueuePlace): string {
-  return client ?? shortId(session);
 }

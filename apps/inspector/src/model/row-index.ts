@@ -1,7 +1,8 @@
 /** The rows of the tree, computed on demand. The cost does not depend on the number of siblings. */
 import type { Stat } from "@copse/client";
 import { nameOf, parentOf } from "@copse/client/path";
-import { type Child, type ChildList, lowerBound } from "./child-list.ts";
+import type { ChildList } from "./child-list.ts";
+import type { ChildRows } from "./child-rows.ts";
 
 export interface TreeRow {
   readonly path: string;
@@ -20,7 +21,7 @@ interface RowLevel {
   readonly path: string;
   readonly depth: number;
   readonly list: ChildList;
-  readonly children: readonly Child[];
+  readonly children: ChildRows;
   readonly expanded: readonly { readonly at: number; readonly level: RowLevel }[];
   readonly size: number;
 }
@@ -29,7 +30,7 @@ export class RowIndex {
   readonly #root: RowLevel | null;
   readonly #rootStat: Stat | null;
 
-  constructor(rootStat: Stat | null, lists: ReadonlyMap<string, ChildList>, filter: string) {
+  constructor(rootStat: Stat | null, lists: ReadonlyMap<string, ChildList>) {
     this.#rootStat = rootStat;
     const below = new Map<string, string[]>();
     for (const path of lists.keys()) {
@@ -40,11 +41,10 @@ export class RowIndex {
     const levelOf = (path: string, depth: number): RowLevel | null => {
       const list = lists.get(path);
       if (list === undefined) return null;
-      const children = list.shown(filter, (child) => lists.has(child));
+      const children = list.rows;
       const expanded = (below.get(path) ?? []).flatMap((child) => {
-        const name = nameOf(child);
-        const at = lowerBound(children, name);
-        const level = children[at]?.name === name ? levelOf(child, depth + 1) : null;
+        const at = children.indexOf(nameOf(child));
+        const level = at >= 0 ? levelOf(child, depth + 1) : null;
         return level === null ? [] : [{ at, level }];
       });
       expanded.sort((a, b) => a.at - b.at);
@@ -64,10 +64,33 @@ export class RowIndex {
     return this.#rootStat === null ? 0 : 1 + (this.#root?.size ?? 0);
   }
 
+  /** Undefined for a row of a large folder that has not arrived yet. */
   at(index: number): TreeRow | undefined {
     if (this.#rootStat === null || index < 0 || index >= this.length) return undefined;
     if (index === 0) return placeOf("/", "/", 0, this.#rootStat, this.#root, 1, 1);
-    return below(this.#root!, index - 1);
+    const { level, at } = locate(this.#root!, index - 1);
+    const child = level.children.at(at);
+    if (child === undefined) return undefined;
+    const inner = level.expanded.find((one) => one.at === at)?.level ?? null;
+    return placeOf(
+      child.path,
+      child.name,
+      level.depth + 1,
+      child.stat,
+      inner,
+      at + 1,
+      level.children.length,
+    );
+  }
+
+  /** The positions that these rows have in their lists. */
+  positionsOf(first: number, count: number): ReadonlyMap<ChildList, readonly number[]> {
+    const positions = new Map<ChildList, number[]>();
+    for (let index = Math.max(1, first); index < Math.min(first + count, this.length); index++) {
+      const { level, at } = locate(this.#root!, index - 1);
+      positions.set(level.list, [...(positions.get(level.list) ?? []), at]);
+    }
+    return positions;
   }
 
   /** -1 without a row. */
@@ -78,8 +101,8 @@ export class RowIndex {
     const names = path.slice(1).split("/");
     for (const [depth, name] of names.entries()) {
       if (level === null) return -1;
-      const at = lowerBound(level.children, name);
-      if (level.children[at]?.name !== name) return -1;
+      const at = level.children.indexOf(name);
+      if (at < 0) return -1;
       index += at;
       for (const { at: before, level: inner } of level.expanded)
         if (before < at) index += inner.size;
@@ -100,24 +123,14 @@ export class RowIndex {
   }
 }
 
-function below(level: RowLevel, index: number): TreeRow {
+function locate(level: RowLevel, index: number): { level: RowLevel; at: number } {
   let left = index;
   for (const { at, level: inner } of level.expanded) {
     if (left <= at) break;
-    if (left <= at + inner.size) return below(inner, left - at - 1);
+    if (left <= at + inner.size) return locate(inner, left - at - 1);
     left -= inner.size;
   }
-  const child = level.children[left]!;
-  const inner = level.expanded.find(({ at }) => at === left)?.level ?? null;
-  return placeOf(
-    child.path,
-    child.name,
-    level.depth + 1,
-    child.stat,
-    inner,
-    left + 1,
-    level.list.total ?? level.children.length,
-  );
+  return { level, at: left };
 }
 
 function placeOf(
@@ -129,14 +142,14 @@ function placeOf(
   position: number,
   siblings: number,
 ): TreeRow {
-  const { children = [], isHidden = false } = inner?.list ?? {};
+  const { isLoading = false, isHidden = false } = inner?.list ?? {};
   return {
     path,
     name,
     depth,
     stat,
     isExpanded: inner !== null,
-    isLoading: children === null,
+    isLoading,
     isHidden,
     position,
     siblings,

@@ -1,6 +1,7 @@
 /** The sessions of the ensemble, with their locks. */
 import type { Copse, ShownSession } from "@copse/client";
-import { standingOf } from "@copse/client/path";
+import { isSilentSession, silentMsOf } from "@copse/protocol/layouts";
+import { holdingsOf } from "@copse/recipes/internal";
 import { shortId } from "../parts/wording.ts";
 
 const sessionsMax = 1_000;
@@ -26,7 +27,7 @@ export interface SessionRows {
 export async function findSessions(copse: Copse, after: string | null): Promise<SessionRows> {
   const [page, held] = await Promise.all([
     copse.sessions({ limit: sessionsMax, ...(after === null ? {} : { after }) }),
-    lockPathsBySession(copse),
+    copse.queues({ limit: queuesMax }).then(({ queues }) => holdingsOf(queues)),
   ]);
   const sessions = page.sessions.map((session) => toSessionRow(session, held));
   return { sessions, total: page.total, more: page.more };
@@ -36,27 +37,13 @@ function toSessionRow(
   session: ShownSession,
   lockPaths: ReadonlyMap<string, readonly string[]>,
 ): SessionRow {
-  const { id, name, timeout, endsInMs, connection, lost = false } = session;
-  const silentMs = connection?.silentMs ?? (endsInMs === undefined ? null : timeout - endsInMs);
-  // A connected client sends something in each third of its timeout.
-  const isSilent = silentMs !== null && silentMs > timeout / 2;
+  const { id, name, connection, lost = false } = session;
   return {
     ...session,
     client: name ?? connection?.name ?? shortId(id),
     holds: lockPaths.get(id) ?? [],
-    silentMs,
-    isSilent,
+    silentMs: silentMsOf(session),
+    isSilent: isSilentSession(session),
     isGone: lost,
   };
-}
-
-async function lockPathsBySession(copse: Copse): Promise<ReadonlyMap<string, readonly string[]>> {
-  const lockPaths = new Map<string, string[]>();
-  for (const { path, places } of (await copse.queues({ limit: queuesMax })).queues) {
-    const names = places.map(({ name }) => name);
-    for (const [at, { session }] of places.entries())
-      if (standingOf(names, at) !== "waits")
-        lockPaths.set(session, [...(lockPaths.get(session) ?? []), path]);
-  }
-  return lockPaths;
 }

@@ -1,7 +1,7 @@
 /** The box in the header. A text that begins with a slash is a path, any other a search. */
 import { joinPath, nameOf, parentOf } from "@copse/client/path";
 import { css, html, type PropertyValues, type TemplateResult } from "lit";
-import { before } from "../model/child-list.ts";
+import { before } from "../model/child-rows.ts";
 import { searchHash, znodeHash } from "../model/route.ts";
 import { icon } from "./icons.ts";
 import { PageElement, reactive } from "./page-element.ts";

@@ -1,32 +1,26 @@
 /** The health of an ensemble, in words. */
 import type { ShownMember } from "@copse/client";
+import { spareOf, storesNothing } from "@copse/recipes/internal";
 
-type MemberRoles = readonly Pick<ShownMember, "role" | "state">[];
-
-/** Voters that may still fail; negative without a majority. */
-function spareOf(members: MemberRoles): number {
-  const voters = members.filter(({ role }) => role !== "observer");
-  return voters.filter(({ state }) => state === "up").length - (Math.floor(voters.length / 2) + 1);
-}
-
-function isOneDown(members: MemberRoles): boolean {
+function isOneDown(members: readonly ShownMember[]): boolean {
   return members.some(({ state }) => state === "down");
 }
 
 /** warn: the next loss is fatal. */
-export function levelOf(members: MemberRoles): "" | "warn" | "bad" {
+export function levelOf(members: readonly ShownMember[]): "" | "warn" | "bad" {
   if (!isOneDown(members)) return "";
   const spare = spareOf(members);
   return spare < 0 ? "bad" : spare === 0 ? "warn" : "";
 }
 
-/** "" without a majority. */
-export function healthOf(members: MemberRoles): string {
+/** "" without a majority, and while a disk hangs: the diagnosis explains that. */
+export function healthOf(members: readonly ShownMember[]): string {
   const spare = spareOf(members);
   if (members.length === 1)
     return "One member serves this hub. With three, it keeps working when one of them fails.";
   // The banner above every view reports a missing majority.
   if (spare < 0) return "";
+  if (members.some(({ id }) => storesNothing(id, members))) return "";
   if (spare === 0)
     return isOneDown(members)
       ? "Operational, but no further failure is tolerated. Restart the member that is down."

@@ -8,6 +8,7 @@ import {
   cronStateIn,
   flagKindOf,
   isFields,
+  isJobPath,
   type JsonFields,
   lastRunOf,
 } from "@copse/protocol/layouts";
@@ -15,7 +16,7 @@ import {
 /** Longer values are only text for this page. */
 export const jsonUnitsMax = 262_144;
 
-export { type CronState, flagKindOf, isFields, type JsonFields, lastRunOf };
+export { type CronState, flagKindOf, isFields, isJobPath, type JsonFields, lastRunOf };
 
 /** Views are drawn often, and ask about the same text. */
 let last: { text: string | null; value: unknown } = { text: null, value: undefined };
@@ -53,7 +54,7 @@ const settingsUnitsMax = 16_384;
 
 /** True for a plain object that people may want to edit; programs write cron jobs and queues. */
 export function isSettings(path: string, data: string | null, value: unknown): boolean {
-  if (!isFields(value) || isCronState(value) || isNumbered(path)) return false;
+  if (!isFields(value) || isCronState(value) || isJobPath(path)) return false;
   return Object.keys(value).length > 0 && data!.length <= settingsUnitsMax;
 }
 
@@ -61,11 +62,6 @@ export function isCronState(value: unknown): value is CronState {
   const state = cronStateIn(value);
   // A worker would add a missing `attempt`, but until then the value may be a user's own.
   return state !== null && state.attempt === (value as JsonFields)["attempt"];
-}
-
-/** The names of sequential znodes end with ten digits. */
-export function isNumbered(path: string): boolean {
-  return /\d{10}$/.test(path);
 }
 
 /** The error of the last run that has ended, or null. */

@@ -3,13 +3,16 @@
 import { flagFaultOf, isDisabled } from "@copse/protocol/layouts";
 import { flagKindOf, isFields, type JsonFields, textIn } from "../parts/kinds.ts";
 import { hasSides, isSwitchedOn, rememberedShare } from "./flag-switch.ts";
+import { entryText } from "./listed-values.ts";
 
 const namedMax = 3;
 
 /** The entries of a flag's `for`, such as "ann" and "plan = pro". */
 export function listedIn({ for: lists }: JsonFields): readonly string[] {
   return Object.entries(isFields(lists) ? lists : {}).flatMap(([key, values]) =>
-    [values].flat().map((value) => (key === "targetingKey" ? "" : `${key} = `) + textIn(value)),
+    [values]
+      .flat()
+      .map((value) => (key === "targetingKey" ? "" : `${key} = `) + entryText(textIn(value))),
   );
 }
 

@@ -451,9 +451,10 @@ export class FormView extends PageElement {
     }
     const share = part("share", { minimum: 0, maximum: 100 });
     const lists = `${idOf([...terms.place, "for"])} `;
+    const listed = entriesOf(terms.node).get("for");
     const named = namedUsers({
       title,
-      lists: (this.#valueOf(terms.node!) as JsonFields)["for"],
+      lists: listed === undefined ? "" : sourceOf(this.text, listed),
       typing: this.#typing?.startsWith(lists) ? this.#typing.slice(lists.length) : null,
       change: (json, key) => {
         this.#typing = this.shadowRoot!.activeElement?.matches("textarea") ? lists + key : null;

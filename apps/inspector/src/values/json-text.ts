@@ -40,6 +40,13 @@ export function sourceOf(text: string, { offset, length }: JsonNode): string {
   return text.slice(offset, offset + length);
 }
 
+/** The JSON of each field with all its digits; null unless the text is an object. */
+export function fieldTextsOf(text: string): ReadonlyMap<string, string> | null {
+  const root = treeOf(text);
+  if (root?.type !== "object") return null;
+  return new Map([...entriesOf(root)].map(([key, node]) => [String(key), sourceOf(text, node)]));
+}
+
 export function pointerOf(place: JsonPlace): string {
   return place.map((key) => `/${String(key).replaceAll("~", "~0").replaceAll("/", "~1")}`).join("");
 }

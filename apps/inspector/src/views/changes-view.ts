@@ -90,7 +90,7 @@ export class ChangesView extends PageElement {
   #end(): Markup {
     const { text, searched } = this;
     if (text === "")
-      return html`<p class="empty">Locks, presence, numbered znodes and the runs of cron jobs are under “Everything”.</p>`;
+      return html`<p class="empty">Locks, presence, jobs and the runs of cron jobs are under “Everything”.</p>`;
     if (searched === "searching") return html`<p class="empty" role="status">Searching …</p>`;
     return searched === null
       ? html`<div class="row"><button @click=${() => this.attempt(() => this.#search())}>Search older changes and values</button></div>`

@@ -1,6 +1,7 @@
 /** The members, and the last hour of the connected one. */
 
 import type { MemberSample, MemberStats, ShownMember } from "@copse/client";
+import { memberProblems, storesNothing, warningProblems } from "@copse/recipes/internal";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { Poll } from "../model/poll.ts";
 import type { Chart } from "../parts/chart.ts";
@@ -11,6 +12,7 @@ import { notice } from "../parts/notice.ts";
 import { PageElement } from "../parts/page-element.ts";
 import { figureList, table, tableStyles } from "../parts/table.ts";
 import { numberOf, spanOf } from "../parts/wording.ts";
+import { ensembleMap, mapStyles } from "./ensemble-map.ts";
 
 interface EnsembleReport {
   readonly members: readonly ShownMember[];
@@ -37,6 +39,7 @@ const rowSamples = 30;
 export class EnsembleView extends PageElement {
   static override styles = [
     tableStyles,
+    mapStyles,
     css`
       .charts {
         display: grid;
@@ -105,23 +108,27 @@ export class EnsembleView extends PageElement {
   }
 
   async #fetchReport(): Promise<EnsembleReport> {
-    const { members } = await this.model.copse.ensemble();
     this.#figures ??= new FigurePoller(this.model);
     // Users without admin permission still see the members.
     const stats = await this.#figures.look().catch(() => null);
+    const { members } = await this.model.copse.ensemble({ stats: stats !== null });
     return { members, stats };
   }
 
   #members(members: readonly ShownMember[], own: string | null): TemplateResult {
+    const problems = [...memberProblems(members, own !== null), ...warningProblems(members)];
+    // The table and the banner already show which members are down.
+    const explained = problems.filter(({ kind }) => kind !== "down");
     const newest = Math.max(...members.map(({ zxid }) => zxid));
     // Behind a proxy, all members announce its URL. Only admins get the addresses of the peers.
     const isShared = members.length > 1 && members.every(({ url }) => url === members[0]!.url);
     const hasAddresses = !isShared || members.some(({ peer }) => peer);
     const row = ({ id, role, url, peer, state, zxid, drained }: ShownMember): TemplateResult => {
       const isUp = state === "up";
-      return html`<tr class=${state}>
+      const isWell = !problems.some(({ member }) => member === id);
+      return html`<tr class=${isWell ? "up" : "down"}>
         <td><b>${id}</b>${id === own && members.length > 1 ? " (this page’s member)" : nothing}</td>
-        <td><span class="state">${icon(isUp ? "good" : "bad")}${isUp ? "up" : "down"}${drained === true ? ", drained" : nothing}</span></td>
+        <td><span class="state">${icon(isWell ? "good" : "bad")}${isUp ? "up" : "down"}${drained === true ? ", drained" : nothing}${storesNothing(id, members) ? ", stores nothing" : nothing}</span></td>
         <td>${isUp ? role : "none"}</td>
         ${hasAddresses ? html`<td class="mono">${isShared ? peer : url}</td>` : nothing}
         <td class="number">${zxid === 0 ? "–" : numberOf(zxid)}</td>
@@ -130,8 +137,10 @@ export class EnsembleView extends PageElement {
     };
     const address = hasAddresses ? [isShared ? "Address for peers" : "Address"] : [];
     const health = healthOf(members);
-    return html`${health === "" ? nothing : notice(levelOf(members) || "good", health)}
+    return html`${health === "" ? nothing : notice(levelOf(members) || (explained.length > 0 ? "note" : "good"), health)}
+      ${explained.map(({ severity, text, remedy }) => notice(severity === "error" ? "bad" : "warn", `${text}. ${remedy}`))}
       ${table("Members", ["Member", "State", "Role", ...address, "zxid #", "Behind #"], members.map(row))}
+      ${ensembleMap(members, problems)}
       ${isShared ? html`<p class="empty">Clients reach all members at <code>${members[0]!.url}</code>.</p>` : nothing}`;
   }
 
@@ -159,9 +168,7 @@ export class EnsembleView extends PageElement {
       ["pending transactions", numberOf(stats.pendingTxns)],
     ];
     const hasSamples = (this.#figures?.samples.length ?? 0) > 0;
-    return html`${stats.pressures.map((what) => notice("bad", pressed[what] ?? `${what} is nearly full.`))}
-      ${[...(stats.warnings ?? []), ...(stats.follows?.warnings ?? [])].map((what) => notice("warn", what))}
-      <h3>This member</h3>
+    return html`<h3>This member</h3>
       ${figureList(entries)}
       <div class="charts">
         ${lines.map(
@@ -220,12 +227,5 @@ export class EnsembleView extends PageElement {
     }
   }
 }
-
-const pressed: Readonly<Record<string, string>> = {
-  disk: "The disk of this member is nearly full: writes that add data are refused. Delete znodes, or enlarge the disk.",
-  leader:
-    "The leader is low on disk space or memory: writes that add data are refused. Hand over to another member, or free space on the leader.",
-  heap: "The heap of this member is nearly full: requests that need memory are refused.",
-};
 
 customElements.define("copse-ensemble", EnsembleView);

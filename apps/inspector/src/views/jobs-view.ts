@@ -5,8 +5,10 @@
  */
 
 import { isCopseError } from "@copse/client";
+import { errorPatternOf } from "@copse/protocol/layouts";
 import { discardJob, retryJob } from "@copse/recipes/work-queue";
 import { css, html, nothing } from "lit";
+import { repeat } from "lit/directives/repeat.js";
 import { includesText } from "../model/finding.ts";
 import { Poll } from "../model/poll.ts";
 import { type QueueRow, queueAt } from "../model/queues.ts";
@@ -53,7 +55,11 @@ export class JobsView extends PageElement {
   #data: ReadonlyMap<string, string | null> = new Map();
   #groups: readonly { readonly error: string; readonly count: number }[] = [];
   #leases: QueueRow | null = null;
-  readonly #pager: Pager<number> = new Pager(() => this.#poll.hurry());
+  readonly #pager: Pager<number> = new Pager(() => {
+    // The confirmation was for other jobs.
+    this.asked = null;
+    this.#poll.hurry();
+  });
   readonly #poll: Poll<JobPage> = new Poll(this, () => this.#load(), pauseMs);
 
   async #list(contains: string, offset: number, most: number): Promise<JobPage> {
@@ -90,7 +96,7 @@ export class JobsView extends PageElement {
         ? []
         : await copse.read(short.map((job) => ({ op: "get", path: this.#pathOf(job) }) as const));
     if (state === "running") this.#leases = await queueAt(copse, `${path}/leases`);
-    const grouped = { op: "jobs", path, state, errors: groupsMax } as const;
+    const grouped = { op: "jobs", path, state, errors: groupsMax, similar: true } as const;
     if (state === "failed") this.#groups = (await copse.calls.read(grouped, {})).errors ?? [];
     this.#data = new Map(
       read.map((znode, at) => [short[at]!.name, znode instanceof Error ? null : znode.data]),
@@ -113,23 +119,32 @@ export class JobsView extends PageElement {
     const title = `${state[0]!.toUpperCase()}${state.slice(1)} jobs`;
     const all = async (text: string): Promise<readonly JobRow[]> =>
       (await this.#list(text, 0, Math.max(1, total))).jobs;
-    const groups = this.#groups
-      .filter(({ error }) => includesText(error, filter))
-      .map(({ error, count }) => {
-        const own = async () => (await all(error)).filter((job) => (job.error ?? "") === error);
+    const groups = this.#groups.filter(({ error }) => includesText(error, filter));
+    const groupRows = repeat(
+      groups,
+      ({ error }) => error,
+      ({ error, count }) => {
+        const isOwn = ({ error: text = "" }: JobRow): boolean =>
+          text === error || errorPatternOf(text) === error;
+        const own = async () => (await all(error.split("N")[0]!)).filter(isOwn);
         return html`<tr><td class="words bad">${error.slice(0, cellUnitsMax)}</td><td>${countOf(count, "job")}</td>
         <td class="action">${this.#buttons("", ` jobs with ${error}`, own)}</td></tr>`;
-      });
+      },
+    );
     return html`<div class="row apart"><h3>${title} · ${numberOf(total)}</h3>
         <div class="row">${this.#pager.field(`Filter ${state} jobs`)}${this.#buttons(filter ? " matching" : " all", ` ${state} jobs`, () => all(filter))}</div></div>
-      ${groups.length === 0 ? nothing : table(`Errors in ${this.path}`, ["Most frequent errors", total > 1_000 ? "Of the first 1,000" : "Count", ""], groups)}
+      ${groups.length === 0 ? nothing : table(`Errors in ${this.path}`, ["Most frequent errors", total > 1_000 ? "Of the first 1,000" : "Count", ""], groupRows)}
       ${
         jobs.length === 0
           ? html`<p class="empty">No jobs to show.</p>`
           : table(
               `${title} in ${this.path}`,
               ["Job", "Data", "Attempts", "Time", "Error", ""],
-              jobs.map((job) => this.#row(job)),
+              repeat(
+                jobs,
+                ({ name }) => name,
+                (job) => this.#row(job),
+              ),
             )
       }
       ${this.#pager.buttons(next)}

@@ -1,18 +1,17 @@
 /** All work in one view: locks, elections, work queues, cron jobs and owners. */
 
 import { joinPath } from "@copse/client/path";
+import { clientOf, findWork, longWaitMs, type WorkRows } from "@copse/recipes/internal";
 import { css, html, nothing, type TemplateResult } from "lit";
+import { repeat } from "lit/directives/repeat.js";
 import { Poll } from "../model/poll.ts";
 import {
-  clientOf,
   describedHolders,
   findQueues,
-  longWaitMs,
   pageOfQueues,
   type QueueRow,
   type QueueRows,
 } from "../model/queues.ts";
-import { findWork, type WorkRows } from "../model/work.ts";
 import { znodeLink } from "../parts/names.ts";
 import { PageElement } from "../parts/page-element.ts";
 import { Pager } from "../parts/pager.ts";
@@ -120,24 +119,24 @@ export class LocksView extends PageElement {
     );
     const isEmpty =
       total === 0 && [workQueues, schedules, owners].every(({ length }) => length === 0);
-    const queueCards = workQueues.map((queue) => {
+    const workCard = (queue: (typeof workQueues)[number]): TemplateResult => {
       const key = `${queue.path}/`;
       return queueCard(queue, this.#opened.has(key), () => this.#open(key));
-    });
+    };
     return html`${
       isEmpty
         ? html`<p class="empty">There are no locks, waiters or candidates. Try <code>copse lock /locks/demo -- sleep 60</code></p>`
         : nothing
     }
-      ${cards("Work queues", queueCards)}
+      ${cards("Work queues", workQueues, workCard)}
       ${total > unfilteredMax || this.#pager.filter !== "" ? html`<div class="row">${this.#pager.field("Lock path begins with")}</div>` : nothing}
       ${locks.length > 0 && locks.every(({ waitMs }) => waitMs === 0) ? html`<p class="empty">Nobody waits for a lock.</p>` : nothing}
       ${locks.length === 0 ? nothing : this.#table("Locks", ["Longest wait", "Lock", "Held by", "Waiting"], locks, shown)}
       ${elections.length === 0 ? nothing : this.#table("Elections", ["Election", "Leader", "Candidates"], elections, shown)}
       ${this.#pager.buttons(next)}
-      ${cards("Cron jobs", schedules.map(scheduleCard))}
-      ${cards("Owners", owners.map(ownersCard))}
-      ${work.more ? html`<p class="empty">Only the first 100 of each kind are shown.</p>` : nothing}`;
+      ${cards("Cron jobs", schedules, scheduleCard)}
+      ${cards("Owners", owners, ownersCard)}
+      ${work.more ? html`<p class="empty">Only 100 of each kind are shown.</p>` : nothing}`;
   }
 
   #table(
@@ -150,12 +149,15 @@ export class LocksView extends PageElement {
       <div class="queues">${table(
         title,
         [...heads, ""],
-        queues.map((queue) =>
-          this.#row(
-            queue,
-            described.get(joinPath(queue.path, queue.places[0]!.name)) ?? "",
-            heads.length + 1,
-          ),
+        repeat(
+          queues,
+          ({ path }) => path,
+          (queue) =>
+            this.#row(
+              queue,
+              described.get(joinPath(queue.path, queue.places[0]!.name)) ?? "",
+              heads.length + 1,
+            ),
         ),
       )}</div>`;
   }
@@ -180,10 +182,11 @@ export class LocksView extends PageElement {
   }
 }
 
-function holderOf({ places, holders, heldSince }: QueueRow, data: string): string {
+function holderOf({ places, holders, heldSince, gaveUp }: QueueRow, data: string): string {
   const parts = [clientOf(places[0]!)];
   if (data !== "") parts.push(data);
   if (heldSince !== undefined) parts.push(`for ${spanOf(hubTime() - heldSince)}`);
+  if (gaveUp !== undefined) parts.push(`${numberOf(gaveUp.count)} gave up`);
   return parts.join(" · ") + (holders > 1 ? ` and ${numberOf(holders - 1)} more` : "");
 }
 

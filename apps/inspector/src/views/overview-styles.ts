@@ -44,10 +44,12 @@ export const overviewStyles: CSSResult = css`
     color: var(--text);
     font-size: var(--small);
   }
-  .problems a {
+  .problems div {
     flex: 1;
-    color: inherit;
     overflow-wrap: anywhere;
+  }
+  .problems a {
+    color: inherit;
   }
   .problems .warn > .icon {
     color: var(--warn);

@@ -1,29 +1,21 @@
 /** The first page: problems, the values, their last changes, and cron jobs. */
 
-import { isCopseError } from "@copse/client";
-import { undo } from "@copse/client/history";
 import { joinPath, nameOf } from "@copse/client/path";
-import { rejectedValues } from "@copse/client/subscribers";
 import { html, nothing, type TemplateResult } from "lit";
 import { withBurstsFolded } from "../changes/bursts.ts";
 import { parsed } from "../parts/kinds.ts";
 import "../changes/change-list.ts";
 import type { ChangeEntry } from "../changes/entries.ts";
 import { ChangeFeed, folded, withoutChanges } from "../changes/feed.ts";
-import { type AttentionFacts, type Problem, problemsOf } from "../model/attention.ts";
+import "./attention-view.ts";
 import { findLandmarks, type Landmark } from "../model/landmarks.ts";
 import { Poll } from "../model/poll.ts";
-import { findQueues } from "../model/queues.ts";
 import { viewHash } from "../model/route.ts";
-import { findSessions } from "../model/sessions.ts";
-import { findWork } from "../model/work.ts";
-import { healthOf, levelOf } from "../parts/health.ts";
 import { icon } from "../parts/icons.ts";
 import { znodeLink } from "../parts/names.ts";
 import { notice, waiting } from "../parts/notice.ts";
 import { type Markup, PageElement } from "../parts/page-element.ts";
-import { sentence } from "../parts/sentence.ts";
-import { ageOf, countOf, noteHubTime, numberOf } from "../parts/wording.ts";
+import { ageOf, countOf, numberOf } from "../parts/wording.ts";
 import { runsOf } from "../values/runs.ts";
 import { overviewStyles } from "./overview-styles.ts";
 
@@ -40,7 +32,6 @@ const askedMax = 10;
 export class OverviewView extends PageElement {
   static override styles = overviewStyles;
 
-  readonly #facts: Poll<AttentionFacts> = new Poll(this, () => this.#fetchFacts(), pauseMs);
   readonly #changes: Poll<readonly ChangeEntry[]> = new Poll(
     this,
     () => ChangeFeed.of(this.model).look(),
@@ -56,24 +47,6 @@ export class OverviewView extends PageElement {
   #wasEmpty = false;
   #knownTops = 0;
   #mayCreate = false;
-
-  async #fetchFacts(): Promise<AttentionFacts> {
-    const { copse } = this.model;
-    const [{ members }] = await Promise.all([copse.ensemble(), this.model.lookAtStanding()]);
-    if (!this.model.standing?.isAdmin)
-      return { members, queues: null, sessions: null, stats: null, rejected: [] };
-    const [{ queues }, { sessions }, stats, rejected, work, asked] = await Promise.all([
-      findQueues(copse),
-      findSessions(copse, null),
-      copse.stats(),
-      // An older member does not know the op.
-      rejectedValues(copse).catch(() => []),
-      findWork(copse),
-      members.length > 1 ? copse.ensemble({ stats: true }) : { members },
-    ]);
-    noteHubTime(stats.time);
-    return { members: asked.members, queues, sessions, stats, rejected, work };
-  }
 
   async #findRollouts(): Promise<TemplateResult[]> {
     const { copse } = this.model;
@@ -96,7 +69,9 @@ export class OverviewView extends PageElement {
     const hasContent = this.#tops.some(
       ({ path, stat }) => path !== "/copse" && stat.numChildren + stat.dataLength > 0,
     );
-    return this.#mayCreate && !hasContent && this.#tops.length <= topMax;
+    return (
+      this.#mayCreate && !hasContent && !this.model.isLarge("/") && this.#tops.length <= topMax
+    );
   }
 
   /** A new child of the root is shown without waiting for the next look. */
@@ -141,48 +116,9 @@ export class OverviewView extends PageElement {
           : nothing
       }
       ${this.#section("Running rollouts", this.#rollouts.value ?? [])}
-      ${this.#facts.show("Shown as soon as a member responds.", (facts) => this.#attention(facts))}
+      <copse-attention></copse-attention>
       ${this.feedbackNotice} ${this.#tops.length === 0 ? nothing : isEmpty ? this.#top() : this.#content()}
     </div>`;
-  }
-
-  #attention(facts: AttentionFacts): Markup {
-    const problems = problemsOf(facts);
-    const [health, level] = [healthOf(facts.members), levelOf(facts.members)];
-    const isPart = facts.queues === null;
-    const { state, isStale } = this.model.copse.status.get();
-    // Old facts must not give the all-clear.
-    if (problems.length === 0 && (isPart || state !== "connected" || isStale)) return nothing;
-    if (problems.length === 0)
-      return html`<p class="calm"
-        role="status">${icon("good")}<span><b>Nothing needs attention.</b> <span
-        class="empty">${health}</span></span></p>`;
-    return html`<section class="stack">
-      <h3>Needs attention</h3>
-      ${level === "warn" ? notice("warn", health) : nothing}
-      <ul class="card problems">${problems.map((problem) => this.#problem(problem))}</ul>
-    </section>`;
-  }
-
-  #problem({ text, href, isBad, undo: cause }: Problem): TemplateResult {
-    const tone = isBad ? "bad" : "warn";
-    return html`<li class=${tone}>${icon(tone)}<a href=${href}>${text}</a>${
-      cause === undefined
-        ? nothing
-        : html`<button ?disabled=${this.isOff} @click=${() => this.attempt(() => this.#undo(cause))}>${icon("undo")}Undo</button>`
-    }</li>`;
-  }
-
-  /** It names the change, so a second click can't bring the value back. */
-  async #undo({ path, mzxid }: NonNullable<Problem["undo"]>): Promise<string> {
-    try {
-      await undo(this.model.copse, mzxid, { path, why: "subscribers rejected it" });
-      return `${path} has its previous value again.`;
-    } catch (error) {
-      throw isCopseError(error, "NO_HISTORY")
-        ? `Not undone: no history keeps the previous value of ${path}. Open it, and edit it.`
-        : `Not undone: ${sentence(error)}`;
-    }
   }
 
   #content(): TemplateResult {
@@ -233,6 +169,7 @@ export class OverviewView extends PageElement {
 
   #top(): TemplateResult {
     const tops = this.#tops;
+    const count = this.model.isLarge("/") ? this.model.rows.at(0)!.stat.numChildren : tops.length;
     return html`<section class="stack"><h3>In the tree</h3><ul class="row">
         ${tops
           .slice(0, topMax)
@@ -246,8 +183,8 @@ export class OverviewView extends PageElement {
           )}
       </ul>
       ${
-        tops.length > topMax
-          ? html`<p class="empty"><a href=${viewHash("tree")}>${countOf(tops.length - topMax, "more znode")}</a></p>`
+        count > topMax
+          ? html`<p class="empty"><a href=${viewHash("tree")}>${countOf(count - Math.min(topMax, tops.length), "more znode")}</a></p>`
           : nothing
       }
       ${

@@ -1,9 +1,11 @@
 /** The places of one queue. */
 
 import { joinPath, standingOf } from "@copse/client/path";
+import { clientOf } from "@copse/recipes/internal";
 import { css, html, nothing, type TemplateResult } from "lit";
+import { repeat } from "lit/directives/repeat.js";
 import { Poll } from "../model/poll.ts";
-import { clientOf, describedPlaces, type QueuePlace, type QueueRow } from "../model/queues.ts";
+import { describedPlaces, type QueuePlace, type QueueRow } from "../model/queues.ts";
 import { znodeLink } from "../parts/names.ts";
 import { PageElement, reactive } from "../parts/page-element.ts";
 import { table, tableStyles } from "../parts/table.ts";
@@ -86,7 +88,7 @@ export class QueueView extends PageElement {
       ${table(
         `Queue at ${path}`,
         ["Place", "State", "Client", "Token #", "In queue for #", ""],
-        places.slice(0, placesShown).map((place, at) => {
+        repeat(places.slice(0, placesShown), keyOf, (place, at) => {
           const standing = standingOf(names, at);
           const data = this.#described.value?.get(joinPath(path, place.name)) ?? "";
           return html`<tr class=${standing === "waits" ? "" : "holds"}>
@@ -108,8 +110,8 @@ export class QueueView extends PageElement {
     const [action, thing] = place.name.startsWith("job-")
       ? ["Free job", "job"]
       : ["Break lock", "lock"];
-    if (this.breaking !== at)
-      return html`<button class="danger" ?disabled=${isOff} @click=${() => (this.breaking = at)}>${action} …</button>`;
+    if (this.breaking !== keyOf(place))
+      return html`<button class="danger" ?disabled=${isOff} @click=${() => (this.breaking = keyOf(place))}>${action} …</button>`;
     return html`<div class="row">
       <button class="danger" ?disabled=${isOff} @click=${() => this.#break(at, place)}>Take the ${thing} from ${clientOf(place)}</button>
       <button @click=${() => (this.breaking = null)}>Cancel</button>
@@ -124,6 +126,11 @@ export class QueueView extends PageElement {
       return `${clientOf(place)} has lost ${at}, and is notified.`;
     });
   }
+}
+
+/** A lock's next holder may have the same name, and must not inherit a confirmation. */
+function keyOf({ name, czxid }: QueuePlace): string {
+  return `${czxid} ${name}`;
 }
 
 customElements.define("copse-queue", QueueView);

@@ -1,14 +1,17 @@
 /** All recent changes in the whole tree, also those of locks, queues and jobs. */
 
 import { css, html, type TemplateResult } from "lit";
+import { repeat } from "lit/directives/repeat.js";
 import { authorIn } from "../changes/entries.ts";
-import type { LoggedChange } from "../model/change-log.ts";
+import { busyRate, type LoggedChange } from "../model/change-log.ts";
+import { Poll } from "../model/poll.ts";
 import { znodeLink } from "../parts/names.ts";
 import { PageElement, reactive } from "../parts/page-element.ts";
 import { table, tableStyles } from "../parts/table.ts";
 import { numberOf, spanOf } from "../parts/wording.ts";
 
 const shownMax = 300;
+const pauseMs = 500;
 const glyph = {
   created: "+",
   changed: "±",
@@ -43,9 +46,14 @@ export class RecentView extends PageElement {
   held: readonly LoggedChange[] | null = null;
   text: string = "";
   kind: string = "";
+  readonly #poll: Poll<readonly LoggedChange[]> = new Poll(
+    this,
+    async () => this.held ?? this.model.changes.read("all"),
+    pauseMs,
+  );
 
   override render(): TemplateResult {
-    return html`<div class="row">${this.#controls()}</div>${this.#recent()}`;
+    return html`<div class="row">${this.#controls()}</div>${this.#poll.show("Shown as soon as a member responds.", (all) => this.#recent(this.held ?? all))}`;
   }
 
   #controls(): TemplateResult {
@@ -57,15 +65,13 @@ export class RecentView extends PageElement {
         <option value="deleted">deleted</option>
         <option value="acl">access</option>
       </select>
-      <button aria-pressed=${this.held !== null} @click=${() => (this.held = this.held === null ? [...changes.kept] : null)}>
+      <button aria-pressed=${this.held !== null} @click=${() => (this.held = this.held === null ? this.#poll.value : null)}>
         ${this.held === null ? "Pause" : "Resume"}
       </button>
-      <span class="empty">${numberOf(changes.total)} since this page was opened · ${numberOf(changes.rate)} a second</span>`;
+      <span class="empty">${changes.hasGaps ? "At least " : ""}${numberOf(changes.total)} since this page was opened · ${changes.isBusy ? `more than ${busyRate}` : changes.rate} a second</span>`;
   }
 
-  #recent(): TemplateResult {
-    const { changes } = this.model;
-    const all = this.held ?? changes.kept;
+  #recent(all: readonly LoggedChange[]): TemplateResult {
     const wanted: LoggedChange[] = [];
     for (let at = all.length - 1; at >= 0 && wanted.length < shownMax; at--) {
       const change = all[at]!;
@@ -81,9 +87,9 @@ export class RecentView extends PageElement {
 
   /** Locks and presence change more often. */
   #coverageText(): string {
-    const { persistent, all } = this.model.changes.since;
-    const [long, short] = [periodOf(persistent), periodOf(all)];
-    const rest = long === short ? "" : `; changes of locks and presence only ${short}`;
+    const { changes } = this.model;
+    const [long, short] = [periodOf(changes.since("persistent")), periodOf(changes.since("all"))];
+    const rest = long === short ? "" : `; changes of locks, jobs and presence only ${short}`;
     return `Shows all changes ${this.model.standing?.isAdmin ? "" : "that you may see "}${long}${rest}.`;
   }
 
@@ -102,7 +108,11 @@ export class RecentView extends PageElement {
         <td class="number">${zxid}</td>
       </tr>`;
     };
-    return table("Recent changes", ["Time", "Kind", "Path", "By", "zxid #"], wanted.map(row));
+    return table(
+      "Recent changes",
+      ["Time", "Kind", "Path", "By", "zxid #"],
+      repeat(wanted, (change) => change, row),
+    );
   }
 }
 

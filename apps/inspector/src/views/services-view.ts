@@ -1,6 +1,13 @@
-/** Each service with its instances. Whoever may change a service can drain its addresses. */
+/**
+ * Each service with its instances, the failing services first. Whoever may change a service can
+ * drain its addresses.
+ *
+ * Invariant: a row belongs to one registration, so a focused button never gets another address.
+ */
 
-import { readSubtree } from "@copse/client/subtree";
+import type { LiveZnode } from "@copse/client";
+import { nameOf, parentOf } from "@copse/client/path";
+import { servicesRoot } from "@copse/protocol/layouts";
 import {
   listService,
   type ServiceEntry,
@@ -8,88 +15,173 @@ import {
   setDrained,
 } from "@copse/recipes/service";
 import { html, nothing } from "lit";
-import { childPage } from "../model/finding.ts";
+import { repeat } from "lit/directives/repeat.js";
+import { includesText } from "../model/finding.ts";
+import { observePaced } from "../model/paced.ts";
 import { Poll } from "../model/poll.ts";
+import { textIn } from "../parts/kinds.ts";
 import { sessionLink, znodeLink } from "../parts/names.ts";
-import { notice } from "../parts/notice.ts";
-import { type Markup, PageElement } from "../parts/page-element.ts";
+import { notice, waiting } from "../parts/notice.ts";
+import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { Pager } from "../parts/pager.ts";
 import { stackedRows, table, tableStyles } from "../parts/table.ts";
 import { countOf } from "../parts/wording.ts";
+import { fieldTextsOf } from "../values/json-text.ts";
 
 const servicesMax = 10;
-const pauseMs = 2_000;
+const rightsMs = 2_000;
+const cellUnitsMax = 200;
 
 interface ServiceRows extends ServiceListing {
   readonly path: string;
-  readonly mayDrain: boolean;
+  readonly healthy: number;
+  readonly unhealthy: number;
 }
 
 export class ServicesView extends PageElement {
+  static override properties = reactive("asked");
   static override styles = [tableStyles, stackedRows];
 
-  readonly #pager: Pager<string> = new Pager(() => this.#poll.hurry());
-  readonly #poll: Poll<{ services: ServiceRows[]; next: string | undefined }> = new Poll(
+  /** The service and address whose drain waits for a confirmation. */
+  asked: string | null = null;
+  #znodes: ReadonlyMap<string, LiveZnode> | null = null;
+  #services: readonly ServiceRows[] | null = null;
+  #shown: readonly string[] = [];
+  #unsubscribe = (): void => {};
+  readonly #pager: Pager<number> = new Pager(() => this.requestUpdate());
+  readonly #drainable: Poll<ReadonlyMap<string, boolean>> = new Poll(
     this,
     async () => {
       const { copse } = this.model;
-      const { children, next } = await childPage(
-        copse,
-        "/services",
-        this.#pager.filter,
-        this.#pager.start,
-        servicesMax,
-      );
-      const services = children.map(async ({ name }) => {
-        const path = `/services/${name}`;
-        const [znodes, { allowed }] = await Promise.all([
-          readSubtree(copse, path),
-          copse.explain(`${path}/new`, "create"),
-        ]);
-        return { path, mayDrain: allowed && !copse.isReadOnly, ...listService(path, znodes) };
-      });
-      return { services: await Promise.all(services), next };
+      const mayDrain = async (path: string): Promise<[string, boolean]> => [
+        path,
+        (await copse.explain(`${path}/new`, "create")).allowed && !copse.isReadOnly,
+      ];
+      return new Map(await Promise.all(this.#shown.map(mayDrain)));
     },
-    pauseMs,
+    rightsMs,
   );
 
-  override render(): Markup {
-    return this.#poll.frame(
-      "Services",
-      "Services register below /services.",
-      ({ services, next }) =>
-        html`<div class="row">${this.#pager.field("Filter services")}</div>${this.feedbackNotice}
-        ${services.length === 0 ? html`<p class="empty">No services to show.</p>` : services.map((one) => this.#service(one))}
-        ${this.#pager.buttons(next)}`,
+  override connectedCallback(): void {
+    super.connectedCallback();
+    const changes = (): void => {
+      this.#services = null;
+      this.requestUpdate();
+    };
+    this.#unsubscribe = observePaced(
+      this.model.copse,
+      servicesRoot,
+      { scope: "tree" },
+      {
+        state: (znodes) => {
+          this.#znodes = znodes;
+          changes();
+        },
+        changes,
+        failed: (error) => this.fail(error),
+      },
     );
   }
 
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    this.#unsubscribe();
+  }
+
+  override render(): Markup {
+    this.#services ??= this.#znodes && servicesIn(this.#znodes);
+    return html`<div class="view" tabindex="-1"><h2>Services</h2>${this.feedbackNotice}${this.#services === null ? waiting : this.#list(this.#services)}</div>`;
+  }
+
+  #list(all: readonly ServiceRows[]): Markup {
+    const { filter, start = 0 } = this.#pager;
+    const wanted = all.filter(({ path }) => includesText(nameOf(path), filter));
+    const page = wanted.slice(start, start + servicesMax);
+    const hasNew = page.some(({ path }) => !this.#shown.includes(path));
+    this.#shown = page.map(({ path }) => path);
+    if (hasNew) this.#drainable.hurry();
+    // Otherwise the buttons would appear after their rows.
+    const ready = page.filter(
+      ({ path }) => this.#drainable.value?.has(path) || this.#drainable.problem,
+    );
+    const down = all.filter(({ healthy }) => healthy === 0).length;
+    const unhealthy = all.reduce((sum, service) => sum + service.unhealthy, 0);
+    return html`<div class="row apart">
+        <p class="empty">${countOf(all.length, "service")} · ${down} without a healthy instance · ${countOf(unhealthy, "failing check")}</p>
+        ${this.#pager.field("Filter services")}</div>
+      ${page.length === 0 ? html`<p class="empty">No services to show. They register below /services.</p>` : nothing}
+      ${repeat(
+        ready,
+        ({ path }) => path,
+        (service) => this.#service(service),
+      )}
+      ${this.#pager.buttons(wanted.length > start + servicesMax ? start + servicesMax : undefined)}`;
+  }
+
   #service(service: ServiceRows): Markup {
-    const { path, entries, drained, invalid } = service;
+    const { path, entries, drained, invalid, healthy } = service;
     const absent = [...drained].filter((one) => !entries.some(({ address }) => address === one));
     const rows = [
-      ...entries.map((entry) => this.#row(service, entry.address, entry)),
-      ...absent.map((address) => this.#row(service, address)),
+      ...entries.map((entry) => ({ address: entry.address, entry })),
+      ...absent.map((address) => ({ address, entry: undefined })),
     ];
-    return html`<h3>${znodeLink(path)}</h3>
-      ${entries.some(({ state }) => state === "healthy") ? nothing : notice("warn", "No instance is healthy.")}
-      ${rows.length === 0 ? nothing : table(`Instances of ${path}`, ["Address", "State", "Zone", "Process", ""], rows)}
+    const body = repeat(
+      rows,
+      ({ address, entry }) => `${entry?.instance.id}/${address}`,
+      ({ address, entry }) => this.#row(service, address, entry),
+    );
+    return html`<h3>${znodeLink(path)} · ${healthy} of ${entries.length} healthy</h3>
+      ${healthy > 0 ? nothing : notice("warn", "No instance is healthy.")}
+      ${rows.length === 0 ? nothing : table(`Instances of ${path}`, ["Address", "State", "Zone", "Meta", "Process", ""], body)}
       ${invalid.length === 0 ? nothing : html`<p class="empty">Ignored: ${countOf(invalid.length, "invalid registration")}.</p>`}`;
   }
 
-  #row({ path, drained, mayDrain }: ServiceRows, address: string, entry?: ServiceEntry): Markup {
+  #row(service: ServiceRows, address: string, entry?: ServiceEntry): Markup {
+    const { state = "drained, not registered", instance, stat } = entry ?? {};
+    const reason = state === "unhealthy" ? textIn(instance?.reason).slice(0, cellUnitsMax) : "";
+    const meta =
+      instance?.meta &&
+      fieldTextsOf(this.#znodes?.get(`${service.path}/${instance.id}`)?.data ?? "")?.get("meta");
+    return html`<tr><td class="words mono">${address}</td>
+      <td class=${state === "unhealthy" ? "words bad" : ""}>${state}${reason && `: ${reason}`}</td>
+      <td>${instance?.zone ?? nothing}</td><td class="words mono">${meta ? meta.slice(0, cellUnitsMax) : nothing}</td>
+      <td>${stat?.ephemeralOwner ? sessionLink(this.model, stat.ephemeralOwner) : nothing}</td>
+      <td class="action">${this.#drainable.value?.get(service.path) ? this.#buttons(service, address) : nothing}</td></tr>`;
+  }
+
+  #buttons({ path, drained, entries, healthy }: ServiceRows, address: string): Markup {
     const isDrained = drained.has(address);
     const verb = isDrained ? "Undrain" : "Drain";
-    const owner = entry?.stat.ephemeralOwner;
-    const turn = async (): Promise<void> => {
-      await setDrained(this.model.copse, path, address, !isDrained);
-      this.#poll.hurry();
+    const key = `${path}/${address}`;
+    const isLast =
+      healthy > 0 && entries.every((one) => one.state !== "healthy" || one.address === address);
+    const turn = (): unknown => {
+      this.asked = null;
+      return this.attempt(() => setDrained(this.model.copse, path, address, !isDrained));
     };
-    return html`<tr><td class="words mono">${address}</td>
-      <td class=${entry?.state === "unhealthy" ? "bad" : ""}>${entry?.state ?? "drained, not registered"}</td>
-      <td>${entry?.instance.zone ?? nothing}</td><td>${owner ? sessionLink(this.model, owner) : nothing}</td>
-      <td class="action">${mayDrain ? html`<button aria-label="${verb} ${address}" ?disabled=${this.isOff} @click=${() => this.attempt(turn)}>${verb}</button>` : nothing}</td></tr>`;
+    const isAsked = isLast && this.asked === key;
+    // A second click or Enter on the same button cancels.
+    const press = isLast ? (): unknown => (this.asked = isAsked ? null : key) : turn;
+    return html`${isAsked ? html`<button class="danger" ?disabled=${this.isOff} @click=${({ detail }: MouseEvent) => detail < 2 && turn()}>Drain the last healthy instance</button>` : nothing}
+      <button aria-label=${isAsked ? nothing : `${verb} ${address}`} ?disabled=${this.isOff} @click=${press}>${isAsked ? "Cancel" : verb}</button>`;
   }
+}
+
+function servicesIn(znodes: ReadonlyMap<string, LiveZnode>): readonly ServiceRows[] {
+  const children = new Map<string, LiveZnode[]>();
+  for (const path of znodes.keys()) if (parentOf(path) === servicesRoot) children.set(path, []);
+  for (const znode of znodes.values()) children.get(parentOf(znode.path))?.push(znode);
+  const services = [...children].map(([path, own]) => {
+    const listing = listService(path, own);
+    const count = (state: string): number =>
+      listing.entries.filter((one) => one.state === state).length;
+    return { ...listing, path, healthy: count("healthy"), unhealthy: count("unhealthy") };
+  });
+  const rankOf = ({ healthy, unhealthy }: ServiceRows): number =>
+    healthy === 0 ? 0 : unhealthy > 0 ? 1 : 2;
+  return services.sort(
+    (one, other) => rankOf(one) - rankOf(other) || (one.path < other.path ? -1 : 1),
+  );
 }
 
 customElements.define("copse-services", ServicesView);

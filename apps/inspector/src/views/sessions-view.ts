@@ -1,6 +1,7 @@
 /** The sessions of the whole ensemble. */
 
 import { css, html, nothing, type PropertyValues, type TemplateResult } from "lit";
+import { repeat } from "lit/directives/repeat.js";
 import { includesText } from "../model/finding.ts";
 import { Poll } from "../model/poll.ts";
 import { findSessions, type SessionRow, type SessionRows } from "../model/sessions.ts";
@@ -15,7 +16,7 @@ const pauseMs = 2_000;
 const namedMax = 3;
 
 export class SessionsView extends PageElement {
-  static override properties = reactive("wanted", "opened", "ending");
+  static override properties = reactive("wanted", "opened", "ending", "order");
   static override styles = [
     tableStyles,
     css`
@@ -37,6 +38,7 @@ export class SessionsView extends PageElement {
   wanted: string = "";
   opened: string | null = null;
   ending: string | null = null;
+  order: "" | "requests" | "refusals" = "";
   #scrolledTo = "";
   readonly #pager: Pager<string> = new Pager(() => this.#poll.hurry());
   readonly #poll: Poll<SessionRows> = new Poll(
@@ -63,21 +65,41 @@ export class SessionsView extends PageElement {
       const sessions = found.sessions.filter(({ client, identities, holds }) =>
         includesText([client, personOf(identities), ...holds].join("\n"), this.#pager.filter),
       );
-      const gone = sessions.filter(({ isGone }) => isGone);
-      const here = sessions.filter(({ isGone }) => !isGone);
       return html`${this.feedbackNotice}
-        <div class="row apart"><p class="empty">${numberOf(total)} in the ensemble.</p>${this.#pager.field("Filter this page")}</div>
-        ${this.#group("Not connected anywhere", gone, endOf(gone))}
-        ${this.#group(
-          "Hold a lock or lead",
-          here.filter(({ holds }) => holds.length > 0),
-        )}
-        ${this.#group(
-          "Others",
-          here.filter(({ holds }) => holds.length === 0),
-        )}
+        <div class="row apart"><p class="empty">${numberOf(total)} in the ensemble.</p>
+          <div class="row">${this.#pager.field("Filter this page")}
+            <select aria-label="Sort by" @change=${(event: Event) => (this.order = (event.target as HTMLSelectElement).value as this["order"])}>
+              <option value="">By state</option><option value="requests">Most requests</option><option value="refusals">Most refusals</option>
+            </select></div></div>
+        ${this.#groups(sessions)}
         ${this.#pager.buttons(more ? found.sessions.at(-1)!.id : undefined)}`;
     });
+  }
+
+  #groups(sessions: readonly SessionRow[]): readonly Markup[] {
+    const { order } = this;
+    if (order !== "") {
+      const count = ({ connection }: SessionRow): number => connection?.[order] ?? 0;
+      return [
+        this.#group(
+          `Most ${order} on this page`,
+          sessions.toSorted((one, other) => count(other) - count(one)),
+        ),
+      ];
+    }
+    const gone = sessions.filter(({ isGone }) => isGone);
+    const here = sessions.filter(({ isGone }) => !isGone);
+    return [
+      this.#group("Not connected anywhere", gone, endOf(gone)),
+      this.#group(
+        "Hold a lock or lead",
+        here.filter(({ holds }) => holds.length > 0),
+      ),
+      this.#group(
+        "Others",
+        here.filter(({ holds }) => holds.length === 0),
+      ),
+    ];
   }
 
   #group(title: string, sessions: readonly SessionRow[], note = ""): Markup {
@@ -86,8 +108,20 @@ export class SessionsView extends PageElement {
     return html`<h3>${title}${note}</h3>
       ${table(
         title,
-        ["Client", ...(isHolding ? ["Holds"] : []), "Ephemerals #", "Silent for #", "Member"],
-        sessions.map((session) => this.#row(session, isHolding)),
+        [
+          "Client",
+          ...(isHolding ? ["Holds"] : []),
+          "Ephemerals #",
+          "Requests #",
+          "Refusals #",
+          "Silent for #",
+          "Member",
+        ],
+        repeat(
+          sessions,
+          ({ id }) => id,
+          (session) => this.#row(session, isHolding),
+        ),
       )}`;
   }
 
@@ -112,10 +146,11 @@ export class SessionsView extends PageElement {
             : nothing
         }
         <td class="number">${numberOf(ephemerals)}</td>
+        ${[session.connection?.requests, session.connection?.refusals].map((count) => html`<td class="number">${count === undefined ? "" : numberOf(count)}</td>`)}
         <td class="number ${isSilent ? "silent" : ""}">${silentMs === null ? "" : spanOf(silentMs)}</td>
         <td>${member}</td>
       </tr>
-      ${isOpen ? html`<tr><td class="details" colspan="5">${this.#details(session)}</td></tr>` : nothing}`;
+      ${isOpen ? html`<tr><td class="details" colspan="7">${this.#details(session)}</td></tr>` : nothing}`;
   }
 
   #details({ id, identities, timeout, connection, client }: SessionRow): TemplateResult {

@@ -5,8 +5,12 @@
  * The focus belongs to the tree, so it is never lost with a row. The content security policy blocks
  * style attributes, so positions are set as properties.
  */
-import { parentOf } from "@copse/client/path";
+
+import { joinPath, parentOf } from "@copse/client/path";
 import { html, nothing, type TemplateResult } from "lit";
+import { repeat } from "lit/directives/repeat.js";
+import { busyRate } from "../model/change-log.ts";
+import { before } from "../model/child-rows.ts";
 import { searchHash, znodeHash } from "../model/route.ts";
 import type { RowIndex, TreeRow } from "../model/row-index.ts";
 import { icon } from "../parts/icons.ts";
@@ -37,11 +41,20 @@ export class TreeView extends PageElement {
   #typedAt = 0;
   #following: ReturnType<typeof setTimeout> | undefined;
   #shown: readonly TreeRow[] = [];
+  #inView = { first: 0, count: 0 };
+  /** The keyboard has moved to this row, which is still loading. */
+  #awaitedIndex: number | null = null;
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    this.model.isTreeShown = true;
+  }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     clearTimeout(this.#following);
     this.#resized.disconnect();
+    this.model.isTreeShown = false;
   }
 
   override render(): TemplateResult {
@@ -51,7 +64,9 @@ export class TreeView extends PageElement {
     // The browser scrolls back only after the rows have become fewer.
     const wanted = Math.min(Math.floor(scrollTop / rowPx()) - spareRows, rows.length - count);
     const first = Math.max(0, wanted);
-    const shown = Array.from({ length: count }, (_, at) => rows.at(first + at) ?? []).flat();
+    const slots = Array.from({ length: count }, (_, at) => rows.at(first + at));
+    const shown = slots.filter((row) => row !== undefined);
+    this.#inView = { first, count };
     this.#shown = shown;
     // Other rows are not in the page.
     const isActiveShown = shown.some(({ path }) => path === this.#activePath);
@@ -68,7 +83,11 @@ export class TreeView extends PageElement {
         @scroll=${() => this.requestUpdate()}
       >
         <div class="rows" role="none" .style=${`height: ${rows.length * rowPx()}px`}>
-          ${shown.map((place, at) => this.#row(place, (first + at) * rowPx()))}
+          ${repeat(
+            shown,
+            ({ path }) => path,
+            (row) => this.#row(row, (first + slots.indexOf(row)) * rowPx()),
+          )}
         </div>
       </div>
       <p class="rate empty">${this.#activity()}</p>
@@ -81,7 +100,8 @@ export class TreeView extends PageElement {
 
   #activity(): string {
     const { isPaused, missed, changes, isRootHidden } = this.model;
-    if (isPaused) return `${countOf(missed, "change")} since`;
+    if (isPaused) return `${changes.hasGaps ? "At least " : ""}${countOf(missed, "change")} since`;
+    if (changes.isBusy) return `More than ${busyRate} changes a second`;
     if (changes.rate > 0) return `${countOf(changes.rate, "change")} a second`;
     return isRootHidden ? "Only the parts that you may see" : "";
   }
@@ -118,6 +138,9 @@ export class TreeView extends PageElement {
 
   override updated(): void {
     if (this.#awaited !== null) this.#reveal();
+    if ((this.#awaitedIndex ?? 0) >= this.model.rows.length) this.#awaitedIndex = null;
+    if (this.#awaitedIndex !== null) this.#move(this.model.rows.at(this.#awaitedIndex));
+    this.model.showRows(this.#inView.first, this.#inView.count);
     this.model.values.look(this.#shown);
   }
 
@@ -173,7 +196,7 @@ export class TreeView extends PageElement {
         <span class="value">${value}</span>
         ${
           hidden > 0
-            ? html`<span class="badge" title="Changes below, since it was last expanded">${numberOf(hidden)} new</span>`
+            ? html`<span class="badge" title="Changes below, since it was last expanded">${numberOf(hidden)}${this.model.changes.hasGaps ? "+" : ""} new</span>`
             : nothing
         }
         ${flash !== null ? html`<span class="mark" role="img" aria-label=${flash}>${glyph[flash]}</span>` : nothing}
@@ -206,21 +229,22 @@ export class TreeView extends PageElement {
   #choose(path: string): void {
     clearTimeout(this.#following);
     this.#activePath = path;
+    this.#awaitedIndex = null;
     this.emit("choose", path);
     this.requestUpdate();
   }
 
   #onKey(event: KeyboardEvent): void {
     const { rows } = this.model;
-    const at = Math.max(0, rows.indexOf(this.#activePath));
+    const at = this.#awaitedIndex ?? Math.max(0, rows.indexOf(this.#activePath));
     const row = rows.at(at);
     if (row === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
     switch (event.key) {
       case "ArrowDown":
-        this.#move(rows.at(at + 1));
+        this.#moveTo(at + 1);
         break;
       case "ArrowUp":
-        this.#move(rows.at(at - 1));
+        this.#moveTo(at - 1);
         break;
       case "ArrowRight":
         if (row.isExpanded)
@@ -232,19 +256,19 @@ export class TreeView extends PageElement {
         else this.#move(rows.at(rows.indexOf(parentOf(row.path))));
         break;
       case "Home":
-        this.#move(rows.at(0));
+        this.#moveTo(0);
         break;
       case "End":
-        this.#move(rows.at(rows.length - 1));
+        this.#moveTo(rows.length - 1);
         break;
       case "PageDown":
-        this.#move(rows.at(Math.min(rows.length - 1, at + this.#page())));
+        this.#moveTo(at + this.#page());
         break;
       case "PageUp":
-        this.#move(rows.at(Math.max(0, at - this.#page())));
+        this.#moveTo(at - this.#page());
         break;
       case "*":
-        this.#expandSiblings(rows, rows.indexOf(parentOf(row.path)) + 1, row);
+        this.#expandSiblings(row);
         break;
       case "Enter":
       case " ":
@@ -258,16 +282,12 @@ export class TreeView extends PageElement {
     event.preventDefault();
   }
 
-  #expandSiblings(rows: RowIndex, first: number, { path, siblings }: TreeRow): void {
-    const paths: string[] = [];
-    for (let at = first, seen = 0; seen < siblings && paths.length < expandedAtOnceMax; at++) {
-      const place = rows.at(at);
-      if (place === undefined) break;
-      if (parentOf(place.path) !== parentOf(path)) continue;
-      seen++;
-      if (place.stat.numChildren > 0) paths.push(place.path);
-    }
-    for (const one of paths) this.model.expand(one);
+  #expandSiblings({ path }: TreeRow): void {
+    const { model } = this;
+    const folders = model
+      .childrenOf(parentOf(path))
+      .filter((one) => one.stat.numChildren > 0 && model.rows.indexOf(one.path) >= 0);
+    for (const folder of folders.slice(0, expandedAtOnceMax)) model.expand(folder.path);
   }
 
   #typeAhead(unit: string, rows: RowIndex, at: number): void {
@@ -278,6 +298,25 @@ export class TreeView extends PageElement {
     for (const place of rows.from(this.#typed.length === 1 ? at + 1 : at)) {
       if (place.name.toLowerCase().startsWith(wanted)) return this.#move(place);
     }
+    const folder = parentOf(this.#activePath);
+    if (this.model.isLarge(folder)) void this.attempt(() => this.#seek(folder, this.#typed));
+  }
+
+  async #seek(folder: string, typed: string): Promise<void> {
+    const [name] = (await this.model.copse.children(folder, { after: before(typed), limit: 1 }))
+      .children;
+    if (typed !== this.#typed || !name?.startsWith(typed)) return;
+    clearTimeout(this.#following);
+    this.emit("follow", joinPath(folder, name));
+  }
+
+  #moveTo(wanted: number): void {
+    const { rows } = this.model;
+    this.#awaitedIndex = Math.max(0, Math.min(wanted, rows.length - 1));
+    this.#awaited = null;
+    clearTimeout(this.#following);
+    this.#scrollTo(this.#awaitedIndex);
+    this.#move(rows.at(this.#awaitedIndex));
   }
 
   #page(): number {
@@ -286,6 +325,7 @@ export class TreeView extends PageElement {
 
   #move(row: TreeRow | undefined): void {
     if (row === undefined) return;
+    this.#awaitedIndex = null;
     this.#activePath = row.path;
     this.#reveal();
     clearTimeout(this.#following);
@@ -294,9 +334,13 @@ export class TreeView extends PageElement {
 
   #reveal(): void {
     const at = this.model.rows.indexOf(this.#activePath);
-    const scroller = this.#scroller;
-    if (at < 0 || !scroller?.clientHeight) return;
+    if (at < 0 || !this.#scroller?.clientHeight) return;
     this.#awaited = null;
+    this.#scrollTo(at);
+  }
+
+  #scrollTo(at: number): void {
+    const scroller = this.#scroller!;
     const top = at * rowPx();
     const least = top + rowPx() - scroller.clientHeight;
     scroller.scrollTop = Math.min(top, Math.max(least, scroller.scrollTop));

@@ -9,9 +9,13 @@ import { PageElement, reactive } from "../parts/page-element.ts";
 import { countOf } from "../parts/wording.ts";
 
 const features = [
-  ["flag", "Switches and forms", "Flags have a switch, and a value with a schema is a form."],
-  ["subscribers", "Review first", "You see the difference, and how many subscribers will get it."],
-  ["undo", "History and undo", "Each change has its author and reason, and can be taken back."],
+  ["flag", "Flags and configuration", "Edit values in forms, review each change, and undo it."],
+  [
+    "locks",
+    "Locks and elections",
+    "Give a task to one worker, and see who holds it and who waits.",
+  ],
+  ["services", "Services", "Callers find a healthy instance, and you can drain an address."],
 ] as const;
 
 export class WelcomeView extends PageElement {
@@ -87,7 +91,7 @@ export class WelcomeView extends PageElement {
     return html`<section class="card stack" aria-labelledby="title">
       <header>
         <h3 id="title">Welcome to copse</h3>
-        <p class="empty">Copse keeps small values, such as feature flags, and gives each change to every page and server that follows them.</p>
+        <p class="empty">Copse keeps small values, such as feature flags, and gives each change to every page and server that follows them. Your workers can also use it for locks, elections and service discovery.</p>
       </header>
       <ol class="stack">
         ${step(
@@ -101,7 +105,8 @@ export class WelcomeView extends PageElement {
         ${step(
           "Follow it from a page or from Node",
           count > 0,
-          html`<copse-copy .label=${"Code that follows the value"} .text=${this.#code}></copse-copy>`,
+          html`<p class="empty">In your project, run <code>npm install git+URL</code> with the address of copse's repository, because the npm package named copse is not ours. In a clone of that repository, there is nothing to install.</p>
+            <copse-copy .label=${"Code that follows the value"} .text=${this.#code}></copse-copy>`,
         )}
         ${step(
           "See it arrive",

@@ -1,8 +1,8 @@
 /** One card for each work queue, cron job and group of owners. */
 
+import type { OwnersRow, ScheduleRow, WorkQueueRow } from "@copse/recipes/internal";
 import { html, nothing, type TemplateResult } from "lit";
-import { keyed } from "lit/directives/keyed.js";
-import type { OwnersRow, ScheduleRow, WorkQueueRow } from "../model/work.ts";
+import { repeat } from "lit/directives/repeat.js";
 import { znodeLink } from "../parts/names.ts";
 import type { Markup } from "../parts/page-element.ts";
 import { table } from "../parts/table.ts";
@@ -10,9 +10,13 @@ import { ageOf, countOf, numberOf, shortId } from "../parts/wording.ts";
 import { runsOf } from "../values/runs.ts";
 import { jobStates } from "./jobs-view.ts";
 
-export function cards(title: string, items: readonly TemplateResult[]): Markup {
+export function cards<Item extends { readonly path: string }>(
+  title: string,
+  items: readonly Item[],
+  card: (item: Item) => TemplateResult,
+): Markup {
   if (items.length === 0) return nothing;
-  return html`<h3>${title}</h3><ul class="cards" aria-label=${title}>${items}</ul>`;
+  return html`<h3>${title}</h3><ul class="cards" aria-label=${title}>${repeat(items, ({ path }) => path, card)}</ul>`;
 }
 
 function figure(name: string, value: string, isBad = false): TemplateResult {
@@ -38,10 +42,7 @@ export function queueCard(
     </dl>
     ${
       isOpen
-        ? keyed(
-            path,
-            jobStates.map((state) => html`<copse-jobs .path=${path} .state=${state}></copse-jobs>`),
-          )
+        ? jobStates.map((state) => html`<copse-jobs .path=${path} .state=${state}></copse-jobs>`)
         : nothing
     }
   </li>`;

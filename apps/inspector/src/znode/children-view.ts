@@ -5,16 +5,18 @@
 import type { Stat } from "@copse/client";
 import { joinPath } from "@copse/client/path";
 import { css, html, nothing, type TemplateResult } from "lit";
+import { repeat } from "lit/directives/repeat.js";
 import { childPage } from "../model/finding.ts";
 import { Poll } from "../model/poll.ts";
 import { findQueue, type QueueRow } from "../model/queues.ts";
 import { lineOf } from "../model/values.ts";
-import { isFields, type JsonFields, parsed } from "../parts/kinds.ts";
+import { isFields, parsed } from "../parts/kinds.ts";
 import { sessionLink, znodeLink } from "../parts/names.ts";
 import { PageElement, reactive } from "../parts/page-element.ts";
 import { Pager } from "../parts/pager.ts";
 import { table, tableStyles } from "../parts/table.ts";
 import { ageOf, bytesOf } from "../parts/wording.ts";
+import { fieldTextsOf } from "../values/json-text.ts";
 import "../views/queue-view.ts";
 
 const childrenMax = 50;
@@ -23,6 +25,8 @@ const columnsMax = 8;
 const valueBytesMax = 1_024;
 const pauseMs = 2_000;
 
+type FieldTexts = ReadonlyMap<string, string>;
+
 interface ChildRow {
   readonly name: string;
   readonly stat: Stat;
@@ -30,7 +34,7 @@ interface ChildRow {
   readonly value: string | null;
 }
 
-interface ChildRows {
+interface ChildrenPage {
   readonly children: readonly ChildRow[];
   readonly total: number;
   readonly next?: string | undefined;
@@ -53,9 +57,9 @@ export class ChildrenView extends PageElement {
   declare path: string;
 
   readonly #pager: Pager<string> = new Pager(() => this.#poll.hurry());
-  readonly #poll: Poll<ChildRows> = new Poll(this, () => this.#fetchRows(), pauseMs);
+  readonly #poll: Poll<ChildrenPage> = new Poll(this, () => this.#fetchRows(), pauseMs);
 
-  async #fetchRows(): Promise<ChildRows> {
+  async #fetchRows(): Promise<ChildrenPage> {
     const { path, model } = this;
     const { copse } = model;
     const { filter, start } = this.#pager;
@@ -105,14 +109,22 @@ export class ChildrenView extends PageElement {
       </tr>`;
     };
     const heads = ["Name", "Value", "Changed", ...(hasOwners ? ["Owner"] : [])];
-    return table("Children", heads, children.map(row));
+    return table(
+      "Children",
+      heads,
+      repeat(children, ({ name }) => name, row),
+    );
   }
 
-  #recordTable(children: readonly ChildRow[], records: readonly JsonFields[]): TemplateResult {
-    const keys = Object.keys(records[0]!);
+  #recordTable(children: readonly ChildRow[], records: readonly FieldTexts[]): TemplateResult {
+    const keys = [...records[0]!.keys()];
     const row = ({ name }: ChildRow, at: number): TemplateResult =>
-      html`<tr><td>${this.#link(name)}</td>${keys.map((key) => html`<td class="mono">${textOf(records[at]![key])}</td>`)}</tr>`;
-    return table("Children", ["Name", ...keys], children.map(row));
+      html`<tr><td>${this.#link(name)}</td>${keys.map((key) => html`<td class="mono">${textOf(records[at]!.get(key)!)}</td>`)}</tr>`;
+    return table(
+      "Children",
+      ["Name", ...keys],
+      repeat(children, ({ name }) => name, row),
+    );
   }
 
   #link(name: string): TemplateResult {
@@ -120,13 +132,13 @@ export class ChildrenView extends PageElement {
   }
 }
 
-function recordsOf(children: readonly ChildRow[]): readonly JsonFields[] | null {
-  const records: JsonFields[] = [];
+function recordsOf(children: readonly ChildRow[]): readonly FieldTexts[] | null {
+  const records: FieldTexts[] = [];
   let keys = "";
   for (const { value } of children) {
-    const record = parsed(value);
-    if (!isFields(record)) return null;
-    const own = Object.keys(record);
+    const record = fieldTextsOf(value ?? "");
+    if (record === null) return null;
+    const own = [...record.keys()];
     const sorted = own.sort().join("\n");
     if (own.length === 0 || own.length > columnsMax || (keys !== "" && sorted !== keys))
       return null;
@@ -143,8 +155,15 @@ function previewOf(value: string): string {
   return isFields(fields) ? `{ ${Object.keys(fields).join(", ")} }` : lineOf(value);
 }
 
-function textOf(value: unknown): string {
-  return typeof value === "string" ? lineOf(value) : JSON.stringify(value);
+/** A string keeps its quotes if it would look like another value without them. */
+function textOf(json: string): string {
+  const value = parsed(json);
+  const isPlain =
+    typeof value === "string" &&
+    value !== "" &&
+    lineOf(value) === value &&
+    parsed(value) === undefined;
+  return isPlain ? value : json;
 }
 
 customElements.define("copse-children", ChildrenView);

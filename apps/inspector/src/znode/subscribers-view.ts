@@ -47,11 +47,15 @@ export class SubscribersView extends PageElement {
     const note = (isThere: boolean): void => {
       this.isOnTrial ||= isThere;
     };
-    this.#stop = this.model.changes.listen(({ path }) => note(path === step));
-    this.model.copse.exists(step).then(
-      (stat) => note(stat !== null),
-      () => {}, // The user may not see rollouts.
+    const look = (): unknown =>
+      this.model.copse.exists(step).then(
+        (stat) => note(stat !== null),
+        () => {}, // The user may not see rollouts.
+      );
+    this.#stop = this.model.changes.listen(({ path, kind }) =>
+      kind === "resync" ? look() : note(path === step),
     );
+    look();
   }
 
   override disconnectedCallback(): void {

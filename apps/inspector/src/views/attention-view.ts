@@ -1,0 +1,103 @@
+/** The hub's diagnosis. Each problem links to the view that has its remedy. */
+import { isCopseError } from "@copse/client";
+import { undo } from "@copse/client/history";
+import { diagnose, gatherFacts, type HubFacts, type Problem } from "@copse/recipes/internal";
+import { css, html, nothing, type TemplateResult } from "lit";
+import { repeat } from "lit/directives/repeat.js";
+import { Poll } from "../model/poll.ts";
+import { sessionHash, viewHash, znodeHash } from "../model/route.ts";
+import { healthOf, levelOf } from "../parts/health.ts";
+import { icon } from "../parts/icons.ts";
+import { notice } from "../parts/notice.ts";
+import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
+import { sentence } from "../parts/sentence.ts";
+import { countOf, noteHubTime } from "../parts/wording.ts";
+import { overviewStyles } from "./overview-styles.ts";
+
+const pauseMs = 2_000;
+/** So that one kind of problem doesn't push the others off the screen. */
+const eachKindMax = 5;
+
+interface Diagnosis extends Pick<HubFacts, "members" | "isAdmin"> {
+  readonly problems: readonly Problem[];
+}
+
+export class AttentionView extends PageElement {
+  static override properties = reactive("showsAll");
+  static override styles = [overviewStyles, css`:host { display: contents; }`];
+
+  showsAll = false;
+  readonly #poll: Poll<Diagnosis> = new Poll(
+    this,
+    async () => {
+      const facts = await gatherFacts(this.model.copse);
+      noteHubTime(facts.time);
+      return { ...facts, problems: diagnose(facts) };
+    },
+    pauseMs,
+  );
+
+  override render(): TemplateResult {
+    return html`${this.#poll.show("Shown as soon as a member responds.", (found) => this.#list(found))}${this.feedbackNotice}`;
+  }
+
+  #list({ members, isAdmin, problems: all }: Diagnosis): Markup {
+    // An editor gets no all-clear, but needs no warning about being an editor.
+    const problems = all.filter(({ kind }) => isAdmin || kind !== "unchecked");
+    const health = healthOf(members);
+    const { state, isStale } = this.model.copse.status.get();
+    const isCurrent = state === "connected" && !isStale && this.#poll.problem === null;
+    if (all.length === 0 && isCurrent)
+      return html`<p class="calm" role="status">${icon("good")}<span><b>Nothing needs attention.</b> <span class="empty">${health}</span></span></p>`;
+    if (problems.length === 0) return nothing;
+    const shown = problems.filter(
+      (problem) =>
+        this.showsAll ||
+        problems.filter(({ kind }) => kind === problem.kind).indexOf(problem) < eachKindMax,
+    );
+    const rest = problems.length - shown.length;
+    return html`<section class="stack">
+      <h3>Needs attention</h3>
+      ${levelOf(members) === "warn" && health !== "" ? notice("warn", health) : nothing}
+      <ul class="card problems">${repeat(shown, keyOf, (problem) => this.#problem(problem))}</ul>
+      ${rest === 0 ? nothing : html`<div class="row"><button @click=${() => (this.showsAll = true)}>Show ${countOf(rest, "more problem")}</button></div>`}
+    </section>`;
+  }
+
+  #problem(problem: Problem): TemplateResult {
+    const { text, remedy, severity, path, mzxid } = problem;
+    const tone = severity === "error" ? "bad" : "warn";
+    return html`<li class=${tone}>${icon(tone)}<div><a href=${hashOf(problem)}>${text}</a><p class="empty">${remedy}</p></div>${
+      mzxid === undefined
+        ? nothing
+        : html`<button ?disabled=${this.isOff} @click=${() => this.attempt(() => this.#undo(path!, mzxid))}>${icon("undo")}Undo</button>`
+    }</li>`;
+  }
+
+  /** It names the change, so a second click can't bring the value back. */
+  async #undo(path: string, mzxid: number): Promise<string> {
+    try {
+      await undo(this.model.copse, mzxid, { path, why: "subscribers rejected it" });
+      return `${path} has its previous value again.`;
+    } catch (error) {
+      throw isCopseError(error, "NO_HISTORY")
+        ? `Not undone: no history keeps the previous value of ${path}. Open it, and edit it.`
+        : `Not undone: ${sentence(error)}`;
+    }
+  }
+}
+
+/** Counts and times change while the problem stays the same. */
+function keyOf({ text, path, member, session, mzxid }: Problem): string {
+  return [path, member, session, mzxid, text.replace(/[\d,.]/g, "")].join("\n");
+}
+
+function hashOf({ kind, path, session }: Problem): string {
+  if (kind === "service") return viewHash("services");
+  if (kind === "jobs" || kind === "owners") return viewHash("locks");
+  if (path !== undefined) return znodeHash(path);
+  if (session !== undefined) return sessionHash(session);
+  return viewHash(kind === "flood" ? "sessions" : "ensemble");
+}
+
+customElements.define("copse-attention", AttentionView);
