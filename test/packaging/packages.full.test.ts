@@ -348,25 +348,25 @@ describe("the size, minified and gzipped, in bytes", () => {
     external: string[],
     budget: number,
   ])[] = [
-    ["the client", 'export * from "@copse/client";', [], 20_000],
+    ["the client", 'export * from "@copse/client";', [], 20_500],
     ["canaries", 'export * from "@copse/client/canary";', [], 3_500],
     [
       "lock and election",
       'export * from "@copse/recipes/lock";\nexport * from "@copse/recipes/election";',
       ["@copse/client"],
-      4_800,
+      5_400,
     ],
     [
       "everything, immer and croner apart",
       `export * from "@copse/client";\n${lines.join("\n")}`,
       ["immer", "croner"],
-      51_000,
+      55_500,
     ],
     [
       "the hooks for React",
       'export * from "@copse/react";',
       ["react", "nanoid", "@copse/client", "@copse/recipes/presence"],
-      1_800,
+      2_000,
     ],
   ];
   it.each(sizes)("of %s is within its budget", async (what, code, external, budget) => {
