@@ -123,7 +123,8 @@ it("tells long numbers, and numbers and strings, apart in the table of children"
 });
 
 it("splits pasted ids, keeps stored ids exactly, and asks before a reload drops the draft", async () => {
-  const flag = '{"share":0,"for":{"targetingKey":["Doe, J.",9007199254740993]}}';
+  const flag =
+    '{"share":0,"on":true,"off":false,"for":{"targetingKey":["Doe, J.",9007199254740993]}}';
   await create("/config/flags", `{"beta":${flag}}`);
   await open("n/config/flags");
   await page.getByText("Always on for 2 listed").click();

@@ -134,14 +134,14 @@ export class ChangeFeed {
   /** Undefined until its znodes are examined. */
   #isOfProgram(entry: ChangeEntry): boolean | undefined {
     // "Retry all" in this page would bury everything else.
-    if (entry.parts.some(({ path }) => isJobPath(path))) return true;
+    if (mainPartsOf(entry).every(({ path }) => isJobPath(path))) return true;
     if (entry.why !== "" || entry.by.usedPage) return false;
     const verdicts = mainPartsOf(entry).map((part) => this.#isRoutine(part));
     return verdicts.includes(false) ? false : verdicts.includes(undefined) ? undefined : true;
   }
 
   #isRoutine({ path, kind }: ChangeEntry["parts"][number]): boolean | undefined {
-    const known = this.#kinds.get(path);
+    const known = isJobPath(path) ? "routine" : this.#kinds.get(path);
     if (known === "folder") return kind === "changed" ? undefined : kind !== "acl";
     return known && known === "routine";
   }

@@ -56,7 +56,7 @@ export function jobNoteIn(value: unknown): JobNote {
   };
 }
 
-const jobPath = /\/(?:jobs|leases|failed|job-notes)\/job-\d{10}/;
+const jobPath = /\/(?:jobs|leases|failed|job-notes)\/job-\d{10}|\/job-notes$/;
 
 /** True for a job, and for its lease, delay, note and error. */
 export function isJobPath(path: string): boolean {
