@@ -66,7 +66,7 @@ const lines: Readonly<Record<EventKind, readonly [LogLevel, string]>> = {
   "hand-over-for-disk": ["warn", "handing over leadership, because the disk does not answer"],
   "hand-over-for-speed": ["warn", "handing over leadership to a member that commits faster"],
   limping: ["warn", "this member is slow, and sends its clients to the other members"],
-  "limping-ended": ["info", "this member accepts clients again"],
+  "limping-ended": ["info", "this member keeps its clients again"],
   proposed: ["debug", "a write was proposed"],
   applied: ["debug", "a write was applied"],
 };
