@@ -146,3 +146,83 @@ it.each(["in turn", "together"])(
     expect(ensemble.member().figures.connections).toBe(3);
   },
 );
+
+/** Each call of `fresh` has another token of Ann, who alone may read `/private`. */
+async function tokensOfAnn(name: string) {
+  const ensemble = new TestEnsemble();
+  const operator = await ensemble.connect({ auth: () => admin });
+  const acl = [{ scheme: "token", id: "sim:ann", perms: ["read"] }] as const;
+  for (const path of ["/private", "/other"]) await operator.create(path, "secret", { acl });
+  const ports = { ...(operator.clock as ClientPorts), wallNow: () => 1e12 + ensemble.now() };
+  let signed = 0;
+  const read = async (own: LiveValues, path = "/private") =>
+    (await ensemble.until(own.read(path))).value;
+  const fresh = async ({ readOnly = true, lifeMs = 1e9, isRenewed = false } = {}) => {
+    const sign = (iat = Math.floor(ports.wallNow())) =>
+      JSON.stringify({ sub: "ann", iat, exp: iat + lifeMs + signed++ });
+    const first = sign();
+    const auth = (): Credential[] => [{ scheme: "token", credential: isRenewed ? sign() : first }];
+    const own = liveValues(url, { name, auth, onError, ports, readOnly });
+    expect(await read(own)).toBe("secret");
+    return own;
+  };
+  const revoke = () =>
+    operator.revoke("token sim:ann", { before: Math.floor(ports.wallNow()) - 500 });
+  return { ensemble, revoke, fresh, read };
+}
+
+it("B2: a caller that may write gets no read-only client of the same user", async () => {
+  const { ensemble, fresh } = await tokensOfAnn("writer");
+  await fresh();
+  const { client } = await fresh({ readOnly: false });
+  expect(await ensemble.until(client.create("/new", "x"))).toMatchObject({ path: "/new" });
+});
+
+it.each([0, 1])("B2: caller %i closes, and the other token still reads", async (closing) => {
+  const { ensemble, fresh } = await tokensOfAnn(`closing ${closing}`);
+  const both = [await fresh(), await fresh()];
+  const reading = both[1 - closing]!.read("/other");
+  await Promise.resolve();
+  await ensemble.until(both[closing]!.close());
+  expect((await ensemble.until(reading)).value).toBe("secret");
+});
+
+it.each(["expired", "revoked"])("B2: a token that is %s reads through no other", async (how) => {
+  const { ensemble, revoke, fresh, read } = await tokensOfAnn(how);
+  const lasting = await fresh({ isRenewed: true });
+  const ending = await fresh({ lifeMs: how === "expired" ? 10_000 : 1e9 });
+  await ensemble.advance(1_000);
+  if (how === "revoked") {
+    await revoke();
+    // The shared client proves a new token when it reconnects.
+    ensemble.kill(ensemble.members[0]!);
+    ensemble.start(ensemble.members[0]!);
+  }
+  await ensemble.advance(20_000);
+  expect(await read(lasting, "/other")).toBe("secret");
+  expect(await read(ending, "/other")).toBe("");
+});
+
+it.each(["expired", "revoked"])("B2: a token that is %s harms no newer one", async (how) => {
+  const { ensemble, revoke, fresh, read } = await tokensOfAnn(`older ${how}`);
+  await fresh({ lifeMs: how === "expired" ? 10_000 : 1e9 });
+  await ensemble.advance(1_000);
+  const newer = await fresh();
+  if (how === "revoked") await revoke();
+  await ensemble.advance(20_000);
+  expect(await read(newer, "/other")).toBe("secret");
+  expect(await read(await fresh(), "/other")).toBe("secret");
+});
+
+it("B2: a wrong password shares nothing with the right one", async () => {
+  const authOf = (credential: string) => (): Credential[] => [{ scheme: "digest", credential }];
+  const ann = await connect(hub.url, { auth: authOf("ann:right") });
+  await ann.create("/private", "secret", { acl: [{ scheme: "auth", id: "", perms: ["read"] }] });
+  await ann.close();
+  for (const password of ["right", "wrong"]) {
+    const own = liveValues(hub.url, { auth: authOf(`ann:${password}`), onError, waitMs: 30_000 });
+    onTestFinished(() => own.close());
+    await own.read("/shop");
+    expect((await own.read("/private")).value).toBe(password === "right" ? "secret" : "");
+  }
+});

@@ -9,7 +9,7 @@
  *   path. After one such wait in vain, no read waits until the hub is back.
  */
 
-import type { Stat } from "@copse/protocol";
+import type { Identity, Stat } from "@copse/protocol";
 import type { Copse } from "./client.ts";
 import { open } from "./connect.ts";
 import { CopseError } from "./errors.ts";
@@ -111,6 +111,8 @@ class ServerValues implements LiveValues {
   #peer: { readonly values: ServerValues; readonly isValid: () => boolean } | null = null;
   /** True once the program has this object's client, which therefore must stay open. */
   #isClientShown = false;
+  /** The client's list of identities, once the hub has taken one of them away. */
+  #revoked: readonly Identity[] | null = null;
 
   constructor(
     urls: string | readonly string[],
@@ -128,12 +130,22 @@ class ServerValues implements LiveValues {
     return this.#opened;
   }
 
-  /** What the hub has confirmed, or null. It is no private field, because other bundles read it. */
+  /** What its client may do, or null. It is no private field, because other bundles read it. */
   get identity(): string | null {
     const client = this.#client;
     if (client === null || client.state === "closed" || client.refusal !== null) return null;
-    const names = client.identities.get().map(({ scheme, id }) => `${scheme} ${id}`);
-    return names.length === 0 ? null : JSON.stringify(names.sort());
+    if (client.identities.get() === this.#revoked) return null;
+    const names = namesOf(client.identities.get());
+    const { readOnly = true } = this.#options;
+    return names.length === 0 ? null : JSON.stringify([readOnly, names.sort()]);
+  }
+
+  /** A read-only client is not told of a revocation, and must not serve newer tokens after one. */
+  async #checkIdentities(client: Copse): Promise<void> {
+    const proved = client.identities.get();
+    // If the connection is lost, the next one proves them again.
+    const held = namesOf(await client.whoami().catch(() => proved));
+    if (!namesOf(proved).every((name) => held.includes(name))) this.#revoked = proved;
   }
 
   get #deputy(): LiveValues | null {
@@ -149,13 +161,16 @@ class ServerValues implements LiveValues {
     const isBusy = [...this.#paths.values()].some(({ first }) => first !== null);
     if (values === this || isBusy || this.#isClientShown) return;
     const { expiresAt, clock } = this.#client!;
+    const shared = values.client;
+    // Each proof gives a new list. A revocation may have caused it, and may cover this token.
+    const proved = shared.identities.get();
     // Without a hub no new token can be proved, and only the peer has the last good values.
     const hasExpired = (): boolean =>
-      expiresAt !== null &&
-      (clock.wallNow?.() ?? 0) >= expiresAt &&
-      values.client.state === "connected";
+      expiresAt !== null && (clock.wallNow?.() ?? 0) >= expiresAt && shared.state === "connected";
     void this.close();
-    this.#peer = { values, isValid: () => values.identity === identity && !hasExpired() };
+    const isValid = (): boolean =>
+      values.identity === identity && values.client.identities.get() === proved && !hasExpired();
+    this.#peer = { values, isValid };
   }
 
   get #opened(): Copse {
@@ -203,7 +218,13 @@ class ServerValues implements LiveValues {
       });
       await this.#search;
       const deputy = this.#deputy;
-      if (deputy !== null) return deputy.read(node, { initial: initial as never }) as never;
+      if (deputy !== null) {
+        const peer = this.#peer;
+        const read = await deputy.read(node, { initial: initial as never });
+        // A peer that was closed or revoked meanwhile has answered with the default.
+        if (peer?.isValid() !== false) return read as never;
+        this.#peer = null;
+      }
     }
     const followed = this.#followed(node);
     if (followed.first !== null) await followed.first.then(() => this.#joinPeer());
@@ -215,7 +236,9 @@ class ServerValues implements LiveValues {
   }
 
   async close(): Promise<void> {
-    if (this.#deputy !== null) return this.#deputy.close();
+    if (this.#twin !== null) return this.#twin.close();
+    // The peer's client belongs to another caller.
+    this.#peer = null;
     this.#outages?.close();
     const client = this.#client;
     this.#client = null;
@@ -281,12 +304,15 @@ class ServerValues implements LiveValues {
     });
     const take = (znode: LiveZnode | null | undefined, isHidden = false): void => {
       this.#isSilent = false;
-      answered();
+      const isDenied = isHidden || znode?.isDenied === true;
+      if (isDenied && this.#options.auth !== undefined)
+        void this.#checkIdentities(client).then(answered);
+      else answered();
       // A cached value may have been read with other permissions.
-      if (isUnconfirmed && (isHidden || znode?.isDenied)) followed.good = null;
+      if (isUnconfirmed && isDenied) followed.good = null;
       isUnconfirmed = false;
       // Like a store, it keeps the last value if it may no longer read the znode.
-      if (isHidden || znode?.isDenied)
+      if (isDenied)
         return this.#note(
           followed,
           new CopseError("NO_AUTH", "the znode may not be read", { path }),
@@ -337,4 +363,8 @@ class ServerValues implements LiveValues {
       for (const stop of stops) stop();
     };
   }
+}
+
+function namesOf(identities: readonly Identity[]): string[] {
+  return identities.map(({ scheme, id }) => `${scheme} ${id}`);
 }
