@@ -4,13 +4,14 @@ import { spawn } from "node:child_process";
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { once } from "node:events";
 import { createServer, type RequestListener } from "node:http";
+import { createServer as createHttp2Server } from "node:http2";
 import { connect } from "node:net";
 import { text } from "node:stream/consumers";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { services } from "@copse/recipes/service";
 import { TestEnsemble } from "@copse/testing";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { freePort } from "../support/processes.ts";
 
 const good: RequestListener = (_, response) => response.end("good");
@@ -191,6 +192,44 @@ it("D2: repeats a POST to a machine that accepts no connection", async () => {
   expect(await (await pay.fetch("/", { ...post, zone: "off" })).text()).toBe("good");
   expect(seen).toEqual(["0 POST /api/ order"]);
 });
+
+it.each(["http/1.1", "h2"])(
+  "D2: does not repeat a POST on an open %s connection while another request dials",
+  async (alpnProtocol) => {
+    const { hub, registry, pay, seen } = await serviceOf(good);
+    const port = await freePort();
+    const url = `http://127.0.0.1:${port}`;
+    const server = alpnProtocol === "h2" ? createHttp2Server() : createServer();
+    await once(server.listen(port, "127.0.0.1"), "listening");
+    const socket = Object.assign(connect(port, "127.0.0.1"), { alpnProtocol });
+    await once(socket, "connect");
+    onTestFinished(() => {
+      socket.destroy(new Error("the test has ended"));
+      server.close();
+    });
+    await registry.register("pay", { url, zone: "open" });
+    // Node has undici's `Agent`, but exports it only through the first `fetch`.
+    await fetch("data:,");
+    const Agent = Reflect.get(globalThis, Symbol.for("undici.globalDispatcher.1")).constructor;
+    const through = (dial: (to: unknown, done: (error: null, to: unknown) => void) => void) =>
+      ({ dispatcher: new Agent({ allowH2: true, connections: 1, connect: dial }) }) as object;
+    const open = through((_, done) => queueMicrotask(() => done(null, socket)));
+    server.once("request", good);
+    await (await fetch(url, open)).text();
+    server.once("request", async (request) => {
+      await text(request);
+      void fetch(
+        url,
+        through(() => void hub.advance(5_000)),
+      );
+    });
+    const isRetryable = vi.fn(() => false);
+    const posted = pay.fetch("/", { ...post, ...open, zone: "open", isRetryable });
+    await expect(posted).rejects.toThrow("no answer in 5000 ms");
+    expect(isRetryable).not.toHaveBeenCalled();
+    expect(seen).toEqual([]);
+  },
+);
 
 it("D2: follows no redirect that leaves HTTP", async () => {
   const { pay } = await serviceOf(status(303, { location: "data:,forged" }));

@@ -67,8 +67,11 @@ function subscribe(): void {
     const events = byHost.get(String(request?.origin).split("/")[2]);
     if (events !== undefined) requests.set(request!, { events, number: ++latest });
   });
-  channels?.subscribe("undici:client:sendHeaders", ({ request }) => {
+  const noteSent = ({ request }: DialEvent): void => {
     const known = requests.get(request!);
     if (known !== undefined) known.events.sent = Math.max(known.events.sent, known.number);
-  });
+  };
+  channels?.subscribe("undici:client:sendHeaders", noteSent);
+  // Over HTTP/2, undici 6 reports only this one.
+  channels?.subscribe("undici:request:bodySent", noteSent);
 }
