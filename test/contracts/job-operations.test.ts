@@ -1,4 +1,5 @@
 /** Keys, order, cancelling, clearing and counting of jobs. On simulated time. */
+import { type Copse, connect } from "@copse/client";
 import {
   cancelJob,
   clearJobs,
@@ -8,7 +9,8 @@ import {
   workQueue,
 } from "@copse/recipes/work-queue";
 import { TestEnsemble } from "@copse/testing";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { startHub } from "../support/hub.ts";
 import { aborted, linkTo, pathsIn } from "../support/worker-clients.ts";
 
 async function queue() {
@@ -58,6 +60,30 @@ describe("J7: a job that is deleted", () => {
     await copse.delete(path);
     await copse.delete(await jobs.put("later", { delayMs: 60_000 }));
     expect(pathsIn(hub).filter((one) => one !== "/q/failed")).toEqual(bare);
+  });
+
+  it("[L18] keeps its delay in format 16, as on the members of 0.6", async () => {
+    const hub = await startHub({ heldFormat: 16 });
+    const copse = await connect(hub.url);
+    onTestFinished(() => copse.close().then(() => hub.destroy()));
+    const path = await workQueue(copse, "/q").put("later", { delayMs: 600_000 });
+    await copse.delete(path);
+    expect((await copse.children("/q/leases")).children).toEqual([nameOf(path)]);
+  });
+
+  it("[L18] in a multi that fails keeps its key, its place and its lease", async () => {
+    const { copse, jobs, failAll, takeAll } = await queue();
+    const retried = await jobs.put("retried", { key: "a" });
+    await failAll();
+    for (const data of ["runs", "waits"]) await jobs.put(data);
+    await retryJob(copse, "/q", nameOf(retried));
+    const running = await jobs.take();
+    const paths = ["/q/job-notes", "/q/jobs", "/missing"];
+    const ops = paths.map((path) => ({ op: "delete", path, recursive: true }) as const);
+    await expect(copse.multi(ops)).rejects.toMatchObject({ path: "/missing" });
+    await running.done();
+    expect(await jobs.put("twin", { key: "a" })).toBe(retried);
+    expect(await takeAll()).toEqual(["waits", "retried"]);
   });
 
   it("[L18] under an older hub passes its delay on to no new job", async () => {
@@ -128,7 +154,49 @@ it("J7: clearJobs leaves running and failed jobs, and countJobs counts each stat
   expect(await countJobs(copse, "/q")).toEqual({ ...none, failed: 1 });
 });
 
+describe("J7: while clearJobs runs", () => {
+  /** Lets `act` happen between the first read of `path` and its result. */
+  function afterReading(copse: Copse, path: string, act: () => Promise<unknown>): void {
+    const exists = copse.exists.bind(copse);
+    const spy = vi.spyOn(copse, "exists").mockImplementation(async (read, options) => {
+      const stat = await exists(read, options);
+      if (read !== path) return stat;
+      spy.mockRestore();
+      await act();
+      return stat;
+    });
+  }
+
+  it("a job that is put stays", async () => {
+    const { copse, jobs, takeAll } = await queue();
+    await jobs.put("old");
+    afterReading(copse, "/q/jobs", () => jobs.put("new"));
+    expect(await clearJobs(copse, "/q")).toBe(1);
+    expect(await takeAll()).toEqual(["new"]);
+  });
+
+  it("a job that starts stays", async () => {
+    const { copse, jobs } = await queue();
+    afterReading(copse, `/q/leases/${nameOf(await jobs.put("x"))}`, () => jobs.take());
+    expect(await clearJobs(copse, "/q")).toBe(0);
+  });
+
+  it("a job whose delay ends is deleted", async () => {
+    const { hub, copse, jobs } = await queue();
+    const name = nameOf(await jobs.put("x", { delayMs: 100 }));
+    afterReading(copse, `/q/leases/${name}`, () => hub.advance(2_000));
+    expect(await clearJobs(copse, "/q")).toBe(1);
+  });
+});
+
 describe("J2: a key", () => {
+  it("[L20] is not mistaken for a key that sorts beside it", async () => {
+    const { jobs, takeAll } = await queue();
+    const keys = ["b", "a/b", "a@b", "a", "a%2Fb", "é"];
+    for (const key of [...keys, ...keys]) await jobs.put(key, { key });
+    expect(await takeAll()).toEqual(keys);
+  });
+
   it("[L20] admits one job while that is delayed, waits or runs, also after a restart", async () => {
     const { hub, copse, jobs } = await queue();
     const key = "user/ü@example.com";
@@ -181,6 +249,16 @@ describe("J1: the order", () => {
     hub.restart();
     await hub.until(copse.sync());
     expect(await takeAll()).toEqual(["urgent", "earlier", "retried", "later"]);
+  });
+
+  it("[L15] gives a failed job of a deleted folder a path of its own", async () => {
+    const { copse, jobs, failAll } = await queue();
+    const failed = await jobs.put("bad");
+    await failAll();
+    await copse.delete("/q/jobs");
+    const finished = await jobs.put("done");
+    await (await jobs.take()).done();
+    expect(await retryJob(copse, "/q", nameOf(failed))).not.toBe(finished);
   });
 
   it("[L15] gives a job that was renumbered at its failure a path of its own", async () => {

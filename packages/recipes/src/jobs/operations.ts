@@ -121,9 +121,10 @@ function deleteJob(
   copse: Copse,
   queue: string,
   name: string,
-  { czxid, version }: Stat,
+  stat: Stat,
   mayRun: boolean,
 ): Promise<boolean> {
+  const { czxid, version } = stat;
   const [path, lease] = [`${queue}/jobs/${name}`, `${queue}/leases/${name}`];
   return withRetries(copse, undefined, async () => {
     const held = await copse.exists(lease);
@@ -136,6 +137,9 @@ function deleteJob(
       await copse.multi(ops, { guard: { path, czxid } });
       return true;
     } catch (error) {
+      // The delay has ended meanwhile, and the job is still there.
+      if (isCopseError(error, "NO_NODE") && error.path === lease)
+        return deleteJob(copse, queue, name, stat, mayRun);
       if (overtakenCodes.some((code) => isCopseError(error, code))) return false;
       throw error;
     }
