@@ -337,6 +337,13 @@ it("a file keeps its last newline through apply and follow, which HAProxy needs"
   expect(textOf("haproxy.cfg")).toBe(text);
 });
 
+it("follow adds no newline to JSON of several lines", async () => {
+  const text = JSON.stringify({ limit: 1 }, null, 2);
+  expect((await run("admin", "create", "/config/limits", text, "--parents")).code).toBe(0);
+  await begin("reader", "follow", "/config/limits", "--file", "limits.json").printed(/updated/);
+  expect(textOf("limits.json")).toBe(text);
+});
+
 /** Returns the longest answer, in ms, of a server with one thread that is checked meanwhile. */
 async function longestAnswerOf(server: (port: number) => readonly string[]): Promise<number> {
   const port = await freePort();

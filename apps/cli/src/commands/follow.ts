@@ -9,6 +9,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Copse, CopseError, type LiveZnode, reportOutages } from "@copse/client";
 import { reportUse } from "@copse/client/subscribers";
+import { jsonIn } from "@copse/protocol/layouts";
 import { backoffMs, keepObserving } from "@copse/recipes/internal";
 import { type FileCommands, FollowedFile } from "../following/followed-file.ts";
 import { ServiceFile, type ServiceFormat } from "../following/service-file.ts";
@@ -197,9 +198,9 @@ class FileFollower {
 
 /**
  * `copse apply` and a shell's `$(cat …)` drop a file's last newline, without which HAProxy and cron
- * refuse it. A value without line breaks, such as a password, stays exact.
+ * refuse it. JSON never needs it, and stays exact, as does a single line such as a password.
  */
 function withLastNewline(text: string | null): string | null {
-  if (text === null || text.endsWith("\n")) return text;
+  if (text === null || text.endsWith("\n") || jsonIn(text) !== undefined) return text;
   return text + (/\r?\n/.exec(text)?.[0] ?? "");
 }
