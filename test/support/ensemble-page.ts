@@ -1,6 +1,6 @@
 /** A browser for the inspector of member 1 of three, and two clients on another member. */
 import { type Copse, connect } from "@copse/client";
-import { lock } from "@copse/recipes/lock";
+import { type Lock, lock } from "@copse/recipes/lock";
 import type { Browser, Page } from "playwright";
 import { afterAll, beforeAll, beforeEach } from "vitest";
 import { expectNoComplaints, launch, openPage, type WatchedPage } from "./chromium.ts";
@@ -30,11 +30,13 @@ export function useEnsemblePage(): void {
         parents: true,
       });
     await billing.create("/users/ann", "is here", { ephemeral: true, parents: true });
-    await lock(billing, "/locks/billing-run", { data: "pid 3001" });
     browser = await launch();
   });
-  // A wait of a minute needs attention, and a busy machine takes longer for all tests.
-  beforeEach(() => {
+  let held: Lock | undefined;
+  // A holder that blocks others for a minute needs attention, and all tests may take longer.
+  beforeEach(async () => {
+    await held?.close();
+    held = await lock(billing, "/locks/billing-run", { data: "pid 3001" });
     const waiting = new AbortController();
     lock(mailer, "/locks/billing-run", { signal: waiting.signal }).catch(() => {});
     return () => waiting.abort();
