@@ -53,6 +53,8 @@ describe("an inspection", () => {
         watches: 1,
         subscriptions: 1,
         queueBytes: expect.any(Number),
+        requests: 3,
+        refusals: 0,
       },
     });
     expect([reply["total"], reply["more"]]).toEqual([2, undefined]);
