@@ -17,6 +17,7 @@ export interface ListOwner {
   wish(): Pick<WindowWish, "filter" | "expanded" | "pinned">;
   changed(): void;
   marked(path: string, kind: FlashKind): void;
+  /** The folder is gone, or can't be listed. */
   failed(): void;
 }
 
@@ -35,8 +36,8 @@ export class ChildList {
   readonly #window: ChildWindow;
   #loaded: { readonly all: readonly Child[] } | { readonly rows: ChildRows } | null = null;
   #range = { from: 0, count: 3 * blockRows };
-  /** The wish of the last window, as JSON. */
-  #asked = "";
+  /** The wish of the last window. If that failed, the next poll tries again, and not each draw. */
+  #asked: WindowWish | null = null;
   #isHeld = false;
   #isClosed = false;
   #isReading = false;
@@ -76,7 +77,15 @@ export class ChildList {
 
   /** True until the hub has answered for the present filter and range. */
   get isOutdated(): boolean {
-    return this.isLarge && JSON.stringify(this.#wish) !== this.#asked;
+    const asked = this.#asked;
+    if (!this.isLarge || asked === null) return false;
+    const { from, count, filter, expanded, pinned } = this.#wish;
+    if (filter !== asked.filter || from < asked.from || from + count > asked.from + asked.count)
+      return true;
+    const sought = [...asked.expanded, ...asked.pinned];
+    return [...expanded, ...pinned].some(
+      (name) => this.rows.indexOf(name) < 0 && !sought.includes(name),
+    );
   }
 
   get rows(): ChildRows {
@@ -138,14 +147,13 @@ export class ChildList {
   async #readWindow(stat: Stat): Promise<void> {
     const wish = this.#wish;
     const seenZxid = this.ownStat?.pzxid;
-    const rows = await this.#window.read(wish, stat);
+    const rows = await this.#window.read(wish, stat).finally(() => (this.#asked = wish));
     const before = this.rows;
     for (const { name, path, stat: now } of seenZxid === undefined ? [] : rows.known) {
       const was = before.at(before.indexOf(name))?.stat;
       if (now.czxid > seenZxid!) this.#owner.marked(path, "created");
       else if (was !== undefined && was.mzxid !== now.mzxid) this.#owner.marked(path, "changed");
     }
-    this.#asked = JSON.stringify(wish);
     this.ownStat = stat;
     this.#loaded = { rows };
     this.#owner.changed();
@@ -159,7 +167,10 @@ export class ChildList {
       const children = [...mirror.values()].filter(({ path }) => path !== this.path);
       const all = children.map(({ path, stat }) => ({ name: nameOf(path), path, stat }));
       this.#loaded = { all: all.sort((one, other) => (one.name < other.name ? -1 : 1)) };
+      // The parent's list reports no deletion if it is large, or while its subscription rests.
+      const isGone = this.ownStat !== null && mirror.size === 0 && this.path !== "/";
       this.ownStat = mirror.get(this.path)?.stat ?? null;
+      if (isGone) return this.#owner.failed();
       mayGrow ||= all.length <= followedMax;
       if (this.#isHeld) this.#stop();
       else if (mayGrow && all.length > followedMax) void this.#load();
