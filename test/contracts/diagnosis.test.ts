@@ -1,8 +1,13 @@
 /** The diagnosis names each cause and stays quiet about healthy programs, on simulated time. */
+import { once } from "node:events";
 import type { Copse } from "@copse/client";
+import { schedule } from "@copse/recipes/cron";
 import { election } from "@copse/recipes/election";
 import { diagnose, gatherFacts } from "@copse/recipes/internal";
 import { lock, tryLock } from "@copse/recipes/lock";
+import { own } from "@copse/recipes/own";
+import { readLock, writeLock } from "@copse/recipes/read-write-lock";
+import { semaphore } from "@copse/recipes/semaphore";
 import { workQueue } from "@copse/recipes/work-queue";
 import { TestEnsemble } from "@copse/testing";
 import { describe, expect, it } from "vitest";
@@ -66,6 +71,49 @@ describe("locks", () => {
       "/x: 1 client waiting for a, for 65 s",
       "/y: 1 client waiting for b, for 65 s",
     ]);
+  });
+
+  it("blames the holder of a permit and not its first waiter, also among many locks", async () => {
+    const { hub, a, b, c, problems } = await start();
+    for (let count = 0; count < 60; count++) await lock(a, `/locks/${count}`);
+    await semaphore(a, "/pool", { permits: 1 });
+    semaphore(b, "/pool", { permits: 1 }).catch(ignore);
+    await hub.advance(65_000);
+    expect(await problems()).toEqual(["/pool/leases: 1 client waiting for a, for 65 s"]);
+    semaphore(c, "/pool", { permits: 1 }).catch(ignore);
+    await hub.advance(65_000);
+    expect(await problems()).toEqual(["/pool/leases: 2 clients waiting for a, for 2 min"]);
+  });
+
+  it("ignores readers that come and go beside a lasting one, until a writer waits", async () => {
+    const { hub, a, b, problems } = await start();
+    await readLock(a, "/x");
+    for (let count = 0; count < 3; count++) {
+      const held = await readLock(b, "/x");
+      await hub.advance(40_000);
+      await held.close();
+    }
+    expect(await problems()).toEqual([]);
+    writeLock(b, "/x").catch(ignore);
+    await hub.advance(65_000);
+    expect(await problems()).toEqual(["/x: 1 client waiting for a, for 65 s"]);
+  });
+
+  it("ignores a deploy of owners, cron jobs and idle workers", async () => {
+    const { hub, problems } = await start();
+    const workers: Copse[] = [];
+    for (let count = 0; count < 6; count++) {
+      const worker = await hub.connect();
+      own(worker, "/bots", { partitions: 4 }, async (_, { signal }) => {
+        await once(signal, "abort");
+      });
+      schedule(worker, "/cron/report", "* * * * *", ignore);
+      workQueue(worker, "/mails").work(ignore);
+      if (workers.push(worker) > 3) await hub.until(workers.splice(1, 1)[0]!.close());
+      expect(await problems()).toEqual([]);
+      await hub.advance(65_000);
+      expect(await problems()).toEqual([]);
+    }
   });
 
   it("ignores standbys through deploys, tries, and one waiter that gave up", async () => {

@@ -4,7 +4,8 @@
  * Invariant: a deadlock is only reported, because one client may run independent tasks.
  */
 import type { ShownQueue } from "@copse/client";
-import { standingOf } from "@copse/client/path";
+import { joinPath, nameOf, parentOf, standingOf } from "@copse/client/path";
+import { folderName } from "@copse/protocol/internal";
 import { isSilentSession } from "@copse/protocol/layouts";
 import type { SilentSessions } from "./facts.ts";
 import { longWaitMs, type Problem } from "./problem.ts";
@@ -29,7 +30,7 @@ const remedy =
 export function lockProblems(queues: readonly ShownQueue[], now: number): Problem[] {
   const locks = queues
     .filter(({ places: [first] }) => first && standingOf([first.name], 0) !== "leads")
-    .map((queue) => examined(queue, now));
+    .map((queue) => examinedSemaphore(queue, queues, now) ?? examined(queue, now));
   // A long queue whose holders change is slow, but not stuck.
   let waits = locks
     .filter(({ heldMs }) => heldMs >= longWaitMs)
@@ -50,6 +51,20 @@ function examined(queue: ShownQueue, now: number): ExaminedLock {
   const { places, heldSince = places[0]!.ctime } = queue;
   const holders = holdersOf(queue);
   return { ...queue, holders, waiters: places.slice(holders.length), heldMs: now - heldSince };
+}
+
+/** Everyone in the lock in front of a semaphore waits for a permit, including its head. */
+function examinedSemaphore(
+  { path, size, places: waiters }: ShownQueue,
+  queues: readonly ShownQueue[],
+  now: number,
+): ExaminedLock | null {
+  if (nameOf(path) !== folderName.turns) return null;
+  const leases = queues.find((one) => one.path === joinPath(parentOf(path), folderName.leases));
+  if (leases === undefined || leases.places.length === 0) return null;
+  const holders = leases.places;
+  const heldMs = now - holders.at(-1)!.ctime;
+  return { ...leases, size: holders.length + size, holders, waiters, heldMs };
 }
 
 function holdersOf({ places }: ShownQueue): readonly ShownPlace[] {

@@ -71,7 +71,9 @@ function conditionOf(
     const remedy = "Read the end of its log, and start it again.";
     return { kind: "down", severity: "error", text: `Member ${id} is down`, remedy };
   }
-  return wasAsked && stats === undefined ? unanswering(`Member ${id}`) : null;
+  return wasAsked && stats === undefined
+    ? unanswering(`Member ${id} did not answer in time`)
+    : null;
 }
 
 function slownessOf({ id, stats }: ShownMember, members: ShownMembers): string | undefined {
@@ -158,11 +160,16 @@ export function floodProblems({ members, edges = [] }: MembersAndEdges): Problem
       }),
     );
   const silent = edges.filter((edge) => edge.floods === undefined);
-  return [...found, ...silent.map(({ id }) => unanswering(`Edge ${id}`))];
+  return [
+    ...found,
+    ...silent.map(({ id }) =>
+      unanswering(`Edge ${id} did not answer in time, or its hub is older than 0.7`),
+    ),
+  ];
 }
 
-function unanswering(who: string): Problem {
-  const text = `${who} did not answer in time, so it was not checked`;
+function unanswering(why: string): Problem {
+  const text = `${why}, so it was not checked`;
   return {
     kind: "unchecked",
     severity: "warning",

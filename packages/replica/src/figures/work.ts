@@ -137,10 +137,20 @@ export function* notableQueues({ queues }: Tree, now: number): Generator<Queue, 
       !!parent.parent?.child(folderName.workers)
     );
   };
+  // The holders of a semaphore are in another queue than its waiters.
+  const permitsOf = ({ folder }: Queue): Queue[] => {
+    const leases = folder.name === folderName.turns && folder.parent?.child(folderName.leases);
+    const permits = leases ? queues.at(pathOf(leases)) : undefined;
+    return permits === undefined ? [] : [permits];
+  };
   const waited = firstOf(queues.contended)
     .map((queue) => ({ queue, ms: queue.waitMs(now) }))
     .filter(({ queue, ms }) => ms > 0 || queue.longestWaiter !== undefined);
-  const first = new Set(waited.sort((one, other) => other.ms - one.ms).map(({ queue }) => queue));
+  const first = new Set(
+    waited
+      .sort((one, other) => other.ms - one.ms)
+      .flatMap(({ queue }) => [queue, ...permitsOf(queue)]),
+  );
   yield* first;
   for (const queue of firstOf(queues.after(null)))
     if (!first.has(queue) && !isOfWork(queue)) yield queue;
