@@ -1,6 +1,6 @@
 /** The diagnosis names each cause and stays quiet about healthy programs, on simulated time. */
 import { once } from "node:events";
-import type { Copse } from "@copse/client";
+import type { Copse, MemberStats } from "@copse/client";
 import { schedule } from "@copse/recipes/cron";
 import { election } from "@copse/recipes/election";
 import { diagnose, gatherFacts } from "@copse/recipes/internal";
@@ -133,7 +133,35 @@ describe("locks", () => {
   });
 });
 
+/** The problems of a healthy hub of three, if its members also reported this. */
+async function problemsWith(reports: Record<string, Partial<MemberStats>>): Promise<string[]> {
+  const { hub, a } = await start(3);
+  const facts = await hub.until(gatherFacts(a));
+  const members = facts.members.map((member) => ({
+    ...member,
+    stats: { ...member.stats!, paces: [], ...reports[member.id] },
+  }));
+  return diagnose({ ...facts, members }).map(({ text }) => text);
+}
+
 describe("members", () => {
+  it("doesn't count a member with a hanging disk towards the majority", async () => {
+    const pace = { diskMs: 1, linksMs: {}, isBusy: false, commitMs: null, ageMs: 0 };
+    const paces = [{ ...pace, member: "3", diskStalledMs: 6_000 }];
+    expect(await problemsWith({ 1: { paces } })).toEqual([
+      "Member 3 stores nothing: its disk has not answered for 6.0 s. No other member may be stopped",
+    ]);
+  });
+
+  it("blames a stalling network only on the member that all others miss", async () => {
+    const missing = (...ids: string[]): Partial<MemberStats> => ({
+      stalls: ids.map((member) => ({ member, count: 3, longestMs: 2_000 })),
+    });
+    expect(await problemsWith({ 1: missing("3"), 2: missing("3"), 3: missing("1", "2") })).toEqual([
+      "Member 3 is slow: its network stalled 3 times in the last minute, for up to 2.0 s",
+    ]);
+  });
+
   it("[I5] names the member whose links are slow, but none if all are equally far apart", async () => {
     const hub = await new TimedHub().start();
     const [slow, other] = hub.followers;

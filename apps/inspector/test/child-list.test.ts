@@ -62,6 +62,23 @@ it.each([10, 300])(
   },
 );
 
+it("rests after a burst of changes, and then subscribes again unless it was closed", async () => {
+  const { writer, pass, open, subscriptions } = await folderOf(1);
+  const list = await open();
+  const burst = async (): Promise<void> => {
+    await Promise.all(Array.from({ length: 100 }, () => writer.set("/f/1000", "")));
+    await pass(100);
+    expect(await subscriptions()).toBe(0);
+  };
+  await burst();
+  await pass(1_000);
+  expect(await subscriptions()).toBe(1);
+  await burst();
+  list.close();
+  await pass(1_000);
+  expect(await subscriptions()).toBe(0);
+});
+
 it("loads what the user asks for while paused", async () => {
   const { wish, pass, open } = await folderOf(300);
   const list = await open();
