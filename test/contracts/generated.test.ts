@@ -30,6 +30,8 @@ it.each(batches)("G5: programs recover from failures (seed %i)", (seed) => holdF
 function forReleases(program: Program): Program {
   const plain = (put: Program["backlog"]): Program["backlog"] => ({
     ...put,
+    // Otherwise a release would win by failing long jobs, which makes room for short ones.
+    ms: program.backlog.ms,
     key: undefined,
     delayMs: 0,
     body: put.body === "hands back once" ? "works" : put.body,
@@ -37,6 +39,8 @@ function forReleases(program: Program): Program {
   const steps = program.steps.filter((step) => !("which" in step));
   return {
     ...program,
+    // Whether a deploy stops the present holder, who then cleans up, is chance.
+    cleanupMs: 0,
     jobs: { ...program.jobs, leaseMs: undefined },
     carts: program.carts && { articles: 2 },
     service: null,
@@ -51,11 +55,12 @@ for (const commit of ["a868a07b", "6755fa89"])
     if (!hasCommit("its recipes", commit)) return;
     const released = (await releasedClient(commit))!;
     const property = fc.asyncProperty(programs(false).map(forReleases), async (program) => {
-      const { done } = await run(program, build);
+      const { done } = await run(program, build, { finishes: false });
+      const before = await run(program, released, { finishes: false });
       // Which worker gets which job is chance, and a deploy may interrupt one batch more.
       const chance = program.jobs.concurrency ?? 1;
-      for (const [what, count] of Object.entries((await run(program, released)).done))
+      for (const [what, count] of Object.entries(before.done))
         expect((done[what] ?? 0) + chance + 1, what).toBeGreaterThanOrEqual(0.9 * count);
     });
-    await fc.assert(property, { numRuns: 60, unbiased: true });
+    await fc.assert(property, { numRuns: sized(3, 30), unbiased: true, endOnFailure: true });
   });

@@ -95,7 +95,6 @@ export function electionModel(
         })) {
           const signal = AbortSignal.any([term.signal, leaving.signal]);
           await process.call("term", term.signal, () => stage.work(worker, ms, signal));
-          stage.count("terms");
           if (resigns) await term.resign();
         }
       };
@@ -105,7 +104,12 @@ export function electionModel(
         return ended;
       };
     },
-    check: () => stage.idle("nobody leads", !isHeld(stage, "term"), 250),
+    check: () => {
+      const isLed = isHeld(stage, "term");
+      // Not the terms, whose number grows with each interruption.
+      if (isLed) stage.count("time with a leader");
+      stage.idle("nobody leads", !isLed, 250);
+    },
   };
 }
 
@@ -127,7 +131,6 @@ export function cartsModel(stage: Stage, { articles }: NonNullable<Program["cart
           await process.copse.multi([], { guard: held.guard });
           const work = stage.work(worker, 20_000, AbortSignal.any([held.signal, leaving.signal]));
           await Promise.all(paths.map((path) => process.call(path, held.signal, () => work)));
-          stage.count("checkouts");
         } finally {
           await held.close();
         }
@@ -147,7 +150,9 @@ export function cartsModel(stage: Stage, { articles }: NonNullable<Program["cart
     },
     check: () => {
       const paths = [...stage.rig.holders.keys()].filter((one) => one.startsWith("/locks/"));
-      stage.idle("all carts wait", !paths.some((path) => isHeld(stage, path)), 1_000);
+      const isBusy = paths.some((path) => isHeld(stage, path));
+      if (isBusy) stage.count("time with a checkout");
+      stage.idle("all carts wait", !isBusy, 1_000);
     },
   };
 }

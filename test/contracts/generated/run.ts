@@ -22,7 +22,12 @@ export interface Outcome {
   readonly done: Readonly<Record<string, number>>;
 }
 
-export async function run(program: Program, build: ClientBuild): Promise<Outcome> {
+/** @param finishes false ends it after the last step, which saves up to hours of simulated time */
+export async function run(
+  program: Program,
+  build: ClientBuild,
+  { finishes = true } = {},
+): Promise<Outcome> {
   const members = program.steps.some((step) => step.do === "change the leader") ? 3 : 1;
   const bare = { name: "bare", start: () => ({ works: async () => true, close: async () => {} }) };
   const rig = new Rig(bare, { members, seed: program.seed }, build.Copse);
@@ -42,7 +47,7 @@ export async function run(program: Program, build: ClientBuild): Promise<Outcome
   for (const step of [program.backlog, ...program.steps]) await fleet.act(step);
   await fleet.pass(10_000);
   const done = { ...stage.done };
-  await fleet.finish();
+  if (finishes) await fleet.finish();
   for (const subject of rig.overlaps.splice(0)) stage.violate("safe", "two holders", subject);
   await rig.close();
   return { violations: Object.fromEntries(stage.violations), done };
