@@ -24,7 +24,10 @@ interface Diagnosis extends Pick<HubFacts, "members" | "isAdmin"> {
 
 export class AttentionView extends PageElement {
   static override properties = reactive("showsAll");
-  static override styles = [overviewStyles, css`:host { display: contents; }`];
+  static override styles = [
+    overviewStyles,
+    css`:host { display: contents; } section, .calm, .notice { flex: none; }`,
+  ];
 
   showsAll = false;
   readonly #poll: Poll<Diagnosis> = new Poll(

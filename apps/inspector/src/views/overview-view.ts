@@ -110,13 +110,13 @@ export class OverviewView extends PageElement {
             : html`<button ?disabled=${this.isOff} @click=${() => this.emit("ask", "value")}>${icon("plus")}Create a value</button>`
         }
       </div>
+      ${this.#section("Running rollouts", this.#rollouts.value ?? [])}
+      <copse-attention></copse-attention>
       ${
         this.#wasEmpty
           ? html`<copse-welcome .path=${this.#landmarks.value?.find(({ cron }) => cron === null)?.path ?? null}></copse-welcome>`
           : nothing
       }
-      ${this.#section("Running rollouts", this.#rollouts.value ?? [])}
-      <copse-attention></copse-attention>
       ${this.feedbackNotice} ${this.#tops.length === 0 ? nothing : isEmpty ? this.#top() : this.#content()}
     </div>`;
   }
