@@ -3,12 +3,12 @@ import type { Connection } from "../src/connections/connection.ts";
 import { Floods } from "../src/figures/floods.ts";
 
 /** Each call is a new connection. */
-function throttle(floods: Floods, name: string, times: number): void {
+function throttle(floods: Floods, name: string, times: number, heardAt = 0): void {
   const identities = [
     { scheme: "digest", id: "ada:hash" },
     { scheme: "token", id: "hub:billing" },
   ];
-  const connection = { name, address: "127.0.0.1", heardAt: 0, caller: { identities } };
+  const connection = { name, address: "127.0.0.1", heardAt, caller: { identities } };
   for (let done = 0; done < times; done++)
     floods.throttled(connection as unknown as Connection, null);
 }
@@ -33,4 +33,13 @@ it("keeps a fixed number of clients, and the worst among them", () => {
   for (let count = 0; count < 100; count++) throttle(floods, `other-${count}`, 100);
   expect(floods.shown).toHaveLength(32);
   expect(floods.shown[0]).toMatchObject({ name: "worst", refusals: 500 });
+});
+
+it("doesn't add up rare refusals", () => {
+  const floods = new Floods();
+  for (let now = 0; now < 3_600_000; now += 50_000) {
+    floods.tick(now);
+    throttle(floods, "bursty", 10, now);
+    expect(floods.shown).toEqual([]);
+  }
 });

@@ -54,7 +54,6 @@ export class ClientSession {
   readonly facts: SessionFacts;
   readonly #liveness: Liveness;
   readonly #ghosts: Ghosts;
-  /** When the last frame arrived. */
   readonly renewal: Renewal;
   readonly life: Lifetime = new Lifetime(() => this.look());
   readonly connection: Lifetime = new Lifetime(() => this.look());

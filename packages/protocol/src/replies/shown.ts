@@ -158,7 +158,7 @@ export interface ShownStalls {
   readonly longestMs: number;
 }
 
-/** A client with many THROTTLED requests, the last of them within a minute. */
+/** A client with 100 or more THROTTLED requests a minute. */
 export interface ShownFlood {
   readonly session: string | null;
   /** Not verified; "" if it gave none. */

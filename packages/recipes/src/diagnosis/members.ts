@@ -71,6 +71,10 @@ function conditionOf(
     const remedy = "Read the end of its log, and start it again.";
     return { kind: "down", severity: "error", text: `Member ${id} is down`, remedy };
   }
+  if (stats !== undefined && stats.floods === undefined) {
+    const text = `Member ${id} is older than 0.7, so floods, stalls and hanging disks were not checked`;
+    return { kind: "unchecked", severity: "warning", text, remedy: "Upgrade it." };
+  }
   return wasAsked && stats === undefined
     ? unanswering(`Member ${id} did not answer in time`)
     : null;

@@ -14,6 +14,7 @@ const clientsMax = 32;
 interface ThrottledClient extends ShownFlood {
   session: string | null;
   refusals: number;
+  /** When the count began, or last reached a full hundred. So rare refusals never add up. */
   lastAt: number;
 }
 
@@ -29,16 +30,16 @@ export class Floods {
   throttled(connection: Connection, trace: Trace | null): void {
     const client = this.#clientOf(connection);
     client.session = connection.session?.id ?? null;
+    if (++client.refusals % refusalsMin !== 0) return;
     client.lastAt = connection.heardAt;
-    if (++client.refusals % refusalsMin === 0)
-      trace?.tell({ kind: "flooding", ...connection.who, identity: client.identity });
+    trace?.tell({ kind: "flooding", ...connection.who, identity: client.identity });
   }
 
   tick(now: number): void {
     this.#clients = this.#clients.filter(({ lastAt }) => now - lastAt < rememberedMs);
   }
 
-  #clientOf({ name, address, caller }: Connection): ThrottledClient {
+  #clientOf({ name, address, caller, heardAt }: Connection): ThrottledClient {
     const proved = caller.identities.find(({ scheme }) => scheme === "token" || scheme === "x509");
     const identity = proved === undefined ? "" : `${proved.scheme} ${proved.id}`;
     const known = this.#clients.find(
@@ -47,7 +48,7 @@ export class Floods {
     if (known !== undefined) return known;
     if (this.#clients.length === clientsMax)
       this.#clients.sort((one, other) => other.refusals - one.refusals).pop();
-    const client = { session: null, name, address, identity, refusals: 0, lastAt: 0 };
+    const client = { session: null, name, address, identity, refusals: 0, lastAt: heardAt };
     this.#clients.push(client);
     return client;
   }

@@ -71,7 +71,7 @@ export class Observations {
     return {
       ...stats,
       ...(stalls.length === 0 ? {} : { stalls }),
-      ...(floods.length === 0 ? {} : { floods }),
+      floods,
       ...(paces.length === 0 ? {} : { paces }),
       ...(limping === null ? {} : { limping }),
       ...(follows === null ? {} : { follows }),
