@@ -1,6 +1,6 @@
 /** Generated programs keep the properties G1 to G7 of the recipes' SPEC.md. */
 import fc from "fast-check";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { hasCommit } from "../support/missing.ts";
 import { releasedClient } from "../support/released-client.js";
 import { seed } from "../support/seed.ts";
@@ -8,6 +8,9 @@ import { long, sized } from "../support/sizes.ts";
 import { type Program, programs } from "./generated/program.ts";
 import { run } from "./generated/run.ts";
 import * as build from "./generated/this-build.ts";
+
+// A batch computes for up to 20 s, and several times as long on a busy machine.
+vi.setConfig({ testTimeout: 600_000 });
 
 const batchSize = 10;
 const batches = Array.from({ length: sized(3, 100) }, (_, batch) => seed + batch);
