@@ -55,10 +55,11 @@ export class Applier {
     for (let at = 0; at < ordered.length; at++) {
       const { txn } = ordered[at]!;
       const applied = apply(this.#tree, txn, entry.time, entry.term);
-      if (txn.kind === "write" && txn.format !== undefined && txn.format > this.#format) {
-        this.#format = txn.format;
+      const format = txn.kind === "write" || txn.kind === "expire" ? txn.format : undefined;
+      if (format !== undefined && format > this.#format) {
+        this.#format = format;
         if (entry.index > this.recoveredIndex)
-          this.#trace?.tell({ kind: "format-raised", format: txn.format, zxid: applied.zxid });
+          this.#trace?.tell({ kind: "format-raised", format, zxid: applied.zxid });
       }
       this.#buffer.add(applied.zxid, applied.changes);
       if (txn.kind === "write" && txn.write.op === "forget" && applied.outcome === "done")
