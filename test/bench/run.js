@@ -64,7 +64,7 @@ const startOf =
 const starts = {
   copse: startOf("copse"),
   earlier: startOf("earlier"),
-  zookeeper: startZooKeeper,
+  zookeeper: (members, folder, firstPort) => startZooKeeper(members, folder, firstPort),
   etcd: startEtcd,
 };
 const has = { zookeeper: hasZooKeeper, etcd: hasEtcd };
