@@ -337,12 +337,30 @@ it("a file keeps its last newline through apply and follow, which HAProxy needs"
   expect(textOf("haproxy.cfg")).toBe(text);
 });
 
-it("follow adds no newline to JSON of several lines", async () => {
-  const text = JSON.stringify({ limit: 1 }, null, 2);
-  expect((await run("admin", "create", "/config/limits", text, "--parents")).code).toBe(0);
-  await begin("reader", "follow", "/config/limits", "--file", "limits.json").printed(/updated/);
-  expect(textOf("limits.json")).toBe(text);
+it("follow adds no newline to applied JSON, or to a single line", async () => {
+  const texts = { limits: JSON.stringify({ limit: 1 }, null, 2), password: "secret" };
+  const folder = temporaryFolder("exact");
+  for (const [name, text] of Object.entries(texts))
+    writeFileSync(join(folder, `${name}.txt`), `${text}\n`);
+  expect((await run("admin", "apply", folder, "--to", "/config")).code).toBe(0);
+  for (const [name, text] of Object.entries(texts)) {
+    await begin("reader", "follow", `/config/${name}`, "--file", name).printed(/updated/);
+    expect(textOf(name)).toBe(text);
+  }
 });
+
+it.each([
+  ["unchecked", [], "a\nb"],
+  ["accepted", ["--check", "true"], "a\nb"],
+  ["refused", ["--check", 'test $(wc -l < "$COPSE_NEW_FILE") = 2'], "a\nb\n"],
+])(
+  "follow writes a program's text exactly, unless the check refuses it (%s)",
+  async (name, check, text) => {
+    await admin.create(`/config/${name}`, "a\nb", { parents: true });
+    await begin("reader", "follow", `/config/${name}`, "--file", name, ...check).printed(/updated/);
+    expect(textOf(name)).toBe(text);
+  },
+);
 
 /** Returns the longest answer, in ms, of a server with one thread that is checked meanwhile. */
 async function longestAnswerOf(server: (port: number) => readonly string[]): Promise<number> {

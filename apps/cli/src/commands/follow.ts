@@ -9,9 +9,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Copse, CopseError, type LiveZnode, reportOutages } from "@copse/client";
 import { reportUse } from "@copse/client/subscribers";
-import { jsonIn } from "@copse/protocol/layouts";
 import { backoffMs, keepObserving } from "@copse/recipes/internal";
 import { type FileCommands, FollowedFile } from "../following/followed-file.ts";
+import { contentsOf } from "../following/last-newline.ts";
 import { ServiceFile, type ServiceFormat } from "../following/service-file.ts";
 import {
   interruptSignal,
@@ -53,6 +53,8 @@ class FileFollower {
   readonly #shared: SharedFlags;
   readonly #service: ServiceFile | undefined;
   #wanted: Buffer | null = null;
+  /** The forms of `#wanted` that the file may have. For a text, its first update finds them. */
+  #forms: Promise<readonly (Buffer | string)[]> | null = null;
   /** Aborts when there is something to do. */
   #news: AbortController = new AbortController();
   #fatal: CopseError | null = null;
@@ -149,7 +151,7 @@ class FileFollower {
     const [path, znode] = [this.#path, znodes.get(this.#path)];
     const content = this.#service
       ? this.#service.textOf(znodes.values())
-      : (znode?.bytes ?? withLastNewline(znode?.data ?? null));
+      : (znode?.bytes ?? znode?.data);
     if (znode === undefined) this.#tell(`${path} does not exist yet, or was deleted`);
     else if (content == null)
       this.#keep(
@@ -159,13 +161,15 @@ class FileFollower {
     const wanted = Buffer.from(content);
     if (this.#wanted?.equals(wanted)) return;
     this.#wanted = wanted;
+    this.#forms = content === znode?.data ? null : Promise.resolve([wanted]);
     this.#news.abort();
   }
 
   /** Returns false if it should be tried again. */
   async #update(content: Buffer): Promise<boolean> {
     const { file } = this.#flags;
-    const refusal = await this.#file.replace(content).catch(({ message }: Error) => message);
+    this.#forms ??= contentsOf(this.#copse, this.#path, String(content));
+    const refusal = await this.#replaceWithAny(await this.#forms);
     const reload = await this.#file.reload().catch(({ message }: Error) => message);
     if (reload === true)
       print(this.#shared.output === "json" ? JSON.stringify({ updated: file }) : `updated ${file}`);
@@ -176,6 +180,19 @@ class FileFollower {
     else if (reason === refusal) this.#keep(reason);
     else this.#tell(`${reason}. It is tried again`);
     return reason === undefined;
+  }
+
+  /** Returns the first refusal if the check accepts none. */
+  async #replaceWithAny(forms: readonly (Buffer | string)[]): Promise<string | undefined> {
+    let refusal: string | undefined;
+    for (const form of forms)
+      try {
+        await this.#file.replace(Buffer.from(form));
+        return undefined;
+      } catch (error) {
+        refusal ??= (error as Error).message;
+      }
+    return refusal;
   }
 
   /** For `copse subscribers`. A value counts as received only after its check and its reload. */
@@ -194,13 +211,4 @@ class FileFollower {
     if (line !== this.#lastNote) note(`copse: ${line}`);
     this.#lastNote = line;
   }
-}
-
-/**
- * `copse apply` and a shell's `$(cat …)` drop a file's last newline, without which HAProxy and cron
- * refuse it. JSON never needs it, and stays exact, as does a single line such as a password.
- */
-function withLastNewline(text: string | null): string | null {
-  if (text === null || text.endsWith("\n") || jsonIn(text) !== undefined) return text;
-  return text + (/\r?\n/.exec(text)?.[0] ?? "");
 }
