@@ -193,9 +193,13 @@ it("D2: repeats a POST to a machine that accepts no connection", async () => {
   expect(seen).toEqual(["0 POST /api/ order"]);
 });
 
-it.each(["http/1.1", "h2"])(
-  "D2: does not repeat a POST on an open %s connection while another request dials",
-  async (alpnProtocol) => {
+it.each([
+  ["sent", "http/1.1"],
+  ["sent", "h2"],
+  ["partly sent", "h2"],
+])(
+  "D2: does not repeat a POST that was %s on an open %s connection while another request dials",
+  async (how, alpnProtocol) => {
     const { hub, registry, pay, seen } = await serviceOf(good);
     const port = await freePort();
     const url = `http://127.0.0.1:${port}`;
@@ -217,14 +221,16 @@ it.each(["http/1.1", "h2"])(
     server.once("request", good);
     await (await fetch(url, open)).text();
     server.once("request", async (request) => {
-      await text(request);
+      if (how === "sent") await text(request);
       void fetch(
         url,
         through(() => void hub.advance(5_000)),
       );
     });
     const isRetryable = vi.fn(() => false);
-    const posted = pay.fetch("/", { ...post, ...open, zone: "open", isRetryable });
+    // Larger than the window of a stream that nobody reads.
+    const body = "x".repeat(1_000_000);
+    const posted = pay.fetch("/", { ...post, body, ...open, zone: "open", isRetryable });
     await expect(posted).rejects.toThrow("no answer in 5000 ms");
     expect(isRetryable).not.toHaveBeenCalled();
     expect(seen).toEqual([]);

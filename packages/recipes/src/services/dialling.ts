@@ -6,8 +6,14 @@
  * ours, so no request that was made to its host since then may have been sent.
  */
 
+interface UndiciRequest {
+  readonly origin?: unknown;
+  /** Null until it has a connection. Over HTTP/2, undici 6 has no event for that. */
+  readonly abort?: unknown;
+}
+
 interface DialEvent {
-  readonly request?: { readonly origin?: unknown };
+  readonly request?: UndiciRequest;
   readonly connectParams?: { readonly host?: string };
 }
 
@@ -15,9 +21,11 @@ interface DiagnosticChannels {
   subscribe(name: string, listener: (event: DialEvent) => void): void;
 }
 
-/** Each field but the first is the number of the latest such event. */
+/** Events are numbered. `dialled` and `connected` are the latest of their kind. */
 interface HostEvents {
   watchers: number;
+  /** The creation of each request in flight that is not known to be sent. */
+  readonly waiting: Map<UndiciRequest, number>;
   dialled: number;
   connected: number;
   /** The creation of the newest request that was sent. */
@@ -30,20 +38,28 @@ export interface DialWatch {
 }
 
 const byHost: Map<string | undefined, HostEvents> = new Map();
-const requests: WeakMap<object, { readonly events: HostEvents; readonly number: number }> =
-  new WeakMap();
 let latest = 0;
 
 /** Call it before `fetch`. In other hosts than Node, every request counts as sent. */
 export function watchDialling(url: string): DialWatch {
   if (latest === 0) subscribe();
   const { host } = new URL(url);
-  const events = byHost.get(host) ?? { watchers: 0, dialled: 0, connected: 0, sent: 0 };
+  const events: HostEvents = byHost.get(host) ?? {
+    watchers: 0,
+    waiting: new Map(),
+    dialled: 0,
+    connected: 0,
+    sent: 0,
+  };
   byHost.set(host, events);
   events.watchers++;
   const since = ++latest;
   return {
-    isUnsent: () => events.dialled > since && events.connected < since && events.sent < since,
+    isUnsent: () =>
+      events.dialled > since &&
+      events.connected < since &&
+      events.sent < since &&
+      [...events.waiting].every(([request, number]) => number < since || request.abort === null),
     close: () => {
       if (--events.watchers === 0) byHost.delete(host);
     },
@@ -63,15 +79,20 @@ function subscribe(): void {
     };
   channels?.subscribe("undici:client:beforeConnect", noting("dialled"));
   channels?.subscribe("undici:client:connected", noting("connected"));
-  channels?.subscribe("undici:request:create", ({ request }) => {
-    const events = byHost.get(String(request?.origin).split("/")[2]);
-    if (events !== undefined) requests.set(request!, { events, number: ++latest });
+  const eventsOf = (request: UndiciRequest): HostEvents | undefined =>
+    byHost.get(String(request.origin).split("/")[2]);
+  channels?.subscribe("undici:request:create", ({ request = {} }) => {
+    eventsOf(request)?.waiting.set(request, ++latest);
   });
-  const noteSent = ({ request }: DialEvent): void => {
-    const known = requests.get(request!);
-    if (known !== undefined) known.events.sent = Math.max(known.events.sent, known.number);
-  };
-  channels?.subscribe("undici:client:sendHeaders", noteSent);
-  // Over HTTP/2, undici 6 reports only this one.
-  channels?.subscribe("undici:request:bodySent", noteSent);
+  const settling =
+    (isSent: boolean) =>
+    ({ request = {} }: DialEvent): void => {
+      const events = eventsOf(request);
+      if (events !== undefined && (isSent || request.abort !== null))
+        events.sent = Math.max(events.sent, events.waiting.get(request) ?? 0);
+      events?.waiting.delete(request);
+    };
+  for (const name of ["client:sendHeaders", "request:bodySent", "request:headers"])
+    channels?.subscribe(`undici:${name}`, settling(true));
+  channels?.subscribe("undici:request:error", settling(false));
 }
