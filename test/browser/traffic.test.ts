@@ -4,7 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type Copse, connect } from "@copse/client";
 import { withLock } from "@copse/recipes/lock";
 import type { Page } from "playwright";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { expectNoComplaints, launch, openPage, type WatchedPage } from "../support/chromium.ts";
 import { killAll } from "../support/processes.ts";
 import { Relay } from "../support/relay.ts";
@@ -136,16 +136,22 @@ describe("with a large folder, it", () => {
     await page.close();
   });
 
-  it("lets an editor search 2 000 folders in few round trips", async () => {
-    await open("editor");
-    sentFrames = 0;
-    await measure("a search", async () => {
-      await go("#/search?text=plan-1999x");
-      await page.getByText(/^1 path found in [\d,]+ znodes\.$/).waitFor();
-    });
-    expect(sentFrames).toBeLessThan(100);
-    await page.close();
-  });
+  it.each(["editor", "admin"])(
+    "lets an %s search 2 000 folders in few round trips",
+    async (role) => {
+      await open(role);
+      const { downloadBytesPerSecond, delayMs } = line;
+      onTestFinished(() => void Object.assign(line, { downloadBytesPerSecond, delayMs }));
+      Object.assign(line, { downloadBytesPerSecond: Number.POSITIVE_INFINITY, delayMs: 15 });
+      sentFrames = 0;
+      await measure(`the ${role}'s search, with round trips of 30 ms`, async () => {
+        await go("#/search?text=plan-1999x");
+        await page.getByText(/^1 path found in [\d,]+ znodes\.$/).waitFor();
+      });
+      expect(sentFrames).toBeLessThan(100);
+      await page.close();
+    },
+  );
 
   it("keeps a client connected while its pong waits behind a download", async () => {
     const token = links["admin"]!.split("=")[1]!;

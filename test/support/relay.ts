@@ -20,6 +20,8 @@ export class Relay {
   downloadBytes: number[] = [];
   /** The speed of each connection's data from the server. */
   downloadBytesPerSecond = Number.POSITIVE_INFINITY;
+  /** Added in each direction, while the speed has no limit. */
+  delayMs = 0;
   /** The local port that it forwards to. */
   to = 0;
 
@@ -109,7 +111,8 @@ export class Relay {
         if (chunk.length > bytes) from.unshift(chunk.subarray(bytes));
         into.write(chunk.subarray(0, bytes));
         setTimeout(() => from.resume(), (Math.min(bytes, chunk.length) * 1_000) / speed());
-      } else if (!into.write(chunk)) from.pause();
+      } else if (this.delayMs > 0) setTimeout(() => into.write(chunk), this.delayMs);
+      else if (!into.write(chunk)) from.pause();
     });
     into.on("drain", () => from.resume());
     from.on("end", () => into.end());
