@@ -10,11 +10,13 @@ export class Firefox {
 
   /** Returns null if it can't be installed here. */
   static async start(): Promise<Firefox | null> {
-    const folder = condaPrograms("firefox", "firefox", "geckodriver");
+    // This Firefox needs a newer NSS than Debian has, but its package doesn't say so.
+    const folder = condaPrograms("firefox-nss", "firefox", "geckodriver", "nss");
     if (folder === null) return null;
     const port = await freePort();
     const flags = ["--port", `${port}`, "--binary", `${folder}/bin/firefox`];
-    await new Process(`${folder}/bin/geckodriver`, flags).printed(/Listening on/);
+    const env = { ...process.env, LD_LIBRARY_PATH: `${folder}/lib` };
+    await new Process(`${folder}/bin/geckodriver`, flags, { env }).printed(/Listening on/);
     const url = `http://127.0.0.1:${port}/session`;
     const options = { "moz:firefoxOptions": { args: ["-headless"] } };
     const { sessionId } = (await asked("POST", url, {
