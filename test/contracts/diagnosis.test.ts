@@ -85,6 +85,37 @@ describe("locks", () => {
     expect(await problems()).toEqual(["/pool/leases: 2 clients waiting for a, for 2 min"]);
   });
 
+  it("[I3] names the holder of a semaphore whose waiters give up, once", async () => {
+    const { hub, a, b, problems } = await start();
+    const take = (one: Copse, waitMs?: number) => semaphore(one, "/pool", { permits: 2, waitMs });
+    await take(a);
+    const second = await take(a);
+    for (let tries = 0; tries < 14; tries++) await hub.until(take(b, 5_000).catch(ignore));
+    await hub.advance(1);
+    expect(await problems()).toEqual([
+      "/pool/leases: a has held it for 70 s, and 14 waiters gave up",
+    ]);
+    expect(hub.member().work.lockWaitMsMax).toBeGreaterThan(69_000);
+    const next = take(b);
+    await hub.advance(65_000);
+    expect(await problems()).toHaveLength(1);
+    await second.close();
+    await next;
+    await hub.advance(1);
+    expect(await problems()).toEqual([]);
+  });
+
+  it("ignores a busy semaphore with one lasting holder", async () => {
+    const { hub, a, b, c, problems } = await start();
+    await semaphore(a, "/pool", { permits: 2 });
+    for (let turns = 0; turns < 20; turns++) {
+      const held = await semaphore(b, "/pool", { permits: 2 });
+      await hub.until(semaphore(c, "/pool", { permits: 2, waitMs: 5_000 }).catch(ignore));
+      expect(await problems()).toEqual([]);
+      await held.close();
+    }
+  });
+
   it("ignores readers that come and go beside a lasting one, until a writer waits", async () => {
     const { hub, a, b, problems } = await start();
     await readLock(a, "/x");

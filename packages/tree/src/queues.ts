@@ -140,10 +140,17 @@ export class Queue {
   remove(place: QueuedZnode, time: number): void {
     this.#lanes.get(place.lane)!.delete(place.order);
     this.size--;
+    if (place.lane === "lease") this.#givenUp = null;
     for (const lane of this.#lanes.values())
       if (isBefore(lane.first, place)) return this.#noteGivenUp(place, time);
     this.heldSince = time;
     this.#givenUp = null;
+  }
+
+  /** A client has left the lock in front of this semaphore. With a permit, it has a newer lease. */
+  noteTurnEnded(turn: Znode, time: number): void {
+    const newest = this.#lanes.get("lease")?.last;
+    if (newest !== undefined && newest.znode.czxid < turn.czxid) this.#countGivenUp(turn, time);
   }
 
   #noteGivenUp(place: QueuedZnode, time: number): void {
@@ -152,8 +159,11 @@ export class Queue {
       lane === "lock" ||
       lane === "write" ||
       (lane === "read" && isBefore(this.first("write"), place));
-    if (!hasWaited || this.folder.name === folderName.takers) return;
-    const { count = 0, since = znode.ctime } = this.givenUp(time) ?? {};
+    if (hasWaited && this.folder.name !== folderName.takers) this.#countGivenUp(znode, time);
+  }
+
+  #countGivenUp({ ctime }: Znode, time: number): void {
+    const { count = 0, since = ctime } = this.givenUp(time) ?? {};
     this.#givenUp = { count: count + 1, since, until: time };
   }
 }
@@ -222,6 +232,12 @@ export class Queues {
     this.#places.delete(ephemeral);
     const { queue } = place;
     queue.remove(place, time);
+    const isTurn = queue.folder.name === folderName.turns;
+    const leases = isTurn ? this.at(besides(queue.path, folderName.leases)) : undefined;
+    if (leases !== undefined) {
+      leases.noteTurnEnded(ephemeral, time);
+      this.contended.add(leases);
+    }
     if (queue.size > 0) return;
     this.#queues.delete(queue.path);
     this.contended.delete(queue);

@@ -28,9 +28,12 @@ const remedy =
   "Restart the holder, or break its lock: copse locks shows the token for copse unlock.";
 
 export function lockProblems(queues: readonly ShownQueue[], now: number): Problem[] {
-  const locks = queues
+  const all = queues
     .filter(({ places: [first] }) => first && standingOf([first.name], 0) !== "leads")
     .map((queue) => examinedSemaphore(queue, queues, now) ?? examined(queue, now));
+  // A semaphore is two queues. The one with its waiters stands for both.
+  const awaited = new Set(all.flatMap(({ path, waiters }) => (waiters.length > 0 ? path : [])));
+  const locks = all.filter(({ path, waiters }) => waiters.length > 0 || !awaited.has(path));
   // A long queue whose holders change is slow, but not stuck.
   let waits = locks
     .filter(({ heldMs }) => heldMs >= longWaitMs)
