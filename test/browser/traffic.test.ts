@@ -123,7 +123,14 @@ describe("with a large folder, it", () => {
     await copse.delete(`${near}b`);
     await row(`${near}b`).waitFor({ state: "detached" });
     const press = (key: string) => () => page.getByRole("tree").press(key);
-    await expectCheap("the end", press("End"), pathOf(tenants - 1));
+    // In one task, so the arrows come while the last tenants are loading.
+    const toEnd = () =>
+      page.getByRole("tree").evaluate((tree) => {
+        for (const key of ["End", ...Array(12).fill("ArrowUp")])
+          tree.dispatchEvent(new KeyboardEvent("keydown", { key }));
+      });
+    await expectCheap("the end", toEnd, pathOf(tenants - 1));
+    await expect.poll(() => page.url(), { timeout: 15_000 }).toMatch(/t0\d99(?:89|9[0-5])$/);
     await expectCheap("the first screen", press("Home"), pathOf(3));
     await row(pathOf(3)).locator(".twist").click();
     await row(`${pathOf(3)}/plan-3x`).waitFor();

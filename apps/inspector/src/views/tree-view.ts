@@ -238,14 +238,23 @@ export class TreeView extends PageElement {
     const { rows } = this.model;
     const at = this.#awaitedIndex ?? Math.max(0, rows.indexOf(this.#activePath));
     const row = rows.at(at);
-    if (row === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (event.ctrlKey || event.metaKey || event.altKey) return;
+    const targets: Readonly<Record<string, number>> = {
+      ArrowDown: at + 1,
+      ArrowUp: at - 1,
+      PageDown: at + this.#page(),
+      PageUp: at - this.#page(),
+      Home: 0,
+      End: rows.length - 1,
+    };
+    const target = targets[event.key];
+    // These keys also work while the active row is loading.
+    if (target !== undefined) {
+      event.preventDefault();
+      return this.#moveTo(target);
+    }
+    if (row === undefined) return;
     switch (event.key) {
-      case "ArrowDown":
-        this.#moveTo(at + 1);
-        break;
-      case "ArrowUp":
-        this.#moveTo(at - 1);
-        break;
       case "ArrowRight":
         if (row.isExpanded)
           this.#move(rows.at(at + 1)?.depth === row.depth + 1 ? rows.at(at + 1) : undefined);
@@ -254,18 +263,6 @@ export class TreeView extends PageElement {
       case "ArrowLeft":
         if (row.isExpanded && row.path !== "/") this.#toggle(row);
         else this.#move(rows.at(rows.indexOf(parentOf(row.path))));
-        break;
-      case "Home":
-        this.#moveTo(0);
-        break;
-      case "End":
-        this.#moveTo(rows.length - 1);
-        break;
-      case "PageDown":
-        this.#moveTo(at + this.#page());
-        break;
-      case "PageUp":
-        this.#moveTo(at - this.#page());
         break;
       case "*":
         this.#expandSiblings(row);
