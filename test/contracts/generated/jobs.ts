@@ -75,8 +75,15 @@ export class JobsModel implements Model {
 
   #reported(worker: Worker, error: unknown, attempt: Attempt | undefined, data: unknown): void {
     const stage = this.#stage;
-    if (attempt !== undefined && String(error).includes("TIMEOUT")) attempt.isAbandoned = true;
     const known = this.#all[Number(data)];
+    // An outage is no reason to give a function's slot away.
+    const mayAbandon =
+      stage.program.jobs.leaseMs !== undefined || this.#hasEndedSessions || known?.isCancelled;
+    if (attempt !== undefined && String(error).includes("TIMEOUT")) {
+      attempt.isAbandoned = true;
+      if (!mayAbandon && !worker.isStopping)
+        stage.violate("safe", "a function loses its slot", error);
+    }
     // With one attempt, the guide lets every interruption end a job.
     if (known?.mayFail || (attempt !== undefined && attempt.startedAt <= stage.calmAt)) return;
     if (attempt?.isAbandoned && known?.body === "ignores its signal") return;

@@ -43,7 +43,7 @@ const ordinary = fc.oneof(
   fc.record({ do: fc.constant("change the leader" as const) }),
 );
 
-const fault = oneOf(
+const anyFault = oneOf(
   "a worker is killed",
   "a worker is in a crash loop",
   "the hub is down",
@@ -57,20 +57,33 @@ const fault = oneOf(
   "an address is silent",
 );
 
+/** These two hit all workers and all recipes at once, so they have the most outcomes. */
+const fault = fc.oneof(
+  { weight: 2, arbitrary: anyFault },
+  { weight: 1, arbitrary: oneOf("the hub is down", "a dependency ends processes") },
+);
+
 const failure = fc.record({
   do: fc.constant("fail" as const),
   faults: fc.uniqueArray(fault, { minLength: 1, maxLength: 2 }),
   ms: oneOf(2_000, 15_000, 75_000),
 });
 
+/** Jobs that still run when a failure has ended their session. */
+const longPut = fc
+  .tuple(put, oneOf("works", "ignores its signal"))
+  .map(([one, body]): Put => ({ ...one, body, ms: 40_000, delayMs: 0 }));
+
 export function programs(hasFailures: boolean) {
   const step = fc.oneof(
     { weight: 3, arbitrary: ordinary },
     { weight: Number(hasFailures), arbitrary: failure },
   );
+  const stepsOf = (maxLength: number) => fc.array(step, { maxLength });
   return fc.record({
     seed: fc.noShrink(fc.integer({ min: 1, max: 1_000_000 })),
-    workers: fc.integer({ min: 1, max: 8 }),
+    // A lone worker gets its own interrupted work again.
+    workers: fc.oneof(oneOf(1, 2), fc.integer({ min: 1, max: 8 })),
     sessionTimeoutMs: oneOf(4_000, 30_000),
     /** After its signal has aborted, a function goes on for this long. */
     cleanupMs: oneOf(0, 1_500),
@@ -102,8 +115,10 @@ export function programs(hasFailures: boolean) {
     /** Adapters of the failure suite, which run on the same client. */
     others: fc.subarray(["group.join", "presence", "persistentEphemeral"]),
     /** Most events matter only while there are jobs. */
-    backlog: put,
-    steps: fc.array(step, { maxLength: 8 }),
+    backlog: hasFailures ? fc.oneof(put, longPut) : put,
+    steps: hasFailures
+      ? fc.tuple(stepsOf(2), failure, stepsOf(4)).map((parts) => parts.flat())
+      : stepsOf(8),
   });
 }
 

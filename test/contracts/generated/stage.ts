@@ -100,7 +100,11 @@ export class Stage {
 
   /** The start of a user's function. */
   async useDependency(worker: Worker): Promise<void> {
-    if (this.faults.has("a dependency ends processes")) this.crash(worker);
+    if (this.faults.has("a dependency ends processes")) {
+      // While it connects, the process starts its other functions.
+      await this.work(worker, 50);
+      this.crash(worker);
+    }
     if (!worker.process.isAlive) return never();
     if (this.faults.has("a dependency throws")) throw dependencyError;
   }
