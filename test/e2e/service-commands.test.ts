@@ -324,17 +324,22 @@ it("two follows set up a new nginx, whose check needs both files", async () => {
   for (const name of names) expect(textOf(`${name}.servers`)).toBe("server 127.0.0.1:8000;\n");
 });
 
+const endsWithNewline = 'test -z "$(tail -c 1 "$COPSE_NEW_FILE")"';
+
 it("a file keeps its last newline through apply and follow, which HAProxy needs", async () => {
   const text = "defaults\n  mode http\nlisten web\n  bind 127.0.0.1:8000\n";
   const folder = temporaryFolder("haproxy");
   writeFileSync(join(folder, "haproxy.txt"), text);
   expect((await run("admin", "apply", folder, "--to", "/config")).code).toBe(0);
   if (isFull) mayUse("HAProxy's check", ["haproxy", "haproxy"]);
-  const check = isFull ? ["--check", 'haproxy -c -f "$COPSE_NEW_FILE"'] : [];
+  const check = ["--check", isFull ? 'haproxy -c -f "$COPSE_NEW_FILE"' : endsWithNewline];
   await begin("reader", "follow", "/config/haproxy", "--file", "haproxy.cfg", ...check).printed(
     /updated/,
   );
   expect(textOf("haproxy.cfg")).toBe(text);
+  // Without a check it is exact, even for a client that can see who wrote it.
+  await begin("admin", "follow", "/config/haproxy", "--file", "exact.cfg").printed(/updated/);
+  expect(textOf("exact.cfg")).toBe(text.trimEnd());
 });
 
 it("follow adds no newline to applied JSON, or to a single line", async () => {
@@ -343,16 +348,17 @@ it("follow adds no newline to applied JSON, or to a single line", async () => {
   for (const [name, text] of Object.entries(texts))
     writeFileSync(join(folder, `${name}.txt`), `${text}\n`);
   expect((await run("admin", "apply", folder, "--to", "/config")).code).toBe(0);
-  for (const [name, text] of Object.entries(texts)) {
-    await begin("reader", "follow", `/config/${name}`, "--file", name).printed(/updated/);
-    expect(textOf(name)).toBe(text);
+  for (const name of Object.keys(texts)) {
+    const flags = ["--file", name, "--check", endsWithNewline];
+    await begin("reader", "follow", `/config/${name}`, ...flags).printed(/updated|check failed/);
+    expect(textOf(name)).toBe("");
   }
 });
 
 it.each([
   ["unchecked", [], "a\nb"],
   ["accepted", ["--check", "true"], "a\nb"],
-  ["refused", ["--check", 'test $(wc -l < "$COPSE_NEW_FILE") = 2'], "a\nb\n"],
+  ["refused", ["--check", endsWithNewline], "a\nb\n"],
 ])(
   "follow writes a program's text exactly, unless the check refuses it (%s)",
   async (name, check, text) => {

@@ -9,9 +9,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Copse, CopseError, type LiveZnode, reportOutages } from "@copse/client";
 import { reportUse } from "@copse/client/subscribers";
+import { jsonIn } from "@copse/protocol/layouts";
 import { backoffMs, keepObserving } from "@copse/recipes/internal";
 import { type FileCommands, FollowedFile } from "../following/followed-file.ts";
-import { contentsOf } from "../following/last-newline.ts";
 import { ServiceFile, type ServiceFormat } from "../following/service-file.ts";
 import {
   interruptSignal,
@@ -53,8 +53,8 @@ class FileFollower {
   readonly #shared: SharedFlags;
   readonly #service: ServiceFile | undefined;
   #wanted: Buffer | null = null;
-  /** The forms of `#wanted` that the file may have. For a text, its first update finds them. */
-  #forms: Promise<readonly (Buffer | string)[]> | null = null;
+  /** The forms of `#wanted` to offer to the check, in this order. */
+  #forms: readonly (Buffer | string)[] = [];
   /** Aborts when there is something to do. */
   #news: AbortController = new AbortController();
   #fatal: CopseError | null = null;
@@ -161,15 +161,14 @@ class FileFollower {
     const wanted = Buffer.from(content);
     if (this.#wanted?.equals(wanted)) return;
     this.#wanted = wanted;
-    this.#forms = content === znode?.data ? null : Promise.resolve([wanted]);
+    this.#forms = content === znode?.data ? formsOf(content) : [wanted];
     this.#news.abort();
   }
 
   /** Returns false if it should be tried again. */
   async #update(content: Buffer): Promise<boolean> {
     const { file } = this.#flags;
-    this.#forms ??= contentsOf(this.#copse, this.#path, String(content));
-    const refusal = await this.#replaceWithAny(await this.#forms);
+    const refusal = await this.#replaceWithAny(this.#forms);
     const reload = await this.#file.reload().catch(({ message }: Error) => message);
     if (reload === true)
       print(this.#shared.output === "json" ? JSON.stringify({ updated: file }) : `updated ${file}`);
@@ -211,4 +210,14 @@ class FileFollower {
     if (line !== this.#lastNote) note(`copse: ${line}`);
     this.#lastNote = line;
   }
+}
+
+/**
+ * `copse apply` and a shell's `$(cat …)` drop a file's last newline, without which HAProxy refuses the
+ * file. The exact text comes first. JSON and a single line, such as a password, have no other form.
+ */
+function formsOf(text: string): string[] {
+  const newline = /\r?\n/.exec(text)?.[0];
+  if (newline === undefined || text.endsWith("\n") || jsonIn(text) !== undefined) return [text];
+  return [text, text + newline];
 }
