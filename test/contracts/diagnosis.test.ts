@@ -105,6 +105,14 @@ describe("locks", () => {
     expect(await problems()).toEqual([]);
   });
 
+  it("measures the waits that were given up at a semaphore with one permit", async () => {
+    const { hub, a, b } = await start();
+    await semaphore(a, "/pool", { permits: 1 });
+    await hub.until(semaphore(b, "/pool", { permits: 1, waitMs: 70_000 }).catch(ignore));
+    await hub.advance(1);
+    expect(hub.member().work.lockWaitMsMax).toBeGreaterThan(69_000);
+  });
+
   it("ignores a busy semaphore with one lasting holder", async () => {
     const { hub, a, b, c, problems } = await start();
     await semaphore(a, "/pool", { permits: 2 });
