@@ -5,6 +5,7 @@ import { schedule } from "@copse/recipes/cron";
 import { election } from "@copse/recipes/election";
 import { type Lock, lock } from "@copse/recipes/lock";
 import { own } from "@copse/recipes/own";
+import { semaphore } from "@copse/recipes/semaphore";
 import { type Job, workQueue } from "@copse/recipes/work-queue";
 import type { Browser, Locator } from "playwright";
 import { afterAll, beforeAll, expect, it } from "vitest";
@@ -164,4 +165,12 @@ it("lets the age of the last run grow while the hub is down", async () => {
   const secondsAgo = async () => Number(/Last run: (\d+) s ago/.exec(await textOf(job))?.[1] ?? 60);
   const before = await secondsAgo();
   await expect.poll(secondsAgo).toBeGreaterThanOrEqual(Math.min(60, before + 3));
+});
+
+it("counts a semaphore's holders apart from the waiters that gave up", async () => {
+  const take = (waitMs?: number) => semaphore(workers[0]!, "/pool", { permits: 2, waitMs });
+  await Promise.all([take(), take()]);
+  await expect(take(1_000)).rejects.toMatchObject({ code: "TIMEOUT" });
+  const { page } = await openPage(browser, `${hub.page}/#/locks`);
+  await page.getByText("and 1 more · 1 gave up").waitFor();
 });

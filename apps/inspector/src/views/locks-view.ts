@@ -186,8 +186,8 @@ function holderOf({ places, holders, heldSince, gaveUp }: QueueRow, data: string
   const parts = [clientOf(places[0]!)];
   if (data !== "") parts.push(data);
   if (heldSince !== undefined) parts.push(`for ${spanOf(hubTime() - heldSince)}`);
-  if (gaveUp !== undefined) parts.push(`${numberOf(gaveUp.count)} gave up`);
-  return parts.join(" · ") + (holders > 1 ? ` and ${numberOf(holders - 1)} more` : "");
+  const held = parts.join(" · ") + (holders > 1 ? ` and ${numberOf(holders - 1)} more` : "");
+  return gaveUp === undefined ? held : `${held} · ${numberOf(gaveUp.count)} gave up`;
 }
 
 customElements.define("copse-locks", LocksView);
