@@ -22,7 +22,8 @@ export const shards = ["core", ...Object.keys(foldersOf)];
  */
 export function pathsOf(shard) {
   const paths = (foldersOf[shard] ?? [""]).flatMap(withoutNamed);
-  return shard === "core" ? [join(root, "apps"), join(root, "packages"), ...paths] : paths;
+  // Without the slash, vitest would also take every file with that word in its name.
+  return shard === "core" ? [join(root, "apps/"), join(root, "packages/"), ...paths] : paths;
 }
 
 /**
