@@ -33,7 +33,7 @@ export function moduleIn(text: string, url: string): string | null {
     .map((block) => block.replace(/^import .*$/gm, ""))
     .join("\n")
     .replaceAll('"ws://127.0.0.1:7181"', "url");
-  const isConnecting = /const copse = await connect/.test(body);
+  const isConnecting = /const copse = (?:await connect|open)/.test(body);
   return [
     ...new Set(imports),
     'import { connect as connectGuide, type Copse as GuideCopse } from "@copse/client";',
