@@ -154,6 +154,19 @@ it("shows overdue runs and failing keys, whatever nonsense the znodes of recipes
   await Promise.all([page.close(), copse.close()]);
 });
 
+it("counts a semaphore's holders apart from the waiters that gave up", async () => {
+  const take = (waitMs?: number) => semaphore(workers[0]!, "/pool", { permits: 2, waitMs });
+  const [held] = await Promise.all([take(), take()]);
+  await expect(take(1_000)).rejects.toMatchObject({ code: "TIMEOUT" });
+  const { page } = await openPage(browser, `${hub.page}/#/locks`);
+  await page.getByText("and 1 more · 1 gave up").waitFor();
+  const waiting = take();
+  const turns = page.locator("tr.lock", { hasText: "/pool/queue" });
+  await expect.poll(() => turns.locator(".waiting").textContent(), { timeout: 15_000 }).toBe("1");
+  await held.close();
+  await waiting;
+});
+
 it("lets the age of the last run grow while the hub is down", async () => {
   const { page } = await openPage(browser, hub.page);
   const job = page
@@ -165,12 +178,4 @@ it("lets the age of the last run grow while the hub is down", async () => {
   const secondsAgo = async () => Number(/Last run: (\d+) s ago/.exec(await textOf(job))?.[1] ?? 60);
   const before = await secondsAgo();
   await expect.poll(secondsAgo).toBeGreaterThanOrEqual(Math.min(60, before + 3));
-});
-
-it("counts a semaphore's holders apart from the waiters that gave up", async () => {
-  const take = (waitMs?: number) => semaphore(workers[0]!, "/pool", { permits: 2, waitMs });
-  await Promise.all([take(), take()]);
-  await expect(take(1_000)).rejects.toMatchObject({ code: "TIMEOUT" });
-  const { page } = await openPage(browser, `${hub.page}/#/locks`);
-  await page.getByText("and 1 more · 1 gave up").waitFor();
 });

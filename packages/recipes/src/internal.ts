@@ -2,7 +2,7 @@
 
 export { diagnose } from "./diagnosis/diagnose.ts";
 export { gatherFacts, type HubFacts } from "./diagnosis/facts.ts";
-export { clientOf, holdingsOf } from "./diagnosis/locks.ts";
+export { clientOf, holdingsOf, leasesAwaitedBy } from "./diagnosis/locks.ts";
 export {
   memberProblems,
   paceOf,

@@ -1,6 +1,7 @@
 /** The queues of locks and elections. */
 import type { Copse, ShownQueue } from "@copse/client";
 import { joinPath, standingOf } from "@copse/client/path";
+import { leasesAwaitedBy } from "@copse/recipes/internal";
 import { hubTime } from "../parts/wording.ts";
 import { before } from "./child-rows.ts";
 
@@ -28,7 +29,7 @@ export interface QueueRows {
 export async function findQueues(copse: Copse): Promise<QueueRows> {
   const request = { op: "queues", limit: queuesMax, notable: true } as const;
   const { queues, total, more = false } = await copse.calls.read(request, {});
-  const found = queues.filter(({ places }) => places.length > 0).map(queueOf);
+  const found = queues.filter(({ places }) => places.length > 0).map((one) => queueOf(one, queues));
   return { queues: found.sort((a, b) => b.waitMs - a.waitMs), total, more };
 }
 
@@ -39,7 +40,7 @@ export async function pageOfQueues(copse: Copse, prefix: string, after = ""): Pr
     limit: queuesMax,
   });
   const own = queues.filter(({ path }) => path.startsWith(prefix));
-  const found = own.filter(({ places }) => places.length > 0).map(queueOf);
+  const found = own.filter(({ places }) => places.length > 0).map((one) => queueOf(one, queues));
   return { queues: found, total, more: more && own.length === queues.length };
 }
 
@@ -83,9 +84,11 @@ export function describedHolders(
   );
 }
 
-function queueOf(queue: ShownQueue): QueueRow {
+function queueOf(queue: ShownQueue, all: readonly ShownQueue[] = []): QueueRow {
   const names = queue.places.map(({ name }) => name);
-  const waiting = queue.places.findIndex((_, at) => standingOf(names, at) === "waits");
+  const waiting = leasesAwaitedBy(queue, all)
+    ? 0
+    : queue.places.findIndex((_, at) => standingOf(names, at) === "waits");
   return {
     ...queue,
     holders: waiting < 0 ? names.length : waiting,

@@ -183,6 +183,7 @@ export class LocksView extends PageElement {
 }
 
 function holderOf({ places, holders, heldSince, gaveUp }: QueueRow, data: string): string {
+  if (holders === 0) return "Waiting for a permit";
   const parts = [clientOf(places[0]!)];
   if (data !== "") parts.push(data);
   if (heldSince !== undefined) parts.push(`for ${spanOf(hubTime() - heldSince)}`);

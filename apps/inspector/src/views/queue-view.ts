@@ -89,7 +89,7 @@ export class QueueView extends PageElement {
         `Queue at ${path}`,
         ["Place", "State", "Client", "Token #", "In queue for #", ""],
         repeat(places.slice(0, placesShown), keyOf, (place, at) => {
-          const standing = standingOf(names, at);
+          const standing = this.queue.holders === 0 ? "waits" : standingOf(names, at);
           const data = this.#described.value?.get(joinPath(path, place.name)) ?? "";
           return html`<tr class=${standing === "waits" ? "" : "holds"}>
                 <td>${znodeLink(joinPath(path, place.name), place.name)}</td>

@@ -57,14 +57,23 @@ function examined(queue: ShownQueue, now: number): ExaminedLock {
 }
 
 /** Everyone in the lock in front of a semaphore waits for a permit, including its head. */
+export function leasesAwaitedBy(
+  { path }: ShownQueue,
+  queues: readonly ShownQueue[],
+): ShownQueue | undefined {
+  if (nameOf(path) !== folderName.turns) return undefined;
+  const leases = joinPath(parentOf(path), folderName.leases);
+  return queues.find((one) => one.path === leases && one.places.length > 0);
+}
+
 function examinedSemaphore(
-  { path, size, places: waiters }: ShownQueue,
+  turns: ShownQueue,
   queues: readonly ShownQueue[],
   now: number,
 ): ExaminedLock | null {
-  if (nameOf(path) !== folderName.turns) return null;
-  const leases = queues.find((one) => one.path === joinPath(parentOf(path), folderName.leases));
-  if (leases === undefined || leases.places.length === 0) return null;
+  const { size, places: waiters } = turns;
+  const leases = leasesAwaitedBy(turns, queues);
+  if (leases === undefined) return null;
   const holders = leases.places;
   const heldMs = now - holders.at(-1)!.ctime;
   return { ...leases, size: holders.length + size, holders, waiters, heldMs };
