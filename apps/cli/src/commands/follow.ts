@@ -213,8 +213,9 @@ class FileFollower {
 }
 
 /**
- * `copse apply` and a shell's `$(cat …)` drop a file's last newline, without which HAProxy refuses the
- * file. The exact text comes first. JSON and a single line, such as a password, have no other form.
+ * `copse apply` and a shell's `$(cat …)` drop a file's last newline, without which HAProxy refuses
+ * the file. The exact text comes first. JSON and a single line, such as a password, have no other
+ * form.
  */
 function formsOf(text: string): string[] {
   const newline = /\r?\n/.exec(text)?.[0];
