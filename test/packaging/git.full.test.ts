@@ -26,7 +26,8 @@ const pnpm = ["pnpm@10", "add", `--allow-build=copse@${url}`];
 const installers: readonly (readonly [name: string, program: string, args: readonly string[]])[] = [
   ["npm", "npm", ["install", "--no-audit", "--no-fund"]],
   ["pnpm", "npx", ["-y", ...pnpm]],
-  ["yarn", "npx", ["-y", "yarn@1", "add"]],
+  // Yarn keeps its clone between runs, and can't update it if the repository's branch has changed.
+  ["yarn", "npx", ["-y", "yarn@1", "add", "--cache-folder", temporaryFolder("yarn-cache")]],
 ];
 
 describe.each(installers)("installed from git by %s", (name, program, args) => {
