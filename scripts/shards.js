@@ -5,6 +5,8 @@ import { root } from "./bootstrap.js";
 
 /** @type {Readonly<Record<string, readonly string[]>>} */
 const foldersOf = {
+  core: ["", "contracts"],
+  generated: ["contracts/generated"],
   simulation: ["simulation"],
   processes: ["e2e"],
   operations: ["e2e/operations", "e2e/etcd"],
@@ -14,14 +16,14 @@ const foldersOf = {
   releases: ["released"],
 };
 
-export const shards = ["core", ...Object.keys(foldersOf)];
+export const shards = Object.keys(foldersOf);
 
 /**
  * The paths of a shard's tests. `core` has all that the others lack, so no test is left out.
  * @param {string} shard
  */
 export function pathsOf(shard) {
-  const paths = (foldersOf[shard] ?? [""]).flatMap(withoutNamed);
+  const paths = (foldersOf[shard] ?? []).flatMap(withoutNamed);
   // Without the slash, vitest would also take every file with that word in its name.
   return shard === "core" ? [join(root, "apps/"), join(root, "packages/"), ...paths] : paths;
 }

@@ -107,11 +107,13 @@ class Fleet {
 
   #checkAttention(): void {
     const { work } = this.#stage.rig.hub.member();
+    // A run of over a minute really makes the next one that late.
+    const mayBeLate = (this.#stage.program.cron?.ms ?? 0) > 60_000;
     for (const figure of [
       "failingKeys",
       "unownedKeys",
       "failingSchedules",
-      "overdueSchedules",
+      ...(mayBeLate ? [] : (["overdueSchedules"] as const)),
       "downServices",
     ] as const)
       if (work[figure] > 0) this.#stage.violate("quiet", `the hub shows ${figure}`);

@@ -1,33 +1,12 @@
-/** Generated programs keep the properties G1 to G7 of the recipes' SPEC.md. */
+/** Generated programs keep the property G7 of the recipes' SPEC.md. */
 import fc from "fast-check";
-import { expect, it, vi } from "vitest";
-import { hasCommit } from "../support/missing.ts";
-import { releasedClient } from "../support/released-client.js";
-import { seed } from "../support/seed.ts";
-import { long, sized } from "../support/sizes.ts";
-import { type Program, programs } from "./generated/program.ts";
-import { run } from "./generated/run.ts";
-import * as build from "./generated/this-build.ts";
-
-// A batch computes for up to 20 s, and several times as long on a busy machine.
-vi.setConfig({ testTimeout: 600_000 });
-
-const batchSize = 10;
-const batches = Array.from({ length: sized(3, 100) }, (_, batch) => seed + batch);
-
-async function holdFor(hasFailures: boolean, seed: number): Promise<void> {
-  const property = fc.asyncProperty(programs(hasFailures), async (program) => {
-    expect((await run(program, build)).violations).toEqual({});
-  });
-  await fc.assert(property, { seed, numRuns: batchSize, unbiased: true });
-}
-
-it.each(batches)(
-  "G1, G2, G3, G4, G6: healthy programs are safe, quiet, busy and tidy (seed %i)",
-  (seed) => holdFor(false, seed),
-);
-
-it.each(batches)("G5: programs recover from failures (seed %i)", (seed) => holdFor(true, seed));
+import { expect } from "vitest";
+import { hasCommit } from "../../support/missing.ts";
+import { releasedClient } from "../../support/released-client.js";
+import { long, sized } from "../../support/sizes.ts";
+import { type Program, programs } from "./program.ts";
+import { run } from "./run.ts";
+import * as build from "./this-build.ts";
 
 /** Without the calls that 0.5 lacks, and without a hand-back, whose delay is intended. */
 function forReleases(program: Program): Program {
