@@ -3,8 +3,8 @@
  * that was in one has its last attempt as a *trial*: without the other jobs of its worker, and
  * without another trial in its client. Only a crash in a trial fails a job.
  *
- * Invariant: a worker holds its own jobs back for at most `pauseMs`, and reports that once. The
- * ordinary jobs of other queues never wait.
+ * Invariant: a worker holds its own jobs back for at most `pauseMs`, and reports that once.
+ * Trials in a row share that time. The ordinary jobs of other queues never wait.
  */
 import { type Copse, CopseError } from "@copse/client";
 import { onAbort } from "../waiting/joined.ts";
@@ -33,6 +33,7 @@ export class Trials {
   readonly #ordinary: Set<JobLease> = new Set();
   #pause: AbortController | undefined;
   #pausedAt = Number.NEGATIVE_INFINITY;
+  #drainedAt = Number.NEGATIVE_INFINITY;
 
   constructor(copse: Copse, warn: (error: CopseError) => void) {
     this.#copse = copse;
@@ -43,6 +44,12 @@ export class Trials {
 
   /** Undefined unless ordinary jobs must wait. It aborts when they may go on. */
   readonly pause = (): AbortSignal | undefined => this.#pause?.signal;
+
+  /** True if the last trials have left too little of their pause to protect another one. */
+  get isSpent(): boolean {
+    const ageMs = this.#copse.clock.now() - this.#pausedAt;
+    return this.#suspects.size === 0 && ageMs >= drainMs && ageMs < pauseMs;
+  }
 
   /** Call it when an ordinary job starts. */
   enter(lease: JobLease): void {
@@ -60,7 +67,7 @@ export class Trials {
     const isHopeless = [...running.values()].some((since) => clock.now() - since >= pauseMs);
     if (this.#suspects.size === 0 && !isHopeless) this.#beginPause(lease);
     this.#suspects.add(lease);
-    const drainedAt = this.#pausedAt + drainMs;
+    const drainedAt = this.#drainedAt;
     const stops: (() => void)[] = [];
     const mayStart = await new Promise<boolean>((resolve) => {
       const look = (): void => {
@@ -92,9 +99,13 @@ export class Trials {
   #beginPause({ job: { path } }: JobLease): void {
     const { clock } = this.#copse;
     this.#pause = new AbortController();
-    this.#pausedAt = clock.now();
-    const cancel = clock.after(pauseMs, () => this.#endPause());
+    const now = clock.now();
+    const isResumed = now - this.#pausedAt < drainMs;
+    if (!isResumed) this.#pausedAt = now;
+    this.#drainedAt = now + drainMs;
+    const cancel = clock.after(this.#pausedAt + pauseMs - now, () => this.#endPause());
     onAbort(this.#pause.signal, cancel);
+    if (isResumed) return;
     const why =
       "a process has crashed with this job, so its last attempt runs alone: the other jobs of this worker wait for up to a minute";
     this.#warn(new CopseError("THROTTLED", why, { path }));
