@@ -38,6 +38,8 @@ export class JobsModel implements Model {
   readonly #open = new Set<KnownJob>();
   readonly #running = new Set<Attempt>();
   readonly #attempts = new WeakMap<object, Attempt>();
+  /** The end of the last pause that was reported for a trial, by worker and queue. */
+  readonly #pausedUntil = new Map<string, number>();
   #hasEndedSessions = false;
 
   constructor(stage: Stage) {
@@ -54,6 +56,7 @@ export class JobsModel implements Model {
           ...options,
           signal: worker.stopping.signal,
           onError: (error, job) =>
+            this.#isNewPause(worker, path, error) ||
             this.#reported(worker, error, job && this.#attempts.get(job), job?.data),
         }),
     );
@@ -71,6 +74,23 @@ export class JobsModel implements Model {
       (one) =>
         one.worker === worker && !one.isAbandoned && one.known.queue === (queue ?? one.known.queue),
     );
+  }
+
+  #slotsKey(worker: Worker, queue: string): string {
+    return `${this.#stage.workers.indexOf(worker)} ${queue}`;
+  }
+
+  #isPaused(worker: Worker, queue: string): boolean {
+    return this.#stage.now < (this.#pausedUntil.get(this.#slotsKey(worker, queue)) ?? 0);
+  }
+
+  /** An interrupted job may wait behind others, so its trial can come long after the crash. */
+  #isNewPause(worker: Worker, queue: string, error: unknown): boolean {
+    const { hasFailed, now } = this.#stage;
+    const isNew =
+      hasFailed && String(error).includes("runs alone") && !this.#isPaused(worker, queue);
+    if (isNew) this.#pausedUntil.set(this.#slotsKey(worker, queue), now + 55_000);
+    return isNew;
   }
 
   #reported(worker: Worker, error: unknown, attempt: Attempt | undefined, data: unknown): void {
@@ -277,7 +297,9 @@ export class JobsModel implements Model {
       const due = [...this.#open].find(
         (one) => one.queue === queue && one.dueAt <= stage.now && !this.#isHeld(one),
       );
-      const hasSlot = stage.serving.some((one) => this.#runningIn(one, queue).length < concurrency);
+      const hasSlot = stage.serving.some(
+        (one) => this.#runningIn(one, queue).length < concurrency && !this.#isPaused(one, queue),
+      );
       stage.idle("a slot is free while a job is due", due !== undefined && hasSlot, 1_000, queue);
     }
   }

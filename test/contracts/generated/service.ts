@@ -9,6 +9,7 @@ export function serviceModel(
 ): Model {
   const { build, rig } = stage;
   const urls = new Map<Worker, string>();
+  const listedWorkers = new Set<Worker>();
   const pay = build.services(rig.admin).discover("pay", { keepMs, onError: () => {} });
   const isSilent = (url: string) =>
     stage.faults.has("an address is silent") && url === urls.get(stage.serving[0]!);
@@ -26,7 +27,10 @@ export function serviceModel(
       .get()
       .filter(({ isDraining }) => !isDraining)
       .map(({ url }) => url);
-    const bad = new Set([...listed.filter((url) => isSilent(url) || !listens(url)), ...tried]);
+    // Until a successor has registered, the list has only the instance that crashed there.
+    const isUp = (url: string) =>
+      [...listedWorkers].some((one) => urls.get(one) === url && one.process.isAlive);
+    const bad = new Set([...listed.filter((url) => isSilent(url) || !isUp(url)), ...tried]);
     return listed.some((url) => !bad.has(url)) && bad.size < (triesMax ?? 3);
   };
   const call = async (isBadRoute: boolean) => {
@@ -55,6 +59,7 @@ export function serviceModel(
         .services(worker.process.copse)
         .register("pay", { url }, { onError })
         .catch((error) => void (worker.isStopping || onError(error)));
+      void registered.then((one) => one && listedWorkers.add(worker));
       return async (how) => (await registered)?.[how === "close" ? "leave" : "close"]();
     },
     check: () => {
