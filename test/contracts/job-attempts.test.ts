@@ -208,21 +208,29 @@ describe("J6: after crashes", () => {
     expect((await failed()).map(({ name }) => name)).not.toContain("job-0000000000");
   });
 
-  it.each([12_000, 40_000])("eight trials of %i ms share one pause and one report", async (ms) => {
-    const { rig, hub, queue, errors } = await queueOf(
-      many(8),
-      { concurrency: 8, attemptsMax: 2 },
-      () => rig.sleep(ms),
-    );
-    const first = rig.start();
-    await hub.advance(1_000);
-    first.kill();
-    // A worker that is waiting when the session expires gets the jobs one after the other.
-    rig.start();
-    await hub.advance(66_000 + ms);
-    expect(await queue.size()).toBe(0);
-    expect(errors()).toEqual([expect.stringContaining("runs alone")]);
-  });
+  it.each([
+    [12_000, false],
+    [40_000, false],
+    [40_000, true],
+  ])(
+    "eight trials of %i ms share one pause and one report (past the last attempt: %s)",
+    async (ms, isPastLast) => {
+      const { rig, hub, queue } = await queueOf(many(8), { concurrency: 8, attemptsMax: 2 }, () =>
+        rig.sleep(ms),
+      );
+      for (const downMs of isPastLast ? [6_000, 0] : [0]) {
+        const doomed = rig.start();
+        await hub.advance(1_000);
+        doomed.kill();
+        await hub.advance(downMs);
+      }
+      // A worker that is waiting when the session expires gets the jobs one after the other.
+      const { errors } = rig.start();
+      await hub.advance(66_000 + ms);
+      expect(await queue.size()).toBe(0);
+      expect(errors.filter((one) => String(one).includes("runs alone"))).toHaveLength(1);
+    },
+  );
 
   it("only the guilty job fails on a hub that is held at format 16, and has no notes", async () => {
     const hub = await startHub({ heldFormat: 16 });

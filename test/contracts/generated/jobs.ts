@@ -278,6 +278,13 @@ export class JobsModel implements Model {
     return [...this.#running].some((one) => one.known === known && !one.job.signal.aborted);
   }
 
+  /** J6: past its last attempt, a job waits as for a retry until it can run alone. */
+  #mayAwaitTrial({ path }: KnownJob): boolean {
+    const { hasFailed, isCalm, rig, program } = this.#stage;
+    const { attemptsMax = 5 } = program.jobs;
+    return hasFailed && isCalm && (rig.hub.member().tree.find(path)?.version ?? 0) > attemptsMax;
+  }
+
   check(): void {
     const stage = this.#stage;
     for (const attempt of this.#running)
@@ -295,7 +302,11 @@ export class JobsModel implements Model {
     const { concurrency = 1 } = stage.program.jobs;
     for (const queue of queues) {
       const due = [...this.#open].find(
-        (one) => one.queue === queue && one.dueAt <= stage.now && !this.#isHeld(one),
+        (one) =>
+          one.queue === queue &&
+          one.dueAt <= stage.now &&
+          !this.#isHeld(one) &&
+          !this.#mayAwaitTrial(one),
       );
       const hasSlot = stage.serving.some(
         (one) => this.#runningIn(one, queue).length < concurrency && !this.#isPaused(one, queue),

@@ -121,12 +121,12 @@ export class WorkLoops implements QueueWorker {
     const { lease, count } = attempt;
     const { attemptsMax } = this.#terms;
     const { crashes = 0, alone = 0 } = lease.note;
-    const isSuspect = crashes > 0 && alone < attemptsMax && attemptsMax >= 2;
-    // A crash beside other jobs decides nothing, so a trial can be put off by one attempt.
-    const isDue = this.#trials.isSpent ? count > attemptsMax : count >= attemptsMax;
+    const isSuspect =
+      crashes > 0 && count >= attemptsMax && alone < attemptsMax && attemptsMax >= 2;
     try {
-      if (isSuspect && isDue) await this.#onTrial(attempt);
-      else if (count > attemptsMax) attempt.giveUp();
+      // A crash beside other jobs decides nothing, so a trial can be put off by one attempt.
+      if (isSuspect && !this.#trials.isSpent) await this.#onTrial(attempt);
+      else if (!isSuspect && count > attemptsMax) attempt.giveUp();
       // It was on its way when the pause began, and another worker may be free.
       else if (this.#trials.pause() !== undefined) attempt.giveBack();
       else {
