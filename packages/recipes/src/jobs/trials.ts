@@ -34,6 +34,8 @@ export class Trials {
   #pause: AbortController | undefined;
   #pausedAt = Number.NEGATIVE_INFINITY;
   #drainedAt = Number.NEGATIVE_INFINITY;
+  /** A trial has ended here. So even if the others share theirs and crash, the search goes on. */
+  #hasProgressed = false;
 
   constructor(copse: Copse, warn: (error: CopseError) => void) {
     this.#copse = copse;
@@ -75,7 +77,7 @@ export class Trials {
         const isAlone = running.size === 0 && isDrained;
         const isDecided = isAlone || ended.aborted || this.#pause === undefined;
         if (!isDecided || !waiting.delete(look)) return;
-        const starts = !ended.aborted && (isAlone || mayShare);
+        const starts = !ended.aborted && (isAlone || mayShare || this.#hasProgressed);
         if (starts) running.set(lease, clock.now());
         resolve(starts);
       };
@@ -91,7 +93,7 @@ export class Trials {
   /** Call it when the attempt of any job has ended. */
   leave(lease: JobLease): void {
     this.#ordinary.delete(lease);
-    this.#client.running.delete(lease);
+    if (this.#client.running.delete(lease)) this.#hasProgressed = true;
     if (this.#suspects.delete(lease) && this.#suspects.size === 0) this.#endPause();
     for (const look of this.#client.waiting) look();
   }
