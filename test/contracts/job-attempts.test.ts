@@ -232,6 +232,26 @@ describe("J6: after crashes", () => {
     },
   );
 
+  it("a good job is not blamed because earlier trials have used up the pause", async () => {
+    const { rig, hub, queue, failed, supervise } = await queueOf(
+      ["12000", "25000", "25000"],
+      { concurrency: 8, attemptsMax: 2 },
+      async ({ data }, process) => {
+        await rig.sleep(data === "bad" ? 1_000 : Number(data));
+        if (data === "bad") process.kill();
+      },
+    );
+    const doomed = rig.start();
+    await hub.advance(1_000);
+    doomed.kill();
+    rig.start();
+    await hub.advance(35_000);
+    await queue.put("bad");
+    await supervise(150_000);
+    expect(await queue.size()).toBe(0);
+    expect(await failed()).toMatchObject([{ name: "job-0000000003" }]);
+  });
+
   it("only the guilty job fails on a hub that is held at format 16, and has no notes", async () => {
     const hub = await startHub({ heldFormat: 16 });
     const copse = await connect(hub.url);

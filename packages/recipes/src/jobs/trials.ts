@@ -4,7 +4,7 @@
  * without another trial in its client. Only a crash in a trial fails a job.
  *
  * Invariant: a worker holds its own jobs back for at most `pauseMs`, and reports that once.
- * Trials in a row share that time. The ordinary jobs of other queues never wait.
+ * Pauses begin at least that far apart. The ordinary jobs of other queues never wait.
  */
 import { type Copse, CopseError } from "@copse/client";
 import { onAbort } from "../waiting/joined.ts";
@@ -33,7 +33,6 @@ export class Trials {
   readonly #ordinary: Set<JobLease> = new Set();
   #pause: AbortController | undefined;
   #pausedAt = Number.NEGATIVE_INFINITY;
-  #drainedAt = Number.NEGATIVE_INFINITY;
   /** A trial has ended here. So even if the others share theirs and crash, the search goes on. */
   #hasProgressed = false;
 
@@ -47,10 +46,10 @@ export class Trials {
   /** Undefined unless ordinary jobs must wait. It aborts when they may go on. */
   readonly pause = (): AbortSignal | undefined => this.#pause?.signal;
 
-  /** True if the last trials have left too little of their pause to protect another one. */
+  /** True if a pause has ended early. The rest of its time may be too short to protect a trial. */
   get isSpent(): boolean {
     const ageMs = this.#copse.clock.now() - this.#pausedAt;
-    return this.#suspects.size === 0 && ageMs >= drainMs && ageMs < pauseMs;
+    return this.#suspects.size === 0 && ageMs < pauseMs;
   }
 
   /** Call it when an ordinary job starts. */
@@ -69,7 +68,7 @@ export class Trials {
     const isHopeless = [...running.values()].some((since) => clock.now() - since >= pauseMs);
     if (this.#suspects.size === 0 && !isHopeless) this.#beginPause(lease);
     this.#suspects.add(lease);
-    const drainedAt = this.#drainedAt;
+    const drainedAt = this.#pausedAt + drainMs;
     const stops: (() => void)[] = [];
     const mayStart = await new Promise<boolean>((resolve) => {
       const look = (): void => {
@@ -101,13 +100,9 @@ export class Trials {
   #beginPause({ job: { path } }: JobLease): void {
     const { clock } = this.#copse;
     this.#pause = new AbortController();
-    const now = clock.now();
-    const isResumed = now - this.#pausedAt < drainMs;
-    if (!isResumed) this.#pausedAt = now;
-    this.#drainedAt = now + drainMs;
-    const cancel = clock.after(this.#pausedAt + pauseMs - now, () => this.#endPause());
+    this.#pausedAt = clock.now();
+    const cancel = clock.after(pauseMs, () => this.#endPause());
     onAbort(this.#pause.signal, cancel);
-    if (isResumed) return;
     const why =
       "a process has crashed with this job, so its last attempt runs alone: the other jobs of this worker wait for up to a minute";
     this.#warn(new CopseError("THROTTLED", why, { path }));
