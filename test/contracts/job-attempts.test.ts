@@ -276,6 +276,22 @@ describe("J6: after crashes", () => {
     expect((await copse.children("/q/failed")).children).toEqual(["job-0000000001"]);
   });
 
+  it("a trial has a pause of its own when the last pause is a minute old", async () => {
+    const { rig, hub, errors } = await queueOf(
+      many(2),
+      { attemptsMax: 2 },
+      (job) => job.attempt === 1 && never(),
+    );
+    const doomed = [rig.start(), rig.start()];
+    await hub.advance(1_000);
+    rig.start();
+    for (const process of doomed) {
+      process.kill();
+      await hub.advance(60_000);
+    }
+    expect(errors().filter((one) => one.includes("runs alone"))).toHaveLength(2);
+  });
+
   it("long jobs outlive one that crashes late", async () => {
     const { rig, failed, queue, supervise } = await queueOf(
       ["good", "bad", "good"],
