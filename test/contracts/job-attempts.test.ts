@@ -292,6 +292,30 @@ describe("J6: after crashes", () => {
     expect(errors().filter((one) => one.includes("runs alone"))).toHaveLength(2);
   });
 
+  it("a job on trial may wait for a job of another queue that is past its last attempt", async () => {
+    const options = { attemptsMax: 2, onError: () => {} };
+    let [isCalm, isChildDone] = [false, false];
+    const { rig, hub, queue, failed } = await queueOf(["parent"], options, async (_, { copse }) => {
+      workQueue(copse, "/app/children").work(async () => {
+        if (!isCalm) await never();
+        isChildDone = true;
+      }, options);
+      while (!isChildDone) await rig.sleep(1_000);
+    });
+    await workQueue(rig.admin, "/app/children").put("child");
+    for (let crashes = 0; crashes < 2; crashes++) {
+      const doomed = rig.start();
+      await hub.advance(60_000);
+      doomed.kill();
+      await hub.advance(6_000);
+    }
+    isCalm = true;
+    rig.start();
+    await hub.advance(60_000);
+    expect(await queue.size()).toBe(0);
+    expect(await failed()).toEqual([]);
+  });
+
   it("long jobs outlive one that crashes late", async () => {
     const { rig, failed, queue, supervise } = await queueOf(
       ["good", "bad", "good"],

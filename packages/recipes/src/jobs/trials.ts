@@ -22,6 +22,9 @@ interface ClientTrials {
   readonly waiting: Set<() => void>;
 }
 
+/** `ordinary` is an attempt without isolation. */
+export type Admission = "trial" | "ordinary" | "later";
+
 const byClient: WeakMap<Copse, ClientTrials> = new WeakMap();
 
 export class Trials {
@@ -58,10 +61,10 @@ export class Trials {
   }
 
   /**
-   * Resolves with true when the trial may start, and with false if it must not.
+   * Resolves when the job may start, or must go back.
    * @param mayShare lets it start beside another trial in the end. A crash then decides nothing.
    */
-  async admit(lease: JobLease, mayShare: boolean, ended: AbortSignal): Promise<boolean> {
+  async admit(lease: JobLease, mayShare: boolean, ended: AbortSignal): Promise<Admission> {
     const { clock } = this.#copse;
     const { running, waiting } = this.#client;
     // A trial that has outlasted its own pause is not worth another one.
@@ -70,15 +73,13 @@ export class Trials {
     this.#suspects.add(lease);
     const drainedAt = this.#pausedAt + drainMs;
     const stops: (() => void)[] = [];
-    const mayStart = await new Promise<boolean>((resolve) => {
+    const admission = await new Promise<Admission>((resolve) => {
       const look = (): void => {
         const isDrained = this.#ordinary.size === 0 || clock.now() >= drainedAt;
         const isAlone = running.size === 0 && isDrained;
         const isDecided = isAlone || ended.aborted || this.#pause === undefined;
         if (!isDecided || !waiting.delete(look)) return;
-        const starts = !ended.aborted && (isAlone || mayShare || this.#hasProgressed);
-        if (starts) running.set(lease, clock.now());
-        resolve(starts);
+        resolve(ended.aborted ? "later" : this.#place(lease, isAlone || mayShare));
       };
       waiting.add(look);
       stops.push(onAbort(ended, look), onAbort(this.pause(), look));
@@ -86,7 +87,19 @@ export class Trials {
       look();
     });
     for (const stop of stops) stop();
-    return mayStart;
+    return admission;
+  }
+
+  #place(lease: JobLease, mayBeTried: boolean): Admission {
+    const { running } = this.#client;
+    if (mayBeTried || this.#hasProgressed) {
+      running.set(lease, this.#copse.clock.now());
+      return "trial";
+    }
+    if ([...running.keys()].some((other) => this.#suspects.has(other))) return "later";
+    // The trial of another queue may be waiting for this very job.
+    this.enter(lease);
+    return "ordinary";
   }
 
   /** Call it when the attempt of any job has ended. */

@@ -143,10 +143,11 @@ export class WorkLoops implements QueueWorker {
     const { attemptsMax, stopping } = this.#terms;
     // Past its last attempt, a job runs only if a crash would decide its case.
     const isExtra = count > attemptsMax;
-    const mayStart = await whileNone([stopping, lease.tenure.signal], (ended) =>
+    const admission = await whileNone([stopping, lease.tenure.signal], (ended) =>
       this.#trials.admit(lease, !isExtra, ended),
     );
-    if (!mayStart) return attempt.giveBack(stopping.aborted ? 0 : pauseMs);
+    if (admission === "ordinary") return this.#start(attempt);
+    if (admission === "later") return attempt.giveBack(stopping.aborted ? 0 : pauseMs);
     const isIsolated = await lease.isolate().then(
       () => true,
       () => false,
