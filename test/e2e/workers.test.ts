@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { transformWithOxc } from "vite";
 import { afterEach, describe, expect, it } from "vitest";
+import { blocksIn } from "../support/guide-code.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { freePort, killAll, Process, root, serve, until } from "../support/processes.ts";
 import { long } from "../support/sizes.ts";
@@ -78,8 +79,7 @@ long(
   "the worker of the guide continues after the hub was away for longer than its session",
   async () => {
     const guide = readFileSync(join(root, "apps/docs/recipes/lock.md"), "utf8");
-    const [, block = ""] =
-      /## A worker that survives[\s\S]*?```ts\n([\s\S]*?)```/.exec(guide) ?? [];
+    const block = blocksIn(guide).find(({ code }) => code.includes("function takeTurns"))!.code;
     const [code = ""] = block.split("const stopping");
     const folder = temporaryFolder("survives");
     const port = await freePort();
