@@ -73,7 +73,7 @@ it("every command works", async () => {
     "wss://copse.example.com": url,
     "127.0.0.1:9181": admin,
     ...{ PATH: "/config/shop", LOCK: "/locks/billing", N: token, ZXID: mzxid, MEMBER: url },
-    ...{ FILE: "saved.snap", DIR: last.folder, QUEUE: "/jobs/mail", SERVICE: "/jobs/bots" },
+    ...{ ID: 3, FILE: "saved.snap", DIR: last.folder, QUEUE: "/jobs/mail", SERVICE: "/jobs/bots" },
   };
   const filled = (text: string): string =>
     text.replace(
@@ -95,19 +95,22 @@ it("every command works", async () => {
   mkdirSync(join(top, "bin"));
   symlinkSync(command, join(top, "bin/copse"));
   const env = { ...process.env, PATH: `${top}/bin:${process.env["PATH"]}` };
-  const type = async (script: string, more: object = {}): Promise<string> => {
+  const type = async (script: string, more: object = {}, code = 0): Promise<string> => {
     const typed = new Process("bash", ["-ec", filled(script)], {
       cwd: top,
       env: { ...env, ...more },
     });
-    expect([script, await typed.exited], typed.err).toEqual([script, 0]);
+    expect([script, await typed.exited], typed.err).toEqual([script, code]);
     return typed.out;
   };
   const begun = await type(`${beginning}echo "$COPSE_TOKEN"`);
   expect(begun).toMatch(/\nready\n/);
   const terminal = { COPSE_URL: url, COPSE_TOKEN: begun.trim().split("\n").at(-1) };
   const verify = "copse verify DIR";
-  for (const line of lines) if (line !== verify) await type(line, terminal);
+  for (const line of lines)
+    if (line.startsWith("copse status"))
+      expect(await type(line, terminal, 1)).toContain("/jobs/mail");
+    else if (line !== verify) await type(line, terminal);
   // It is for a member that does not start.
   await last.member.kill9();
   await type(verify);
