@@ -84,6 +84,7 @@ it("doesn't pass the confirmation to break a lock on to its next holder", async 
 });
 
 it("groups errors that differ in a number, and keeps jobs out of the changes", async () => {
+  await create("/config/accounts/0000004711", "closed");
   await create("/config/accounts/123456789012", "closed");
   const queue = workQueue(copse, "/jobs/orders");
   await Promise.all(
@@ -111,6 +112,7 @@ it("groups errors that differ in a number, and keeps jobs out of the changes", a
     .first()
     .getByRole("link", { name: "/config/accounts/123456789012" })
     .waitFor();
+  await changes.getByRole("link", { name: "/config/accounts/0000004711" }).waitFor();
 });
 
 it("tells long numbers, and numbers and strings, apart in the table of children", async () => {
