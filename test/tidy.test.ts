@@ -49,7 +49,7 @@ describe("the documents", () => {
 
 it("the nightly workflow runs every shard of test:full", () => {
   const workflow = readFileSync(join(root, ".github/workflows/nightly.yml"), "utf8");
-  expect(workflow).toContain(`shard: [${shards.join(", ")}]`);
+  expect(/shard:\s+\[([^\]]*)\]/.exec(workflow)?.[1]?.match(/\w+/g)).toEqual(shards);
 });
 
 describe("the specification", () => {

@@ -18,7 +18,18 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        shard: [core, generated, simulation, processes, operations, pages, zookeeper, packaging, releases]
+        shard:
+          [
+            core,
+            generated,
+            simulation,
+            processes,
+            operations,
+            pages,
+            zookeeper,
+            packaging,
+            releases,
+          ]
     steps:
       - uses: actions/checkout@v6
         with:
