@@ -23,7 +23,7 @@ interface ClientTrials {
 }
 
 /** `ordinary` is an attempt without isolation. */
-export type Admission = "trial" | "ordinary" | "later";
+export type TrialTurn = "trial" | "ordinary" | "later";
 
 const byClient: WeakMap<Copse, ClientTrials> = new WeakMap();
 
@@ -64,7 +64,7 @@ export class Trials {
    * Resolves when the job may start, or must go back.
    * @param mayShare lets it start beside another trial in the end. A crash then decides nothing.
    */
-  async admit(lease: JobLease, mayShare: boolean, ended: AbortSignal): Promise<Admission> {
+  async admit(lease: JobLease, mayShare: boolean, ended: AbortSignal): Promise<TrialTurn> {
     const { clock } = this.#copse;
     const { running, waiting } = this.#client;
     // A trial that has outlasted its own pause is not worth another one.
@@ -73,7 +73,7 @@ export class Trials {
     this.#suspects.add(lease);
     const drainedAt = this.#pausedAt + drainMs;
     const stops: (() => void)[] = [];
-    const admission = await new Promise<Admission>((resolve) => {
+    const admission = await new Promise<TrialTurn>((resolve) => {
       const look = (): void => {
         const isDrained = this.#ordinary.size === 0 || clock.now() >= drainedAt;
         const isAlone = running.size === 0 && isDrained;
@@ -90,7 +90,7 @@ export class Trials {
     return admission;
   }
 
-  #place(lease: JobLease, mayBeTried: boolean): Admission {
+  #place(lease: JobLease, mayBeTried: boolean): TrialTurn {
     const { running } = this.#client;
     if (mayBeTried || this.#hasProgressed) {
       running.set(lease, this.#copse.clock.now());
