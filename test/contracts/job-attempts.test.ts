@@ -316,6 +316,76 @@ describe("J6: after crashes", () => {
     expect(await failed()).toEqual([]);
   });
 
+  it("a good job is not blamed for a job that was running before its trial", async () => {
+    const { rig, hub, queue, failed, supervise } = await queueOf(
+      ["good"],
+      { concurrency: 2, attemptsMax: 2 },
+      async ({ data }, process) => {
+        await rig.sleep(12_000);
+        if (data === "bad") process.kill();
+      },
+    );
+    const doomed = rig.start();
+    await hub.advance(1_000);
+    doomed.kill();
+    await queue.put("bad");
+    await supervise(90_000);
+    expect(await queue.size()).toBe(0);
+    expect(await failed()).toMatchObject([{ name: "job-0000000001" }]);
+  });
+
+  it("a trial waits only 20 s for a job that was running before it", async () => {
+    const started: unknown[] = [];
+    const { rig, hub, queue } = await queueOf(
+      ["interrupted"],
+      { concurrency: 2, attemptsMax: 2 },
+      ({ data }) => started.push(data) && never(),
+    );
+    const doomed = rig.start();
+    await hub.advance(1_000);
+    doomed.kill();
+    await queue.put("long");
+    rig.start();
+    await hub.advance(26_000);
+    expect(started).toEqual(["interrupted", "long", "interrupted"]);
+  });
+
+  it("a queue is not paused to wait for another queue's trial that is over a minute old", async () => {
+    const options = { concurrency: 2, attemptsMax: 2, onError: () => {} };
+    const { rig, hub } = await queueOf(["long"], options, never);
+    const other = workQueue(rig.admin, "/app/other");
+    await other.put("interrupted");
+    const doomed = rig.start();
+    workQueue(doomed.copse, "/app/other").work(never, options);
+    await hub.advance(1_000);
+    doomed.kill();
+    const { copse } = rig.start();
+    await hub.advance(66_000);
+    await other.put("new");
+    const started: unknown[] = [];
+    workQueue(copse, "/app/other").work(({ data }) => started.push(data), options);
+    await hub.advance(1_000);
+    expect(started.toSorted()).toEqual(["interrupted", "new"]);
+  });
+
+  it("a job that crashes late fails, although a long job of another queue runs beside it", async () => {
+    const options = { attemptsMax: 2, onError: () => {} };
+    const { rig, queue, failed, supervise } = await queueOf(
+      ["bad"],
+      options,
+      async (_, process) => {
+        workQueue(process.copse, "/app/other").work(never, options);
+        await rig.sleep(70_000);
+        process.kill();
+      },
+    );
+    await workQueue(rig.admin, "/app/other").put("long");
+    await supervise(260_000);
+    expect(await queue.size()).toBe(0);
+    expect(await failed()).toHaveLength(1);
+    expect(await countJobs(rig.admin, "/app/other")).toMatchObject({ failed: 0 });
+  });
+
   it("long jobs outlive one that crashes late", async () => {
     const { rig, failed, queue, supervise } = await queueOf(
       ["good", "bad", "good"],
