@@ -6,6 +6,7 @@ import type { Model, Stage, Worker } from "./stage.ts";
 
 const queues = ["/app/orders", "/app/mails"] as const;
 const [orders, mails] = queues;
+const roundMs = 55_000;
 
 interface KnownJob {
   readonly queue: string;
@@ -40,6 +41,8 @@ export class JobsModel implements Model {
   readonly #attempts = new WeakMap<object, Attempt>();
   /** The end of the last pause that was reported for a trial, by worker and queue. */
   readonly #pausedUntil = new Map<string, number>();
+  /** By queue: when a suspect that is past its last attempt was last seen running. */
+  readonly #finalTrialAt = new Map<string, number>();
   #hasEndedSessions = false;
 
   constructor(stage: Stage) {
@@ -80,16 +83,40 @@ export class JobsModel implements Model {
     return `${this.#stage.workers.indexOf(worker)} ${queue}`;
   }
 
-  #isPaused(worker: Worker, queue: string): boolean {
+  #isInRound(worker: Worker, queue: string): boolean {
     return this.#stage.now < (this.#pausedUntil.get(this.#slotsKey(worker, queue)) ?? 0);
+  }
+
+  /** A round excuses free slots only while its worker has the lease of a suspect. */
+  #isPaused(worker: Worker, queue: string): boolean {
+    const { sessionId } = worker.process.copse;
+    const isOwn = ({ path }: KnownJob) =>
+      this.#tree.find(path.replace("/jobs/", "/leases/"))?.kind.owner === sessionId;
+    return (
+      this.#stage.isCalm &&
+      this.#isInRound(worker, queue) &&
+      [...this.#open].some((one) => one.queue === queue && isOwn(one) && this.#spare(one.path) <= 0)
+    );
+  }
+
+  /** The attempts that a job has left after its latest one, or infinity if it was in no crash. */
+  #spare(path: string): number {
+    const note = this.#tree.find(path.replace("/jobs/", "/job-notes/"))?.value?.json ?? '"{}"';
+    const { crashes = 0, returns = 0 } = JSON.parse(JSON.parse(note));
+    const { attemptsMax = 5 } = this.#stage.program.jobs;
+    if (crashes === 0) return Number.POSITIVE_INFINITY;
+    return attemptsMax + returns - this.#tree.find(path)!.version;
   }
 
   /** An interrupted job may wait behind others, so its trial can come long after the crash. */
   #isNewPause(worker: Worker, queue: string, error: unknown): boolean {
-    const { hasFailed, now } = this.#stage;
+    const { hasFailed, isCalm, now } = this.#stage;
     const isNew =
-      hasFailed && String(error).includes("runs alone") && !this.#isPaused(worker, queue);
-    if (isNew) this.#pausedUntil.set(this.#slotsKey(worker, queue), now + 55_000);
+      hasFailed &&
+      String(error).includes("runs alone") &&
+      (!isCalm || this.#spare((error as { path: string }).path) <= 0) &&
+      !this.#isInRound(worker, queue);
+    if (isNew) this.#pausedUntil.set(this.#slotsKey(worker, queue), now + roundMs);
     return isNew;
   }
 
@@ -223,12 +250,16 @@ export class JobsModel implements Model {
     return known;
   }
 
-  #isIn(folder: "jobs" | "failed", known: KnownJob): boolean {
+  /** A follower may have answered a write that the leader has yet to apply. */
+  get #tree() {
     const { hub } = this.#stage.rig;
-    // A follower may have answered a write that the leader has yet to apply.
-    const tree = hub.members
+    return hub.members
       .map((id) => hub.member(id).tree)
       .reduce((one, other) => (other.zxid > one.zxid ? other : one));
+  }
+
+  #isIn(folder: "jobs" | "failed", known: KnownJob): boolean {
+    const tree = this.#tree;
     const json = `"${this.#all.indexOf(known)}"`;
     if (folder === "jobs") return tree.find(known.path)?.value?.json === json;
     const failed = tree.find(`${known.queue}/failed`)?.children?.after(null) ?? [];
@@ -278,11 +309,11 @@ export class JobsModel implements Model {
     return [...this.#running].some((one) => one.known === known && !one.job.signal.aborted);
   }
 
-  /** J6: past its last attempt, a job waits as for a retry until it can run alone. */
-  #mayAwaitTrial({ path }: KnownJob): boolean {
-    const { hasFailed, isCalm, rig, program } = this.#stage;
-    const { attemptsMax = 5 } = program.jobs;
-    return hasFailed && isCalm && (rig.hub.member().tree.find(path)?.version ?? 0) > attemptsMax;
+  /** J6: beside a final trial, a suspect goes back for the length of a round. */
+  #mayAwaitTrial({ path, queue }: KnownJob): boolean {
+    const seenAt = this.#finalTrialAt.get(queue) ?? Number.NEGATIVE_INFINITY;
+    const { isCalm, now } = this.#stage;
+    return isCalm && now <= seenAt + roundMs && this.#spare(path) <= 1;
   }
 
   check(): void {
@@ -299,6 +330,10 @@ export class JobsModel implements Model {
         if (known.finishes === 0) stage.violate("safe", "a job is lost", known.path);
       } else if (!known.mayFail) stage.violate("quiet", "a good job has failed", known.path);
     }
+    // During a fault, the hub may be down.
+    if (stage.hasFailed && stage.faults.size === 0)
+      for (const { known } of this.#running)
+        if (this.#spare(known.path) < 0) this.#finalTrialAt.set(known.queue, stage.now);
     const { concurrency = 1 } = stage.program.jobs;
     for (const queue of queues) {
       const due = [...this.#open].find(
