@@ -232,6 +232,47 @@ describe("J6: after crashes", () => {
     },
   );
 
+  it.each([
+    [3, 2],
+    [7, 3],
+  ])(
+    "behind %i good jobs of 12 s, a job with two attempts crashes %i times",
+    async (good, times) => {
+      const { rig, queue, failed, supervise } = await queueOf(
+        [...many(good), "bad"],
+        { concurrency: 8, attemptsMax: 2 },
+        async ({ data }, process) => {
+          await rig.sleep(data === "good" ? 12_000 : 100);
+          if (data === "bad") process.kill();
+        },
+      );
+      // This worker is waiting when the session expires, so it gets the jobs one after the other.
+      rig.start();
+      await rig.hub.advance(1_000);
+      await supervise(120_000);
+      expect(await queue.size()).toBe(0);
+      expect(await failed()).toMatchObject([{ name: `job-000000000${good}` }]);
+      expect(rig.processes.filter(({ isAlive }) => !isAlive)).toHaveLength(times);
+    },
+  );
+
+  it("a good job that outlasts the pause is not blamed for a job that starts after it", async () => {
+    const { rig, hub, queue, failed, supervise } = await queueOf(
+      ["good"],
+      { concurrency: 2, attemptsMax: 2 },
+      async ({ data, attempt }, process) => {
+        if (data === "good" && attempt > 1) await rig.sleep(70_000);
+        else process.kill();
+      },
+    );
+    await supervise(12_000);
+    await queue.put("bad");
+    await hub.advance(55_000);
+    await supervise(150_000);
+    expect(await queue.size()).toBe(0);
+    expect(await failed()).toMatchObject([{ name: "job-0000000001" }]);
+  });
+
   it("a good job is not blamed because earlier trials have used up the pause", async () => {
     const { rig, hub, queue, failed, supervise } = await queueOf(
       ["12000", "25000", "25000"],

@@ -59,6 +59,7 @@ export class JobLease {
   #own: { readonly guard: Guard; readonly session: AbortSignal } | null = null;
   #job: ExtendableJob | null = null;
   #released: Promise<void> | undefined;
+  #isolationEnded: Promise<void> | undefined;
   /** The znode that holds the error of this attempt. */
   #storedError: Guard | null = null;
 
@@ -136,12 +137,26 @@ export class JobLease {
   async isolate(): Promise<void> {
     if ((await this.#write({ op: "isolateJob" }, "notes")) !== undefined) return;
     // An older hub keeps no notes. This one exists already if the job has had its trial.
-    const { copse, path, acl } = this.#queue;
-    const note = `${path}/${folderName.jobNotes}/${nameOf(this.job.path)}`;
-    await createOwned(copse, note, JSON.stringify({ alone: this.job.attempt }), {
-      acl,
-      ttl: ownNoteMs,
-    });
+    const { copse, acl } = this.#queue;
+    const note = JSON.stringify({ alone: this.job.attempt });
+    await createOwned(copse, this.#notePath, note, { acl, ttl: ownNoteMs });
+  }
+
+  /** Undoes `isolate`, once. It never rejects, because other jobs wait for it. */
+  endIsolation(): Promise<void> {
+    const { copse } = this.#queue;
+    const { guard, session: signal } = this.#own!;
+    this.#isolationEnded ??= withRetries(copse, signal, async () => {
+      const { data } = await copse.get(this.#notePath, { signal });
+      const rest = JSON.stringify({ ...JSON.parse(data ?? "{}"), alone: undefined });
+      if (rest === "{}") await copse.delete(this.#notePath, { guard, signal });
+      else await copse.set(this.#notePath, rest, { guard, signal });
+    }).catch(ignoreFailure);
+    return this.#isolationEnded;
+  }
+
+  get #notePath(): string {
+    return `${this.#queue.path}/${folderName.jobNotes}/${nameOf(this.job.path)}`;
   }
 
   /** Undefined if the hub lacks the op. */

@@ -1,23 +1,31 @@
 /**
  * Finds out which job crashes its process. A crash interrupts all jobs of the process, so a job
- * that was in one has its last attempt as a *trial*: without the other jobs of its worker, and
- * without another trial in its client. Only a crash in a trial fails a job.
+ * that was in one is a *suspect*, and has its last attempt as a *trial*: without the other jobs of
+ * its worker, and without another trial in its client. Only a crash in a trial fails a job.
  *
- * Invariant: a worker holds its own jobs back for at most `pauseMs`, and reports that once.
- * Pauses begin at least that far apart. The ordinary jobs of other queues never wait.
+ * Invariants:
+ * - A worker holds its jobs back only during a *round* of `roundMs`, which it reports once. The
+ *   ordinary jobs of other queues never wait.
+ * - A trial is withdrawn before a job of its worker starts beside it, unless it is *final*.
+ *   Without that exception, a job that crashes later than a round lasts would never fail.
  */
 import { type Copse, CopseError } from "@copse/client";
 import { onAbort } from "../waiting/joined.ts";
 import type { JobLease } from "./lease.ts";
 
 /** With the hub's tick and a reconnect, the work is back to normal within a minute. */
-export const pauseMs = 55_000;
-/** After this part of the pause, a trial no longer waits for jobs that were running before. */
+export const roundMs = 55_000;
+/** How long a trial waits for jobs that were running before it. */
 const drainMs = 20_000;
 
+interface RunningTrial {
+  readonly lease: JobLease;
+  readonly isFinal: boolean;
+  readonly since: number;
+}
+
 interface ClientTrials {
-  /** The start of each trial that is running. */
-  readonly running: Map<JobLease, number>;
+  running?: RunningTrial | undefined;
   /** Each checks whether its trial may start. */
   readonly waiting: Set<() => void>;
 }
@@ -31,94 +39,96 @@ export class Trials {
   readonly #copse: Copse;
   readonly #warn: (error: CopseError) => void;
   readonly #client: ClientTrials;
-  /** This worker's trials, waiting or running, and its ordinary jobs that are running. */
+  /** This worker's suspects, waiting or running, and its attempts without isolation. */
   readonly #suspects: Set<JobLease> = new Set();
   readonly #ordinary: Set<JobLease> = new Set();
+  #round: { readonly first: JobLease; readonly endsAt: number } | undefined;
   #pause: AbortController | undefined;
-  #pausedAt = Number.NEGATIVE_INFINITY;
-  /** A trial has ended here. So even if the others share theirs and crash, the search goes on. */
-  #hasProgressed = false;
 
   constructor(copse: Copse, warn: (error: CopseError) => void) {
     this.#copse = copse;
     this.#warn = warn;
-    this.#client = byClient.get(copse) ?? { running: new Map(), waiting: new Set() };
+    this.#client = byClient.get(copse) ?? { waiting: new Set() };
     byClient.set(copse, this.#client);
   }
 
   /** Undefined unless ordinary jobs must wait. It aborts when they may go on. */
   readonly pause = (): AbortSignal | undefined => this.#pause?.signal;
 
-  /** True if a pause has ended early. The rest of its time may be too short to protect a trial. */
-  get isSpent(): boolean {
-    const ageMs = this.#copse.clock.now() - this.#pausedAt;
-    return this.#suspects.size === 0 && ageMs < pauseMs;
-  }
-
-  /** Call it when an ordinary job starts. */
-  enter(lease: JobLease): void {
+  /** Call it, and await its result, before an attempt without isolation. */
+  enter(lease: JobLease): Promise<void> | undefined {
     this.#ordinary.add(lease);
+    const { running } = this.#client;
+    if (running === undefined || running.isFinal) return undefined;
+    const isRival = this.#suspects.has(running.lease) || this.#suspects.has(lease);
+    return isRival ? running.lease.endIsolation() : undefined;
   }
 
   /**
-   * Resolves when the job may start, or must go back.
-   * @param mayShare lets it start beside another trial in the end. A crash then decides nothing.
+   * Resolves when the suspect may start, or must go back.
+   * @param isExtra its last attempt has ended in a crash that decided nothing
    */
-  async admit(lease: JobLease, mayShare: boolean, ended: AbortSignal): Promise<TrialTurn> {
+  async admit(lease: JobLease, isExtra: boolean, ended: AbortSignal): Promise<TrialTurn> {
     const { clock } = this.#copse;
     const { running, waiting } = this.#client;
-    // A trial that has outlasted its own pause is not worth another one.
-    const isHopeless = [...running.values()].some((since) => clock.now() - since >= pauseMs);
+    // A trial that has outlasted its own round is not worth another one.
+    const isHopeless = running !== undefined && clock.now() - running.since >= roundMs;
     if (this.#suspects.size === 0 && !isHopeless) this.#beginPause(lease);
     this.#suspects.add(lease);
-    const drainedAt = this.#pausedAt + drainMs;
     const stops: (() => void)[] = [];
     const admission = await new Promise<TrialTurn>((resolve) => {
+      let hasWaited = false;
       const look = (): void => {
-        const isDrained = this.#ordinary.size === 0 || clock.now() >= drainedAt;
-        const isAlone = running.size === 0 && isDrained;
-        const isDecided = isAlone || ended.aborted || this.#pause === undefined;
-        if (!isDecided || !waiting.delete(look)) return;
-        resolve(ended.aborted ? "later" : this.#place(lease, isAlone || mayShare));
+        const turn = ended.aborted ? "later" : this.#turn(hasWaited);
+        if (turn === undefined || !waiting.delete(look)) return;
+        const isFinal = isExtra && lease === this.#round?.first;
+        if (turn === "trial") this.#client.running = { lease, isFinal, since: clock.now() };
+        resolve(turn);
+      };
+      const stopWaiting = (): void => {
+        hasWaited = true;
+        look();
       };
       waiting.add(look);
       stops.push(onAbort(ended, look), onAbort(this.pause(), look));
-      stops.push(clock.after(Math.max(0, drainedAt - clock.now()) + 1, look));
+      stops.push(clock.after(drainMs, stopWaiting));
       look();
     });
     for (const stop of stops) stop();
     return admission;
   }
 
-  #place(lease: JobLease, mayBeTried: boolean): TrialTurn {
-    const { running } = this.#client;
-    if (mayBeTried || this.#hasProgressed) {
-      running.set(lease, this.#copse.clock.now());
-      return "trial";
-    }
-    if ([...running.keys()].some((other) => this.#suspects.has(other))) return "later";
-    // The trial of another queue may be waiting for this very job.
-    this.enter(lease);
-    return "ordinary";
-  }
-
   /** Call it when the attempt of any job has ended. */
   leave(lease: JobLease): void {
     this.#ordinary.delete(lease);
-    if (this.#client.running.delete(lease)) this.#hasProgressed = true;
+    if (this.#client.running?.lease === lease) this.#client.running = undefined;
     if (this.#suspects.delete(lease) && this.#suspects.size === 0) this.#endPause();
     for (const look of this.#client.waiting) look();
   }
 
-  #beginPause({ job: { path } }: JobLease): void {
+  /** Undefined while a suspect must wait. */
+  #turn(hasWaited: boolean): TrialTurn | undefined {
+    const { running } = this.#client;
+    if (this.#pause !== undefined)
+      return running === undefined && (hasWaited || this.#ordinary.size === 0)
+        ? "trial"
+        : undefined;
+    // The trial of another queue may be waiting for this very job.
+    return running?.isFinal && this.#suspects.has(running.lease) ? "later" : "ordinary";
+  }
+
+  #beginPause(lease: JobLease): void {
     const { clock } = this.#copse;
+    const now = clock.now();
+    if (this.#round === undefined || now >= this.#round.endsAt) {
+      this.#round = { first: lease, endsAt: now + roundMs };
+      const why =
+        "a process has crashed with this job, so its last attempt runs alone: the other jobs of this worker wait for up to a minute";
+      this.#warn(new CopseError("THROTTLED", why, { path: lease.job.path }));
+    }
     this.#pause = new AbortController();
-    this.#pausedAt = clock.now();
-    const cancel = clock.after(pauseMs, () => this.#endPause());
+    const cancel = clock.after(this.#round.endsAt - now, () => this.#endPause());
     onAbort(this.#pause.signal, cancel);
-    const why =
-      "a process has crashed with this job, so its last attempt runs alone: the other jobs of this worker wait for up to a minute";
-    this.#warn(new CopseError("THROTTLED", why, { path }));
   }
 
   #endPause(): void {

@@ -14,7 +14,7 @@ import { type AttemptTerms, JobAttempt } from "./attempt.ts";
 import type { ExtendableJob, Job } from "./lease.ts";
 import type { QueueContext } from "./queue-znodes.ts";
 import type { Taker } from "./taker.ts";
-import { pauseMs, Trials } from "./trials.ts";
+import { roundMs, Trials } from "./trials.ts";
 
 export interface WorkOptions {
   /** Jobs at the same time. Default 1. */
@@ -124,15 +124,11 @@ export class WorkLoops implements QueueWorker {
     const isSuspect =
       crashes > 0 && count >= attemptsMax && alone < attemptsMax && attemptsMax >= 2;
     try {
-      // A crash beside other jobs decides nothing, so a trial can be put off by one attempt.
-      if (isSuspect && !this.#trials.isSpent) await this.#onTrial(attempt);
-      else if (!isSuspect && count > attemptsMax) attempt.giveUp();
+      if (isSuspect) await this.#onTrial(attempt);
+      else if (count > attemptsMax) attempt.giveUp();
       // It was on its way when the pause began, and another worker may be free.
       else if (this.#trials.pause() !== undefined) attempt.giveBack();
-      else {
-        this.#trials.enter(lease);
-        await this.#start(attempt);
-      }
+      else await this.#startBesideOthers(attempt);
     } finally {
       this.#trials.leave(lease);
     }
@@ -141,19 +137,24 @@ export class WorkLoops implements QueueWorker {
   async #onTrial(attempt: JobAttempt): Promise<void> {
     const { lease, count } = attempt;
     const { attemptsMax, stopping } = this.#terms;
-    // Past its last attempt, a job runs only if a crash would decide its case.
     const isExtra = count > attemptsMax;
     const admission = await whileNone([stopping, lease.tenure.signal], (ended) =>
-      this.#trials.admit(lease, !isExtra, ended),
+      this.#trials.admit(lease, isExtra, ended),
     );
-    if (admission === "ordinary") return this.#start(attempt);
-    if (admission === "later") return attempt.giveBack(stopping.aborted ? 0 : pauseMs);
+    if (admission === "ordinary") return this.#startBesideOthers(attempt);
+    if (admission === "later") return attempt.giveBack(stopping.aborted ? 0 : roundMs);
     const isIsolated = await lease.isolate().then(
       () => true,
       () => false,
     );
+    // If no crash can decide its case, it would be repeated for ever.
     if (isExtra && !isIsolated && !lease.tenure.isOver) attempt.giveUp();
     else await this.#start(attempt);
+  }
+
+  #startBesideOthers(attempt: JobAttempt): Promise<void> {
+    const start = (): Promise<void> => this.#start(attempt);
+    return this.#trials.enter(attempt.lease)?.then(start) ?? start();
   }
 
   async #start(attempt: JobAttempt): Promise<void> {
