@@ -159,10 +159,13 @@ it("counts a semaphore's holders apart from the waiters that gave up", async () 
   const [held] = await Promise.all([take(), take()]);
   await expect(take(1_000)).rejects.toMatchObject({ code: "TIMEOUT" });
   const { page } = await openPage(browser, `${hub.page}/#/locks`);
-  await page.getByText("and 1 more · 1 gave up").waitFor();
+  await page.getByText(/^[^·]+ and 1 more · for [^·]+ · 1 gave up$/).waitFor();
   const waiting = take();
   const turns = page.locator("tr.lock", { hasText: "/pool/queue" });
   await expect.poll(() => turns.locator(".waiting").textContent(), { timeout: 15_000 }).toBe("1");
+  await page.goto(`${hub.page}/#/n/pool/queue`);
+  const place = page.locator("copse-queue tbody tr");
+  expect(await place.textContent()).toContain("waits");
   await held.close();
   await waiting;
 });

@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { pipeline } from "node:stream";
 import { type Copse, connect } from "@copse/client";
 import { lock } from "@copse/recipes/lock";
+import { semaphore } from "@copse/recipes/semaphore";
 import { workQueue } from "@copse/recipes/work-queue";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
@@ -51,6 +52,19 @@ it("locks shows the holder's process and data, and lock --wait 0 tries once", as
     expect.stringContaining("is held"),
     0,
   ]);
+});
+
+it("locks tells a semaphore's first waiter from the holder of a lock named queue", async () => {
+  const held = await semaphore(client, "/pool", { permits: 1 });
+  const waiting = semaphore(client, "/pool", { permits: 1 });
+  await Promise.all([lock(client, "/rental/queue"), lock(client, "/rental/leases")]);
+  await until(async () => (await client.exists("/pool/queue"))?.numChildren === 1);
+  const [all, turns] = await Promise.all([run("locks"), run("locks", "/pool/queue")]);
+  expect(turns.out).toMatch(/\/pool\/queue +lock-\d+ +waits /);
+  expect(all.out).toMatch(/\/pool\/leases +lease-\d+ +holds /);
+  expect(all.out).toMatch(/\/rental\/queue +lock-\d+ +holds /);
+  await held.close();
+  await (await waiting).close();
 });
 
 it("locks --prune lists the folders that older clients left, and removes them only with --yes", async () => {

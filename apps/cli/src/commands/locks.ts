@@ -1,6 +1,7 @@
 /** locks and unlock: who holds and who waits, and breaking a lock. */
 import { type Copse, CopseError, type ShownQueue } from "@copse/client";
 import { joinPath, standingOf } from "@copse/client/path";
+import { leasesAwaitedBy } from "@copse/recipes/internal";
 import { inBatches } from "../in-batches.ts";
 import { print, printTable, type SharedFlags, withClient } from "../terminal.ts";
 
@@ -15,12 +16,15 @@ export async function listLocks(path: string, shared: SharedFlags): Promise<void
       all.filter((one) => one.path === path || one.path.startsWith(below)),
     );
     if (shared.output === "json") return print(JSON.stringify(queues));
-    const rows = queues.flatMap(({ path: at, places }) => {
+    const semaphores = all.filter(({ places }) => places[0]?.name.startsWith("lease-"));
+    const rows = queues.flatMap((queue) => {
+      const { path: at, places } = queue;
+      const awaitsPermit = leasesAwaitedBy(queue, semaphores) !== undefined;
       const names = places.map(({ name }) => name);
       return places.map(({ name, session, client, czxid, ctime, data }, place) => [
         at,
         name,
-        standingOf(names, place),
+        awaitsPermit ? "waits" : standingOf(names, place),
         String(czxid),
         client ?? "–",
         session,

@@ -1,6 +1,7 @@
 /** The queues of locks and elections. */
 import type { Copse, ShownQueue } from "@copse/client";
-import { joinPath, standingOf } from "@copse/client/path";
+import { joinPath, nameOf, parentOf, standingOf } from "@copse/client/path";
+import { folderName } from "@copse/protocol/layouts";
 import { leasesAwaitedBy } from "@copse/recipes/internal";
 import { hubTime } from "../parts/wording.ts";
 import { before } from "./child-rows.ts";
@@ -55,7 +56,10 @@ export async function findQueue(
 
 export async function queueAt(copse: Copse, path: string): Promise<QueueRow | null> {
   const [queue] = (await copse.queues({ after: before(path), limit: 1 })).queues;
-  return queue?.path === path && queue.places.length > 0 ? queueOf(queue) : null;
+  if (queue?.path !== path || queue.places.length === 0) return null;
+  if (nameOf(path) !== folderName.turns) return queueOf(queue);
+  const leases = await queueAt(copse, joinPath(parentOf(path), folderName.leases));
+  return queueOf(queue, leases?.places[0]?.name.startsWith("lease-") ? [leases] : []);
 }
 
 /** Clients describe themselves in the data of their places. */

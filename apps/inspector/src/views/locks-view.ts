@@ -184,11 +184,12 @@ export class LocksView extends PageElement {
 
 function holderOf({ places, holders, heldSince, gaveUp }: QueueRow, data: string): string {
   if (holders === 0) return "Waiting for a permit";
-  const parts = [clientOf(places[0]!)];
+  const others = holders > 1 ? ` and ${numberOf(holders - 1)} more` : "";
+  const parts = [clientOf(places[0]!) + others];
   if (data !== "") parts.push(data);
   if (heldSince !== undefined) parts.push(`for ${spanOf(hubTime() - heldSince)}`);
-  const held = parts.join(" · ") + (holders > 1 ? ` and ${numberOf(holders - 1)} more` : "");
-  return gaveUp === undefined ? held : `${held} · ${numberOf(gaveUp.count)} gave up`;
+  if (gaveUp !== undefined) parts.push(`${numberOf(gaveUp.count)} gave up`);
+  return parts.join(" · ");
 }
 
 customElements.define("copse-locks", LocksView);
