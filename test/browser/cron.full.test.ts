@@ -37,7 +37,10 @@ it("a cron job floods neither Overview nor Changes, and shows its runs", async (
     await edit.getByText("currency: EUR → USD").waitFor();
     await edit.getByText(/^root · \d+ s ago/).waitFor();
     await edit.getByRole("button", { name: "Undo" }).waitFor();
-    expect(await changes.filter({ hasText: /\/cron|\/locks|revenue|acme/ }).count()).toBe(0);
+    const reports = changes.filter({ hasText: "revenue" });
+    await reports.getByRole("link", { name: "similar changes" }).waitFor();
+    expect(await reports.count()).toBe(1);
+    expect(await changes.filter({ hasText: /\/cron|\/locks|acme/ }).count()).toBe(0);
     expect(await complaintsOf(page)).toEqual([]);
   }
   await page.getByRole("link", { name: "Everything" }).click();

@@ -84,7 +84,7 @@ it("doesn't pass the confirmation to break a lock on to its next holder", async 
 });
 
 it("groups errors that differ in a number, and keeps jobs out of the changes", async () => {
-  await create("/config/accounts/0000004711", "closed");
+  await create("/config/accounts/0000000001", "closed");
   await create("/config/accounts/123456789012", "closed");
   const queue = workQueue(copse, "/jobs/orders");
   await Promise.all(
@@ -112,7 +112,26 @@ it("groups errors that differ in a number, and keeps jobs out of the changes", a
     .first()
     .getByRole("link", { name: "/config/accounts/123456789012" })
     .waitFor();
-  await changes.getByRole("link", { name: "/config/accounts/0000004711" }).waitFor();
+  await changes.getByRole("link", { name: "/config/accounts/0000000001" }).waitFor();
+});
+
+it("folds sequential znodes into one row, which links to each of them", async () => {
+  await create("/title", "0");
+  for (let at = 1; at <= 6; at++) {
+    await copse.create("/reports/r-", "ok", { sequential: true, parents: true });
+    await copse.set("/title", String(at));
+  }
+  await open("changes");
+  const rows = page.locator("copse-change");
+  await rows.getByRole("link", { name: "/reports/r-0000000005" }).waitFor();
+  expect(await rows.filter({ hasText: "/reports" }).count()).toBe(1);
+  expect(await rows.filter({ hasText: "/title" }).count()).toBe(5);
+  const similar = page.getByRole("link", { name: "5 similar changes" });
+  await similar.click();
+  await rows.getByRole("link", { name: "/reports/r-0000000000" }).waitFor();
+  expect(await rows.count()).toBe(6);
+  await page.getByRole("link", { name: "All paths" }).click();
+  await similar.waitFor();
 });
 
 it("tells long numbers, and numbers and strings, apart in the table of children", async () => {

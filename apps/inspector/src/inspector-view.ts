@@ -175,7 +175,7 @@ export class InspectorView extends PageElement {
       case "search":
         return html`<copse-search .text=${text}></copse-search>`;
       case "changes":
-        return html`<copse-changes .showsAll=${showsAll}></copse-changes>`;
+        return html`<copse-changes .showsAll=${showsAll} .pathPrefix=${text}></copse-changes>`;
       case "sessions":
         return html`<copse-sessions .wanted=${session}></copse-sessions>`;
       case "locks":

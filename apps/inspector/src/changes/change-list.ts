@@ -4,17 +4,9 @@ import { css, html, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import { PageElement, reactive } from "../parts/page-element.ts";
 import "./change-row.ts";
-import type { ChangeEntry } from "./entries.ts";
+import type { ListedChange } from "./entries.ts";
 import { planRestore, planUndo, type Reversal } from "./reversals.ts";
 import "./undo-dialog.ts";
-
-export interface ListedChange {
-  readonly entry: ChangeEntry;
-  /** It and the earlier changes of its path that are not listed. */
-  readonly count: number;
-  /** The other changes of its burst. */
-  readonly similar?: number;
-}
 
 export class ChangeList extends PageElement {
   static override properties = reactive("changes", "versions", "label");

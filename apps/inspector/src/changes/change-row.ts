@@ -5,7 +5,7 @@
 
 import type { HistoryChange } from "@copse/client/history";
 import { html, nothing, type TemplateResult } from "lit";
-import { viewHash, znodeHash } from "../model/route.ts";
+import { changesHash, viewHash, znodeHash } from "../model/route.ts";
 import { icon } from "../parts/icons.ts";
 import { isCronState, parsed } from "../parts/kinds.ts";
 import { znodeLink } from "../parts/names.ts";
@@ -14,6 +14,7 @@ import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { avatar } from "../parts/people.ts";
 import { ageOf, countOf, numberOf, timeOf } from "../parts/wording.ts";
 import { summaryOf, wordStyles } from "../values/difference-view.ts";
+import { burstPrefixOf } from "./bursts.ts";
 import { changeStyles } from "./change-styles.ts";
 import { type ChangeEntry, mainPartsOf } from "./entries.ts";
 import { aclOf, textOf, withData } from "./past-data.ts";
@@ -87,7 +88,7 @@ export class ChangeRow extends PageElement {
                   class="summary">${this.loaded?.[at]?.summary ?? kindWords[kind] ?? "Changed"}</span></p>`,
           )}
           ${parts.length > namedMax ? html`<p>and ${numberOf(parts.length - namedMax)} more</p>` : nothing}
-          ${this.similar === 0 ? nothing : html`<p>and <a href=${viewHash("changes")}>${this.similar > countedMax ? `over ${countedMax}` : this.similar} similar changes</a></p>`}
+          ${this.similar === 0 ? nothing : html`<p>and <a href=${changesHash(burstPrefixOf(entry))}>${this.similar > countedMax ? `over ${countedMax}` : this.similar} similar changes</a></p>`}
           ${why === "" ? nothing : html`<p class="why">“${why}”</p>`}
         </div>
         <div class="buttons">

@@ -24,6 +24,14 @@ export interface ChangeEntry {
   readonly kept: readonly HistoryChange[];
 }
 
+export interface ListedChange {
+  readonly entry: ChangeEntry;
+  /** It and the earlier changes of its path that are not listed. */
+  readonly count: number;
+  /** The other changes of its burst. */
+  readonly similar?: number;
+}
+
 /** @param changes newest first */
 export function entriesOfHistory(changes: readonly HistoryChange[]): readonly ChangeEntry[] {
   return byTxn(changes).map((kept) => {

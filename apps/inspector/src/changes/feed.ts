@@ -3,19 +3,23 @@
  * znodes without one.
  *
  * The hub does not know what is configuration. This leaves out what programs write as they work:
- * znodes that end by themselves, jobs, folders, new sequential znodes, and the state of cron jobs.
- * Except for jobs, a change that has a reason or was made in this page is always shown.
+ * znodes that end by themselves, jobs, folders, and the state of cron jobs. Except for jobs, a
+ * change that has a reason or was made in this page is always shown.
  */
 
 import { isCopseError, type Stat } from "@copse/client";
 import { type HistoryChange, history } from "@copse/client/history";
-import { parentOf } from "@copse/client/path";
 import type { Model } from "../model/model.ts";
 import { isCronState, isJobPath, parsed } from "../parts/kinds.ts";
 import { noteHubTime } from "../parts/wording.ts";
 import { burstsLast } from "./bursts.ts";
-import type { ListedChange } from "./change-list.ts";
-import { type ChangeEntry, entriesOfHistory, entriesOfLog, mainPartsOf } from "./entries.ts";
+import {
+  type ChangeEntry,
+  entriesOfHistory,
+  entriesOfLog,
+  type ListedChange,
+  mainPartsOf,
+} from "./entries.ts";
 
 /** Changes that are read from the history at once, and that are kept. */
 const readMax = 5_000;
@@ -35,8 +39,8 @@ export class ChangeFeed {
   #kept: readonly ChangeEntry[] = [];
   /** By the top of a history: the newest zxid that was read. */
   readonly #readUntil: Map<string, number> = new Map();
-  /** `unedited` is a folder or a sequential znode. It is examined again when its data changes. */
-  readonly #kinds: Map<string, "routine" | "unedited" | "value"> = new Map();
+  /** A folder has no data. It is examined again when it gets some. */
+  readonly #kinds: Map<string, "routine" | "folder" | "value"> = new Map();
   #looking: Promise<readonly ChangeEntry[]> | null = null;
 
   /** Views share it, so the history is read once. */
@@ -128,7 +132,10 @@ export class ChangeFeed {
     // If the next request fails, the fresh changes are not read again.
     this.#kept = all.filter(({ kept }) => kept.length > 0);
     await this.#examine(all);
-    this.#kept = this.#kept.filter((entry) => this.#isOfProgram(entry) !== true).slice(0, keptMax);
+    const wanted = this.#kept.filter((entry) => this.#isOfProgram(entry) !== true);
+    // A long series must not push out the single changes before it.
+    const older = burstsLast(wanted.slice(readMax));
+    this.#kept = [...wanted.slice(0, readMax), ...older].slice(0, keptMax);
     return all.filter((entry) => this.#isOfProgram(entry) === false);
   }
 
@@ -143,7 +150,7 @@ export class ChangeFeed {
 
   #isRoutine({ path, kind }: ChangeEntry["parts"][number]): boolean | undefined {
     const known = isJobPath(path) ? "routine" : this.#kinds.get(path);
-    if (known === "unedited") return kind === "changed" ? undefined : kind !== "acl";
+    if (known === "folder") return kind === "changed" ? undefined : kind !== "acl";
     return known && known === "routine";
   }
 
@@ -169,7 +176,6 @@ export class ChangeFeed {
         .filter(({ by }) => by.person !== "")
         .flatMap(({ parts }) => parts.map(({ path }) => path)),
     );
-    const counted = await this.#countedAmong(paths);
     const written = new Set(parts.filter(({ kind }) => kind === "changed").map(({ path }) => path));
     for (const [at, path] of paths.entries()) {
       const stat = stats[at] ?? null;
@@ -177,24 +183,9 @@ export class ChangeFeed {
         stat === null
           ? !persistent.has(path)
           : endsByItself(stat) || isCronState(parsed(values.get(path) ?? null));
-      const isUnedited = (stat?.dataLength === 0 || counted.has(path)) && !written.has(path);
-      this.#kinds.set(path, isRoutine ? "routine" : isUnedited ? "unedited" : "value");
+      const isFolder = stat?.dataLength === 0 && !written.has(path);
+      this.#kinds.set(path, isRoutine ? "routine" : isFolder ? "folder" : "value");
     }
-  }
-
-  /** The names with a number that their parent's counter has reached, unlike an account's id. */
-  async #countedAmong(paths: readonly string[]): Promise<ReadonlySet<string>> {
-    const numbered = paths.filter((path) => /\D\d{10}$/.test(path));
-    const counters = new Map<string, number>();
-    await Promise.all(
-      [...new Set(numbered.map(parentOf))].map(async (parent) => {
-        const stat = await this.#model.copse.exists(parent).catch(() => null);
-        counters.set(parent, stat?.cversion ?? 0);
-      }),
-    );
-    return new Set(
-      numbered.filter((path) => Number(path.slice(-10)) < counters.get(parentOf(path))!),
-    );
   }
 }
 

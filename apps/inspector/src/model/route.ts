@@ -63,6 +63,10 @@ export function searchHash(text: string): string {
   return `#/search?${new URLSearchParams({ text })}`;
 }
 
+export function changesHash(prefix: string): string {
+  return `#/changes?${new URLSearchParams({ text: prefix })}`;
+}
+
 function pathOf(place: string): string {
   if (!place.startsWith("n/")) return "/";
   try {

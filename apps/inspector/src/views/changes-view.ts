@@ -1,5 +1,6 @@
 /** The changes of configuration, with their differences and undo. The rest is one click away. */
 import { css, html, nothing, type TemplateResult } from "lit";
+import { createsOrDeletes, withBurstsFolded } from "../changes/bursts.ts";
 import "../changes/change-list.ts";
 import type { ChangeEntry } from "../changes/entries.ts";
 import { ChangeFeed, folded, withoutChanges } from "../changes/feed.ts";
@@ -16,7 +17,7 @@ const foundMax = 500;
 type Searched = Awaited<ReturnType<ChangeFeed["search"]>>;
 
 export class ChangesView extends PageElement {
-  static override properties = reactive("showsAll", "text", "searched", "rows");
+  static override properties = reactive("showsAll", "pathPrefix", "text", "searched", "rows");
   static override styles = css`
     input {
       flex: 0 1 22rem;
@@ -29,6 +30,8 @@ export class ChangesView extends PageElement {
   `;
 
   showsAll = false;
+  /** Set by the link of a folded burst. */
+  pathPrefix = "";
   /** Lowercase. */
   text = "";
   /** Null if there was no search for this text. */
@@ -63,18 +66,28 @@ export class ChangesView extends PageElement {
   }
 
   #list(entries: readonly ChangeEntry[]): TemplateResult {
-    const { text, searched, rows } = this;
+    const { text, searched, rows, pathPrefix } = this;
     const isWanted = ({ parts, why, by }: ChangeEntry): boolean =>
       [why, by.person, by.details, ...parts.map(({ path }) => path)].some((word) =>
         word.toLowerCase().includes(text),
       );
     const wanted =
       searched === null || searched === "searching" ? entries.filter(isWanted) : searched.found;
-    const listed = folded(wanted, text === "" ? eachMax : Number.POSITIVE_INFINITY);
+    const isFiltered = text !== "" || pathPrefix !== "";
+    const listed = isFiltered
+      ? wanted
+          .filter(({ parts }) => parts.some(({ path }) => path.startsWith(pathPrefix)))
+          .map((entry) => ({ entry, count: 1 }))
+      : withBurstsFolded(folded(wanted, eachMax), createsOrDeletes);
     return html`${this.feedbackNotice}
       ${
+        pathPrefix === ""
+          ? nothing
+          : html`<p>Paths that begin with <code>${pathPrefix}</code> · <a href=${viewHash("changes")}>All paths</a></p>`
+      }
+      ${
         listed.length === 0
-          ? html`<p class="empty">${text === "" ? withoutChanges(this.model) : "No change fits the filter."}</p>`
+          ? html`<p class="empty">${isFiltered ? "No change fits the filter." : withoutChanges(this.model)}</p>`
           : html`<copse-change-list .label=${"Changes of configuration"}
             .changes=${listed.slice(0, rows)}
             @reverted=${() => this.#poll.hurry()}></copse-change-list>`
