@@ -256,6 +256,21 @@ describe("J6: after crashes", () => {
     },
   );
 
+  it("long jobs past their last attempt wait for only one of them", async () => {
+    const { rig, hub, queue } = await queueOf(many(6), { concurrency: 8, attemptsMax: 2 }, () =>
+      rig.sleep(100_000),
+    );
+    for (const _ of [1, 2]) {
+      const doomed = rig.start();
+      await hub.advance(1_000);
+      doomed.kill();
+      await hub.advance(6_000);
+    }
+    rig.start();
+    await hub.advance(280_000);
+    expect(await queue.size()).toBe(0);
+  });
+
   it("a good job that outlasts the pause is not blamed for a job that starts after it", async () => {
     const { rig, hub, queue, failed, supervise } = await queueOf(
       ["good"],

@@ -42,7 +42,9 @@ export class Trials {
   /** This worker's suspects, waiting or running, and its attempts without isolation. */
   readonly #suspects: Set<JobLease> = new Set();
   readonly #ordinary: Set<JobLease> = new Set();
-  #round: { readonly first: JobLease; readonly endsAt: number } | undefined;
+  #roundEndsAt = Number.NEGATIVE_INFINITY;
+  /** One final trial for each crash ends the search. More would make good jobs wait in line. */
+  #hasTried = false;
   #pause: AbortController | undefined;
 
   constructor(copse: Copse, warn: (error: CopseError) => void) {
@@ -81,8 +83,10 @@ export class Trials {
       const look = (): void => {
         const turn = ended.aborted ? "later" : this.#turn(hasWaited);
         if (turn === undefined || !waiting.delete(look)) return;
-        const isFinal = isExtra && lease === this.#round?.first;
-        if (turn === "trial") this.#client.running = { lease, isFinal, since: clock.now() };
+        if (turn === "trial") {
+          this.#client.running = { lease, isFinal: isExtra && !this.#hasTried, since: clock.now() };
+          this.#hasTried = true;
+        }
         resolve(turn);
       };
       const stopWaiting = (): void => {
@@ -120,14 +124,14 @@ export class Trials {
   #beginPause(lease: JobLease): void {
     const { clock } = this.#copse;
     const now = clock.now();
-    if (this.#round === undefined || now >= this.#round.endsAt) {
-      this.#round = { first: lease, endsAt: now + roundMs };
+    if (now >= this.#roundEndsAt) {
+      this.#roundEndsAt = now + roundMs;
       const why =
         "a process has crashed with this job, so its last attempt runs alone: the other jobs of this worker wait for up to a minute";
       this.#warn(new CopseError("THROTTLED", why, { path: lease.job.path }));
     }
     this.#pause = new AbortController();
-    const cancel = clock.after(this.#round.endsAt - now, () => this.#endPause());
+    const cancel = clock.after(this.#roundEndsAt - now, () => this.#endPause());
     onAbort(this.#pause.signal, cancel);
   }
 
