@@ -85,6 +85,14 @@ describe("locks", () => {
     expect(await problems()).toEqual(["/pool/leases: 2 clients waiting for a, for 2 min"]);
   });
 
+  it("does not take two locks with the names of its folders for a semaphore", async () => {
+    const { hub, a, b, problems } = await start();
+    await lock(a, "/locks/leases");
+    await lock(b, "/locks/queue");
+    await hub.advance(65_000);
+    expect(await problems()).toEqual([]);
+  });
+
   it("[I3] names the holder of a semaphore whose waiters give up, once", async () => {
     const { hub, a, b, problems } = await start();
     const take = (one: Copse, waitMs?: number) => semaphore(one, "/pool", { permits: 2, waitMs });

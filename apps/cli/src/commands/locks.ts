@@ -16,10 +16,9 @@ export async function listLocks(path: string, shared: SharedFlags): Promise<void
       all.filter((one) => one.path === path || one.path.startsWith(below)),
     );
     if (shared.output === "json") return print(JSON.stringify(queues));
-    const semaphores = all.filter(({ places }) => places[0]?.name.startsWith("lease-"));
     const rows = queues.flatMap((queue) => {
       const { path: at, places } = queue;
-      const awaitsPermit = leasesAwaitedBy(queue, semaphores) !== undefined;
+      const awaitsPermit = leasesAwaitedBy(queue, all) !== undefined;
       const names = places.map(({ name }) => name);
       return places.map(({ name, session, client, czxid, ctime, data }, place) => [
         at,

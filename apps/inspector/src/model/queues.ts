@@ -59,7 +59,7 @@ export async function queueAt(copse: Copse, path: string): Promise<QueueRow | nu
   if (queue?.path !== path || queue.places.length === 0) return null;
   if (nameOf(path) !== folderName.turns) return queueOf(queue);
   const leases = await queueAt(copse, joinPath(parentOf(path), folderName.leases));
-  return queueOf(queue, leases?.places[0]?.name.startsWith("lease-") ? [leases] : []);
+  return queueOf(queue, leases === null ? [] : [leases]);
 }
 
 /** Clients describe themselves in the data of their places. */

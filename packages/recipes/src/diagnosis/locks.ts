@@ -63,7 +63,7 @@ export function leasesAwaitedBy(
 ): ShownQueue | undefined {
   if (nameOf(path) !== folderName.turns) return undefined;
   const leases = joinPath(parentOf(path), folderName.leases);
-  return queues.find((one) => one.path === leases && one.places.length > 0);
+  return queues.find((one) => one.path === leases && one.places[0]?.name.startsWith("lease-"));
 }
 
 function examinedSemaphore(
