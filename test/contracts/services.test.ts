@@ -106,6 +106,16 @@ describe("D3: an address that fails", () => {
     expect(await served({ zone: "a" })).toEqual(["a1"]);
   });
 
+  it("serves at once when it is back, if the others refuse connections", async () => {
+    const { faults, served } = await fleet(["a1", "a2", "a3"]);
+    for (const back of ["a1", "a2", "a3"]) {
+      Object.assign(faults, { a1: refuse, a2: refuse, a3: refuse });
+      expect(await served()).toEqual(["none"]);
+      delete faults[back];
+      expect(await served()).toEqual([back]);
+    }
+  });
+
   it("is used if all rest, with few retries", async () => {
     const { faults, served, tries } = await fleet(["a1", "a2", "a3"]);
     Object.assign(faults, { a1: fail, a2: fail, a3: fail });

@@ -19,6 +19,8 @@ export interface TargetWish {
   readonly needsHttp: boolean;
   /** False for a request that a failed probe would lose. */
   readonly isRepeatable: boolean;
+  /** False while every try was refused, which is no load for the service. */
+  readonly wasSent: boolean;
 }
 
 type TargetPool = WeightedPool<ServiceTarget>;
@@ -127,11 +129,12 @@ export class AddressBook {
       this.#draw(listed, zone, isBetter) ??
       this.#draw(this.#fallbacks, zone, isSound) ??
       this.#draw([...listed, ...this.#fallbacks], zone, isAwake);
-    if (free !== undefined || this.#savedRetries < 1) return free;
+    const cost = wish.wasSent ? 1 : 0;
+    if (free !== undefined || this.#savedRetries < cost) return free;
     const resting =
       this.#draw(listed, undefined, isAnswering) ??
       this.#draw([...listed, ...this.#fallbacks], undefined, fits);
-    if (resting !== undefined) this.#savedRetries--;
+    if (resting !== undefined) this.#savedRetries -= cost;
     return resting;
   }
 

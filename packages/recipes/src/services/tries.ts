@@ -59,7 +59,8 @@ export async function withTries<T>(
   if (directory.isClosed) throw new CopseError("CLOSED", "the discovery was closed", { path });
   const tried: ServiceTarget[] = [];
   const errors: unknown[] = [];
-  const wish = { zone, tried, needsHttp: plan.needsHttp, isRepeatable: plan.isRepeatable };
+  const { needsHttp, isRepeatable } = plan;
+  const wish = { zone, tried, needsHttp, isRepeatable, wasSent: false };
   while (tried.length < triesMax) {
     signal?.throwIfAborted();
     const now = clock.now();
@@ -78,6 +79,7 @@ export async function withTries<T>(
       const error = end.kind === "threw" ? end.error : lateness(tryMs);
       const isRefused = causesOf(error).some(({ code }) => refusedCodes.includes(code));
       if (isRefused) book.refused(target);
+      else wish.wasSent = true;
       const verdict = plan.judge(error);
       if (isRefused || end.kind === "abandoned") outcome = "silent";
       else if (verdict !== "rethrow") outcome = plan.isAnswer(error) ? "failed" : "silent";
