@@ -4,8 +4,8 @@
  * its worker, and without another trial in its client. Only a crash in a trial fails a job.
  *
  * Invariants:
- * - A worker holds its jobs back only during a *round* of `roundMs`, which it reports once. The
- *   ordinary jobs of other queues never wait.
+ * - A worker holds its ordinary jobs back only during a *round* of `roundMs`, which it reports
+ *   once. Those of other queues never wait. Its suspects also wait for the end of a final trial.
  * - A trial is withdrawn before a job of its worker starts beside it, unless it is *final*.
  *   Without that exception, a job that crashes later than a round lasts would never fail.
  */
