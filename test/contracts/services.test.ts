@@ -106,14 +106,43 @@ describe("D3: an address that fails", () => {
     expect(await served({ zone: "a" })).toEqual(["a1"]);
   });
 
-  it("serves at once when it is back, if the others refuse connections", async () => {
-    const { faults, served } = await fleet(["a1", "a2", "a3"]);
-    for (const back of ["a1", "a2", "a3"]) {
-      Object.assign(faults, { a1: refuse, a2: refuse, a3: refuse });
-      expect(await served()).toEqual(["none"]);
-      delete faults[back];
-      expect(await served()).toEqual([back]);
-    }
+  it.each([refuse, fail])("gets ten saved retries, then one for five calls (%#)", async (fault) => {
+    const { faults, served, tries } = await fleet(["a1", "a2", "a3"]);
+    const retriesOfHundredCalls = async () => {
+      tries.length = 0;
+      await served();
+      return tries.length - 100;
+    };
+    expect(await retriesOfHundredCalls()).toBe(0);
+    Object.assign(faults, { a1: fault, a2: fault, a3: fault });
+    // The first call finds no address ejected, so its two retries are free.
+    expect(await retriesOfHundredCalls()).toBe(31);
+    expect(await retriesOfHundredCalls()).toBe(20);
+  });
+
+  it("does not get every call while it hangs and the others refuse connections", async () => {
+    const { hub, call, faults, tries } = await fleet(["a1", "a2", "a3"]);
+    Object.assign(faults, { a1: refuse, a2: refuse, a3: never });
+    for (let count = 0; count < 300; count++) await hub.until(call({ tryMs: 10 }).catch(onError));
+    expect(tries.filter((url) => url === "a3").length).toBeLessThan(200);
+  });
+
+  it("is probed after a refused connection, also when no retries are left", async () => {
+    const { hub, call, faults, served } = await fleet(["a1", "a2", "b1"]);
+    Object.assign(faults, { a1: refuse, a2: refuse, b1: refuse });
+    expect(await served()).toEqual(["none"]);
+    delete faults["b1"];
+    await hub.advance(5_000);
+    expect(await call({ zone: "a" })).toBe("b1");
+  });
+
+  it("gets no retry while it refuses connections and another ejected address answers", async () => {
+    const { faults, served, tries } = await fleet(["a1", "a2", "a3"]);
+    Object.assign(faults, { a1: fail, a2: fail, a3: refuse });
+    await served();
+    tries.length = 0;
+    await served({ triesMax: 2 });
+    expect(new Set(tries)).toEqual(new Set(["a1", "a2"]));
   });
 
   it("is used if all rest, with few retries", async () => {

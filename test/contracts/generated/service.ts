@@ -3,6 +3,9 @@ import { never } from "../under-failure/rig.ts";
 import type { Program } from "./program.ts";
 import type { Model, Stage, Worker } from "./stage.ts";
 
+const tryMs = 100;
+const ejectionMsMax = 5_000;
+
 export function serviceModel(
   stage: Stage,
   { addresses, triesMax, keepMs }: NonNullable<Program["service"]>,
@@ -15,8 +18,15 @@ export function serviceModel(
     stage.faults.has("an address is silent") && url === urls.get(stage.serving[0]!);
   const listens = (url: string) =>
     [...urls].some(([{ process }, own]) => own === url && process.isAlive);
+  /** A caller can't know that a silent address is back, so D3 lets it wait for the probe. */
+  const ejectedUntil = new Map<string, number>();
+  const isEjected = (url: string) => stage.now < (ejectedUntil.get(url) ?? 0);
   const ask = (url: string, isBadRoute: boolean) => {
-    if (isSilent(url)) return never();
+    if (isSilent(url)) {
+      ejectedUntil.set(url, stage.now + tryMs + ejectionMsMax);
+      return never();
+    }
+    ejectedUntil.delete(url);
     if (!listens(url)) throw new Error("fetch failed", { cause: { code: "ECONNREFUSED" } });
     if (isBadRoute) throw Object.assign(new Error("status 503"), { status: 503 });
     return url;
@@ -31,14 +41,14 @@ export function serviceModel(
     const isUp = (url: string) =>
       [...listedWorkers].some((one) => urls.get(one) === url && one.process.isAlive);
     const bad = new Set([...listed.filter((url) => isSilent(url) || !isUp(url)), ...tried]);
-    return listed.some((url) => !bad.has(url)) && bad.size < (triesMax ?? 3);
+    return listed.some((url) => !bad.has(url) && !isEjected(url)) && bad.size < (triesMax ?? 3);
   };
   const call = async (isBadRoute: boolean) => {
     const tried: string[] = [];
     try {
       await pay.call(({ url }) => tried.push(url) && ask(url, isBadRoute), {
         triesMax,
-        tryMs: 100,
+        tryMs,
       });
       stage.count("calls");
     } catch (error) {

@@ -5,7 +5,8 @@
  * - A listed address that answers ranks above fallbacks, which another program may have by now,
  *   and above addresses that are silent.
  * - Retries on resting addresses are paid from a budget that calls fill, so a service that fails as
- *   a whole gets a fifth more requests, not three times as many.
+ *   a whole gets a fifth more requests, not three times as many. A retry after a refused connection is
+ *   paid too: it may go to an overloaded survivor, and the refusal may have followed a redirect.
  */
 
 import { addressOf, fallbacksAmong, healthyOrAll, withFallbacks } from "../layouts.ts";
@@ -19,8 +20,6 @@ export interface TargetWish {
   readonly needsHttp: boolean;
   /** False for a request that a failed probe would lose. */
   readonly isRepeatable: boolean;
-  /** False while every try was refused, which is no load for the service. */
-  readonly wasSent: boolean;
 }
 
 type TargetPool = WeightedPool<ServiceTarget>;
@@ -129,12 +128,11 @@ export class AddressBook {
       this.#draw(listed, zone, isBetter) ??
       this.#draw(this.#fallbacks, zone, isSound) ??
       this.#draw([...listed, ...this.#fallbacks], zone, isAwake);
-    const cost = wish.wasSent ? 1 : 0;
-    if (free !== undefined || this.#savedRetries < cost) return free;
+    if (free !== undefined || this.#savedRetries < 1) return free;
     const resting =
       this.#draw(listed, undefined, isAnswering) ??
       this.#draw([...listed, ...this.#fallbacks], undefined, fits);
-    if (resting !== undefined) this.#savedRetries -= cost;
+    if (resting !== undefined) this.#savedRetries--;
     return resting;
   }
 

@@ -59,8 +59,7 @@ export async function withTries<T>(
   if (directory.isClosed) throw new CopseError("CLOSED", "the discovery was closed", { path });
   const tried: ServiceTarget[] = [];
   const errors: unknown[] = [];
-  const { needsHttp, isRepeatable } = plan;
-  const wish = { zone, tried, needsHttp, isRepeatable, wasSent: false };
+  const wish = { zone, tried, needsHttp: plan.needsHttp, isRepeatable: plan.isRepeatable };
   while (tried.length < triesMax) {
     signal?.throwIfAborted();
     const now = clock.now();
@@ -79,7 +78,6 @@ export async function withTries<T>(
       const error = end.kind === "threw" ? end.error : lateness(tryMs);
       const isRefused = causesOf(error).some(({ code }) => refusedCodes.includes(code));
       if (isRefused) book.refused(target);
-      else wish.wasSent = true;
       const verdict = plan.judge(error);
       if (isRefused || end.kind === "abandoned") outcome = "silent";
       else if (verdict !== "rethrow") outcome = plan.isAnswer(error) ? "failed" : "silent";
