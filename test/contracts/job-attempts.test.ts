@@ -38,7 +38,16 @@ async function queueOf(
       await rig.hub.advance(6_000);
     }
   };
-  return { rig, hub: rig.hub, queue, failed, errors, supervise };
+  /** Kills a process that has run for a second, and waits until its session has expired. */
+  const crash = async (times = 1) => {
+    for (let at = 0; at < times; at++) {
+      const doomed = rig.start();
+      await rig.hub.advance(1_000);
+      doomed.kill();
+      await rig.hub.advance(6_000);
+    }
+  };
+  return { rig, hub: rig.hub, queue, failed, errors, supervise, crash };
 }
 
 const many = (count: number, data = "good") => Array<string>(count).fill(data);
@@ -57,7 +66,9 @@ describe("J4: an orderly stop", () => {
       for (let deploy = 0; deploy < 8; deploy++) {
         const process = rig.start();
         await hub.advance(100);
-        expect(running.size).toBe(13);
+        expect([...running].map((job) => job.attempt)).toEqual(
+          Array(13).fill(Math.min(deploy + 1, 5)),
+        );
         if (how === "copse.close()") await process.copse.close();
         else
           await hub.until(Promise.all([...[...running].map((job) => job.close()), process.stop()]));
@@ -209,103 +220,98 @@ describe("J6: after crashes", () => {
   });
 
   it.each([
-    [12_000, false],
-    [40_000, false],
-    [40_000, true],
+    [5, 2],
+    [10, 7],
   ])(
-    "eight trials of %i ms share one pause and one report (past the last attempt: %s)",
-    async (ms, isPastLast) => {
-      const { rig, hub, queue } = await queueOf(many(8), { concurrency: 8, attemptsMax: 2 }, () =>
-        rig.sleep(ms),
-      );
-      for (const downMs of isPastLast ? [6_000, 0] : [0]) {
-        const doomed = rig.start();
-        await hub.advance(1_000);
-        doomed.kill();
-        await hub.advance(downMs);
-      }
-      // A worker that is waiting when the session expires gets the jobs one after the other.
+    "jobs with %i attempts all run at once after %i crashes, quietly",
+    async (attemptsMax, times) => {
+      let calls = 0;
+      const options = { concurrency: 24, attemptsMax };
+      const { rig, hub, crash } = await queueOf(many(13), options, () => ++calls && never());
+      await crash(times);
       const { errors } = rig.start();
-      await hub.advance(66_000 + ms);
-      expect(await queue.size()).toBe(0);
-      expect(errors.filter((one) => String(one).includes("runs alone"))).toHaveLength(1);
+      await hub.advance(100);
+      expect(calls).toBe(13 * (times + 1));
+      expect(errors).toEqual([]);
     },
   );
+
+  it("a series of trials has one pause and one report", async () => {
+    const started: unknown[] = [];
+    const { rig, hub, queue, crash } = await queueOf(
+      many(4),
+      { concurrency: 8, attemptsMax: 2 },
+      ({ data }) => started.push(data) && data === "good" && rig.sleep(40_000),
+    );
+    await crash();
+    const { errors } = rig.start();
+    await hub.advance(55_000);
+    for (const data of ["during the second", "during the third", "during the fourth"]) {
+      await queue.put(data);
+      await hub.advance(1_000);
+      expect(started.at(-1)).toBe(data);
+      await hub.advance(39_000);
+    }
+    expect(await queue.size()).toBe(0);
+    expect(errors.map(String)).toEqual([expect.stringContaining("runs alone")]);
+  });
 
   it.each([
-    [3, 2],
-    [7, 3],
+    { attemptsMax: 2, good: 7, goodMs: 12_000, badMs: 100 },
+    { attemptsMax: 2, good: 2, goodMs: 100_000, badMs: 70_000 },
+    { attemptsMax: 5, good: 3, goodMs: 40_000, badMs: 100 },
   ])(
-    "behind %i good jobs of 12 s, a job with two attempts crashes %i times",
-    async (good, times) => {
+    "behind $good good jobs of $goodMs ms, a bad job is called $attemptsMax times, and only it fails",
+    async ({ attemptsMax, good, goodMs, badMs }) => {
+      const attempts: number[] = [];
       const { rig, queue, failed, supervise } = await queueOf(
         [...many(good), "bad"],
-        { concurrency: 8, attemptsMax: 2 },
-        async ({ data }, process) => {
-          await rig.sleep(data === "good" ? 12_000 : 100);
-          if (data === "bad") process.kill();
+        { concurrency: 8, attemptsMax },
+        async ({ data, attempt }, process) => {
+          if (data === "good") return rig.sleep(goodMs);
+          attempts.push(attempt);
+          await rig.sleep(badMs);
+          process.kill();
         },
       );
-      // This worker is waiting when the session expires, so it gets the jobs one after the other.
-      rig.start();
-      await rig.hub.advance(1_000);
-      await supervise(120_000);
+      await supervise(good * goodMs + attemptsMax * (badMs + 12_000));
+      expect(attempts).toEqual([1, 2, 3, 4, 5].slice(0, attemptsMax));
       expect(await queue.size()).toBe(0);
       expect(await failed()).toMatchObject([{ name: `job-000000000${good}` }]);
-      expect(rig.processes.filter(({ isAlive }) => !isAlive)).toHaveLength(times);
     },
   );
 
-  it("long jobs past their last attempt wait for only one of them", async () => {
-    const { rig, hub, queue } = await queueOf(many(6), { concurrency: 8, attemptsMax: 2 }, () =>
-      rig.sleep(100_000),
-    );
-    for (const _ of [1, 2]) {
-      const doomed = rig.start();
-      await hub.advance(1_000);
-      doomed.kill();
-      await hub.advance(6_000);
-    }
-    rig.start();
-    await hub.advance(280_000);
-    expect(await queue.size()).toBe(0);
-  });
-
-  it("a good job that outlasts the pause is not blamed for a job that starts after it", async () => {
-    const { rig, hub, queue, failed, supervise } = await queueOf(
-      ["good"],
-      { concurrency: 2, attemptsMax: 2 },
-      async ({ data, attempt }, process) => {
-        if (data === "good" && attempt > 1) await rig.sleep(70_000);
-        else process.kill();
-      },
-    );
-    await supervise(12_000);
-    await queue.put("bad");
-    await hub.advance(55_000);
-    await supervise(150_000);
-    expect(await queue.size()).toBe(0);
-    expect(await failed()).toMatchObject([{ name: "job-0000000001" }]);
-  });
-
-  it("a good job is not blamed because earlier trials have used up the pause", async () => {
-    const { rig, hub, queue, failed, supervise } = await queueOf(
-      ["12000", "25000", "25000"],
-      { concurrency: 8, attemptsMax: 2 },
-      async ({ data }, process) => {
-        await rig.sleep(data === "bad" ? 1_000 : Number(data));
-        if (data === "bad") process.kill();
-      },
-    );
+  it("a job that throws and then crashes gets no further call after another crash", async () => {
+    const attempts: number[] = [];
+    const options = { concurrency: 2, attemptsMax: 2, retryMs: 0 };
+    const { rig, hub, failed, crash } = await queueOf(many(2), options, ({ attempt }) => {
+      attempts.push(attempt);
+      return attempt === 1 ? Promise.reject(new Error("not yet")) : never();
+    });
+    await crash();
+    // It has the jobs, but doesn't get to store their failure.
     const doomed = rig.start();
-    await hub.advance(1_000);
+    await hub.until(doomed.recipe.close());
+    for (const _ of [1, 2]) await hub.until(workQueue(doomed.copse, "/app/q").take());
     doomed.kill();
     rig.start();
-    await hub.advance(35_000);
+    await hub.advance(7_000);
+    expect(attempts).toEqual([1, 1, 2, 2]);
+    const error = expect.stringContaining("none of its 2 attempts");
+    expect(await failed()).toMatchObject([{ error }, { error }]);
+  });
+
+  it("a good job that outlasts the pause survives a bad job that arrives then", async () => {
+    const { rig, queue, failed, supervise } = await queueOf(
+      ["good", "bad"],
+      { concurrency: 2 },
+      ({ data }, process) => (data === "good" ? rig.sleep(100_000) : process.kill()),
+    );
+    await supervise(90_000);
     await queue.put("bad");
-    await supervise(150_000);
+    await supervise(180_000);
     expect(await queue.size()).toBe(0);
-    expect(await failed()).toMatchObject([{ name: "job-0000000003" }]);
+    expect(await failed()).toMatchObject([{ name: "job-0000000001" }, { name: "job-0000000002" }]);
   });
 
   it("only the guilty job fails on a hub that is held at format 16, and has no notes", async () => {
@@ -348,26 +354,25 @@ describe("J6: after crashes", () => {
     expect(errors().filter((one) => one.includes("runs alone"))).toHaveLength(2);
   });
 
-  it("a job on trial may wait for a job of another queue that is past its last attempt", async () => {
+  it("a suspect that waits for a suspect of another queue ends", async () => {
     const options = { attemptsMax: 2, onError: () => {} };
     let [isCalm, isChildDone] = [false, false];
-    const { rig, hub, queue, failed } = await queueOf(["parent"], options, async (_, { copse }) => {
-      workQueue(copse, "/app/children").work(async () => {
-        if (!isCalm) await never();
-        isChildDone = true;
-      }, options);
-      while (!isChildDone) await rig.sleep(1_000);
-    });
+    const { rig, hub, queue, failed, crash } = await queueOf(
+      ["parent"],
+      options,
+      async (_, { copse }) => {
+        workQueue(copse, "/app/children").work(async () => {
+          if (!isCalm) await never();
+          isChildDone = true;
+        }, options);
+        while (!isChildDone) await rig.sleep(1_000);
+      },
+    );
     await workQueue(rig.admin, "/app/children").put("child");
-    for (let crashes = 0; crashes < 2; crashes++) {
-      const doomed = rig.start();
-      await hub.advance(60_000);
-      doomed.kill();
-      await hub.advance(6_000);
-    }
+    await crash();
     isCalm = true;
     rig.start();
-    await hub.advance(60_000);
+    await hub.advance(602_000);
     expect(await queue.size()).toBe(0);
     expect(await failed()).toEqual([]);
   });
@@ -406,22 +411,15 @@ describe("J6: after crashes", () => {
     expect(started).toEqual(["interrupted", "long", "interrupted"]);
   });
 
-  it("a queue is not paused to wait for another queue's trial that is over a minute old", async () => {
-    const options = { concurrency: 2, attemptsMax: 2, onError: () => {} };
-    const { rig, hub } = await queueOf(["long"], options, never);
-    const other = workQueue(rig.admin, "/app/other");
-    await other.put("interrupted");
-    const doomed = rig.start();
-    workQueue(doomed.copse, "/app/other").work(never, options);
-    await hub.advance(1_000);
-    doomed.kill();
-    const { copse } = rig.start();
-    await hub.advance(66_000);
-    await other.put("new");
-    const started: unknown[] = [];
-    workQueue(copse, "/app/other").work(({ data }) => started.push(data), options);
-    await hub.advance(1_000);
-    expect(started.toSorted()).toEqual(["interrupted", "new"]);
+  it("a long job survives a bad job of another queue", async () => {
+    const { rig, queue, failed, supervise } = await queueOf(["long"], {}, (_, process) => {
+      workQueue(process.copse, "/app/other").work(() => process.kill(), { onError: () => {} });
+      return rig.sleep(100_000);
+    });
+    await workQueue(rig.admin, "/app/other").put("bad");
+    await supervise(150_000);
+    expect(await queue.size()).toBe(0);
+    expect(await failed()).toEqual([]);
   });
 
   it("a job that crashes late fails, although a long job of another queue runs beside it", async () => {
@@ -442,21 +440,7 @@ describe("J6: after crashes", () => {
     expect(await countJobs(rig.admin, "/app/other")).toMatchObject({ failed: 0 });
   });
 
-  it("long jobs outlive one that crashes late", async () => {
-    const { rig, failed, queue, supervise } = await queueOf(
-      ["good", "bad", "good"],
-      { concurrency: 3, attemptsMax: 2 },
-      async (job, process) => {
-        await rig.sleep(job.data === "good" ? 200_000 : 90_000);
-        if (job.data === "bad") process.kill();
-      },
-    );
-    await supervise(1_000_000);
-    expect(await queue.size()).toBe(0);
-    expect(await failed()).toMatchObject([{ name: "job-0000000001" }]);
-  });
-
-  it("a trial is reported once, spares other queues, and holds jobs back for under a minute", async () => {
+  it("a trial is reported once, spares other queues, and holds new jobs back for under a minute", async () => {
     const started: unknown[] = [];
     const { rig, hub, queue, errors } = await queueOf(
       many(3),
@@ -476,8 +460,8 @@ describe("J6: after crashes", () => {
     await hub.advance(50_000);
     expect(started).toEqual(["good", "other"]);
     await hub.advance(9_000);
-    expect(started).toHaveLength(5);
+    expect(started).toEqual(["good", "other", "new"]);
     expect(errors()).toEqual([expect.stringContaining("runs alone")]);
-    expect(await countJobs(rig.admin, "/app/q")).toMatchObject({ running: 4 });
+    expect(await countJobs(rig.admin, "/app/q")).toMatchObject({ running: 2, waiting: 2 });
   });
 });

@@ -6,7 +6,7 @@ import type { Model, Stage, Worker } from "./stage.ts";
 
 const queues = ["/app/orders", "/app/mails"] as const;
 const [orders, mails] = queues;
-const roundMs = 55_000;
+const pauseMs = 55_000;
 
 interface KnownJob {
   readonly queue: string;
@@ -18,6 +18,7 @@ interface KnownJob {
   notBefore: number;
   dueAt: number;
   finishes: number;
+  crashes: number;
   isHandedBack: boolean;
   /** True if it may end up among the failed jobs. */
   mayFail: boolean;
@@ -39,10 +40,8 @@ export class JobsModel implements Model {
   readonly #open = new Set<KnownJob>();
   readonly #running = new Set<Attempt>();
   readonly #attempts = new WeakMap<object, Attempt>();
-  /** The end of the last pause that was reported for a trial, by worker and queue. */
-  readonly #pausedUntil = new Map<string, number>();
-  /** By queue: when a suspect that is past its last attempt was last seen running. */
-  readonly #finalTrialAt = new Map<string, number>();
+  /** The last series of suspects that was reported, by worker and queue. */
+  readonly #series = new Map<string, { readonly since: number; pausesEndAt?: number }>();
   #hasEndedSessions = false;
 
   constructor(stage: Stage) {
@@ -59,7 +58,7 @@ export class JobsModel implements Model {
           ...options,
           signal: worker.stopping.signal,
           onError: (error, job) =>
-            this.#isNewPause(worker, path, error) ||
+            this.#isNewSeries(worker, path, error) ||
             this.#reported(worker, error, job && this.#attempts.get(job), job?.data),
         }),
     );
@@ -83,41 +82,57 @@ export class JobsModel implements Model {
     return `${this.#stage.workers.indexOf(worker)} ${queue}`;
   }
 
-  #isInRound(worker: Worker, queue: string): boolean {
-    return this.#stage.now < (this.#pausedUntil.get(this.#slotsKey(worker, queue)) ?? 0);
-  }
-
-  /** A round excuses free slots only while its worker has the lease of a suspect. */
-  #isPaused(worker: Worker, queue: string): boolean {
+  /** The fewest attempts that one of this worker's jobs of a crash has left. */
+  #leastSpare(worker: Worker, queue?: string): number {
     const { sessionId } = worker.process.copse;
-    const isOwn = ({ path }: KnownJob) =>
-      this.#tree.find(path.replace("/jobs/", "/leases/"))?.kind.owner === sessionId;
-    return (
-      this.#stage.isCalm &&
-      this.#isInRound(worker, queue) &&
-      [...this.#open].some((one) => one.queue === queue && isOwn(one) && this.#spare(one.path) <= 0)
+    const tree = this.#tree;
+    const own = [...this.#open].filter(
+      (one) =>
+        one.queue === (queue ?? one.queue) &&
+        tree.find(one.path.replace("/jobs/", "/leases/"))?.kind.owner === sessionId,
     );
+    return Math.min(...own.map(({ path }) => this.#spare(path)));
   }
 
-  /** The attempts that a job has left after its latest one, or infinity if it was in no crash. */
+  /** The attempts that a job has left after its latest one, or infinity after too few crashes. */
   #spare(path: string): number {
     const note = this.#tree.find(path.replace("/jobs/", "/job-notes/"))?.value?.json ?? '"{}"';
     const { crashes = 0, returns = 0 } = JSON.parse(JSON.parse(note));
     const { attemptsMax = 5 } = this.#stage.program.jobs;
-    if (crashes === 0) return Number.POSITIVE_INFINITY;
+    if (crashes < (attemptsMax > 2 ? 2 : 1)) return Number.POSITIVE_INFINITY;
     return attemptsMax + returns - this.#tree.find(path)!.version;
   }
 
-  /** An interrupted job may wait behind others, so its trial can come long after the crash. */
-  #isNewPause(worker: Worker, queue: string, error: unknown): boolean {
+  /** An interrupted job may wait behind others, so its turn can come long after the crash. */
+  #isNewSeries(worker: Worker, queue: string, error: unknown): boolean {
     const { hasFailed, isCalm, now } = this.#stage;
+    const key = this.#slotsKey(worker, queue);
     const isNew =
       hasFailed &&
       String(error).includes("runs alone") &&
-      (!isCalm || this.#spare((error as { path: string }).path) <= 0) &&
-      !this.#isInRound(worker, queue);
-    if (isNew) this.#pausedUntil.set(this.#slotsKey(worker, queue), now + roundMs);
+      (!isCalm || this.#spare((error as { path: string }).path) <= 1) &&
+      now >= (this.#series.get(key)?.since ?? Number.NEGATIVE_INFINITY) + pauseMs;
+    if (isNew) this.#series.set(key, { since: now });
     return isNew;
+  }
+
+  /** J6: a worker that has a trial may pause, if it has reported that. */
+  #isPaused(worker: Worker, queue: string): boolean {
+    const { faults, now } = this.#stage;
+    const series = this.#series.get(this.#slotsKey(worker, queue));
+    // During a fault, the hub may be down.
+    if (series === undefined || faults.size > 0 || this.#leastSpare(worker, queue) > 0)
+      return false;
+    series.pausesEndAt ??= now + pauseMs;
+    return now < series.pausesEndAt;
+  }
+
+  /** J6: a client that has a suspect leaves the other jobs of a crash in the queue. */
+  #maySkip(worker: Worker, { path }: KnownJob): boolean {
+    const { hasFailed, isCalm } = this.#stage;
+    return (
+      hasFailed && isCalm && Number.isFinite(this.#spare(path)) && this.#leastSpare(worker) <= 1
+    );
   }
 
   #reported(worker: Worker, error: unknown, attempt: Attempt | undefined, data: unknown): void {
@@ -176,12 +191,14 @@ export class JobsModel implements Model {
   async #body(attempt: Attempt): Promise<void> {
     const stage = this.#stage;
     const { known, worker, job } = attempt;
-    const { retryMs = 1_000, leaseMs } = stage.program.jobs;
+    const { retryMs = 1_000, leaseMs, attemptsMax = 5 } = stage.program.jobs;
     // Messages take no time here, so attempts without a delay would stop the clock.
     if (stage.faults.size > 0) await stage.work(worker, 200);
     await stage.useDependency(worker);
     if (known.body === "crashes" && job.attempt < 12) {
       await stage.work(worker, 100);
+      if (!job.signal.aborted && ++known.crashes > attemptsMax)
+        stage.violate("safe", "a job exceeds attemptsMax");
       stage.crash(worker);
     }
     if (known.body === "hands back once" && !known.isHandedBack) {
@@ -227,6 +244,7 @@ export class JobsModel implements Model {
       notBefore: dueAt,
       dueAt,
       finishes: 0,
+      crashes: 0,
       isHandedBack: false,
       mayFail,
       isCancelled: false,
@@ -309,11 +327,14 @@ export class JobsModel implements Model {
     return [...this.#running].some((one) => one.known === known && !one.job.signal.aborted);
   }
 
-  /** J6: beside a final trial, a suspect goes back for the length of a round. */
-  #mayAwaitTrial({ path, queue }: KnownJob): boolean {
-    const seenAt = this.#finalTrialAt.get(queue) ?? Number.NEGATIVE_INFINITY;
-    const { isCalm, now } = this.#stage;
-    return isCalm && now <= seenAt + roundMs && this.#spare(path) <= 1;
+  /** J6: a worker has taken it for a trial, and waits for its running jobs. */
+  #awaitsRoom({ path, queue }: KnownJob): boolean {
+    const { hasFailed, isCalm, serving } = this.#stage;
+    if (!hasFailed || !isCalm) return false;
+    const owner = this.#tree.find(path.replace("/jobs/", "/leases/"))?.kind.owner;
+    return serving.some(
+      (one) => one.process.copse.sessionId === owner && this.#isPaused(one, queue),
+    );
   }
 
   check(): void {
@@ -330,23 +351,18 @@ export class JobsModel implements Model {
         if (known.finishes === 0) stage.violate("safe", "a job is lost", known.path);
       } else if (!known.mayFail) stage.violate("quiet", "a good job has failed", known.path);
     }
-    // During a fault, the hub may be down.
-    if (stage.hasFailed && stage.faults.size === 0)
-      for (const { known } of this.#running)
-        if (this.#spare(known.path) < 0) this.#finalTrialAt.set(known.queue, stage.now);
     const { concurrency = 1 } = stage.program.jobs;
     for (const queue of queues) {
-      const due = [...this.#open].find(
-        (one) =>
-          one.queue === queue &&
-          one.dueAt <= stage.now &&
-          !this.#isHeld(one) &&
-          !this.#mayAwaitTrial(one),
+      const due = [...this.#open].filter(
+        (one) => one.queue === queue && one.dueAt <= stage.now && !this.#isHeld(one),
       );
-      const hasSlot = stage.serving.some(
-        (one) => this.#runningIn(one, queue).length < concurrency && !this.#isPaused(one, queue),
+      const free = stage.serving.filter(
+        (one) => !this.#isPaused(one, queue) && this.#runningIn(one, queue).length < concurrency,
       );
-      stage.idle("a slot is free while a job is due", due !== undefined && hasSlot, 1_000, queue);
+      const isIdle = due.some(
+        (job) => !this.#awaitsRoom(job) && free.some((one) => !this.#maySkip(one, job)),
+      );
+      stage.idle("a slot is free while a job is due", isIdle, 1_000, queue);
     }
   }
 

@@ -38,7 +38,7 @@ export interface JobNote {
   readonly crashes?: number | undefined;
   /** Attempts that a worker has handed back, and that don't count. */
   readonly returns?: number | undefined;
-  /** The last attempt in which it was the only suspect of its process, without the returns. */
+  /** The counted attempt of its last call, or the latest in which it has crashed alone. */
   readonly alone?: number | undefined;
   /** A retried job is taken as if it had this number. */
   readonly place?: number | undefined;

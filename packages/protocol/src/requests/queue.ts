@@ -97,7 +97,7 @@ export interface ReturnJob extends Omit<RetryJob, "op"> {
   readonly delayMs: number;
 }
 
-/** Says that the job `name` starts on trial, so a crash of this session is its fault. */
+/** Says that the job `name` gets its last call, so a crash of this session fails it. */
 export interface IsolateJob extends Omit<RetryJob, "op"> {
   readonly op: "isolateJob";
 }

@@ -56,6 +56,9 @@ export class JobAttempt {
   async run(call: () => unknown): Promise<void> {
     const { lease } = this;
     const { copse } = this.#terms.queue;
+    // Attempts that don't count raise the number too, but programs use it as an index.
+    const attempt = Math.min(lease.job.attempt, Math.floor(this.#terms.attemptsMax));
+    Object.assign(lease.job, { attempt });
     lease.limit(() => (this.#isLate = true));
     const end = await awaitCallback(copse.clock, lease.tenure, () => this.#graceMs(), call);
     // Other jobs may have blocked the loop since. If the signal has not aborted, the work counts.
@@ -64,8 +67,8 @@ export class JobAttempt {
   }
 
   /** Ends an attempt that doesn't count. */
-  giveBack(delayMs = 0): void {
-    this.#end(() => this.lease.giveBack(delayMs));
+  giveBack(): void {
+    this.#end(() => this.lease.giveBack());
   }
 
   /** Ends a job that has no attempt left. */
@@ -75,7 +78,8 @@ export class JobAttempt {
       note.returns === job.attempt - 1
         ? "its worker was stopped"
         : "a crash, an outage or a blocked event loop interrupted the last one";
-    this.#fail(new Error(`none of its ${this.count - 1} attempts has finished: ${cause}`));
+    const attempts = Math.min(this.count - 1, this.#terms.attemptsMax);
+    this.#fail(new Error(`none of its ${attempts} attempts has finished: ${cause}`));
   }
 
   #fail(error: unknown): void {

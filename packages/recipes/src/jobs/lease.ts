@@ -59,7 +59,6 @@ export class JobLease {
   #own: { readonly guard: Guard; readonly session: AbortSignal } | null = null;
   #job: ExtendableJob | null = null;
   #released: Promise<void> | undefined;
-  #isolationEnded: Promise<void> | undefined;
   /** The znode that holds the error of this attempt. */
   #storedError: Guard | null = null;
 
@@ -121,42 +120,26 @@ export class JobLease {
   }
 
   /** Ends an attempt that doesn't count. The request leaves within this call. */
-  async giveBack(delayMs = 0): Promise<void> {
+  async giveBack(): Promise<void> {
     this.end("the job was released");
     const { session } = this.#own!;
     // A write would wait for the next session.
     if (session.aborted && !isCopseError(session.reason, "CLOSED")) return;
     // An older hub counts the attempt, and a closed session has released the job.
-    const returned = await this.#write({ op: "returnJob", delayMs }, "notes").catch(ignoreFailure);
+    const returned = await this.#write({ op: "returnJob" }, "notes").catch(ignoreFailure);
     if (returned !== undefined) this.#released = Promise.resolve();
-    else if (delayMs > 0) await this.delay("it waits for its last attempt", delayMs);
     await this.release();
   }
 
-  /** Makes a crash from here on this job's fault. It rejects if that can't be recorded. */
+  /** Records that the job's last call begins. It rejects if that can't be recorded. */
   async isolate(): Promise<void> {
     if ((await this.#write({ op: "isolateJob" }, "notes")) !== undefined) return;
+    if (this.note.crashes === undefined) return;
     // An older hub keeps no notes. This one exists already if the job has had its trial.
-    const { copse, acl } = this.#queue;
+    const { copse, path, acl } = this.#queue;
+    const at = `${path}/${folderName.jobNotes}/${nameOf(this.job.path)}`;
     const note = JSON.stringify({ alone: this.job.attempt });
-    await createOwned(copse, this.#notePath, note, { acl, ttl: ownNoteMs });
-  }
-
-  /** Undoes `isolate`, once. It never rejects, because other jobs wait for it. */
-  endIsolation(): Promise<void> {
-    const { copse } = this.#queue;
-    const { guard, session: signal } = this.#own!;
-    this.#isolationEnded ??= withRetries(copse, signal, async () => {
-      const { data } = await copse.get(this.#notePath, { signal });
-      const rest = JSON.stringify({ ...JSON.parse(data ?? "{}"), alone: undefined });
-      if (rest === "{}") await copse.delete(this.#notePath, { guard, signal });
-      else await copse.set(this.#notePath, rest, { guard, signal });
-    }).catch(ignoreFailure);
-    return this.#isolationEnded;
-  }
-
-  get #notePath(): string {
-    return `${this.#queue.path}/${folderName.jobNotes}/${nameOf(this.job.path)}`;
+    await createOwned(copse, at, note, { acl, ttl: ownNoteMs });
   }
 
   /** Undefined if the hub lacks the op. */

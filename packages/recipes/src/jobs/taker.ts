@@ -14,12 +14,18 @@ import { ifSupported } from "../waiting/queue-ops.ts";
 import { withRetries } from "../waiting/retries.ts";
 import { type JobFacts, JobLease } from "./lease.ts";
 import { createFolders, type QueueContext } from "./queue-znodes.ts";
+import { crashesMax, type Suspects } from "./suspects.ts";
 import { takeByLock } from "./take-by-lock.ts";
+import type { Trials } from "./trials.ts";
+
+/** What limits the takes of `work` after a crash. */
+export interface CrashGuards {
+  readonly suspects: Suspects;
+  readonly trials: Trials;
+}
 
 /** Each taker that finds a job wakes this many, so a burst soon has them all. */
 const fanOut = 2;
-/** The hub counts interruptions up to this number, so it skips no job. */
-const interruptionsMax = 2;
 /** The hub wakes idle workers too, but only four times a second. That is enough for long delays. */
 const timedMsMax = 300_000;
 
@@ -41,12 +47,11 @@ export class Taker {
   /**
    * A request that is under way when the signal aborts is finished, and may still return a lease.
    * @param isOnce returns null if no job is free
-   * @param pauseOf no job is taken until the signal that it returns aborts
    */
   async take(
     signal: AbortSignal | undefined,
     isOnce: boolean,
-    pauseOf?: () => AbortSignal | undefined,
+    guards?: CrashGuards,
   ): Promise<JobLease | null> {
     const { copse, path, acl } = this.#queue;
     if (this.#takers++ === 0)
@@ -56,20 +61,21 @@ export class Taker {
         if (copse.state !== "connected") await copse.connected(signal);
         signal?.throwIfAborted();
         if (acl !== undefined) await this.#prepare(signal);
-        const pause = pauseOf?.();
+        const pause = guards?.trials.pause;
         if (pause !== undefined) {
           await new Promise<void>((resolve) => onAbort(joined(pause, signal).signal, resolve));
           continue;
         }
         const [connection, notices] = [copse.connectionSignal, this.#notices];
         const ask = (): Promise<JobLease | null | undefined> =>
-          ifSupported(copse, () => this.#ask(!isOnce));
+          ifSupported(copse, () => this.#ask(!isOnce, guards));
         const lease = await withRetries(copse, signal, ask);
         if (lease === undefined) return await takeByLock(this.#queue, signal, isOnce);
         if (lease !== null) return lease;
         await this.#prepare(signal);
         if (isOnce) return null;
-        if (notices === this.#notices) await this.#woken([connection, signal]);
+        if (notices === this.#notices)
+          await this.#woken([connection, signal, guards?.suspects.nextTurn]);
       }
     } finally {
       if (--this.#takers === 0) {
@@ -129,22 +135,25 @@ export class Taker {
     for (const stop of stops) stop();
   }
 
-  async #ask(wait: boolean): Promise<JobLease | null> {
+  async #ask(wait: boolean, guards: CrashGuards | undefined): Promise<JobLease | null> {
     const { copse, path: queue, acl } = this.#queue;
     const lease = new JobLease(this.#queue);
+    guards?.trials.track(lease);
+    const interruptionsMax = guards?.suspects.allow(lease) ?? crashesMax;
     try {
       lease.notices.expect();
       const request = { op: "takeJob", path: queue, acl, wait, interruptionsMax } as const;
       const taken = await copse.calls.write(request, {});
       const { path, czxid, attempt = 1, interruptions, returns, alone, job } = taken;
       lease.note = { crashes: interruptions, returns, alone };
+      guards?.suspects.hear(lease, taken.skipped === true);
       if (path !== undefined && czxid !== undefined) {
         lease.begin({ path: `${queue}/leases/${nameOf(path)}`, czxid });
         const value = job === undefined ? await dataOf(copse, path) : copse.calls.decodeData(job);
         if (value !== null)
           return lease.hold({ path, attempt, data: value.data, bytes: value.bytes });
         await lease.release();
-        return await this.#ask(wait);
+        return await this.#ask(wait, guards);
       }
       this.#wakeIn(taken.dueInMs);
       await lease.release();

@@ -1,20 +1,23 @@
 /**
  * The slots of `work`: each takes a job, decides whether and when it starts, and runs an attempt.
  *
- * Invariant: a job's time begins when its function is called, and not when it is taken.
+ * Invariants:
+ * - A job's time begins when its function is called, and not when it is taken.
+ * - Apart from those that an orderly stop interrupts, a job gets at most `attemptsMax` calls.
  */
 /// <reference lib="esnext.disposable" preserve="true" />
 import { CopseError, isCopseError, type Outages, reportOutages } from "@copse/client";
 import { checkOptions, checkOrder } from "../waiting/arguments.ts";
 import { Backoff } from "../waiting/backoff.ts";
-import { type JoinedSignal, joined, whileNone } from "../waiting/joined.ts";
+import { type JoinedSignal, joined } from "../waiting/joined.ts";
 import { report, warn } from "../waiting/report.ts";
 import { pause } from "../waiting/retries.ts";
 import { type AttemptTerms, JobAttempt } from "./attempt.ts";
 import type { ExtendableJob, Job } from "./lease.ts";
 import type { QueueContext } from "./queue-znodes.ts";
-import type { Taker } from "./taker.ts";
-import { roundMs, Trials } from "./trials.ts";
+import { crashesMax, Suspects } from "./suspects.ts";
+import type { CrashGuards, Taker } from "./taker.ts";
+import { Trials } from "./trials.ts";
 
 export interface WorkOptions {
   /** Jobs at the same time. Default 1. */
@@ -44,7 +47,7 @@ export class WorkLoops implements QueueWorker {
   readonly #taker: Taker;
   readonly #run: (job: ExtendableJob) => unknown;
   readonly #terms: AttemptTerms;
-  readonly #trials: Trials;
+  readonly #guards: CrashGuards;
   readonly #closing: AbortController = new AbortController();
   readonly #over: JoinedSignal;
   readonly #unsettled: Set<Promise<void>> = new Set();
@@ -70,7 +73,10 @@ export class WorkLoops implements QueueWorker {
     const onOutage = onError && ((error: unknown): void => onError(error, undefined));
     this.#outages = reportOutages(queue.copse, `the worker of ${queue.path}`, onOutage);
     this.#over = joined(options.signal, this.#closing.signal);
-    this.#trials = new Trials(queue.copse, (error) => warn(onOutage, error));
+    this.#guards = {
+      suspects: new Suspects(queue.copse, attemptsMax),
+      trials: new Trials(queue.copse.clock, (error) => warn(onOutage, error)),
+    };
     this.#terms = {
       queue,
       attemptsMax,
@@ -104,7 +110,7 @@ export class WorkLoops implements QueueWorker {
     const backoff = new Backoff(copse);
     while (!signal.aborted) {
       try {
-        const lease = await this.#taker.take(signal, false, this.#trials.pause);
+        const lease = await this.#taker.take(signal, false, this.#guards);
         this.#outages.worked();
         backoff.reset();
         await this.#attempt(new JobAttempt(this.#terms, lease!));
@@ -120,41 +126,35 @@ export class WorkLoops implements QueueWorker {
   async #attempt(attempt: JobAttempt): Promise<void> {
     const { lease, count } = attempt;
     const { attemptsMax } = this.#terms;
+    const { suspects, trials } = this.#guards;
     const { crashes = 0, alone = 0 } = lease.note;
-    const isSuspect =
-      crashes > 0 && count >= attemptsMax && alone < attemptsMax && attemptsMax >= 2;
-    try {
-      if (isSuspect) await this.#onTrial(attempt);
-      else if (count > attemptsMax) attempt.giveUp();
-      // It was on its way when the pause began, and another worker may be free.
-      else if (this.#trials.pause() !== undefined) attempt.giveBack();
-      else await this.#startBesideOthers(attempt);
-    } finally {
-      this.#trials.leave(lease);
-    }
+    // A suspect that was still waiting for its trial in a further crash has not had its last call.
+    const isOwedCall = crashes === crashesMax && alone < attemptsMax && attemptsMax >= 2;
+    if (count > attemptsMax && !isOwedCall) return attempt.giveUp();
+    const isSuspect = suspects.keep(attempt);
+    if (isSuspect) trials.announce(lease);
+    if (count < attemptsMax || attemptsMax < 2) await this.#start(attempt);
+    else if (isSuspect) await this.#onTrial(attempt);
+    else await this.#startLast(attempt);
   }
 
   async #onTrial(attempt: JobAttempt): Promise<void> {
+    const { lease } = attempt;
+    const { stopping } = this.#terms;
+    await this.#guards.trials.makeRoom(lease, stopping);
+    if (stopping.aborted || lease.tenure.isOver) attempt.giveBack();
+    else await this.#startLast(attempt);
+  }
+
+  async #startLast(attempt: JobAttempt): Promise<void> {
     const { lease, count } = attempt;
-    const { attemptsMax, stopping } = this.#terms;
-    const isExtra = count > attemptsMax;
-    const admission = await whileNone([stopping, lease.tenure.signal], (ended) =>
-      this.#trials.admit(lease, isExtra, ended),
-    );
-    if (admission === "ordinary") return this.#startBesideOthers(attempt);
-    if (admission === "later") return attempt.giveBack(stopping.aborted ? 0 : roundMs);
-    const isIsolated = await lease.isolate().then(
+    const isRecorded = await lease.isolate().then(
       () => true,
       () => false,
     );
-    // If no crash can decide its case, it would be repeated for ever.
-    if (isExtra && !isIsolated && !lease.tenure.isOver) attempt.giveUp();
+    // Where calls can't be recorded, only the count can limit them.
+    if (!isRecorded && count > this.#terms.attemptsMax && !lease.tenure.isOver) attempt.giveUp();
     else await this.#start(attempt);
-  }
-
-  #startBesideOthers(attempt: JobAttempt): Promise<void> {
-    const start = (): Promise<void> => this.#start(attempt);
-    return this.#trials.enter(attempt.lease)?.then(start) ?? start();
   }
 
   async #start(attempt: JobAttempt): Promise<void> {

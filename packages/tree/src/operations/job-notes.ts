@@ -50,11 +50,9 @@ export function noteCrash(work: Work, session: Session): void {
     // A lease with an error in it only held its job back until the next attempt.
     return job !== undefined && holdOf(job) === lease && lease.version === 0 ? [job] : [];
   });
-  const onTrial = new Set(running.filter((job) => noteOf(job).alone === countedAttemptOf(job)));
   for (const job of running) {
     const { crashes = 0, alone: before } = noteOf(job);
-    const isShared = onTrial.size > 1 && onTrial.has(job);
-    const alone = running.length === 1 ? countedAttemptOf(job) : isShared ? undefined : before;
+    const alone = running.length === 1 ? countedAttemptOf(job) : before;
     amendNote(work, job, { crashes: crashes + 1, alone });
   }
 }
