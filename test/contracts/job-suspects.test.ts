@@ -1,0 +1,109 @@
+/** J6: how the turns and trials of suspects begin and end. */
+import { connect } from "@copse/client";
+import { type Job, workQueue } from "@copse/recipes/work-queue";
+import { expect, it, onTestFinished } from "vitest";
+import { startHub } from "../support/hub.ts";
+import { never, Rig } from "./under-failure/rig.ts";
+
+/** Workers with two attempts. A job's data is its duration in milliseconds, or "endless". */
+async function workers() {
+  const started: Job["data"][] = [];
+  const rig: Rig = new Rig({
+    name: "work",
+    start: ({ copse, onError }) => {
+      const run = ({ data }: Job) => {
+        started.push(data);
+        return data === "endless" ? never() : rig.sleep(Number(data));
+      };
+      const options = { concurrency: 3, attemptsMax: 2, onError };
+      const worker = workQueue(copse, "/app/q").work(run, options);
+      return { works: async () => true, close: () => worker.close() };
+    },
+  });
+  onTestFinished(() => rig.close());
+  await rig.prepare();
+  const { hub } = rig;
+  const queue = workQueue(rig.admin, "/app/q");
+  /** The jobs become suspects when the session of the killed process expires. */
+  const crashWith = async (...jobs: string[]) => {
+    for (const data of jobs) await queue.put(data);
+    const doomed = rig.start();
+    await hub.advance(100);
+    doomed.kill();
+    started.length = 0;
+  };
+  return { rig, hub, queue, started, crashWith };
+}
+
+it("J6: a turn leaves no timer that would keep the process alive", async () => {
+  const { rig, hub, started, crashWith } = await workers();
+  await crashWith("1000");
+  const process = rig.start();
+  await hub.advance(7_000);
+  await hub.until(process.stop());
+  expect(started).toEqual(["1000"]);
+  expect(process.timers.size).toBe(0);
+});
+
+it("J6: the suspects of one worker stay apart for longer than ten minutes", async () => {
+  const { rig, hub, started, crashWith } = await workers();
+  await crashWith("endless", "1000");
+  rig.start({ sessionTimeoutMs: 60_000 });
+  await hub.advance(660_000);
+  expect(started).toEqual(["endless"]);
+});
+
+it("J6: a trial starts as soon as the running jobs have ended", async () => {
+  const { rig, hub, queue, started, crashWith } = await workers();
+  await crashWith("endless");
+  await queue.put("8000");
+  rig.start();
+  await hub.advance(7_500);
+  expect(started).toEqual(["8000"]);
+  await hub.advance(1_000);
+  expect(started).toEqual(["8000", "endless"]);
+});
+
+it("J6: a worker that stops hands back a suspect that waits for room, at once", async () => {
+  const { rig, hub, queue, started, crashWith } = await workers();
+  await crashWith("1000");
+  await queue.put("endless");
+  const stopping = rig.start();
+  await hub.advance(6_000);
+  void stopping.recipe.close();
+  await hub.advance(100);
+  expect(started).toEqual(["endless"]);
+  rig.start();
+  await hub.advance(100);
+  expect(started).toEqual(["endless", "1000"]);
+});
+
+it("J6: a later series holds new jobs back again", async () => {
+  const { rig, hub, queue, started, crashWith } = await workers();
+  await crashWith("1000");
+  await queue.put("endless");
+  const later = rig.start();
+  await hub.advance(100);
+  void later.recipe.close();
+  rig.start();
+  await hub.advance(65_000);
+  later.kill();
+  await hub.advance(6_000);
+  await queue.put("0");
+  await hub.advance(1_000);
+  expect(started).toEqual(["endless", "1000", "endless"]);
+});
+
+it("J6: a job gets its last call although a hub of format 16 has no room for its note", async () => {
+  const hub = await startHub({ heldFormat: 16 });
+  const copse = await connect(hub.url);
+  onTestFinished(() => copse.close().then(() => hub.destroy()));
+  const queue = workQueue(copse, "/q");
+  await queue.put("good");
+  await (await queue.take()).close();
+  await copse.create("/copse/quota/q", '{"count":1}', { parents: true });
+  const attempts: number[] = [];
+  queue.work(({ attempt }) => attempts.push(attempt), { attemptsMax: 2, onError: () => {} });
+  await expect.poll(() => queue.size()).toBe(0);
+  expect(attempts).toEqual([2]);
+});
