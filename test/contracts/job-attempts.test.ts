@@ -221,7 +221,7 @@ describe("J6: after crashes", () => {
 
   it.each([
     [5, 2],
-    [10, 7],
+    [10, 4],
   ])(
     "jobs with %i attempts all run at once after %i crashes, quietly",
     async (attemptsMax, times) => {
@@ -235,6 +235,60 @@ describe("J6: after crashes", () => {
       expect(errors).toEqual([]);
     },
   );
+
+  it.each([10, Number.POSITIVE_INFINITY])(
+    "a job with %d attempts gets away from a bad one, with attempts to spare",
+    async (attemptsMax) => {
+      let ends = 0;
+      const { rig, supervise } = await queueOf(
+        ["good", "bad"],
+        { concurrency: 2, attemptsMax, retryMs: 0 },
+        async ({ data }, process) => {
+          await rig.sleep(data === "good" ? 1_000 : 100);
+          if (data === "bad") process.kill();
+          else if (process.isAlive && ++ends === 1) throw new Error("not yet");
+        },
+      );
+      await supervise(96_000);
+      expect(ends).toBe(2);
+    },
+  );
+
+  it("[L19] an outage that the hub's session outlasts keeps jobs apart too", async () => {
+    const { rig, hub, failed, queue } = await queueOf(
+      many(4),
+      { concurrency: 4, attemptsMax: 2 },
+      ({ signal }) => Promise.race([aborted(signal), rig.sleep(12_000)]),
+    );
+    rig.start();
+    for (const _ of [1, 2]) {
+      await hub.advance(8_000);
+      hub.kill("1");
+      await hub.advance(5_000);
+      hub.start("1");
+    }
+    await hub.advance(60_000);
+    expect(await queue.size()).toBe(0);
+    expect(await failed()).toHaveLength(1);
+  });
+
+  it("[L19] a last attempt counts if an older worker has it, which reserves none", async () => {
+    let calls = 0;
+    const { rig, hub, failed, crash } = await queueOf(
+      many(2),
+      { concurrency: 2, attemptsMax: 2 },
+      () => ++calls && never(),
+    );
+    await crash();
+    const older = rig.start();
+    await hub.until(older.recipe.close());
+    for (const _ of [1, 2]) await hub.until(workQueue(older.copse, "/app/q").take());
+    older.kill();
+    rig.start();
+    await hub.advance(7_000);
+    expect(calls).toBe(2);
+    expect(await failed()).toHaveLength(2);
+  });
 
   it("a series of trials has one pause and one report", async () => {
     const started: unknown[] = [];

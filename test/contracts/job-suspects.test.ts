@@ -6,7 +6,7 @@ import { startHub } from "../support/hub.ts";
 import { never, Rig } from "./under-failure/rig.ts";
 
 /** Workers with two attempts. A job's data is its duration in milliseconds, or "endless". */
-async function workers() {
+async function workers(leaseMs?: number) {
   const started: Job["data"][] = [];
   const rig: Rig = new Rig({
     name: "work",
@@ -16,7 +16,7 @@ async function workers() {
         return data === "endless" ? never() : rig.sleep(Number(data));
       };
       const options = { concurrency: 3, attemptsMax: 2, onError };
-      const worker = workQueue(copse, "/app/q").work(run, options);
+      const worker = workQueue(copse, "/app/q", { leaseMs }).work(run, options);
       return { works: async () => true, close: () => worker.close() };
     },
   });
@@ -78,6 +78,32 @@ it("J6: a worker that stops hands back a suspect that waits for room, at once", 
   expect(started).toEqual(["endless", "1000"]);
 });
 
+it("J6: a pause leaves a trial half of its leaseMs to wait for a new job", async () => {
+  const { rig, hub, queue, started, crashWith } = await workers(30_000);
+  await crashWith("endless");
+  await hub.advance(6_000);
+  rig.start();
+  await hub.advance(100);
+  await queue.put("0");
+  await hub.advance(14_000);
+  expect(started).toEqual(["endless"]);
+  await hub.advance(1_000);
+  expect(started).toEqual(["endless", "0"]);
+});
+
+it("J6: a paused worker passes the notice of a new job on to another one", async () => {
+  const { hub, queue, started, crashWith } = await workers();
+  await crashWith("endless");
+  const options = { concurrency: 8, attemptsMax: 2, onError: () => {} };
+  queue.work(never, options);
+  await hub.advance(6_000);
+  queue.work(({ data }) => started.push(data), options);
+  await hub.advance(100);
+  await queue.put("0");
+  await hub.advance(100);
+  expect(started).toEqual(["0"]);
+});
+
 it("J6: a later series holds new jobs back again", async () => {
   const { rig, hub, queue, started, crashWith } = await workers();
   await crashWith("1000");
@@ -94,16 +120,17 @@ it("J6: a later series holds new jobs back again", async () => {
   expect(started).toEqual(["endless", "1000", "endless"]);
 });
 
-it("J6: a job gets its last call although a hub of format 16 has no room for its note", async () => {
+it("J6: a last call waits for nothing on a hub of format 16, which cannot reserve it", async () => {
   const hub = await startHub({ heldFormat: 16 });
   const copse = await connect(hub.url);
   onTestFinished(() => copse.close().then(() => hub.destroy()));
   const queue = workQueue(copse, "/q");
   await queue.put("good");
   await (await queue.take()).close();
-  await copse.create("/copse/quota/q", '{"count":1}', { parents: true });
+  await queue.put("endless");
   const attempts: number[] = [];
-  queue.work(({ attempt }) => attempts.push(attempt), { attemptsMax: 2, onError: () => {} });
-  await expect.poll(() => queue.size()).toBe(0);
+  const options = { concurrency: 2, attemptsMax: 2, onError: () => {} };
+  queue.work(({ data, attempt }) => (data === "good" ? attempts.push(attempt) : never()), options);
+  await expect.poll(() => queue.size(), { timeout: 10_000 }).toBe(1);
   expect(attempts).toEqual([2]);
 });

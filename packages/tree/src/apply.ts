@@ -318,7 +318,7 @@ function endSession(tree: Tree, session: Session | undefined, txn: EndTxn | Expi
   if (session.generation !== txn.generation)
     return refused(tree, refuse("SESSION_MOVED", "the session has a newer connection"));
   const work = new Work(tree);
-  if (txn.kind === "expire" && txn.format !== undefined) noteCrash(work, session);
+  if (txn.format !== undefined) noteCrash(work, session);
   removeSession(work, session);
   return done(work, {});
 }

@@ -70,6 +70,8 @@ export interface EndTxn {
   readonly kind: "close";
   readonly session: string;
   readonly generation: number;
+  /** Its client had lost it, so its jobs get a note as in `ExpireTxn`. */
+  readonly format?: typeof txnFormat.jobNotes;
 }
 
 export interface ExpireTxn {

@@ -82,8 +82,8 @@ export class JobsModel implements Model {
     return `${this.#stage.workers.indexOf(worker)} ${queue}`;
   }
 
-  /** The fewest attempts that one of this worker's jobs of a crash has left. */
-  #leastSpare(worker: Worker, queue?: string): number {
+  /** The highest attempt among this worker's jobs of a crash. */
+  #highestCount(worker: Worker, queue?: string): number {
     const { sessionId } = worker.process.copse;
     const tree = this.#tree;
     const own = [...this.#open].filter(
@@ -91,16 +91,24 @@ export class JobsModel implements Model {
         one.queue === (queue ?? one.queue) &&
         tree.find(one.path.replace("/jobs/", "/leases/"))?.kind.owner === sessionId,
     );
-    return Math.min(...own.map(({ path }) => this.#spare(path)));
+    return Math.max(...own.map(({ path }) => this.#countAfterCrashes(path)));
   }
 
-  /** The attempts that a job has left after its latest one, or infinity after too few crashes. */
-  #spare(path: string): number {
+  /** The number of a job's latest attempt, or 0 after too few crashes to make it a suspect. */
+  #countAfterCrashes(path: string): number {
     const note = this.#tree.find(path.replace("/jobs/", "/job-notes/"))?.value?.json ?? '"{}"';
-    const { crashes = 0, returns = 0 } = JSON.parse(JSON.parse(note));
-    const { attemptsMax = 5 } = this.#stage.program.jobs;
-    if (crashes < (attemptsMax > 2 ? 2 : 1)) return Number.POSITIVE_INFINITY;
-    return attemptsMax + returns - this.#tree.find(path)!.version;
+    const { crashes = 0, returns = 0, reserved } = JSON.parse(JSON.parse(note));
+    if (crashes < (this.#attemptsMax > 2 ? 2 : 1)) return 0;
+    const { version } = this.#tree.find(path)!;
+    return version - returns + (reserved === version ? 1 : 0);
+  }
+
+  get #attemptsMax(): number {
+    return this.#stage.program.jobs.attemptsMax ?? 5;
+  }
+
+  get #suspectFrom(): number {
+    return 1 + Math.min(this.#attemptsMax / 2, 10);
   }
 
   /** An interrupted job may wait behind others, so its turn can come long after the crash. */
@@ -110,7 +118,7 @@ export class JobsModel implements Model {
     const isNew =
       hasFailed &&
       String(error).includes("runs alone") &&
-      (!isCalm || this.#spare((error as { path: string }).path) <= 1) &&
+      (!isCalm || this.#countAfterCrashes((error as { path: string }).path) >= this.#suspectFrom) &&
       now >= (this.#series.get(key)?.since ?? Number.NEGATIVE_INFINITY) + pauseMs;
     if (isNew) this.#series.set(key, { since: now });
     return isNew;
@@ -121,7 +129,11 @@ export class JobsModel implements Model {
     const { faults, now } = this.#stage;
     const series = this.#series.get(this.#slotsKey(worker, queue));
     // During a fault, the hub may be down.
-    if (series === undefined || faults.size > 0 || this.#leastSpare(worker, queue) > 0)
+    if (
+      series === undefined ||
+      faults.size > 0 ||
+      this.#highestCount(worker, queue) < this.#attemptsMax
+    )
       return false;
     series.pausesEndAt ??= now + pauseMs;
     return now < series.pausesEndAt;
@@ -131,7 +143,10 @@ export class JobsModel implements Model {
   #maySkip(worker: Worker, { path }: KnownJob): boolean {
     const { hasFailed, isCalm } = this.#stage;
     return (
-      hasFailed && isCalm && Number.isFinite(this.#spare(path)) && this.#leastSpare(worker) <= 1
+      hasFailed &&
+      isCalm &&
+      this.#countAfterCrashes(path) > 0 &&
+      this.#highestCount(worker) >= this.#suspectFrom
     );
   }
 
@@ -191,18 +206,22 @@ export class JobsModel implements Model {
   async #body(attempt: Attempt): Promise<void> {
     const stage = this.#stage;
     const { known, worker, job } = attempt;
-    const { retryMs = 1_000, leaseMs, attemptsMax = 5 } = stage.program.jobs;
+    const { retryMs = 1_000, leaseMs } = stage.program.jobs;
     // Messages take no time here, so attempts without a delay would stop the clock.
     if (stage.faults.size > 0) await stage.work(worker, 200);
     await stage.useDependency(worker);
     if (known.body === "crashes" && job.attempt < 12) {
       await stage.work(worker, 100);
-      if (!job.signal.aborted && ++known.crashes > attemptsMax)
+      if (!job.signal.aborted && ++known.crashes > this.#attemptsMax)
         stage.violate("safe", "a job exceeds attemptsMax");
+      // J6 protects no last attempt that follows a retry, because its note has too few crashes.
+      for (const other of this.#runningIn(worker))
+        other.known.mayFail ||= other.known.isHandedBack && other.job.attempt >= this.#attemptsMax;
       stage.crash(worker);
     }
     if (known.body === "hands back once" && !known.isHandedBack) {
       known.isHandedBack = true;
+      known.mayFail ||= stage.hasFailed && job.attempt >= this.#attemptsMax;
       this.#expectRetry(attempt);
       if (!worker.isStopping && !stage.hasFailed) known.notBefore = stage.now + retryMs;
       return job.close();

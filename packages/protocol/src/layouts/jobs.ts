@@ -34,12 +34,12 @@ export function jobNumberIn(name: string): number | undefined {
 
 /** What the hub has recorded about a job in `PATH/job-notes`. Most jobs have no note. */
 export interface JobNote {
-  /** Sessions that have expired with its lease, since it last reported an error. */
+  /** Sessions that were lost with its lease, since it last reported an error. */
   readonly crashes?: number | undefined;
   /** Attempts that a worker has handed back, and that don't count. */
   readonly returns?: number | undefined;
-  /** The counted attempt of its last call, or the latest in which it has crashed alone. */
-  readonly alone?: number | undefined;
+  /** The job's version in an attempt that has not begun, and so is among the returns. */
+  readonly reserved?: number | undefined;
   /** A retried job is taken as if it had this number. */
   readonly place?: number | undefined;
 }
@@ -47,11 +47,11 @@ export interface JobNote {
 export const jobNoteBytesMax = 256;
 
 export function jobNoteIn(value: unknown): JobNote {
-  const { crashes, returns, alone, place } = fieldsOf(value);
+  const { crashes, returns, reserved, place } = fieldsOf(value);
   return {
     crashes: countIn(crashes),
     returns: countIn(returns),
-    alone: countIn(alone),
+    reserved: countIn(reserved),
     place: countIn(place),
   };
 }

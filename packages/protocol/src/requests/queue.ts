@@ -70,6 +70,8 @@ export interface TakeJob extends QueueRequest {
   readonly waits: boolean;
   /** Skips jobs that were interrupted more often. It is only a wish: an older hub ignores it. */
   readonly interruptionsMax: number | null;
+  /** For an interrupted job, the attempt with this number counts only after `isolateJob`. */
+  readonly trialAt: number | null;
 }
 
 /** Moves the job `name` to the failed ones. */
@@ -97,7 +99,7 @@ export interface ReturnJob extends Omit<RetryJob, "op"> {
   readonly delayMs: number;
 }
 
-/** Says that the job `name` gets its last call, so a crash of this session fails it. */
+/** Says that the reserved attempt of the job `name` begins, so that it counts. */
 export interface IsolateJob extends Omit<RetryJob, "op"> {
   readonly op: "isolateJob";
 }
@@ -127,7 +129,8 @@ export interface QueueResults {
     readonly interruptions?: number;
     /** From the job's note. */
     readonly returns?: number;
-    readonly alone?: number;
+    /** The attempt is that of `trialAt`, and does not count yet. */
+    readonly reserved?: true;
     /** A job is ready that has more interruptions. */
     readonly skipped?: true;
     /** Without a job: when the next delay ends. */
@@ -171,7 +174,8 @@ function decodeOwn(
   switch (op) {
     case "takeJob": {
       const interruptionsMax = reader.optionalInteger("interruptionsMax", 0);
-      return { op, path, acl, waits: reader.flag("wait"), interruptionsMax };
+      const trialAt = reader.optionalInteger("trialAt", 1);
+      return { op, path, acl, waits: reader.flag("wait"), interruptionsMax, trialAt };
     }
     case "retryJob":
     case "isolateJob":
@@ -269,7 +273,9 @@ function encodeOwn(write: QueueWrite): string {
       return `,"name":${JSON.stringify(write.name)}`;
     case "takeJob":
       return (
-        (write.waits ? ',"wait":true' : "") + count("interruptionsMax", write.interruptionsMax)
+        (write.waits ? ',"wait":true' : "") +
+        count("interruptionsMax", write.interruptionsMax) +
+        count("trialAt", write.trialAt)
       );
     case "failJob":
       return `,"name":${JSON.stringify(write.name)},"error":${JSON.stringify(write.error)}`;

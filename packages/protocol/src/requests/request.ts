@@ -31,7 +31,7 @@ export type Request = RequestNumber &
       }
     | { readonly kind: "follow"; readonly follow: Follow; readonly atLeast: number }
     | { readonly kind: "ping" }
-    | { readonly kind: "close" }
+    | { readonly kind: "close"; readonly isAbandoned: boolean }
     | { readonly kind: "refused"; readonly refusal: Refusal }
   );
 
@@ -46,7 +46,12 @@ const decoders: Readonly<Record<OpKind, OpDecoder | null>> = {
   read: readRequest,
   follow: followRequest,
   ping: (_reader, id, ack) => ({ kind: "ping", id, ack }),
-  close: (_reader, id, ack) => ({ kind: "close", id, ack }),
+  close: (reader, id, ack) => ({
+    kind: "close",
+    id,
+    ack,
+    isAbandoned: reader.message["abandoned"] === true,
+  }),
 };
 
 /** Never throws. */

@@ -6,10 +6,9 @@
  */
 /// <reference lib="esnext.disposable" preserve="true" />
 import { type Guard, isCopseError } from "@copse/client";
-import { folderName, type JobNote, jobErrorName } from "../layouts.ts";
+import { type JobNote, jobErrorName } from "../layouts.ts";
 import { OwnNotices } from "../waiting/own-notices.ts";
 import { ignoreFailure, removeOwn } from "../waiting/own-znode.ts";
-import { createOwned } from "../waiting/owned.ts";
 import { nameOf } from "../waiting/paths.ts";
 import { ifSupported, type OpGroup } from "../waiting/queue-ops.ts";
 import { withRetries } from "../waiting/retries.ts";
@@ -46,13 +45,13 @@ interface LeaseWrite {
   readonly delayMs?: number;
 }
 
-const ownNoteMs = 86_400_000;
-
 export class JobLease {
   readonly tenure: Tenure = new Tenure();
   readonly notices: OwnNotices;
   /** What the hub knows of the job's earlier attempts. */
   note: JobNote = {};
+  /** True if the attempt counts only after `isolate`. */
+  isReserved = false;
   /** What `job.close()` does. */
   close: () => Promise<void> = () => this.release();
   readonly #queue: QueueContext;
@@ -131,15 +130,9 @@ export class JobLease {
     await this.release();
   }
 
-  /** Records that the job's last call begins. It rejects if that can't be recorded. */
+  /** Lets a reserved attempt count. */
   async isolate(): Promise<void> {
-    if ((await this.#write({ op: "isolateJob" }, "notes")) !== undefined) return;
-    if (this.note.crashes === undefined) return;
-    // An older hub keeps no notes. This one exists already if the job has had its trial.
-    const { copse, path, acl } = this.#queue;
-    const at = `${path}/${folderName.jobNotes}/${nameOf(this.job.path)}`;
-    const note = JSON.stringify({ alone: this.job.attempt });
-    await createOwned(copse, at, note, { acl, ttl: ownNoteMs });
+    await this.#write({ op: "isolateJob" }, "notes");
   }
 
   /** Undefined if the hub lacks the op. */

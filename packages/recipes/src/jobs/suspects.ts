@@ -1,6 +1,6 @@
 /**
  * Keeps the jobs of a crash apart. A crash interrupts all jobs of a process, so together they would
- * all use up their attempts. A job that was in a crash and is short of attempts is a *suspect*.
+ * all use up their attempts. A job that was in a crash and has used half of them is a *suspect*.
  *
  * Invariants:
  * - Only a take that has the *turn* can get a suspect. A worker has one turn at a time, and so has
@@ -16,6 +16,13 @@ import type { JobLease } from "./lease.ts";
 export const crashesMax = 2;
 /** A suspect may be waiting for one of another queue, so it can't hold that back for ever. */
 const apartMs = 600_000;
+/** Without it, a job with endless attempts would never get away from one that crashes. */
+const sharedAttemptsMax = 10;
+
+interface TakeTerms {
+  readonly interruptionsMax: number;
+  readonly trialAt?: number | undefined;
+}
 
 /** Aborts when another worker of the client may have a turn. */
 const clientTurns: WeakMap<Copse, AbortSignal> = new WeakMap();
@@ -34,9 +41,9 @@ export class Suspects {
     this.#harmless = attemptsMax > 2 ? 1 : 0;
   }
 
-  /** The most crashes that the job of this take may have. */
-  allow(lease: JobLease): number {
-    if (!this.nextTurn?.aborted) return this.#harmless;
+  /** Gives the take the turn, if that is free and a job waits for it. */
+  termsFor(lease: JobLease): TakeTerms {
+    if (!this.nextTurn?.aborted) return { interruptionsMax: this.#harmless };
     const [over, shared] = [new AbortController(), new AbortController()];
     const share = (): void => shared.abort();
     this.#turn = { lease, over };
@@ -44,7 +51,8 @@ export class Suspects {
     onAbort(shared.signal, this.#copse.clock.after(apartMs, share));
     onAbort(over.signal, share);
     lease.tenure.atEnd(() => this.#endTurn(lease));
-    return crashesMax;
+    const trialAt = Number.isSafeInteger(this.#attemptsMax) ? this.#attemptsMax : undefined;
+    return { interruptionsMax: crashesMax, trialAt };
   }
 
   /** Call it with the answer to each take. */
@@ -60,8 +68,8 @@ export class Suspects {
 
   /** Returns true for a suspect, which keeps the turn until its lease ends. */
   keep({ lease, count }: JobAttempt): boolean {
-    // With two attempts, a good job also survives a bad one that arrives during the first.
-    const isSuspect = (lease.note.crashes ?? 0) > this.#harmless && count >= this.#attemptsMax - 1;
+    const isShort = count - 1 >= Math.min(this.#attemptsMax / 2, sharedAttemptsMax);
+    const isSuspect = isShort && (lease.note.crashes ?? 0) > this.#harmless;
     if (!isSuspect) this.#endTurn(lease);
     return isSuspect;
   }

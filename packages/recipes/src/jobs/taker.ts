@@ -63,6 +63,8 @@ export class Taker {
         if (acl !== undefined) await this.#prepare(signal);
         const pause = guards?.trials.pause;
         if (pause !== undefined) {
+          // The notice that woke this taker may be of use to another worker.
+          this.#wake(1);
           await new Promise<void>((resolve) => onAbort(joined(pause, signal).signal, resolve));
           continue;
         }
@@ -139,13 +141,14 @@ export class Taker {
     const { copse, path: queue, acl } = this.#queue;
     const lease = new JobLease(this.#queue);
     guards?.trials.track(lease);
-    const interruptionsMax = guards?.suspects.allow(lease) ?? crashesMax;
+    const terms = guards?.suspects.termsFor(lease) ?? { interruptionsMax: crashesMax };
     try {
       lease.notices.expect();
-      const request = { op: "takeJob", path: queue, acl, wait, interruptionsMax } as const;
+      const request = { op: "takeJob", path: queue, acl, wait, ...terms } as const;
       const taken = await copse.calls.write(request, {});
-      const { path, czxid, attempt = 1, interruptions, returns, alone, job } = taken;
-      lease.note = { crashes: interruptions, returns, alone };
+      const { path, czxid, attempt = 1, interruptions, returns, job } = taken;
+      lease.note = { crashes: interruptions, returns };
+      lease.isReserved = taken.reserved === true;
       guards?.suspects.hear(lease, taken.skipped === true);
       if (path !== undefined && czxid !== undefined) {
         lease.begin({ path: `${queue}/leases/${nameOf(path)}`, czxid });

@@ -47,17 +47,22 @@ export class Trials {
     if (this.#clock.now() >= this.#seriesEndsAt) {
       this.#pausesEndAt = undefined;
       const why =
-        "this job was in a crash and has few attempts left, so it runs alone: other interrupted jobs wait for it, and new jobs for up to a minute";
+        "this job was in a crash and is using up its attempts, so it runs alone: other interrupted jobs wait for it, and new jobs for up to a minute";
       this.#warn(new CopseError("THROTTLED", why, { path: job.path }));
     }
     tenure.atEnd(() => (this.#seriesEndsAt = this.#clock.now() + pauseMs));
   }
 
   /** Resolves when the trial may start, its lease has ended, or the worker stops. */
-  async makeRoom({ tenure }: JobLease, stopping: AbortSignal): Promise<void> {
+  async makeRoom(
+    { tenure }: JobLease,
+    stopping: AbortSignal,
+    leaseMs: number = Number.POSITIVE_INFINITY,
+  ): Promise<void> {
     const clock = this.#clock;
     this.#pausesEndAt ??= clock.now() + pauseMs;
-    const leftMs = this.#pausesEndAt - clock.now();
+    // The job may need a new job of its queue in order to finish in time.
+    const leftMs = Math.min(this.#pausesEndAt - clock.now(), leaseMs / 2);
     if (leftMs <= 0) return;
     const pause = new AbortController();
     const resume = (): void => pause.abort();

@@ -15,7 +15,7 @@ import { pause } from "../waiting/retries.ts";
 import { type AttemptTerms, JobAttempt } from "./attempt.ts";
 import type { ExtendableJob, Job } from "./lease.ts";
 import type { QueueContext } from "./queue-znodes.ts";
-import { crashesMax, Suspects } from "./suspects.ts";
+import { Suspects } from "./suspects.ts";
 import type { CrashGuards, Taker } from "./taker.ts";
 import { Trials } from "./trials.ts";
 
@@ -125,36 +125,22 @@ export class WorkLoops implements QueueWorker {
   /** The hub keeps a client's writes in order, so the next take shares the ending's round trip. */
   async #attempt(attempt: JobAttempt): Promise<void> {
     const { lease, count } = attempt;
-    const { attemptsMax } = this.#terms;
+    const { attemptsMax, stopping } = this.#terms;
     const { suspects, trials } = this.#guards;
-    const { crashes = 0, alone = 0 } = lease.note;
-    // A suspect that was still waiting for its trial in a further crash has not had its last call.
-    const isOwedCall = crashes === crashesMax && alone < attemptsMax && attemptsMax >= 2;
-    if (count > attemptsMax && !isOwedCall) return attempt.giveUp();
+    if (count > attemptsMax) return attempt.giveUp();
     const isSuspect = suspects.keep(attempt);
     if (isSuspect) trials.announce(lease);
-    if (count < attemptsMax || attemptsMax < 2) await this.#start(attempt);
-    else if (isSuspect) await this.#onTrial(attempt);
-    else await this.#startLast(attempt);
-  }
-
-  async #onTrial(attempt: JobAttempt): Promise<void> {
-    const { lease } = attempt;
-    const { stopping } = this.#terms;
-    await this.#guards.trials.makeRoom(lease, stopping);
-    if (stopping.aborted || lease.tenure.isOver) attempt.giveBack();
-    else await this.#startLast(attempt);
-  }
-
-  async #startLast(attempt: JobAttempt): Promise<void> {
-    const { lease, count } = attempt;
-    const isRecorded = await lease.isolate().then(
-      () => true,
-      () => false,
-    );
-    // Where calls can't be recorded, only the count can limit them.
-    if (!isRecorded && count > this.#terms.attemptsMax && !lease.tenure.isOver) attempt.giveUp();
-    else await this.#start(attempt);
+    // Only a reserved attempt can wait, because a crash or a stop would use up any other.
+    if (lease.isReserved) {
+      if (isSuspect) await trials.makeRoom(lease, stopping, this.#queue.leaseMs);
+      if (stopping.aborted || lease.tenure.isOver) return attempt.giveBack();
+      await lease.isolate().catch((error: unknown) => {
+        if (lease.tenure.isOver) return;
+        attempt.giveBack();
+        throw error;
+      });
+    }
+    await this.#start(attempt);
   }
 
   async #start(attempt: JobAttempt): Promise<void> {

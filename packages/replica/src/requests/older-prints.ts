@@ -11,8 +11,14 @@ export function olderPrints(
   guards: readonly Guard[],
 ): readonly number[] {
   if (write.op === "auth") return [printOf(encodeOperation(write), guards)];
-  const older = write.op === "takeJob" ? { ...write, interruptionsMax: null } : withLiterals(write);
-  return [write, older].map((form) => printOf(encodeOperation(form), guards));
+  const older =
+    write.op === "takeJob"
+      ? [
+          { ...write, trialAt: null },
+          { ...write, trialAt: null, interruptionsMax: null },
+        ]
+      : [withLiterals(write)];
+  return [write, ...older].map((form) => printOf(encodeOperation(form), guards));
 }
 
 /** Changes text that is stored as base64 too. */

@@ -143,7 +143,9 @@ export class WriteTxns {
   #readByAll(write: Write | Authenticate): Write | Authenticate {
     const { roster } = this.#state;
     if (write.op === "takeJob" && !roster.canUse(txnFormat.delays))
-      return { ...write, interruptionsMax: null };
+      return { ...write, interruptionsMax: null, trialAt: null };
+    if (write.op === "takeJob" && !roster.canUse(txnFormat.jobNotes))
+      return { ...write, trialAt: null };
     if (write.op !== "reconfig" || roster.canUse(txnFormat.trials)) return write;
     return { ...write, add: write.add.map(({ zookeeper: _, ...member }) => member) };
   }

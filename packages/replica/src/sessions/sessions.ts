@@ -82,11 +82,16 @@ export class Sessions {
     );
   }
 
-  end(connection: Connection, done: (applied: TxnResult | null) => void): void {
+  end(
+    connection: Connection,
+    isAbandoned: boolean,
+    done: (applied: TxnResult | null) => void,
+  ): void {
     const { session } = connection;
     if (session === null) return done(null);
+    const format = isAbandoned ? this.#formatOfCrash(session.id) : {};
     this.#state.proposals.add(
-      { kind: "close", session: session.id, generation: session.generation },
+      { kind: "close", session: session.id, generation: session.generation, ...format },
       done,
     );
   }
@@ -324,13 +329,20 @@ export class Sessions {
     if (!this.#state.timing.counts(connection)) return this.#goOn(session);
     const { term } = this.#state.coordinator;
     const isStillDue = (): boolean => this.#state.timing.isIn(term);
-    const isNoted = hasLeases(storedSession) && this.#state.roster.canUse(txnFormat.jobNotes);
-    const format = isNoted ? { format: txnFormat.jobNotes } : {};
     this.#state.proposals.add(
-      { kind: "expire", session, generation, term, lastId, ...format },
+      { kind: "expire", session, generation, term, lastId, ...this.#formatOfCrash(session) },
       () => {},
       isStillDue,
     );
+  }
+
+  /** The field of a txn that gives the session's jobs a note (L19). */
+  #formatOfCrash(id: string): { readonly format?: typeof txnFormat.jobNotes } {
+    const { tree, roster } = this.#state;
+    const session = tree.sessions.get(id);
+    const isNoted =
+      session !== undefined && hasLeases(session) && roster.canUse(txnFormat.jobNotes);
+    return isNoted ? { format: txnFormat.jobNotes } : {};
   }
 
   /** Requests a ping: a hidden page may suspend timers, but not messages. */

@@ -34,7 +34,7 @@ import { noteOf } from "../job-znodes.ts";
 import type { Tree } from "../tree.ts";
 import { pathOf, persistent, type Znode } from "../znode.ts";
 import { exempt, type ZnodeOrigin } from "./create-mode.ts";
-import { amendNote, countedAttemptOf, notesKeyFor } from "./job-notes.ts";
+import { amendNote, notesKeyFor } from "./job-notes.ts";
 import { operate } from "./operation.ts";
 import { allOrNothing, createOf, createOwned } from "./owned.ts";
 import type { Work } from "./work.ts";
@@ -56,7 +56,7 @@ export function delayJob(
     // Raises `aversion`, which counts the reported attempts.
     work.setAcl(pathOf(job), job, job.acl);
     if (work.format >= txnFormat.jobNotes && noteOf(job).crashes !== undefined)
-      amendNote(work, job, { crashes: undefined, alone: undefined });
+      amendNote(work, job, { crashes: undefined });
     const error = errorValueOf(work, job, write.error);
     return createDelay(work, write, job, error, caller, session) ?? {};
   });
@@ -71,10 +71,8 @@ export function returnJob(
   return allOrNothing(work, () => {
     const job = ownJob(work, write, deleteOf, caller, session);
     if (isRefusal(job)) return job;
-    const { returns = 0, alone } = noteOf(job);
-    // A trial that ends in this way has shown nothing.
-    const earlier = alone === countedAttemptOf(job) ? undefined : alone;
-    amendNote(work, job, { returns: returns + 1, alone: earlier });
+    const { returns = 0, reserved } = noteOf(job);
+    if (reserved !== job.version) amendNote(work, job, { returns: returns + 1 });
     return createDelay(work, write, job, null, caller, session) ?? {};
   });
 }
@@ -87,7 +85,9 @@ export function isolateJob(
 ): WriteResult | Refusal {
   const job = ownJob(work, write, checkOf, caller, session);
   if (isRefusal(job)) return job;
-  amendNote(work, job, { alone: countedAttemptOf(job) });
+  const { returns = 0, reserved } = noteOf(job);
+  if (reserved === job.version)
+    amendNote(work, job, { returns: Math.max(0, returns - 1), reserved: undefined });
   return {};
 }
 

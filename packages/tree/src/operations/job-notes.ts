@@ -2,7 +2,7 @@
  * Records how the attempts of a job have ended, so that workers need not guess (SPEC.md, L19).
  *
  * Invariants:
- * - Only the expiry of a session is a crash.
+ * - Only the expiry of a session is a crash, whether the hub or its client has declared it.
  * - A job has at most one note, which goes with the job. So no quota or budget refuses a note.
  */
 import { parentOf, textValue, ttlMsMax, type Value } from "@copse/protocol";
@@ -16,11 +16,6 @@ import type { Work } from "./work.ts";
 
 export function notesKeyFor({ creator }: Znode): string | null {
   return creator === null ? null : notesKeyOf(creator.key);
-}
-
-/** The number of the job's latest attempt, without those that don't count. */
-export function countedAttemptOf(job: Znode): number {
-  return job.version - (noteOf(job).returns ?? 0);
 }
 
 /** Leaves another program's znodes alone if they are in the way. */
@@ -50,9 +45,5 @@ export function noteCrash(work: Work, session: Session): void {
     // A lease with an error in it only held its job back until the next attempt.
     return job !== undefined && holdOf(job) === lease && lease.version === 0 ? [job] : [];
   });
-  for (const job of running) {
-    const { crashes = 0, alone: before } = noteOf(job);
-    const alone = running.length === 1 ? countedAttemptOf(job) : before;
-    amendNote(work, job, { crashes: crashes + 1, alone });
-  }
+  for (const job of running) amendNote(work, job, { crashes: (noteOf(job).crashes ?? 0) + 1 });
 }

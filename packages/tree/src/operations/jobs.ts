@@ -38,6 +38,7 @@ import type { Tree } from "../tree.ts";
 import { persistent, type Znode } from "../znode.ts";
 import { exempt } from "./create-mode.ts";
 import { aclOf, createDelay } from "./job-failures.ts";
+import { amendNote } from "./job-notes.ts";
 import { roomRefusal } from "./job-room.ts";
 import { allOrNothing, createOf, createOwned } from "./owned.ts";
 import type { Work } from "./work.ts";
@@ -130,9 +131,12 @@ export function takeJob(
   if (isRefusal(taken) || interruptionsMax === null) return taken;
   if (interruptions > 0) taken.interruptions = interruptions;
   if (job !== undefined && queue.usesNotes) {
-    const { returns, alone } = noteOf(job);
-    if (returns !== undefined) taken.returns = returns;
-    if (alone !== undefined) taken.alone = alone;
+    const { returns = 0 } = noteOf(job);
+    if (returns > 0) taken.returns = returns;
+    if (interruptions > 0 && job.version - returns === write.trialAt) {
+      amendNote(work, job, { returns: returns + 1, reserved: job.version });
+      taken.reserved = true;
+    }
   }
   if (queue.hasInterrupted(tree.time, interruptionsMax)) taken.skipped = true;
   const dueAt = job === undefined ? queue.nextDueAt(tree.time) : undefined;
