@@ -139,6 +139,16 @@ export class JobsModel implements Model {
     return now < series.pausesEndAt;
   }
 
+  /** J6 leaves a last attempt open to a crash after a retry, and to new jobs after the pause. */
+  #isExposed({ known, job, worker }: Attempt, crasher: KnownJob): boolean {
+    const { now, program } = this.#stage;
+    const series = this.#series.get(this.#slotsKey(worker, known.queue));
+    const safeMs = Math.min(pauseMs, (program.jobs.leaseMs ?? Number.POSITIVE_INFINITY) / 2);
+    const isAfterPause = series !== undefined && now >= series.since + safeMs;
+    const isNew = this.#countAfterCrashes(crasher.path) === 0;
+    return job.attempt >= this.#attemptsMax && (known.isHandedBack || (isAfterPause && isNew));
+  }
+
   /** J6: a client that has a suspect leaves the other jobs of a crash in the queue. */
   #maySkip(worker: Worker, { path }: KnownJob): boolean {
     const { hasFailed, isCalm } = this.#stage;
@@ -214,9 +224,8 @@ export class JobsModel implements Model {
       await stage.work(worker, 100);
       if (!job.signal.aborted && ++known.crashes > this.#attemptsMax)
         stage.violate("safe", "a job exceeds attemptsMax");
-      // J6 protects no last attempt that follows a retry, because its note has too few crashes.
       for (const other of this.#runningIn(worker))
-        other.known.mayFail ||= other.known.isHandedBack && other.job.attempt >= this.#attemptsMax;
+        other.known.mayFail ||= this.#isExposed(other, known);
       stage.crash(worker);
     }
     if (known.body === "hands back once" && !known.isHandedBack) {
