@@ -1,0 +1,69 @@
+/** What the hub records about the attempts of a job: crashes, returns and a reserved attempt. */
+import { expect, it, onTestFinished } from "vitest";
+import { type Hub, startHub } from "../support/hub.ts";
+import { RawClient } from "../support/raw-client.ts";
+
+const job = { path: "/q", name: "job-0000000000" };
+const take = { op: "takeJob", path: "/q", interruptionsMax: 2, trialAt: 2 };
+const abandon = { op: "close", abandoned: true };
+
+/** Its only job has had one attempt, whose session was lost. */
+async function hubAfterCrash(settings: Parameters<typeof startHub>[0] = {}): Promise<Hub> {
+  const hub = await startHub(settings);
+  onTestFinished(() => hub.destroy());
+  const worker = await RawClient.connect(hub.url);
+  await worker.ask({ op: "putJob", path: "/q", data: "x" });
+  await worker.ask(take);
+  await worker.ask(abandon);
+  return hub;
+}
+
+it("[L19] a reserved attempt counts neither after a crash nor after a return", async () => {
+  const { url } = await hubAfterCrash();
+  const doomed = await RawClient.connect(url);
+  expect(await doomed.ask(take)).toMatchObject({ attempt: 2, reserved: true });
+  await doomed.ask(abandon);
+  const worker = await RawClient.connect(url);
+  expect(await worker.ask(take)).toMatchObject({ attempt: 3, returns: 1, reserved: true });
+  await worker.ask({ op: "returnJob", ...job });
+  expect(await worker.ask(take)).toMatchObject({ attempt: 4, returns: 2, reserved: true });
+});
+
+it("[L19] isolateJob counts an attempt once, and a return undoes that", async () => {
+  const { url } = await hubAfterCrash();
+  const worker = await RawClient.connect(url);
+  await worker.ask(take);
+  for (const returns of [1, 2]) {
+    for (const op of ["isolateJob", "isolateJob", "returnJob"]) await worker.ask({ op, ...job });
+    expect(await worker.ask(take)).toMatchObject({ returns, reserved: true });
+  }
+});
+
+it("[L19] a crash and a reservation outlast a restart", async () => {
+  const hub = await hubAfterCrash();
+  await (await RawClient.connect(hub.url)).ask(take);
+  await hub.stop();
+  const restarted = await startHub({}, hub.data);
+  onTestFinished(() => restarted.stop());
+  const reader = await RawClient.connect(restarted.url);
+  const { data } = await reader.ask({ op: "get", path: `/q/job-notes/${job.name}` });
+  expect(JSON.parse(data)).toEqual({ crashes: 1, returns: 1, reserved: 2 });
+});
+
+it("[L19] a hub that holds format 16 writes no note", async () => {
+  const { url } = await hubAfterCrash({ heldFormat: 16 });
+  const worker = await RawClient.connect(url);
+  expect(await worker.ask(take)).not.toHaveProperty("reserved");
+  expect(await worker.ask({ op: "exists", path: "/q/job-notes" })).toMatchObject({ stat: null });
+});
+
+it("[L19] a take that is repeated after an upgrade gets its first reply", async () => {
+  const hub = await hubAfterCrash({ heldFormat: 16 });
+  const worker = await RawClient.connect(hub.url);
+  const { id, czxid } = await worker.ask(take);
+  await hub.stop();
+  const upgraded = await startHub({}, hub.data);
+  onTestFinished(() => upgraded.stop());
+  const resumed = await RawClient.connect(upgraded.url, { session: worker.session["session"] });
+  expect(await resumed.ask(take)).toMatchObject({ id, czxid, attempt: 2 });
+});
