@@ -3,7 +3,7 @@
 import { connect } from "@copse/client";
 import { countJobs, type Job, type WorkOptions, workQueue } from "@copse/recipes/work-queue";
 import { TestEnsemble } from "@copse/testing";
-import { describe, expect, it, onTestFinished } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { startHub } from "../support/hub.ts";
 import { aborted, pathsIn } from "../support/worker-clients.ts";
 import { type AppProcess, never, Rig } from "./under-failure/rig.ts";
@@ -30,7 +30,11 @@ async function queueOf(
   for (const one of data) await queue.put(one);
   const failed = async () =>
     (await rig.admin.calls.read({ op: "jobs", path: "/app/q", state: "failed" }, {})).jobs;
-  const errors = () => rig.processes.flatMap((process) => process.errors.map(String));
+  const logged = vi.spyOn(console, "error").mockImplementation(() => {});
+  onTestFinished(() => logged.mockRestore());
+  /** From `onError` and the console. */
+  const errors = () =>
+    [...rig.processes.flatMap((process) => process.errors), ...logged.mock.calls].map(String);
   /** Starts a process whenever the last one has crashed and its session has expired. */
   const supervise = async (ms: number) => {
     for (const end = rig.hub.now() + ms; rig.hub.now() < end; ) {
@@ -227,12 +231,16 @@ describe("J6: after crashes", () => {
     async (attemptsMax, times) => {
       let calls = 0;
       const options = { concurrency: 24, attemptsMax };
-      const { rig, hub, crash } = await queueOf(many(13), options, () => ++calls && never());
+      const { rig, hub, crash, errors } = await queueOf(
+        many(13),
+        options,
+        () => ++calls && never(),
+      );
       await crash(times);
-      const { errors } = rig.start();
+      rig.start();
       await hub.advance(100);
       expect(calls).toBe(13 * (times + 1));
-      expect(errors).toEqual([]);
+      expect(errors()).toEqual([]);
     },
   );
 
@@ -292,13 +300,13 @@ describe("J6: after crashes", () => {
 
   it("a series of trials has one pause and one report", async () => {
     const started: unknown[] = [];
-    const { rig, hub, queue, crash } = await queueOf(
+    const { rig, hub, queue, crash, errors } = await queueOf(
       many(4),
       { concurrency: 8, attemptsMax: 2 },
       ({ data }) => started.push(data) && data === "good" && rig.sleep(40_000),
     );
     await crash();
-    const { errors } = rig.start();
+    const process = rig.start();
     await hub.advance(55_000);
     for (const data of ["during the second", "during the third", "during the fourth"]) {
       await queue.put(data);
@@ -307,7 +315,8 @@ describe("J6: after crashes", () => {
       await hub.advance(39_000);
     }
     expect(await queue.size()).toBe(0);
-    expect(errors.map(String)).toEqual([expect.stringContaining("runs alone")]);
+    expect(process.errors).toEqual([]);
+    expect(errors()).toEqual([expect.stringContaining("runs alone")]);
   });
 
   it.each([

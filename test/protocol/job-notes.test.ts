@@ -1,11 +1,13 @@
 /** What the hub records about the attempts of a job: crashes, returns and a reserved attempt. */
+import { connect } from "@copse/client";
+import { workQueue } from "@copse/recipes/work-queue";
 import { expect, it, onTestFinished } from "vitest";
 import { type Hub, startHub } from "../support/hub.ts";
 import { RawClient } from "../support/raw-client.ts";
 
 const job = { path: "/q", name: "job-0000000000" };
 const take = { op: "takeJob", path: "/q", interruptionsMax: 2, trialAt: 2 };
-const abandon = { op: "close", abandoned: true };
+const abandon = { op: "close" };
 
 /** Its only job has had one attempt, whose session was lost. */
 async function hubAfterCrash(settings: Parameters<typeof startHub>[0] = {}): Promise<Hub> {
@@ -27,6 +29,15 @@ it("[L19] a reserved attempt counts neither after a crash nor after a return", a
   expect(await worker.ask(take)).toMatchObject({ attempt: 3, returns: 1, reserved: true });
   await worker.ask({ op: "returnJob", ...job });
   expect(await worker.ask(take)).toMatchObject({ attempt: 4, returns: 2, reserved: true });
+});
+
+it("[L19] copse.close() is no crash, even with a job that it does not return", async () => {
+  const { url } = await hubAfterCrash();
+  const copse = await connect(url);
+  await workQueue(copse, "/q").take();
+  await copse.close();
+  const worker = await RawClient.connect(url);
+  expect(await worker.ask(take)).toMatchObject({ attempt: 3, interruptions: 1 });
 });
 
 it("[L19] isolateJob counts an attempt once, and a return undoes that", async () => {

@@ -371,7 +371,7 @@ export class Copse extends Operations {
       this.#session.life.finish(closedError());
     });
     if (this.state === "connected") {
-      const closed = this.#call({ op: "close" }, { timeoutMs: 2_000 });
+      const closed = this.#call({ op: "close", orderly: true }, { timeoutMs: 2_000 });
       // The process may end in this tick.
       this.#session.flush();
       await closed.catch(ignoreAnswer);

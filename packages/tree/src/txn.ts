@@ -70,7 +70,7 @@ export interface EndTxn {
   readonly kind: "close";
   readonly session: string;
   readonly generation: number;
-  /** Its client had lost it, so its jobs get a note as in `ExpireTxn`. */
+  /** It was not orderly, so the session's jobs get a note as in `ExpireTxn`. */
   readonly format?: typeof txnFormat.jobNotes;
 }
 

@@ -58,7 +58,6 @@ export class JobsModel implements Model {
           ...options,
           signal: worker.stopping.signal,
           onError: (error, job) =>
-            this.#isNewSeries(worker, path, error) ||
             this.#reported(worker, error, job && this.#attempts.get(job), job?.data),
         }),
     );
@@ -112,16 +111,22 @@ export class JobsModel implements Model {
   }
 
   /** An interrupted job may wait behind others, so its turn can come long after the crash. */
-  #isNewSeries(worker: Worker, queue: string, error: unknown): boolean {
-    const { hasFailed, isCalm, now } = this.#stage;
+  logged(line: string): void {
+    const stage = this.#stage;
+    const [, path, queue] = /runs alone.* \(((.+)\/jobs\/.+)\)$/.exec(line) ?? [];
+    if (path === undefined || queue === undefined) return;
+    const owner = this.#tree.find(path.replace("/jobs/", "/leases/"))?.kind.owner;
+    const worker = stage.workers.find(
+      ({ process }) => process.isAlive && process.copse.sessionId === owner,
+    );
+    if (worker === undefined) return;
     const key = this.#slotsKey(worker, queue);
-    const isNew =
-      hasFailed &&
-      String(error).includes("runs alone") &&
-      (!isCalm || this.#countAfterCrashes((error as { path: string }).path) >= this.#suspectFrom) &&
-      now >= (this.#series.get(key)?.since ?? Number.NEGATIVE_INFINITY) + pauseMs;
-    if (isNew) this.#series.set(key, { since: now });
-    return isNew;
+    const isNewSeries =
+      stage.hasFailed &&
+      this.#countAfterCrashes(path) >= this.#suspectFrom &&
+      stage.now >= (this.#series.get(key)?.since ?? Number.NEGATIVE_INFINITY) + pauseMs;
+    if (isNewSeries) this.#series.set(key, { since: stage.now });
+    else stage.onError("work", worker)(line);
   }
 
   /** J6: a worker that has a trial may pause, if it has reported that. */

@@ -1,4 +1,5 @@
 /** Runs a program on simulated time, as its deployment tool and its supervisor would. */
+import { onTestFinished, vi } from "vitest";
 import type { ClientBuild } from "../../support/released-client.js";
 import { pathsIn } from "../../support/worker-clients.ts";
 import { adapters } from "../under-failure/adapters.ts";
@@ -34,8 +35,11 @@ export async function run(
   const stage = new Stage(rig, program, build);
   const { owners, cron, election, service, carts } = program;
   await rig.prepare();
+  const jobs = new JobsModel(stage);
+  const logged = vi.spyOn(console, "error").mockImplementation((line) => jobs.logged(String(line)));
+  onTestFinished(() => logged.mockRestore());
   const models = [
-    new JobsModel(stage),
+    jobs,
     owners && (await ownersModel(stage, owners)),
     cron && cronModel(stage, cron),
     election && electionModel(stage, election),

@@ -230,7 +230,7 @@ export class ClientSession {
   /** Resumes a session on another connection, only to close it. */
   #closeApart(session: ResumeKey, done: () => void): () => void {
     const greeting = this.facts.greeting(this.#outbox.nextId(), this.#options, this.renewal.sent);
-    const close = { id: this.#outbox.nextId(), op: "close", abandoned: true };
+    const close = { id: this.#outbox.nextId(), op: "close" };
     const socket = this.#ports.transport(this.#endpoints.present.url, {
       opened: () => socket.send(JSON.stringify({ ...greeting, session })),
       // Another cluster may answer at this address, and must get no request.

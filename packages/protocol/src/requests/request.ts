@@ -31,7 +31,7 @@ export type Request = RequestNumber &
       }
     | { readonly kind: "follow"; readonly follow: Follow; readonly atLeast: number }
     | { readonly kind: "ping" }
-    | { readonly kind: "close"; readonly isAbandoned: boolean }
+    | { readonly kind: "close"; readonly isOrderly: boolean }
     | { readonly kind: "refused"; readonly refusal: Refusal }
   );
 
@@ -50,7 +50,7 @@ const decoders: Readonly<Record<OpKind, OpDecoder | null>> = {
     kind: "close",
     id,
     ack,
-    isAbandoned: reader.message["abandoned"] === true,
+    isOrderly: reader.message["orderly"] === true,
   }),
 };
 

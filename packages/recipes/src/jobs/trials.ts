@@ -2,11 +2,12 @@
  * Makes room for a *trial*, the last attempt of a suspect, because any crash in it fails the job.
  *
  * Invariants:
- * - Suspects that follow each other are a *series*, which is reported once.
+ * - Suspects that follow each other are a *series*, which is logged once.
  * - A worker pauses only within `pauseMs` of the first trial of a series, and no other worker does.
  */
 import { type Clock, CopseError } from "@copse/client";
 import { onAbort } from "../waiting/joined.ts";
+import { warn } from "../waiting/report.ts";
 import type { JobLease } from "./lease.ts";
 
 /** With the hub's tick and a reconnect, new jobs start again within a minute. */
@@ -16,7 +17,6 @@ const drainMs = 20_000;
 
 export class Trials {
   readonly #clock: Clock;
-  readonly #warn: (error: CopseError) => void;
   /** This worker's leases, including those that it has only asked for. */
   #leases = 0;
   #onDrained: () => void = () => {};
@@ -24,9 +24,8 @@ export class Trials {
   #pausesEndAt: number | undefined;
   #pause: AbortSignal | undefined;
 
-  constructor(clock: Clock, warn: (error: CopseError) => void) {
+  constructor(clock: Clock) {
     this.#clock = clock;
-    this.#warn = warn;
   }
 
   /** Undefined unless the worker must take no job. It aborts when the worker may go on. */
@@ -48,7 +47,8 @@ export class Trials {
       this.#pausesEndAt = undefined;
       const why =
         "this job was in a crash and is using up its attempts, so it runs alone: other interrupted jobs wait for it, and new jobs for up to a minute";
-      this.#warn(new CopseError("THROTTLED", why, { path: job.path }));
+      // Not to `onError`: programs take its errors for a failed attempt or an outage, and may exit.
+      warn(undefined, new CopseError("THROTTLED", why, { path: job.path }));
     }
     tenure.atEnd(() => (this.#seriesEndsAt = this.#clock.now() + pauseMs));
   }

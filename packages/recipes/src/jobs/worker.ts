@@ -10,7 +10,7 @@ import { CopseError, isCopseError, type Outages, reportOutages } from "@copse/cl
 import { checkOptions, checkOrder } from "../waiting/arguments.ts";
 import { Backoff } from "../waiting/backoff.ts";
 import { type JoinedSignal, joined } from "../waiting/joined.ts";
-import { report, warn } from "../waiting/report.ts";
+import { report } from "../waiting/report.ts";
 import { pause } from "../waiting/retries.ts";
 import { type AttemptTerms, JobAttempt } from "./attempt.ts";
 import type { ExtendableJob, Job } from "./lease.ts";
@@ -75,7 +75,7 @@ export class WorkLoops implements QueueWorker {
     this.#over = joined(options.signal, this.#closing.signal);
     this.#guards = {
       suspects: new Suspects(queue.copse, attemptsMax),
-      trials: new Trials(queue.copse.clock, (error) => warn(onOutage, error)),
+      trials: new Trials(queue.copse.clock),
     };
     this.#terms = {
       queue,
@@ -112,8 +112,8 @@ export class WorkLoops implements QueueWorker {
       try {
         const lease = await this.#taker.take(signal, false, this.#guards);
         this.#outages.worked();
-        backoff.reset();
         await this.#attempt(new JobAttempt(this.#terms, lease!));
+        backoff.reset();
       } catch (error) {
         if (signal.aborted || copse.state === "closed" || isCopseError(error, "CLOSED")) return;
         this.#outages.failed(error);

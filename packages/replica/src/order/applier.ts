@@ -55,7 +55,10 @@ export class Applier {
     for (let at = 0; at < ordered.length; at++) {
       const { txn } = ordered[at]!;
       const applied = apply(this.#tree, txn, entry.time, entry.term);
-      const format = txn.kind === "write" || txn.kind === "expire" ? txn.format : undefined;
+      const format =
+        txn.kind === "write" || txn.kind === "expire" || txn.kind === "close"
+          ? txn.format
+          : undefined;
       if (format !== undefined && format > this.#format) {
         this.#format = format;
         if (entry.index > this.recoveredIndex)

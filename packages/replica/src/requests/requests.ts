@@ -116,7 +116,7 @@ export class Requests {
         return authentication.begin(connection, request);
       case "close":
         this.#state.reports.goodbye(connection);
-        return sessions.close(connection, request.id, request.isAbandoned);
+        return sessions.close(connection, request.id, request.isOrderly);
       case "refused":
         return answers.refuse(connection, request.id, request.refusal);
     }

@@ -55,12 +55,12 @@ export class SessionRequests {
     );
   }
 
-  close(connection: Connection, id: number, isAbandoned: boolean): void {
+  close(connection: Connection, id: number, isOrderly: boolean): void {
     const { sessions, answers } = this.#state;
     connection.finish();
     const close = { code: closeCode.sessionClosed, reason: "closed" };
     const run = (slot: Slot): null => {
-      sessions.end(connection, isAbandoned, (applied) => {
+      sessions.end(connection, isOrderly, (applied) => {
         // An earlier copy of the txn may have ended it already.
         const isDone = applied === null || applied.code === "SESSION_EXPIRED";
         const body = isDone ? answers.done(connection) : connection.replies.written(applied.reply!);

@@ -82,14 +82,11 @@ export class Sessions {
     );
   }
 
-  end(
-    connection: Connection,
-    isAbandoned: boolean,
-    done: (applied: TxnResult | null) => void,
-  ): void {
+  end(connection: Connection, isOrderly: boolean, done: (applied: TxnResult | null) => void): void {
     const { session } = connection;
     if (session === null) return done(null);
-    const format = isAbandoned ? this.#formatOfCrash(session.id) : {};
+    // Clients also close the sessions that they have lost, and released ones don't say which.
+    const format = isOrderly ? {} : this.#formatOfCrash(session.id);
     this.#state.proposals.add(
       { kind: "close", session: session.id, generation: session.generation, ...format },
       done,

@@ -2,7 +2,7 @@
  * Records how the attempts of a job have ended, so that workers need not guess (SPEC.md, L19).
  *
  * Invariants:
- * - Only the expiry of a session is a crash, whether the hub or its client has declared it.
+ * - Only the expiry of a session is a crash, or a `close` that is not orderly.
  * - A job has at most one note, which goes with the job. So no quota or budget refuses a note.
  */
 import { parentOf, textValue, ttlMsMax, type Value } from "@copse/protocol";
