@@ -6,7 +6,7 @@ import { startHub } from "../support/hub.ts";
 import { never, Rig } from "./under-failure/rig.ts";
 
 /** Workers with two attempts. A job's data is its duration in milliseconds, or "endless". */
-async function workers(leaseMs?: number) {
+async function workers(limits: { leaseMs?: number } = {}) {
   const started: Job["data"][] = [];
   const rig: Rig = new Rig({
     name: "work",
@@ -16,7 +16,7 @@ async function workers(leaseMs?: number) {
         return data === "endless" ? never() : rig.sleep(Number(data));
       };
       const options = { concurrency: 3, attemptsMax: 2, onError };
-      const worker = workQueue(copse, "/app/q", { leaseMs }).work(run, options);
+      const worker = workQueue(copse, "/app/q", limits).work(run, options);
       return { works: async () => true, close: () => worker.close() };
     },
   });
@@ -79,7 +79,7 @@ it("J6: a worker that stops hands back a suspect that waits for room, at once", 
 });
 
 it("J6: a pause leaves a trial half of its leaseMs to wait for a new job", async () => {
-  const { rig, hub, queue, started, crashWith } = await workers(30_000);
+  const { rig, hub, queue, started, crashWith } = await workers({ leaseMs: 30_000 });
   await crashWith("endless");
   await hub.advance(6_000);
   rig.start();
