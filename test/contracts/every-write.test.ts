@@ -206,6 +206,6 @@ it("the record has each op that the release wrote", () => {
     "retryJob",
     "putUniqueJob",
     "returnJob",
-    "isolateJob",
+    "startJob",
   ]);
 });

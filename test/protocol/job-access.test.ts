@@ -107,7 +107,7 @@ it("[L16] failed jobs leave room in a quota that their queue shares", async () =
   expect((await copse.exists("/q/failed"))!.numChildren).toBeGreaterThan(35);
 });
 
-it.each(["delayJob", "returnJob", "isolateJob"] as const)(
+it.each(["delayJob", "returnJob", "startJob"] as const)(
   "[L13] [L19] %s needs the lease, and the permission to write the job",
   async (op) => {
     const [owner, worker] = await clientsOf();

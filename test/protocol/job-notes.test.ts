@@ -23,12 +23,31 @@ async function hubAfterCrash(settings: Parameters<typeof startHub>[0] = {}): Pro
 it("[L19] a reserved attempt counts neither after a crash nor after a return", async () => {
   const { url } = await hubAfterCrash();
   const doomed = await RawClient.connect(url);
-  expect(await doomed.ask(take)).toMatchObject({ attempt: 2, reserved: true });
+  expect(await doomed.ask(take)).toMatchObject({ attempt: 2, reserved: true, job: { data: "x" } });
   await doomed.ask(abandon);
   const worker = await RawClient.connect(url);
-  expect(await worker.ask(take)).toMatchObject({ attempt: 3, returns: 1, reserved: true });
+  expect(await worker.ask(take)).toMatchObject({ attempt: 2, reserved: true });
   await worker.ask({ op: "returnJob", ...job });
-  expect(await worker.ask(take)).toMatchObject({ attempt: 4, returns: 2, reserved: true });
+  expect(await worker.ask(take)).toMatchObject({ attempt: 2, reserved: true });
+});
+
+it.each([abandon, { op: "returnJob", ...job }])(
+  "[L19] a released worker gets the attempt that was reserved until $op",
+  async (ending) => {
+    const { url } = await hubAfterCrash();
+    const [newer, older] = [await RawClient.connect(url), await RawClient.connect(url)];
+    await newer.ask(take);
+    await newer.ask(ending);
+    expect(await older.ask({ op: "takeJob", path: "/q" })).toMatchObject({ attempt: 2 });
+  },
+);
+
+it("[L18] the lease of a reserved attempt goes with its job", async () => {
+  const worker = await RawClient.connect((await hubAfterCrash()).url);
+  const { path } = await worker.ask(take);
+  await worker.ask({ op: "delete", path });
+  const lease = await worker.ask({ op: "exists", path: `/q/leases/${job.name}` });
+  expect(lease).toMatchObject({ stat: null });
 });
 
 it("[L19] copse.close() is no crash, even with a job that it does not return", async () => {
@@ -40,25 +59,29 @@ it("[L19] copse.close() is no crash, even with a job that it does not return", a
   expect(await worker.ask(take)).toMatchObject({ attempt: 3, interruptions: 1 });
 });
 
-it("[L19] isolateJob counts an attempt once, and a return undoes that", async () => {
+it("[L19] startJob counts an attempt once, and a return undoes that", async () => {
   const { url } = await hubAfterCrash();
   const worker = await RawClient.connect(url);
   await worker.ask(take);
   for (const returns of [1, 2]) {
-    for (const op of ["isolateJob", "isolateJob", "returnJob"]) await worker.ask({ op, ...job });
-    expect(await worker.ask(take)).toMatchObject({ returns, reserved: true });
+    for (const op of ["startJob", "startJob", "returnJob"]) await worker.ask({ op, ...job });
+    expect(await worker.ask(take)).toMatchObject({ attempt: returns + 2, returns, reserved: true });
   }
 });
 
 it("[L19] a crash and a reservation outlast a restart", async () => {
   const hub = await hubAfterCrash();
-  await (await RawClient.connect(hub.url)).ask(take);
+  const worker = await RawClient.connect(hub.url);
+  const { path } = await worker.ask(take);
   await hub.stop();
   const restarted = await startHub({}, hub.data);
   onTestFinished(() => restarted.stop());
-  const reader = await RawClient.connect(restarted.url);
-  const { data } = await reader.ask({ op: "get", path: `/q/job-notes/${job.name}` });
-  expect(JSON.parse(data)).toEqual({ crashes: 1, returns: 1, reserved: 2 });
+  const resumed = await RawClient.connect(restarted.url, { session: worker.session["session"] });
+  const { data } = await resumed.ask({ op: "get", path: `/q/job-notes/${job.name}` });
+  expect(JSON.parse(data)).toEqual({ crashes: 1 });
+  expect(await resumed.ask({ op: "exists", path })).toMatchObject({ stat: { version: 1 } });
+  await resumed.ask({ op: "startJob", ...job });
+  expect(await resumed.ask({ op: "exists", path })).toMatchObject({ stat: { version: 2 } });
 });
 
 it("[L19] a hub that holds format 16 writes no note", async () => {

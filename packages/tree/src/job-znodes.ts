@@ -44,14 +44,21 @@ export function holdOf(job: Znode): Znode | undefined {
   if (hold.kind.ttl > 0) return isNumbered || job.aversion > 0 ? hold : undefined;
   // A take writes the job in the txn that creates the lease. Its worker may write it again.
   const isTaken = job.mzxid === hold.czxid || (isNumbered && job.mzxid > hold.czxid);
-  return hold.kind.owner !== null && job.version > 0 && isTaken ? hold : undefined;
+  // A take that only reserves an attempt writes no job, but that job has a note.
+  const isLease = isTaken || noteOf(job).crashes !== undefined;
+  return hold.kind.owner !== null && job.version > 0 && isLease ? hold : undefined;
+}
+
+/** True if the job has a lease whose attempt has not begun. */
+export function awaitsStart(job: Znode): boolean {
+  return job.mzxid < (namesake(job, leases)?.czxid ?? 0);
 }
 
 export function leasePathsOf({ ephemerals }: Session): string[] {
   return ephemerals.copyAfter(null, ephemerals.size).filter((path) => path.includes(`/${leases}/`));
 }
 
-/** True if the session's expiry may have to be noted. */
+/** True if the session's end may have to be noted. */
 export function hasLeases(session: Session): boolean {
   return leasePathsOf(session).length > 0;
 }

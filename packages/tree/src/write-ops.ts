@@ -24,10 +24,10 @@ import { forget, forgetRuleRefusal } from "./operations/forget.ts";
 import {
   delayJob,
   failJob,
-  isolateJob,
   retryCreatesOf,
   retryJob,
   returnJob,
+  startJob,
 } from "./operations/job-failures.ts";
 import {
   foreignLeaseRefusal,
@@ -334,8 +334,8 @@ const writeOps: { readonly [Op in AnyWrite["op"]]: WriteOp<Extract<AnyWrite, { o
     apply: (work, write, { caller, session }) => returnJob(work, write, caller, session.id),
     named: (write) => [jobsCheckOf(write)],
   }),
-  isolateJob: jobOp(txnFormat.jobNotes, {
-    apply: (work, write, { caller, session }) => isolateJob(work, write, caller, session.id),
+  startJob: jobOp(txnFormat.jobNotes, {
+    apply: (work, write, { caller, session }) => startJob(work, write, caller, session.id),
     named: (write) => [jobsCheckOf(write)],
   }),
   auth: stateOp({

@@ -96,10 +96,12 @@ export class JobsModel implements Model {
   /** The number of a job's latest attempt, or 0 after too few crashes to make it a suspect. */
   #countAfterCrashes(path: string): number {
     const note = this.#tree.find(path.replace("/jobs/", "/job-notes/"))?.value?.json ?? '"{}"';
-    const { crashes = 0, returns = 0, reserved } = JSON.parse(JSON.parse(note));
+    const { crashes = 0, returns = 0 } = JSON.parse(JSON.parse(note));
     if (crashes < (this.#attemptsMax > 2 ? 2 : 1)) return 0;
-    const { version } = this.#tree.find(path)!;
-    return version - returns + (reserved === version ? 1 : 0);
+    const { version, mzxid } = this.#tree.find(path)!;
+    const lease = this.#tree.find(path.replace("/jobs/", "/leases/"));
+    const isReserved = lease?.kind.owner != null && lease.czxid > mzxid;
+    return version - returns + (isReserved ? 1 : 0);
   }
 
   get #attemptsMax(): number {

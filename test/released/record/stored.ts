@@ -136,7 +136,7 @@ function writesBelow(top: string, features: readonly string[]): Message[] {
       ? [
           { op: "putUniqueJob", path: `${top}/keyed`, data: "job", key: "a" },
           { op: "takeJob", path: `${top}/keyed` },
-          { op: "isolateJob", path: `${top}/keyed`, name: "job-0000000000@a" },
+          { op: "startJob", path: `${top}/keyed`, name: "job-0000000000@a" },
           { op: "returnJob", path: `${top}/keyed`, name: "job-0000000000@a" },
         ]
       : []),

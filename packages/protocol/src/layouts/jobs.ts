@@ -38,8 +38,6 @@ export interface JobNote {
   readonly crashes?: number | undefined;
   /** Attempts that a worker has handed back, and that don't count. */
   readonly returns?: number | undefined;
-  /** The job's version in an attempt that has not begun, and so is among the returns. */
-  readonly reserved?: number | undefined;
   /** A retried job is taken as if it had this number. */
   readonly place?: number | undefined;
 }
@@ -47,11 +45,10 @@ export interface JobNote {
 export const jobNoteBytesMax = 256;
 
 export function jobNoteIn(value: unknown): JobNote {
-  const { crashes, returns, reserved, place } = fieldsOf(value);
+  const { crashes, returns, place } = fieldsOf(value);
   return {
     crashes: countIn(crashes),
     returns: countIn(returns),
-    reserved: countIn(reserved),
     place: countIn(place),
   };
 }

@@ -70,7 +70,7 @@ export interface TakeJob extends QueueRequest {
   readonly waits: boolean;
   /** Skips jobs that were interrupted more often. It is only a wish: an older hub ignores it. */
   readonly interruptionsMax: number | null;
-  /** For an interrupted job, the attempt with this number counts only after `isolateJob`. */
+  /** For an interrupted job, the attempt with this number counts only after `startJob`. */
   readonly trialAt: number | null;
 }
 
@@ -96,12 +96,11 @@ export interface RetryJob extends QueueRequest {
 /** Ends an attempt that has not failed and doesn't count, as when its worker stops. */
 export interface ReturnJob extends Omit<RetryJob, "op"> {
   readonly op: "returnJob";
-  readonly delayMs: number;
 }
 
 /** Says that the reserved attempt of the job `name` begins, so that it counts. */
-export interface IsolateJob extends Omit<RetryJob, "op"> {
-  readonly op: "isolateJob";
+export interface StartJob extends Omit<RetryJob, "op"> {
+  readonly op: "startJob";
 }
 
 export type QueueWrite =
@@ -112,7 +111,7 @@ export type QueueWrite =
   | DelayJob
   | RetryJob
   | ReturnJob
-  | IsolateJob;
+  | StartJob;
 
 export interface QueueResults {
   /** Empty if no place was created. `waitsFor` is absent if the place holds at once. */
@@ -142,7 +141,7 @@ export interface QueueResults {
   retryJob: { readonly path: string };
   putUniqueJob: { readonly path: string };
   returnJob: Record<never, never>;
-  isolateJob: Record<never, never>;
+  startJob: Record<never, never>;
 }
 
 /** UTF-16 units. */
@@ -178,10 +177,9 @@ function decodeOwn(
       return { op, path, acl, waits: reader.flag("wait"), interruptionsMax, trialAt };
     }
     case "retryJob":
-    case "isolateJob":
-      return { op, path, acl, name: decodeName(reader) };
     case "returnJob":
-      return { op, path, acl, name: decodeName(reader), delayMs: decodeDelay(reader) };
+    case "startJob":
+      return { op, path, acl, name: decodeName(reader) };
     case "failJob":
       return { op, path, acl, name: decodeName(reader), error: decodeError(reader) };
     case "delayJob": {
@@ -267,9 +265,8 @@ function encodeOwn(write: QueueWrite): string {
     case "putUniqueJob":
       return `${encodeOwn({ ...write, op: "putDelayedJob" })},"key":${JSON.stringify(write.key)}`;
     case "returnJob":
-      return encodeOwn({ ...write, op: "retryJob" }) + count("delayMs", write.delayMs);
     case "retryJob":
-    case "isolateJob":
+    case "startJob":
       return `,"name":${JSON.stringify(write.name)}`;
     case "takeJob":
       return (

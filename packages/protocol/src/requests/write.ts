@@ -176,7 +176,7 @@ export const writeCodecs: {
   retryJob: ofQueues,
   putUniqueJob: ofQueues,
   returnJob: ofQueues,
-  isolateJob: ofQueues,
+  startJob: ofQueues,
 };
 
 const codecsByName: ReadonlyMap<unknown, Pick<WriteCodec, "decode">> = new Map(

@@ -40,7 +40,7 @@ export interface ExtendableJob extends Job {
 export type JobFacts = Pick<Job, "path" | "data" | "bytes" | "attempt">;
 
 interface LeaseWrite {
-  readonly op: "delayJob" | "failJob" | "returnJob" | "isolateJob";
+  readonly op: "delayJob" | "failJob" | "returnJob" | "startJob";
   readonly error?: string;
   readonly delayMs?: number;
 }
@@ -50,7 +50,7 @@ export class JobLease {
   readonly notices: OwnNotices;
   /** What the hub knows of the job's earlier attempts. */
   note: JobNote = {};
-  /** True if the attempt counts only after `isolate`. */
+  /** True if the attempt counts only after `start`. */
   isReserved = false;
   /** What `job.close()` does. */
   close: () => Promise<void> = () => this.release();
@@ -131,8 +131,8 @@ export class JobLease {
   }
 
   /** Lets a reserved attempt count. */
-  async isolate(): Promise<void> {
-    await this.#write({ op: "isolateJob" }, "notes");
+  async start(): Promise<void> {
+    await this.#write({ op: "startJob" }, "notes");
   }
 
   /** Undefined if the hub lacks the op. */

@@ -134,7 +134,7 @@ export class WorkLoops implements QueueWorker {
     if (lease.isReserved) {
       if (isSuspect) await trials.makeRoom(lease, stopping, this.#queue.leaseMs);
       if (stopping.aborted || lease.tenure.isOver) return attempt.giveBack();
-      await lease.isolate().catch((error: unknown) => {
+      await lease.start().catch((error: unknown) => {
         if (lease.tenure.isOver) return;
         attempt.giveBack();
         throw error;

@@ -5,8 +5,8 @@
  * So each is one object, without closures.
  */
 
-import { type Body, closeCode, type ErrorCode, MultiReply } from "@copse/protocol";
-import { type TakeJob, withJob } from "@copse/protocol/internal";
+import { type Body, closeCode, type ErrorCode, MultiReply, nameOf } from "@copse/protocol";
+import { folderName, type TakeJob, withJob } from "@copse/protocol/internal";
 import type { Tree, TxnResult, WriteTxn } from "@copse/tree";
 import { singleWritesOf } from "@copse/tree/internal";
 import { type Audit, auditOf, type DenialSink, writeDenialOf } from "../answers/audit.ts";
@@ -79,11 +79,12 @@ export class ClientWrite implements PendingTxn {
 
   /** Adds the job's data here, so that the reply which every member keeps stays small. */
   #taken({ path, waits }: TakeJob, { reply, changes, zxid }: TxnResult): Body {
-    const job = changes.find(({ kind }) => kind === "changed");
-    if (job === undefined) {
+    const lease = changes.findLast(({ kind }) => kind === "created");
+    if (lease === undefined) {
       const refusal = waits ? this.#host.notices.addIdle(this.#connection, path) : null;
       return refusal === null ? reply!.text : this.#connection.replies.refused(zxid, refusal);
     }
+    const job = this.#host.tree.find(`${path}/${folderName.jobs}/${nameOf(lease.path)}`)!;
     if ((job.value?.bytes ?? 0) > jobBytesMax) return reply!.text;
     return withJob(reply!, job.value);
   }

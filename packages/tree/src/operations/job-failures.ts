@@ -20,17 +20,17 @@ import {
   type DelayJob,
   type FailJob,
   folderName,
-  type IsolateJob,
   jobErrorName,
   jobPrefix,
   type RetryJob,
   type ReturnJob,
+  type StartJob,
 } from "@copse/protocol/internal";
 import { jobNumberIn, keySuffixIn } from "@copse/protocol/layouts";
 import { type Caller, open } from "../access/acl.ts";
 import { permits } from "../access/permission.ts";
 import { txnFormat } from "../formats.ts";
-import { noteOf } from "../job-znodes.ts";
+import { awaitsStart, noteOf } from "../job-znodes.ts";
 import type { Tree } from "../tree.ts";
 import { pathOf, persistent, type Znode } from "../znode.ts";
 import { exempt, type ZnodeOrigin } from "./create-mode.ts";
@@ -68,26 +68,25 @@ export function returnJob(
   caller: Caller,
   session: string,
 ): WriteResult | Refusal {
+  const found = work.tree.find(`${write.path}/${jobs}/${write.name}`);
+  const hasBegun = found !== undefined && !awaitsStart(found);
   return allOrNothing(work, () => {
     const job = ownJob(work, write, deleteOf, caller, session);
     if (isRefusal(job)) return job;
-    const { returns = 0, reserved } = noteOf(job);
-    if (reserved !== job.version) amendNote(work, job, { returns: returns + 1 });
-    return createDelay(work, write, job, null, caller, session) ?? {};
+    if (hasBegun) amendNote(work, job, { returns: (noteOf(job).returns ?? 0) + 1 });
+    return {};
   });
 }
 
-export function isolateJob(
+export function startJob(
   work: Work,
-  write: IsolateJob,
+  write: StartJob,
   caller: Caller,
   session: string,
 ): WriteResult | Refusal {
   const job = ownJob(work, write, checkOf, caller, session);
   if (isRefusal(job)) return job;
-  const { returns = 0, reserved } = noteOf(job);
-  if (reserved === job.version)
-    amendNote(work, job, { returns: Math.max(0, returns - 1), reserved: undefined });
+  if (awaitsStart(job)) work.setValue(pathOf(job), job, job.value);
   return {};
 }
 

@@ -38,7 +38,6 @@ import type { Tree } from "../tree.ts";
 import { persistent, type Znode } from "../znode.ts";
 import { exempt } from "./create-mode.ts";
 import { aclOf, createDelay } from "./job-failures.ts";
-import { amendNote } from "./job-notes.ts";
 import { roomRefusal } from "./job-room.ts";
 import { allOrNothing, createOf, createOwned } from "./owned.ts";
 import type { Work } from "./work.ts";
@@ -126,18 +125,14 @@ export function takeJob(
   }
   const job = queue.next(tree.time, interruptionsMax ?? undefined, isAllowed);
   const interruptions = job === undefined ? 0 : queue.interruptionsOf(job);
+  const returns = job !== undefined && queue.usesNotes ? (noteOf(job).returns ?? 0) : 0;
+  const reserves =
+    queue.usesNotes && interruptions > 0 && job!.version + 1 - returns === write.trialAt;
   const taken: TakenJob | Refusal =
-    job === undefined ? (denial ?? {}) : lease(work, write, job, caller, session);
+    job === undefined ? (denial ?? {}) : lease(work, write, job, caller, session, reserves);
   if (isRefusal(taken) || interruptionsMax === null) return taken;
   if (interruptions > 0) taken.interruptions = interruptions;
-  if (job !== undefined && queue.usesNotes) {
-    const { returns = 0 } = noteOf(job);
-    if (returns > 0) taken.returns = returns;
-    if (interruptions > 0 && job.version - returns === write.trialAt) {
-      amendNote(work, job, { returns: returns + 1, reserved: job.version });
-      taken.reserved = true;
-    }
-  }
+  if (returns > 0) taken.returns = returns;
   if (queue.hasInterrupted(tree.time, interruptionsMax)) taken.skipped = true;
   const dueAt = job === undefined ? queue.nextDueAt(tree.time) : undefined;
   if (dueAt !== undefined) taken.dueInMs = dueAt - tree.time;
@@ -158,6 +153,7 @@ function lease(
   job: Znode,
   caller: Caller,
   session: string,
+  reserves: boolean = false,
 ): TakenJob | Refusal {
   const [at, own] = [`${path}/${jobs}/${job.name}`, `${path}/${leases}/${job.name}`];
   const delay = work.tree.find(own);
@@ -168,6 +164,8 @@ function lease(
     const create = createOf(own, { acl, isEphemeral: true });
     const created = createOwned(work, create, caller, session, { ...exempt, origin });
     if (isRefusal(created)) return created;
+    // Released workers count attempts by the version, so it rises only when this one begins.
+    if (reserves) return { path: at, czxid: work.zxid, attempt: job.version + 1, reserved: true };
     return { path: at, czxid: work.zxid, attempt: work.setValue(at, job, job.value).version };
   };
   return delay === undefined ? take() : allOrNothing(work, take);
