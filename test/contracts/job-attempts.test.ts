@@ -280,6 +280,28 @@ describe("J6: after crashes", () => {
     expect(await failed()).toHaveLength(1);
   });
 
+  it.each(["ended", "revoked"])("[L19] a session that is %s keeps jobs apart too", async (how) => {
+    const { rig, hub, failed, queue } = await queueOf(
+      many(4),
+      { concurrency: 4, attemptsMax: 2 },
+      ({ signal }) => Promise.race([aborted(signal), rig.sleep(12_000)]),
+    );
+    for (const _ of [1, 2]) {
+      const doomed = rig.start();
+      await hub.advance(1_000);
+      // So that the client can't close the session itself.
+      doomed.kill();
+      if (how === "ended") await rig.endSessions();
+      else await rig.admin.revoke("token sim:app", { before: rig.wall + 1 });
+      await hub.advance(1_000);
+      rig.issueToken();
+    }
+    rig.start();
+    await hub.advance(60_000);
+    expect(await queue.size()).toBe(0);
+    expect(await failed()).toHaveLength(1);
+  });
+
   it("[L19] a last attempt counts if an older worker has it, which reserves none", async () => {
     let calls = 0;
     const { rig, hub, failed, crash } = await queueOf(

@@ -84,6 +84,7 @@ it.concurrent("[A13] removing a key ends the sessions that rely on it, and no ot
   const { session } = (await RawClient.connect(url, withToken(old))).session;
   const thief = await RawClient.connect(url, { session, id: 10 });
   await thief.ask({ op: "create", path: "/locks/stolen", ephemeral: true });
+  for (const op of ["putJob", "takeJob"]) await thief.ask({ op, path: "/jobs/mail" });
   const reader = await RawClient.connect(url, { readOnly: true, ...withToken(old) });
 
   // The identity file arrives before its new key.
@@ -103,6 +104,7 @@ it.concurrent("[A13] removing a key ends the sessions that rely on it, and no ot
   await until(
     async () => (await fresh.ask({ op: "exists", path: "/locks/stolen" }))["stat"] === null,
   );
+  expect((await renewing.get("/jobs/mail/job-notes/job-0000000000")).data).toBe('{"crashes":1}');
   expect((await renewing.exists("/locks/renewed"))?.ephemeralOwner).toBe(renewing.sessionId);
   await renewing.close();
 });

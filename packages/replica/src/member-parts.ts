@@ -159,6 +159,7 @@ export function connectedParts(
   const answers = new Answers({ ...given, waits });
   const identityExpiry = new IdentityExpiry({
     ...given,
+    roster,
     proposals,
     coordinator,
     policy,

@@ -29,7 +29,6 @@ import { configPath, type EnsembleTable } from "./ensemble.ts";
 import { txnFormat } from "./formats.ts";
 import { isSameRequest } from "./large-value.ts";
 import type { Change } from "./operations/change.ts";
-import { noteCrash } from "./operations/job-notes.ts";
 import { showConfig } from "./operations/reconfigure.ts";
 import { recordHistory } from "./operations/record-history.ts";
 import { Work } from "./operations/work.ts";
@@ -40,6 +39,7 @@ import type { Tree } from "./tree.ts";
 import type {
   ConfigureTxn,
   EndTxn,
+  EvictTxn,
   ExpireTxn,
   LapseTxn,
   OpenTxn,
@@ -104,7 +104,7 @@ function applyTo(
     case "lapse":
       return lapse(tree, session, txn, time);
     case "evict":
-      return evict(tree, session);
+      return evict(tree, session, txn);
     case "reap":
       return reap(tree, txn);
     case "configure":
@@ -318,8 +318,7 @@ function endSession(tree: Tree, session: Session | undefined, txn: EndTxn | Expi
   if (session.generation !== txn.generation)
     return refused(tree, refuse("SESSION_MOVED", "the session has a newer connection"));
   const work = new Work(tree);
-  if (txn.format !== undefined) noteCrash(work, session);
-  removeSession(work, session);
+  removeSession(work, session, txn.format ?? txnFormat.first);
   return done(work, {});
 }
 
@@ -334,10 +333,10 @@ function lapse(tree: Tree, session: Session | undefined, txn: LapseTxn, time: nu
   return done(work, {});
 }
 
-function evict(tree: Tree, session: Session | undefined): TxnResult {
+function evict(tree: Tree, session: Session | undefined, txn: EvictTxn): TxnResult {
   if (session?.isRevoked !== true) return expired(tree);
   const work = new Work(tree);
-  removeSession(work, session);
+  removeSession(work, session, txn.format);
   return done(work, {});
 }
 

@@ -96,7 +96,8 @@ export interface LapseTxn {
 export interface EvictTxn {
   readonly kind: "evict";
   readonly session: string;
-  readonly format: typeof txnFormat.identities;
+  /** With `jobNotes`, the session's jobs get a note as in `ExpireTxn`. */
+  readonly format: typeof txnFormat.identities | typeof txnFormat.jobNotes;
 }
 
 export interface ReapTxn {

@@ -40,6 +40,7 @@ import {
 import type { Connection } from "../connections/connection.ts";
 import type { Roster } from "../ensemble/roster.ts";
 import type { Clock, Hash } from "../ports.ts";
+import { formatOfCrash } from "../sessions/crash-format.ts";
 import type { AccessPolicy } from "../sessions/policy.ts";
 import { olderPrints } from "./older-prints.ts";
 import { storesOnlySchemas } from "./schema-writers.ts";
@@ -199,7 +200,10 @@ export class WriteTxns {
     const budget = op.isBudgeted ? (holder?.created ?? null) : null;
     const isOfApply =
       name === applierName && tree.history.isOn && roster.canUse(txnFormat.recentSets);
-    const isOfJobs = concernsJobs(write) && roster.canUse(txnFormat.jobNotes);
+    const isOfJobs =
+      write.op === "endSession"
+        ? "format" in formatOfCrash(this.#state, write.session)
+        : concernsJobs(write) && roster.canUse(txnFormat.jobNotes);
     const wanted = isOfJobs
       ? txnFormat.jobNotes
       : newerFormat(op.formatWanted(write), isOfApply ? txnFormat.recentSets : txnFormat.first);

@@ -13,7 +13,7 @@
  */
 
 import { closeCode, identityText } from "@copse/protocol";
-import type { Identities, Proof, Tree } from "@copse/tree";
+import type { Identities, Proof } from "@copse/tree";
 import { txnFormat } from "@copse/tree/internal";
 import type { Agenda } from "../agenda.ts";
 import type { Connection } from "../connections/connection.ts";
@@ -26,11 +26,11 @@ import type { Coordinator } from "../order/coordinator.ts";
 import type { Proposals } from "../order/proposals.ts";
 import type { Clock } from "../ports.ts";
 import type { Tally } from "../tally.ts";
+import { type CrashFormatState, formatOfCrash } from "./crash-format.ts";
 import { type AccessPolicy, holderKeyOf } from "./policy.ts";
 
-export interface IdentityExpiryState {
+export interface IdentityExpiryState extends CrashFormatState {
   readonly agenda: Agenda;
-  readonly tree: Tree;
   readonly tally: Tally;
   readonly clock: Clock;
   readonly proposals: Proposals;
@@ -153,7 +153,10 @@ export class IdentityExpiry {
       this.#disowned.delete(session);
       // A session that was resumed has another generation. If the txn is lost, the timeout ends it.
       if (this.#state.tree.sessions.get(session)?.generation === generation)
-        proposals.add({ kind: "expire", session, generation }, nothing);
+        proposals.add(
+          { kind: "expire", session, generation, ...formatOfCrash(this.#state, session) },
+          nothing,
+        );
     }
     if (!coordinator.isHere) return;
     const { term } = coordinator;
@@ -171,7 +174,8 @@ export class IdentityExpiry {
     for (const [session, proposedAt] of this.#evicted) {
       if (now - proposedAt < patienceMs) continue;
       this.#evicted.set(session, now);
-      proposals.add({ kind: "evict", session, format: txnFormat.identities }, nothing, isStillDue);
+      const { format = txnFormat.identities } = formatOfCrash(this.#state, session);
+      proposals.add({ kind: "evict", session, format }, nothing, isStillDue);
     }
   }
 

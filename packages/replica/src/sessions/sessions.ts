@@ -8,7 +8,6 @@
  */
 import { closeCode, type Revoke } from "@copse/protocol";
 import type { Session, Tree, Txn, TxnResult, WriteTxn } from "@copse/tree";
-import { hasLeases, txnFormat } from "@copse/tree/internal";
 import type { Budgets } from "../connections/budgets.ts";
 import type { Connection } from "../connections/connection.ts";
 import type { Turn } from "../connections/turn.ts";
@@ -19,6 +18,7 @@ import type { Proposals } from "../order/proposals.ts";
 import type { Clock } from "../ports.ts";
 import type { Tally } from "../tally.ts";
 import type { Trace } from "../trace.ts";
+import { formatOfCrash } from "./crash-format.ts";
 import type { IdentityExpiry } from "./identity-expiry.ts";
 import { SessionExpiry } from "./session-expiry.ts";
 import { clientOf, memberOf, type Timing } from "./timing.ts";
@@ -86,7 +86,7 @@ export class Sessions {
     const { session } = connection;
     if (session === null) return done(null);
     // Clients also close the sessions that they have lost, and released ones don't say which.
-    const format = isOrderly ? {} : this.#formatOfCrash(session.id);
+    const format = isOrderly ? {} : formatOfCrash(this.#state, session.id);
     this.#state.proposals.add(
       { kind: "close", session: session.id, generation: session.generation, ...format },
       done,
@@ -327,19 +327,10 @@ export class Sessions {
     const { term } = this.#state.coordinator;
     const isStillDue = (): boolean => this.#state.timing.isIn(term);
     this.#state.proposals.add(
-      { kind: "expire", session, generation, term, lastId, ...this.#formatOfCrash(session) },
+      { kind: "expire", session, generation, term, lastId, ...formatOfCrash(this.#state, session) },
       () => {},
       isStillDue,
     );
-  }
-
-  /** The field of a txn that gives the session's jobs a note (L19). */
-  #formatOfCrash(id: string): { readonly format?: typeof txnFormat.jobNotes } {
-    const { tree, roster } = this.#state;
-    const session = tree.sessions.get(id);
-    const isNoted =
-      session !== undefined && hasLeases(session) && roster.canUse(txnFormat.jobNotes);
-    return isNoted ? { format: txnFormat.jobNotes } : {};
   }
 
   /** Requests a ping: a hidden page may suspend timers, but not messages. */

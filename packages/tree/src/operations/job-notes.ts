@@ -2,7 +2,7 @@
  * Records how the attempts of a job have ended, so that workers need not guess (SPEC.md, L19).
  *
  * Invariants:
- * - Only the expiry of a session is a crash, or a `close` that is not orderly.
+ * - Only the end of a session is a crash, unless it is an orderly `close`.
  * - A job has at most one note, which goes with the job. So no quota or budget refuses a note.
  */
 import { parentOf, textValue, ttlMsMax, type Value } from "@copse/protocol";
@@ -37,7 +37,7 @@ export function amendNote(work: Work, job: Znode, change: JobNote): void {
   work.create(path, folder, { value, acl: job.acl, kind: kindOf(null, ttlMsMax, false), creator });
 }
 
-/** Call it before the leases of an expired session are deleted. */
+/** Call it before the leases of a lost session are deleted. */
 export function noteCrash(work: Work, session: Session): void {
   const running = leasePathsOf(session).flatMap((path) => {
     const lease = work.tree.find(path)!;

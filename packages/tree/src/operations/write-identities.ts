@@ -25,6 +25,7 @@ import { txnFormat } from "../formats.ts";
 import type { Session } from "../session-table.ts";
 import type { Tree } from "../tree.ts";
 import type { Authenticate, WriteTxn } from "../txn.ts";
+import { noteCrash } from "./job-notes.ts";
 import { removeEphemerals } from "./operation.ts";
 import type { Work } from "./work.ts";
 
@@ -133,11 +134,13 @@ export function endAnySession(
   if (!isAdmin(tree, caller, isWorldAdmin)) return notAdmin();
   const session = tree.sessions.get(write.session);
   if (session === undefined) return refuse("SESSION_EXPIRED", "the session is expired or unknown");
-  removeSession(work, session);
+  removeSession(work, session, work.format);
   return {};
 }
 
-export function removeSession(work: Work, session: Session): void {
+/** @param format of the txn. An orderly `close` has none that notes a crash. */
+export function removeSession(work: Work, session: Session, format: number): void {
+  if (format >= txnFormat.jobNotes) noteCrash(work, session);
   work.tree.keepSession(session);
   const paths = session.ephemerals.copyAfter(null, session.ephemerals.size);
   // Spares each deletion a search in this list.
