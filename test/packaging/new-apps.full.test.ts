@@ -69,7 +69,8 @@ async function develop(server: string) {
   const dev = start(
     `npx --no -- copse dev --port ${hubPort} --apply config -- ${server} --port ${port}`,
   );
-  await dev.printed(/ready in/i);
+  // A first start bundles the dependencies, which is slow on a busy machine.
+  await dev.printed(/ready in/i, 120_000);
   const site = `http://localhost:${port}`;
   const html = await (await fetch(site)).text();
   return { dev, html, hub: `ws://127.0.0.1:${hubPort}`, ...(await openPage(await launch(), site)) };

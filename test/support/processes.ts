@@ -47,8 +47,8 @@ export class Process {
     });
   }
 
-  async printed(pattern: RegExp): Promise<RegExpExecArray> {
-    const deadline = performance.now() + lineMs;
+  async printed(pattern: RegExp, withinMs = lineMs): Promise<RegExpExecArray> {
+    const deadline = performance.now() + withinMs;
     for (;;) {
       const found = pattern.exec(this.out) ?? pattern.exec(this.err);
       if (found !== null) return found;
