@@ -223,41 +223,91 @@ describe("J6: after crashes", () => {
     expect((await failed()).map(({ name }) => name)).not.toContain("job-0000000000");
   });
 
-  it.each([
-    [5, 2],
-    [10, 4],
-  ])(
-    "jobs with %i attempts all run at once after %i crashes, quietly",
-    async (attemptsMax, times) => {
+  it("jobs all run at once after one crash, quietly", async () => {
+    let calls = 0;
+    const { rig, hub, crash, errors } = await queueOf(
+      many(13),
+      { concurrency: 24 },
+      () => ++calls && never(),
+    );
+    await crash();
+    rig.start();
+    await hub.advance(100);
+    expect(calls).toBe(26);
+    expect(errors()).toEqual([]);
+  });
+
+  it.each([20_000, 600_000])(
+    "jobs of %i ms all run within a minute after two crashes",
+    async (ms) => {
       let calls = 0;
-      const options = { concurrency: 24, attemptsMax };
       const { rig, hub, crash, errors } = await queueOf(
         many(13),
-        options,
-        () => ++calls && never(),
+        { concurrency: 24 },
+        () => ++calls && rig.sleep(ms),
       );
-      await crash(times);
+      await crash(2);
+      calls = 0;
       rig.start();
-      await hub.advance(100);
-      expect(calls).toBe(13 * (times + 1));
-      expect(errors()).toEqual([]);
+      await hub.advance(50_000);
+      expect(calls).toBe(Math.ceil(50_000 / ms));
+      await hub.advance(6_000);
+      expect(calls).toBe(13);
+      expect(errors()).toEqual([expect.stringContaining("runs alone")]);
     },
   );
 
+  it("a suspect with attempts to spare holds back no new job, and no other queue", async () => {
+    const started: unknown[] = [];
+    const run = ({ data }: Job) => started.push(data) && never();
+    const { rig, hub, queue, crash } = await queueOf(
+      ["first"],
+      { concurrency: 2 },
+      (job, { copse }) => {
+        workQueue(copse, "/app/other").work(run, { onError: () => {} });
+        return run(job);
+      },
+    );
+    await workQueue(rig.admin, "/app/other").put("other");
+    await crash(2);
+    started.length = 0;
+    rig.start();
+    await hub.advance(100);
+    await queue.put("new");
+    await hub.advance(100);
+    expect(started).toEqual(["first", "other", "new"]);
+  });
+
+  it("a job that throws twice loses only two attempts to a bad one", async () => {
+    const ends: number[] = [];
+    const { rig, failed, supervise } = await queueOf(
+      ["good", "bad"],
+      { concurrency: 8, retryMs: 50 },
+      async ({ data, attempt }, process) => {
+        await rig.sleep(data === "good" ? 12_000 : 100);
+        if (data === "bad") process.kill();
+        else if (process.isAlive && ends.push(attempt) <= 2) throw new Error("not yet");
+      },
+    );
+    await supervise(120_000);
+    expect(ends).toEqual([3, 4, 5]);
+    expect(await failed()).toMatchObject([{ name: "job-0000000001" }]);
+  });
+
   it.each([10, Number.POSITIVE_INFINITY])(
-    "a job with %d attempts gets away from a bad one, with attempts to spare",
+    "a long job with %d attempts gets away from a bad one, with attempts to spare",
     async (attemptsMax) => {
       let ends = 0;
       const { rig, supervise } = await queueOf(
         ["good", "bad"],
         { concurrency: 2, attemptsMax, retryMs: 0 },
         async ({ data }, process) => {
-          await rig.sleep(data === "good" ? 1_000 : 100);
+          await rig.sleep(data === "good" ? 60_000 : 100);
           if (data === "bad") process.kill();
           else if (process.isAlive && ++ends === 1) throw new Error("not yet");
         },
       );
-      await supervise(96_000);
+      await supervise(720_000);
       expect(ends).toBe(2);
     },
   );

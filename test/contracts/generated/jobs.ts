@@ -108,7 +108,8 @@ export class JobsModel implements Model {
     return this.#stage.program.jobs.attemptsMax ?? 5;
   }
 
-  get #suspectFrom(): number {
+  /** From this attempt on, a turn has no time limit. */
+  get #shortFrom(): number {
     return 1 + Math.min(this.#attemptsMax / 2, 10);
   }
 
@@ -125,7 +126,7 @@ export class JobsModel implements Model {
     const key = this.#slotsKey(worker, queue);
     const isNewSeries =
       stage.hasFailed &&
-      this.#countAfterCrashes(path) >= this.#suspectFrom &&
+      this.#countAfterCrashes(path) > 0 &&
       stage.now >= (this.#series.get(key)?.since ?? Number.NEGATIVE_INFINITY) + pauseMs;
     if (isNewSeries) this.#series.set(key, { since: stage.now });
     else stage.onError("work", worker)(line);
@@ -157,13 +158,13 @@ export class JobsModel implements Model {
   }
 
   /** J6: a client that has a suspect leaves the other jobs of a crash in the queue. */
-  #maySkip(worker: Worker, { path }: KnownJob): boolean {
-    const { hasFailed, isCalm } = this.#stage;
+  #maySkip(worker: Worker, { path, queue }: KnownJob): boolean {
+    const { hasFailed, isCalm, now } = this.#stage;
+    if (!hasFailed || !isCalm || this.#countAfterCrashes(path) === 0) return false;
+    if (this.#highestCount(worker) >= this.#shortFrom) return true;
+    const series = this.#series.get(this.#slotsKey(worker, queue));
     return (
-      hasFailed &&
-      isCalm &&
-      this.#countAfterCrashes(path) > 0 &&
-      this.#highestCount(worker) >= this.#suspectFrom
+      series !== undefined && now < series.since + pauseMs && this.#highestCount(worker, queue) > 0
     );
   }
 

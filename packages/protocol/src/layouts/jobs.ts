@@ -34,7 +34,7 @@ export function jobNumberIn(name: string): number | undefined {
 
 /** What the hub has recorded about a job in `PATH/job-notes`. Most jobs have no note. */
 export interface JobNote {
-  /** Sessions that were lost with its lease, since it last reported an error. */
+  /** Sessions that were lost with its lease. */
   readonly crashes?: number | undefined;
   /** Attempts that a worker has handed back, and that don't count. */
   readonly returns?: number | undefined;

@@ -1,19 +1,26 @@
 /**
  * Keeps the jobs of a crash apart. A crash interrupts all jobs of a process, so together they would
- * all use up their attempts. A job that was in a crash and has used half of them is a *suspect*.
+ * all use up their attempts. A job that was in more than one crash is a *suspect*, and so is one
+ * that has only two attempts and was in any.
  *
  * Invariants:
  * - Only a take that has the *turn* can get a suspect. A worker has one turn at a time, and so has
  *   its client, apart from turns that are older than `apartMs`.
  * - The other suspects stay in the queue, where they lose no attempt and any worker can take them.
+ * - Turns that follow each other are a *series*, which is logged once.
+ * - Until it has used half of its attempts, a suspect holds back only jobs of its own worker, and
+ *   only in the first `holdMs` of a series.
  */
-import type { Copse } from "@copse/client";
+import { type Copse, CopseError } from "@copse/client";
 import { onAbort } from "../waiting/joined.ts";
+import { warn } from "../waiting/report.ts";
 import type { JobAttempt } from "./attempt.ts";
 import type { JobLease } from "./lease.ts";
 
 /** The hub counts crashes up to this number, so a take that allows as many skips no job. */
 export const crashesMax = 2;
+/** With the hub's tick and a reconnect, the jobs that were held back start within a minute. */
+export const holdMs = 55_000;
 /** A suspect may be waiting for one of another queue, so it can't hold that back for ever. */
 const apartMs = 600_000;
 /** Without it, a job with endless attempts would never get away from one that crashes. */
@@ -24,6 +31,21 @@ interface TakeTerms {
   readonly trialAt?: number | undefined;
 }
 
+export interface SuspectSeries {
+  readonly startedAt: number;
+  /** Unless another suspect is taken before. */
+  endsAt: number;
+  /** Set by its first trial. */
+  pausesEndAt?: number;
+}
+
+interface SuspectTurn {
+  readonly lease: JobLease;
+  readonly over: AbortController;
+  /** Lets the client's other workers have a turn. */
+  readonly share: () => void;
+}
+
 /** Aborts when another worker of the client may have a turn. */
 const clientTurns: WeakMap<Copse, AbortSignal> = new WeakMap();
 
@@ -32,7 +54,8 @@ export class Suspects {
   readonly #attemptsMax: number;
   /** A job with at most this many crashes is no suspect. */
   readonly #harmless: number;
-  #turn: { readonly lease: JobLease; readonly over: AbortController } | undefined;
+  #turn: SuspectTurn | undefined;
+  #series: SuspectSeries | undefined;
   #areWaiting = false;
 
   constructor(copse: Copse, attemptsMax: number) {
@@ -46,7 +69,7 @@ export class Suspects {
     if (!this.nextTurn?.aborted) return { interruptionsMax: this.#harmless };
     const [over, shared] = [new AbortController(), new AbortController()];
     const share = (): void => shared.abort();
-    this.#turn = { lease, over };
+    this.#turn = { lease, over, share };
     clientTurns.set(this.#copse, shared.signal);
     onAbort(shared.signal, this.#copse.clock.after(apartMs, share));
     onAbort(over.signal, share);
@@ -66,12 +89,31 @@ export class Suspects {
     return this.#turn?.over.signal ?? clientTurns.get(this.#copse) ?? AbortSignal.abort();
   }
 
-  /** Returns true for a suspect, which keeps the turn until its lease ends. */
-  keep({ lease, count }: JobAttempt): boolean {
-    const isShort = count - 1 >= Math.min(this.#attemptsMax / 2, sharedAttemptsMax);
-    const isSuspect = isShort && (lease.note.crashes ?? 0) > this.#harmless;
-    if (!isSuspect) this.#endTurn(lease);
-    return isSuspect;
+  /** Returns the series of a suspect. Any other job gives up the turn. */
+  keep({ lease, count }: JobAttempt): SuspectSeries | undefined {
+    const { clock } = this.#copse;
+    const turn = this.#turn;
+    if (turn?.lease !== lease) return undefined;
+    const endTurn = (): void => this.#endTurn(lease);
+    if ((lease.note.crashes ?? 0) <= this.#harmless) return void endTurn();
+    const series = this.#seriesFor(lease);
+    onAbort(turn.over.signal, () => (series.endsAt = clock.now() + holdMs));
+    if (count - 1 >= Math.min(this.#attemptsMax / 2, sharedAttemptsMax)) return series;
+    turn.share();
+    const leftMs = Math.max(0, series.startedAt + holdMs - clock.now());
+    onAbort(turn.over.signal, clock.after(leftMs, endTurn));
+    return series;
+  }
+
+  #seriesFor({ job }: JobLease): SuspectSeries {
+    const now = this.#copse.clock.now();
+    if (this.#series !== undefined && now < this.#series.endsAt) return this.#series;
+    const why =
+      "this job was in a crash, so it runs alone: other interrupted jobs wait for it, and in its last attempt so do new jobs, for up to a minute";
+    // Not to `onError`: programs take its errors for a failed attempt or an outage, and may exit.
+    warn(undefined, new CopseError("THROTTLED", why, { path: job.path }));
+    this.#series = { startedAt: now, endsAt: now + holdMs };
+    return this.#series;
   }
 
   #endTurn(lease: JobLease): void {

@@ -128,11 +128,10 @@ export class WorkLoops implements QueueWorker {
     const { attemptsMax, stopping } = this.#terms;
     const { suspects, trials } = this.#guards;
     if (count > attemptsMax) return attempt.giveUp();
-    const isSuspect = suspects.keep(attempt);
-    if (isSuspect) trials.announce(lease);
+    const series = suspects.keep(attempt);
     // Only a reserved attempt can wait, because a crash or a stop would use up any other.
     if (lease.isReserved) {
-      if (isSuspect) await trials.makeRoom(lease, stopping, this.#queue.leaseMs);
+      if (series !== undefined) await trials.makeRoom(lease, series, stopping, this.#queue.leaseMs);
       if (stopping.aborted || lease.tenure.isOver) return attempt.giveBack();
       await lease.start().catch((error: unknown) => {
         if (lease.tenure.isOver) return;

@@ -55,8 +55,6 @@ export function delayJob(
     if (isRefusal(job)) return job;
     // Raises `aversion`, which counts the reported attempts.
     work.setAcl(pathOf(job), job, job.acl);
-    if (work.format >= txnFormat.jobNotes && noteOf(job).crashes !== undefined)
-      amendNote(work, job, { crashes: undefined });
     const error = errorValueOf(work, job, write.error);
     return createDelay(work, write, job, error, caller, session) ?? {};
   });
