@@ -23,6 +23,10 @@ export function notesKeyOf(creator: string): string {
   return notesPrefix + creator;
 }
 
+export function isNotesKey(key: string): boolean {
+  return key.startsWith(notesPrefix);
+}
+
 export class Creator {
   readonly key: string;
   znodes = 0;

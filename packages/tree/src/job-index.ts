@@ -16,7 +16,8 @@ import { sequenceSuffix } from "@copse/protocol";
 import { folderName, type JobState, jobPrefix } from "@copse/protocol/internal";
 import { keySuffixIn } from "@copse/protocol/layouts";
 import { SortedList } from "./collections/sorted-list.ts";
-import { noteOf } from "./job-znodes.ts";
+import { noteOf, noteZnodeOf } from "./job-znodes.ts";
+import { NoteUsage } from "./note-usage.ts";
 import { compareText } from "./queues.ts";
 import type { Znode } from "./znode.ts";
 
@@ -208,6 +209,7 @@ export class QueueJobs {
 }
 
 export class JobIndex {
+  readonly notes: NoteUsage = new NoteUsage();
   /** By the folder `jobs`. */
   readonly #queues: WeakMap<Znode, QueueJobs> = new WeakMap();
 
@@ -239,6 +241,7 @@ export class JobIndex {
     if (folder === undefined || job === undefined) return;
     const jobs = this.#queues.get(folder) ?? new QueueJobs(true);
     this.#queues.set(folder, jobs);
+    this.notes.update(job, job === present ? noteZnodeOf(job) : undefined);
     jobs.remove(job);
     if (job === present) jobs.add(job, top.child(folderName.leases)?.child(job.name));
   }

@@ -4,6 +4,7 @@ import { textValue, type Value } from "@copse/protocol";
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { open } from "../src/access/acl.ts";
+import { notesKeyOf } from "../src/creators.ts";
 import { Work } from "../src/operations/work.ts";
 import { Tree } from "../src/tree.ts";
 import { kindOf, persistent, type Znode } from "../src/znode.ts";
@@ -16,11 +17,11 @@ const step = fc.record({
 });
 const txns = fc.array(fc.tuple(fc.array(step, { maxLength: 4 }), fc.boolean()), { minLength: 30 });
 
-it("lists each job under the state that its znodes give it", () => {
+it("lists each job under the state that its znodes give it, and sums up the notes", () => {
   fc.assert(
     fc.property(txns, fc.boolean(), (all, usesNotes) => {
       const tree = new Tree();
-      const born = { value: null, acl: open, kind: persistent };
+      const born = { value: null, acl: open, kind: persistent, creator: notesKeyOf("") };
       for (const path of ["/jobs", "/leases", "/job-notes"])
         new Work(tree).create(path, tree.root, born);
       for (const [steps, isKept] of all) {
@@ -44,6 +45,11 @@ it("lists each job under the state that its znodes give it", () => {
           expect(namesOf(index?.page(state, tree.time, 0, 9) ?? [])).toEqual(
             namesOf(jobs.filter((job) => stateOf(tree, job) === state)),
           );
+        const notes = jobs
+          .flatMap(({ name }) => tree.find(`/job-notes/${name}`) ?? [])
+          .filter(({ kind }) => kind.ttl > 0);
+        const bytes = notes.reduce((sum, note) => sum + note.dataLength, 0);
+        expect(tree.jobs.notes.below(tree.root)).toEqual({ count: notes.length, bytes });
         const fresh = jobs.filter(
           (job) => stateOf(tree, job) === "waiting" && !index!.interruptionsOf(job),
         );

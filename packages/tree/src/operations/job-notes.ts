@@ -28,7 +28,8 @@ export function amendNote(work: Work, job: Znode, change: JobNote): void {
   const note = noteZnodeOf(job);
   if (note !== undefined && note.czxid >= job.czxid) return void work.setValue(path, note, value);
   if (note?.numChildren === 0) work.remove(path, note);
-  const creator = notesKeyFor(job);
+  // No client has such a key, so it shows quotas that the note is the hub's own.
+  const creator = notesKeyFor(job) ?? notesKeyOf("");
   const { parent: top, acl } = job.parent!;
   if (top!.child(folderName.jobNotes) === undefined)
     work.create(folderPath, top!, { value: null, acl, kind: kindOf(null, 0, true), creator });

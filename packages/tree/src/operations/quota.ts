@@ -11,6 +11,7 @@
 import { depthOf, documentIn, joinPath, quotaRoot, type Value } from "@copse/protocol";
 import { PathTrie } from "../collections/path-trie.ts";
 import { SortedList } from "../collections/sorted-list.ts";
+import type { NoteUsage, Usage } from "../note-usage.ts";
 import { governedBy } from "../quota-paths.ts";
 import type { Znode } from "../znode.ts";
 
@@ -29,6 +30,7 @@ export interface QuotaUse {
 }
 
 interface Finder {
+  readonly jobs: { readonly notes: NoteUsage };
   find(path: string): Znode | undefined;
 }
 
@@ -171,11 +173,11 @@ export class QuotaTable {
     return bytes !== null && added > 0 && used.bytes + added > bytes;
   }
 
-  #used(path: string): { readonly count: number; readonly bytes: number } {
+  #used(path: string): Usage {
     const znode = this.#tree.find(path);
-    return znode === undefined
-      ? { count: 0, bytes: 0 }
-      : { count: znode.descendants + 1, bytes: znode.subtreeBytes };
+    if (znode === undefined) return { count: 0, bytes: 0 };
+    const notes = this.#tree.jobs.notes.below(znode);
+    return { count: znode.descendants + 1 - notes.count, bytes: znode.subtreeBytes - notes.bytes };
   }
 
   #put(held: PathTrie<QuotaPlace>, path: string, quota: Quota | null): void {
