@@ -5,8 +5,8 @@ import { expect, it, onTestFinished } from "vitest";
 import { startHub } from "../support/hub.ts";
 import { never, Rig } from "./under-failure/rig.ts";
 
-/** Workers with two attempts. A job's data is its duration in milliseconds, or "endless". */
-async function workers(limits: { leaseMs?: number } = {}) {
+/** A job's data is its duration in milliseconds, or "endless". */
+async function workers(limits: { leaseMs?: number } = {}, attemptsMax = 2) {
   const started: Job["data"][] = [];
   const rig: Rig = new Rig({
     name: "work",
@@ -15,7 +15,7 @@ async function workers(limits: { leaseMs?: number } = {}) {
         started.push(data);
         return data === "endless" ? never() : rig.sleep(Number(data));
       };
-      const options = { concurrency: 3, attemptsMax: 2, onError };
+      const options = { concurrency: 3, attemptsMax, onError };
       const worker = workQueue(copse, "/app/q", limits).work(run, options);
       return { works: async () => true, close: () => worker.close() };
     },
@@ -27,16 +27,19 @@ async function workers(limits: { leaseMs?: number } = {}) {
   /** The jobs become suspects when the session of the killed process expires. */
   const crashWith = async (...jobs: string[]) => {
     for (const data of jobs) await queue.put(data);
-    const doomed = rig.start();
-    await hub.advance(100);
-    doomed.kill();
+    for (const waitMs of attemptsMax > 2 ? [0, 6_000] : [0]) {
+      await hub.advance(waitMs);
+      const doomed = rig.start();
+      await hub.advance(100);
+      doomed.kill();
+    }
     started.length = 0;
   };
   return { rig, hub, queue, started, crashWith };
 }
 
-it("J6: a turn leaves no timer that would keep the process alive", async () => {
-  const { rig, hub, started, crashWith } = await workers();
+it.each([2, 5])("J6: a turn leaves no timer behind, with %i attempts", async (attemptsMax) => {
+  const { rig, hub, started, crashWith } = await workers({}, attemptsMax);
   await crashWith("1000");
   const process = rig.start();
   await hub.advance(7_000);
@@ -89,6 +92,17 @@ it("J6: a pause leaves a trial half of its leaseMs to wait for a new job", async
   expect(started).toEqual(["endless"]);
   await hub.advance(1_000);
   expect(started).toEqual(["endless", "0"]);
+});
+
+it("J6: an early turn leaves a job half of its leaseMs to wait for another suspect", async () => {
+  const { rig, hub, started, crashWith } = await workers({ leaseMs: 30_000 }, 5);
+  await crashWith("endless", "endless", "1000");
+  await hub.advance(6_000);
+  rig.start();
+  await hub.advance(14_000);
+  expect(started).toEqual(["endless"]);
+  await hub.advance(2_000);
+  expect(started).toEqual(["endless", "endless", "1000"]);
 });
 
 it("J6: a paused worker passes the notice of a new job on to another one", async () => {

@@ -90,7 +90,10 @@ export class Suspects {
   }
 
   /** Returns the series of a suspect. Any other job gives up the turn. */
-  keep({ lease, count }: JobAttempt): SuspectSeries | undefined {
+  keep(
+    { lease, count }: JobAttempt,
+    leaseMs: number = Number.POSITIVE_INFINITY,
+  ): SuspectSeries | undefined {
     const { clock } = this.#copse;
     const turn = this.#turn;
     if (turn?.lease !== lease) return undefined;
@@ -100,7 +103,8 @@ export class Suspects {
     onAbort(turn.over.signal, () => (series.endsAt = clock.now() + holdMs));
     if (count - 1 >= Math.min(this.#attemptsMax / 2, sharedAttemptsMax)) return series;
     turn.share();
-    const leftMs = Math.max(0, series.startedAt + holdMs - clock.now());
+    // The job may need another suspect in order to finish in time.
+    const leftMs = Math.max(0, series.startedAt + Math.min(holdMs, leaseMs / 2) - clock.now());
     onAbort(turn.over.signal, clock.after(leftMs, endTurn));
     return series;
   }
@@ -109,7 +113,7 @@ export class Suspects {
     const now = this.#copse.clock.now();
     if (this.#series !== undefined && now < this.#series.endsAt) return this.#series;
     const why =
-      "this job was in a crash, so it runs alone: other interrupted jobs wait for it, and in its last attempt so do new jobs, for up to a minute";
+      "this job was in a crash, so of the interrupted jobs it runs alone for now. In its last attempt, new jobs also wait, for up to a minute";
     // Not to `onError`: programs take its errors for a failed attempt or an outage, and may exit.
     warn(undefined, new CopseError("THROTTLED", why, { path: job.path }));
     this.#series = { startedAt: now, endsAt: now + holdMs };

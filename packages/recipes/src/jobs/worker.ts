@@ -128,7 +128,7 @@ export class WorkLoops implements QueueWorker {
     const { attemptsMax, stopping } = this.#terms;
     const { suspects, trials } = this.#guards;
     if (count > attemptsMax) return attempt.giveUp();
-    const series = suspects.keep(attempt);
+    const series = suspects.keep(attempt, this.#queue.leaseMs);
     // Only a reserved attempt can wait, because a crash or a stop would use up any other.
     if (lease.isReserved) {
       if (series !== undefined) await trials.makeRoom(lease, series, stopping, this.#queue.leaseMs);
