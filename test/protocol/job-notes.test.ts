@@ -1,8 +1,11 @@
 /** What the hub records about the attempts of a job: crashes, returns and a reserved attempt. */
+import { writeFileSync } from "node:fs";
 import { connect } from "@copse/client";
 import { workQueue } from "@copse/recipes/work-queue";
+import { pino } from "pino";
 import { expect, it, onTestFinished } from "vitest";
-import { type Hub, startHub } from "../support/hub.ts";
+import { type Hub, openIdentityFile, startHub } from "../support/hub.ts";
+import { Issuer } from "../support/issuer.ts";
 import { RawClient } from "../support/raw-client.ts";
 
 const job = { path: "/q", name: "job-0000000000" };
@@ -100,4 +103,44 @@ it("[L19] a take that is repeated after an upgrade gets its first reply", async 
   onTestFinished(() => upgraded.stop());
   const resumed = await RawClient.connect(upgraded.url, { session: worker.session["session"] });
   expect(await resumed.ask(take)).toMatchObject({ id, czxid, attempt: 2 });
+});
+
+it("[L19] a hub that holds format 16 writes no note if an admin ends a session", async () => {
+  const { url } = await hubAfterCrash({ heldFormat: 16 });
+  const [worker, admin] = [await RawClient.connect(url), await RawClient.connect(url)];
+  await worker.ask(take);
+  await admin.ask({ op: "endSession", session: worker.session["session"].id });
+  expect(await admin.ask(take)).toMatchObject({ attempt: 3 });
+  expect(await admin.ask({ op: "exists", path: "/q/job-notes" })).toMatchObject({ stat: null });
+});
+
+it("[L19] a hub that holds format 16 writes no note if a token is revoked", async () => {
+  const issuer = await Issuer.start();
+  onTestFinished(() => issuer.stop());
+  const identityFile = openIdentityFile();
+  writeFileSync(
+    identityFile,
+    JSON.stringify({ anonymous: "session", issuers: [issuer.settings()] }),
+  );
+  const { url } = await hubAfterCrash({ heldFormat: 16, identityFile });
+  const auth = [{ scheme: "token", credential: await issuer.token({ sub: "ada" }) }];
+  const [worker, admin] = [await RawClient.connect(url, { auth }), await RawClient.connect(url)];
+  await worker.ask(take);
+  await admin.ask({ op: "revoke", identity: "token acme:ada" });
+  await expect.poll(() => admin.ask(take), { timeout: 10_000 }).toMatchObject({ attempt: 3 });
+  expect(await admin.ask({ op: "exists", path: "/q/job-notes" })).toMatchObject({ stat: null });
+});
+
+it("[L19] the log reports the new format if a crash is the first to use it", async () => {
+  const hub = await hubAfterCrash({ heldFormat: 16 });
+  const worker = await RawClient.connect(hub.url);
+  await worker.ask(take);
+  await hub.stop();
+  const lines: unknown[] = [];
+  const logger = pino({}, { write: (line) => lines.push(JSON.parse(line)) });
+  const upgraded = await startHub({ logger }, hub.data);
+  onTestFinished(() => upgraded.stop());
+  const resumed = await RawClient.connect(upgraded.url, { session: worker.session["session"] });
+  await resumed.ask(abandon);
+  expect(lines).toContainEqual(expect.objectContaining({ event: "format-raised", format: 17 }));
 });

@@ -191,7 +191,7 @@ const translations: ReadonlyMap<number, Translate> = new Map<number, Translate>(
         }),
     }),
   ],
-  [opcode.closeSession, () => ({ message: { op: "close" }, write: nothing })],
+  [opcode.closeSession, () => ({ message: { op: "close", orderly: true }, write: nothing })],
 ]);
 
 /** @throws RefusedError, or JuteError for a message that is no jute */
