@@ -1,7 +1,10 @@
-/** The notes of jobs use no room in a quota, and no client can use that to get around one. */
+/** The notes of jobs use no room in a quota or budget, and are no way around one. */
+import { writeFileSync } from "node:fs";
 import { ttlMsMax } from "@copse/protocol";
+import { SnapshotLoader, SnapshotWriter } from "@copse/tree";
 import { expect, it, onTestFinished } from "vitest";
-import { startHub } from "../support/hub.ts";
+import { openIdentityFile, startHub } from "../support/hub.ts";
+import { Issuer } from "../support/issuer.ts";
 import { RawClient } from "../support/raw-client.ts";
 
 const path = "/app/q";
@@ -14,11 +17,29 @@ async function usageSeenBy(client: RawClient) {
   return (await client.ask({ op: "quotas" }))["quotas"][0].used;
 }
 
+/** A token whose budget has room for ten jobs, but not for twenty. */
+async function tenant() {
+  const issuer = await Issuer.start();
+  onTestFinished(() => issuer.stop());
+  const identityFile = openIdentityFile();
+  writeFileSync(
+    identityFile,
+    JSON.stringify({ anonymous: "session", issuers: [issuer.settings()] }),
+  );
+  const budget = { znodes: 19, createdBytes: 1_000 };
+  const auth = [{ scheme: "token", credential: await issuer.token({ sub: "ada" }) }];
+  return { settings: { identityFile, classes: { authenticated: budget, admin: budget } }, auth };
+}
+
 /** It has ten running jobs of one byte. */
-async function limitedQueue(quota: object = { count: 40 }) {
-  const hub = await startHub();
+async function limitedQueue(quota: object = { count: 40 }, hasToken = false) {
+  const { settings, auth } = hasToken ? await tenant() : { settings: {}, auth: [] };
+  const hub = await startHub(settings);
   onTestFinished(() => hub.destroy());
-  const [admin, worker] = [await RawClient.connect(hub.url), await RawClient.connect(hub.url)];
+  const [admin, worker] = [
+    await RawClient.connect(hub.url, { auth }),
+    await RawClient.connect(hub.url),
+  ];
   const data = JSON.stringify(quota);
   await admin.ask({ op: "create", path: "/copse/quota/app", data, parents: true });
   for (const folder of ["jobs", "leases"])
@@ -68,11 +89,41 @@ it("[L19] the usage is right after a refused multi, a restart and deletes", asyn
 });
 
 it("[L19] a note counts if a client has created it, and so does data past its limit", async () => {
-  const { admin, worker } = await limitedQueue();
+  const { admin, worker } = await limitedQueue({ count: 40 }, true);
   await worker.ask({ op: "close" });
   await admin.ask({ op: "set", path: note, data: "x".repeat(256 + 100) });
   expect(await usageSeenBy(admin)).toEqual({ count: 10 + folders, bytes: 110 });
   await admin.ask({ op: "delete", path: note });
   await admin.ask({ op: "create", path: note, data: '{"crashes":1}', ttl: ttlMsMax });
   expect(await usageSeenBy(admin)).toEqual({ count: 11 + folders, bytes: 23 });
+});
+
+it("[L19] a member that loads a snapshot counts the same, for each quota", async () => {
+  const { hub, admin, worker } = await limitedQueue();
+  await admin.ask({
+    op: "create",
+    path: `/copse/quota${path}/jobs`,
+    data: '{"count":40}',
+    parents: true,
+  });
+  await worker.ask({ op: "close" });
+  const [writer, loader] = [new SnapshotWriter(hub.member.tree), new SnapshotLoader()];
+  for (let piece = writer.piece(500); piece !== null; piece = writer.piece(500)) loader.add(piece);
+  writer.close();
+  expect(loader.finish().quotas.all()).toMatchObject([
+    { path: "/app", used: { count: 10 + folders, bytes: 10 } },
+    { path: `${path}/jobs`, used: { count: 11, bytes: 10 } },
+  ]);
+});
+
+it("[L19] notes leave a token its room for delays, but store no more than its budget", async () => {
+  const { admin, worker, names } = await limitedQueue({}, true);
+  await worker.ask({ op: "close" });
+  for (const name of names) {
+    await admin.ask({ op: "takeJob", path });
+    const delay = { op: "delayJob", path, name, error: "503", delayMs: 60_000 };
+    expect(await admin.ask(delay)).not.toHaveProperty("error");
+  }
+  const filled = await admin.ask({ op: "set", path: note, data: "x".repeat(1_000) });
+  expect(filled).toMatchObject({ error: { code: "QUOTA_EXCEEDED" } });
 });

@@ -14,6 +14,7 @@ export interface CreatorBudget {
 }
 
 const notesPrefix = "notes of ";
+const jobNotesPrefix = "job-notes of ";
 
 /**
  * The delays and errors of a creator's jobs count for this key, with the same bounds. They can't be
@@ -23,8 +24,13 @@ export function notesKeyOf(creator: string): string {
   return notesPrefix + creator;
 }
 
-export function isNotesKey(key: string): boolean {
-  return key.startsWith(notesPrefix);
+/** For the znodes in `job-notes`, which would otherwise use up the room for delays and errors. */
+export function jobNotesKeyOf(creator: string): string {
+  return jobNotesPrefix + creator;
+}
+
+export function isJobNotesKey(key: string): boolean {
+  return key.startsWith(jobNotesPrefix);
 }
 
 export class Creator {

@@ -7,7 +7,7 @@
  * - Only a note that the hub has created is left out. So members that know no notes count the same.
  */
 import { jobNoteBytesMax } from "@copse/protocol/layouts";
-import { isNotesKey } from "./creators.ts";
+import { isJobNotesKey } from "./creators.ts";
 import type { Znode } from "./znode.ts";
 
 export interface Usage {
@@ -40,6 +40,6 @@ export class NoteUsage {
 }
 
 function usageOf(note: Znode | undefined): Usage {
-  if (!note?.creator || !isNotesKey(note.creator.key)) return none;
+  if (!note?.creator || !isJobNotesKey(note.creator.key)) return none;
   return { count: 1, bytes: Math.min(note.dataLength, jobNoteBytesMax) };
 }

@@ -4,7 +4,7 @@ import { textValue, type Value } from "@copse/protocol";
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { open } from "../src/access/acl.ts";
-import { notesKeyOf } from "../src/creators.ts";
+import { jobNotesKeyOf } from "../src/creators.ts";
 import { Work } from "../src/operations/work.ts";
 import { Tree } from "../src/tree.ts";
 import { kindOf, persistent, type Znode } from "../src/znode.ts";
@@ -21,7 +21,7 @@ it("lists each job under the state that its znodes give it, and sums up the note
   fc.assert(
     fc.property(txns, fc.boolean(), (all, usesNotes) => {
       const tree = new Tree();
-      const born = { value: null, acl: open, kind: persistent, creator: notesKeyOf("") };
+      const born = { value: null, acl: open, kind: persistent, creator: jobNotesKeyOf("") };
       for (const path of ["/jobs", "/leases", "/job-notes"])
         new Work(tree).create(path, tree.root, born);
       for (const [steps, isKept] of all) {

@@ -29,12 +29,13 @@ import {
 import { jobNumberIn, keySuffixIn } from "@copse/protocol/layouts";
 import { type Caller, open } from "../access/acl.ts";
 import { permits } from "../access/permission.ts";
+import { notesKeyOf } from "../creators.ts";
 import { txnFormat } from "../formats.ts";
 import { awaitsStart, noteOf } from "../job-znodes.ts";
 import type { Tree } from "../tree.ts";
 import { pathOf, persistent, type Znode } from "../znode.ts";
 import { exempt, type ZnodeOrigin } from "./create-mode.ts";
-import { amendNote, notesKeyFor } from "./job-notes.ts";
+import { amendNote } from "./job-notes.ts";
 import { operate } from "./operation.ts";
 import { allOrNothing, createOf, createOwned } from "./owned.ts";
 import type { Work } from "./work.ts";
@@ -260,6 +261,10 @@ export function aclOf({ acl }: Znode): Partial<ZnodeOrigin> | null {
 
 function originOf(job: Znode): Partial<ZnodeOrigin> {
   return { ...aclOf(job), creator: job.creator?.key ?? null };
+}
+
+function notesKeyFor({ creator }: Znode): string | null {
+  return creator === null ? null : notesKeyOf(creator.key);
 }
 
 function notesBeyond(

@@ -7,16 +7,12 @@
  */
 import { parentOf, textValue, ttlMsMax, type Value } from "@copse/protocol";
 import { folderName, type JobNote } from "@copse/protocol/layouts";
-import { notesKeyOf } from "../creators.ts";
+import { jobNotesKeyOf } from "../creators.ts";
 import { holdOf, leasePathsOf, namesake, noteOf, noteZnodeOf } from "../job-znodes.ts";
 import { besides } from "../queues.ts";
 import type { Session } from "../session-table.ts";
 import { kindOf, pathOf, persistent, type Znode } from "../znode.ts";
 import type { Work } from "./work.ts";
-
-export function notesKeyFor({ creator }: Znode): string | null {
-  return creator === null ? null : notesKeyOf(creator.key);
-}
 
 /** Leaves another program's znodes alone if they are in the way. */
 export function amendNote(work: Work, job: Znode, change: JobNote): void {
@@ -29,7 +25,7 @@ export function amendNote(work: Work, job: Znode, change: JobNote): void {
   if (note !== undefined && note.czxid >= job.czxid) return void work.setValue(path, note, value);
   if (note?.numChildren === 0) work.remove(path, note);
   // No client has such a key, so it shows quotas that the note is the hub's own.
-  const creator = notesKeyFor(job) ?? notesKeyOf("");
+  const creator = jobNotesKeyOf(job.creator?.key ?? "");
   const { parent: top, acl } = job.parent!;
   if (top!.child(folderName.jobNotes) === undefined)
     work.create(folderPath, top!, { value: null, acl, kind: kindOf(null, 0, true), creator });
