@@ -94,12 +94,15 @@ it("J6: a pause leaves a trial half of its leaseMs to wait for a new job", async
   expect(started).toEqual(["endless", "0"]);
 });
 
-it("J6: an early turn leaves a job half of its leaseMs to wait for another suspect", async () => {
-  const { rig, hub, started, crashWith } = await workers({ leaseMs: 30_000 }, 5);
+it.each([
+  [15_000, 30_000],
+  [55_000, 600_000],
+])("J6: early turns end after %i ms if leaseMs is %i", async (turnsMs, leaseMs) => {
+  const { rig, hub, started, crashWith } = await workers({ leaseMs }, 5);
   await crashWith("endless", "endless", "1000");
   await hub.advance(6_000);
   rig.start();
-  await hub.advance(14_000);
+  await hub.advance(turnsMs - 1_000);
   expect(started).toEqual(["endless"]);
   await hub.advance(2_000);
   expect(started).toEqual(["endless", "endless", "1000"]);
