@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
 import { type Copse, connect } from "@copse/client";
-import { workQueue } from "@copse/recipes/work-queue";
 import type { Browser, Page } from "playwright";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { expectNoComplaints, launch, openPage, type WatchedPage } from "../support/chromium.ts";
@@ -173,24 +172,6 @@ describe("a subtree", () => {
     expect(await copse.exists("/old")).toBeNull();
     expect(await contentsOf("/moved")).toEqual(before);
     expectNoComplaints(opened);
-    await page.close();
-  });
-
-  it("is moved without the notes on its jobs", async () => {
-    const worker = await connect(hub.url);
-    await workQueue(copse, "/mail").put("interrupted");
-    await workQueue(worker, "/mail").take();
-    await copse.endSession(worker.sessionId!);
-    await worker.close();
-    expect(await copse.exists("/mail/job-notes")).not.toBeNull();
-    const { page } = await choose("/mail", "Move to …");
-    await page.getByRole("textbox", { name: "To path" }).fill("/post");
-    await button(page, "Dry run").click();
-    await button(page, "Move").click();
-    await page.getByText("znodes written.").waitFor();
-    expect(await copse.exists("/mail")).toBeNull();
-    expect(await copse.exists("/post/job-notes")).toBeNull();
-    expect(await workQueue(copse, "/post").size()).toBe(1);
     await page.close();
   });
 

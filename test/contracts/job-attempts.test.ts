@@ -5,7 +5,8 @@ import { countJobs, type Job, type WorkOptions, workQueue } from "@copse/recipes
 import { TestEnsemble } from "@copse/testing";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { startHub } from "../support/hub.ts";
-import { aborted, pathsIn } from "../support/worker-clients.ts";
+import { notesIn } from "../support/job-notes.ts";
+import { aborted } from "../support/worker-clients.ts";
 import { type AppProcess, never, Rig } from "./under-failure/rig.ts";
 
 /** Processes that work on `/app/q`, which has a job for each of `data`. */
@@ -203,7 +204,7 @@ describe("J6: after crashes", () => {
       expect((await failed()).map(({ name }) => data[Number(name.slice(4))])).toEqual(
         many(5, "bad"),
       );
-      expect(pathsIn(hub, "/app/q")).not.toContain("/app/q/job-notes");
+      expect(notesIn(hub.member().tree)).toEqual([]);
     },
   );
 

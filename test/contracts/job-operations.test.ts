@@ -11,6 +11,7 @@ import {
 import { TestEnsemble } from "@copse/testing";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { startHub } from "../support/hub.ts";
+import { notesIn } from "../support/job-notes.ts";
 import { aborted, linkTo, pathsIn } from "../support/worker-clients.ts";
 
 async function queue() {
@@ -60,6 +61,7 @@ describe("J7: a job that is deleted", () => {
     await copse.delete(path);
     await copse.delete(await jobs.put("later", { delayMs: 60_000 }));
     expect(pathsIn(hub).filter((one) => one !== "/q/failed")).toEqual(bare);
+    expect(notesIn(hub.member().tree)).toEqual([]);
   });
 
   it("[L18] keeps its delay in format 16, as on the members of 0.6", async () => {
@@ -78,7 +80,7 @@ describe("J7: a job that is deleted", () => {
     for (const data of ["runs", "waits"]) await jobs.put(data);
     await retryJob(copse, "/q", nameOf(retried));
     const running = await jobs.take();
-    const paths = ["/q/job-notes", "/q/jobs", "/missing"];
+    const paths = ["/q/jobs", "/missing"];
     const ops = paths.map((path) => ({ op: "delete", path, recursive: true }) as const);
     await expect(copse.multi(ops)).rejects.toMatchObject({ path: "/missing" });
     await running.done();
@@ -103,7 +105,7 @@ describe("J7: a job that is deleted", () => {
     for (const name of ["job-0000000000", "42"]) await copse.delete(`/q/jobs/${name}`);
     expect(await copse.ephemerals("/q")).toHaveLength(3);
     await hub.expireSession(copse);
-    expect(await copse.exists("/q/job-notes")).toBeNull();
+    expect(notesIn(hub.member().tree)).toEqual([]);
   });
 
   it.each(["its own", "another"])(

@@ -104,7 +104,8 @@ it.concurrent("[A13] removing a key ends the sessions that rely on it, and no ot
   await until(
     async () => (await fresh.ask({ op: "exists", path: "/locks/stolen" }))["stat"] === null,
   );
-  expect((await renewing.get("/jobs/mail/job-notes/job-0000000000")).data).toBe('{"crashes":1}');
+  const take = { op: "takeJob", path: "/jobs/mail", interruptionsMax: 2 };
+  expect(await fresh.ask(take)).toMatchObject({ interruptions: 1 });
   expect((await renewing.exists("/locks/renewed"))?.ephemeralOwner).toBe(renewing.sessionId);
   await renewing.close();
 });

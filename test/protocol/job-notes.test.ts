@@ -6,6 +6,7 @@ import { pino } from "pino";
 import { expect, it, onTestFinished } from "vitest";
 import { type Hub, openIdentityFile, startHub } from "../support/hub.ts";
 import { Issuer } from "../support/issuer.ts";
+import { notesIn } from "../support/job-notes.ts";
 import { RawClient } from "../support/raw-client.ts";
 
 const job = { path: "/q", name: "job-0000000000" };
@@ -80,18 +81,17 @@ it("[L19] a crash and a reservation outlast a restart", async () => {
   const restarted = await startHub({}, hub.data);
   onTestFinished(() => restarted.stop());
   const resumed = await RawClient.connect(restarted.url, { session: worker.session["session"] });
-  const { data } = await resumed.ask({ op: "get", path: `/q/job-notes/${job.name}` });
-  expect(JSON.parse(data)).toEqual({ crashes: 1 });
+  expect(notesIn(restarted.member.tree)).toEqual([{ crashes: 1 }]);
   expect(await resumed.ask({ op: "exists", path })).toMatchObject({ stat: { version: 1 } });
   await resumed.ask({ op: "startJob", ...job });
   expect(await resumed.ask({ op: "exists", path })).toMatchObject({ stat: { version: 2 } });
 });
 
 it("[L19] a hub that holds format 16 writes no note", async () => {
-  const { url } = await hubAfterCrash({ heldFormat: 16 });
+  const { url, member } = await hubAfterCrash({ heldFormat: 16 });
   const worker = await RawClient.connect(url);
   expect(await worker.ask(take)).not.toHaveProperty("reserved");
-  expect(await worker.ask({ op: "exists", path: "/q/job-notes" })).toMatchObject({ stat: null });
+  expect(notesIn(member.tree)).toEqual([]);
 });
 
 it("[L19] a take that is repeated after an upgrade gets its first reply", async () => {
@@ -106,12 +106,12 @@ it("[L19] a take that is repeated after an upgrade gets its first reply", async 
 });
 
 it("[L19] a hub that holds format 16 writes no note if an admin ends a session", async () => {
-  const { url } = await hubAfterCrash({ heldFormat: 16 });
+  const { url, member } = await hubAfterCrash({ heldFormat: 16 });
   const [worker, admin] = [await RawClient.connect(url), await RawClient.connect(url)];
   await worker.ask(take);
   await admin.ask({ op: "endSession", session: worker.session["session"].id });
   expect(await admin.ask(take)).toMatchObject({ attempt: 3 });
-  expect(await admin.ask({ op: "exists", path: "/q/job-notes" })).toMatchObject({ stat: null });
+  expect(notesIn(member.tree)).toEqual([]);
 });
 
 it("[L19] a hub that holds format 16 writes no note if a token is revoked", async () => {
@@ -122,13 +122,13 @@ it("[L19] a hub that holds format 16 writes no note if a token is revoked", asyn
     identityFile,
     JSON.stringify({ anonymous: "session", issuers: [issuer.settings()] }),
   );
-  const { url } = await hubAfterCrash({ heldFormat: 16, identityFile });
+  const { url, member } = await hubAfterCrash({ heldFormat: 16, identityFile });
   const auth = [{ scheme: "token", credential: await issuer.token({ sub: "ada" }) }];
   const [worker, admin] = [await RawClient.connect(url, { auth }), await RawClient.connect(url)];
   await worker.ask(take);
   await admin.ask({ op: "revoke", identity: "token acme:ada" });
   await expect.poll(() => admin.ask(take), { timeout: 10_000 }).toMatchObject({ attempt: 3 });
-  expect(await admin.ask({ op: "exists", path: "/q/job-notes" })).toMatchObject({ stat: null });
+  expect(notesIn(member.tree)).toEqual([]);
 });
 
 it("[L19] the log reports the new format if a crash is the first to use it", async () => {

@@ -9,6 +9,7 @@ import { type JuteWriter, reservedXid } from "@copse/zookeeper";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { metric } from "../support/ensemble.ts";
 import { type Hub, startHub, temporaryFolder, zookeeperOn } from "../support/hub.ts";
+import { notesIn } from "../support/job-notes.ts";
 import { freePort, until } from "../support/processes.ts";
 import { creating, ownerIn, RawZookeeper, reading, setting } from "./raw.ts";
 
@@ -54,13 +55,13 @@ const path = (text: string) => (output: JuteWriter) => output.text(text);
 
 describe("a session", () => {
   it("[Z5] leaves no note of a crash if it is closed with the lease of a job", async () => {
-    const [worker, other] = [await client(), await client()];
+    const worker = await client();
     for (const at of ["/jobs", "/leases", "/jobs/job-0000000000"])
       await worker.ask(op.create, creating(at, null));
     await worker.ask(op.create, creating("/leases/job-0000000000", null, 1));
     await worker.ask(op.setData, setting("/jobs/job-0000000000", "taken"));
     await worker.ask(op.close);
-    expect(await other.ask(op.exists, reading("/job-notes"))).toMatchObject({ error: -101 });
+    expect(notesIn(hub.member.tree)).toEqual([]);
   });
 
   it("[Z2] is resumed with its id and password, and expired with another", async () => {

@@ -8,7 +8,6 @@ import { CopseError, isCopseError } from "./errors.ts";
 import type { LiveZnode } from "./following/subscriptions.ts";
 import { absolutePath, parentOf } from "./path.ts";
 import { beginnings, type CarriedZnode, readSubtree } from "./subtree.ts";
-import { isNoteOrFolder, noteFoldersIn } from "./subtree-notes.ts";
 
 export interface RestorePlan {
   readonly created: readonly string[];
@@ -62,16 +61,12 @@ export async function planRestore(
     if (changes.length > 0) changed.push(path);
     ops.push(...changes);
   }
-  // While a queue stays, the hub deletes each note with its job.
-  const keptNotes = noteFoldersIn([...there.values()]);
-  for (const folder of keptNotes) if (!wanted.has(parentOf(folder))) keptNotes.delete(folder);
   const deleted = [...there]
     .filter(
       ([path, { stat }]) =>
         deletes && !wanted.has(path) && stat.ephemeralOwner === null && path !== "/",
     )
-    .map(([path]) => path)
-    .filter((path) => !isNoteOrFolder(path, keptNotes));
+    .map(([path]) => path);
   const goes = new Set(deleted);
   for (const [path, { stat }] of there) {
     if (stat.ephemeralOwner === null || !goes.has(parentOf(path))) continue;

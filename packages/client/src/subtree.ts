@@ -9,7 +9,6 @@ import type { Copse } from "./client.ts";
 import { CopseError, isCopseError } from "./errors.ts";
 import type { LiveZnode } from "./following/subscriptions.ts";
 import { absolutePath, parentOf, relativePath } from "./path.ts";
-import { isNoteOrFolder, noteFoldersIn } from "./subtree-notes.ts";
 
 export { raiseCounter } from "./calls/counters.ts";
 
@@ -33,8 +32,6 @@ export interface SubtreeContents {
   readonly ephemerals: readonly string[];
   /** Quotas, rules and history settings. */
   readonly system: readonly string[];
-  /** The folders with the hub's notes on jobs, if there are any. */
-  readonly jobNotes?: readonly string[];
 }
 
 export interface SubtreePlan {
@@ -92,7 +89,7 @@ export function readSubtree(
 }
 
 /**
- * Reads a subtree without the system's znodes, the notes on jobs and, by default, ephemerals.
+ * Reads a subtree without the system's znodes and, by default, without ephemerals.
  * @throws CopseError NO_NODE, NO_AUTH
  * @example const { znodes, ephemerals } = await carrySubtree(copse, "/app");
  */
@@ -102,8 +99,7 @@ export async function carrySubtree(
   options: { readonly ephemerals?: boolean } = {},
 ): Promise<SubtreeContents> {
   const all = await readSubtree(copse, path);
-  const notes = noteFoldersIn(all);
-  const own = all.filter(({ path: at }) => !isSystem(at) && !isNoteOrFolder(at, notes));
+  const own = all.filter(({ path: at }) => !isSystem(at));
   const isLeftOut = ({ stat }: LiveZnode): boolean =>
     options.ephemerals !== true && stat.ephemeralOwner !== null;
   const znodes = own.filter((znode) => !isLeftOut(znode)).map((znode) => carriedOf(path, znode));
@@ -113,7 +109,6 @@ export async function carrySubtree(
     system: all
       .filter(({ path: at, data }) => at.startsWith("/copse/") && at !== "/copse/config" && data)
       .map(({ path: at }) => at),
-    ...(notes.size === 0 ? {} : { jobNotes: [...notes] }),
   };
 }
 

@@ -14,7 +14,6 @@ export interface CreatorBudget {
 }
 
 const notesPrefix = "notes of ";
-const jobNotesPrefix = "job-notes of ";
 
 /**
  * The delays and errors of a creator's jobs count for this key, with the same bounds. They can't be
@@ -22,15 +21,6 @@ const jobNotesPrefix = "job-notes of ";
  */
 export function notesKeyOf(creator: string): string {
   return notesPrefix + creator;
-}
-
-/** For the znodes in `job-notes`, which would otherwise use up the room for delays and errors. */
-export function jobNotesKeyOf(creator: string): string {
-  return jobNotesPrefix + creator;
-}
-
-export function isJobNotesKey(key: string): boolean {
-  return key.startsWith(jobNotesPrefix);
 }
 
 export class Creator {

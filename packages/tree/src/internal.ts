@@ -16,6 +16,7 @@ export { coveredBy, schemaUnitsMax } from "./history/policy.ts";
 export type { Schemas } from "./history/schemas.ts";
 export { HistoryVisibility } from "./history/visibility.ts";
 export { concernsJobs, hasLeases } from "./job-znodes.ts";
+export { noteOf } from "./note-znodes.ts";
 export { driverRefusal } from "./operations/canary.ts";
 export type { Queue, QueuedZnode } from "./queues.ts";
 export { reservedKindAt } from "./reserved.ts";

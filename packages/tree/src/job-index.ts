@@ -16,8 +16,7 @@ import { sequenceSuffix } from "@copse/protocol";
 import { folderName, type JobState, jobPrefix } from "@copse/protocol/internal";
 import { keySuffixIn } from "@copse/protocol/layouts";
 import { SortedList } from "./collections/sorted-list.ts";
-import { noteOf, noteZnodeOf } from "./job-znodes.ts";
-import { NoteUsage } from "./note-usage.ts";
+import { jobNotedBy, noteOf } from "./note-znodes.ts";
 import { compareText } from "./queues.ts";
 import type { Znode } from "./znode.ts";
 
@@ -209,7 +208,6 @@ export class QueueJobs {
 }
 
 export class JobIndex {
-  readonly notes: NoteUsage = new NoteUsage();
   /** By the folder `jobs`. */
   readonly #queues: WeakMap<Znode, QueueJobs> = new WeakMap();
 
@@ -230,10 +228,10 @@ export class JobIndex {
   }
 
   /** Call it after any znode has entered the tree, left it, or changed. */
-  update(znode: Znode): void {
+  update(changed: Znode): void {
+    const znode = jobNotedBy(changed) ?? changed;
     const name = znode.parent?.name;
-    if (name !== folderName.jobs && name !== folderName.leases && name !== folderName.jobNotes)
-      return;
+    if (name !== folderName.jobs && name !== folderName.leases) return;
     const top = znode.parent!.parent!;
     const folder = top.child(folderName.jobs);
     const present = folder?.child(znode.name);
@@ -241,7 +239,6 @@ export class JobIndex {
     if (folder === undefined || job === undefined) return;
     const jobs = this.#queues.get(folder) ?? new QueueJobs(true);
     this.#queues.set(folder, jobs);
-    this.notes.update(job, job === present ? noteZnodeOf(job) : undefined);
     jobs.remove(job);
     if (job === present) jobs.add(job, top.child(folderName.leases)?.child(job.name));
   }

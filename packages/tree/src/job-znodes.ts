@@ -1,39 +1,21 @@
 /**
- * Finds the znodes that belong to a job: its lease or delay, and its note (SPEC.md, L18 and L19).
+ * Finds the lease or the delay of a job (SPEC.md, L18 and L19).
  *
  * Invariant: names alone prove nothing, because other programs have folders called `jobs` and
  * `leases` too. The stats must show that a put or a take has made the znode.
  */
-import { documentIn, type SingleWrite, type Write } from "@copse/protocol";
-import {
-  folderName,
-  type JobNote,
-  jobNoteBytesMax,
-  jobNoteIn,
-  jobNumberIn,
-} from "@copse/protocol/layouts";
+import type { SingleWrite, Write } from "@copse/protocol";
+import { folderName, jobNumberIn } from "@copse/protocol/layouts";
+import { noteOf } from "./note-znodes.ts";
 import type { Session } from "./session-table.ts";
 import type { Znode } from "./znode.ts";
 
-const { jobs, leases, jobNotes } = folderName;
-const noNote: JobNote = {};
+const { jobs, leases } = folderName;
 const inJobs = new RegExp(`/${jobs}(?:/|$)`);
 
 /** The znode with the same name in another folder of the queue. */
 export function namesake({ name, parent }: Znode, folder: string): Znode | undefined {
   return parent?.parent?.child(folder)?.child(name);
-}
-
-/** A note is a TTL znode, so the history ignores it, as it does the expiry that writes it. */
-export function noteZnodeOf(job: Znode): Znode | undefined {
-  const note = namesake(job, jobNotes);
-  return note !== undefined && note.kind.ttl > 0 ? note : undefined;
-}
-
-export function noteOf(job: Znode): JobNote {
-  const note = noteZnodeOf(job);
-  if (!note?.value || note.czxid < job.czxid || note.dataLength > jobNoteBytesMax) return noNote;
-  return jobNoteIn(documentIn(note.value));
 }
 
 /** The job's lease or delay. */

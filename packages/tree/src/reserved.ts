@@ -24,6 +24,7 @@ import { isAdmin, isShown, permits } from "./access/permission.ts";
 import { triedAt } from "./canaries.ts";
 import { type TxnFormat, txnFormat } from "./formats.ts";
 import { coveredBy, hasSchema, policiesMax, policyOf } from "./history/policy.ts";
+import { notesRoot } from "./note-znodes.ts";
 import { quotaOf, quotasMax } from "./operations/quota.ts";
 import type { Work } from "./operations/work.ts";
 import { isRulesWrite } from "./operations/write-rules.ts";
@@ -34,7 +35,7 @@ export interface ReservedKind {
   readonly root: string;
   /** False if it is one znode. */
   readonly hasSubtree: boolean;
-  /** Null for the rules and for canaries, which have operations of their own. */
+  /** Null for the rules, canaries and notes, which have operations of their own. */
   readonly setting: ReservedSetting | null;
   /** All members must read this format before such a write is proposed. */
   formatNeeded(write: SingleWrite): TxnFormat;
@@ -139,7 +140,16 @@ const canaries: readonly ReservedKind[] = [canaryRoot, rolloutRoot].map((root) =
   },
 }));
 
-const reservedKinds: readonly ReservedKind[] = [quotas, policies, rules, ...canaries];
+const jobNotes: ReservedKind = {
+  root: notesRoot,
+  hasSubtree: true,
+  setting: null,
+  formatNeeded: () => txnFormat.first,
+  asksForAdmin: () => false,
+  isShown: () => false,
+};
+
+const reservedKinds: readonly ReservedKind[] = [quotas, policies, rules, ...canaries, jobNotes];
 
 export function reservedKindAt(path: string): ReservedKind | undefined {
   if (!isReserved(path)) return undefined;

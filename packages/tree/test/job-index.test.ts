@@ -1,38 +1,37 @@
 /** The index of jobs agrees with the znodes after any changes, also those that are taken back. */
 
-import { textValue, type Value } from "@copse/protocol";
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { open } from "../src/access/acl.ts";
-import { jobNotesKeyOf } from "../src/creators.ts";
+import { amendNote } from "../src/operations/job-notes.ts";
 import { Work } from "../src/operations/work.ts";
 import { Tree } from "../src/tree.ts";
 import { kindOf, persistent, type Znode } from "../src/znode.ts";
 
 const step = fc.record({
-  op: fc.constantFrom("toggle", "toggle", "set", "setAcl"),
-  folder: fc.constantFrom("jobs", "leases", "job-notes"),
+  op: fc.constantFrom("toggle", "toggle", "set", "setAcl", "note"),
+  folder: fc.constantFrom("jobs", "leases"),
   name: fc.constantFrom("job-1", "job-2", "job-3", "other"),
   ttl: fc.nat(6),
 });
 const txns = fc.array(fc.tuple(fc.array(step, { maxLength: 4 }), fc.boolean()), { minLength: 30 });
 
-it("lists each job under the state that its znodes give it, and sums up the notes", () => {
+it("lists each job under the state that its znodes give it", () => {
   fc.assert(
     fc.property(txns, fc.boolean(), (all, usesNotes) => {
       const tree = new Tree();
-      const born = { value: null, acl: open, kind: persistent, creator: jobNotesKeyOf("") };
-      for (const path of ["/jobs", "/leases", "/job-notes"])
-        new Work(tree).create(path, tree.root, born);
+      const born = { value: null, acl: open, kind: persistent };
+      for (const path of ["/jobs", "/leases"]) new Work(tree).create(path, tree.root, born);
       for (const [steps, isKept] of all) {
         const work = new Work(tree);
         tree.atomically(() => {
           for (const { op, folder, name, ttl } of steps) {
             const path = `/${folder}/${name}`;
             const znode = tree.find(path);
-            const kind = kindOf(null, ttl, false);
+            const kind = folder === "jobs" ? persistent : kindOf(null, ttl, false);
             if (znode === undefined) work.create(path, tree.root.child(folder)!, { ...born, kind });
-            else if (op === "set") work.setValue(path, znode, noteOf(ttl));
+            else if (op === "set") work.setValue(path, znode, null);
+            else if (op === "note") amendNote(work, znode, { crashes: ttl % 3, place: ttl });
             else if (op === "setAcl") work.setAcl(path, znode, open);
             else work.remove(path, znode);
           }
@@ -45,11 +44,6 @@ it("lists each job under the state that its znodes give it, and sums up the note
           expect(namesOf(index?.page(state, tree.time, 0, 9) ?? [])).toEqual(
             namesOf(jobs.filter((job) => stateOf(tree, job) === state)),
           );
-        const notes = jobs
-          .flatMap(({ name }) => tree.find(`/job-notes/${name}`) ?? [])
-          .filter(({ kind }) => kind.ttl > 0);
-        const bytes = notes.reduce((sum, note) => sum + note.dataLength, 0);
-        expect(tree.jobs.notes.below(tree.root)).toEqual({ count: notes.length, bytes });
         const fresh = jobs.filter(
           (job) => stateOf(tree, job) === "waiting" && !index!.interruptionsOf(job),
         );
@@ -61,8 +55,6 @@ it("lists each job under the state that its znodes give it, and sums up the note
   );
 });
 
-const noteOf = (number: number) =>
-  textValue(JSON.stringify({ crashes: number % 3, place: number }), 99) as Value;
 const namesOf = (jobs: readonly Znode[]) => jobs.map(({ name }) => name).sort();
 
 function stateOf(tree: Tree, job: Znode): string {

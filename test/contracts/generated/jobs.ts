@@ -1,5 +1,6 @@
 /** Two work queues on each client. A job of the first may wait for a job of the second. */
 import type { ExtendableJob } from "@copse/recipes/work-queue";
+import { noteOf } from "@copse/tree/internal";
 import { never } from "../under-failure/rig.ts";
 import type { Put, Step, Stop } from "./program.ts";
 import type { Model, Stage, Worker } from "./stage.ts";
@@ -95,10 +96,10 @@ export class JobsModel implements Model {
 
   /** The number of a job's latest attempt, or 0 after too few crashes to make it a suspect. */
   #countAfterCrashes(path: string): number {
-    const note = this.#tree.find(path.replace("/jobs/", "/job-notes/"))?.value?.json ?? '"{}"';
-    const { crashes = 0, returns = 0 } = JSON.parse(JSON.parse(note));
+    const job = this.#tree.find(path);
+    const { crashes = 0, returns = 0 } = job === undefined ? {} : noteOf(job);
     if (crashes < (this.#attemptsMax > 2 ? 2 : 1)) return 0;
-    const { version, mzxid } = this.#tree.find(path)!;
+    const { version, mzxid } = job!;
     const lease = this.#tree.find(path.replace("/jobs/", "/leases/"));
     const isReserved = lease?.kind.owner != null && lease.czxid > mzxid;
     return version - returns + (isReserved ? 1 : 0);

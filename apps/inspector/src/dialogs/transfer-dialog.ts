@@ -241,10 +241,10 @@ export class TransferDialog extends PageElement {
     });
     signal.throwIfAborted();
     if (what === "move") {
-      const { znodes: now, ephemerals, jobNotes = [] } = await carrySubtree(copse, path);
+      const { znodes: now, ephemerals } = await carrySubtree(copse, path);
       if (ephemerals.length > 0 || !isSameSubtree(znodes, now)) throw changedMeanwhile();
       signal.throwIfAborted();
-      await deleteUnchanged(copse, path, znodes, jobNotes);
+      await deleteUnchanged(copse, path, znodes);
     }
     const first = znodes[0] === undefined ? top : absolutePath(top, znodes[0].path);
     this.emit("choose", what === "import" ? path : first);
@@ -264,14 +264,11 @@ async function deleteUnchanged(
   copse: Copse,
   top: string,
   znodes: readonly CarriedZnode[],
-  jobNotes: readonly string[],
 ): Promise<void> {
-  const notes = jobNotes.map((path) => ({ op: "delete", path, recursive: true }) as const);
-  const copied = znodes.toReversed().map(({ path, read }) => {
+  const ops = znodes.toReversed().map(({ path, read }) => {
     const version = Number(read!.split(" ")[1]);
     return { op: "delete", path: absolutePath(top, path), version } as const;
   });
-  const ops = [...notes, ...copied];
   for (let at = 0; at < ops.length; at += deletedAtOnce)
     await copse.multi(ops.slice(at, at + deletedAtOnce)).catch((error: unknown) => {
       const isChanged = raceCodes.some((code) => isCopseError(error, code));

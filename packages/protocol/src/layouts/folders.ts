@@ -3,7 +3,6 @@ export const folderName = {
   jobs: "jobs",
   leases: "leases",
   failed: "failed",
-  jobNotes: "job-notes",
   /** The lock that workers without `takeJob` hold while they take a job. */
   takers: "takers",
   /** The lock in front of a semaphore. */

@@ -32,7 +32,7 @@ export function jobNumberIn(name: string): number | undefined {
   return digits === undefined ? undefined : Number(digits);
 }
 
-/** What the hub has recorded about a job in `PATH/job-notes`. Most jobs have no note. */
+/** What the hub has recorded about a job. Most jobs have no note. */
 export interface JobNote {
   /** Sessions that were lost with its lease. */
   readonly crashes?: number | undefined;
@@ -42,18 +42,7 @@ export interface JobNote {
   readonly place?: number | undefined;
 }
 
-export const jobNoteBytesMax = 256;
-
-export function jobNoteIn(value: unknown): JobNote {
-  const { crashes, returns, place } = fieldsOf(value);
-  return {
-    crashes: countIn(crashes),
-    returns: countIn(returns),
-    place: countIn(place),
-  };
-}
-
-const jobPath = /\/(?:jobs|leases|failed|job-notes)\/job-\d{10}|\/job-notes$/;
+const jobPath = /\/(?:jobs|leases|failed)\/job-\d{10}|^\/copse\/job-notes\//;
 
 /** True for a job, and for its lease, delay, note and error. */
 export function isJobPath(path: string): boolean {

@@ -3,35 +3,29 @@
  *
  * Invariants:
  * - Only the end of a session is a crash, unless it is an orderly `close`.
- * - A job has at most one note, which goes with the job. So no quota or budget refuses a note.
+ * - A job has at most one note, which goes with the job. So no quota or budget counts a note.
  */
-import { parentOf, textValue, ttlMsMax, type Value } from "@copse/protocol";
+import { reservedRoot, textValue, type Value } from "@copse/protocol";
 import { folderName, type JobNote } from "@copse/protocol/layouts";
-import { jobNotesKeyOf } from "../creators.ts";
-import { holdOf, leasePathsOf, namesake, noteOf, noteZnodeOf } from "../job-znodes.ts";
-import { besides } from "../queues.ts";
+import { open } from "../access/acl.ts";
+import { holdOf, leasePathsOf, namesake } from "../job-znodes.ts";
+import { noteNameOf, noteOf, notesRoot, noteZnodeOf } from "../note-znodes.ts";
 import type { Session } from "../session-table.ts";
-import { kindOf, pathOf, persistent, type Znode } from "../znode.ts";
+import { persistent, type Znode } from "../znode.ts";
 import type { Work } from "./work.ts";
 
-/** Leaves another program's znodes alone if they are in the way. */
 export function amendNote(work: Work, job: Znode, change: JobNote): void {
   if (job.kind !== persistent) return;
+  const { tree } = work;
   const text = JSON.stringify({ ...noteOf(job), ...change });
   const value = textValue(text, Number.POSITIVE_INFINITY) as Value;
-  const folderPath = besides(parentOf(pathOf(job)), folderName.jobNotes);
-  const path = `${folderPath}/${job.name}`;
+  const path = `${notesRoot}/${noteNameOf(job)}`;
   const note = noteZnodeOf(job);
-  if (note !== undefined && note.czxid >= job.czxid) return void work.setValue(path, note, value);
-  if (note?.numChildren === 0) work.remove(path, note);
-  // No client has such a key, so it shows quotas that the note is the hub's own.
-  const creator = jobNotesKeyOf(job.creator?.key ?? "");
-  const { parent: top, acl } = job.parent!;
-  if (top!.child(folderName.jobNotes) === undefined)
-    work.create(folderPath, top!, { value: null, acl, kind: kindOf(null, 0, true), creator });
-  const folder = top!.child(folderName.jobNotes)!;
-  if (folder.kind.owner !== null || folder.child(job.name) !== undefined) return;
-  work.create(path, folder, { value, acl: job.acl, kind: kindOf(null, ttlMsMax, false), creator });
+  if (note !== undefined) return void work.setValue(path, note, value);
+  const born = { acl: open, kind: persistent, creator: null };
+  if (tree.find(notesRoot) === undefined)
+    work.create(notesRoot, tree.find(reservedRoot)!, { ...born, value: null });
+  work.create(path, tree.find(notesRoot)!, { ...born, value });
 }
 
 /** Call it before the leases of a lost session are deleted. */

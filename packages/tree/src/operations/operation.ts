@@ -28,7 +28,7 @@ import {
 } from "@copse/protocol";
 import { type Acl, type Caller, expandAcl, mayDo } from "../access/acl.ts";
 import { isAdmin, permits } from "../access/permission.ts";
-import { type CreatorBudget, jobNotesKeyOf, notesKeyOf } from "../creators.ts";
+import { type CreatorBudget, notesKeyOf } from "../creators.ts";
 import { txnFormat } from "../formats.ts";
 import { type ReservedSetting, reservedKindAt, settingAt } from "../reserved.ts";
 import { wasSwept } from "../transient.ts";
@@ -255,9 +255,7 @@ export function settable(work: Work, write: SetValue, caller: Caller): Znode | R
 function ownBudgetOf({ budget }: Work, { creator }: Znode): CreatorBudget | null {
   if (budget === null || creator === null) return null;
   if (creator.key === budget.creator) return budget;
-  const isOwn =
-    creator.key === notesKeyOf(budget.creator) || creator.key === jobNotesKeyOf(budget.creator);
-  return isOwn ? { ...budget, creator: creator.key } : null;
+  return creator.key === notesKeyOf(budget.creator) ? { ...budget, creator: creator.key } : null;
 }
 
 function setAcl(work: Work, write: SetAcl, caller: Caller): WriteResult | Refusal {

@@ -11,7 +11,7 @@
 import { depthOf, documentIn, joinPath, quotaRoot, type Value } from "@copse/protocol";
 import { PathTrie } from "../collections/path-trie.ts";
 import { SortedList } from "../collections/sorted-list.ts";
-import type { NoteUsage, Usage } from "../note-usage.ts";
+import { notesRoot } from "../note-znodes.ts";
 import { governedBy } from "../quota-paths.ts";
 import type { Znode } from "../znode.ts";
 
@@ -30,7 +30,6 @@ export interface QuotaUse {
 }
 
 interface Finder {
-  readonly jobs: { readonly notes: NoteUsage };
   find(path: string): Znode | undefined;
 }
 
@@ -173,11 +172,18 @@ export class QuotaTable {
     return bytes !== null && added > 0 && used.bytes + added > bytes;
   }
 
-  #used(path: string): Usage {
+  #used(path: string): QuotaUse["used"] {
+    const all = this.#sizeOf(path);
+    if (path !== "/") return all;
+    const notes = this.#sizeOf(notesRoot);
+    return { count: all.count - notes.count, bytes: all.bytes - notes.bytes };
+  }
+
+  #sizeOf(path: string): QuotaUse["used"] {
     const znode = this.#tree.find(path);
-    if (znode === undefined) return { count: 0, bytes: 0 };
-    const notes = this.#tree.jobs.notes.below(znode);
-    return { count: znode.descendants + 1 - notes.count, bytes: znode.subtreeBytes - notes.bytes };
+    return znode === undefined
+      ? { count: 0, bytes: 0 }
+      : { count: znode.descendants + 1, bytes: znode.subtreeBytes };
   }
 
   #put(held: PathTrie<QuotaPlace>, path: string, quota: Quota | null): void {

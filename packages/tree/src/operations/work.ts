@@ -16,7 +16,8 @@ import { isSameState, stateOf, type ZnodeState } from "../history/change.ts";
 import type { ZnodeTransition } from "../history/history-store.ts";
 import { isPolicyPath } from "../history/policy.ts";
 import type { CheckedSchemas } from "../history/schemas.ts";
-import { holdOf, noteZnodeOf } from "../job-znodes.ts";
+import { holdOf } from "../job-znodes.ts";
+import { noteZnodeOf } from "../note-znodes.ts";
 import { besides, type QueuedZnode } from "../queues.ts";
 import { hasSettings, isAbandoned, isTransientPlace } from "../transient.ts";
 import type { Tree } from "../tree.ts";
@@ -118,8 +119,7 @@ export class Work {
     const place = znode.kind.owner === null ? undefined : this.tree.queues.placeOf(znode);
     if (place !== undefined) this.left = appended(this.left, place);
     this.tree.detach(znode, path, this.zxid);
-    if (this.format >= txnFormat.jobNotes && parent.name === folderName.jobs)
-      this.#jobs = appended(this.#jobs, znode);
+    if (parent.name === folderName.jobs) this.#jobs = appended(this.#jobs, znode);
     const mayEndFolder = parent.kind === transient || parent.name === folderName.turns;
     if (mayEndFolder && parent.numChildren === 0)
       this.#emptied = appended(this.#emptied, parentOf(path));
@@ -138,14 +138,11 @@ export class Work {
     });
   }
 
-  /** Deletes the lease, delay or note of a job that is gone, unless this txn has created it. */
+  /** Deletes the lease or delay of a job that is gone, unless this txn has created it. */
   evict(znode: Znode | undefined): void {
     if (znode === undefined || znode.czxid === this.zxid || znode.numChildren > 0) return;
-    const folder = znode.parent!;
     this.remove(pathOf(znode), znode);
-    if (folder.name !== folderName.jobNotes) this.hasEvicted = true;
-    else if (folder.kind.isContainer && folder.numChildren === 0)
-      this.remove(pathOf(folder), folder);
+    this.hasEvicted = true;
   }
 
   /** After a client's delete, the path is missing like any other. */
@@ -179,8 +176,10 @@ export class Work {
     // Not earlier, because a later op of a multi may delete these znodes itself.
     if (this.#jobs !== null)
       for (const job of this.#jobs) {
-        this.evict(holdOf(job));
-        this.evict(noteZnodeOf(job));
+        if (this.format >= txnFormat.jobNotes) this.evict(holdOf(job));
+        // In any format, because only a member that reads that one can have a note.
+        const note = noteZnodeOf(job);
+        if (note !== undefined) this.remove(pathOf(note), note);
       }
     if (this.#forgotten !== null)
       for (const path of this.#forgotten) this.tree.sweptFolders!.delete(path);
