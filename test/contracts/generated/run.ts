@@ -178,6 +178,11 @@ class Fleet {
         : [];
     for (const worker of killed) stage.crash(worker);
     if (has("the hub is down")) for (const id of hub.members) hub.kill(id);
+    // X6 also excepts a holder that has no connection on which to hear of the end.
+    if (has("sessions are ended") || has("the token is revoked"))
+      for (const [subject, { process }] of rig.holders)
+        if (has("the hub is down") || process.copse.state !== "connected")
+          rig.holders.delete(subject);
     await this.pass(ms);
     if (has("the hub is down")) for (const id of hub.members) hub.start(id);
     rig.issueToken();
