@@ -128,3 +128,39 @@ it("[L19] jobs that one multi has created have their own notes", async () => {
   expect(other).toMatchObject({ attempt: 1 });
   expect(other).not.toHaveProperty("returns");
 });
+
+it("[L19] no request can name a note", async () => {
+  const { tree, owner, crash } = await runningQueue();
+  await crash();
+  const path = `/copse/job-notes/${tree.find("/copse/job-notes")!.children!.first!.name}`;
+  for (const request of [
+    { op: "multi", ops: [{ op: "check", path }] },
+    { op: "history", path },
+    { op: "create", path: "/new", guard: { path, czxid: tree.find(path)!.czxid } },
+  ])
+    expect(await owner.ask(request)).toMatchObject({ error: { code: "BAD_ARGUMENTS" } });
+});
+
+it("[L19] a note is stored under the czxid and the path of its job", async () => {
+  const { tree, crash } = await runningQueue("/100%");
+  await crash();
+  const { czxid } = tree.find("/100%/jobs/job-0000000000")!;
+  const note = tree.find(`/copse/job-notes/${czxid}\x7f100%\x7fjobs\x7fjob-0000000000`);
+  expect(JSON.parse(note!.value!.json)).toBe('{"crashes":1}');
+});
+
+it("[L19] notes don't push other changes out of the recent ones", async () => {
+  const { copse, owner } = await runningQueue();
+  await copse.create("/setting", "1");
+  await owner.ask({ op: "putJob", path: "/r", data: "x" });
+  for (let round = 0; round < 2_100; round += 50) {
+    const returns = Array.from({ length: 50 }, () => [
+      owner.ask({ op: "takeJob", path: "/r" }),
+      owner.ask({ op: "returnJob", path: "/r", name: "job-0000000000" }),
+    ]);
+    for (const reply of await Promise.all(returns.flat()))
+      expect(reply).not.toHaveProperty("error");
+  }
+  const recent = await owner.ask({ op: "stats", changes: 0, persistent: true, jobs: false });
+  expect(JSON.stringify(recent)).toContain('"/setting"');
+});

@@ -4,10 +4,11 @@
  * Notes are znodes, so that snapshots contain them. They are below `/copse` and hidden, because
  * programs list, copy, limit and delete their queues, and expect only their own znodes there.
  *
- * Invariant: a note's name has its job's czxid and path, so no other job can have that note.
+ * Invariants:
+ * - A note's name has its job's czxid and path, so no other job can have that note.
+ * - No request can name a note, because its path is not a valid one.
  */
 import { documentIn, nameOf, reservedRoot } from "@copse/protocol";
-import { canaryName, pathOfCanary } from "@copse/protocol/internal";
 import type { JobNote } from "@copse/protocol/layouts";
 import { pathOf, type Znode } from "./znode.ts";
 
@@ -15,9 +16,11 @@ export const notesRoot = "/copse/job-notes";
 
 const [reservedName, notesName] = [nameOf(reservedRoot), nameOf(notesRoot)];
 const noNote: JobNote = {};
+/** Stands for `/`. No path contains it, so nothing needs escaping. */
+const separator = "\x7f";
 
 export function noteNameOf(job: Znode): string {
-  return `${job.czxid}-${canaryName(pathOf(job))}`;
+  return job.czxid + pathOf(job).replaceAll("/", separator);
 }
 
 /** Also for a job that has just left the tree. */
@@ -25,7 +28,7 @@ export function noteZnodeOf(job: Znode): Znode | undefined {
   const notes = notesBeside(job);
   if (!notes?.children?.size) return undefined;
   // Most jobs have no note, and their paths need not be built.
-  const prefix = `${job.czxid}-`;
+  const prefix = job.czxid + separator;
   const [next] = notes.children.copyAfter(prefix, 1);
   return next?.name.startsWith(prefix) ? notes.child(noteNameOf(job)) : undefined;
 }
@@ -38,9 +41,8 @@ export function noteOf(job: Znode): JobNote {
 /** Undefined unless the znode is a note, and its job is in the tree. */
 export function jobNotedBy(znode: Znode): Znode | undefined {
   if (znode.parent?.name !== notesName || znode.parent !== notesBeside(znode)) return undefined;
-  const path = pathOfCanary(znode.name.slice(znode.name.indexOf("-") + 1));
   let found: Znode | undefined = rootOf(znode);
-  for (const name of path.slice(1).split("/")) found = found?.child(name);
+  for (const name of znode.name.split(separator).slice(1)) found = found?.child(name);
   return found;
 }
 
