@@ -6,18 +6,20 @@
  */
 
 import { parentOf } from "@copse/protocol";
+import { canaryRoot, rolloutRoot } from "@copse/protocol/internal";
 import {
   type Acl,
   type Caller,
   type Change,
   isAdmin,
+  isPolicyPath,
   isShown,
   mayDo,
   nobody,
   permits,
   type Tree,
 } from "@copse/tree";
-import { reservedKindAt } from "@copse/tree/internal";
+import { reservedKindAt, triedAt } from "@copse/tree/internal";
 
 /** Of a znode. "name" includes its stat, but not its data. */
 export type Visibility = "nothing" | "name" | "all";
@@ -41,6 +43,18 @@ export class VisibilityCheck {
     const kind = reservedKindAt(path);
     if (this.#tree.rules === null && kind === undefined) return true;
     return (kind?.isShown ?? isShown)(this.#tree, path, caller, this.#policy.isWorldAdmin);
+  }
+
+  /**
+   * True for the policy or canary of a hidden znode. The rules don't judge those paths, so an op that
+   * asks only the rules would reveal that znode.
+   */
+  isAboutHidden(path: string, caller: Caller): boolean {
+    if (isPolicyPath(path)) return !this.isShown(path, caller);
+    const root = reservedKindAt(path)?.root;
+    const tried = root === canaryRoot || root === rolloutRoot ? triedAt(path, root) : null;
+    // Not the ACL: a new one ends a rollout, and its driver learns that from a failed guard.
+    return tried !== null && this.#tree.rules?.grants(tried, "read", caller) === false;
   }
 
   /** True if every caller sees all of this change. */

@@ -55,8 +55,10 @@ function explanation(
         : whyNot(rules.otherwise, matched.length),
     };
   }
-  if (perm === "read" && isPolicyPath(path) && !reader.visibility.isShown(path, caller))
-    return { allowed: false, because: "a policy is as readable as the path that it concerns" };
+  if (reader.visibility.isAboutHidden(path, caller)) {
+    const kind = isPolicyPath(path) ? "policy" : "canary";
+    return { allowed: false, because: `a ${kind} is as readable as the path that it concerns` };
+  }
   const parentZnode =
     checkedAtParent.has(perm) && path !== "/" ? tree.findNearest(parentOf(path)).znode : null;
   const znode = tree.find(path);

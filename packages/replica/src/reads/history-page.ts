@@ -38,6 +38,7 @@ export function historyPage(tree: Tree, read: HistoryRead, reader: Reader): Fiel
   const { caller, replies } = reader;
   const { history } = tree;
   if (tree.rules?.grants(path, "read", caller) === false) return noAuth(path);
+  if (reader.visibility.isAboutHidden(path, caller)) return noAuth(path);
   const znode = tree.find(path);
   if (znode === undefined && history.newestOf(path) === undefined)
     return refuse("NO_NODE", "the znode does not exist and has no history", path);

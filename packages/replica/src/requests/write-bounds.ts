@@ -37,23 +37,30 @@ export function hiddenRefusal(
   { write, guards }: WriteOpRequest,
 ): Refusal | null {
   const op = opOf(write);
-  if (op.found !== null) return op.found.ruleRefusal(tree, write, caller);
-  // The tree would tell anyone whether a policy exists, and let anyone lock its admins out.
   for (const { path } of guards)
-    if (isPolicyPath(path) && !visibility.isShown(path, caller))
+    if (visibility.isAboutHidden(path, caller))
       return refuse("NO_AUTH", "a guard needs the permission to read", path);
   const named = op.named(write);
   for (let index = 0; index < named.length; index++) {
     const { op: name, path } = named[index]!;
-    if (!isPolicyPath(path)) continue;
-    if (name === "setAcl" ? visibility.isAdmin(caller) : visibility.isShown(path, caller)) continue;
+    if (name !== "check" && !isPolicyPath(path)) continue;
+    // The tree would let anyone lock the admins out of a policy.
+    if (name === "setAcl" ? visibility.isAdmin(caller) : !visibility.isAboutHidden(path, caller))
+      continue;
     const refusal =
       name === "check"
         ? refuse("NO_AUTH", "needs the permission to read", path)
         : refuse("NO_AUTH", "needs the permission to admin", "/");
     return write.op === "multi" ? { ...refusal, index } : refusal;
   }
-  return null;
+  if (
+    named.length === 0 &&
+    "path" in write &&
+    write.path !== null &&
+    visibility.isAboutHidden(write.path, caller)
+  )
+    return refuse("NO_AUTH", "needs the permission to read", write.path);
+  return op.found?.ruleRefusal(tree, write, caller) ?? null;
 }
 
 /** @param writes its single writes */
