@@ -46,8 +46,8 @@ export class VisibilityCheck {
   }
 
   /**
-   * True for the policy or canary of a hidden znode. The rules don't judge those paths, so an op that
-   * asks only the rules would reveal that znode.
+   * True for the policy or canary of a hidden znode. The rules don't judge those paths, so an op
+   * that asks only the rules would reveal that znode.
    */
   isAboutHidden(path: string, caller: Caller): boolean {
     if (isPolicyPath(path)) return !this.isShown(path, caller);
