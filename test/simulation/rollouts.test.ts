@@ -406,6 +406,22 @@ describe("a rollout ends", () => {
     expect(all.map(({ store }) => store.get())).toEqual(Array(5).fill(value));
   });
 
+  test.each([
+    ["/a was written directly", (other: Copse) => other.delete("/a")],
+    [
+      "the driver may no longer read /a",
+      (other: Copse) => other.setAcl("/a", [{ scheme: "world", id: "anyone", perms: ["admin"] }]),
+    ],
+  ])("[Y15] with the reason that %s", async (reason, end) => {
+    await start();
+    await pages(5);
+    const other = await ensemble.connect();
+    const result = begin();
+    await ensemble.advance(2_000);
+    await ensemble.until<unknown>(end(other));
+    expect(await ensemble.until(result)).toMatchObject({ outcome: "overwritten", reason });
+  });
+
   test("[Y15] by its signal, and refuses steps that fall", async () => {
     await start();
     await pages(2);

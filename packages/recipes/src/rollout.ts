@@ -118,8 +118,8 @@ async function resultOf(
   if (isCopseError(error, "SESSION_EXPIRED") && error.outcome !== "unknown")
     return { outcome, reason: "the driver's session has expired" };
   if (!(error instanceof CanaryGone)) return null;
-  const path = await canaries.overwritten();
-  if (path !== null) return { outcome: "overwritten", reason: `${path} was written directly` };
+  const reason = await canaries.overwritten();
+  if (reason !== null) return { outcome: "overwritten", reason };
   const by = await canaries.withdrawer();
   const who = by === null ? "" : ` (${authorInWords(by)}: ${by.why || "no reason given"})`;
   return { outcome, reason: `someone else has withdrawn it${who}` };

@@ -135,15 +135,17 @@ export class Canaries {
     return null;
   }
 
-  /** Returns a znode that was set or deleted, or has got another ACL, since its canary began. */
+  /** Returns the reason if a znode or the access to it has changed since its canary began. */
   async overwritten(): Promise<string | null> {
     const timeoutMs = this.#copse.sessionTimeoutMs;
     for (const { path, guard, aversion } of this.#begun) {
       const stat = await this.#copse.exists(path, { timeoutMs }).catch((error) => {
-        if (isCopseError(error, "NO_AUTH")) return null;
+        if (isCopseError(error, "NO_AUTH")) return "denied" as const;
         throw error;
       });
-      if (stat === null || stat.mzxid > guard.czxid || stat.aversion !== aversion) return path;
+      if (stat === "denied") return `the driver may no longer read ${path}`;
+      if (stat === null || stat.mzxid > guard.czxid || stat.aversion !== aversion)
+        return `${path} was written directly`;
     }
     return null;
   }
