@@ -1,6 +1,7 @@
 /** Paths below `/copse` contain other paths. They must not reveal a znode that the rules hide. */
 import { expect, it, onTestFinished } from "vitest";
 import { startHub } from "../support/hub.ts";
+import { copse } from "../support/processes.ts";
 import { type Message, RawClient } from "../support/raw-client.ts";
 
 const all = ["read", "write", "create", "delete", "admin"];
@@ -13,7 +14,7 @@ async function succeed(client: RawClient, request: Message): Promise<Message> {
 }
 
 /** The tenant may use only `/own`. That and `/secret` have a canary, a policy and a quota. */
-async function tenancy() {
+async function tenancy(perms = all) {
   const hub = await startHub();
   onTestFinished(() => hub.destroy());
   const auth = [{ scheme: "digest", credential: "operator:a long password" }];
@@ -22,7 +23,7 @@ async function tenancy() {
   const identity = identities.find(({ scheme }: Message) => scheme === "digest");
   const rules = [
     { path: "/**", allow: [{ ...identity, perms: all }] },
-    { path: "/own", allow: open },
+    { path: "/own", allow: [{ ...open[0], perms }] },
   ];
   const create = (path: string, value: unknown) =>
     succeed(operator, { op: "create", path, data: JSON.stringify(value), parents: true });
@@ -33,7 +34,12 @@ async function tenancy() {
     await create(`/copse/quota${path}`, { count: 9 });
     await succeed(operator, { op: "rollout", path, data: "2", salt: "s" });
   }
-  return { tree: hub.member.tree, operator, tenant: await RawClient.connect(hub.url) };
+  return {
+    url: hub.url,
+    tree: hub.member.tree,
+    operator,
+    tenant: await RawClient.connect(hub.url),
+  };
 }
 
 function probesOf(path: string, czxid: number): Message[] {
@@ -45,7 +51,7 @@ function probesOf(path: string, czxid: number): Message[] {
     { op: "history", path, scope: "tree" },
     { op: "subscribe", path, scope: "tree" },
     { op: "setAcl", path, acl: open },
-    { op: "undo", path, zxid: czxid },
+    { op: "undo", path, since: 0, until: czxid },
     { op: "rollout", path, data: "3", salt: "s" },
     { op: "rolloutStep", path, share: 1 },
     { op: "forget", path: "/own", guard: { path, czxid } },
@@ -80,4 +86,31 @@ it("[Y13] a rollout guards the writes of a tenant, until a new ACL ends it", asy
   await succeed(tenant, guarded);
   await succeed(operator, { op: "setAcl", path: "/own", acl: [{ ...open[0], perms: ["admin"] }] });
   expect(await tenant.ask(guarded)).toMatchObject({ error: { code: "GUARD_FAILED" } });
+});
+
+it.each([
+  ["read", true],
+  ["write", false],
+])("[Y12] a tenant that may only %s sees its canary: %s", async (perm, allowed) => {
+  const { operator, tenant } = await tenancy([perm]);
+  const request = { op: "explain", path: "/copse/canary/%2Fown", perm: "read" };
+  expect(await tenant.ask(request)).toMatchObject({ allowed });
+  expect(await operator.ask({ ...request, as: [] })).toMatchObject({ allowed });
+});
+
+it("an undo at a hidden path is refused before it is proposed", async () => {
+  const { tree, tenant } = await tenancy();
+  const refused = await tenant.ask({ op: "undo", path: "/secret", since: 0, until: tree.zxid });
+  expect(refused).toMatchObject({ error: { code: "NO_AUTH" } });
+  expect(tree.sessions.get(tenant.session["session"].id)!.replies).toEqual([]);
+});
+
+it("schema get does not deny a schema in a policy that it can't read", async () => {
+  const { url, operator } = await tenancy();
+  const said = async () => (await copse(url, "schema", "get", "/own")).err;
+  expect(await said()).toContain(
+    "no schema applies, unless a policy that you may not read has one",
+  );
+  await succeed(operator, { op: "delete", path: "/copse/rules" });
+  expect(await said()).toMatch(/no schema applies(?!,)/);
 });

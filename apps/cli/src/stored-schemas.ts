@@ -66,14 +66,19 @@ export function beforeWildcard(path: string): string {
 }
 
 /** Returns the policy that has, or would get, the schema of this path. It may contain `*`. */
-export async function schemaPlaceOf(copse: Copse, path: string): Promise<SchemaPlace> {
+export async function schemaPlaceOf(
+  copse: Copse,
+  path: string,
+): Promise<SchemaPlace & { readonly hasUnreadable: boolean }> {
   const fixed = beforeWildcard(path);
   const places: SchemaPlace[] = [];
+  let hasUnreadable = false;
   for (let top = fixed; ; top = parentOf(top)) {
     const policy = await policyAt(copse, top).catch((error: unknown) => {
       // A policy is as readable as its path.
-      if (isCopseError(error, "NO_AUTH") && top !== fixed) return null;
-      throw error;
+      if (!isCopseError(error, "NO_AUTH") || top === fixed) throw error;
+      hasUnreadable = true;
+      return null;
     });
     places.push({ top, policy });
     if (top === "/" || policy?.settings?.schema !== undefined) break;
@@ -82,7 +87,7 @@ export async function schemaPlaceOf(copse: Copse, path: string): Promise<SchemaP
     places.find(({ policy }) => policy?.settings?.schema !== undefined) ??
     places.find(({ policy }) => policy?.settings != null);
   // One policy for all below a child of the root, so that later schemas join it.
-  return nearest ?? places.at(-2) ?? places[0]!;
+  return { ...(nearest ?? places.at(-2) ?? places[0]!), hasUnreadable };
 }
 
 /** @param wanted undefined removes a schema */

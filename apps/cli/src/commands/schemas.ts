@@ -18,9 +18,11 @@ import { note, print, printLines, type SharedFlags, withClient } from "../termin
 
 export async function getSchema(path: string, shared: SharedFlags): Promise<void> {
   await withClient(shared, { readOnly: true }, async (copse) => {
-    const { top, policy } = await schemaPlaceOf(copse, path);
+    const { top, policy, hasUnreadable } = await schemaPlaceOf(copse, path);
     const schema = schemaFor(policy?.settings?.schema ?? {}, top, path);
-    if (schema === undefined) throw new CopseError("NO_NODE", "no schema applies", { path });
+    const doubt = hasUnreadable ? ", unless a policy that you may not read has one" : "";
+    if (schema === undefined)
+      throw new CopseError("NO_NODE", `no schema applies${doubt}`, { path });
     printLines(JSON.stringify(schema, null, shared.output === "json" ? 0 : 2));
   });
 }
