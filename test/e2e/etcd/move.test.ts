@@ -122,8 +122,10 @@ describe.runIf(isHere)("an ensemble that moves", () => {
     etcd.members[0]!.process.child.kill("SIGCONT");
     expect((await copse(ensemble.urls.join(","), "move", "--to", "etcd")).err).toBe("");
     expect((await client.get("/a")).data).toBe("after");
-    await ensemble.members[2]!.process.kill9();
     const url = ensemble.urls.join(",");
+    // Otherwise the member that is missing below could be one that has yet to arrive.
+    await until(async () => (await membersOf(url)).members.length === 3);
+    await ensemble.members[2]!.process.kill9();
     await until(async () => (await membersOf(url)).members.length === 2);
     expect((await copse(url, "move", "--to", "raft")).err).toContain("member 3 is down");
     await client.close();
