@@ -164,3 +164,18 @@ long("a proxy that closes silent connections after 20 s closes none", async () =
   await copse.close();
   proxy.close();
 });
+
+it("HTTP takes over if no frame arrives, until a WebSocket delivers one", async () => {
+  const { proxy, url } = await behind({ upgrades: "mute" });
+  const copse = await connect(url, { readOnly: true, sessionTimeoutMs: 6_000 });
+  const states: string[] = [];
+  copse.onState((state) => states.push(state));
+  await expect.poll(() => proxy.passed).toBe(2);
+  expect(await copse.exists("/")).not.toBeNull();
+  expect([states, proxy.opened]).toEqual([[], 1]);
+  proxy.upgrades = "pass";
+  await expect.poll(() => states).toEqual(["suspended", "connected"]);
+  expect(proxy.opened).toBe(1);
+  await copse.close();
+  proxy.close();
+});

@@ -88,20 +88,23 @@ describe("an idle page", () => {
 });
 
 describe("a page's subscriptions", () => {
-  it("[C6] follow its connect at once, at first and when it comes back", async () => {
-    const log = start();
-    await write("/a", "one");
-    log.length = 0;
-    const page = ensemble.client({ readOnly: true });
-    const shown = follow(page, "/a");
-    await ensemble.advance(100);
-    expect(log.splice(0)).toEqual(["connect", "get", "subscribe", "← welcome"]);
-    ensemble.dropConnections(page);
-    await ensemble.advance(1_000);
-    expect(log).toEqual(["connect", "subscribe", "get", "← welcome"]);
-    await write("/a", "two");
-    expect(shown).toEqual(["one", "two"]);
-  });
+  it.each([false, true])(
+    "[C6] follow each connect at once (allowClusterChange: %s)",
+    async (allowClusterChange) => {
+      const log = start();
+      await write("/a", "one");
+      log.length = 0;
+      const page = ensemble.client({ readOnly: true, allowClusterChange });
+      const shown = follow(page, "/a");
+      await ensemble.advance(100);
+      expect(log.splice(0)).toEqual(["connect", "get", "subscribe", "← welcome"]);
+      ensemble.dropConnections(page);
+      await ensemble.advance(1_000);
+      expect(log).toEqual(["connect", "subscribe", "get", "← welcome"]);
+      await write("/a", "two");
+      expect(shown).toEqual(["one", "two"]);
+    },
+  );
 
   it("never overtake another call, which waits for the hub's limits", async () => {
     const log = start();
@@ -112,15 +115,28 @@ describe("a page's subscriptions", () => {
     expect(log).toEqual(["connect", "get", "← welcome", "exists", "subscribe"]);
   });
 
-  it.each([{}, { readOnly: true, allowClusterChange: true }])(
-    "wait for the reply with %o",
-    async (options) => {
-      const log = start();
-      follow(ensemble.client(options), "/a");
-      await ensemble.advance(1_000);
-      expect(log.slice(0, 2)).toEqual(["connect", "← welcome"]);
-    },
-  );
+  it("wait for the reply if the page has a session", async () => {
+    const log = start();
+    follow(ensemble.client(), "/a");
+    await ensemble.advance(1_000);
+    expect(log.slice(0, 2)).toEqual(["connect", "← welcome"]);
+  });
+
+  it.each([0, 20])("move to another cluster that has made %i more writes", async (count) => {
+    start();
+    await write("/a", "1", "2", "old");
+    const page = ensemble.client({ readOnly: true, allowClusterChange: true });
+    const [shown, events] = [follow(page, "/a"), page.watch("/a")];
+    await ensemble.advance(10_000);
+    ensemble.cutOff(page);
+    ensemble.restart({ wiped: true });
+    await write("/a", "new");
+    await write("/other", ...Array.from({ length: count }, String));
+    ensemble.heal();
+    await ensemble.advance(20_000);
+    expect(shown).toEqual(["old", "new"]);
+    expect((await events.next()).value.event).toBe("resync");
+  });
 
   it("arrive also if the hub allows fewer requests than the page has sent early", async () => {
     start({ limits: { requests: 10 } });

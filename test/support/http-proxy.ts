@@ -14,7 +14,8 @@ export class HttpProxy {
   readonly #to: number;
   readonly #sockets: Set<Duplex> = new Set();
   #isPaused = false;
-  upgrades: "pass" | "refuse" | "swallow" = "pass";
+  /** swallow: never answers. mute: passes the upgrade, but no frame. */
+  upgrades: "pass" | "refuse" | "swallow" | "mute" = "pass";
   /** Requests to answer with 502, and those answered so. */
   failures = 0;
   failed = 0;
@@ -106,7 +107,8 @@ export class HttpProxy {
     );
     far.write(`GET ${request.url} HTTP/1.1\r\n${lines.join("\r\n")}\r\n\r\n`);
     far.write(head);
-    near.pipe(far).pipe(near);
+    if (this.upgrades === "mute") far.once("data", (answer) => near.resume().write(answer));
+    else near.pipe(far).pipe(near);
     far.on("data", () => this.pieces++);
     far.setTimeout(this.idleMs, () => near.destroy());
     near.on("close", () => far.destroy());

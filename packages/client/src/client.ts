@@ -54,6 +54,8 @@ export class Copse extends Operations {
   readonly #ports: ClientPorts;
   readonly #endpoints: Endpoints;
   readonly #streams: Streams = new Streams();
+  /** Each cancels a timer, which would keep the process alive after the close. */
+  readonly #retries: Set<() => void> = new Set();
   #refusal: CopseError | null = null;
   readonly #place: StorePlace;
   /** True while this client aborts the signals of its locks, ahead of a request that ends them. */
@@ -78,7 +80,13 @@ export class Copse extends Operations {
     reportsOf.set(this, reports);
     this.#place = { url: String(urls), hasAuth: !!(options.auth || options.token), reports };
     this.#ports = options.ports ?? { ...hostPorts, transport: hostTransport() };
-    const later = (run: () => void): void => void this.#pause(1_000).then(run);
+    const later = (run: () => void, msMax = 1_000): void => {
+      const cancel = this.#ports.after(msMax * this.#ports.random(), () => {
+        this.#retries.delete(cancel);
+        run();
+      });
+      this.#retries.add(cancel);
+    };
     this.#watches = new Watches((message) => this.#call(message), later);
     this.#subscriptions = new ClientSubscriptions({
       request: (message, onReply) => {
@@ -393,6 +401,7 @@ export class Copse extends Operations {
 
   #end(): void {
     this.#session.end();
+    for (const cancel of this.#retries) cancel();
     const error = this.#why;
     this.#outbox.fail(error, true);
     this.#streams.end(this.#refusal);

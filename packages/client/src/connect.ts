@@ -1,6 +1,7 @@
 /** Creates clients. */
 import { Copse } from "./client.ts";
 import type { ConnectOptions } from "./session/connect-options.ts";
+import { urlList } from "./transport/urls.ts";
 
 const connectMsDefault = 15_000;
 
@@ -12,7 +13,7 @@ const connectMsDefault = 15_000;
  * await copse.close();
  */
 export function open(urls: string | readonly string[], options: ConnectOptions = {}): Copse {
-  return new Copse(typeof urls === "string" ? urls.split(/\s*,\s*(?=\w+:\/\/)/) : urls, options);
+  return new Copse(urlList(urls), options);
 }
 
 /**

@@ -43,7 +43,8 @@ export function encodeName(text: string): string {
         return code >= 0xd800 && code <= 0xdfff ? `%u${hex}` : encodeURIComponent(character);
       })
       // Released clients would take such a name for a waiter of the lock above it.
-      .replace(/(?<=^read|^write)-|(?<=(?:^|-)(?:lock|candidate|latch|lease))-(?=\d+$)/g, "%2D")
+      .replace(/((?:^|-)(?:lock|candidate|latch|lease))-(?=\d+$)/, "$1%2D")
+      .replace(/^(read|write)-/, "$1%2D")
   );
 }
 

@@ -127,6 +127,7 @@ export function createStore<T>(
       const isDropped = isFirst || whenDenied === "drop";
       isFirst = false;
       mzxid = znode?.stat.mzxid ?? 0;
+      known = isShown && znode.data ? znode : undefined;
       if (!isShown) cache?.write(null);
       if (isHidden || znode?.isDenied === true) return sink.denied(path, isDropped);
       if (znode === null) return sink.missing();

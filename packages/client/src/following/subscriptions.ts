@@ -77,8 +77,11 @@ export interface SubscriptionPorts {
     onReply: (reply: Reply | CopseError) => void,
   ) => void;
   readonly requestHere: (message: Record<string, unknown>) => void;
-  readonly later: (run: () => void) => void;
+  readonly later: (run: () => void, msMax?: number) => void;
 }
+
+/** The pause after a full budget doubles between these. */
+const [fullMsMin, fullMsMax] = [1_000, 16_000];
 
 class ServerSubscription {
   readonly wanted: SubscriptionRequest;
@@ -93,11 +96,20 @@ class ServerSubscription {
   isHidden = false;
   arriving: Map<string, LiveZnode> | null = null;
   partial: SubscriptionChange[] = [];
-  readonly known: CachedValue | undefined;
+  known: CachedValue | undefined;
+  fullMs: number = fullMsMin;
 
   constructor(wanted: SubscriptionRequest, known: CachedValue | undefined) {
     this.wanted = wanted;
     this.known = known;
+  }
+
+  /** Names the newest data that it has, so that the hub does not send it again. */
+  request(): Record<string, unknown> {
+    const top = this.znodes.get(this.wanted.path);
+    if (top?.data && !this.wanted.brief) this.known = top;
+    const has = this.known && { known: this.known.stat.mzxid, knownTime: this.known.stat.mtime };
+    return { op: "subscribe", ...this.wanted, ...has };
   }
 }
 
@@ -164,9 +176,7 @@ export class ClientSubscriptions {
       if (feed.isFirstAsked) continue;
       if (feed.isWhole) feed.since = Math.max(feed.since, seenZxid);
       const since = feed.isWhole && seenZxid > 0 ? { since: feed.since } : {};
-      send({ op: "subscribe", ...feed.wanted, ...since }, (reply) =>
-        this.#onSubscribeReply(feed, reply),
-      );
+      send({ ...feed.request(), ...since }, (reply) => this.#onSubscribeReply(feed, reply));
     }
   }
 
@@ -178,10 +188,8 @@ export class ClientSubscriptions {
   }
 
   #subscribe(feed: ServerSubscription): void {
-    const { wanted, known } = feed;
     feed.isFirstAsked = true;
-    const has = known && { known: known.stat.mzxid, knownTime: known.stat.mtime };
-    this.#ports.request({ op: "subscribe", ...wanted, ...has }, (reply) => {
+    this.#ports.request(feed.request(), (reply) => {
       feed.isFirstAsked = false;
       if (reply instanceof CopseError) this.#failFeed(feed, reply);
       else this.#onSubscribeReply(feed, reply);
@@ -190,10 +198,13 @@ export class ClientSubscriptions {
 
   #onSubscribeReply(feed: ServerSubscription, reply: Reply): void {
     const { error } = reply;
+    // Other clients may free a shared budget, but not this connection's own limit.
+    const isFull = error?.code === "QUOTA_EXCEEDED" && !error.message.includes("connection may");
+    feed.fullMs = isFull ? Math.min(2 * feed.fullMs, fullMsMax) : fullMsMin;
     // Another attempt, perhaps on another connection, may succeed.
-    if (error?.code === "UNAVAILABLE" || error?.code === "THROTTLED") {
+    if (isFull || error?.code === "UNAVAILABLE" || error?.code === "THROTTLED") {
       feed.isFirstAsked = true;
-      return this.#ports.later(() => this.#subscribe(feed));
+      return this.#ports.later(() => feed.observers.size > 0 && this.#subscribe(feed), feed.fullMs);
     }
     if (error !== undefined) return this.#failFeed(feed, errorOf(error, feed.wanted.path));
     const { sub, resumed, ...rest } = reply as ReplyOf<"subscribe">;

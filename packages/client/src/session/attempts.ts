@@ -10,6 +10,11 @@ export class Attempts {
   #nextTryMs: number | null = null;
   isStale = false;
 
+  /** Since the last connection. */
+  get count(): number {
+    return this.#count;
+  }
+
   begin(): void {
     this.#count++;
     this.#nextTryMs = null;

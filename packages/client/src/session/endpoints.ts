@@ -8,6 +8,7 @@
  * URL, one that was given and has worked: it is tried between them, and beside those that hang.
  */
 import type { ClientPorts, Socket, SocketEvents } from "../transport/transport.ts";
+import { endpointUrl, givenUrls, withQuery } from "../transport/urls.ts";
 
 const backoffMsMin = 50;
 const backoffMsMax = 5_000;
@@ -53,9 +54,7 @@ export class Endpoints {
   #overtakes = 0;
 
   constructor(urls: readonly string[], random: () => number) {
-    if (!Array.isArray(urls)) throw misfit(urls);
-    if (urls.length === 0) throw misfit("an empty list", String);
-    this.#given = urls.map(givenUrl);
+    this.#given = givenUrls(urls);
     this.#all = this.#given.map(givenEndpoint);
     this.#random = random;
     const first = Math.floor(random() * urls.length);
@@ -69,18 +68,16 @@ export class Endpoints {
    * id makes other clusters refuse.
    */
   learn(urls: readonly string[], cluster: string): void {
-    const { protocol, hostname } = new URL(this.present.url);
+    const [protocol, , ownHost] = this.present.url.split("/");
     const learned = urls
-      .filter((url) => URL.canParse(url))
-      .map(endpointUrl)
+      .flatMap((url) => endpointUrl(url) ?? [])
       .filter((url) => {
-        const known = new URL(url);
-        // A WebSocket does not accept such URLs.
-        const isPlain = known.hash + known.username + known.password === "";
+        const [scheme, , host] = url.split("/");
         return (
-          isPlain &&
-          known.protocol === protocol &&
-          (isLocal(hostname) || !isLocal(known.hostname)) &&
+          // A WebSocket does not accept a password in its URL.
+          !host!.includes("@") &&
+          scheme === protocol &&
+          (isLocal(ownHost!) || !isLocal(host!)) &&
           !this.#given.includes(url)
         );
       });
@@ -254,37 +251,10 @@ function givenEndpoint(url: string): Endpoint {
   return { url, isGiven: true };
 }
 
-function givenUrl(url: unknown): string {
-  if (typeof url !== "string" || !URL.canParse(url)) throw misfit(url);
-  const endpoint = endpointUrl(url);
-  if (!/^wss?:\/\/./.test(endpoint)) throw misfit(url);
-  return endpoint;
-}
-
-function misfit(given: unknown, inWords: (value: unknown) => string = shown): TypeError {
-  return new TypeError(
-    `connect needs URLs such as "ws://127.0.0.1:7181", but got ${inWords(given)}`,
-  );
-}
-
-function shown(given: unknown): string {
-  return typeof given === "string" ? JSON.stringify(given) : String(given);
-}
-
-function isLocal(hostname: string): boolean {
-  return /^(localhost$|\[::1?\]$|0\.0\.0\.0$|127\.)/.test(hostname);
+function isLocal(host: string): boolean {
+  return /(^|@)(localhost|\[::1?\]|0\.0\.0\.0|127\..*)(:\d+)?$/.test(host);
 }
 
 function ofCluster(url: string, cluster: string): string {
-  const parsed = new URL(url);
-  parsed.searchParams.set("cluster", cluster);
-  return parsed.href;
-}
-
-function endpointUrl(url: string): string {
-  const parsed = new URL(url);
-  parsed.protocol = parsed.protocol === "https:" || parsed.protocol === "wss:" ? "wss:" : "ws:";
-  const path = parsed.pathname.replace(/\/+$/, "");
-  parsed.pathname = path.endsWith("/v1") ? path : `${path}/v1`;
-  return parsed.href;
+  return withQuery(url, String(new URLSearchParams({ cluster })));
 }

@@ -72,8 +72,13 @@ export class SessionFacts {
     this.zxid = this.seenZxid = 0;
   }
 
+  /** True if the watches and subscriptions were made in another cluster. */
+  get hasMoved(): boolean {
+    return this.#restored !== null && this.#restored !== this.cluster;
+  }
+
   restore(): boolean {
-    const isNew = this.#restored !== null && this.#restored !== this.cluster;
+    const isNew = this.hasMoved;
     this.#restored = this.cluster;
     return isNew;
   }

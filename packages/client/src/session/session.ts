@@ -40,6 +40,9 @@ const abandonedCode = 1006;
 
 const withoutQuorum = "the member has no quorum, or is behind the others";
 const seekFreshMs = 30_000;
+/** Attempts of a hidden page before its long pauses. The second is the first over HTTP. */
+const hiddenAttempts = 2;
+const hiddenPauseMsMax = 30_000;
 
 const unproved = "the session could not be kept alive";
 
@@ -214,8 +217,9 @@ export class ClientSession {
 
   /** Other clients need the connect's reply: the session may have ended, or the cluster changed. */
   get #mayBeEarly(): boolean {
-    const { isReadOnly, allowsClusterChange } = this.#options;
-    return isReadOnly && !allowsClusterChange && this.#ports.transport.isDirect === true;
+    return (
+      this.#options.isReadOnly && !this.facts.hasMoved && this.#ports.transport.isDirect === true
+    );
   }
 
   /**
@@ -329,6 +333,8 @@ export class ClientSession {
     const isStale = reply.stale === true;
     if (isStale && !this.#endpoints.haveAllFailed) return this.#lost(withoutQuorum);
     const wasEarly = this.#isEarly;
+    // The early requests have named zxids of the old cluster.
+    if (wasEarly && isNewCluster) return this.#lost("the cluster has changed");
     this.#isEarly = false;
     this.#outbox.raise(reply.lastId);
     this.facts.welcome(reply);
@@ -342,7 +348,8 @@ export class ClientSession {
     this.#attempts.succeeded();
     this.#attempts.isStale = isStale;
     if (isStale) this.#seekFresh(socket);
-    if (!wasEarly) this.#events.restore(this.facts.restore());
+    const hasMoved = this.facts.restore();
+    if (!wasEarly) this.#events.restore(hasMoved);
     this.#enter("connected");
     this.flush();
     this.#scheduleLook();
@@ -401,13 +408,21 @@ export class ClientSession {
     this.#ghosts.disconnected();
     const leftMs = this.facts.credentials === null ? undefined : this.#liveness.leftMs;
     const pauseMs = this.#endpoints.failed(reason, leftMs);
-    const nextTryMs = Math.round(Math.max(pauseMs, this.renewal.pauseMs));
+    const nextTryMs = Math.round(Math.max(pauseMs, this.renewal.pauseMs, this.#hiddenPauseMs));
     this.#attempts.failed(reason, nextTryMs);
     const cancel = this.#ports.after(nextTryMs, () => this.#open());
     this.#phase = { kind: "waiting", cancel };
     this.#outbox.rewind();
     if ("socket" in phase) phase.socket.close();
     this.connection.end(error);
+  }
+
+  /** A hidden page with no session to save can wait: it tries at once when it is shown. */
+  get #hiddenPauseMs(): number {
+    const isOutage = this.#endpoints.haveAllFailed && this.#attempts.count >= hiddenAttempts;
+    return isOutage && this.facts.credentials === null && this.#ports.isHidden?.()
+      ? hiddenPauseMsMax * (1 - this.#ports.random() / 4)
+      : 0;
   }
 
   /** The host slept, or its network has changed. */

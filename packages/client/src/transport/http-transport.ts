@@ -5,6 +5,7 @@
  * request is repeated with the same number, so that each frame is processed once.
  */
 import type { Socket, SocketEvents } from "./transport.ts";
+import { httpUrl, withQuery } from "./urls.ts";
 
 /** A later first byte indicates a buffering proxy. */
 const firstByteMs = 500;
@@ -21,11 +22,11 @@ const [gone, gap] = [410, 409];
  */
 const shareMs = 500;
 
-/** Until a WebSocket is tried in parallel, and between later tries. */
+/** Until a WebSocket is tried in parallel. The time between later tries doubles. */
 const probeMs = 5_000;
-const laterMs = 600_000;
+const probeMsMax = 600_000;
 
-type Probe = (opened: () => void) => () => void;
+type Probe = (works: () => void) => () => void;
 
 export function httpTransport(
   url: string,
@@ -37,7 +38,7 @@ export function httpTransport(
 }
 
 class HttpClientSocket {
-  readonly #url: URL;
+  readonly #url: string;
   readonly #events: SocketEvents;
   #isOver = false;
   #reading = new AbortController();
@@ -55,9 +56,7 @@ class HttpClientSocket {
   #nextProbe: ReturnType<typeof setTimeout> | undefined;
 
   constructor(url: string, events: SocketEvents, failure: string, probe: Probe) {
-    this.#url = new URL(url);
-    this.#url.protocol = this.#url.protocol === "wss:" ? "https:" : "http:";
-    this.#url.pathname += "/http";
+    this.#url = httpUrl(url, "/http");
     this.#events = events;
     this.#failure = failure;
     this.#probe = probe;
@@ -83,7 +82,7 @@ class HttpClientSocket {
       const opened = await this.#request("", this.#sending, { method: "POST" });
       this.#token = ((await opened.json()) as { connection: string }).connection;
       this.#events.opened();
-      this.#nextProbe = setTimeout(() => this.#probeWebSocket(), probeMs);
+      this.#nextProbe = setTimeout(() => this.#probeWebSocket(probeMs), probeMs);
       void this.#flush();
       while (!this.#isOver) await this.#read();
     } catch (error) {
@@ -93,9 +92,9 @@ class HttpClientSocket {
 
   async #read(): Promise<void> {
     const isShared = performance
-      .getEntriesByName(this.#url.href)
+      .getEntriesByName?.(this.#url)
       .some((entry) => (entry as PerformanceResourceTiming).nextHopProtocol === "http/1.1");
-    const isStream = !isShared && !holdsStreams.has(this.#url.host);
+    const isStream = !isShared && !holdsStreams.has(this.#url);
     this.#reading = new AbortController();
     const { signal } = this.#reading;
     const firstByteTimer = isStream ? setTimeout(() => this.#streamHeld(), firstByteMs) : undefined;
@@ -105,11 +104,10 @@ class HttpClientSocket {
       const answer = await this.#request(query, this.#reading);
       if (answer.status === gone)
         return this.#reportClose(1006, "the server has lost the connection");
-      const reader = answer.body!.pipeThrough(new TextDecoderStream()).getReader();
       let rest = "";
-      for (let next = await reader.read(); !next.done; next = await reader.read()) {
+      for await (const text of textsOf(answer)) {
         clearTimeout(firstByteTimer);
-        const lines = (rest + next.value).split("\n");
+        const lines = (rest + text).split("\n");
         rest = lines.pop() ?? "";
         for (const line of lines) if (line !== "") this.#line(line);
       }
@@ -122,7 +120,7 @@ class HttpClientSocket {
   }
 
   #streamHeld(): void {
-    holdsStreams.add(this.#url.host);
+    holdsStreams.add(this.#url);
     this.#reading.abort();
   }
 
@@ -185,30 +183,31 @@ class HttpClientSocket {
     { signal }: AbortController,
     init?: RequestInit,
   ): Promise<Response> {
-    const url = new URL(this.#url);
-    url.search = [url.search.slice(1), query].filter((part) => part !== "").join("&");
+    const url = withQuery(this.#url, query);
     const headers = this.#token === "" ? {} : { "Copse-Connection": this.#token };
     for (let attempt = 1; ; attempt++) {
       try {
         const answer = await fetch(url, { ...init, headers, signal, cache: "no-store" });
         const { ok, status } = answer;
         if (ok || status === gone || status === gap) return answer;
-        if (status < badGateway || this.#token === "") attempt = attemptsMax;
+        if (status < badGateway) attempt = attemptsMax;
         throw new Error(`the server answers ${status}`);
       } catch (error) {
-        if (signal.aborted || attempt >= attemptsMax) throw error;
+        // The session repeats a failed start, with its own pauses.
+        if (signal.aborted || this.#token === "" || attempt >= attemptsMax) throw error;
         await new Promise((resolve) => setTimeout(resolve, attempt * retryMs));
       }
     }
   }
 
-  #probeWebSocket(): void {
+  #probeWebSocket(lastMs: number): void {
     this.#endProbe();
     this.#endProbe = this.#probe(() => {
       this.close();
       this.#events.closed(1001, "switching to a WebSocket");
     });
-    this.#nextProbe = setTimeout(() => this.#probeWebSocket(), laterMs);
+    const ms = Math.min(2 * lastMs, probeMsMax);
+    this.#nextProbe = setTimeout(() => this.#probeWebSocket(ms), ms);
   }
 
   #end(): void {
@@ -224,6 +223,15 @@ class HttpClientSocket {
     this.#end();
     this.#events.closed(code, this.#token === "" ? this.#failure || reason : reason);
   }
+}
+
+/** React Native's answers have no stream, and Firefox before 105 has no `TextDecoderStream`. */
+async function* textsOf(answer: Response): AsyncGenerator<string> {
+  const reader = answer.body?.getReader();
+  if (reader === undefined) return yield await answer.text();
+  const decoder = new TextDecoder();
+  for (let next = await reader.read(); !next.done; next = await reader.read())
+    yield decoder.decode(next.value, { stream: true });
 }
 
 /** Node has the actual error in `cause`. */

@@ -33,6 +33,8 @@ export interface ClientPorts extends Clock {
   /** Names a znode of a recipe, with this many letters and digits. Default: `nanoid`. */
   readonly id?: (length: number) => string;
   readonly name?: () => string | undefined;
+  /** True while nobody can see the page. Default: never. */
+  readonly isHidden?: () => boolean;
   /**
    * `look`: the host may have slept or its network has changed. `leave`: the page closes or, with
    * `mayReturn`, enters the back-forward cache.

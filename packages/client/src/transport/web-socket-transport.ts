@@ -1,19 +1,28 @@
-/** Connects with the host's WebSocket or, after that failed, in the same attempt over HTTP. */
+/**
+ * Connects with the host's WebSocket or, after that failed, in the same attempt over HTTP.
+ *
+ * Only a frame proves that WebSockets work, because some proxies pass the upgrade and nothing else.
+ */
 import type { Socket, SocketEvents, Transport } from "./transport.ts";
 
 const subprotocol = "copse.v1";
 
 interface Way {
-  /** Infinity until a WebSocket did not open. */
+  /** Infinity until a WebSocket has failed. */
   httpFrom: number;
   patienceMs: number;
-  /** The last WebSocket was cancelled without an answer, so the next attempt begins with HTTP. */
+  /** The last WebSocket ended without an answer, so the next attempt begins with HTTP. */
   isSilent: boolean;
   failure: string;
 }
-/** `patienceMs` after a WebSocket has opened: the server may only be restarting. */
+/** `patienceMs` after a WebSocket has worked: the server may only be restarting. */
 const awayMs = 30_000;
-const silentMs = 1_000;
+/** Less than the shortest time for a connect. */
+const silentMs = 800;
+/** Close codes: without a close frame, and from a hub that has received no connect. */
+const [cutOff, notGreeted] = [1006, 4408];
+/** Any reply will do, also a refusal. */
+const probeGreeting = { id: 1, op: "connect", readOnly: true, reports: false };
 
 type Host = typeof globalThis.WebSocket;
 type LoadHttp = () => Promise<Pick<typeof import("./http-transport.ts"), "httpTransport">>;
@@ -55,20 +64,40 @@ function webSocket(
   way: Way,
   blocked: SocketEvents["closed"],
 ): Socket {
-  const socket = new host(url, subprotocol);
-  const startedAt = performance.now();
+  let socket: WebSocket;
+  let isOver = false;
+  try {
+    socket = new host(url, subprotocol);
+  } catch (error) {
+    // The host has no WebSocket, or forbids this one, as for `ws:` in a page from `https:`.
+    way.failure = String(error);
+    queueMicrotask(() => isOver || blocked(cutOff, way.failure));
+    return { send: () => {}, close: () => (isOver = true) };
+  }
+  /** Infinity once a frame has arrived. */
+  let silentSince = performance.now();
   let failure = "";
   let isOpen = false;
-  let isOver = false;
+  const noteSilence = (): void => {
+    noteFailure(way);
+    way.isSilent = true;
+  };
   socket.onopen = () => {
     isOpen = true;
-    way.httpFrom = Number.POSITIVE_INFINITY;
-    way.patienceMs = awayMs;
+    silentSince = performance.now();
     events.opened();
   };
-  socket.onmessage = (event) => events.received(String(event.data));
+  socket.onmessage = (event) => {
+    silentSince = way.httpFrom = Number.POSITIVE_INFINITY;
+    way.patienceMs = awayMs;
+    way.isSilent = false;
+    events.received(String(event.data));
+  };
   socket.onclose = ({ code, reason }) => {
     if (isOver) return;
+    isOver = true;
+    if (isOpen && Number.isFinite(silentSince) && (code === cutOff || code === notGreeted))
+      noteSilence();
     (isOpen ? events.closed : blocked)(code, reason || failure);
   };
   // A close event follows. Browsers report the error only in their console.
@@ -82,11 +111,8 @@ function webSocket(
       if (socket.readyState === 1) socket.send(text);
     },
     close: () => {
+      if (!isOver && performance.now() - silentSince >= silentMs) noteSilence();
       isOver = true;
-      if (!isOpen && performance.now() - startedAt >= silentMs) {
-        noteFailure(way);
-        way.isSilent = true;
-      }
       cut(socket);
     },
   };
@@ -103,15 +129,16 @@ function httpBy(
   load: LoadHttp,
 ): (url: string, events: SocketEvents, way: Way) => Socket {
   return (url, events, way) => {
-    const probe = (opened: () => void): (() => void) => {
+    const probe = (received: () => void): (() => void) => {
       const ignore = (): void => {};
-      const quiet = { opened, received: ignore, closed: ignore };
+      const opened = (): void => beside.send(JSON.stringify(probeGreeting));
+      const quiet = { opened, received, closed: ignore };
       const beside = webSocket(host, url, quiet, way, ignore);
       return () => beside.close();
     };
     const loading = load().then(
       (module) => module.httpTransport(url, events, way.failure, probe),
-      (error: unknown) => events.closed(1006, String(error)),
+      (error: unknown) => events.closed(cutOff, String(error)),
     );
     return {
       send: (text) => void loading.then((socket) => socket?.send(text)),
