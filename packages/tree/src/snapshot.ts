@@ -25,9 +25,10 @@ import { Identities, type Proof } from "./access/identities.ts";
 import type { KeptRevocation } from "./access/revocations.ts";
 import type { Creator } from "./creators.ts";
 import { type EnsembleTable, noEnsemble } from "./ensemble.ts";
-import { txnFormat } from "./formats.ts";
+import { type TxnFormat, txnFormat } from "./formats.ts";
 import { appliedTxnsOf } from "./history/applied.ts";
 import { HistoryLoader, HistoryWriter } from "./history/history-lines.ts";
+import { notesRoot } from "./note-znodes.ts";
 import type { TreeReader } from "./reader.ts";
 import type { StoredRecentSet } from "./recent-set.ts";
 import { type KeptReply, Session } from "./session-table.ts";
@@ -50,12 +51,15 @@ const snapshotFormat = {
   transientFolders: 8,
   /** Swept folders, and the txns of `apply`. */
   recentSets: 9,
+  /** Notes are ordinary lines, which a build without them would load and then never delete. */
+  jobNotes: 10,
 } as const;
 
 const snapshotFormats = [snapshotFormat.first, Math.max(...Object.values(snapshotFormat))] as const;
 
 export function snapshotFormatOf(tree: Tree): number {
   const { history, ensemble, acls } = tree;
+  if (declaresJobNotes(tree)) return snapshotFormat.jobNotes;
   if (tree.sweptFolders !== null || tree.appliedTxns !== null) return snapshotFormat.recentSets;
   if (tree.transientFolders + tree.brokenLocks.size > 0) return snapshotFormat.transientFolders;
   if (history.isOn) return history.hasSchemas ? snapshotFormat.schemas : snapshotFormat.history;
@@ -65,6 +69,15 @@ export function snapshotFormatOf(tree: Tree): number {
   if (acls.hasDefaults || (isFounded && tree.isReadBy(txnFormat.stricterChecks)))
     return snapshotFormat.sharedAcls;
   return tree.find(quotaRoot) === undefined ? snapshotFormat.first : snapshotFormat.quotas;
+}
+
+/**
+ * 0.7 has notes, but not their snapshot format. While a member may run it, that member must be able
+ * to load this snapshot, and to compute the same digest.
+ */
+function declaresJobNotes(tree: Tree): boolean {
+  const hasNotes = (tree.find(notesRoot)?.numChildren ?? 0) > 0;
+  return hasNotes && tree.isReadBy((txnFormat.jobNotes + 1) as TxnFormat);
 }
 
 function hasLargePrints(tree: Tree): boolean {

@@ -1,0 +1,40 @@
+/** A build that would misread a snapshot refuses it. 0.6 and 0.7 read the formats up to 9. */
+import { expect, it } from "vitest";
+import { open } from "../src/access/acl.ts";
+import { amendNote } from "../src/operations/job-notes.ts";
+import { Work } from "../src/operations/work.ts";
+import { SnapshotLoader, SnapshotWriter, snapshotFormatOf } from "../src/snapshot.ts";
+import { Tree } from "../src/tree.ts";
+import { persistent } from "../src/znode.ts";
+
+/** @param reads the newest format of entries that the only member reads */
+function treeWithNote(reads: number): Tree {
+  const tree = new Tree();
+  const row = { id: "1", isVoting: true, url: "", peer: "", directory: "d", isUp: true, reads };
+  tree.ensemble = { ...tree.ensemble, members: [{ ...row, role: "voter" }] };
+  const work = new Work(tree);
+  const born = { value: null, acl: open, kind: persistent };
+  work.create("/jobs", tree.root, born);
+  work.create("/jobs/job-1", tree.find("/jobs")!, born);
+  amendNote(work, tree.find("/jobs/job-1")!, { crashes: 1 });
+  work.finish();
+  tree.zxid = work.zxid;
+  return tree;
+}
+
+it("[F1] a snapshot has format 10 while it contains a job note", () => {
+  const tree = treeWithNote(18);
+  expect(snapshotFormatOf(tree)).toBe(10);
+  const loader = new SnapshotLoader();
+  const text = new SnapshotWriter(tree).piece(1_000_000)!;
+  loader.add(text);
+  expect(new SnapshotWriter(loader.finish()).piece(1_000_000)).toBe(text);
+  const work = new Work(tree);
+  work.remove("/jobs/job-1", tree.find("/jobs/job-1")!);
+  work.finish();
+  expect(snapshotFormatOf(tree)).toBeLessThan(10);
+});
+
+it("[F1] a member of 0.7 can load the snapshots of the others", () => {
+  expect(snapshotFormatOf(treeWithNote(17))).toBeLessThan(10);
+});
