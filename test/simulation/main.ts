@@ -6,6 +6,7 @@ export { parseJepsenHistory } from "./checkers/jepsen-history.ts";
 export { isRegisterLinearizable } from "./checkers/linearizability.ts";
 export { runLateGreetings } from "./late-greetings.ts";
 export { runOffers } from "./offers.ts";
+export { runProgress } from "./progress.ts";
 export { runRecipes } from "./recipes.ts";
 export { runRenewals } from "./renewals.ts";
 export { type RunReport, runSeed } from "./run.ts";

@@ -106,6 +106,19 @@ describe("a leader that is far from the others", () => {
     expect(hub.leader.id).not.toBe(far.id);
   });
 
+  it.each([0, 1] as const)("passes over follower %d if that lags behind", async (at) => {
+    const hub = await startHub();
+    const { leader, followers } = hub;
+    hub.ensemble.linkDelayMs = (from, to, sent) => {
+      const isAppend = sent.kind === "raft" && sent.message.kind === "append";
+      if (isAppend && to === followers[at].id) return 2 * minuteMs;
+      return from === leader.id || to === leader.id ? 35 : 0.5;
+    };
+    for (let count = 0; count < 1_100; count++) leader.member!.order.propose("");
+    await hub.advance(30_000);
+    expect(hub.traced("hand-over-for-speed")).toMatchObject([{ to: followers[1 - at]!.id }]);
+  });
+
   it.each([0, 1] as const)("passes over follower %d if that is drained", async (at) => {
     const hub = await startHub();
     const { leader, followers } = hub;
@@ -145,7 +158,9 @@ describe("a follower", () => {
     const { sessionId } = copse;
     moveAway(hub, slow, 150);
     await hub.advance(30_000);
-    expect(faultsOf(slow)).toEqual([expect.stringContaining("other members takes 300 ms")]);
+    expect(faultsOf(slow)).toEqual([
+      expect.stringMatching(/other members takes 300 ms.*tolerateSlowMembers/),
+    ]);
     expect(await hub.time(() => write(copse))).toBeLessThan(5);
     expect(copse.sessionId).toBe(sessionId);
     const { paces } = await hub.until(copse.stats());

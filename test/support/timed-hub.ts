@@ -16,6 +16,7 @@ const waitMsMax = 120_000;
 export interface TimedHubOptions {
   readonly members?: number;
   readonly settings?: Partial<EnsembleSettings>;
+  readonly sessionTimeoutMs?: number;
   readonly world?: World;
   readonly watcher?: EnsembleWatcher;
 }
@@ -23,10 +24,18 @@ export interface TimedHubOptions {
 export class TimedHub {
   readonly world: World;
   readonly ensemble: SimulatedEnsemble;
+  readonly #sessionTimeoutMs: number;
   readonly #traced: (TraceEvent & { readonly member: string })[] = [];
 
-  constructor({ members = 3, settings, world = new World(1), watcher }: TimedHubOptions = {}) {
+  constructor({
+    members = 3,
+    settings,
+    sessionTimeoutMs = 30_000,
+    world = new World(1),
+    watcher,
+  }: TimedHubOptions = {}) {
     this.world = world;
+    this.#sessionTimeoutMs = sessionTimeoutMs;
     const tracing: EnsembleWatcher = {
       turned: () => {},
       sent: () => {},
@@ -48,6 +57,21 @@ export class TimedHub {
     return this;
   }
 
+  async startEdge(feeder: SimulatedMember): Promise<SimulatedMember> {
+    const edge = this.ensemble.addEdge(`e${this.ensemble.edges.length + 1}`, [feeder.id]);
+    this.ensemble.start(edge);
+    await this.advance(2_000);
+    return edge;
+  }
+
+  /** The txns that members and edges have proposed again. */
+  get repeats(): number {
+    return this.#traced.reduce(
+      (sum, one) => sum + (one.kind === "proposed-again" ? one.txns : 0),
+      0,
+    );
+  }
+
   get leader(): SimulatedMember {
     const leader = this.ensemble.nodes.find(({ member }) => member?.order.coordinates);
     if (leader === undefined) throw new Error("no member leads");
@@ -65,12 +89,18 @@ export class TimedHub {
 
   client(...nodes: readonly SimulatedMember[]): Copse {
     const urls = nodes.map(({ id }) => `ws://member-${id}`);
-    return new Copse(urls, { ports: this.ensemble.clientPorts(1) });
+    return new Copse(urls, {
+      ports: this.ensemble.clientPorts(1),
+      sessionTimeoutMs: this.#sessionTimeoutMs,
+    });
   }
 
   /** A client behind a load balancer, which picks the member for each connection. */
   clientVia(pick: () => SimulatedMember): Copse {
-    return new Copse(["ws://hub"], { ports: this.ensemble.clients.ports(1, pick) });
+    return new Copse(["ws://hub"], {
+      ports: this.ensemble.clients.ports(1, pick),
+      sessionTimeoutMs: this.#sessionTimeoutMs,
+    });
   }
 
   async connect(...nodes: readonly SimulatedMember[]): Promise<Copse> {

@@ -5,7 +5,8 @@
  * Invariants:
  * - A repeated request appends an entry once, because its key must not exist before.
  * - Nothing is appended to a sealed log, or to one that lacks known entries.
- * - Entries over the queue's limit are dropped; their member proposes them again.
+ * - Entries over the queue's limit are dropped; their member proposes them again when the queue
+ *   is empty.
  */
 import { setTimeout as after } from "node:timers/promises";
 import { type EntryHead, encodeEntry } from "./entry.ts";
@@ -27,6 +28,8 @@ interface PendingEntry {
 export interface AppenderHost {
   readonly newest: () => number;
   readonly lacksNewest: () => void;
+  /** Entries were dropped, and there is room again. */
+  readonly refused: () => void;
   /** Null after a success. */
   readonly fails: (why: string | null) => void;
 }
@@ -41,6 +44,7 @@ export class Appender {
   #isAppending = false;
   #isHeld = false;
   #isOver = false;
+  #hasDropped = false;
   readonly #host: AppenderHost;
 
   /** @param author unique among all members and starts */
@@ -52,7 +56,9 @@ export class Appender {
   }
 
   append(head: EntryHead, payload: string): void {
-    if (this.#isOver || this.#units + payload.length > waitingUnitsMax) return;
+    const isFull = this.#units + payload.length > waitingUnitsMax;
+    this.#hasDropped ||= isFull;
+    if (this.#isOver || isFull) return;
     const key = `${this.#author}/${sortable(++this.#count)}`;
     this.#waiting.push({ key, head, payload });
     this.#units += payload.length;
@@ -98,6 +104,9 @@ export class Appender {
       for (const { payload } of this.#waiting.splice(0, taken)) this.#units -= payload.length;
     }
     this.#isAppending = false;
+    if (!this.#hasDropped || this.#waiting.length > 0) return;
+    this.#hasDropped = false;
+    this.#host.refused();
   }
 
   async #put(entries: readonly { readonly key: string; readonly value: Buffer }[]): Promise<void> {

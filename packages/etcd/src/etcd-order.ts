@@ -83,6 +83,7 @@ export class EtcdOrder implements Mesh {
   /** Barriers that wait until the watch has reached their revision. */
   #barriers: { readonly context: string; readonly revision: number }[] = [];
   #hasWarnedOfId = false;
+  #refusals = 0;
 
   constructor(options: EtcdOrderOptions) {
     this.#options = options;
@@ -93,6 +94,10 @@ export class EtcdOrder implements Mesh {
     this.#appender = new Appender(this.#etcd, keys, `${member}.${randomUUID()}`, {
       newest: () => this.#reader.newest,
       lacksNewest: () => this.#reader.interrupt(),
+      refused: () => {
+        this.#refusals++;
+        this.#feed([]);
+      },
       fails: (why) => {
         if (this.#health.noteAppend(why, performance.now())) this.#feed([]);
       },
@@ -298,6 +303,7 @@ export class EtcdOrder implements Mesh {
         ...nothingRelayed,
         waitsFor: this.#health.waitsFor,
         isRemoved: this.#health.state === "outdated",
+        refusals: this.#refusals,
         asOf: this.#freshness.asOf,
       },
     };

@@ -104,6 +104,11 @@ export class Raft {
     return this.#core.lead;
   }
 
+  /** The voter to which this leader is handing over, or nobody. */
+  get transferee(): MemberId {
+    return this.#core.transferee;
+  }
+
   get log(): RaftLog {
     return this.#core.log;
   }

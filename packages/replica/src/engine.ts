@@ -10,6 +10,8 @@ import type { PeerMessage } from "./peers/peer-message.ts";
 export interface OrderHost {
   /** Marks sessions as active. Returns false if one is being expired. */
   touch(sessions: readonly string[]): boolean;
+  /** True if this member coordinates in that term, and its state has all these sessions. */
+  areAlive?(sessions: readonly string[], term: number): boolean;
   /** Proposals of other members are checked before they are appended. */
   isReadable(payload: Payload): boolean;
   /** Writes a snapshot for a member that the newest one lacks. */

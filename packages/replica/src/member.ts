@@ -94,6 +94,7 @@ export class Member {
     outbox.connect(parts);
     order.connect({
       touch: (sessions) => parts.sessions.touchAll(sessions),
+      areAlive: (sessions, term) => parts.sessions.areAlive(sessions, term),
       isReadable: (payload) => parts.proposals.isReadable(payload),
       writeSnapshot: () => snapshots.save(),
       costAsLeader: (voter) => parts.paces.costAsLeader(String(voter)),

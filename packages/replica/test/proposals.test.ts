@@ -125,6 +125,33 @@ it("applies all txns of an entry that is delivered twice, although one waits for
   expect(sent[1]).toContain('"second"');
 });
 
+it("settles a txn by its first copy, once, and applies the second copy too", () => {
+  const member = new Proposing();
+  member.propose("slow");
+  member.pass(1_000);
+  const [first, second] = member.sent;
+  member.proposals.match(first!).settle!(0, { outcome: "done" } as never);
+  expect(member.settled).toEqual(["slow"]);
+  expect(member.proposals.size).toBe(0);
+  expect(member.proposals.match(second!)).toMatchObject({ proposals: [{}], settle: null });
+  member.pass(20_000);
+  expect(member.sent).toHaveLength(2);
+});
+
+it("repeats only the open txns of an entry that joins two earlier entries", () => {
+  const member = new Proposing();
+  member.propose("slow");
+  member.propose("dropped");
+  member.pass(1_000);
+  member.proposals.match(member.sent[0]!).settle!(0, { outcome: "done" } as never);
+  member.pass(2_000);
+  expect(member.sent[3]).not.toContain("slow");
+  const { settle } = member.proposals.match(member.sent[2]!);
+  settle!(0, { outcome: "repeated" } as never);
+  settle!(1, { outcome: "done" } as never);
+  expect(member.settled).toEqual(["slow", "dropped"]);
+});
+
 it("keeps few long txns of other members that are lost after their check", () => {
   const { proposals } = new Proposing();
   for (let count = 0; count < 100; count++) {

@@ -69,3 +69,11 @@ describe("session expiry", () => {
     expect(expiry.due(now + 2_000)).toEqual(["s"]);
   });
 });
+
+it("a pause does not revive a session whose expiry was proposed", () => {
+  const expiry = new SessionExpiry(0);
+  expiry.start("late", 1_000, 0);
+  expect(expiry.due(2_000)).toEqual(["late"]);
+  expiry.restartAll(5_000);
+  expect(expiry.touch("late", 5_000)).toBe(false);
+});

@@ -246,7 +246,7 @@ export class SimulatedEnsemble {
         this.#world.after(0, () => this.crash(from));
       }
       if (this.isRough && random.chance(loss)) continue;
-      const body = bytesOfLines(encodePeerLines([message]));
+      const body = bytesOfLines(encodePeerLines([loss > 0 ? withoutRefusals(message) : message]));
       const bytes = typeof body === "string" ? Buffer.from(body) : Buffer.concat(body);
       const copies = this.isRough && random.chance(duplication) ? 2 : 1;
       for (let copy = 0; copy < copies; copy++) {
@@ -363,6 +363,16 @@ function isPromise(sent: PeerMessage): boolean {
     !sent.message.isRejected &&
     (sent.message.kind === "append-reply" || sent.message.kind === "vote-reply")
   );
+}
+
+/**
+ * Unlike TCP, a simulated link can lose a message and stay open. Its members can't expect to hear
+ * of each lost proposal, so they get the messages of an older build, and repeat by a short timer.
+ */
+function withoutRefusals(sent: PeerMessage): PeerMessage {
+  if (sent.kind === "status") return { ...sent, refusals: undefined };
+  if (sent.kind !== "feed" || sent.relayed === null) return sent;
+  return { ...sent, relayed: { ...sent.relayed, refusals: undefined } };
 }
 
 function linkName(a: string, b: string): string {

@@ -6,6 +6,7 @@ import { canaryMutations } from "./canaries.js";
 import { edgeMutations } from "./edges.js";
 import { identityMutations } from "./identities.js";
 import { offerMutations } from "./offers.js";
+import { progressMutations } from "./progress.js";
 import { recipeMutations } from "./recipes.js";
 
 const raft = "packages/raft/src";
@@ -552,6 +553,7 @@ export const mutations = [
   },
   ...identityMutations,
   ...offerMutations,
+  ...progressMutations,
   ...edgeMutations,
   ...recipeMutations,
   ...canaryMutations,

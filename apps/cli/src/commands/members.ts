@@ -179,7 +179,11 @@ export async function handOver(wanted: string | undefined, shared: SharedFlags):
     const lead = wanted ?? (await fastestOf(others, client))?.id;
     if (lead === undefined) throw new Error("no other voter can lead: all are down or drained");
     await reconfigure(client, { lead });
-    const now = await waitForEnsemble(client, ({ leader: found }) => found === lead);
+    const now = await waitForEnsemble(
+      client,
+      ({ leader: found }) => found === lead,
+      `member ${lead} did not take the lead in time: copse status shows if it is slow or behind`,
+    );
     print(shared.output === "json" ? JSON.stringify(now) : `member ${lead} leads`);
   });
 }
@@ -321,12 +325,12 @@ async function known(client: Copse, id: string): Promise<void> {
 async function waitForEnsemble(
   client: Copse,
   isReached: (ensemble: Awaited<ReturnType<Copse["ensemble"]>>) => boolean,
+  failure = "the change was accepted but is not complete yet: watch copse member list",
 ): ReturnType<Copse["ensemble"]> {
   for (let attempt = 1; ; attempt++) {
     const ensemble = await client.ensemble();
     if (isReached(ensemble)) return ensemble;
-    if (attempt >= attemptsMax)
-      throw new Error("the change was accepted but is not complete yet: watch copse member list");
+    if (attempt >= attemptsMax) throw new Error(failure);
     await new Promise((resolve) => setTimeout(resolve, retryMs));
   }
 }

@@ -171,7 +171,7 @@ export interface ShownFlood {
 
 /** What a member has measured of its disk and its links. */
 export interface MemberPace {
-  /** The median of its newest writes of the log; null before the first. */
+  /** The median of its newest writes of the log; null if it had none in the last minute. */
   readonly diskMs: number | null;
   /** For how long a write of the log has been waiting without any answer from the disk. */
   readonly diskStalledMs: number;

@@ -1,8 +1,8 @@
 /**
  * Requests that wait: for a zxid to be applied on this member, for a barrier, or for room.
  *
- * Invariants: no wait outlives its deadline by more than a tick, and all requests of one turn share
- * one barrier.
+ * Invariants: no wait outlives its deadline by more than a tick, and the reads of one turn share
+ * one barrier, as do its pings.
  */
 import type { Agenda } from "../agenda.ts";
 import type { Order } from "../order/order.ts";
@@ -31,6 +31,7 @@ export class Waits {
   readonly #waits: Set<Wait> = new Set();
   readonly #barriers: Map<number, ReadBarrier> = new Map();
   #gathering: ReadBarrier | null = null;
+  #pings: ReadBarrier | null = null;
   #ticket = 0;
   readonly #list: () => void;
 
@@ -45,12 +46,21 @@ export class Waits {
     return this.#gathering;
   }
 
+  ping(session: string): ReadBarrier {
+    this.#pings ??= { isConfirmed: false, touched: new Set() };
+    this.#pings.touched.add(session);
+    this.#list();
+    return this.#pings;
+  }
+
   #flush(): void {
-    if (this.#gathering === null) return;
-    const { touched } = this.#gathering;
-    this.#barriers.set(++this.#ticket, this.#gathering);
+    for (const barrier of [this.#gathering, this.#pings]) {
+      if (barrier === null) continue;
+      this.#barriers.set(++this.#ticket, barrier);
+      this.#order.barrier(this.#ticket, [...barrier.touched], barrier === this.#pings);
+    }
     this.#gathering = null;
-    this.#order.barrier(this.#ticket, [...touched]);
+    this.#pings = null;
   }
 
   /** Calls neither function if the connection closes. */

@@ -25,7 +25,7 @@ import {
   type Ready,
 } from "@copse/raft";
 import type { Engine, OrderHost, Unsynced } from "../engine.ts";
-import { Barriers } from "../order/barriers.ts";
+import { Barriers, isOfPings, markedAlive } from "../order/barriers.ts";
 import { foundingPlace, type OrderEvent } from "../order/order.ts";
 import { orderedEntry, stamped } from "../order/stamp.ts";
 import { SyncTimes } from "../order/sync-times.ts";
@@ -39,11 +39,16 @@ import { Configurations } from "./configurations.ts";
 import { EarlyElection } from "./early-election.ts";
 import { LeaderCount } from "./leader-count.ts";
 import { type RaftOrderOptions, type RaftOrderState, raftOptions } from "./raft-settings.ts";
+import { Refusals } from "./refusals.ts";
 import { RepeatedAcks } from "./repeated-acks.ts";
 import { acknowledgedBy, isCaughtUp, nextLeader } from "./standing.ts";
 import { Stores } from "./stores.ts";
 
 const keptAlone = 64;
+/** The limit for how many times slower a candidate's timers run. */
+const slowdownMax = 32;
+/** The election timeout is about this many times as long as the pause between early campaigns. */
+const timeoutToEarly = 8;
 
 export class RaftOrder implements Engine {
   readonly #options: RaftOrderOptions;
@@ -66,6 +71,12 @@ export class RaftOrder implements Engine {
   /** The linked members whose build knows early commit. */
   readonly #takingOffers: Set<MemberId> = new Set();
   #withheld: readonly MemberId[] = [];
+  readonly #refusals: Refusals = new Refusals();
+  /** The end of the log when this leader last tried to hand over to each voter. */
+  readonly #handOvers: Map<MemberId, number> = new Map();
+  #ticks = 0;
+  /** The newest term in which this member knew a leader, or in which it started. */
+  #ledTerm: number;
 
   /** @param start an empty log for a member that waits for `found`, or for members that add it */
   constructor(options: RaftOrderOptions, state: RaftOrderState, start: RaftStart) {
@@ -101,6 +112,7 @@ export class RaftOrder implements Engine {
     });
     this.committedAtStart = start.hardState.commit;
     this.#given = start.base.index;
+    this.#ledTerm = raft.term;
   }
 
   connect(host: OrderHost): void {
@@ -146,13 +158,18 @@ export class RaftOrder implements Engine {
     this.#withheld = voters;
   }
 
-  propose(payload: Payload): void {
-    if (this.#stores.isFull) return;
-    this.#raft.propose(this.#raft.role === "leader" ? this.#stamped(payload) : payload);
+  get refusals(): number | undefined {
+    return this.#refusals.countUnder(this.#raft.lead);
   }
 
-  barrier(ticket: number, touched: readonly string[]): void {
-    this.#barriers.add(ticket, touched);
+  propose(payload: Payload): void {
+    const sent = this.#raft.role === "leader" ? this.#stamped(payload) : payload;
+    if (this.#stores.isFull || this.#raft.propose(sent) === "dropped")
+      this.#refusals.note(this.lastIndex);
+  }
+
+  barrier(ticket: number, touched: readonly string[], isPing = false): void {
+    this.#barriers.add(ticket, touched, isPing);
   }
 
   trim(index: number): void {
@@ -206,17 +223,31 @@ export class RaftOrder implements Engine {
     this.#raft.proposeChange({ transition: "auto", changes });
   }
 
-  handOver(to?: readonly MemberId[]): void {
+  /**
+   * A leader refuses proposals while it hands over. So after a failure, it tries that voter again
+   * only when the voter has stored the entries that it lacked.
+   */
+  handOver(to: readonly MemberId[] = [...this.#raft.members.voters[0]]): void {
+    const { role, transferee, members } = this.#raft;
+    if (role !== "leader" || to.includes(transferee)) return;
+    const able = to.filter(
+      (id) => (members.progress.get(id)?.match ?? 0) >= (this.#handOvers.get(id) ?? 0),
+    );
     const costOf = (voter: MemberId): number => this.#host!.costAsLeader?.(voter) ?? 0;
-    const successor = nextLeader(this.#raft, costOf, to);
-    if (this.#raft.role === "leader" && successor !== undefined)
-      this.#raft.transferLeadership(successor);
+    const successor = nextLeader(this.#raft, costOf, able);
+    if (successor === undefined) return;
+    this.#handOvers.set(successor, this.lastIndex);
+    this.#raft.transferLeadership(successor);
   }
 
   tick(): void {
     const ack = this.#acks.release();
     if (ack !== null) this.#send(ack);
-    this.#raft.tick();
+    this.#ticks++;
+    const slowdown = this.#electionSlowdown;
+    if (this.#ticks % Math.ceil(slowdown / timeoutToEarly) === 0) this.#raft.tick();
+    if (!this.#stores.isFull && this.#raft.transferee === nobody)
+      this.#refusals.release(this.#given);
     // Only so does an observer learn that the quorum is lost.
     if (this.#raft.isLeaderSilent) this.#raft.forgetLeader();
     // A leader without a vote accepts no proposals, and prevents another's election.
@@ -224,16 +255,32 @@ export class RaftOrder implements Engine {
       this.handOver();
     this.#barriers.tick();
     this.#exchange.tick(this.#raft.log.committed);
-    this.#earlyElection.tick();
+    if (this.#ticks % slowdown === 0) this.#earlyElection.tick();
+  }
+
+  /**
+   * A vote needs a sync. If that takes longer than a candidate waits, each new term would void the
+   * votes of the last. So the timers of elections stand still during this member's own sync. For
+   * the disks of the others, a candidate waits twice as long after each failed term.
+   */
+  get #electionSlowdown(): number {
+    const { lead, role, term } = this.#raft;
+    if (lead === nobody && this.#stores.stalledMs > 0) return Number.POSITIVE_INFINITY;
+    const failed = role === "candidate" ? Math.max(0, term - this.#ledTerm - 1) : 0;
+    return Math.min(slowdownMax, 2 ** failed);
   }
 
   linked({ member, takesOffers = false }: PeerFacts): void {
+    // A link may be replaced so quickly that the leader never seems to change.
+    if (Number(member) === this.#raft.lead) this.#refusals.note(0);
     if (takesOffers) this.#takingOffers.add(Number(member));
     else this.#takingOffers.delete(Number(member));
   }
 
   receive(peer: string, received: PeerMessage): void {
     const from = Number(peer);
+    if (received.kind === "status")
+      return this.#refusals.heard(from, received.refusals, from === this.#raft.lead);
     if (received.kind !== "raft")
       return this.#exchange.receive(from, received, this.#raft.log.committed);
     const { message, touched } = received;
@@ -279,29 +326,46 @@ export class RaftOrder implements Engine {
 
   #step(message: Message, touched: readonly string[]): void {
     if (message.to !== this.#options.id) return;
-    // Their senders repeat both.
-    if ((message.kind === "propose" || message.kind === "append") && this.#stores.isFull) return;
-    const isLeader = this.#raft.role === "leader";
-    if (message.kind === "propose" && isLeader) {
-      const readable = message.proposals.filter(
-        ({ kind, payload }) => kind === "change" || this.#host!.isReadable(payload),
-      );
-      this.unreadable += message.proposals.length - readable.length;
-      if (readable.length === 0) return;
-      this.#raft.step({
-        ...message,
-        proposals: readable.map((one) => ({ ...one, payload: this.#stamped(one.payload) })),
-      });
-      return;
+    if (message.kind === "propose") {
+      if (!this.#accept(message)) this.#refusals.note(this.lastIndex);
+    } else if (message.kind === "read-index" && touched.length > 0) {
+      const context = this.#raft.role === "leader" ? this.#touch(message.context, touched) : null;
+      if (context !== null) this.#raft.step({ ...message, context });
     }
-    // A session that is being expired can't become active. The repeated request finds it expired.
-    if (
-      message.kind === "read-index" &&
-      touched.length > 0 &&
-      !(isLeader && this.#host!.touch(touched))
-    )
-      return;
-    this.#raft.step(message);
+    // The leader repeats an append.
+    else if (message.kind !== "append" || !this.#stores.isFull) this.#raft.step(message);
+  }
+
+  /** Returns false if the peer must repeat these proposals. */
+  #accept(message: Message): boolean {
+    if (this.#stores.isFull) return false;
+    if (this.#raft.role !== "leader") return this.#raft.step(message) !== "dropped";
+    const proposals = message.proposals
+      .filter(({ kind, payload }) => kind === "change" || this.#host!.isReadable(payload))
+      .map((one) => ({ ...one, payload: this.#stamped(one.payload) }));
+    this.unreadable += message.proposals.length - proposals.length;
+    return proposals.length === 0 || this.#raft.step({ ...message, proposals }) !== "dropped";
+  }
+
+  /**
+   * Restarts the timers of a barrier's sessions, and returns the context for its answer. Returns
+   * null if a session is being expired: the repeated request finds it expired.
+   *
+   * A ping that is marked alive waits for no entry, and so for no disk. A lock still has one holder
+   * (X6 of the recipes), because a pong promises only that the session won't expire within its
+   * timeout from when the ping was sent, and no expiry can break that promise:
+   * - Of an earlier term. A coordinator has applied all entries before its own first one, so
+   *   `areAlive` sees it. The tree refuses an expiry that is appended in a later term than its own.
+   * - Of this term. Only this member decides it, and `touch` fails from that decision on, so before
+   *   the entry is offered or committed anywhere. A later decision waits for the restarted timer.
+   * - Of a later term. The answer still needs a quorum's heartbeats (R9), which take no sync. So
+   *   the next leader is elected after the ping was sent, and it restarts all timers.
+   * Any other ping waits like a read, so that its member learns first what became of the session.
+   */
+  #touch(context: string, touched: readonly string[]): string | null {
+    if (!this.#host!.touch(touched)) return null;
+    const areAlive = isOfPings(context) && this.#host!.areAlive?.(touched, this.term) === true;
+    return areAlive ? markedAlive(context) : context;
   }
 
   #stamped(payload: Payload): Payload {
@@ -310,11 +374,11 @@ export class RaftOrder implements Engine {
 
   #ask(): void {
     if (this.#raft.lead === nobody) return;
-    const barrier = this.#barriers.next();
-    if (barrier === null) return;
-    if (this.#raft.role === "leader" && !this.#host!.touch(barrier.touched))
-      return this.#barriers.again();
-    this.#raft.read(barrier.context);
+    this.#barriers.ask(({ context, touched }) => {
+      const asked = this.#raft.role === "leader" ? this.#touch(context, touched) : context;
+      if (asked !== null) this.#raft.read(asked);
+      return asked !== null;
+    });
   }
 
   #perform(ready: Ready): void {
@@ -323,7 +387,7 @@ export class RaftOrder implements Engine {
     const { number, isWritten, begunAt } = this.#stores.begin(ready);
     const stored = (): void => {
       const ms = clock.now() - begunAt;
-      this.syncTimes.note(ms);
+      this.syncTimes.note(ms, clock.now());
       this.#state.tally?.syncs.note(ms);
       if (ms >= slowSyncMs) this.#state.trace?.tell({ kind: "slow-sync", ms: Math.round(ms) });
       defer(() => this.#stored(number));
@@ -409,7 +473,12 @@ export class RaftOrder implements Engine {
     if (last?.term === term && last.member === member && last.isHere === isHere) return;
     this.#announced = { kind: "coordinator", member, isHere, term };
     this.#leaders.note(this.#raft);
-    if (member !== null) this.#earlyElection.cancel();
+    this.#handOvers.clear();
+    if (member !== null) {
+      this.#earlyElection.cancel();
+      this.#refusals.forget();
+      this.#ledTerm = term;
+    }
     if (this.#raft.role !== "leader") this.#exchange.stopSending();
     this.#barriers.restart();
     this.#state.deliver(this.#announced);

@@ -10,6 +10,7 @@ import type { SnapshotReading } from "@copse/log";
 import type { MemberStats } from "@copse/protocol";
 import type { Agenda } from "../agenda.ts";
 import type { Engine, OrderHost } from "../engine.ts";
+import { isOfPings } from "../order/barriers.ts";
 import type { OrderEvent, OrderedEntry } from "../order/order.ts";
 import type { EnsembleFacts } from "../peers/edge-message.ts";
 import type { KnownEdges } from "../peers/known-edges.ts";
@@ -20,7 +21,7 @@ import { Feed, type FeedDetail, type FeedHead } from "./feed.ts";
 import { RecentEntries } from "./recent-entries.ts";
 
 const edgesMax = 64;
-/** Open barriers of one edge, which repeats its requests without a quorum. */
+/** Open barriers in each lane of an edge, which repeats its requests without a quorum. */
 const barriersMax = 4;
 /** UTF-16 units kept for all edges together. */
 const recentUnitsMax = 33_554_432;
@@ -32,7 +33,7 @@ const statsReportMs = 2_000;
 export interface FeederOptions {
   /** Without it, the owner calls `flush`. */
   readonly agenda?: Pick<Agenda, "register">;
-  readonly order: Pick<Engine, "propose" | "barrier" | "members" | "relayed">;
+  readonly order: Pick<Engine, "propose" | "barrier" | "members" | "relayed" | "refusals">;
   readonly clock: Clock;
   readonly tree: { readonly index: number };
   readonly time: { readonly told: number };
@@ -107,6 +108,7 @@ export class Feeder {
         ...ensemble.relayed,
         stalledMs: Math.round(observed.stalledMs),
         asOf: asOf(edgeNow),
+        refusals: order.refusals,
         stats: this.#stats,
       },
     });
@@ -174,10 +176,13 @@ export class Feeder {
 
   /** The edge repeats a request that is dropped here. */
   #onBarrier(edge: string, { context, touched }: Extract<PeerMessage, { kind: "question" }>): void {
-    const open = [...this.#barriers.values()].filter((barrier) => barrier.edge === edge).length;
-    if (open >= barriersMax) return;
+    const isPing = isOfPings(context);
+    const open = [...this.#barriers.values()].filter(
+      (barrier) => barrier.edge === edge && isOfPings(barrier.context) === isPing,
+    );
+    if (open.length >= barriersMax) return;
     this.#barriers.set(-++this.#tickets, { edge, context });
-    this.#options.order.barrier(-this.#tickets, touched);
+    this.#options.order.barrier(-this.#tickets, touched, isPing);
   }
 
   ordered(event: OrderEvent<unknown>): void {

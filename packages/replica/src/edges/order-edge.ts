@@ -114,12 +114,16 @@ export class EdgeOrder implements Engine {
     return Math.max(this.#given, this.#newest);
   }
 
+  get refusals(): number | undefined {
+    return this.relayed.refusals;
+  }
+
   propose(payload: Payload): void {
     this.#sendToFeeder({ kind: "proposed", payload });
   }
 
-  barrier(ticket: number, touched: readonly string[]): void {
-    this.#barriers.add(ticket, touched);
+  barrier(ticket: number, touched: readonly string[], isPing = false): void {
+    this.#barriers.add(ticket, touched, isPing);
   }
 
   linked({ member }: PeerFacts): void {
@@ -254,13 +258,12 @@ export class EdgeOrder implements Engine {
 
   #sendBarrier(): void {
     if (this.#feeder === null) return;
-    const barrier = this.#barriers.next();
-    if (barrier === null) return;
-    const { context, touched } = barrier;
-    // The coordinator times an edge's sessions. A member with an external engine times its own.
-    if (this.#options.outside !== null && !this.#host!.touch(touched))
-      return this.#barriers.again();
-    this.#sendToFeeder({ kind: "question", context, touched });
+    this.#barriers.ask(({ context, touched }) => {
+      // The coordinator times an edge's sessions. A member with an external engine times its own.
+      if (this.#options.outside !== null && !this.#host!.touch(touched)) return false;
+      this.#sendToFeeder({ kind: "question", context, touched });
+      return true;
+    });
   }
 
   #onOffer(
@@ -318,7 +321,7 @@ export class EdgeOrder implements Engine {
     const leaderKey = `${member} ${term}`;
     if (leaderKey === this.#announced) return;
     this.#announced = leaderKey;
-    this.#barriers.again();
+    this.#barriers.restart();
     this.#options.deliver({ kind: "coordinator", member, isHere: this.coordinates, term });
   }
 }

@@ -53,6 +53,8 @@ export interface Consensus {
   acknowledged(member: MemberId): number;
   /** Facts from an edge's feeder. */
   readonly relayed: EnsembleFacts;
+  /** As in `Order`. */
+  readonly refusals?: number | undefined;
   readonly lastIndex: number;
   readonly committedAtStart: number;
   change(changes: readonly MemberChange[]): void;

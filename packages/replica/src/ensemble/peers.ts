@@ -21,7 +21,7 @@ export interface PeersState {
   readonly time: StateTime;
   readonly clock: Clock;
   readonly coordinator: Coordinator;
-  readonly consensus: Pick<Consensus, "relayed">;
+  readonly consensus: Pick<Consensus, "relayed" | "refusals">;
   readonly pressures: Set<Pressure>;
   /** Sessions that this member served last, without a connection now. */
   readonly lost: ReadonlySet<string>;
@@ -95,6 +95,7 @@ export class Peers {
       sent: now,
       ...echo,
       isPressed,
+      refusals: this.#state.consensus.refusals,
       ...(this.ownPace === null ? {} : { pace: this.ownPace, handedOverAt: this.handedOverAt }),
       ...(lost.size === 0 ? {} : { lost: [...lost].slice(0, lostMax) }),
     };

@@ -29,6 +29,8 @@ export interface UpkeepState {
 }
 
 const upkeepMs = 200;
+/** An operator's hand-over is given up after this time, before `copse member hand-over` fails. */
+const handOverMsMax = 5_000;
 /** Minimum time and entries between writes of mere progress. */
 const notedMs = 10_000;
 const notedEntries = 64;
@@ -44,6 +46,8 @@ export class Upkeep {
   #lookedAt = Number.NEGATIVE_INFINITY;
   #notedAt = Number.NEGATIVE_INFINITY;
   #isProposing = false;
+  /** The table's version, which each reconfig raises, and when this coordinator first saw it. */
+  #seen: { readonly version: number; readonly at: number } | null = null;
 
   constructor(options: UpkeepOptions, state: UpkeepState) {
     this.#options = options;
@@ -51,6 +55,7 @@ export class Upkeep {
   }
 
   coordinated(): void {
+    this.#seen = null;
     this.#isProposing = false;
     this.#lookedAt = Number.NEGATIVE_INFINITY;
     this.look();
@@ -66,7 +71,8 @@ export class Upkeep {
     const now = this.#state.clock.now();
     if (!this.#state.coordinator.isHere || now - this.#lookedAt < upkeepMs) return;
     this.#lookedAt = now;
-    const { migration } = this.#state.tree.ensemble;
+    const { migration, version } = this.#state.tree.ensemble;
+    if (this.#seen?.version !== version) this.#seen = { version, at: now };
     if (migration !== undefined && migration.to !== (this.#options.outside ?? "raft")) return;
     this.#align();
     this.#giveWay();
@@ -156,6 +162,7 @@ export class Upkeep {
     if (
       nextLeader === undefined ||
       !this.#mayLead(nextLeader) ||
+      this.#lookedAt - this.#seen!.at >= handOverMsMax ||
       nextLeader === this.#options.member
     )
       return {};
@@ -235,7 +242,8 @@ export class Upkeep {
   #giveWay(): void {
     const { tree, consensus } = this.#state;
     const { member } = this.#options;
-    const { nextLeader, members } = tree.ensemble;
+    const { members } = tree.ensemble;
+    const { nextLeader } = this.#nextLeader();
     const isDrained = members.find(({ id }) => id === member)?.isDrained === true;
     if (nextLeader === undefined && !isDrained) return;
     const wanted = nextLeader === undefined ? members.map(({ id }) => id) : [nextLeader];

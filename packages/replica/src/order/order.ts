@@ -10,8 +10,16 @@ import type { Configuration, Payload } from "@copse/raft";
 
 export interface Order {
   propose(payload: Payload): void;
-  /** @param touched sessions that have proved to be alive */
-  barrier(ticket: number, touched: readonly string[]): void;
+  /**
+   * A count that changes after the engine has refused proposals, once it accepts them again. Absent
+   * while it may drop them silently, as a leader or feeder of an older build does.
+   */
+  readonly refusals?: number | undefined;
+  /**
+   * @param touched sessions that have proved to be alive
+   * @param isPing true if the barrier needs no entries, provided that those sessions still exist
+   */
+  barrier(ticket: number, touched: readonly string[], isPing?: boolean): void;
   /** Removes entries up to `index`: a durable snapshot has the state after it. */
   trim(index: number): void;
   /** Returns the members after entry `index`. */

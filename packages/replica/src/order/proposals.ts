@@ -3,9 +3,10 @@
  * entry, which has the member's name and a number.
  *
  * Invariants:
- * - The proposer of a txn gets its result at most once, when it is applied on this member.
- * - Txns that seem lost, because of another coordinator, a gap or a timeout, are proposed again in
- *   their original order. The state ignores the second copy if the first was not lost.
+ * - The proposer of a txn gets its result at most once, from the first copy that is applied on this
+ *   member. The state ignores later copies.
+ * - Txns that seem lost are proposed again in their original order: after a new coordinator or
+ *   link, a refusal, or a gap. Silence must last long, because copies make a slow hub slower.
  */
 
 import { type ByteWriter, cutPieces, literalIn, type TextKeeper } from "@copse/protocol";
@@ -55,9 +56,16 @@ const entryUnitsMax = 65_536;
 const joinedUnitsMax = 4_096;
 /** Znodes that an entry's txns change, without the last one: it is applied in one turn. */
 const entryChangesMax = 1_024;
-/** Milliseconds without the oldest txn, before all are proposed again. They double each time. */
-const patienceMsMin = 1_000;
-const patienceMsMax = 16_000;
+/**
+ * Milliseconds without the oldest txn, before all are proposed again: if it may have been dropped
+ * silently, and otherwise. They double each time.
+ */
+const suspectMs = 1_000;
+const suspectMsMax = 16_000;
+const silenceMs = 15_000;
+const silenceMsMax = 60_000;
+/** Entries of earlier attempts that are remembered. For the others, only a later copy counts. */
+const earlierMax = 16_384;
 
 /** Decoded entries of other members that wait to be applied, and their UTF-16 units. */
 const readAheadMax = 1_024;
@@ -105,7 +113,15 @@ export class Proposals {
   #oldestAt: number | null = null;
   /** The same time, or that of the last repetition. */
   #triedAt = 0;
-  #patienceMs = patienceMsMin;
+  /** Repetitions by the timer since the oldest txn became the oldest. */
+  #timeouts = 0;
+  /** True if a later entry was ordered before the oldest. */
+  #hasGap = false;
+  #refusals: number | undefined;
+  /** Entries whose txns were proposed again, by number. They may still be ordered. */
+  readonly #earlier: Map<number, readonly PendingTxn[]> = new Map();
+  /** Txns that are settled or given up, while another copy may follow. */
+  readonly #ended: WeakSet<PendingTxn> = new WeakSet();
 
   /** @param author different for each start of each member */
   constructor(
@@ -180,9 +196,8 @@ export class Proposals {
   /** Txns keep their order, so all wait for the one that needs more turns. */
   #areRenewed(): boolean {
     let areAll = true;
-    for (const { proposals } of this.#inFlight)
-      for (const proposal of proposals)
-        if (proposal.isWanted() && proposal.renew?.() === false) areAll = false;
+    for (const proposal of this.#open)
+      if (proposal.isWanted() && proposal.renew?.() === false) areAll = false;
     return areAll;
   }
 
@@ -195,15 +210,45 @@ export class Proposals {
     if (place < 0) {
       const txns = this.#readAhead.get(payload) ?? decodePayload(payload);
       if (this.#readAhead.delete(payload)) this.#readAheadUnits -= payload.length;
-      return { proposals: txns.map((txn) => ({ txn })), settle: null };
+      return {
+        proposals: txns.map((txn) => ({ txn })),
+        settle: own === 0 ? null : this.#matchEarlier(own),
+      };
     }
     const [{ proposals, proposedAt }] = this.#inFlight.splice(place, 1) as [ProposedEntry];
     this.#commits?.note(this.#clock.now() - proposedAt);
     this.#size -= proposals.length;
     // Only the oldest entry restarts the timer. Later ones may be ordered although it was dropped,
     // for example by a leader that hands over.
+    this.#hasGap = place > 0;
     if (place === 0) this.#begin();
     return { proposals, settle: (at, applied) => this.#settle(own, proposals[at]!, applied) };
+  }
+
+  #matchEarlier(number: number): MatchedTxns["settle"] {
+    const proposals = this.#earlier.get(number);
+    if (proposals === undefined) return null;
+    return (at, applied) => {
+      // An overtaken txn already has a newer copy in flight.
+      if (applied.outcome !== "overtaken") this.#settle(number, proposals[at]!, applied);
+      if (at < proposals.length - 1) return;
+      this.#earlier.delete(number);
+      const [oldest] = this.#inFlight;
+      this.#inFlight = this.#inFlight.filter((entry) => !this.#haveEnded(entry.proposals));
+      this.#size = this.#inFlight.reduce((sum, entry) => sum + entry.proposals.length, 0);
+      if (this.#inFlight[0] !== oldest) this.#begin();
+    };
+  }
+
+  #haveEnded(proposals: readonly PendingTxn[]): boolean {
+    return proposals.every((proposal) => this.#ended.has(proposal));
+  }
+
+  /** The txns in flight that have no result yet. */
+  get #open(): PendingTxn[] {
+    return this.#inFlight
+      .flatMap(({ proposals }) => proposals)
+      .filter((proposal) => !this.#ended.has(proposal));
   }
 
   /**
@@ -242,13 +287,23 @@ export class Proposals {
   }
 
   tick(): void {
-    if (this.#inFlight.length === 0 || this.#clock.now() - this.#triedAt < this.#patienceMs) return;
-    this.#patienceMs = Math.min(patienceMsMax, this.#patienceMs * 2);
+    for (const [number, proposals] of this.#earlier)
+      if (this.#haveEnded(proposals)) this.#earlier.delete(number);
+    const { refusals } = this.#order;
+    if (refusals !== undefined && refusals !== (this.#refusals ?? 0)) this.again();
+    this.#refusals = refusals ?? this.#refusals;
+    const patienceMs =
+      this.#hasGap || refusals === undefined
+        ? Math.min(suspectMsMax, suspectMs * 2 ** this.#timeouts)
+        : Math.min(silenceMsMax, silenceMs * 2 ** this.#timeouts);
+    if (this.#inFlight.length === 0 || this.#clock.now() - this.#triedAt < patienceMs) return;
+    this.#timeouts++;
     this.again();
   }
 
   forget(): void {
-    for (const { proposals } of this.#inFlight) for (const proposal of proposals) proposal.lost();
+    for (const proposal of this.#open) proposal.lost();
+    this.#earlier.clear();
     for (const proposal of this.#gathered) proposal.lost();
     this.#inFlight = [];
     this.#size = 0;
@@ -258,7 +313,11 @@ export class Proposals {
   }
 
   #settle(entry: number, proposal: PendingTxn, applied: TxnResult): void {
-    if (applied.outcome !== "overtaken") return proposal.settle(applied);
+    if (this.#ended.has(proposal)) return;
+    if (applied.outcome !== "overtaken") {
+      if (this.#earlier.size > 0) this.#ended.add(proposal);
+      return proposal.settle(applied);
+    }
     proposal.overtaken?.();
     // This txn joins those in flight, which are all repeated in the order of their numbers. The
     // half keeps its place behind its entry, but matches no entry: a second copy of that entry
@@ -289,7 +348,8 @@ export class Proposals {
   #begin(): void {
     this.#triedAt = this.#clock.now();
     this.#oldestAt = this.#inFlight.length === 0 ? null : this.#triedAt;
-    this.#patienceMs = patienceMsMin;
+    this.#timeouts = 0;
+    this.#hasGap = false;
   }
 
   #empty(): void {
@@ -302,9 +362,12 @@ export class Proposals {
     this.#isAgain = false;
     this.#isLost = false;
     const newest = this.#gathered;
-    const older = this.#inFlight
-      .sort((one, other) => one.number - other.number)
-      .flatMap(({ proposals }) => proposals);
+    this.#hasGap = false;
+    this.#inFlight.sort((one, other) => one.number - other.number);
+    const older = this.#open;
+    for (const { number, proposals } of this.#inFlight)
+      if (Number.isInteger(number) && this.#earlier.size < earlierMax)
+        this.#earlier.set(number, proposals);
     this.#inFlight = [];
     this.#size = 0;
     this.#empty();
@@ -314,7 +377,10 @@ export class Proposals {
     const proposes = (proposal: PendingTxn): boolean => {
       const isWanted = proposal.isWanted();
       if (isWanted) this.propose(proposal);
-      else proposal.lost();
+      else {
+        this.#ended.add(proposal);
+        proposal.lost();
+      }
       return isWanted;
     };
     if (older.filter(proposes).length === 0) this.#oldestAt = null;

@@ -53,7 +53,7 @@ export class Limping {
     const isRemote = !toleratesSlowMembers && Number.isFinite(ms) && ms >= remoteMs && !mayBeLoad;
     this.#remoteSince = isRemote ? (this.#remoteSince ?? clock.now()) : null;
     if (this.#remoteSince === null || clock.now() - this.#remoteSince < lastingMs) return null;
-    return `a round trip to the other members takes ${Math.round(ms)} ms`;
+    return `a round trip to the other members takes ${Math.round(ms)} ms (if it is far away on purpose, set tolerateSlowMembers)`;
   }
 
   get #areOthersBetter(): boolean {

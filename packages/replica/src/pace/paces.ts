@@ -41,9 +41,9 @@ export class Paces {
   }
 
   look(): void {
-    const { member, order, peers, trace } = this.#state;
+    const { member, order, peers, clock, trace } = this.#state;
     if (order.unsynced === null) return;
-    const diskMs = order.syncTimes.recentMedian();
+    const diskMs = order.syncTimes.recentMedian(clock.now());
     const diskStalledMs = Math.round(order.unsynced.stalledMs);
     if (diskStalledMs >= diskLateMs) trace?.tell({ kind: "disk-stalled", ms: diskStalledMs });
     // A pause or a burst only ever adds time, so the shortest round trip is that of the link.

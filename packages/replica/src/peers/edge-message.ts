@@ -71,6 +71,8 @@ export interface EnsembleFacts {
    * the feeder's own state. Null if the feeder can't tell; older builds omit it.
    */
   readonly asOf?: number | null;
+  /** As in `Order`. */
+  readonly refusals?: number | undefined;
   /** Figures of the feeding member; null if unchanged. */
   readonly stats: MemberStats | null;
 }
@@ -178,6 +180,7 @@ function decodeRelayed(head: MessageHead): EnsembleFacts {
     stalledMs: count(stalledMs),
     waitsFor: waitsFor === null ? null : text(waitsFor),
     ...(asOf === undefined ? {} : { asOf: Number.isFinite(asOf) ? (asOf as number) : null }),
+    ...(head["refusals"] === undefined ? {} : { refusals: count(head["refusals"]) }),
     stats: stats === null ? null : (record(stats) as unknown as MemberStats),
   };
 }

@@ -87,6 +87,8 @@ export type PeerMessage =
       readonly pace?: MemberPace;
       /** The state's time of the newest hand-over that it knows of. */
       readonly handedOverAt?: number;
+      /** As in `Order`. */
+      readonly refusals?: number | undefined;
     };
 
 export function encodePeerMessages(messages: readonly PeerMessage[]): string {
@@ -201,6 +203,7 @@ function decode(head: MessageHead, nextLines: NextLines): PeerMessage {
         ...(head["handedOverAt"] === undefined
           ? {}
           : { handedOverAt: count(head["handedOverAt"]) }),
+        ...(head["refusals"] === undefined ? {} : { refusals: count(head["refusals"]) }),
         ...(head["lost"] === undefined ? {} : { lost: list(head["lost"]).map(text) }),
       };
     case "survey":

@@ -40,8 +40,7 @@ export class SessionRequests {
     if (connection.session === null) return connection.reply(id, answers.done(connection));
     if (!sessions.touch(connection)) return;
     const arrival = { heardAt: connection.heardAt, traceparent: connection.traceparent };
-    const barrier = waits.barrier();
-    barrier.touched.add(connection.session.id);
+    const barrier = waits.ping(connection.session.id);
     waits.until(
       connection,
       () => barrier.isConfirmed,

@@ -74,8 +74,10 @@ export class SessionExpiry {
     this.#nextBucket = Math.floor(now / bucketMs);
   }
 
+  /** An expiry that was proposed may still be committed, so its session gets no new time. */
   restartAll(now: number): void {
-    for (const [session, timer] of this.#timers) this.start(session, timer.timeoutMs, now);
+    for (const [session, timer] of this.#timers)
+      if (!timer.isExpiring) this.start(session, timer.timeoutMs, now);
   }
 
   /** Returns each session once; it then counts as being expired. */

@@ -100,6 +100,15 @@ export class Sessions {
     return !sessions.some((session) => this.#expiry.isExpiring(session));
   }
 
+  /** True if this member coordinates in that term, and knows no end of these sessions. */
+  areAlive(sessions: readonly string[], term: number): boolean {
+    const { coordinator, tree } = this.#state;
+    return (
+      coordinator.isHereIn(term) &&
+      sessions.every((id) => tree.sessions.get(id)?.isRevoked === false)
+    );
+  }
+
   /** Called for every txn, from any member. */
   applied(txn: Txn, { outcome, zxid }: TxnResult): void {
     const { clock } = this.#state;
