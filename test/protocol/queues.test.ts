@@ -156,3 +156,59 @@ describe("a work queue", () => {
     ]);
   });
 });
+
+describe("waiters", () => {
+  const guardOf = ({ path, czxid }: Message) => ({ path, czxid });
+  const stateOf = async (client: RawClient, place: Message, more = {}) =>
+    (await client.ask({ op: "awaitTurn", ...guardOf(place), ...more }))["state"];
+
+  it("[L21] awaitTurn answers only about the session's own places", async () => {
+    const join = () => a.ask({ op: "acquire", path: "/turn/lock-" });
+    const [first, second] = [await join(), await join()];
+    expect(await stateOf(a, first)).toBe("granted");
+    expect(await stateOf(a, second)).toBe("waiting");
+    expect(await stateOf(b, first)).toBe("missing");
+    expect(await stateOf(a, first, { czxid: 1 })).toBe("missing");
+    await b.ask({ op: "delete", path: second["path"] });
+    expect(await stateOf(a, second)).toBe("removed");
+    expect(await stateOf(b, second)).toBe("missing");
+    expect(await codeOf(a, { op: "awaitTurn", path: first["path"] })).toBe("BAD_ARGUMENTS");
+  });
+
+  it("[L22] keeps a permit for each waiter ahead, and exchanges a place for its lease", async () => {
+    const request = { op: "acquire", path: "/permits/leases/lease-", permits: 2, wait: true };
+    const leases = [await a.ask(request), await a.ask(request)];
+    await a.ask({ op: "acquire", path: "/permits/queue/lock-" });
+    const place = await b.ask(request);
+    expect(place).toMatchObject({ path: "/permits/queue/lock-0000000001", waitsFor: "leases" });
+    await noticesOf(b);
+    await a.ask({ op: "delete", path: leases[0]!["path"] });
+    expect(await noticesOf(b)).toEqual([]);
+    expect(await stateOf(b, place, { permits: 2 })).toBe("waiting");
+    await a.ask({ op: "delete", path: leases[1]!["path"] });
+    expect(await b.until(({ permit }) => permit)).toMatchObject(guardOf(place));
+    // Another session's place is only a guard.
+    expect(await a.ask({ ...request, guard: guardOf(place) })).toHaveProperty("waitsFor");
+    expect(nameOf(await b.ask({ ...request, guard: guardOf(place) }))).toMatch(/^lease-/);
+    expect(await stateOf(b, place)).toBe("missing");
+    for (const bad of [{ try: true }, { path: "/permits/other/lease-" }])
+      expect(await codeOf(a, { ...request, ...bad })).toBe("BAD_ARGUMENTS");
+  });
+
+  it("[L23] skips only a place whose client has said that it will queue again", async () => {
+    const gone = await RawClient.connect(hub.url);
+    const request = { op: "acquire", path: "/skips/lock-" };
+    const first = await a.ask(request);
+    const [skipped, kept] = [
+      await gone.ask({ ...request, requeue: true }),
+      await gone.ask(request),
+    ];
+    await a.ask({ op: "exists", path: skipped["path"], watch: true });
+    await gone.cut();
+    await a.ask({ op: "sync" });
+    await a.ask({ op: "delete", path: first["path"] });
+    await a.until(({ event, path }) => event === "deleted" && path === skipped["path"]);
+    await a.ask({ op: "create", path: "/after-skips" });
+    expect((await a.ask({ op: "children", path: "/skips" }))["children"]).toEqual([nameOf(kept)]);
+  });
+});

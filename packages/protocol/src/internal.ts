@@ -6,6 +6,7 @@ export * from "./replies/chunk-kind.ts";
 export * from "./replies/queue.ts";
 export type * from "./replies/shown-work.ts";
 export * from "./requests/canary.ts";
+export type { AwaitTurn } from "./requests/follow.ts";
 export * from "./requests/queue.ts";
 export * from "./requests/report.ts";
 export { keptUnitsMin, longFrameUnits } from "./text/thresholds.ts";

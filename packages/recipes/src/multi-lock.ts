@@ -10,6 +10,7 @@ import type { Copse, Guard } from "@copse/client";
 import { notFree, reach, triesOnce, type WaitOptions, withinTime } from "./waiting/acquire.ts";
 import { checkOptions, waitOptions } from "./waiting/arguments.ts";
 import { type Handle, heldBy, type TimedResult } from "./waiting/handle.ts";
+import { holdingNote } from "./waiting/holdings.ts";
 import { whileNone } from "./waiting/joined.ts";
 import { exclusive } from "./waiting/naming.ts";
 import { ignoreFailure } from "./waiting/own-znode.ts";
@@ -19,10 +20,18 @@ import { checkHold, type HoldOptions, Tenure } from "./waiting/tenure.ts";
 export interface MultiLock extends Handle {
   /** In the order of locking. */
   readonly paths: readonly string[];
+  /**
+   * The largest of the locks' fencing tokens.
+   * @deprecated Use `tokenOf(path)`. If sets of paths overlap, a later holder may get a smaller
+   * `token`, so a resource that checks it refuses a rightful holder.
+   */
   readonly token: number;
   /** Writes succeed only while all locks are held. */
   readonly guard: readonly Guard[];
-  /** @throws RangeError for another path */
+  /**
+   * Returns the fencing token of one lock, which increases with each holder of that path.
+   * @throws RangeError for another path
+   */
   tokenOf(path: string): number;
 }
 
@@ -58,8 +67,8 @@ export function multiLock(
   const sorted = [...new Set(paths)].sort();
   if (sorted.length === 0 || sorted.length > pathsMax)
     throw new RangeError(`a multi-lock needs 1 to ${pathsMax} paths`);
-  return withinTime(copse, sorted.join(", "), options, async (signal) => {
-    const held: HeldPlace[] = [];
+  const held: HeldPlace[] = [];
+  const lockEach = async (signal: AbortSignal | undefined): Promise<MultiLock> => {
     const close = async (): Promise<void> => {
       await Promise.all(held.map((one) => one.close()));
     };
@@ -87,7 +96,8 @@ export function multiLock(
       close().catch(ignoreFailure),
     );
     return heldBy(tenure, facts, close);
-  });
+  };
+  return withinTime(copse, sorted.join(", "), options, lockEach, () => sorted[held.length]);
 }
 
 /** Adds each lock to `held`, which the caller releases if this throws. */
@@ -114,7 +124,8 @@ async function lockAll(
         later?.leave().catch(ignoreFailure);
       for (const place of places) held.push(place!.hold(undefined));
       for (const one of results) if (one.status === "rejected") throw one.reason;
-      if (missed >= 0 && triesOnce(options)) throw notFree(next[missed]!, 0);
+      if (missed >= 0 && triesOnce(options))
+        throw notFree(next[missed]!, 0, holdingNote(copse, next[missed]!));
       // It waits for the busy path, and then tries only a few, because more may be busy.
       count = missed < 0 ? 4 * count : 1;
     });

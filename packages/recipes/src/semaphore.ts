@@ -2,15 +2,16 @@
  * A fair semaphore: at most `permits` clients have a lease at once. All must pass the same
  * `permits`.
  *
- * If a permit is free and nobody waits, the hub grants it at once. Otherwise a client keeps a lock
- * until a permit is free, so a release wakes one client. One that crashes keeps its lease until its
- * session expires.
+ * The hub grants each free permit to the next waiter. With an older hub, the first waiter keeps a
+ * lock until it sees a free permit. Either way a release wakes one client. A holder that crashes
+ * keeps its lease until its session expires.
  */
 import { type Copse, isCopseError } from "@copse/client";
 import { lock } from "./lock.ts";
 import { notFree, reach, triesOnce, type WaitOptions, withinTime } from "./waiting/acquire.ts";
 import { checkOptions, waitOptions } from "./waiting/arguments.ts";
 import type { TimedResult } from "./waiting/handle.ts";
+import { holdingNote } from "./waiting/holdings.ts";
 import { whileNone } from "./waiting/joined.ts";
 import { ignoreFailure } from "./waiting/own-znode.ts";
 import type { HeldPlace, JoinTerms, Place, PlaceKind } from "./waiting/place.ts";
@@ -54,12 +55,12 @@ export async function semaphore(
     throw new RangeError("permits must be a positive integer");
   const isOnce = triesOnce(options);
   const leases = `${path}/leases`;
-  return withinTime(copse, path, options, async (signal) => {
+  return await withinTime(copse, path, options, async (signal) => {
     const join = (terms: JoinTerms): Promise<Place | null> =>
       reach(copse, leases, kind, { ...options, signal, waitMs: undefined }, terms);
-    const free = await join({ permits });
+    const free = await join({ permits, awaitsPermit: !isOnce });
     if (free !== null) return free.hold(holdMs);
-    if (isOnce && !lacksQueueOps(copse)) throw notFree(path, 0);
+    if (isOnce && !lacksQueueOps(copse)) throw notFree(path, 0, holdingNote(copse, path));
     const turn = await lock(copse, `${path}/queue`, {
       acl,
       data,

@@ -192,6 +192,7 @@ export class Dispatch {
     this.#parts.subscriptions.forget(connection);
     this.#parts.reports.forget(connection);
     this.#parts.sessions.forget(connection);
+    this.#parts.notices.forget(connection);
     this.#parts.aliveEvents.forget(connection);
     this.#parts.identityExpiry.forget(connection);
     this.#parts.admission.forget(connection);

@@ -217,7 +217,7 @@ export function connectedParts(
   });
 
   // Requests.
-  const notices = new QueueNotices({ tree, watches, sessions, time: given.time });
+  const notices = new QueueNotices({ ...given, watches, sessions, proposals, roster });
   const writes = new Writes({
     ...given,
     txns: new WriteTxns({ ...given, policy, roster }),
@@ -251,7 +251,16 @@ export function connectedParts(
   });
   const requests = new Requests({
     ...given,
-    follows: new Follows({ ...given, turn, visibility, watches, subscriptions, answers, reports }),
+    follows: new Follows({
+      notices,
+      ...given,
+      turn,
+      visibility,
+      watches,
+      subscriptions,
+      answers,
+      reports,
+    }),
     sessions: new SessionRequests({ ...given, surveys, waits, sessions, answers, visibility }),
     turn,
     budgets,

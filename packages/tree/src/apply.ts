@@ -44,6 +44,7 @@ import type {
   LapseTxn,
   OpenTxn,
   ReapTxn,
+  SkipTxn,
   Txn,
   WriteTxn,
 } from "./txn.ts";
@@ -105,6 +106,8 @@ function applyTo(
       return lapse(tree, session, txn, time);
     case "evict":
       return evict(tree, session, txn);
+    case "skip":
+      return skip(tree, session, txn);
     case "reap":
       return reap(tree, txn);
     case "configure":
@@ -351,6 +354,18 @@ function expire(tree: Tree, session: Session | undefined, txn: ExpireTxn, term: 
         refuse("SESSION_MOVED", "the session has been active since the expiry was decided"),
       )
     : endSession(tree, session, txn);
+}
+
+function skip(tree: Tree, session: Session | undefined, txn: SkipTxn): TxnResult {
+  if (session === undefined) return expired(tree);
+  if (session.generation !== txn.generation)
+    return refused(tree, refuse("SESSION_MOVED", "the session has a newer connection"));
+  const znode = tree.find(txn.path);
+  if (znode?.czxid !== txn.czxid || znode.kind.owner !== session.id)
+    return refused(tree, refuse("NO_NODE", "there is nothing to skip", txn.path));
+  const work = new Work(tree);
+  work.remove(txn.path, znode);
+  return done(work, {});
 }
 
 /** Milliseconds for which a container that never had a child is kept. */

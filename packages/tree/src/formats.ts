@@ -37,6 +37,12 @@ export const txnFormat = {
   jobNotes: 17,
   /** Of the same release: more than `fewGuardsMax` guards on a write. */
   manyGuards: 17,
+  /** An `acquire` that waits for a permit. */
+  permits: 18,
+  /** Of the same release: the txn that skips a waiter whose client has gone. */
+  skips: 18,
+  /** Of the same release: a snapshot declares its job notes. */
+  notesInSnapshots: 18,
 } as const;
 
 export const fewGuardsMax = 16;

@@ -18,6 +18,7 @@ export { HistoryVisibility } from "./history/visibility.ts";
 export { concernsJobs, hasLeases } from "./job-znodes.ts";
 export { noteOf } from "./note-znodes.ts";
 export { driverRefusal } from "./operations/canary.ts";
-export type { Queue, QueuedZnode } from "./queues.ts";
+export { besides, type Queue, type QueuedZnode } from "./queues.ts";
+export { RecentSet } from "./recent-set.ts";
 export { reservedKindAt } from "./reserved.ts";
 export { type AnyWrite, opOf, singleWritesOf } from "./write-ops.ts";

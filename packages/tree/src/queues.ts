@@ -42,6 +42,8 @@ export interface GivenUpWaits {
 
 /** Waiters that gave up are forgotten if no other follows within this time. */
 const givenUpMs = 600_000;
+/** Further waiters of a semaphore are admitted when these have taken their permits. */
+const admittedMax = 1_024;
 const orderDigits = 16;
 const numbered = /^(.*[-_])(\d{10}|[1-9]\d{10,15})$/;
 const foreignPrefix =
@@ -88,6 +90,23 @@ export class Queue {
     return nearest;
   }
 
+  isBlocked(place: QueuedZnode): boolean {
+    const { lane } = place;
+    if (lane === "job" || lane === "foreign") return false;
+    return blockers[lane].some((blocking) => isBefore(this.first(blocking), place));
+  }
+
+  /** A place, and then those behind it in its lane. */
+  *from(place: QueuedZnode): Generator<QueuedZnode, undefined> {
+    yield place;
+    yield* this.#lanes.get(place.lane)!.after(place.order);
+  }
+
+  /** The first places of one lane. */
+  firstOf(lane: ListedLane, most: number): QueuedZnode[] {
+    return this.#lanes.get(lane)?.copyAfter(null, most) ?? [];
+  }
+
   /** The places that waited for `left`, which is gone, and have no other place to wait for. */
   grantedBy(left: QueuedZnode): QueuedZnode[] {
     const { lane } = left;
@@ -111,7 +130,7 @@ export class Queue {
   get longestWaiter(): QueuedZnode | undefined {
     const { name, parent: top } = this.folder;
     if (name === folderName.takers) return undefined;
-    const [head, next] = this.#lanes.get("lock")?.copyAfter(null, 2) ?? [];
+    const [head, next] = this.firstOf("lock", 2);
     // The head of the lock in front of a semaphore waits for a permit.
     if (name === folderName.turns && top?.child(folderName.leases) !== undefined) return head;
     const writer = this.first("write");
@@ -196,6 +215,17 @@ export class Queues {
 
   placeOf(znode: Znode): QueuedZnode | undefined {
     return this.#places.get(znode);
+  }
+
+  /** How many permits of a semaphore are taken. @param folder either of its two folders */
+  leasesBeside(folder: string): number {
+    return this.at(besides(folder, folderName.leases))?.count("lease") ?? 0;
+  }
+
+  /** The waiters of a semaphore for which a permit is free, after one for each waiter ahead. */
+  admitted(turns: Queue, permits: number): QueuedZnode[] {
+    const free = permits - this.leasesBeside(turns.path);
+    return free > 0 ? turns.firstOf("lock", Math.min(free, admittedMax)) : [];
   }
 
   /** The longest wait for a lock; 0 if nobody waits. */

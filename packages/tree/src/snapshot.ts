@@ -25,7 +25,7 @@ import { Identities, type Proof } from "./access/identities.ts";
 import type { KeptRevocation } from "./access/revocations.ts";
 import type { Creator } from "./creators.ts";
 import { type EnsembleTable, noEnsemble } from "./ensemble.ts";
-import { type TxnFormat, txnFormat } from "./formats.ts";
+import { txnFormat } from "./formats.ts";
 import { appliedTxnsOf } from "./history/applied.ts";
 import { HistoryLoader, HistoryWriter } from "./history/history-lines.ts";
 import { notesRoot } from "./note-znodes.ts";
@@ -77,7 +77,7 @@ export function snapshotFormatOf(tree: Tree): number {
  */
 function declaresJobNotes(tree: Tree): boolean {
   const hasNotes = (tree.find(notesRoot)?.numChildren ?? 0) > 0;
-  return hasNotes && tree.isReadBy((txnFormat.jobNotes + 1) as TxnFormat);
+  return hasNotes && tree.isReadBy(txnFormat.notesInSnapshots);
 }
 
 function hasLargePrints(tree: Tree): boolean {

@@ -100,6 +100,16 @@ export interface EvictTxn {
   readonly format: typeof txnFormat.identities | typeof txnFormat.jobNotes;
 }
 
+/** Deletes a place whose client was never told of its turn, unless the session has been resumed. */
+export interface SkipTxn {
+  readonly kind: "skip";
+  readonly session: string;
+  readonly generation: number;
+  readonly path: string;
+  readonly czxid: number;
+  readonly format: typeof txnFormat.skips;
+}
+
 export interface ReapTxn {
   readonly kind: "reap";
   readonly path: string;
@@ -139,6 +149,7 @@ export type Txn =
   | ExpireTxn
   | LapseTxn
   | EvictTxn
+  | SkipTxn
   | ReapTxn
   | ConfigureTxn
   | HashTxn
@@ -244,6 +255,7 @@ const shapes: Readonly<Record<string, Shape>> = {
   expire: { session: "string", generation: "number" },
   lapse: { session: "string", wall: "number" },
   evict: { session: "string" },
+  skip: { session: "string", generation: "number", path: "string", czxid: "number" },
   reap: { path: "string", czxid: "number" },
   configure: { limits: "object" },
   hash: {},

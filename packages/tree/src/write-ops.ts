@@ -19,6 +19,7 @@ import {
 import { type Caller, needsIdentitiesFormat } from "./access/acl.ts";
 import { newerFormat, type TxnFormat, txnFormat } from "./formats.ts";
 import { acquire, placeCreateOf } from "./operations/acquire.ts";
+import { acquirePermit, acquiresOf } from "./operations/acquire-permit.ts";
 import { setOf, startCanary, stepCanary, withdraw } from "./operations/canary.ts";
 import { forget, forgetRuleRefusal } from "./operations/forget.ts";
 import {
@@ -295,10 +296,17 @@ const writeOps: { readonly [Op in AnyWrite["op"]]: WriteOp<Extract<AnyWrite, { o
     named: noWrites,
     isBudgeted: false,
   }),
-  acquire: queueOp({
-    apply: (work, write, { caller, session }) => acquire(work, write, caller, session.id),
-    named: (write) => [placeCreateOf(write)],
-  }),
+  acquire: {
+    ...queueOp({
+      apply: (work, write, { txn, caller, session }) =>
+        write.waits
+          ? acquirePermit(work, write, txn.guards, caller, session.id)
+          : acquire(work, write, caller, session.id),
+      named: (write) =>
+        write.waits ? acquiresOf(write).map(placeCreateOf) : [placeCreateOf(write)],
+    }),
+    formatNeeded: ({ waits }) => (waits ? txnFormat.permits : txnFormat.queues),
+  },
   putJob: jobOp(txnFormat.queues, {
     apply: (work, write, { caller, session }) => putJob(work, write, caller, session.id),
     named: (write) => [jobCreateOf(write)],

@@ -13,6 +13,8 @@ export interface QueueNotice {
   readonly path: string;
   /** If present, it concerns only the znode with this czxid. */
   readonly czxid?: number | undefined;
+  /** With `granted`: a permit is free for this waiter of a semaphore. */
+  readonly permit?: true | undefined;
 }
 
 export type QueueListener = (notice: QueueNotice) => void;

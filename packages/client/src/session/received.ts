@@ -166,6 +166,7 @@ const checks: Readonly<
   rollout: hasStat,
   rolloutStep: hasStat,
   acquire: isPlaceOrNone,
+  awaitTurn: ({ state }) => isText(state),
   putJob: hasPath,
   putDelayedJob: hasPath,
   putUniqueJob: hasPath,

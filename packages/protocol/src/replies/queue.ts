@@ -5,10 +5,11 @@ import { enclose, type Text } from "../text/long-text.ts";
 import { readData, type Value } from "../text/value.ts";
 import type { WriteReply } from "./write-reply.ts";
 
-export type NoticeKind = "granted" | "removed" | "job";
+export type NoticeKind = "granted" | "permit" | "removed" | "job";
 
 export function encodeQueueNotice(what: NoticeKind, path: string, czxid?: number): string {
-  return JSON.stringify({ event: "queue", what, path, czxid });
+  const kind = what === "permit" ? { what: "granted", permit: true } : { what };
+  return JSON.stringify({ event: "queue", ...kind, path, czxid });
 }
 
 /** The body of the reply to a `takeJob`, with the job's data. */

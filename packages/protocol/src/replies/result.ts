@@ -145,6 +145,7 @@ export interface Results extends WriteResults {
   rejected: { readonly values: readonly RejectedValue[] } & Missing;
   report: Nothing;
   participate: Nothing;
+  awaitTurn: { readonly state: "waiting" | "granted" | "removed" | "missing" };
   subscribe: {
     readonly sub: number;
     readonly resumed: boolean;

@@ -37,6 +37,15 @@ export interface Subscribe {
   readonly known: { readonly mzxid: number; readonly mtime: number } | null;
 }
 
+/** Asks whether a place still waits, and for its notices on this connection (SPEC.md, L21). */
+export interface AwaitTurn {
+  readonly op: "awaitTurn";
+  readonly path: string;
+  readonly czxid: number;
+  readonly permits: number | null;
+  readonly requeues: boolean;
+}
+
 export type Follow =
   | { readonly op: "addWatch"; readonly path: string; readonly mode: "persistent" | "recursive" }
   /** `isCheck`: only reports whether there is such a watch. */
@@ -48,6 +57,7 @@ export type Follow =
     }
   | RestoreWatches
   | Subscribe
+  | AwaitTurn
   | ValueReport
   | ParticipantReport
   | { readonly op: "unsubscribe"; readonly sub: number };
@@ -110,6 +120,14 @@ export function decodeFollow(reader: FieldReader): Follow {
               },
       };
     }
+    case "awaitTurn":
+      return {
+        op: "awaitTurn",
+        path: reader.path(),
+        czxid: reader.integer("czxid", null, 0),
+        permits: reader.optionalInteger("permits", 1),
+        requeues: reader.flag("requeue"),
+      };
     case "report":
       return decodeValueReport(reader);
     case "participate":

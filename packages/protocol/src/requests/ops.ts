@@ -60,6 +60,7 @@ export const ops: Readonly<Record<Op, OpFacts>> = {
   addWatch: follow,
   removeWatch: follow,
   restoreWatches: follow,
+  awaitTurn: { ...follow, isQuick: true },
   report: { ...follow, isQuick: true },
   participate: { ...follow, isQuick: true },
 };

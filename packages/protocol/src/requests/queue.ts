@@ -43,6 +43,8 @@ export interface Acquire extends QueueRequest {
   readonly isTry: boolean;
   /** For a lease: creates none beyond this number, or ahead of the semaphore's waiters. */
   readonly permits: number | null;
+  /** Without a free permit, it joins the waiters. It is only a wish: an older hub ignores it. */
+  readonly waits?: boolean;
 }
 
 export interface PutJob extends QueueRequest {
@@ -212,7 +214,11 @@ function decodeWithData(
     return refuse("BAD_ARGUMENTS", "path: must be a folder and a name such as lock-");
   const permits = reader.optionalInteger("permits", 1);
   if (permits !== null && lane !== "lease") reader.blame("permits", "is only for a lease");
-  return { op, path, acl, value, lane, isTry: reader.flag("try"), permits };
+  const write = { op, path, acl, value, lane, isTry: reader.flag("try"), permits };
+  if (permits === null || !reader.flag("wait")) return write;
+  if (write.isTry || nameOf(parentOf(path)) !== folderName.leases)
+    reader.blame("wait", `needs a folder named ${folderName.leases}, and excludes try`);
+  return { ...write, waits: true };
 }
 
 function decodeName(reader: FieldReader): string {
@@ -255,7 +261,12 @@ export function encodeQueueWrite(write: QueueWrite): string {
 function encodeOwn(write: QueueWrite): string {
   switch (write.op) {
     case "acquire":
-      return `${encodeData(write.value)}${write.isTry ? ',"try":true' : ""}${count("permits", write.permits)}`;
+      return (
+        encodeData(write.value) +
+        (write.isTry ? ',"try":true' : "") +
+        count("permits", write.permits) +
+        (write.waits ? ',"wait":true' : "")
+      );
     case "putJob":
       return encodeData(write.value) + count("jobsMax", write.jobsMax);
     case "putDelayedJob":

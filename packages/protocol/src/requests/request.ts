@@ -21,6 +21,8 @@ export type Request = RequestNumber &
         readonly write: Write;
         readonly guards: readonly Guard[];
         readonly why?: string;
+        /** The place that it creates may be skipped (SPEC.md, L23). Only this member needs that. */
+        readonly requeues?: true;
       }
     | { readonly kind: "auth"; readonly credential: Credential; readonly guards: readonly Guard[] }
     | {
@@ -101,10 +103,14 @@ function writeRequest(reader: FieldReader, id: number, ack: number): Request | R
   const guards = decodeGuards(message, limits);
   if (isRefusal(guards)) return guards;
   const why = reader.optionalText("why");
-  if (why === null && reader.fault === null) return { kind: "write", id, ack, write, guards };
+  const request: Request =
+    message["requeue"] === true
+      ? { kind: "write", id, ack, write, guards, requeues: true }
+      : { kind: "write", id, ack, write, guards };
+  if (why === null && reader.fault === null) return request;
   if (why !== null && (why.length > whyLengthMax || /\p{Cc}/u.test(why)))
     reader.blame("why", `has at most ${whyLengthMax} characters and no control characters`);
-  return reader.fault ?? { kind: "write", id, ack, write, guards, why: why ?? "" };
+  return reader.fault ?? { ...request, why: why ?? "" };
 }
 
 function authRequest(reader: FieldReader, id: number, ack: number): Request | Refusal {

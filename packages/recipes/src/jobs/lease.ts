@@ -105,7 +105,7 @@ export class JobLease {
   /** Starts `leaseMs`. @param late is called after the signal has aborted */
   limit(late: () => void): void {
     const { copse, leaseMs } = this.#queue;
-    this.tenure.limit(copse.clock, leaseMs, this.job.path, late);
+    this.tenure.limit(copse.clock, leaseMs, this.job.path, late, "leaseMs");
   }
 
   /** True if the job was cancelled. Its path may belong to a newer job. */

@@ -1,6 +1,7 @@
 /** Waiting within a time limit: for the head of a queue, or for anything else. */
-import { type Copse, CopseError } from "@copse/client";
+import { type Copse, CopseError, isCopseError } from "@copse/client";
 import type { Extendable } from "./handle.ts";
+import { holdingNote } from "./holdings.ts";
 import { onAbort, whileNone } from "./joined.ts";
 import { ignoreFailure } from "./own-znode.ts";
 import {
@@ -36,7 +37,7 @@ export async function acquirePlace(
   options: WaitOptions & HoldOptions,
 ): Promise<Place> {
   const place = await reach(copse, path, kind, options, triesOnce(options) ? { isTry: true } : {});
-  if (place === null) throw notFree(path, 0);
+  if (place === null) throw notFree(path, 0, holdingNote(copse, path));
   return place;
 }
 
@@ -44,14 +45,14 @@ export async function acquirePlace(
  * Returns a place at the head of the queue, or null if the terms are not met. It makes no signal of
  * its own, because every lock passes here.
  */
-export function reach(
+export async function reach(
   copse: Copse,
   path: string,
   kind: PlaceKind,
   options: WaitOptions & HoldOptions,
   terms: JoinTerms,
 ): Promise<Place | null> {
-  return new Promise((resolve, reject) => {
+  const reached = new Promise<Place | null>((resolve, reject) => {
     const { signal } = options;
     checkHold(options);
     signal?.throwIfAborted();
@@ -75,22 +76,42 @@ export function reach(
       resolve(isHead ? place : place.leave().then(() => null));
     }, giveUp);
   });
+  try {
+    return await reached;
+  } catch (error) {
+    throw withCaller(error, options);
+  }
 }
 
-/** With `waitMs: 0`, `work` must not wait for other clients. */
+/** A timer makes the error of a timeout, so it gets the stack of the awaiting functions here. */
+function withCaller(error: unknown, { signal }: TimeOptions): unknown {
+  const host = Error as { captureStackTrace?(error: object, above: unknown): void };
+  if (isCopseError(error, "TIMEOUT") && error !== signal?.reason)
+    host.captureStackTrace?.(error, withCaller);
+  return error;
+}
+
+/**
+ * With `waitMs: 0`, `work` must not wait for other clients.
+ * @param awaited gives the lock that it waits for at the moment, if `path` names several
+ */
 export async function withinTime<T>(
   copse: Copse,
   path: string,
   options: TimeOptions,
   work: (signal: AbortSignal | undefined) => Promise<T>,
+  awaited?: () => string | undefined,
 ): Promise<T> {
   const limitMs = limitOf(copse, options);
   if (limitMs === undefined) return work(options.signal);
   const timeout = new AbortController();
-  const late = (): void => timeout.abort(lateError(copse, path, limitMs, !triesOnce(options)));
+  const late = (): void =>
+    timeout.abort(lateError(copse, path, limitMs, !triesOnce(options), awaited?.()));
   const cancel = copse.clock.after(limitMs, late);
   try {
     return await whileNone([options.signal, timeout.signal], work);
+  } catch (error) {
+    throw withCaller(error, options);
   } finally {
     cancel();
   }
@@ -105,13 +126,20 @@ function limitOf(copse: Copse, options: TimeOptions): number | undefined {
   return triesOnce(options) ? copse.sessionTimeoutMs : options.waitMs;
 }
 
-export function notFree(path: string, waitMs: number): CopseError {
-  return new CopseError("TIMEOUT", `${path} was not free within ${waitMs} ms`, { path });
+export function notFree(path: string, waitMs: number, note = ""): CopseError {
+  return new CopseError("TIMEOUT", `${path} was not free within ${waitMs} ms${note}`, { path });
 }
 
 /** If the hub is the cause, the error has a `cause` with the code UNAVAILABLE. */
-function lateError(copse: Copse, path: string, limitMs: number, isAnswered: boolean): CopseError {
-  if (isAnswered && copse.state === "connected") return notFree(path, limitMs);
+function lateError(
+  copse: Copse,
+  path: string,
+  limitMs: number,
+  isAnswered: boolean,
+  awaited: string = path,
+): CopseError {
+  if (isAnswered && copse.state === "connected")
+    return notFree(path, limitMs, holdingNote(copse, awaited));
   const { endpoint, reason } = copse.status.get();
   const why = `${endpoint}: ${reason ?? "no answer yet"}`;
   const cause = new CopseError("UNAVAILABLE", why);

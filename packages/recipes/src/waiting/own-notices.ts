@@ -18,6 +18,7 @@ export class OwnNotices {
   #early: QueueNotice[] | null = null;
   #connection: AbortSignal | null = null;
   #isGranted = false;
+  #needsPermit = false;
   #wake: (() => void) | null = null;
   /** True while the holder itself asks for the deletion, and ends the tenure when it succeeds. */
   isDeleting = false;
@@ -25,8 +26,18 @@ export class OwnNotices {
   constructor(copse: Copse, folder: string, tenure: Tenure) {
     this.#copse = copse;
     this.#tenure = tenure;
-    const stop = copse.calls.queues.add(folder, (notice) => this.#hear(notice));
-    tenure.atEnd(() => {
+    this.#listen(folder);
+  }
+
+  /** The znode may be a waiter of a semaphore, in `folder`. Being first there grants nothing. */
+  expectPermit(folder: string): void {
+    this.#needsPermit = true;
+    this.#listen(folder);
+  }
+
+  #listen(folder: string): void {
+    const stop = this.#copse.calls.queues.add(folder, (notice) => this.#hear(notice));
+    this.#tenure.atEnd(() => {
       stop();
       this.#wake?.();
     });
@@ -36,6 +47,12 @@ export class OwnNotices {
   expect(): void {
     this.#connection = this.#copse.connectionSignal;
     this.#early = null;
+  }
+
+  /** Call it before a request for a znode that replaces the present one. */
+  reset(): void {
+    this.#own = null;
+    this.#isGranted = false;
   }
 
   /** For an older hub, which sends no notices. */
@@ -71,7 +88,8 @@ export class OwnNotices {
   }
 
   deleted(): void {
-    this.#tenure.fail("SESSION_EXPIRED", "this client's znode was deleted", this.#own!.path);
+    const why = "the lock was broken: this client's znode was deleted";
+    this.#tenure.fail("SESSION_EXPIRED", why, this.#own!.path);
   }
 
   #hear(notice: QueueNotice): void {
@@ -80,7 +98,7 @@ export class OwnNotices {
       if (this.#connection !== null) this.#early.push(notice);
     } else if (concerns(notice, this.#own) && !this.isDeleting) {
       if (notice.what === "removed") this.deleted();
-      else this.#isGranted = true;
+      else if (!this.#needsPermit || notice.permit === true) this.#isGranted = true;
       this.#wake?.();
     }
   }

@@ -2,8 +2,9 @@
  * A place in a queue: an ephemeral sequential znode.
  *
  * The hub answers whether it has to wait, and sends a notice when it holds or is deleted. Notices
- * belong to one connection. After a reconnect, and with an older hub, the place reads the queue and
- * watches its predecessor. Either way, a release wakes only those that can go on.
+ * belong to one connection, so a waiter asks again after a reconnect, and joins anew if the hub has
+ * skipped it meanwhile. With an older hub, it reads the queue and watches its predecessor. Either
+ * way, a release wakes only those that can go on.
  *
  * Invariants:
  * - Its tenure ends before its znode is deleted by this client, or can be by the hub.
@@ -11,10 +12,11 @@
  */
 import { type Copse, compareSequences, type Guard, isCopseError } from "@copse/client";
 import { type Extendable, type Handle, heldBy } from "./handle.ts";
+import { addHolding } from "./holdings.ts";
 import { OwnNotices } from "./own-notices.ts";
 import { ignoreFailure, removeOwn, vanished } from "./own-znode.ts";
 import { createOwned, type OwnedOptions } from "./owned.ts";
-import { nameOf } from "./paths.ts";
+import { nameOf, parentOf } from "./paths.ts";
 import { ifSupported } from "./queue-ops.ts";
 import { withRetries } from "./retries.ts";
 import { Tenure } from "./tenure.ts";
@@ -51,6 +53,8 @@ export interface JoinTerms {
   readonly isTry?: boolean;
   /** Joins only if the semaphore has a free permit. An older hub can't tell, so it has none. */
   readonly permits?: number;
+  /** With `permits`: waits beside the leases until a permit is free, if the hub can. */
+  readonly awaitsPermit?: boolean;
   readonly guard?: Guard;
 }
 
@@ -90,35 +94,70 @@ export class Place {
    */
   async reachHead(terms: JoinTerms): Promise<boolean> {
     const copse = this.#copse;
-    const join = (): Promise<JoinOutcome | undefined> =>
-      ifSupported(copse, () => this.#acquire(terms));
-    const joined = (await withRetries(copse, undefined, join)) ?? (await this.#create(terms));
-    if (joined === "refused") return false;
-    const isGranted = joined === "holds" || (await this.#notices.granted());
-    this.tenure.check();
-    return isGranted || this.#readUntilHead(terms);
+    const { awaitsPermit = false } = terms;
+    if (awaitsPermit) this.#notices.expectPermit(`${parentOf(this.#queue)}/queue`);
+    for (let next = terms; ; ) {
+      const join = (): Promise<JoinOutcome | undefined> =>
+        ifSupported(copse, () => this.#acquire(next));
+      const answered = await withRetries(copse, undefined, join);
+      const joined = answered ?? (await this.#create(terms));
+      if (joined === "refused") return false;
+      if (answered === undefined) return this.#readUntilHead(terms);
+      const turn = joined === "holds" ? joined : await this.#awaitTurn(terms);
+      this.tenure.check();
+      if (turn === "unknown") return !awaitsPermit && this.#readUntilHead(terms);
+      if (turn === "holds" || (turn === "granted" && !awaitsPermit)) return true;
+      // With its own place as the guard, a waiter exchanges that place for the lease.
+      next = turn === "granted" ? { ...terms, guard: this.#own!.guard } : terms;
+      this.#notices.reset();
+    }
   }
 
-  async #acquire({ isTry, permits, guard }: JoinTerms): Promise<JoinOutcome> {
+  async #acquire({ isTry, permits, awaitsPermit, guard }: JoinTerms): Promise<JoinOutcome> {
     const copse = this.#copse;
     // Otherwise requests that were given up would pile up, and all join when the hub returns.
     if (copse.state !== "connected") await copse.connected(this.tenure.signal);
     this.tenure.check();
     this.#notices.expect();
     const { data, acl = copse.acl } = this.#options;
-    const prefix = `${this.#queue}/${this.#kind.prefix}`;
     const request = {
       op: "acquire",
-      path: prefix,
+      path: `${this.#queue}/${this.#kind.prefix}`,
       ...copse.calls.encodeData(data ?? null),
       acl,
       try: isTry,
       permits,
+      wait: awaitsPermit,
+      requeue: !isTry || undefined,
     } as const;
     const { path, czxid, waitsFor } = await copse.calls.write(request, { guard });
     if (path === undefined || czxid === undefined) return "refused";
     this.#begin({ path, czxid }, copse.sessionSignal);
     return waitsFor === undefined ? "holds" : "waits";
+  }
+
+  /** `missing`: the hub has skipped the place. `unknown`: the hub is too old to say. */
+  async #awaitTurn({ permits }: JoinTerms): Promise<"granted" | "missing" | "unknown"> {
+    const copse = this.#copse;
+    while (!(await this.#notices.granted())) {
+      const { signal } = this.tenure;
+      const request = { op: "awaitTurn", ...this.#own!.guard, permits, requeue: true } as const;
+      try {
+        const { state } = await withRetries(copse, signal, async () => {
+          signal.throwIfAborted();
+          await copse.connected(signal);
+          this.#notices.expect();
+          return copse.calls.read(request, { signal });
+        });
+        if (state === "removed") this.#notices.deleted();
+        if (state === "granted" || state === "missing") return state;
+      } catch (error) {
+        if (!isCopseError(error, "UNIMPLEMENTED")) throw error;
+        this.#notices.expectNone();
+        return "unknown";
+      }
+    }
+    return "granted";
   }
 
   /** For an older hub. */
@@ -138,10 +177,13 @@ export class Place {
 
   #begin(guard: Guard, session: AbortSignal): void {
     const { tenure } = this;
+    if (this.#own?.session !== session) tenure.endWith(session);
     this.#own = { guard, session };
+    this.#removed = undefined;
     if (tenure.isOver) this.leave().catch(ignoreFailure);
-    tenure.endWith(session);
-    if (this.#options.policy === "connection") tenure.endWith(this.#copse.connectionSignal);
+    // A semaphore's policy applies to its lease, and not to the wait for it.
+    if (this.#options.policy === "connection" && parentOf(guard.path) === this.#queue)
+      tenure.endWith(this.#copse.connectionSignal);
     this.#notices.begin(guard);
   }
 
@@ -184,6 +226,7 @@ export class Place {
     const { tenure } = this;
     const { guard } = this.#own!;
     this.#notices.keep();
+    tenure.atEnd(addHolding(this.#copse, this.#queue));
     const leave = (): Promise<void> => this.leave();
     const release = (): void => void leave().catch(ignoreFailure);
     tenure.limit(this.#copse.clock, holdMs, guard.path, release);
@@ -198,7 +241,7 @@ export class Place {
   /** Also resolves when the session ends. */
   leave(): Promise<void> {
     const own = this.#own;
-    this.tenure.fail("CLOSED", "this client left the queue", own?.guard.path ?? this.#queue);
+    this.tenure.fail("CLOSED", "the lock was released", own?.guard.path ?? this.#queue);
     if (own === null) return Promise.resolve();
     this.#removed ??= removeOwn(this.#copse, own.guard, own.session);
     return this.#removed;

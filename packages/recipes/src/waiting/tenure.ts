@@ -81,10 +81,16 @@ export class Tenure {
   }
 
   /** @param release is called after the signal has aborted */
-  limit(clock: Clock, ms: number | undefined, path: string, release: () => void): void {
+  limit(
+    clock: Clock,
+    ms: number | undefined,
+    path: string,
+    release: () => void,
+    option = "holdMs",
+  ): void {
     if (ms === undefined || ms === Number.POSITIVE_INFINITY) return;
     const late = (): void => {
-      this.fail("TIMEOUT", `it was held for longer than ${ms} ms`, path);
+      this.fail("TIMEOUT", `it was held for longer than ${ms} ms, the limit of ${option}`, path);
       release();
     };
     const limit = { clock, ms, late, until: clock.now() + ms };

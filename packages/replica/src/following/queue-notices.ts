@@ -3,24 +3,27 @@
  * need neither watches nor reads (SPEC.md, part L).
  *
  * Invariants:
- * - Notices belong to a connection, as watches do. A client that has lost its connection reads the
- *   queue itself.
+ * - Notices belong to a connection, as watches do. A client that has lost its connection asks
+ *   again with `awaitTurn`, or reads the queue itself.
  * - While a job is free, every idle worker is told sooner or later. So one that hangs delays the
  *   others by one tick at most, although a job wakes only a few of them at first.
  */
-import { chunk, nameOf, parentOf, type Refusal } from "@copse/protocol";
-import { encodeQueueNotice, folderName, type NoticeKind } from "@copse/protocol/internal";
-import type { Tree, TxnResult } from "@copse/tree";
-import type { Queue, QueuedZnode } from "@copse/tree/internal";
+import { chunk, nameOf, parentOf, type Refusal, type Results } from "@copse/protocol";
+import {
+  type AwaitTurn,
+  encodeQueueNotice,
+  folderName,
+  type NoticeKind,
+} from "@copse/protocol/internal";
+import type { TxnResult } from "@copse/tree";
+import { besides, type Queue, type QueuedZnode, RecentSet } from "@copse/tree/internal";
 import type { Connection } from "../connections/connection.ts";
 import type { StateTime } from "../order/state-time.ts";
-import type { Sessions } from "../sessions/sessions.ts";
+import { Waiters, type WaitersState, type WaitTerms } from "./waiters.ts";
 import type { WatchTable } from "./watch-table.ts";
 
-export interface QueueNoticesState {
-  readonly tree: Tree;
+export interface QueueNoticesState extends WaitersState {
   readonly watches: WatchTable;
-  readonly sessions: Pick<Sessions, "connectionOf">;
   readonly time: Pick<StateTime, "peek">;
 }
 
@@ -28,14 +31,54 @@ export interface QueueNoticesState {
 const firstWave = 8;
 /** Further queues have their turn in the next tick. */
 const queuesPerTick = 2_000;
+/** The client of a place that is forgotten takes it for skipped, and joins the queue again. */
+const brokenPlacesMin = 4_096;
 
 export class QueueNotices {
   readonly #state: QueueNoticesState;
+  readonly #waiters: Waiters;
+  /** The places that another session has deleted, by owner and czxid. Their wait ends. */
+  readonly #broken: RecentSet<string> = new RecentSet(brokenPlacesMin, () => 1);
   /** Queues whose idle workers have yet to hear of a job that is free or delayed. */
   readonly #untold: Set<string> = new Set();
 
   constructor(state: QueueNoticesState) {
     this.#state = state;
+    this.#waiters = new Waiters(state);
+  }
+
+  /** Lists the place that a client's write has just created, if it has to wait. */
+  joined(connection: Connection, { changes }: TxnResult, terms: WaitTerms): void {
+    const created = changes.findLast(({ kind }) => kind === "created");
+    const place = created && this.#placeAt(created.path);
+    if (place !== undefined && this.#isWaiting(place, terms))
+      this.#waiters.add(connection, place, terms);
+  }
+
+  awaitTurn(connection: Connection, request: AwaitTurn): Results["awaitTurn"]["state"] {
+    const place = this.#placeAt(request.path);
+    if (place?.znode.czxid !== request.czxid || place.znode.kind.owner !== connection.session?.id)
+      return this.#broken.has(`${connection.session?.id} ${request.czxid}`) ? "removed" : "missing";
+    connection.hearsQueues = true;
+    this.#waiters.remove(place);
+    if (!this.#isWaiting(place, request)) return "granted";
+    this.#waiters.add(connection, place, request);
+    return "waiting";
+  }
+
+  forget(connection: Connection): void {
+    this.#waiters.forget(connection);
+  }
+
+  #placeAt(path: string): QueuedZnode | undefined {
+    const { tree } = this.#state;
+    const znode = tree.find(path);
+    return znode && tree.queues.placeOf(znode);
+  }
+
+  #isWaiting(place: QueuedZnode, { permits }: WaitTerms): boolean {
+    if (permits === null || place.lane !== "lock") return place.queue.isBlocked(place);
+    return !this.#state.tree.queues.admitted(place.queue, permits).includes(place);
   }
 
   /** Until the next free job. It counts as a watch, and ends with the connection as one does. */
@@ -59,22 +102,43 @@ export class QueueNotices {
   }
 
   tick(): void {
+    this.#waiters.tick();
     for (const queue of [...this.#untold].slice(0, queuesPerTick))
       this.#wake(queue, Number.POSITIVE_INFINITY);
   }
 
   #placesLeft(left: readonly QueuedZnode[], author: string | undefined): void {
     let earliest: Map<string, QueuedZnode> | undefined;
+    let semaphores: Set<string> | undefined;
     for (const place of left) {
+      this.#waiters.remove(place);
+      if (place.lane === "lease" || place.queue.folder.name === folderName.turns) {
+        semaphores ??= new Set();
+        semaphores.add(besides(place.queue.path, folderName.turns));
+      }
       // A client that deletes its own place knows it.
-      if (place.znode.kind.owner !== author) this.#tell(place, "removed");
+      const { kind, czxid } = place.znode;
+      if (kind.owner !== author) {
+        this.#broken.add(`${kind.owner} ${czxid}`);
+        this.#tell(place, "removed");
+      }
       const key = place.lane + place.queue.path;
       if (this.#queueOf(place) === undefined) continue;
       earliest ??= new Map();
       if (place.order <= (earliest.get(key) ?? place).order) earliest.set(key, place);
     }
     for (const place of earliest?.values() ?? [])
-      for (const next of this.#queueOf(place)!.grantedBy(place)) this.#tell(next, "granted");
+      for (const next of this.#queueOf(place)!.grantedBy(place))
+        if (!this.#waiters.awaitsPermit(next)) this.#grant(next, "granted");
+    for (const path of semaphores ?? []) {
+      const turns = this.#state.tree.queues.at(path);
+      for (const next of turns ? this.#waiters.admittedIn(turns) : []) this.#grant(next, "permit");
+    }
+  }
+
+  #grant(place: QueuedZnode, what: "granted" | "permit"): void {
+    this.#waiters.reached(place);
+    this.#tell(place, what);
   }
 
   /** A multi may have emptied the place's queue and begun another at its path. */

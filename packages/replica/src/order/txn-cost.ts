@@ -48,6 +48,7 @@ export function isRecursiveDelete(write: SingleWrite): boolean {
 
 /** For filling an entry. The end of a session also deletes its ephemerals. */
 export function changesIn(txn: Txn, tree: Tree): number {
+  if (txn.kind === "skip") return 1;
   if (txn.kind !== "write")
     return "session" in txn ? 1 + (tree.sessions.get(txn.session)?.ephemerals.size ?? 0) : 1;
   const op = opOf(txn.write);

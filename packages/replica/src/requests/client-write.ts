@@ -31,7 +31,7 @@ export interface WriteHost {
   readonly turn: Pick<Turn, "isOver" | "nextTime">;
   readonly budgets: Pick<Budgets, "countReplies" | "refused">;
   readonly schemaChecks: Pick<SchemaChecks, "begin">;
-  readonly notices: Pick<QueueNotices, "addIdle">;
+  readonly notices: Pick<QueueNotices, "addIdle" | "joined">;
 }
 
 /** A worker reads longer data itself, so that its connection can push back. */
@@ -42,12 +42,20 @@ export class ClientWrite implements PendingTxn {
   readonly #connection: Connection;
   readonly #slot: Slot;
   readonly #host: WriteHost;
+  readonly #requeues: boolean;
   readonly #heardAt: number;
   readonly #traceparent: string;
   /** Runs before the txn is proposed again. */
   #check: WriteCheck | null = null;
 
-  constructor(txn: WriteTxn, connection: Connection, slot: Slot, host: WriteHost) {
+  constructor(
+    txn: WriteTxn,
+    connection: Connection,
+    slot: Slot,
+    host: WriteHost,
+    requeues: boolean,
+  ) {
+    this.#requeues = requeues;
     this.txn = txn;
     this.#connection = connection;
     this.#slot = slot;
@@ -66,6 +74,10 @@ export class ClientWrite implements PendingTxn {
     if (code === "QUOTA_EXCEEDED") this.#reportBudget(reply!.text);
     if (reply instanceof MultiReply) return this.#answerInSlices(reply);
     const { write } = this.txn;
+    if (outcome === "done" && write.op === "acquire") {
+      const { permits } = write;
+      this.#host.notices.joined(this.#connection, applied, { permits, requeues: this.#requeues });
+    }
     const body =
       write.op === "takeJob" && outcome === "done"
         ? this.#taken(write, applied)

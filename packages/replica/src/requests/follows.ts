@@ -20,6 +20,7 @@ import type { Connection } from "../connections/connection.ts";
 import { type Answer, unfinished } from "../connections/slot.ts";
 import type { Turn } from "../connections/turn.ts";
 import type { ChangeBuffer } from "../following/change-buffer.ts";
+import type { QueueNotices } from "../following/queue-notices.ts";
 import type { Subscriptions } from "../following/subscriptions.ts";
 import type { VisibilityCheck } from "../following/visibility.ts";
 import { type MissedEvents, restoreWatches } from "../following/watch-catch-up.ts";
@@ -35,6 +36,7 @@ export interface FollowsState {
   readonly subscriptions: Subscriptions;
   readonly answers: Answers;
   readonly reports: Reports;
+  readonly notices: Pick<QueueNotices, "awaitTurn">;
 }
 
 type FollowRequest = Extract<Request, { readonly kind: "follow" }>;
@@ -111,8 +113,13 @@ export class Follows {
     connection: Connection,
     follow: Exclude<Follow, Subscribe | RestoreWatches | AnyReport>,
   ): Body {
-    const { watches, subscriptions, answers } = this.#state;
+    const { watches, subscriptions, answers, notices, tree } = this.#state;
     switch (follow.op) {
+      case "awaitTurn": {
+        const { replies } = connection;
+        const state = notices.awaitTurn(connection, follow);
+        return replies.body(tree.zxid, replies.result("awaitTurn", { state }));
+      }
       case "addWatch": {
         const { path, mode } = follow;
         const refusal = watches.refusal(connection, [[path, mode]]);

@@ -11,6 +11,8 @@ export function olderPrints(
   guards: readonly Guard[],
 ): readonly number[] {
   if (write.op === "auth") return [printOf(encodeOperation(write), guards)];
+  if (write.op === "acquire")
+    return [true, false].map((waits) => printOf(encodeOperation({ ...write, waits }), guards));
   const older =
     write.op === "takeJob"
       ? [

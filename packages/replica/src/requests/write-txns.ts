@@ -143,6 +143,8 @@ export class WriteTxns {
   /** Drops the fields that are only hints, so that an older member does not block the write. */
   #readByAll(write: Write | Authenticate): Write | Authenticate {
     const { roster } = this.#state;
+    if (write.op === "acquire" && write.waits && !roster.canUse(txnFormat.permits))
+      return { ...write, waits: false };
     if (write.op === "takeJob" && !roster.canUse(txnFormat.delays))
       return { ...write, interruptionsMax: null, trialAt: null };
     if (write.op === "takeJob" && !roster.canUse(txnFormat.jobNotes))

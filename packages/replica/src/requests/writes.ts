@@ -132,7 +132,8 @@ export class Writes {
     }
     if (isRefusal(next)) return this.#refuse(connection, slot, next);
     sessions.touch(connection);
-    proposals.propose(new ClientWrite(next.txn, connection, slot, host), next.operation);
+    const requeues = request.kind === "write" && request.requeues === true;
+    proposals.propose(new ClientWrite(next.txn, connection, slot, host, requeues), next.operation);
   }
 
   #refuse(connection: Connection, slot: Slot, refusal: Refusal): void {

@@ -11,8 +11,8 @@ import {
   nameOf,
   parentOf,
   type Refusal,
+  type Results,
   refuse,
-  type WriteResult,
 } from "@copse/protocol";
 import { type Acquire, folderName } from "@copse/protocol/internal";
 import type { Caller } from "../access/acl.ts";
@@ -33,7 +33,8 @@ export function acquire(
   write: Acquire,
   caller: Caller,
   session: string,
-): WriteResult | Refusal {
+  isFull: boolean = hasNoPermit(work, write),
+): Results["acquire"] | Refusal {
   const { tree } = work;
   const folder = parentOf(write.path);
   const create = placeCreateOf(write);
@@ -46,7 +47,7 @@ export function acquire(
     return refuse("NO_AUTH", "needs the permission to read", folder);
   if (tree.rules?.grants(blocker?.path ?? `${write.path}0`, "read", caller) === false)
     return refuse("NO_AUTH", "rules hide some of the children, and a waiter must see all", folder);
-  if ((write.isTry && blocker !== undefined) || hasNoPermit(work, write, folder))
+  if ((write.isTry && blocker !== undefined) || isFull)
     return mayWrite(tree, create, caller)
       ? {}
       : refuse("NO_AUTH", "needs the permission to create", write.path);
@@ -64,8 +65,9 @@ export function acquire(
 }
 
 /** Whoever holds the semaphore's own lock may already have seen the free permit. */
-function hasNoPermit({ tree: { queues } }: Work, { permits }: Acquire, leases: string): boolean {
+function hasNoPermit({ tree: { queues } }: Work, { path, permits }: Acquire): boolean {
   if (permits === null) return false;
+  const leases = parentOf(path);
   const waiting = queues.at(besides(leases, folderName.turns))?.count("lock") ?? 0;
   return waiting > 0 || (queues.at(leases)?.count("lease") ?? 0) >= permits;
 }
