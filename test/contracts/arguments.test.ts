@@ -1,15 +1,26 @@
 /** Recipes explain the mistakes of a program without types. */
 
-import type { Copse } from "@copse/client";
+import { type ClientPorts, type Copse, open } from "@copse/client";
+import { barrier } from "@copse/recipes/barrier";
+import { counter } from "@copse/recipes/counter";
 import { schedule } from "@copse/recipes/cron";
 import { doubleBarrier } from "@copse/recipes/double-barrier";
-import { lock, withLock } from "@copse/recipes/lock";
+import { election } from "@copse/recipes/election";
+import { group } from "@copse/recipes/group";
+import { lock, tryLock, withLock } from "@copse/recipes/lock";
+import { multiLock } from "@copse/recipes/multi-lock";
 import { own } from "@copse/recipes/own";
+import { persistentEphemeral } from "@copse/recipes/persistent-ephemeral";
+import { presence } from "@copse/recipes/presence";
+import { readLock, writeLock } from "@copse/recipes/read-write-lock";
 import { rollout } from "@copse/recipes/rollout";
+import { semaphore } from "@copse/recipes/semaphore";
 import { services } from "@copse/recipes/service";
+import { treeCache } from "@copse/recipes/tree-cache";
 import { discardJob, workQueue } from "@copse/recipes/work-queue";
 import { TestEnsemble } from "@copse/testing";
 import { expect, it, onTestFinished, vi } from "vitest";
+import { linkTo } from "../support/worker-clients.ts";
 
 it("withLock needs no options", async () => {
   const copse = await new TestEnsemble().connect();
@@ -77,4 +88,109 @@ it.each<[string, (copse: Copse) => unknown]>([
   ],
 ])("a call is refused: %s", async (message, call) => {
   await expect(new TestEnsemble().connect().then(call)).rejects.toThrow(message);
+});
+
+const untyped = (value: unknown) => value as never;
+
+it.each<[string, (copse: Copse, path: string) => unknown]>([
+  ...Object.entries({ lock, tryLock, readLock, writeLock, barrier, counter, group, treeCache }),
+  ...Object.entries({ workQueue, persistentEphemeral }),
+  ["withLock", (copse, path) => withLock(copse, path, async () => {})],
+  ["multiLock", (copse, path) => multiLock(copse, [path])],
+  ["semaphore", (copse, path) => semaphore(copse, path, { permits: 1 })],
+  ["election", (copse, path) => election(copse, path).next()],
+  ["schedule", (copse, path) => schedule(copse, path, "* * * * *", nothing)],
+  ["own", (copse, path) => own(copse, path, {}, nothing)],
+  ["presence", (copse, path) => presence(copse, path, { user: 1 })],
+  ["doubleBarrier", (copse, path) => doubleBarrier(copse, path, { count: 1 })],
+  ["discardJob", (copse, path) => discardJob(copse, path, "a")],
+  ["services", (copse, root) => services(copse, { root })],
+])("%s needs a client and one path", async (name, recipe) => {
+  const { copse, sent } = await linkTo(new TestEnsemble());
+  const call = async (client: unknown, path: unknown) => recipe(untyped(client), untyped(path));
+  await expect(call(copse, ["/locks/x", "/locks/y"])).rejects.toThrow("BAD_ARGUMENTS");
+  for (const client of [Promise.resolve(copse), "/locks/x", undefined])
+    await expect(call(client, "/x")).rejects.toThrow(`must be a client: ${name}(await connect`);
+  expect(sent).toEqual([]);
+});
+
+it.each<[string, (copse: Copse) => unknown]>([
+  ["multiLock(copse, paths)", (copse) => withLock(copse, untyped(["/x", "/y"]), async () => {})],
+  ['multiLock(copse, ["', (copse) => multiLock(copse, untyped("/locks/x"))],
+  ["withLock(copse, path, fn)", (copse) => lock(copse, "/l", untyped(nothing))],
+  [
+    "withLock(copse, path, options, fn)",
+    (copse) => Reflect.apply(lock, null, [copse, "/l", {}, nothing]),
+  ],
+  [
+    "takes no function",
+    (copse) => Reflect.apply(semaphore, null, [copse, "/l", { permits: 1 }, nothing]),
+  ],
+  ["{ holdMs: 60_000 }", (copse) => lock(copse, "/l", untyped({ holdMs: "60000" }))],
+  ["{ waitMs: 5_000 }", (copse) => lock(copse, "/l", untyped({ waitMs: "5s" }))],
+  ["{ permits: 3 }", (copse) => semaphore(copse, "/l", untyped(undefined))],
+  ["leaseMs must", (copse) => workQueue(copse, "/q", untyped({ leaseMs: "9" })).work(nothing)],
+  ["leaseMs must", (copse) => workQueue(copse, "/q", untyped({ leaseMs: "9" })).take()],
+  [
+    "controller.signal",
+    (copse) => copse.create("/a", "", untyped({ signal: new AbortController() })),
+  ],
+  ['create("/app', (copse) => copse.create(untyped(["/a"]))],
+  ['set("/app', (copse) => copse.set(untyped(undefined), "")],
+  ["JSON.stringify", (copse) => copse.set("/a", untyped({}))],
+  ["for await", (copse) => copse.watch("/a", untyped(nothing))],
+  ["multi([op, op])", (copse) => copse.multi(untyped({ op: "check", path: "/" }))],
+  ["update needs a function", (copse) => copse.update("/a", untyped("text"))],
+])("a call that can't work sends nothing, and shows %s", async (message, call) => {
+  const { copse, sent } = await linkTo(new TestEnsemble());
+  await expect((async () => call(copse))()).rejects.toThrow(message);
+  await copse.sync();
+  expect(sent).toEqual(["sync"]);
+});
+
+it.each<[string | null, (copse: Copse) => unknown]>([
+  ['"ttlMs". Did you mean ttl?', (copse) => copse.create("/a", "", untyped({ ttlMs: 5 }))],
+  ["Did you mean ttl?", (copse) => copse.multi([untyped({ op: "create", path: "/a", ttlMs: 5 })])],
+  ["set ignores a number", (copse) => copse.set("/", "", untyped(3))],
+  [
+    "Did you mean sessionTimeoutMs?",
+    ({ clock }) =>
+      open("ws://member-1", untyped({ sessionTimeout: 1, ports: clock as ClientPorts })),
+  ],
+  ["It never waits", (copse) => tryLock(copse, "/l", untyped({ timeout: 5 }))],
+  ["It never waits", (copse) => tryLock(copse, "/l", untyped({ waitMs: 5 }))],
+  ["connect has", (copse) => lock(copse, "/l", untyped({ sessionTimeoutMs: 5 }))],
+  ["It has acl", (copse) => lock(copse, "/l", untyped({ releaseOnExit: true }))],
+  ["Use session or connection", (copse) => lock(copse, "/l", untyped({ policy: "socket" }))],
+  ["work has attemptsMax", (copse) => workQueue(copse, "/q").put("", untyped({ attempts: 3 }))],
+  [null, async (copse) => copse.set("/", "", await lock(copse, "/l", untyped({ waitMs: "50" })))],
+  [null, (copse) => multiLock(copse, untyped(new Set(["/a", "/b"])))],
+  [null, (copse) => workQueue(copse, "/q", untyped({ leaseMs: "9" })).put("")],
+  [null, (copse) => copse.update("/a", () => "", untyped({ ttl: 5 }))],
+])("a call that worked still does, with the warning %s", async (warning, call) => {
+  const warned = vi.spyOn(console, "warn").mockImplementation(() => {});
+  onTestFinished(() => warned.mockRestore());
+  await call(await new TestEnsemble().connect());
+  expect(warned.mock.calls.flat()).toEqual(warning ? [expect.stringContaining(warning)] : []);
+});
+
+it.each<[string, (copse: Copse, waitMs: number) => Promise<unknown>]>([
+  ["lock", (copse, waitMs) => lock(copse, "/l", { waitMs })],
+  ["writeLock", (copse, waitMs) => writeLock(copse, "/l", { waitMs })],
+  ["multiLock", (copse, waitMs) => multiLock(copse, [`/a${waitMs}`, "/l"], { waitMs })],
+  ["semaphore", (copse, waitMs) => semaphore(copse, "/l", { permits: 1, waitMs })],
+])("a timeout of %s names its caller, and its own client as the holder", async (_, take) => {
+  const hub = new TestEnsemble();
+  const [holder, other] = [await hub.connect(), await hub.connect()];
+  await ((await take(other, 1)) as { close(): Promise<void> }).close();
+  await take(holder, 1);
+  async function chargeCard(copse: Copse, waitMs: number) {
+    await take(copse, waitMs);
+  }
+  for (const waitMs of [0, 100])
+    for (const copse of [holder, other]) {
+      const error = await hub.until(chargeCard(copse, waitMs)).catch((thrown) => thrown);
+      expect(error.stack).toContain("chargeCard");
+      expect(error.message.includes("this client itself holds")).toBe(copse === holder);
+    }
 });

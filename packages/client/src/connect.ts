@@ -1,9 +1,13 @@
 /** Creates clients. */
+import { checkOptions } from "./calls/arguments.ts";
 import { Copse } from "./client.ts";
+import { isCopseError } from "./errors.ts";
 import type { ConnectOptions } from "./session/connect-options.ts";
 import { urlList } from "./transport/urls.ts";
 
 const connectMsDefault = 15_000;
+const known =
+  "sessionTimeoutMs connectTimeoutMs name readOnly subscriber token auth acl why signal allowClusterChange keep ports";
 
 /**
  * Returns a client at once; its calls wait for the connection.
@@ -13,6 +17,8 @@ const connectMsDefault = 15_000;
  * await copse.close();
  */
 export function open(urls: string | readonly string[], options: ConnectOptions = {}): Copse {
+  // Its deprecated name still works, but is no advice.
+  checkOptions("connect", { ...options, timeoutMs: undefined }, known.split(" "));
   return new Copse(urlList(urls), options);
 }
 
@@ -36,6 +42,7 @@ export async function connect(
     await Promise.race([client.connected(signal, connectTimeoutMs), refused]);
   } catch (error) {
     await client.close();
+    if (isCopseError(error, "TIMEOUT")) Error.captureStackTrace?.(error);
     throw error;
   } finally {
     off();

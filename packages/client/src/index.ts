@@ -22,6 +22,7 @@ export type {
   WatchEvent,
 } from "@copse/protocol";
 export type { AclIdentity, AclItem, Permission, Scheme, StoredAclItem } from "./calls/acl.ts";
+export { checkOptions } from "./calls/arguments.ts";
 export type {
   CallOptions,
   CreateKind,

@@ -180,7 +180,8 @@ class ServerValues implements LiveValues {
       (known.state !== "closed" || known.clock.now() < this.#openedAt + retryMs)
     )
       return known;
-    const client = open(this.#urls, { readOnly: true, ...this.#options });
+    const { waitMs: _waitMs, cache: _cache, onError: _onError, ...options } = this.#options;
+    const client = open(this.#urls, { readOnly: true, ...options });
     this.#client = client;
     this.#isSilent = false;
     client.onState((state) => {

@@ -4,6 +4,7 @@
  */
 import { type Copse, isCopseError } from "@copse/client";
 import { notFree, triesOnce, type WaitOptions, withinTime } from "./waiting/acquire.ts";
+import { checkCall, checkOptions } from "./waiting/arguments.ts";
 import { vanished } from "./waiting/own-znode.ts";
 import type { OwnedOptions } from "./waiting/owned.ts";
 import { withRetries } from "./waiting/retries.ts";
@@ -25,13 +26,16 @@ export interface Barrier {
  * await closed.lower();
  * await closed.passed();
  */
-export function barrier(copse: Copse, path: string, { acl }: OwnedOptions = {}): Barrier {
+export function barrier(copse: Copse, path: string, options: OwnedOptions = {}): Barrier {
+  checkCall("barrier", copse, path, options, ["acl"]);
+  const { acl } = options;
   return {
     raise: ({ ephemeral = false } = {}) =>
       unless("NODE_EXISTS", copse.create(path, null, { ephemeral, acl, parents: true })),
     lower: () => unless("NO_NODE", copse.delete(path)),
     passed: (options = {}) =>
       withinTime(copse, path, options, async (signal) => {
+        checkOptions("passed", options, ["waitMs", "signal"]);
         await withRetries(copse, signal, () => copse.sync({ signal }));
         await vanished(copse, path, signal ?? neverAborts, () => {
           if (triesOnce(options)) throw notFree(path, 0);

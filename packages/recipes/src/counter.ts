@@ -1,5 +1,6 @@
 /** A number that many clients change at once. For high rates, count locally and add the sum. */
 import { type CallOptions, type Copse, CopseError, defineNode, isCopseError } from "@copse/client";
+import { checkCall } from "./waiting/arguments.ts";
 
 export interface Counter {
   /** 0 without a znode. @throws CopseError SCHEMA if the data is not a safe integer */
@@ -13,6 +14,7 @@ export interface Counter {
  * @example const visits = await counter(copse, "/counters/visits").add(1);
  */
 export function counter(copse: Copse, path: string): Counter {
+  checkCall("counter", copse, path);
   const checkInteger = (value: unknown): number => {
     if (Number.isSafeInteger(value)) return value as number;
     throw new CopseError("SCHEMA", "a counter must be a safe integer", { path });

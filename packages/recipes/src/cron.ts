@@ -26,7 +26,7 @@ import {
   nextRunInMs,
   timeIn,
 } from "./layouts.ts";
-import { checkOptions, checkOrder, placeOptions } from "./waiting/arguments.ts";
+import { checkCall, checkOrder, placeOptions } from "./waiting/arguments.ts";
 import { Backoff, backoffMs } from "./waiting/backoff.ts";
 import { awaitCallback } from "./waiting/callback.ts";
 import { campaign } from "./waiting/campaign.ts";
@@ -110,7 +110,13 @@ export function schedule(
   options: ScheduleOptions = {},
 ): Schedule {
   checkOrder("schedule(copse, path, expression, fn, options)", job, options);
-  checkOptions("schedule", options, [...placeOptions, "timeZone", "missed", "holdMs", "onError"]);
+  checkCall("schedule", copse, path, options, [
+    ...placeOptions,
+    "timeZone",
+    "missed",
+    "holdMs",
+    "onError",
+  ]);
   checkHold(options);
   const { timeZone: timezone = "UTC" } = options;
   const checked = Cron.validate(expression, { timezone });

@@ -9,6 +9,7 @@
 
 import { type Copse, type Guard, isCopseError } from "@copse/client";
 import { triesOnce, type WaitOptions, withinTime } from "./waiting/acquire.ts";
+import { checkCall } from "./waiting/arguments.ts";
 import { unlessAborted, whileNone } from "./waiting/joined.ts";
 import { ignoreFailure, removeOwn, vanished } from "./waiting/own-znode.ts";
 import { createOwned, type OwnedOptions } from "./waiting/owned.ts";
@@ -47,7 +48,8 @@ export async function doubleBarrier(
   path: string,
   options: DoubleBarrierOptions,
 ): Promise<Inside> {
-  const { count } = options;
+  checkCall("doubleBarrier", copse, path, options, ["count", "acl", "waitMs", "signal"]);
+  const { count } = options ?? {};
   if (!Number.isSafeInteger(count) || count < 1)
     throw new RangeError("count must be a positive integer");
   const round = new Round(copse, path, options.acl);

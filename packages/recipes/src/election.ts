@@ -11,7 +11,7 @@ import {
   type OutageOptions,
   reportOutages,
 } from "@copse/client";
-import { checkOptions, placeOptions } from "./waiting/arguments.ts";
+import { checkCall, placeOptions } from "./waiting/arguments.ts";
 import { Backoff } from "./waiting/backoff.ts";
 import { campaign, candidateKind } from "./waiting/campaign.ts";
 import type { Naming } from "./waiting/naming.ts";
@@ -66,7 +66,7 @@ export async function* election(
   path: string,
   options: ElectionOptions = {},
 ): AsyncGenerator<Term, void> {
-  checkOptions("election", options, [...placeOptions, "naming", "onError"]);
+  checkCall("election", copse, path, options, [...placeOptions, "naming", "onError"]);
   const { signal, onError } = options;
   const isWithdrawn = (): boolean => signal?.aborted === true;
   const outages = reportOutages(copse, `the election ${path}`, onError);
@@ -120,6 +120,7 @@ export async function* observeLeader(
   path: string,
   { signal = neverAborts }: { readonly signal?: AbortSignal | undefined } = {},
 ): AsyncGenerator<Leader | null, void> {
+  checkCall("observeLeader", copse, path);
   try {
     for (;;) {
       let leader = await leaderAt(copse, path, signal);

@@ -8,6 +8,7 @@ import {
   type PersistentEphemeral,
   persistentEphemeral,
 } from "./persistent-ephemeral.ts";
+import { checkCall } from "./waiting/arguments.ts";
 import { newId } from "./waiting/ids.ts";
 import { liveChildren } from "./waiting/live-children.ts";
 import { nameOf } from "./waiting/paths.ts";
@@ -39,6 +40,7 @@ export interface Group {
  * await self.close();
  */
 export function group(copse: Copse, path: string): Group {
+  checkCall("group", copse, path);
   return {
     members: liveChildren(copse, path, (znode) => ({
       id: nameOf(znode.path),

@@ -6,7 +6,7 @@
  */
 import type { Copse } from "@copse/client";
 import { acquire, reach, type WaitOptions } from "./waiting/acquire.ts";
-import { checkOptions, checkOrder, waitOptions } from "./waiting/arguments.ts";
+import { checkCall, checkOptions, checkOrder, waitOptions } from "./waiting/arguments.ts";
 import type { Extendable, TimedArgument, TimedResult, WithHold } from "./waiting/handle.ts";
 import { exclusive, type Naming } from "./waiting/naming.ts";
 import type { HeldPlace } from "./waiting/place.ts";
@@ -24,6 +24,7 @@ export interface LockOptions extends WaitOptions, HoldOptions {
 type TryOptions = Omit<LockOptions, "waitMs">;
 
 const known = [...waitOptions, "naming"];
+const knownToTry = known.filter((name) => name !== "waitMs");
 const kindOf = exclusive("lock");
 
 /**
@@ -39,8 +40,13 @@ export function lock<Stub>(
   options: LockOptions & WithHold,
 ): Promise<TimedResult<Lock, Stub>>;
 export function lock<_Stub>(copse: Copse, path: string, options?: LockOptions): Promise<Lock>;
-export function lock(copse: Copse, path: string, options: LockOptions = {}): Promise<Lock> {
-  checkOptions("lock", options, known);
+export async function lock(
+  copse: Copse,
+  path: string,
+  options: LockOptions = {},
+  extra?: unknown,
+): Promise<Lock> {
+  checkCall("lock", copse, path, options, known, extra);
   return acquire(copse, path, kindOf(copse, options.naming), options);
 }
 
@@ -65,8 +71,9 @@ export async function tryLock(
   copse: Copse,
   path: string,
   options: TryOptions = {},
+  extra?: unknown,
 ): Promise<Lock | null> {
-  checkOptions("tryLock", options, known);
+  checkCall("tryLock", copse, path, options, knownToTry, extra);
   const once = { ...options, waitMs: 0 };
   const place = await reach(copse, path, kindOf(copse, options.naming), once, { isTry: true });
   return place?.hold(options.holdMs) ?? null;
@@ -99,6 +106,7 @@ export async function withLock<T>(copse: Copse, path: string, ...rest: unknown[]
     LockOptions | undefined,
     (lock: TimedLock) => Promise<T>,
   ];
+  checkCall("withLock", copse, path);
   checkOrder("withLock(copse, path, options, fn) or withLock(copse, path, fn)", work, options);
   checkOptions("withLock", options, known);
   const held = await acquire(copse, path, kindOf(copse, options.naming), options);

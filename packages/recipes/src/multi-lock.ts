@@ -6,9 +6,9 @@
  *   sets cause no deadlock.
  * - A try never overtakes a waiter, so each lock stays fair.
  */
-import type { Copse, Guard } from "@copse/client";
+import { type Copse, CopseError, type Guard } from "@copse/client";
 import { notFree, reach, triesOnce, type WaitOptions, withinTime } from "./waiting/acquire.ts";
-import { checkOptions, waitOptions } from "./waiting/arguments.ts";
+import { checkCall, waitOptions } from "./waiting/arguments.ts";
 import { type Handle, heldBy, type TimedResult } from "./waiting/handle.ts";
 import { holdingNote } from "./waiting/holdings.ts";
 import { whileNone } from "./waiting/joined.ts";
@@ -61,10 +61,15 @@ export function multiLock(
   copse: Copse,
   paths: readonly string[],
   options: WaitOptions & HoldOptions = {},
+  extra?: unknown,
 ): Promise<MultiLock> {
   checkHold(options);
-  checkOptions("multiLock", options, waitOptions);
+  checkCall("multiLock", copse, "", options, waitOptions, extra);
   const sorted = [...new Set(paths)].sort();
+  if (typeof paths === "string" || sorted.some((path) => typeof path !== "string")) {
+    const why = 'paths must be an array of strings: multiLock(copse, ["/locks/a", "/locks/b"])';
+    return Promise.reject(new CopseError("BAD_ARGUMENTS", why));
+  }
   if (sorted.length === 0 || sorted.length > pathsMax)
     throw new RangeError(`a multi-lock needs 1 to ${pathsMax} paths`);
   const held: HeldPlace[] = [];

@@ -8,7 +8,7 @@ import { type Copse, compareSequences, liveStore, type Store } from "@copse/clie
 import { hashOf, partitionsMax } from "./layouts.ts";
 import { KeyWorker, type Owner, type OwnOptions } from "./owners/owner.ts";
 import type { OwnedKey } from "./owners/ownership.ts";
-import { checkOptions, checkOrder, placeOptions } from "./waiting/arguments.ts";
+import { checkCall, checkOrder, placeOptions } from "./waiting/arguments.ts";
 import { liveChildren } from "./waiting/live-children.ts";
 
 export type { OwnedKey, Owner, OwnOptions };
@@ -38,7 +38,7 @@ export function own(
   run: (key: string, owned: OwnedKey) => unknown,
 ): Owner {
   checkOrder("own(copse, path, options, fn)", run, options);
-  checkOptions("own", options, [...placeOptions, "partitions", "stopMs", "onError"]);
+  checkCall("own", copse, path, options, [...placeOptions, "partitions", "stopMs", "onError"]);
   if (options.partitions !== undefined) checkPartitions(options.partitions);
   if (!((options.stopMs ?? 0) >= 0)) throw new RangeError("stopMs must not be negative");
   return new KeyWorker(copse, path, options, run);
@@ -64,6 +64,7 @@ export function partitionOf(id: string, partitions: number): string {
  * console.log(owner.get()?.data);
  */
 export function ownerOf(copse: Copse, path: string, key: string): Store<KeyOwner | null> {
+  checkCall("ownerOf", copse, path);
   const places = liveChildren(copse, `${path}/owners/${key}`, ({ path: place, data, stat }) =>
     stat.ephemeralOwner === null ? undefined : { place, owner: { data, token: stat.czxid } },
   );

@@ -20,6 +20,7 @@ import {
   reportOutages,
   type Stat,
 } from "@copse/client";
+import { checkCall } from "./waiting/arguments.ts";
 import { Backoff } from "./waiting/backoff.ts";
 import { unlessAborted, whileNone } from "./waiting/joined.ts";
 import { ignoreFailure, removeOwn, vanished } from "./waiting/own-znode.ts";
@@ -68,6 +69,8 @@ export async function persistentEphemeral(
   data: Data = null,
   { signal, ...options }: KeepOptions = {},
 ): Promise<PersistentEphemeral> {
+  const known = ["signal", "acl", "onError", "otherPath", "takesOver"];
+  checkCall("persistentEphemeral", copse, path, options, known);
   signal?.throwIfAborted();
   const keeper = new Keeper(copse, path, data, options);
   try {

@@ -8,6 +8,7 @@
 /// <reference lib="esnext.disposable" preserve="true" />
 import { type Copse, liveStore, type Store } from "@copse/client";
 import { type KeepOptions, persistentEphemeral } from "./persistent-ephemeral.ts";
+import { checkCall } from "./waiting/arguments.ts";
 import { newId } from "./waiting/ids.ts";
 import { liveChildren } from "./waiting/live-children.ts";
 import { nameOf } from "./waiting/paths.ts";
@@ -59,6 +60,8 @@ export async function presence<User>(
   path: string,
   options: PresenceOptions<User>,
 ): Promise<Room<User>> {
+  const known = ["user", "id", "goneMs", "attention", "signal", "acl", "onError"];
+  checkCall("presence", copse, path, options, known);
   const tab = newId(copse, 12);
   const { id = tab, goneMs = 3_000, attention = pageAttention, signal, acl, onError } = options;
   let { user } = options;

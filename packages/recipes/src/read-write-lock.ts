@@ -5,7 +5,7 @@
  */
 import type { Copse } from "@copse/client";
 import { acquire, acquirePlace, type WaitOptions } from "./waiting/acquire.ts";
-import { checkOptions, waitOptions } from "./waiting/arguments.ts";
+import { checkCall, waitOptions } from "./waiting/arguments.ts";
 import type { TimedResult } from "./waiting/handle.ts";
 import type { HeldPlace, PlaceKind } from "./waiting/place.ts";
 import type { HoldOptions } from "./waiting/tenure.ts";
@@ -45,12 +45,13 @@ export function readLock<_Stub>(
   path: string,
   options?: WaitOptions & HoldOptions,
 ): Promise<HeldPlace>;
-export function readLock(
+export async function readLock(
   copse: Copse,
   path: string,
   options: WaitOptions & HoldOptions = {},
+  extra?: unknown,
 ): Promise<HeldPlace> {
-  checkOptions("readLock", options, waitOptions);
+  checkCall("readLock", copse, path, options, waitOptions, extra);
   return acquire(copse, path, reader, options);
 }
 
@@ -76,8 +77,9 @@ export async function writeLock(
   copse: Copse,
   path: string,
   options: WaitOptions & HoldOptions = {},
+  extra?: unknown,
 ): Promise<WriteLock> {
-  checkOptions("writeLock", options, waitOptions);
+  checkCall("writeLock", copse, path, options, waitOptions, extra);
   const place = await acquirePlace(copse, path, writer, options);
   const held = place.hold(options.holdMs);
   return Object.assign(held, {

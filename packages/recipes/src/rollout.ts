@@ -10,6 +10,7 @@ import type { ShownReason } from "@copse/client/subscribers";
 import { Canaries, CanaryGone, type RolloutValue } from "./rollouts/canaries.ts";
 import { Driver, type RolloutStep, Withdrawal } from "./rollouts/driver.ts";
 import { authorInWords, spaced } from "./rollouts/wording.ts";
+import { checkCall } from "./waiting/arguments.ts";
 import { joined } from "./waiting/joined.ts";
 
 export type { RolloutValue } from "./rollouts/canaries.ts";
@@ -59,6 +60,8 @@ export async function rollout(
   values: readonly RolloutValue[],
   options: RolloutOptions = {},
 ): Promise<RolloutResult> {
+  const known = ["steps", "holdMs", "min", "why", "signal", "onStep", "onHeld", "atPromotion"];
+  checkCall("rollout", copse, "", options, known);
   const { steps = [1, 10, 50], holdMs = 60_000, min, signal, atPromotion = [] } = options;
   checkOptions(steps, holdMs, min);
   await copse.connected(signal);

@@ -9,7 +9,7 @@
 import { type Copse, isCopseError } from "@copse/client";
 import { lock } from "./lock.ts";
 import { notFree, reach, triesOnce, type WaitOptions, withinTime } from "./waiting/acquire.ts";
-import { checkOptions, waitOptions } from "./waiting/arguments.ts";
+import { checkCall, waitOptions } from "./waiting/arguments.ts";
 import type { TimedResult } from "./waiting/handle.ts";
 import { holdingNote } from "./waiting/holdings.ts";
 import { whileNone } from "./waiting/joined.ts";
@@ -48,11 +48,14 @@ export async function semaphore(
   copse: Copse,
   path: string,
   options: SemaphoreOptions,
+  extra?: unknown,
 ): Promise<HeldPlace> {
-  checkOptions("semaphore", options, [...waitOptions, "permits"]);
-  const { acl, data, permits, holdMs } = options;
+  checkCall("semaphore", copse, path, options, [...waitOptions, "permits"], extra);
+  const { acl, data, permits, holdMs } = options ?? {};
   if (!Number.isSafeInteger(permits) || permits < 1)
-    throw new RangeError("permits must be a positive integer");
+    throw new RangeError(
+      "permits must be a positive integer: semaphore(copse, path, { permits: 3 })",
+    );
   const isOnce = triesOnce(options);
   const leases = `${path}/leases`;
   return await withinTime(copse, path, options, async (signal) => {

@@ -22,7 +22,7 @@ import {
   type TryContext,
   withTries,
 } from "./services/tries.ts";
-import { checkOptions } from "./waiting/arguments.ts";
+import { checkCall, checkOptions } from "./waiting/arguments.ts";
 import { newId } from "./waiting/ids.ts";
 import { liveChildren } from "./waiting/live-children.ts";
 import { randomOf } from "./waiting/random.ts";
@@ -147,6 +147,7 @@ export function services(
   copse: Copse,
   { root = servicesRoot }: { readonly root?: string } = {},
 ): ServiceRegistry {
+  checkCall("services", copse, root);
   const byRoot = known.get(copse) ?? new Map<string, ServiceRegistry>();
   known.set(copse, byRoot);
   const registry = byRoot.get(root) ?? createServices(copse, root);

@@ -11,6 +11,7 @@ import {
   type Store,
 } from "@copse/client";
 import { type Draft, enableMapSet, freeze, produce } from "immer";
+import { checkCall } from "./waiting/arguments.ts";
 import { nameOf, parentOf } from "./waiting/paths.ts";
 
 export interface CachedZnode {
@@ -42,8 +43,10 @@ export interface TreeCacheOptions {
 export function treeCache(
   copse: Copse,
   path: string,
-  { data = true, whenDenied = "keep" }: TreeCacheOptions = {},
+  options: TreeCacheOptions = {},
 ): Store<CachedZnode | null> {
+  checkCall("treeCache", copse, path, options, ["data", "whenDenied"]);
+  const { data = true, whenDenied = "keep" } = options;
   const isKept = whenDenied === "keep";
   let known: CachedZnode | null = null;
   return liveStore<CachedZnode | null>(null, (sink) => {

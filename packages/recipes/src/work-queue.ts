@@ -10,7 +10,7 @@ import type { ExtendableJob, Job } from "./jobs/lease.ts";
 import { Taker } from "./jobs/taker.ts";
 import { type QueueWorker, WorkLoops, type WorkOptions } from "./jobs/worker.ts";
 import { triesOnce, type WaitOptions, withinTime } from "./waiting/acquire.ts";
-import { checkOptions } from "./waiting/arguments.ts";
+import { checkCall, checkLimit, checkOptions } from "./waiting/arguments.ts";
 import type { TimedArgument, WithHold } from "./waiting/handle.ts";
 import { unlessAborted } from "./waiting/joined.ts";
 import { ignoreFailure } from "./waiting/own-znode.ts";
@@ -101,7 +101,7 @@ export function workQueue(
   path: string,
   options: WorkQueueOptions = {},
 ): WorkQueue<ExtendableJob> & Workable<ExtendableJob> {
-  checkOptions("workQueue", options, ["jobsMax", "leaseMs", "acl"]);
+  checkCall("workQueue", copse, path, options, ["jobsMax", "leaseMs", "acl"]);
   const { jobsMax = 10_000, leaseMs, acl = copse.acl } = options;
   const queue = { copse, path, leaseMs, acl };
   const taker = new Taker(queue);
@@ -144,6 +144,7 @@ export function workQueue(
     take: (options = {}) =>
       withinTime(copse, path, options, async (signal) => {
         checkOptions("take", options, ["waitMs", "signal"]);
+        checkLimit("leaseMs", leaseMs);
         const taking = taker.take(signal, triesOnce(options));
         const lease = await unlessAborted(signal, taking).catch((error: unknown) => {
           // A job that arrives after the abort must go to another worker.
@@ -154,7 +155,10 @@ export function workQueue(
         lease.limit(() => lease.release().catch(ignoreFailure));
         return lease.job;
       }),
-    work: (run, options = {}) => new WorkLoops(queue, taker, run, options),
+    work: (run, options = {}) => {
+      checkLimit("leaseMs", leaseMs);
+      return new WorkLoops(queue, taker, run, options);
+    },
   };
 }
 

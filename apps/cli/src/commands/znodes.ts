@@ -158,7 +158,10 @@ export async function remove(
   shared: SharedFlags,
 ): Promise<void> {
   await withClient(shared, {}, async (copse) => {
-    const deleted = await copse.delete(path, options);
+    const deleted = await copse.delete(path, {
+      recursive: options.recursive ?? false,
+      version: options.version ?? -1,
+    });
     if (shared.output === "json") print(JSON.stringify({ path, deleted }));
     else print(deleted === 1 ? `deleted ${path}` : `deleted ${path} and ${deleted - 1} below`);
   });

@@ -32,8 +32,10 @@ export function bounded<T>(
     const abort = (): void => {
       if (mayAbort?.() !== false) giveUp(signal?.reason);
     };
-    const cancel = Number.isFinite(timeoutMs)
-      ? ports.after(timeoutMs, () => giveUp(late()))
+    // An environment variable is a string.
+    const limitMs = typeof timeoutMs === "string" ? Number(timeoutMs) || Number.NaN : timeoutMs;
+    const cancel = Number.isFinite(limitMs)
+      ? ports.after(limitMs, () => giveUp(late()))
       : (): void => {};
     expectListeners(signal);
     signal?.addEventListener("abort", abort, { once: true });

@@ -3,6 +3,7 @@ import type { Op, ReplyOf, Stat } from "@copse/protocol";
 import { type CopseError, isCopseError } from "../errors.ts";
 import { QueueListeners } from "../following/queue-notices.ts";
 import type { AclItem } from "./acl.ts";
+import { checkPath } from "./arguments.ts";
 import { type Data, decodeData, encodeData } from "./data.ts";
 
 export type { Data };
@@ -132,12 +133,15 @@ export interface Calls {
   write<O extends Op>(message: RequestBody<O>, options: WriteOptions): Promise<ReplyOf<O>>;
 }
 
+const pathOps: ReadonlySet<Op> = new Set(["create", "set", "delete", "get", "exists", "children"]);
+
 /**
  * An error's stack is that of the call, not of the reply. `Object.assign` is several times faster
  * than a spread that adds fields.
  */
 export function callsOf(call: Call, whyDefault: string | undefined): Calls {
   const traced: Call = async (message, options, isWrite) => {
+    if (pathOps.has(message.op)) checkPath(message.op, message["path"]);
     try {
       return await call(message, options, isWrite);
     } catch (error) {

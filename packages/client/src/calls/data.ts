@@ -12,7 +12,10 @@ export function encodeData(data: Data): WireData {
   if (data === null) return {};
   if (typeof data === "string") return { data };
   // An object would be stored as no data.
-  if (data?.BYTES_PER_ELEMENT !== 1) throw new TypeError("data must be text, Uint8Array or null");
+  if (data?.BYTES_PER_ELEMENT !== 1)
+    throw new TypeError(
+      "data must be a string, a Uint8Array or null: use JSON.stringify for an object",
+    );
   return { data64: encodeBase64(data) };
 }
 

@@ -5,6 +5,7 @@ import { errorOf, isCopseError } from "../errors.ts";
 import type { Defined, Plausible } from "../following/fitting.ts";
 import type { NodeDefinition } from "../following/node-schema.ts";
 import type { AclItem, Permission, StoredAclItem } from "./acl.ts";
+import { checkOptions, checkPath } from "./arguments.ts";
 import {
   type Call,
   type CallOptions,
@@ -24,6 +25,31 @@ import { decodeData, encodeData } from "./data.ts";
 import { OperatorCalls } from "./operator-calls.ts";
 
 const pageItems = 10_000;
+/** Reads and writes accept each other's, because programs share one object between calls. */
+const callOptions = [
+  "signal",
+  "timeoutMs",
+  "guard",
+  "why",
+  "traceparent",
+  "linearizable",
+  "atLeast",
+];
+const kindOptions = ["ephemeral", "sequential", "container", "ttl", "acl", "parents", "counter"];
+const createOptions = [...kindOptions, ...callOptions];
+const setOptions = ["version", ...callOptions];
+const deleteOptions = ["recursive", ...setOptions];
+const listOptions = ["after", "limit", ...callOptions];
+const opFields = [
+  "op",
+  "path",
+  "data",
+  "data64",
+  "version",
+  "recursive",
+  "default",
+  ...kindOptions,
+];
 
 export class Operations extends OperatorCalls {
   readonly acl: readonly AclItem[] | undefined;
@@ -47,6 +73,7 @@ export class Operations extends OperatorCalls {
     data: Data = null,
     options: CreateOptions = {},
   ): Promise<{ path: string; stat: Stat }> {
+    checkOptions("create", options, createOptions);
     const {
       ephemeral,
       sequential,
@@ -79,7 +106,8 @@ export class Operations extends OperatorCalls {
     node: string | NodeDefinition<unknown>,
     options: ReadOptions = {},
   ): Promise<Znode | { value: unknown; stat: Stat }> {
-    const path = typeof node === "string" ? node : node.path;
+    checkOptions("get", options, callOptions);
+    const path = typeof node === "string" ? node : node?.path;
     const znode = znodeOf(await this.calls.read({ op: "get", path }, options));
     return typeof node === "string" ? znode : { value: node.parse(znode.data), stat: znode.stat };
   }
@@ -108,6 +136,8 @@ export class Operations extends OperatorCalls {
     data: unknown,
     options: WriteOptions & { version?: number } = {},
   ): Promise<Stat> {
+    checkOptions("set", options, setOptions);
+    if (typeof node !== "string") checkPath("set", node?.path);
     const { version, ...rest } = options;
     const [path, text] =
       typeof node === "string" ? [node, data as Data] : [node.path, node.format(data)];
@@ -125,6 +155,7 @@ export class Operations extends OperatorCalls {
     path: string,
     options: WriteOptions & { version?: number; recursive?: boolean } = {},
   ): Promise<number> {
+    checkOptions("delete", options, deleteOptions);
     const { version, recursive, ...rest } = options;
     return (await this.calls.write({ op: "delete", path, version, recursive }, rest)).deleted ?? 1;
   }
@@ -134,6 +165,7 @@ export class Operations extends OperatorCalls {
    * @example const isMissing = (await copse.exists("/app/title")) === null;
    */
   async exists(path: string, options: ReadOptions = {}): Promise<Stat | null> {
+    checkOptions("exists", options, callOptions);
     return (await this.calls.read({ op: "exists", path }, options)).stat ?? null;
   }
 
@@ -165,6 +197,7 @@ export class Operations extends OperatorCalls {
     { after, limit, ...options }: ReadOptions & { after?: string; limit?: number },
     stats?: true,
   ): Promise<{ children: Child[]; stat: Stat; more: boolean; after?: string }> {
+    checkOptions("children", options, listOptions);
     const children: Child[] = [];
     for (let next = after, size = limit; ; ) {
       try {
@@ -228,6 +261,7 @@ export class Operations extends OperatorCalls {
     acl: readonly AclItem[] | null,
     options: WriteOptions & { version?: number; default?: readonly AclItem[] } = {},
   ): Promise<Stat> {
+    checkOptions("setAcl", options, ["default", ...setOptions]);
     const { version, default: handedOn, ...rest } = options;
     return (
       await this.calls.write(
@@ -250,7 +284,10 @@ export class Operations extends OperatorCalls {
     ops: Ops,
     options: WriteOptions = {},
   ): Promise<{ -readonly [At in keyof Ops]: MultiResult<Ops[At]> }> {
+    if (!ops?.map) throw new TypeError("ops must be an array: multi([op, op])");
+    checkOptions("multi", options, callOptions);
     const encoded = ops.map((op) => {
+      checkOptions("an op of multi", op, opFields);
       if (op.op !== "create" && op.op !== "set") return op;
       const { data = null, ...rest } = op;
       const acl = op.op === "create" ? { acl: op.acl ?? this.acl } : {};

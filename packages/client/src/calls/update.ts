@@ -1,7 +1,7 @@
 /** Updates with compare-and-set, repeated if another write came between. */
 import { CopseError, isCopseError } from "../errors.ts";
 import { type NodeDefinition, revisionOf } from "../following/node-schema.ts";
-import type { CallOptions, UpdateResult, Znode } from "./call.ts";
+import type { CallOptions, ReadOptions, UpdateResult, WriteOptions, Znode } from "./call.ts";
 import type { Operations } from "./operations.ts";
 
 const attemptsMax = 100;
@@ -15,9 +15,15 @@ export async function updateNode<T>(
   { initial, ...options }: CallOptions & { initial?: T },
   pause: (ms: number) => Promise<void>,
 ): Promise<UpdateResult<T>> {
+  if (typeof change !== "function")
+    throw new TypeError("update needs a function: update(path, (old) => next), or set(path, data)");
   const { path } = definition;
+  // Any other option, such as `acl` or `ttl`, is for the creation.
+  const { signal, timeoutMs, traceparent, guard, why, linearizable, atLeast } =
+    options as WriteOptions & Required<ReadOptions>;
+  const shared = { signal, timeoutMs, traceparent, guard, why, linearizable, atLeast };
   for (let attempt = 1; ; attempt++) {
-    const known = await calls.get(path, options).catch(orMissing);
+    const known = await calls.get(path, shared).catch(orMissing);
     const read = known === null ? null : parseOrNull(definition, known, initial);
     const wanted = await change((read === null ? initial : read.value) as T);
     const revised = revisionOf(definition)?.(read && known!.data, wanted);
@@ -26,7 +32,7 @@ export async function updateNode<T>(
       const stat =
         known === null
           ? (await calls.create(path, data, { ...options, parents: true })).stat
-          : await calls.set(path, data, { ...options, version: known.stat.version });
+          : await calls.set(path, data, { ...shared, version: known.stat.version });
       return { value, stat };
     } catch (error) {
       const isRace = races.some((code) => isCopseError(error, code));

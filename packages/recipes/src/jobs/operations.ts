@@ -4,6 +4,7 @@
  * Invariant: a job that was read is deleted only under its czxid, because its path may be reused.
  */
 import { type Copse, CopseError, isCopseError, type Stat } from "@copse/client";
+import { checkCall } from "../waiting/arguments.ts";
 import { nameOf, parentOf } from "../waiting/paths.ts";
 import { ifSupported } from "../waiting/queue-ops.ts";
 import { withRetries } from "../waiting/retries.ts";
@@ -32,6 +33,7 @@ const overtakenCodes = ["NO_NODE", "BAD_VERSION", "GUARD_FAILED"] as const;
  * for (const name of failed.children) await retryJob(copse, "/queues/resize", name);
  */
 export async function retryJob(copse: Copse, path: string, name: string): Promise<string> {
+  checkCall("retryJob", copse, path);
   const request = { op: "retryJob", path, name } as const;
   const moved = await ifSupported(copse, () => copse.calls.write(request, {}), "delays");
   if (moved !== undefined) return moved.path;
@@ -64,6 +66,7 @@ export async function retryJob(copse: Copse, path: string, name: string): Promis
  * for (const name of gone.children) await discardJob(copse, "/queues/resize", name);
  */
 export async function discardJob(copse: Copse, path: string, name: string): Promise<void> {
+  checkCall("discardJob", copse, path);
   if (name === "" || name.includes("/"))
     throw new CopseError("BAD_ARGUMENTS", "name: must be the name of a job", { path });
   await copse.delete(`${path}/failed/${name}`, { recursive: true });
@@ -78,6 +81,7 @@ export async function discardJob(copse: Copse, path: string, name: string): Prom
  * const wasThere = await cancelJob(copse, "/queues/mail", "job-0000000007");
  */
 export async function cancelJob(copse: Copse, path: string, job: string): Promise<boolean> {
+  checkCall("cancelJob", copse, path);
   const name = typeof job !== "string" ? "" : parentOf(job) === `${path}/jobs` ? nameOf(job) : job;
   if (name === "" || name.includes("/"))
     throw new CopseError(
@@ -100,6 +104,7 @@ export async function cancelJob(copse: Copse, path: string, job: string): Promis
  * @example console.log(await clearJobs(copse, "/queues/mail"));
  */
 export async function clearJobs(copse: Copse, path: string): Promise<number> {
+  checkCall("clearJobs", copse, path);
   const folder = `${path}/jobs`;
   const before = await copse.exists(folder, { linearizable: true });
   if (before === null) return 0;
@@ -152,6 +157,7 @@ function deleteJob(
  * @example const { waiting, failed } = await countJobs(copse, "/queues/mail");
  */
 export async function countJobs(copse: Copse, path: string): Promise<JobCounts> {
+  checkCall("countJobs", copse, path);
   try {
     const counts = await copse.calls.read({ op: "jobs", path }, {});
     const { waiting, running, retrying, delayed = 0, failed } = counts;

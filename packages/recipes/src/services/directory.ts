@@ -63,7 +63,7 @@ export class ServiceDirectory {
     this.copse = copse;
     this.path = path;
     this.#onError = onError;
-    this.book = new AddressBook(keepMs, randomOf(copse), () => this.#save());
+    this.book = new AddressBook(Number(keepMs), randomOf(copse), () => this.#save());
     this.starting = new Promise((resolve) => (this.#endStart = resolve));
     this.#startTimers.push(copse.clock.after(firstListMs, this.#started));
     this.#outages = reportOutages(copse, `the discovery of ${path}`, onError);

@@ -35,7 +35,7 @@ export class HealthCheck {
     this.#clock = clock;
     this.#path = path;
     this.#check = check;
-    this.#checkMs = checkMs;
+    this.#checkMs = Number(checkMs);
   }
 
   async once(ended: AbortSignal | undefined): Promise<void> {
@@ -45,7 +45,7 @@ export class HealthCheck {
     const tenure = new Tenure();
     const { signal } = tenure;
     if (ended !== undefined) tenure.endWith(ended);
-    tenure.limit(this.#clock, this.#checkMs, this.#path, ignoreFailure);
+    tenure.limit(this.#clock, this.#checkMs, this.#path, ignoreFailure, "checkMs");
     const end = await awaitCallback(this.#clock, signal, 0, () => check({ signal }));
     const isLate = tenure.isOver;
     tenure.fail("CLOSED", "the check is over", this.#path);

@@ -77,7 +77,7 @@ export class Registrar {
   }
 
   async start(): Promise<ServiceRegistration> {
-    const { signal } = this.#options;
+    const { signal, acl, onError, otherPath } = this.#options;
     signal?.throwIfAborted();
     const path = `${this.#folder}/${this.#id}`;
     // The keeper reports an outage, so it must not wait for this read.
@@ -85,7 +85,10 @@ export class Registrar {
     await this.#health.once(signal);
     this.#text = this.#wanted();
     const kept = await persistentEphemeral(this.#copse, path, this.#text, {
-      ...this.#options,
+      signal,
+      acl,
+      onError,
+      otherPath,
       takesOver: true,
     });
     this.#kept = kept;

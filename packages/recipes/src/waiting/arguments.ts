@@ -1,39 +1,92 @@
 /**
  * Explains the mistakes that a program without types can make in the call of a recipe.
  *
- * Invariant: an unknown option is only a warning, because released programs may pass one.
+ * Invariant: only a call that can't work is refused. An option that is ignored gets a warning,
+ * because released programs may pass one.
  */
+import { type Copse, CopseError, checkOptions as checkNames } from "@copse/client";
 
 export const placeOptions: readonly string[] = ["acl", "data", "policy", "signal"];
 export const waitOptions: readonly string[] = [...placeOptions, "waitMs", "holdMs"];
 
 /** The words of other libraries, and the options that may be meant, the most likely first. */
 const synonyms: readonly (readonly [RegExp, string])[] = [
-  [/timeout/i, "waitMs leaseMs holdMs stopMs"],
-  [/ttl|duration|expir|lease|hold/i, "holdMs leaseMs"],
-  [/attempts|retries/i, "attemptsMax"],
-  [/id$/i, "key"],
+  [/^(acquire|wait)?timeout(ms)?$/i, "waitMs"],
+  [/^(lock)?(ttl|duration|expir|lease|hold)/i, "holdMs leaseMs"],
+  [/^(max)?retries$/i, "attemptsMax"],
+  [/^(job)?id$/i, "key"],
 ];
-const warningsMax = 100;
-const warned: Set<string> = new Set();
+/** The options that belong to another call. */
+const homes: readonly (readonly [RegExp, string])[] = [
+  [/^\w+ sessionTimeout/, "connect has sessionTimeoutMs"],
+  [/^(work|take|put) (lease|timeout|lockDuration)/, "workQueue has leaseMs"],
+  [/^(workQueue|put) (attempts|retr|concurrency)/, "work has attemptsMax, retryMs and concurrency"],
+  [/^tryLock (wait|timeout)/, "It never waits, but lock has waitMs"],
+];
+/** The first is the default. */
+const choices = { policy: ["session", "connection"], naming: ["copse", "curator"] };
 
-/** Warns once for each call and option in a process. */
+/** @throws TypeError, RangeError */
 export function checkOptions(call: string, options: object, known: readonly string[]): void {
-  for (const name in options) {
-    if (known.includes(name) || options[name as keyof object] === undefined) continue;
-    const problem = `${call} ignores the unknown option ${JSON.stringify(name)}`;
-    if (warned.has(problem) || warned.size >= warningsMax) continue;
-    warned.add(problem);
-    const meant =
-      known.find((one) => one.toLowerCase().startsWith(name.toLowerCase())) ??
-      synonyms
-        .find(([words]) => words.test(name))?.[1]
-        .split(" ")
-        .find((one) => known.includes(one));
-    console.warn(
-      `copse: ${problem}. ${meant ? `Did you mean ${meant}?` : `It has ${known.join(", ")}`}`,
-    );
+  checkNoFunction(call, options);
+  checkNames(call, options, known, (name) => {
+    const names = synonyms.find(([words]) => words.test(name))?.[1].split(" ");
+    const meant = names?.find((one) => known.includes(one));
+    if (meant !== undefined) return `Did you mean ${meant}?`;
+    return homes.find(([words]) => words.test(`${call} ${name}`))?.[1];
+  });
+  const given = (options ?? {}) as Readonly<Record<string, string | undefined>>;
+  if (Number.isNaN(Number(given["waitMs"] ?? 0)) && known.includes("waitMs"))
+    throw new RangeError(`waitMs must be a number of milliseconds: ${call}(…, { waitMs: 5_000 })`);
+  for (const name of ["policy", "naming"] as const) {
+    const value = given[name];
+    if (value && known.includes(name) && !choices[name].includes(value))
+      checkNames(
+        call,
+        { [`${name}: ${value}`]: true },
+        [],
+        () => `Use ${choices[name].join(" or ")}`,
+      );
   }
+}
+
+/**
+ * Checks the usual arguments of a recipe.
+ * @param extra an argument after the options
+ * @throws TypeError, RangeError; CopseError BAD_ARGUMENTS for the path, as from the hub
+ */
+export function checkCall(
+  call: string,
+  copse: Copse,
+  path: string,
+  options: object = {},
+  known: readonly string[] = [],
+  extra?: unknown,
+): void {
+  if (typeof copse !== "object" || copse === null || "then" in copse || Array.isArray(copse))
+    throw new TypeError(`the first argument must be a client: ${call}(await connect(url), …)`);
+  if (typeof path !== "string") {
+    const isSeveral = Array.isArray(path) && /lock/i.test(call);
+    const right = isSeveral ? "multiLock(copse, paths) takes several" : `${call}(copse, "/a/b", …)`;
+    throw new CopseError("BAD_ARGUMENTS", `the path must be a string: ${right}`);
+  }
+  checkNoFunction(call, extra);
+  checkOptions(call, options, known);
+}
+
+/** It would never be called, and the lock would never be released. */
+function checkNoFunction(call: string, given: unknown): void {
+  if (typeof given !== "function") return;
+  const right = /^(try)?lock$/i.test(call)
+    ? "call withLock(copse, path, fn) or withLock(copse, path, options, fn)"
+    : `use its result, as in const held = await ${call}(…)`;
+  throw new TypeError(`${call} takes no function: ${right}`);
+}
+
+/** A string would be appended to the time, so the limit would end at once. @throws RangeError */
+export function checkLimit(name: string, ms: number | undefined): void {
+  if (ms !== undefined && !(typeof ms === "number" && ms > 0))
+    throw new RangeError(`${name} must be above 0, and a number: { ${name}: 60_000 }`);
 }
 
 /** @throws TypeError unless the function and the options are in their places */

@@ -9,6 +9,7 @@
  * lock.
  */
 import { type Clock, CopseError, type CopseErrorCode, lookingSignal } from "@copse/client";
+import { checkLimit } from "./arguments.ts";
 import { onAbort } from "./joined.ts";
 
 export interface HoldOptions {
@@ -117,5 +118,5 @@ export class Tenure {
 
 /** @throws RangeError */
 export function checkHold({ holdMs }: HoldOptions): void {
-  if (holdMs !== undefined && !(holdMs > 0)) throw new RangeError("holdMs must be above 0");
+  checkLimit("holdMs", holdMs);
 }
