@@ -3,6 +3,7 @@
 
 import type { Identity, Reply, ReplyOf, Scope, WatchEvent } from "@copse/protocol";
 import { expectListeners } from "#web-socket";
+import { checkLoop } from "./calls/arguments.ts";
 import { bounded } from "./calls/bounded.ts";
 import type { CallOptions, UpdateResult } from "./calls/call.ts";
 import { Operations } from "./calls/operations.ts";
@@ -46,6 +47,10 @@ import { hostPorts, hostTransport } from "./transport/host-ports.ts";
 import type { ClientPorts, Clock } from "./transport/transport.ts";
 
 const configWatch = { op: "get", path: "/copse/config", watch: true } as const;
+
+/** For `bindToProcess`. */
+export const sessionOf: WeakMap<object, ClientSession> = new WeakMap();
+
 export class Copse extends Operations {
   readonly #session: ClientSession;
   readonly #outbox: Outbox = new Outbox();
@@ -116,6 +121,7 @@ export class Copse extends Operations {
         this.#end();
       },
     });
+    sessionOf.set(this, this.#session);
     this.#session.start();
   }
 
@@ -221,6 +227,7 @@ export class Copse extends Operations {
     path: string,
     options: { mode?: WatchMode; signal?: AbortSignal | undefined } = {},
   ): AsyncIterableIterator<WatchEvent> {
+    checkLoop("watch", options, ["mode", "signal"]);
     const stream = new Stream<WatchEvent>(() => ({ event: "resync", path, zxid: this.zxid }));
     const listener = {
       hear: (event: WatchEvent) => stream.push(event),
@@ -269,6 +276,7 @@ export class Copse extends Operations {
     path: string,
     options: { scope?: Scope; data?: boolean; signal?: AbortSignal } = {},
   ): AsyncIterableIterator<Change> {
+    checkLoop("changes", options, ["scope", "data", "signal"]);
     const stream = new Stream<Change>(() => nothing("resync", path, this.zxid));
     const observer = changesObserver(
       path,
@@ -378,7 +386,8 @@ export class Copse extends Operations {
     this.#announcing(() => {
       this.#session.life.finish(closedError());
     });
-    if (this.state === "connected") {
+    // After a block, the client is only a moment away from its next connection.
+    if (this.state === "connected" || this.#session.standIn?.hasResumed) {
       const closed = this.#call({ op: "close", orderly: true }, { timeoutMs: 2_000 });
       // The process may end in this tick.
       this.#session.flush();
@@ -431,8 +440,10 @@ export class Copse extends Operations {
     if (isNewCluster) this.#watches.begin();
   }
 
-  readonly #learn = (reply: Reply): void =>
+  readonly #learn = (reply: Reply): void => {
     this.#endpoints.learn(memberUrls(reply as ReplyOf<"get">), this.#session.facts.cluster ?? "");
+    this.#session.standIn?.update(this.state === "connected");
+  };
 
   #dispatch(message: Record<string, unknown>): void {
     if (isOfSubscription(message)) this.#subscriptions.dispatch(message);

@@ -14,3 +14,8 @@ export function afterTick(run: () => void): void {
 export function hostName(): string | undefined {
   return globalThis.document?.title;
 }
+
+/** Only Node has a remedy for a blocked event loop. */
+export function watchLoop(_dueMs: number): ((timeoutMs: number) => void) | undefined {
+  return undefined;
+}

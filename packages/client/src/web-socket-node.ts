@@ -1,6 +1,7 @@
 /** What differs in Node, above all the WebSocket of `ws`, because Node 20 has none. */
 import { setMaxListeners } from "node:events";
 import { hostname } from "node:os";
+import { performance } from "node:perf_hooks";
 import process from "node:process";
 import { WebSocket as PlainWebSocket } from "ws";
 
@@ -43,5 +44,31 @@ export function expectListeners(signal: EventTarget | undefined): void {
     if (signal !== undefined) setMaxListeners(0, signal);
   } catch {
     // Not Node's own signal.
+  }
+}
+
+/**
+ * Call it when a session sets its timer. The result explains the session's loss, if a busy event
+ * loop has delayed that timer. A process that was only paused has been idle.
+ */
+export function watchLoop(dueMs: number): ((timeoutMs: number) => void) | undefined {
+  const dueAt = performance.now() + dueMs;
+  const before = activeMs();
+  return (timeoutMs) => {
+    const busyMs = Math.round(activeMs() - before);
+    if (Math.min(busyMs, performance.now() - dueAt) > timeoutMs / 6)
+      console.warn(
+        `copse: the event loop was blocked for about ${busyMs} ms, so the session and its locks are lost. ` +
+          'To keep them, call bindToProcess(copse) from "copse/client/process"',
+      );
+  };
+}
+
+function activeMs(): number {
+  try {
+    return performance.eventLoopUtilization().active;
+  } catch {
+    // Other runtimes may lack it, and then nothing is explained.
+    return 0;
   }
 }

@@ -87,6 +87,11 @@ export class Endpoints {
     ];
   }
 
+  /** The present URL first. */
+  get urls(): string[] {
+    return [...new Set([this.present, ...this.#all].map(({ url }) => url))];
+  }
+
   next(): Endpoint {
     const isBetween = this.haveAllFailed && !this.present.isGiven;
     return this.#advance(isBetween ? this.#proven : undefined);

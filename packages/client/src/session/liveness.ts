@@ -47,6 +47,12 @@ export class Liveness {
     this.#deadline = this.#after(sent);
   }
 
+  /** For an answer that another thread has received. */
+  prove(sent: ClockReading): void {
+    const deadline = this.#after(sent);
+    if (deadline.steady > this.#deadline.steady) this.#deadline = deadline;
+  }
+
   proveByWrite(sentAt: number): void {
     const { steady, wall } = this.#deadline;
     this.#deadline = { steady: Math.max(steady, sentAt + this.#lifeMs), wall };

@@ -39,6 +39,16 @@ export interface SessionEvents {
   refused(error: CopseError): void;
 }
 
+/** Keeps a session alive from another thread while the event loop is blocked (`process.ts`). */
+export interface SessionStandIn {
+  /** True if it has ever resumed the present session, which closes the client's connection. */
+  readonly hasResumed: boolean;
+  /** The session, its state or its URLs have changed. */
+  update(isConnected: boolean): void;
+  /** Tells the session what has happened since the last look. */
+  look(): void;
+}
+
 export type SessionPhase =
   | { readonly kind: "waiting"; readonly cancel: () => void }
   | { readonly kind: "asking" }

@@ -6,14 +6,14 @@
  * may be late, so each read of the state checks the deadline first.
  */
 import type { Credential, Reply } from "@copse/protocol";
-import { afterTick } from "#web-socket";
+import { afterTick, watchLoop } from "#web-socket";
 import { CopseError, closedError } from "../errors.ts";
 import type { ClientPorts, Socket } from "../transport/transport.ts";
 import { Attempts } from "./attempts.ts";
 import type { Endpoints } from "./endpoints.ts";
 import { SessionFacts } from "./facts.ts";
 import { Ghosts } from "./ghosts.ts";
-import { Liveness } from "./liveness.ts";
+import { type ClockReading, Liveness } from "./liveness.ts";
 import { Lifetime } from "./looking-signal.ts";
 import type { Outbox } from "./outbox.ts";
 import {
@@ -33,6 +33,7 @@ import {
   type SessionEvents,
   type SessionOptions,
   type SessionPhase,
+  type SessionStandIn,
 } from "./session-events.ts";
 import type { ClientStatus, SessionState } from "./status.ts";
 
@@ -66,6 +67,8 @@ export class ClientSession {
   #isGathering = false;
   #cancelLook: () => void = () => {};
   #cancelConnect: () => void = () => {};
+  #logBlock: ReturnType<typeof watchLoop>;
+  standIn: SessionStandIn | undefined;
   readonly #stopWaking: () => void;
   constructor(
     options: SessionOptions,
@@ -111,8 +114,23 @@ export class ClientSession {
 
   /** A timer may be late. */
   look(): void {
+    this.standIn?.look();
     if (this.#phase.kind === "open") this.renewal.look();
-    if (this.facts.credentials !== null && this.#liveness.isOver) this.#expire(unproved);
+    if (this.facts.credentials !== null && this.#liveness.isOver) this.expire(unproved);
+  }
+
+  /** What a stand-in needs to resume the session. */
+  get resumption(): { readonly urls: readonly string[]; readonly greeting: string } {
+    const greeting = JSON.stringify(this.facts.greeting(1, this.#options, []));
+    return { urls: this.#endpoints.urls, greeting };
+  }
+
+  prove(sent: ClockReading): void {
+    this.#liveness.prove(sent);
+  }
+
+  reconnect(why: string): void {
+    if (this.#phase.kind === "open") this.#lost(why);
   }
 
   flush(): void {
@@ -228,7 +246,7 @@ export class ClientSession {
    */
   #changeUser(): void {
     if (this.facts.credentials) this.#closeApart(this.facts.credentials, () => {});
-    this.#expire("another user has logged in");
+    this.expire("another user has logged in");
   }
 
   /** Resumes a session on another connection, only to close it. */
@@ -315,7 +333,7 @@ export class ClientSession {
     else if (isGranted) this.facts.cluster = cluster;
     if (!isGranted) {
       const { error } = reply;
-      if (error.code === "SESSION_EXPIRED" || isNewCluster) this.#expire("the session has expired");
+      if (error.code === "SESSION_EXPIRED" || isNewCluster) this.expire("the session has expired");
       else if (error.code === "AUTH_FAILED" && hasToken) {
         const { code, message, reason } = error;
         this.renewal.refused(new CopseError(code, message, { reason }));
@@ -366,7 +384,7 @@ export class ClientSession {
     if (message["event"] === "ping") this.#sendPing();
     else if (message["event"] === "alive") this.#onAlive(message["zxid"] as number);
     else if (message["event"] === "auth") this.renewal.expiring();
-    else if (message["event"] === "session") this.#expire("the session has expired");
+    else if (message["event"] === "session") this.expire("the session has expired");
     else if (message["event"] === "fresh") {
       this.#attempts.isStale = false;
       this.#events.status();
@@ -391,8 +409,9 @@ export class ClientSession {
   }
 
   #lost(reason: string, code: number = abandonedCode): void {
-    if (code === 4410) return this.#expire("the session has expired");
-    if (code === 4409) return this.#expire("another client has taken the session");
+    if (code === 4410) return this.expire("the session has expired");
+    if (code === 4409 && !this.standIn?.hasResumed)
+      return this.expire("another client has taken the session");
     this.#disconnect(new CopseError("UNAVAILABLE", `the connection is lost: ${reason}`), reason);
     if (this.#state === "connected") this.#enter("suspended");
     else this.#events.status();
@@ -451,12 +470,13 @@ export class ClientSession {
   }
 
   #checkLiveness(): void {
+    this.standIn?.look();
     if (this.#state === "closed" || !this.#isWatched) return;
     const verdict = this.#liveness.verdict(
       this.#phase.kind === "open",
       this.facts.credentials !== null,
     );
-    if (verdict === "over") return this.#expire(unproved);
+    if (verdict === "over") return this.expire(unproved);
     if (verdict === "silent") return this.#lost("a ping was not answered");
     if (verdict === "due") this.#sendPing();
     this.#scheduleLook();
@@ -478,19 +498,22 @@ export class ClientSession {
       this.facts.credentials !== null,
     );
     this.#cancelLook = this.#ports.after(ms, () => this.#checkLiveness());
+    this.#logBlock = watchLoop(ms);
   }
 
   /** The next session must not use this connection. */
-  #expire(why: string): void {
+  expire(why: string): void {
     if (this.#state === "closed") return;
     // The cause tells an outage from the hub's own decision, such as an operator's.
     const outage = why === unproved ? { cause: new CopseError("UNAVAILABLE", "no answer") } : {};
     const error = new CopseError("SESSION_EXPIRED", why, outage);
     const { credentials, timeoutMs } = this.facts;
+    if (this.#outbox.hasEphemerals && !this.standIn) this.#logBlock?.(timeoutMs);
     // Another page may have resumed a session that is kept.
     if (why === unproved && credentials !== null && this.#options.keep === undefined)
       this.#ghosts.add(credentials, this.#liveness.heardAt, timeoutMs);
     this.facts.credentials = null;
+    this.standIn?.update(false);
     this.#disconnect(error, why);
     this.life.end(error);
     this.#outbox.fail(error, false);
@@ -500,6 +523,7 @@ export class ClientSession {
   #enter(state: SessionState): void {
     if (this.#state === state || this.#state === "closed") return;
     this.#state = state;
+    this.standIn?.update(state === "connected");
     this.#events.state(state);
   }
 }

@@ -1,0 +1,123 @@
+/**
+ * The event loop's side of a bound client: it writes the beat, and reads the thread's proofs.
+ *
+ * Invariant: each session has its own shared memory, so a proof never extends a later session.
+ */
+import process from "node:process";
+import type { Worker } from "node:worker_threads";
+import type { ClientSession } from "../session/session.ts";
+import type { SessionStandIn } from "../session/session-events.ts";
+import { blockedShare, cells, type ThreadTerms } from "./thread.ts";
+
+const beatMs = 100;
+
+function steadyMs(): number {
+  return Number(process.hrtime.bigint()) / 1e6;
+}
+
+export class BoundClient implements SessionStandIn {
+  readonly #session: ClientSession;
+  readonly #thread: Worker;
+  readonly #timer: NodeJS.Timeout;
+  blockedMsMax: number;
+  /** Null without a session. */
+  #terms: ThreadTerms | null = null;
+  #seenResumes = 0;
+  #beatAt: number = steadyMs();
+  /** The session that a block after the last beat would concern. */
+  #beatOf: string | undefined;
+
+  constructor(session: ClientSession, thread: Worker, blockedMsMax: number) {
+    this.#session = session;
+    this.#thread = thread;
+    this.blockedMsMax = blockedMsMax;
+    this.#timer = setInterval(() => this.#beat(), beatMs).unref();
+    session.standIn = this;
+  }
+
+  get hasResumed(): boolean {
+    return this.#read(cells.resumes) > 0;
+  }
+
+  update(isConnected: boolean): void {
+    const { credentials, cluster, timeoutMs } = this.#session.facts;
+    if (credentials?.id !== this.#terms?.id) this.#endSession();
+    if (credentials === null) return;
+    const bytes = Object.keys(cells).length * BigInt64Array.BYTES_PER_ELEMENT;
+    const memory = this.#terms?.memory ?? new BigInt64Array(new SharedArrayBuffer(bytes));
+    const { id } = credentials;
+    const { blockedMsMax } = this;
+    this.#terms = { id, memory, cluster, timeoutMs, blockedMsMax, ...this.#session.resumption };
+    this.#beatOf ??= id;
+    this.#write(cells.beatAt, this.#beatAt);
+    this.#write(cells.isConnected, Number(isConnected));
+    this.#thread.postMessage(this.#terms);
+  }
+
+  look(): void {
+    const resumes = this.#read(cells.resumes);
+    if (resumes === 0) return;
+    if (this.#read(cells.isOver) > 0) return this.#session.expire("the session has expired");
+    const provedAt = this.#read(cells.provedAt);
+    // The client's clock is read first, so a pause between the two only makes the proof older.
+    const steady = performance.now() - (steadyMs() - provedAt);
+    if (provedAt > 0) this.#session.prove({ steady, wall: this.#read(cells.provedWall) });
+    if (resumes === this.#seenResumes) return;
+    this.#seenResumes = resumes;
+    this.#session.reconnect("the thread of bindToProcess has resumed the session");
+  }
+
+  /** Aborts the signals, and then has the session closed. The result waits for the hub's answer. */
+  exit(): (timeoutMs: number) => void {
+    const isClosing = this.#session.life.signal.aborted;
+    const terms = this.#terms;
+    this.#terms = null;
+    if (terms === null) return () => {};
+    this.#session.expire("the process is exiting");
+    this.#thread.postMessage({ ...terms, close: isClosing ? "orderly" : "crash" });
+    return (timeoutMs) => void Atomics.wait(terms.memory, cells.isOver, BigInt(0), timeoutMs);
+  }
+
+  end(): void {
+    clearInterval(this.#timer);
+    this.#session.standIn = undefined;
+    this.#logBlock();
+    this.#endSession();
+  }
+
+  #endSession(): void {
+    this.#write(cells.isOver, 1);
+    this.#terms = null;
+    this.#seenResumes = 0;
+  }
+
+  #beat(): void {
+    this.#session.look();
+    this.#logBlock();
+    this.#beatAt = steadyMs();
+    this.#beatOf = this.#terms?.id;
+    this.#write(cells.beatAt, this.#beatAt);
+  }
+
+  #logBlock(): void {
+    const ms = Math.round(steadyMs() - this.#beatAt);
+    if (this.#beatOf === undefined || ms < this.#session.facts.timeoutMs * blockedShare) return;
+    const block = `copse: the event loop was blocked for ${ms} ms`;
+    if (this.#beatOf !== this.#terms?.id) {
+      const why =
+        ms > this.blockedMsMax
+          ? `blockedMsMax is ${this.blockedMsMax}`
+          : "the process was paused, or the hub was unreachable or refused it";
+      console.warn(`${block}, and the session is lost: ${why}`);
+    } else if (this.#read(cells.provedAt) > this.#beatAt)
+      console.warn(`${block}; bindToProcess has kept the session alive`);
+  }
+
+  #read(cell: number): number {
+    return this.#terms === null ? 0 : Number(Atomics.load(this.#terms.memory, cell));
+  }
+
+  #write(cell: number, value: number): void {
+    if (this.#terms !== null) Atomics.store(this.#terms.memory, cell, BigInt(Math.floor(value)));
+  }
+}
