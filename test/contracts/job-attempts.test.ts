@@ -72,7 +72,7 @@ describe("J4: an orderly stop", () => {
         const process = rig.start();
         await hub.advance(100);
         expect([...running].map((job) => job.attempt)).toEqual(
-          Array(13).fill(Math.min(deploy + 1, 5)),
+          Array(13).fill(Math.min(deploy + 1, 4)),
         );
         if (how === "copse.close()") await process.copse.close();
         else
@@ -81,6 +81,42 @@ describe("J4: an orderly stop", () => {
       expect(errors()).toEqual([]);
     },
   );
+
+  it.each([1, 4])(
+    "[L19] is forgiven ten times, so a job that causes it fails alone (concurrency %i)",
+    async (concurrency) => {
+      let stops = 0;
+      const { rig, queue, failed, supervise } = await queueOf(
+        ["bad", ...many(3)],
+        { concurrency },
+        async (job, process) => {
+          await rig.sleep(job.data === "bad" ? 100 : 1_000);
+          if (job.data !== "bad") return;
+          stops++;
+          // As in a handler of `uncaughtException`.
+          await process.copse.close();
+          process.kill();
+        },
+      );
+      await supervise(180_000);
+      expect(stops).toBe(10 + 5);
+      expect(await queue.size()).toBe(0);
+      expect(await failed()).toMatchObject([{ name: "job-0000000000" }]);
+    },
+  );
+
+  it("lets only the last attempt show attemptsMax", async () => {
+    const attempts: number[] = [];
+    const { rig, hub } = await queueOf(["refund"], { attemptsMax: 3 }, (job) =>
+      attempts.push(job.attempt) === 1 ? never() : Promise.reject(new Error("declined")),
+    );
+    const { copse } = rig.start();
+    await hub.advance(100);
+    await copse.close();
+    rig.start();
+    await hub.advance(10_000);
+    expect(attempts).toEqual([1, 2, 2, 3]);
+  });
 
   it("does not start a job twice that may have one attempt", async () => {
     let calls = 0;

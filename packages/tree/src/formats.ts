@@ -43,6 +43,8 @@ export const txnFormat = {
   skips: 18,
   /** Of the same release: a snapshot declares its job notes. */
   notesInSnapshots: 18,
+  /** Of the same release: after `forgivenStopsMax` returns of a job, a return is a crash. */
+  limitedReturns: 18,
 } as const;
 
 export const fewGuardsMax = 16;

@@ -34,7 +34,7 @@ export function jobNumberIn(name: string): number | undefined {
 
 /** What the hub has recorded about a job. Most jobs have no note. */
 export interface JobNote {
-  /** Sessions that were lost with its lease. */
+  /** Sessions that were lost with its lease, and returns that were not forgiven. */
   readonly crashes?: number | undefined;
   /** Attempts that a worker has handed back, and that don't count. */
   readonly returns?: number | undefined;
@@ -53,3 +53,9 @@ export function isJobPath(path: string): boolean {
 export function errorPatternOf(error: string): string {
   return error.replace(/[\w-]+/g, (word) => (/\d/.test(word) ? "N" : word));
 }
+
+/**
+ * The orderly stops that one job or cron run is forgiven. Later stops count as crashes, because the
+ * job may cause them: many programs shut down in an orderly way after an uncaught exception.
+ */
+export const forgivenStopsMax = 10;

@@ -8,6 +8,7 @@
  * - A function loses its slot without returning only at `leaseMs`, or if an operator has ended it.
  */
 import { CopseError, isCopseError } from "@copse/client";
+import { forgivenStopsMax } from "../layouts.ts";
 import { backoffMs } from "../waiting/backoff.ts";
 import { awaitCallback, type CallbackEnd, isAbortOf } from "../waiting/callback.ts";
 import { beforeClose } from "../waiting/closing.ts";
@@ -43,7 +44,8 @@ export class JobAttempt {
   #ending: Promise<void> | undefined;
 
   constructor(terms: AttemptTerms, lease: JobLease) {
-    const { returns = 0 } = lease.note;
+    // An older hub counts returns without a limit.
+    const returns = Math.min(lease.note.returns ?? 0, forgivenStopsMax);
     this.lease = lease;
     // A program that allows one attempt relies on a job never starting twice.
     this.count = Math.max(1, lease.job.attempt - (terms.attemptsMax < 2 ? 0 : returns));
@@ -56,8 +58,9 @@ export class JobAttempt {
   async run(call: () => unknown): Promise<void> {
     const { lease } = this;
     const { copse } = this.#terms.queue;
-    // Attempts that don't count raise the number too, but programs use it as an index.
-    const attempt = Math.min(lease.job.attempt, Math.floor(this.#terms.attemptsMax));
+    // Attempts that don't count raise the number too, but programs know their last one by it.
+    const last = Math.floor(this.#terms.attemptsMax);
+    const attempt = this.count >= last ? last : Math.min(lease.job.attempt, last - 1);
     Object.assign(lease.job, { attempt });
     lease.limit(() => (this.#isLate = true));
     const end = await awaitCallback(copse.clock, lease.tenure, () => this.#graceMs(), call);

@@ -113,7 +113,7 @@ export class Suspects {
     const now = this.#copse.clock.now();
     if (this.#series !== undefined && now < this.#series.endsAt) return this.#series;
     const why =
-      "this job was in a crash, so of the interrupted jobs it runs alone for now. In its last attempt, new jobs also wait, for up to a minute";
+      "this job was in a crash, so interrupted jobs may be retried one at a time, and a last attempt runs alone for up to a minute. A higher attemptsMax avoids long waits";
     // Not to `onError`: programs take its errors for a failed attempt or an outage, and may exit.
     warn(undefined, new CopseError("THROTTLED", why, { path: job.path }));
     this.#series = { startedAt: now, endsAt: now + holdMs };

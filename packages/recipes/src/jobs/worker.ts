@@ -3,7 +3,7 @@
  *
  * Invariants:
  * - A job's time begins when its function is called, and not when it is taken.
- * - Apart from those that an orderly stop interrupts, a job gets at most `attemptsMax` calls.
+ * - Apart from ten that an orderly stop interrupts, a job gets at most `attemptsMax` calls.
  */
 /// <reference lib="esnext.disposable" preserve="true" />
 import { CopseError, isCopseError, type Outages, reportOutages } from "@copse/client";
@@ -22,7 +22,10 @@ import { Trials } from "./trials.ts";
 export interface WorkOptions {
   /** Jobs at the same time. Default 1. */
   readonly concurrency?: number | undefined;
-  /** A crash or an outage uses up an attempt too, but an orderly stop does not. Default 5. */
+  /**
+   * The attempts after which a job has failed. Default 5. A crash or an outage uses up an attempt
+   * too, but a job's first ten orderly stops do not.
+   */
   readonly attemptsMax?: number | undefined;
   /** The delay after the first attempt. It doubles each time, up to five minutes. Default 1 000. */
   readonly retryMs?: number | undefined;

@@ -206,8 +206,10 @@ export class WriteTxns {
       write.op === "endSession"
         ? "format" in formatOfCrash(this.#state, write.session)
         : concernsJobs(write) && roster.canUse(txnFormat.jobNotes);
+    const isLimited = write.op === "returnJob" && roster.canUse(txnFormat.limitedReturns);
+    const jobFormat = isLimited ? txnFormat.limitedReturns : txnFormat.jobNotes;
     const wanted = isOfJobs
-      ? txnFormat.jobNotes
+      ? jobFormat
       : newerFormat(op.formatWanted(write), isOfApply ? txnFormat.recentSets : txnFormat.first);
     const isRevised = wanted > txnFormat.first && roster.canUse(wanted);
     const newest = isRevised ? newerFormat(wanted, needed) : needed;

@@ -26,7 +26,7 @@ import {
   type ReturnJob,
   type StartJob,
 } from "@copse/protocol/internal";
-import { jobNumberIn, keySuffixIn } from "@copse/protocol/layouts";
+import { forgivenStopsMax, jobNumberIn, keySuffixIn } from "@copse/protocol/layouts";
 import { type Caller, open } from "../access/acl.ts";
 import { permits } from "../access/permission.ts";
 import { notesKeyOf } from "../creators.ts";
@@ -73,7 +73,11 @@ export function returnJob(
   return allOrNothing(work, () => {
     const job = ownJob(work, write, deleteOf, caller, session);
     if (isRefusal(job)) return job;
-    if (hasBegun) amendNote(work, job, { returns: (noteOf(job).returns ?? 0) + 1 });
+    const { returns = 0, crashes = 0 } = noteOf(job);
+    // As crashes, the stops also separate the job that causes them from the jobs beside it.
+    const isCrash = returns >= forgivenStopsMax && work.format >= txnFormat.limitedReturns;
+    if (hasBegun)
+      amendNote(work, job, isCrash ? { crashes: crashes + 1 } : { returns: returns + 1 });
     return {};
   });
 }
