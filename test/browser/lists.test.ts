@@ -55,16 +55,16 @@ it("drains the focused address after another has left, and asks before the last"
 
 it("shows a failing service first, with its reason and meta", async () => {
   for (let at = 0; at < 12; at++) await create(`/services/api-${at}/a`, '{"url":"http://a"}');
-  const check = () => Promise.reject(new Error("no <database>"));
+  const check = () => Promise.reject(new RangeError("no database"));
   await services(copse).register(
     "search",
-    { url: "http://s", meta: { build: 7 } },
+    { url: "http://s", meta: { build: "<b>" } },
     { check, onError },
   );
   await open("services");
   await page.getByText("13 services · 1 without a healthy instance").waitFor();
   expect(await page.locator("tbody tr").first().textContent()).toMatch(
-    /unhealthy: its check threw: no <database>\s+{"build":7}/,
+    /unhealthy: its check threw: RangeError\s+{"build":"<b>"}/,
   );
   for (const width of [390, 1_440]) {
     await page.setViewportSize({ width, height: 900 });

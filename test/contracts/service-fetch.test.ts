@@ -52,6 +52,27 @@ it.each([null, reset, status(502), status(503), status(504)])(
   },
 );
 
+it("repeats a GET if the only instance closes its connection", async () => {
+  const { pay, seen } = await serviceOf((request, response) =>
+    (seen.length % 2 === 0 ? reset : good)(request, response),
+  );
+  for (const _ of [1, 2, 3]) expect(await (await pay.fetch("/")).text()).toBe("good");
+  expect(seen).toHaveLength(5);
+});
+
+it.each([
+  { options: {}, requests: 2 },
+  { options: { triesMax: 1 }, requests: 1 },
+  { options: post, requests: 1 },
+])(
+  "sends $requests to an only instance that always closes, with $options",
+  async ({ options, requests }) => {
+    const { pay, seen } = await serviceOf(reset);
+    await expect(pay.fetch("/", options)).rejects.toMatchObject({ code: "UNAVAILABLE" });
+    expect(seen).toHaveLength(requests);
+  },
+);
+
 it("ends a try that hangs, and frees a body that it does not return", async () => {
   const closed: Promise<unknown>[] = [];
   const endless: RequestListener = (_, response) => {

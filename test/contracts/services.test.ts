@@ -421,3 +421,50 @@ it("D6: users who share a folder share no cached value", async () => {
   expect(await fileCache(folder, { user: "ann" }).read("key")).toMatchObject({ stat: value.stat });
   expect(await fileCache(folder, { user: "bob" }).read("key")).toBeNull();
 });
+
+describe("D8: the reason of an unhealthy instance", () => {
+  const secret = "psql postgres://app:hunter2@db";
+
+  it.each([
+    [Object.assign(new Error(secret), { code: 2, cmd: secret }), "code 2"],
+    [new TypeError(secret, { cause: { code: "ECONNREFUSED" } }), "ECONNREFUSED"],
+    [Object.assign(new Error(secret), { status: 503 }), "status 503"],
+    [Object.assign(new RangeError(secret), { code: secret }), "RangeError"],
+    [secret, "an error"],
+  ])("leaves the error's text to the instance's log (%#)", async (thrown, shown) => {
+    const { add } = await fleet([]);
+    const errors: unknown[] = [];
+    const { copse, self } = await add("a", {
+      check: () => Promise.reject(thrown),
+      onError: (error) => errors.push(error),
+    });
+    expect(JSON.parse((await copse.get(self.path)).data!).reason).toBe(`its check threw: ${shown}`);
+    expect(String(errors)).toContain(secret);
+  });
+
+  it.each(["at the start", "later", "without a session"])(
+    "is left out if a schema refuses it %s",
+    async (when) => {
+      const { hub, add } = await fleet([]);
+      const properties = { url: {}, zone: {}, isDraining: {}, drainedBy: {} };
+      const policy = JSON.stringify({
+        schema: { "*": { properties, additionalProperties: false } },
+      });
+      await (await hub.connect()).create("/copse/history/services/pay", policy, { parents: true });
+      let isHealthy = when !== "at the start";
+      const { copse, self } = await add("a", { check: () => isHealthy });
+      if (when === "without a session") hub.cutOff(copse);
+      await hub.advance(5_000);
+      isHealthy = false;
+      await hub.advance(5_000);
+      hub.heal();
+      await hub.advance(10_000);
+      expect(JSON.parse((await copse.get(self.path)).data!)).toEqual({
+        url: "a",
+        zone: "a",
+        isDraining: true,
+        drainedBy: "check",
+      });
+    },
+  );
+});

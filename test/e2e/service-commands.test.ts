@@ -141,6 +141,23 @@ it("D12: instances that vanish one after the other all stay in the list", async 
   await expect.poll(() => textOf("cut.conf")).toBe(whole);
 });
 
+it.each(["nginx", "prometheus"])(
+  "D12: deploys without a drain leave no dead address for %s",
+  async (format) => {
+    const [folder, file] = [`/services/deployed-${format}`, `deployed.${format}`];
+    const ports = () => textOf(file)?.match(/800\d/g);
+    const start = (id: number) =>
+      admin.create(`${folder}/${id}`, `{"url":"http://127.0.0.1:800${id}"}`, { parents: true });
+    await Promise.all([start(1), start(2)]);
+    await begin("reader", "follow", folder, "--file", file, "--format", format).printed(/updated/);
+    for (const id of [3, 4, 5, 6]) {
+      await start(id);
+      await admin.delete(`${folder}/${id - 2}`);
+      await expect.poll(ports).toEqual([`800${id - 1}`, `800${id}`]);
+    }
+  },
+);
+
 it("D4, D12: two instances that have lost the hub get the traffic before an unhealthy one", async () => {
   const unhealthy = { isDraining: true, drainedBy: "check" };
   for (const [id, more] of [{}, {}, unhealthy].entries())

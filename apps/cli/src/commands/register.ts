@@ -101,7 +101,8 @@ function httpCheck(url: string): (context: TryContext) => Promise<void> {
     hasPassed = false;
     const status = await statusOf(url, signal);
     // A redirect, such as to a login page, is no sign of health.
-    if (status < 200 || status > 299) throw new Error(`${url} has answered ${status}`);
+    if (status < 200 || status > 299)
+      throw Object.assign(new Error(`${url} has answered ${status}`), { status });
     hasPassed = true;
     if (!hadPassed) note(`copse: the check of ${url} passes`);
   };
@@ -121,7 +122,7 @@ function statusOf(url: string, signal: AbortSignal): Promise<number> {
     const giveUp = (): void => void request.destroy(signal.reason);
     signal.addEventListener("abort", giveUp);
     request.on("error", ({ code, message }: NodeJS.ErrnoException) =>
-      reject(new Error(`${url}: ${code ?? message}`)),
+      reject(Object.assign(new Error(`${url}: ${code ?? message}`), { code })),
     );
     request.once("response", (response) => {
       // Only the status decides, but a server logs an error if its body isn't read.

@@ -4,8 +4,8 @@
  * Invariants:
  * - Any worker can register any text, so only a checked host, a port and a number reach nginx's
  *   file. Prometheus's file is JSON.
- * - The list has the addresses that a caller would try first. It becomes empty only if its
- *   addresses were drained.
+ * - The list has fallbacks only while no healthy instance is listed, because a file never learns
+ *   that an address is dead. It becomes empty only if its addresses were drained.
  */
 import type { LiveZnode } from "@copse/client";
 import { nameOf } from "@copse/client/path";
@@ -68,7 +68,7 @@ export class ServiceFile {
     const all = withFallbacks(
       running,
       new Set(listed.map(({ address }) => address)).size,
-      fallbacks,
+      running.some(({ state }) => state === "healthy") ? [] : fallbacks,
     );
     // The metrics of an unhealthy instance are the most wanted.
     const used = this.#format === "nginx" ? healthyOrAll(all) : all;

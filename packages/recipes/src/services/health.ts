@@ -5,6 +5,7 @@ import { ignoreFailure } from "../waiting/own-znode.ts";
 import { messageOf } from "../waiting/report.ts";
 import { sleep } from "../waiting/sleep.ts";
 import { Tenure } from "../waiting/tenure.ts";
+import { causesOf } from "./tries.ts";
 
 export interface HealthOptions {
   /** Unhealthy if this returns false or null, throws or times out, twice in a row. */
@@ -14,12 +15,25 @@ export interface HealthOptions {
 }
 
 const failuresMax = 2;
-const reasonUnitsMax = 200;
+/** A code or a name, as opposed to free text. */
+const identifier = /^[\w.-]{1,64}$/;
+
+/** An error's HTTP status, code or name. Its message may have a command line with a password. */
+function kindOf(error: unknown): string {
+  const causes = causesOf(error);
+  for (const { code, statusCode, status = statusCode } of causes) {
+    if (typeof status === "number" && status >= 100 && status < 600) return `status ${status}`;
+    if (typeof code === "number") return `code ${code}`;
+    if (typeof code === "string" && identifier.test(code)) return code;
+  }
+  const name = causes[0]?.["name"];
+  return typeof name === "string" && identifier.test(name) ? name : "an error";
+}
 
 export class HealthCheck {
   /** Null while the instance is healthy. */
   problem: CopseError | null = null;
-  /** The problem in short, for the registration. */
+  /** The problem for the registration, which all callers can read: without the error's text. */
   reason: string | undefined;
   readonly #clock: Clock;
   readonly #path: string;
@@ -53,10 +67,12 @@ export class HealthCheck {
     this.#failures = isGood ? 0 : this.#failures + 1;
     if (isGood) [this.problem, this.reason] = [null, undefined];
     if (this.#failures < failuresMax) return;
-    const how = end.kind === "threw" ? `threw: ${messageOf(end.error)}` : "returned false or null";
-    const reason = `its check ${isLate ? "timed out" : how}`;
-    const why = `the instance is unhealthy, because ${reason}`;
-    this.reason ??= reason.slice(0, reasonUnitsMax);
+    const reason = (describe: (error: unknown) => string): string => {
+      const how = end.kind === "threw" ? `threw: ${describe(end.error)}` : "returned false or null";
+      return `its check ${isLate ? "timed out" : how}`;
+    };
+    const why = `the instance is unhealthy, because ${reason(messageOf)}`;
+    this.reason ??= reason(kindOf);
     const cause = end.kind === "threw" ? { cause: end.error } : {};
     this.problem ??= new CopseError("UNAVAILABLE", why, { path: this.#path, ...cause });
   }

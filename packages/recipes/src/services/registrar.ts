@@ -60,6 +60,8 @@ export class Registrar {
   #isRaw = false;
   #isMarked = false;
   #isLeaving = false;
+  /** The problem whose `reason` the hub has refused. */
+  #unexplained: unknown = null;
 
   constructor(
     copse: Copse,
@@ -83,13 +85,19 @@ export class Registrar {
     // The keeper reports an outage, so it must not wait for this read.
     if (this.#copse.state === "connected") await this.#readMark(signal).catch(ignoreFailure);
     await this.#health.once(signal);
-    this.#text = this.#wanted();
-    const kept = await persistentEphemeral(this.#copse, path, this.#text, {
-      signal,
-      acl,
-      onError,
-      otherPath,
-      takesOver: true,
+    const create = (): Promise<PersistentEphemeral> => {
+      this.#text = this.#wanted();
+      return persistentEphemeral(this.#copse, path, this.#text, {
+        signal,
+        acl,
+        onError,
+        otherPath,
+        takesOver: true,
+      });
+    };
+    const kept = await create().catch((error: unknown) => {
+      if (!this.#dropReason(error)) throw error;
+      return create();
     });
     this.#kept = kept;
     void this.#healthChanged();
@@ -133,10 +141,11 @@ export class Registrar {
     const offer = this.#offer;
     if (this.#isLeaving || offer.isDraining) return JSON.stringify({ ...offer, isDraining: true });
     const drainedBy = this.#health.problem ? "check" : this.#isMarked ? "operator" : null;
+    // While the znode is missing, no refusal would arrive here. `#guard` adds the reason later.
+    const hasReason = this.#health.problem !== this.#unexplained && this.#kept?.token !== 0;
+    const reason = hasReason ? this.#health.reason : undefined;
     return JSON.stringify(
-      drainedBy === null
-        ? offer
-        : { ...offer, isDraining: true, drainedBy, reason: this.#health.reason },
+      drainedBy === null ? offer : { ...offer, isDraining: true, drainedBy, reason },
     );
   }
 
@@ -146,8 +155,20 @@ export class Registrar {
     this.#isRaw = false;
     await this.#kept.set(text).catch((error: unknown) => {
       if (this.#text === text) this.#text = before;
-      throw error;
+      if (!this.#dropReason(error)) throw error;
+      return this.#write();
     });
+  }
+
+  /**
+   * A schema or a limit may refuse `reason`, and the instance must become unhealthy anyway. Returns
+   * true if the write should be repeated without it.
+   */
+  #dropReason(error: unknown): boolean {
+    const { problem } = this.#health;
+    if (problem === null || problem === this.#unexplained || !isCopseError(error)) return false;
+    this.#unexplained = problem;
+    return true;
   }
 
   async #update(change: Partial<ServiceOffer>): Promise<void> {

@@ -15,7 +15,10 @@ import type { ServiceTarget, TryOutcome } from "./target.ts";
 export interface ServiceCallOptions {
   /** Preferred while it has an instance that works. */
   readonly zone?: string | undefined;
-  /** Each try goes to another address. Default 3. */
+  /**
+   * The number of tries. Default 3. Each goes to another address, but if the last address closes
+   * its connection, it is tried once more.
+   */
   readonly triesMax?: number | undefined;
   /** The time limit of each try; for `fetch`, until the headers have arrived. Default 5 000. */
   readonly tryMs?: number | undefined;
@@ -60,12 +63,15 @@ export async function withTries<T>(
   const tried: ServiceTarget[] = [];
   const errors: unknown[] = [];
   const wish = { zone, tried, needsHttp: plan.needsHttp, isRepeatable: plan.isRepeatable };
+  /** An address that gets a second try if no other is left. */
+  let closing: ServiceTarget | undefined;
   while (tried.length < triesMax) {
     signal?.throwIfAborted();
     const now = clock.now();
     book.expire(directory.reachedMs(now));
-    const target = book.choose(wish, now);
+    const target = book.choose(wish, now) ?? closing;
     if (target === undefined) break;
+    const wasSound = target.failures === 0 && !tried.includes(target);
     const finish = target.beginTry();
     let outcome: TryOutcome = "unknown";
     try {
@@ -82,6 +88,9 @@ export async function withTries<T>(
       if (isRefused || end.kind === "abandoned") outcome = "silent";
       else if (verdict !== "rethrow") outcome = plan.isAnswer(error) ? "failed" : "silent";
       if (verdict === "rethrow") throw error;
+      // A healthy server may close an idle connection just as a request goes out on it.
+      const isClosed = causesOf(error).some(({ code }) => closedCodes.includes(code));
+      closing = isClosed && wasSound ? target : undefined;
       tried.push(target);
       errors.push(error);
       if (verdict === "stop") break;
@@ -128,6 +137,12 @@ function lateness(tryMs: number): CopseError {
 
 /** Of Node and of Bun. */
 const refusedCodes: readonly unknown[] = ["ECONNREFUSED", "ConnectionRefused"];
+const closedCodes: readonly unknown[] = [
+  "UND_ERR_SOCKET",
+  "ECONNRESET",
+  "EPIPE",
+  "ConnectionClosed",
+];
 const unsentCodes = [...refusedCodes, "ENOTFOUND", "EAI_AGAIN", "UND_ERR_CONNECT_TIMEOUT"];
 
 export function isConnectError(error: unknown): boolean {
@@ -137,7 +152,7 @@ export function isConnectError(error: unknown): boolean {
 }
 
 /** The error itself, its cause, and so on. */
-function causesOf(error: unknown): Readonly<Record<string, unknown>>[] {
+export function causesOf(error: unknown): Readonly<Record<string, unknown>>[] {
   const causes: Readonly<Record<string, unknown>>[] = [];
   for (let at = error; Object(at) === at && causes.length < causesMax; at = causes.at(-1)!["cause"])
     causes.push(at as Record<string, unknown>);
