@@ -26,7 +26,6 @@ import { checkCall, checkOptions } from "./waiting/arguments.ts";
 import { newId } from "./waiting/ids.ts";
 import { liveChildren } from "./waiting/live-children.ts";
 import { randomOf } from "./waiting/random.ts";
-import type { Stubbed } from "./waiting/stubs.ts";
 
 export {
   type InstanceState,
@@ -91,25 +90,9 @@ export interface Services<
   discover(name: string, options?: DiscoverOptions): Found;
 }
 
-/** Its calls give all members, but a stub of its type needs no `leave`, `call` or `fetch`. */
-export interface OpenServices<Own extends Registration, Found extends Discovery> {
-  /** As in {@link Services}. */
-  register<Given extends Own = Own>(
-    name: string,
-    offer: ServiceOffer,
-    options?: RegisterOptions,
-  ): Promise<Given>;
-  register<_Given extends Own = Own>(
-    name: string,
-    offer: ServiceOffer,
-    options?: RegisterOptions,
-  ): Promise<Stubbed<Own, Registration>>;
-  discover<Given extends Found = Found>(name: string, options?: DiscoverOptions): Given;
-  discover<_Given extends Found = Found>(
-    name: string,
-    options?: DiscoverOptions,
-  ): Stubbed<Found, Discovery>;
-}
+/** The registry that `services` returns. */
+export interface OpenServices<Own extends Registration, Found extends Discovery>
+  extends Services<Own, Found> {}
 
 type ServiceRegistry = Services<ServiceRegistration, ServiceClient>;
 

@@ -11,13 +11,10 @@ import { Taker } from "./jobs/taker.ts";
 import { type QueueWorker, WorkLoops, type WorkOptions } from "./jobs/worker.ts";
 import { triesOnce, type WaitOptions, withinTime } from "./waiting/acquire.ts";
 import { checkCall, checkLimit, checkOptions } from "./waiting/arguments.ts";
-import type { TimedArgument, WithHold } from "./waiting/handle.ts";
 import { unlessAborted } from "./waiting/joined.ts";
 import { ignoreFailure } from "./waiting/own-znode.ts";
 import { createOwned, type OwnedOptions } from "./waiting/owned.ts";
 import { ifSupported } from "./waiting/queue-ops.ts";
-import type { Stubbed } from "./waiting/stubs.ts";
-import type { HoldOptions } from "./waiting/tenure.ts";
 
 export {
   cancelJob,
@@ -61,19 +58,8 @@ export interface Workable<Taken extends Job = Job> {
   work(run: (job: Taken) => unknown, options?: WorkOptions): QueueWorker;
 }
 
-type TakeOptions = Pick<WaitOptions, "signal" | "waitMs">;
-
-/** Its calls give jobs with `extend`, but a stub of its type may give jobs without. */
-export interface OpenQueue<Taken extends Job> extends Omit<WorkQueue, "take"> {
-  /** @throws CopseError TIMEOUT, SESSION_EXPIRED */
-  take<Own extends Taken = Taken>(options?: TakeOptions): Promise<Own>;
-  take<_Own extends Taken = Taken>(options?: TakeOptions): Promise<Stubbed<Taken, Job>>;
-  /** As in {@link Workable}. */
-  work<Hold extends HoldOptions = WithHold>(
-    run: (job: TimedArgument<Job, Hold, Taken>) => unknown,
-    options?: WorkOptions,
-  ): QueueWorker;
-}
+/** The queue that `workQueue` returns, for producers and workers. */
+export interface OpenQueue<Taken extends Job> extends WorkQueue<Taken>, Workable<Taken> {}
 
 const putOptions = ["delayMs", "key", "signal", "timeoutMs", "traceparent", "guard", "why"];
 

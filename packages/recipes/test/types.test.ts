@@ -1,20 +1,13 @@
 /** The types of the recipes, checked by the compiler before the tests run. */
 import type { Copse, Guard, StoreOptions } from "@copse/client";
-import { describe, expectTypeOf, it, vi } from "vitest";
+import { describe, expectTypeOf, it } from "vitest";
 import { counter } from "../src/counter.ts";
 import { type Run, type Schedule, schedule } from "../src/cron.ts";
 import { election, type Term } from "../src/election.ts";
 import { type Lock, lock, type tryLock, withLock } from "../src/lock.ts";
-import {
-  type Discovery,
-  type Registration,
-  type ServiceClient,
-  type Services,
-  services,
-} from "../src/service.ts";
+import { type ServiceRegistration, type Services, services } from "../src/service.ts";
 import {
   type ExtendableJob,
-  type Job,
   type QueueWorker,
   type Workable,
   type WorkQueue,
@@ -67,54 +60,29 @@ describe("the types of", () => {
     expectTypeOf(work).returns.resolves.toBeNumber();
   });
 
-  it("a work queue: wrappers and inferred stubs need no `extend`, which its jobs have", () => {
+  it("a work queue: types that are derived from it have `extend`, and a stub needs none", () => {
     const wrapper: typeof workQueue = (copse, path, options) =>
       workQueue(copse, `/a${path}`, options);
-    const program = async (
-      copse: Copse,
-      job: Job,
-      worker: QueueWorker,
-      plain: WorkQueue & Workable,
-    ) => {
+    const program = (copse: Copse) => {
       const queue = wrapper(copse, "/q");
-      const stub: typeof queue = {
-        put: async (data) => String(data),
-        size: async () => 0,
-        take: async (_options) => job,
-        work: (run) => {
-          run(job);
-          return worker;
-        },
-      };
-      vi.spyOn(queue, "take").mockResolvedValue(job);
-      const named: Awaited<ReturnType<typeof queue.take>> = await queue.take();
-      named.extend();
-      const extend = (taken: ExtendableJob) => taken.extend();
-      queue.work(extend);
-      queue.work((taken) => extend(taken));
-      extend(await queue.take());
-      const exact: WorkQueue<ExtendableJob> & Workable<ExtendableJob> = queue;
-      const stubs: (typeof queue)[] = [stub, plain, exact];
-      return stubs.length;
+      const run: Parameters<typeof queue.work>[0] = (job) => job.extend();
+      expectTypeOf(queue.take).returns.resolves.toEqualTypeOf<ExtendableJob>();
+      return queue.work(run);
     };
-    expectTypeOf(program).returns.resolves.toBeNumber();
+    expectTypeOf(program).returns.toEqualTypeOf<QueueWorker>();
+    expectTypeOf<WorkQueue & Workable>().toExtend<ReturnType<typeof workQueue>>();
   });
 
-  it("a registry: inferred stubs need no `call` or `leave`, which its results have", () => {
+  it("a registry: types that are derived from it have `call`, and a stub needs none", () => {
     const wrapper: typeof services = (copse, options) => services(copse, options);
-    const program = (copse: Copse, found: Discovery, own: Registration, plain: Services) => {
+    const program = (copse: Copse) => {
       const registry = wrapper(copse);
-      const stubs: (typeof registry)[] = [
-        plain,
-        { discover: (_name) => found, register: async () => own },
-      ];
-      vi.spyOn(registry, "discover").mockReturnValue(found);
-      const exact: ServiceClient = stubs[0]!.discover("pay");
-      const named: ReturnType<typeof registry.discover> = exact;
-      void named.fetch("/");
-      return registry.discover("pay").call(({ url }) => url);
+      const found: ReturnType<typeof registry.discover> = registry.discover("pay");
+      expectTypeOf(registry.register).returns.resolves.toEqualTypeOf<ServiceRegistration>();
+      return found.call(({ url }) => url);
     };
     expectTypeOf(program).returns.resolves.toBeString();
+    expectTypeOf<Services>().toExtend<ReturnType<typeof services>>();
   });
 
   it("an election: one term after the other", () => {

@@ -33,9 +33,9 @@ export type WithHold = { readonly holdMs: number };
  * The argument of a callback. In a call, `Hold` has its default, so the argument has `extend`. A
  * stub of type `typeof withLock` is checked with the constraint, so it may pass a plain `Held`.
  */
-export type TimedArgument<Held, Hold extends HoldOptions, Timed = Held> = {
+export type TimedArgument<Held, Hold extends HoldOptions> = {
   plain: Held;
-  timed: TimedResult<Timed, Hold>;
+  timed: TimedResult<Held, Hold>;
 }[Hold extends { readonly holdMs: NonNullable<unknown> } ? "timed" : "plain"];
 
 export function heldBy<Facts extends object>(
