@@ -165,7 +165,6 @@ class Round {
         ...(this.#acl && { acl: this.#acl }),
       },
     ] as const;
-    const session = this.#copse.sessionSignal;
     const entering = withRetries(this.#copse, signal, () => this.#copse.multi(ops)).then(
       ([, { path, stat }]) => ({ path, czxid: stat.czxid }),
     );
@@ -173,7 +172,9 @@ class Round {
       return await unlessAborted(signal, entering);
     } catch (error) {
       if (isCopseError(error, "BAD_VERSION")) return null;
-      entering.then((own) => removeOwn(this.#copse, own, session)).catch(ignoreFailure);
+      entering
+        .then((own) => removeOwn(this.#copse, own, this.#copse.sessionSignal))
+        .catch(ignoreFailure);
       throw error;
     }
   }

@@ -93,6 +93,8 @@ class Keeper implements PersistentEphemeral {
   readonly #outages: Outages;
   #data: Data;
   #czxid = 0;
+  /** The session that owns the znode, or that is trying to create it. */
+  #session: AbortSignal;
   #otherPath: string | undefined;
   /** The sessions that may have created the znode. Null without `takesOver`. */
   #ownSessions: readonly string[] | null;
@@ -108,6 +110,7 @@ class Keeper implements PersistentEphemeral {
     this.#otherPath = otherPath;
     this.#acl = acl;
     this.#copse = copse;
+    this.#session = copse.sessionSignal;
     this.#data = data;
     this.first = new Promise((resolve, reject) => {
       this.#isFirst = (error) => (error === undefined ? resolve() : reject(error));
@@ -163,30 +166,29 @@ class Keeper implements PersistentEphemeral {
     const { signal } = this.#ended;
     const copse = this.#copse;
     const backoff = new Backoff(copse);
-    let session = copse.sessionSignal;
     let hasExisted = false;
     while (!signal.aborted) {
       try {
         await copse.connected(signal);
-        if (session.aborted) this.#czxid = 0;
-        session = copse.sessionSignal;
-        if (this.#czxid === 0 && !(await this.#make(session))) continue;
+        if (this.#session.aborted) this.#czxid = 0;
+        this.#session = copse.sessionSignal;
+        if (this.#czxid === 0 && !(await this.#make())) continue;
         hasExisted = true;
         this.#isFirst();
-        await this.#follow(session, backoff);
+        await this.#follow(this.#session, backoff);
       } catch (error) {
         if (signal.aborted) break;
         // The znode is deleted with its session.
-        if (session.aborted) this.#czxid = 0;
+        if (this.#session.aborted) this.#czxid = 0;
         if (copse.state === "closed" || isCopseError(error, "CLOSED"))
           this.end(copse.refusal ?? error);
         else if (!hasExisted && !isPassing(error)) this.end(error);
         else this.#outages.failed(error);
-        if (session.aborted) backoff.reset();
+        if (this.#session.aborted) backoff.reset();
         await backoff.wait(signal);
       }
     }
-    if (this.#czxid !== 0) await removeOwn(copse, this.guard, session).catch(ignoreFailure);
+    if (this.#czxid !== 0) await removeOwn(copse, this.guard, this.#session).catch(ignoreFailure);
     this.#czxid = 0;
   }
 
@@ -207,12 +209,18 @@ class Keeper implements PersistentEphemeral {
     else await backoff.wait(this.signal);
   }
 
+  /** Returns the id of the present session. */
+  #noteSession(): string {
+    const present = this.#copse.sessionId!;
+    if (this.#ownSessions?.includes(present) === false)
+      this.#ownSessions = [present, ...this.#ownSessions].slice(0, ownSessionsMax);
+    return present;
+  }
+
   async #create(data: Data): Promise<{ readonly stat: Stat }> {
     const [copse, { path }, earlier] = [this.#copse, this, this.#ownSessions];
     const options = { ephemeral: true, acl: this.#acl };
-    const present = copse.sessionId!;
-    if (earlier?.includes(present) === false)
-      this.#ownSessions = [present, ...earlier].slice(0, ownSessionsMax);
+    const present = this.#noteSession();
     const ghost = earlier?.length ? await copse.exists(path) : null;
     const owner = ghost?.ephemeralOwner ?? present;
     if (ghost !== null && owner !== present && earlier!.includes(owner)) {
@@ -230,11 +238,14 @@ class Keeper implements PersistentEphemeral {
   }
 
   /** False if it must be tried again. */
-  async #make(session: AbortSignal): Promise<boolean> {
+  async #make(): Promise<boolean> {
     const { path } = this;
     const written = this.#data;
     try {
       this.#czxid = (await this.#create(written)).stat.czxid;
+      // If the session was lost before the request left, the next session has sent it.
+      this.#session = this.#copse.sessionSignal;
+      this.#noteSession();
     } catch (error) {
       const isTaken = isCopseError(error, "NODE_EXISTS");
       if (this.#otherPath !== undefined && (isTaken || isCopseError(error, "BAD_ARGUMENTS"))) {
@@ -247,7 +258,7 @@ class Keeper implements PersistentEphemeral {
       const cancel = this.#copse.clock.after(2 * this.#copse.sessionTimeoutMs, () =>
         this.#outages.failed(error),
       );
-      await whileNone([session, this.signal], (ended) =>
+      await whileNone([this.#session, this.signal], (ended) =>
         vanished(this.#copse, path, ended),
       ).finally(cancel);
       return false;

@@ -123,6 +123,17 @@ export const failures: Record<string, Record<string, (rig: Rig) => Promise<void>
       await rig.hub.advance(2 * timeoutMs);
       await rig.stops(process, 1_000);
     },
+    "blocks right after the start, until its session is lost": async (rig) => {
+      const process = await rig.working();
+      for (let microtasks = 0; microtasks < 4; microtasks++) {
+        await rig.hub.until(process.recipe.close());
+        Object.assign(process, { recipe: rig.adapter.start(process, rig) });
+        for (let count = 0; count < microtasks; count++) await Promise.resolve();
+        rig.hub.freeze(timeoutMs);
+        await rig.hub.advance(3 * timeoutMs);
+        await rig.recovers(process);
+      }
+    },
     "is killed": async (rig) => {
       (await rig.working()).kill();
       await rig.hub.advance(90_000);
