@@ -73,6 +73,13 @@ it.each([
   expect(flagValue(await read(), "header", "default")).toBe("old");
 });
 
+it.each(["false", "False", "no", 0, "0", "", null])(
+  "B1: a flag with `disabled: %j` is on",
+  (disabled) => {
+    expect(flagValue({ header: { ...good, disabled } }, "header", "default")).toBe("new");
+  },
+);
+
 it('B1: a flag with `disabled: "true"` is invalid', () => {
   expect(flagValue({ header: { ...good, disabled: "true" } }, "header", "default")).toBe("default");
 });

@@ -34,7 +34,9 @@ export function flagFaultOf(flag: unknown): FlagFault | null {
   if (kind === null || !isFields(flag) || isDisabled(flag)) return null;
   const { share, variants, defaultVariant, state = "ENABLED", for: lists = {} } = flag;
   if (state !== "ENABLED") return { kind: "state" };
-  if ((flag["disabled"] ?? false) !== false) return { kind: "disabled" };
+  const { disabled } = flag;
+  const saysNo = typeof disabled === "string" && /^(?:false|no|off|0)$/i.test(disabled);
+  if (disabled && !saysNo) return { kind: "disabled" };
   // Tools for flagd write an empty rule for a flag without one.
   const key = restrictingKeys.find(
     (one) => one in flag && !(one === "targeting" && JSON.stringify(flag[one]) === "{}"),
