@@ -86,10 +86,10 @@ it("a script's trap runs, and --restart campaigns again after each loss", async 
   expect(wrapper.out.match(/cleaned/g)).toHaveLength(3);
 });
 
-it("a script that exits keeps its daemon", async () => {
+it.each([0, 141, 143])("a script that exits with %i keeps its daemon", async (code) => {
   const script = "sleep 100 >/dev/null 2>&1 & cat /proc/$PPID/task/$PPID/children; echo $! ready";
-  const { wrapper, living } = await wrap("lock /daemon", script);
-  expect(await wrapper.exited).toBe(0);
+  const { wrapper, living } = await wrap("lock /daemon", `${script}; exit ${code}`);
+  expect(await wrapper.exited).toBe(code);
   // The guard is one of the wrapper's children.
   await until(async () => living().length <= 1);
   expect(wrapper.out).toContain(`${living()[0]} ready`);
