@@ -1,5 +1,5 @@
 /** `startHub` starts a real server that is shared across reloads, and leaves nothing behind. */
-import { existsSync, readdirSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "@copse/client";
 import { startHub } from "@copse/hub";
@@ -134,4 +134,14 @@ it("says so when data is a file, or lies below one", async () => {
 it("keeps the system's code for programs that start a server on a file", async () => {
   const data = join(folderWith("a: 1"), "shop.yaml");
   await expect(startInProcess({}, data)).rejects.toMatchObject({ code: "EEXIST", path: data });
+});
+
+it("hides its data from git, but not a folder that has the app's files", async () => {
+  const app = folderWith("a: 1");
+  for (const data of [join(app, ".copse/dev"), join(app, "data")]) {
+    await (await startHub({ data })).close();
+    expect(readFileSync(join(data, ".gitignore"), "utf8")).toBe("*\n");
+  }
+  await (await startHub({ data: app })).close();
+  expect(existsSync(join(app, ".gitignore"))).toBe(false);
 });

@@ -14,7 +14,10 @@ import { HubProcess } from "./hub-process.ts";
 export interface StartHubOptions {
   /** Default: a free port, or the port of `config`. */
   readonly port?: number | undefined;
-  /** Default: a temporary directory that is removed afterwards, or the directory of `config`. */
+  /**
+   * The data directory; a new one gets a `.gitignore`. Default: a temporary directory that is
+   * removed afterwards, or the directory of `config`.
+   */
   readonly data?: string | undefined;
   /** A folder of values for `/config`. A restart applies only the files that have changed. */
   readonly apply?: string | undefined;

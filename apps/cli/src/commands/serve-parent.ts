@@ -2,7 +2,8 @@
  * serve-parent: the child process of `startHub`. It prints its addresses or its error as a line of
  * JSON, and serves until its standard input closes.
  */
-import { mkdirSync, rmSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { join, sep } from "node:path";
 import { exitCode } from "../exit-code.ts";
 import { SavedFiles } from "../folders/saved-files.ts";
 import { type AppHub, type AppHubTerms, startAppHub } from "../serving/app-hub.ts";
@@ -33,10 +34,20 @@ export async function serveParent(json: string): Promise<void> {
         rmSync(terms.data!, { recursive: true, force: true, maxRetries: 3 }),
       );
     }
+    const ignores = terms.data !== undefined && needsGitignore(terms.data);
     hub = await startAppHub(terms);
+    if (ignores) writeFileSync(join(hub.data, ".gitignore"), "*\n");
     if (terms.apply !== undefined) await new SavedFiles(terms.apply, hub).applyAll();
     print(JSON.stringify({ url: hub.url, page: hub.page }));
   } catch (error) {
     print(JSON.stringify({ error: (error as Error).message }));
   }
+}
+
+/** False for a folder that may have the app's own files, which git must still see. */
+function needsGitignore(data: string): boolean {
+  const names = existsSync(data) && statSync(data).isDirectory() ? readdirSync(data) : [];
+  return (
+    names.length === 0 || (data.split(sep).includes(".copse") && !names.includes(".gitignore"))
+  );
 }
