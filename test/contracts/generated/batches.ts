@@ -1,6 +1,8 @@
 /** Checks generated programs in batches. Each kind has its own test file, and so its own core. */
 import fc from "fast-check";
 import { expect } from "vitest";
+import { hasCommit } from "../../support/missing.ts";
+import { releasedClient } from "../../support/released-client.js";
 import { seed } from "../../support/seed.ts";
 import { sized } from "../../support/sizes.ts";
 import { programs } from "./program.ts";
@@ -10,12 +12,15 @@ import * as build from "./this-build.ts";
 /** A batch computes for up to 20 s, but shrinking a failure takes minutes. */
 export const timeout = 600_000;
 
+const lastRelease = "1175efa0";
 const batchSize = 10;
 export const batches = Array.from({ length: sized(2, 100) }, (_, batch) => seed + batch);
 
 export async function holdFor(hasFailures: boolean, seed: number): Promise<void> {
+  if (!hasCommit("waiters of 0.7", lastRelease)) return;
+  const released = (await releasedClient(lastRelease))!;
   const property = fc.asyncProperty(programs(hasFailures), async (program) => {
-    expect((await run(program, build)).violations).toEqual({});
+    expect((await run(program, build, { released })).violations).toEqual({});
   });
   await fc.assert(property, { seed, numRuns: batchSize, unbiased: true });
 }

@@ -17,7 +17,12 @@ export async function ownersModel(
   return {
     start: (worker) => {
       const { process, stopping } = worker;
-      const own = { ...options, signal: stopping.signal, onError: stage.onError("own", worker) };
+      const own = {
+        ...options,
+        policy: stage.program.policy,
+        signal: stopping.signal,
+        onError: stage.onError("own", worker),
+      };
       const owner = stage.build.own(process.copse, "/app/bots", own, (key, { signal }) =>
         process.call(`key ${key}`, signal, async () => {
           await stage.useDependency(worker);
@@ -47,7 +52,12 @@ export function cronModel(stage: Stage, { ms, ...options }: NonNullable<Program[
   return {
     start: (worker) => {
       const { process, stopping } = worker;
-      const own = { ...options, signal: stopping.signal, onError: stage.onError("cron", worker) };
+      const own = {
+        ...options,
+        policy: stage.program.policy,
+        signal: stopping.signal,
+        onError: stage.onError("cron", worker),
+      };
       const job = stage.build.schedule(
         process.copse,
         "/app/cron",
@@ -90,6 +100,7 @@ export function electionModel(
       const onError = stage.onError("election", worker);
       const lead = async () => {
         for await (const term of stage.build.election(process.copse, "/app/leader", {
+          policy: stage.program.policy,
           signal: leaving.signal,
           onError,
         })) {
@@ -126,7 +137,10 @@ export function cartsModel(stage: Stage, { articles }: NonNullable<Program["cart
           { length: articles },
           (_, at) => `/locks/${(first + at) % (articles + 3)}`,
         );
-        const held = await stage.build.multiLock(process.copse, paths, { signal: leaving.signal });
+        const held = await stage.build.multiLock(process.copse, paths, {
+          policy: stage.program.policy,
+          signal: leaving.signal,
+        });
         try {
           await process.copse.multi([], { guard: held.guard });
           const work = stage.work(worker, 20_000, AbortSignal.any([held.signal, leaving.signal]));

@@ -8,6 +8,8 @@ import type { Model, Stage, Worker } from "./stage.ts";
 const queues = ["/app/orders", "/app/mails"] as const;
 const [orders, mails] = queues;
 const pauseMs = 55_000;
+/** J4. */
+const forgivenMax = 10;
 
 interface KnownJob {
   readonly queue: string;
@@ -21,8 +23,11 @@ interface KnownJob {
   finishes: number;
   crashes: number;
   isHandedBack: boolean;
-  /** True if it may end up among the failed jobs. */
-  mayFail: boolean;
+  /** The czxids of its leases, and of those among them that an orderly stop has ended. */
+  readonly attempts: Set<number>;
+  readonly forgiven: Set<number>;
+  /** False while only the crashes of other jobs have hit it, from which J6 must protect it. */
+  isExposed: boolean;
   isCancelled: boolean;
   child?: KnownJob | null;
 }
@@ -180,8 +185,11 @@ export class JobsModel implements Model {
       if (!mayAbandon && !worker.isStopping)
         stage.violate("safe", "a function loses its slot", error);
     }
-    // With one attempt, the guide lets every interruption end a job.
-    if (known?.mayFail || (attempt !== undefined && attempt.startedAt <= stage.calmAt)) return;
+    if (
+      (known && this.#isUsedUp(known)) ||
+      (attempt !== undefined && attempt.startedAt <= stage.calmAt)
+    )
+      return;
     if (attempt?.isAbandoned && known?.body === "ignores its signal") return;
     stage.onError("work", worker)(error);
   }
@@ -205,6 +213,7 @@ export class JobsModel implements Model {
       stage.violate("quiet", "a finished job is repeated");
     const attempt = { known, worker, job, startedAt: stage.now, isAbandoned: false };
     this.#running.add(attempt);
+    known.attempts.add(job.guard.czxid);
     this.#attempts.set(job, attempt);
     try {
       await worker.process.call(`job ${job.data}`, job.signal, () => this.#body(attempt));
@@ -213,7 +222,15 @@ export class JobsModel implements Model {
       throw error;
     } finally {
       this.#running.delete(attempt);
+      const isOrderly = worker.isStopping && stage.isCalm && attempt.startedAt > stage.calmAt;
+      if (isOrderly && this.#attemptsMax > 1 && known.forgiven.size < forgivenMax)
+        known.forgiven.add(job.guard.czxid);
     }
+  }
+
+  /** A job that is still open has no attempt that succeeded, so each threw or was interrupted. */
+  #isUsedUp({ attempts, forgiven }: KnownJob): boolean {
+    return attempts.size - forgiven.size >= this.#attemptsMax;
   }
 
   #expectRetry({ known, job }: Attempt): void {
@@ -226,7 +243,7 @@ export class JobsModel implements Model {
     const stage = this.#stage;
     const { known, worker, job } = attempt;
     const { retryMs = 1_000, leaseMs } = stage.program.jobs;
-    // Messages take no time here, so attempts without a delay would stop the clock.
+    // Messages may take no time, so attempts without a delay would stop the clock.
     if (stage.faults.size > 0) await stage.work(worker, 200);
     await stage.useDependency(worker);
     if (known.body === "crashes" && job.attempt < 12) {
@@ -234,12 +251,12 @@ export class JobsModel implements Model {
       if (!job.signal.aborted && ++known.crashes > this.#attemptsMax)
         stage.violate("safe", "a job exceeds attemptsMax");
       for (const other of this.#runningIn(worker))
-        other.known.mayFail ||= this.#isExposed(other, known);
+        other.known.isExposed ||= this.#isExposed(other, known);
       stage.crash(worker);
     }
     if (known.body === "hands back once" && !known.isHandedBack) {
       known.isHandedBack = true;
-      known.mayFail ||= stage.hasFailed && job.attempt >= this.#attemptsMax;
+      known.isExposed ||= stage.hasFailed && job.attempt >= this.#attemptsMax;
       this.#expectRetry(attempt);
       if (!worker.isStopping && !stage.hasFailed) known.notBefore = stage.now + retryMs;
       return job.close();
@@ -271,7 +288,7 @@ export class JobsModel implements Model {
   ): Promise<KnownJob | null> {
     const stage = this.#stage;
     const dueAt = stage.now + delayMs;
-    const mayFail = body === "crashes" || stage.program.jobs.attemptsMax === 1;
+    const isExposed = body === "crashes" || stage.program.jobs.attemptsMax === 1;
     const known = {
       queue,
       body,
@@ -283,7 +300,9 @@ export class JobsModel implements Model {
       finishes: 0,
       crashes: 0,
       isHandedBack: false,
-      mayFail,
+      attempts: new Set<number>(),
+      forgiven: new Set<number>(),
+      isExposed,
       isCancelled: false,
     };
     const data = String(this.#all.push(known) - 1);
@@ -381,12 +400,19 @@ export class JobsModel implements Model {
     // Only a job that crashes its process must harm no other job of its queue.
     const isHarmful = [...stage.faults].some((one) => !/jobs crash|503|silent/.test(one));
     for (const known of this.#open) {
-      known.mayFail ||= isHarmful || (stage.hasFailed && known.queue === mails);
-      if (stage.rig.hub.leader === null || this.#isIn("jobs", known)) continue;
+      known.isExposed ||= isHarmful || (stage.hasFailed && known.queue === mails);
+      if (stage.rig.hub.leader === null) continue;
+      // A worker may fail before it hears of its lease.
+      const lease = this.#tree.find(known.path.replace("/jobs/", "/leases/"));
+      if (lease?.kind.owner != null) known.attempts.add(lease.czxid);
+      if (this.#isIn("jobs", known)) continue;
       this.#open.delete(known);
       if (!this.#isIn("failed", known)) {
         if (known.finishes === 0) stage.violate("safe", "a job is lost", known.path);
-      } else if (!known.mayFail) stage.violate("quiet", "a good job has failed", known.path);
+      } else if (!this.#isUsedUp(known))
+        stage.violate("safe", "a job fails with attempts left", known.path);
+      else if (!known.isExposed && known.forgiven.size < forgivenMax)
+        stage.violate("quiet", "a good job has failed", known.path);
     }
     const { concurrency = 1 } = stage.program.jobs;
     for (const queue of queues) {

@@ -57,9 +57,18 @@ const anyFault = oneOf(
   "an address is silent",
 );
 
+/** The first three hit every other worker, and leave the rest to take over. */
+const loss = oneOf(
+  "workers are cut off",
+  "workers are frozen",
+  "workers lose their connections",
+  "locks are broken",
+);
+
 /** These two hit all workers and all recipes at once, so they have the most outcomes. */
 const fault = fc.oneof(
   { weight: 2, arbitrary: anyFault },
+  { weight: 2, arbitrary: loss },
   { weight: 1, arbitrary: oneOf("the hub is down", "a dependency ends processes") },
 );
 
@@ -85,6 +94,11 @@ export function programs(hasFailures: boolean) {
     // A lone worker gets its own interrupted work again.
     workers: fc.oneof(oneOf(1, 2), fc.integer({ min: 1, max: 8 })),
     sessionTimeoutMs: oneOf(4_000, 30_000),
+    /** Of each message between a worker and the hub. */
+    delayMs: oneOf(0, 1, 10),
+    /** False if a crash takes the machine with it, so that the hub sees no connection close. */
+    closesSockets: fc.boolean(),
+    policy: oneOf(undefined, undefined, "connection"),
     /** After its signal has aborted, a function goes on for this long. */
     cleanupMs: oneOf(0, 1_500),
     jobs: fc.record({
@@ -112,6 +126,14 @@ export function programs(hasFailures: boolean) {
       }),
     ),
     carts: orNone(fc.record({ articles: oneOf(2, 20) })),
+    locks: orNone(
+      fc.record({
+        kind: oneOf("lock", "semaphore", "read-write"),
+        ms: oneOf(2_000, 12_000, 40_000),
+        waitMs: oneOf(undefined, undefined, 0, 5_000),
+        hasReleasedWaiters: fc.boolean(),
+      }),
+    ),
     /** Adapters of the failure suite, which run on the same client. */
     others: fc.subarray(["group.join", "presence", "persistentEphemeral"]),
     /** Most events matter only while there are jobs. */

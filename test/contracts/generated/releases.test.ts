@@ -8,7 +8,7 @@ import { type Program, programs } from "./program.ts";
 import { run } from "./run.ts";
 import * as build from "./this-build.ts";
 
-/** Without the calls that 0.5 lacks, and without a hand-back, whose delay is intended. */
+/** Without the calls that 0.6 lacks, and without a hand-back, whose delay is intended. */
 function forReleases(program: Program): Program {
   const plain = (put: Program["backlog"]): Program["backlog"] => ({
     ...put,
@@ -26,13 +26,14 @@ function forReleases(program: Program): Program {
     jobs: { ...program.jobs, leaseMs: undefined },
     carts: program.carts && { articles: 2 },
     service: null,
+    locks: null,
     others: [],
     backlog: plain(program.backlog),
     steps: steps.map((step) => (step.do === "put" ? plain(step) : step)),
   };
 }
 
-for (const commit of ["a868a07b", "6755fa89"])
+for (const commit of ["6755fa89", "1175efa0"])
   long(`G7: the release ${commit} gets no more work done`, async () => {
     if (!hasCommit("its recipes", commit)) return;
     const released = (await releasedClient(commit))!;

@@ -1,11 +1,14 @@
 /** Runs a program on simulated time, as its deployment tool and its supervisor would. */
+import type { ClientPorts } from "@copse/client";
 import { onTestFinished, vi } from "vitest";
+import { ownPorts } from "../../support/own-ports.ts";
 import type { ClientBuild } from "../../support/released-client.js";
 import { pathsIn } from "../../support/worker-clients.ts";
 import { adapters } from "../under-failure/adapters.ts";
-import { Rig } from "../under-failure/rig.ts";
+import { AppProcess, Rig } from "../under-failure/rig.ts";
 import { cartsModel, cronModel, electionModel, ownersModel } from "./holders.ts";
 import { JobsModel } from "./jobs.ts";
+import { locksModel } from "./locks.ts";
 import type { Fault, Program, Step, Stop } from "./program.ts";
 import { serviceModel } from "./service.ts";
 import { type Model, Stage, type Worker } from "./stage.ts";
@@ -27,13 +30,13 @@ export interface Outcome {
 export async function run(
   program: Program,
   build: ClientBuild,
-  { finishes = true } = {},
+  { finishes = true, released = build } = {},
 ): Promise<Outcome> {
   const members = program.steps.some((step) => step.do === "change the leader") ? 3 : 1;
   const bare = { name: "bare", start: () => ({ works: async () => true, close: async () => {} }) };
   const rig = new Rig(bare, { members, seed: program.seed }, build.Copse);
   const stage = new Stage(rig, program, build);
-  const { owners, cron, election, service, carts } = program;
+  const { owners, cron, election, service, carts, locks } = program;
   await rig.prepare();
   const jobs = new JobsModel(stage);
   const logged = vi.spyOn(console, "error").mockImplementation((line) => jobs.logged(String(line)));
@@ -45,6 +48,7 @@ export async function run(
     election && electionModel(stage, election),
     service && serviceModel(stage, service),
     carts && cartsModel(stage, carts),
+    locks && locksModel(stage, locks, released),
   ].filter((model) => model !== null);
   const fleet = new Fleet(stage, models);
   await fleet.act({ do: "scale", stop: "close", to: program.workers });
@@ -125,10 +129,14 @@ class Fleet {
 
   #start(): void {
     const stage = this.#stage;
-    const { sessionTimeoutMs, others } = stage.program;
-    const process = stage.rig.start({ sessionTimeoutMs });
+    const { sessionTimeoutMs, others, delayMs } = stage.program;
+    const link = ownPorts(stage.rig.admin.clock as ClientPorts, delayMs);
+    const process = new AppProcess(stage.rig, link.ports, { sessionTimeoutMs });
+    stage.rig.processes.push(process);
     const worker: Worker = {
       process,
+      link,
+      clients: [process.copse],
       stopping: new AbortController(),
       closes: [],
       isStopping: false,
@@ -149,7 +157,7 @@ class Fleet {
     worker.isStopping = true;
     if (how === "signal") worker.stopping.abort();
     if (how !== "client") await Promise.all(worker.closes.map((close) => close(how)));
-    await process.copse.close();
+    await Promise.all(worker.clients.map((copse) => copse.close()));
     await stage.rig.sleep(stage.program.cleanupMs + 100);
     if (how !== "client" && process.isAlive && !stage.hasFailed && process.timers.size > 0)
       stage.violate("tidy", "a timer outlives its client");
@@ -168,9 +176,19 @@ class Fleet {
     const overlaps = rig.overlaps.length;
     if (has("sessions are ended")) await hub.until(rig.endSessions());
     if (has("the token is revoked")) await admin.revoke("token sim:app", { before: rig.wall + 1 });
-    // X6 excepts this instant: a successor on another member may hear of the end first.
-    await hub.advance(0);
+    const broken = has("locks are broken") ? await hub.until(this.#breakLocks()) : [];
+    // X6 excepts the time of one message: a successor may hear of the end first.
+    const isEnded = has("sessions are ended") || has("the token is revoked");
+    if (isEnded || has("locks are broken")) await hub.advance(stage.program.delayMs);
     rig.overlaps.length = overlaps;
+    for (const [subject, { signal }] of broken)
+      if (!signal.aborted) stage.violate("safe", "a holder outlives its broken lock", subject);
+    const unlucky = stage.serving.filter((_, at) => at % 2 === 0);
+    for (const { link } of unlucky) {
+      if (has("workers lose their connections")) link.unplug();
+      if (has("workers are cut off")) link.cutOff();
+      if (has("workers are frozen")) link.freeze();
+    }
     const killed = has("a dependency ends processes")
       ? stage.serving
       : has("a worker is killed")
@@ -179,17 +197,35 @@ class Fleet {
     for (const worker of killed) stage.crash(worker);
     if (has("the hub is down")) for (const id of hub.members) hub.kill(id);
     // X6 also excepts a holder that has no connection on which to hear of the end.
-    if (has("sessions are ended") || has("the token is revoked"))
+    if (isEnded || has("locks are broken"))
       for (const [subject, { process }] of rig.holders)
-        if (has("the hub is down") || process.copse.state !== "connected")
-          rig.holders.delete(subject);
+        if (has("the hub is down") || !this.#isConnected(process)) rig.holders.delete(subject);
     await this.pass(ms);
+    for (const { link, process } of unlucky) if (process.isAlive) link.heal();
     if (has("the hub is down")) for (const id of hub.members) hub.start(id);
     rig.issueToken();
     while (admin.state !== "connected" || hub.leader === null) await this.pass(tickMs);
     if (has("the quota is full")) await hub.until(admin.delete("/copse/quota/app"));
     stage.faults.clear();
     stage.failedAt = stage.now;
+  }
+
+  #isConnected(process: AppProcess): boolean {
+    const { clients } = this.#stage.workers.find((one) => one.process === process)!;
+    return process.isAlive && clients.every(({ state }) => state === "connected");
+  }
+
+  /** Deletes all places, and returns the holders that must hear of it. */
+  async #breakLocks() {
+    const { hub, admin, holders } = this.#stage.rig;
+    const isPlace = (path: string) => /\/(lock|read|write|lease|candidate)-\d+$/.test(path);
+    const told = [...holders].filter(
+      ([subject, { process }]) => !subject.startsWith("job") && this.#isConnected(process),
+    );
+    const places = pathsIn(hub).filter(isPlace);
+    // A place may have left by itself meanwhile.
+    await Promise.allSettled(places.map((path) => admin.delete(path)));
+    return told;
   }
 
   async finish(): Promise<void> {

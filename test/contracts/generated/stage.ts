@@ -4,6 +4,8 @@
  * A program is *calm* if nothing has failed for a session timeout and a minute. Then it must be
  * quiet and busy. It must be safe at all times.
  */
+import type { Copse } from "@copse/client";
+import type { OwnPorts } from "../../support/own-ports.ts";
 import type { ClientBuild } from "../../support/released-client.js";
 import { type AppProcess, never, type Rig } from "../under-failure/rig.ts";
 import type { Fault, Program, Step, Stop } from "./program.ts";
@@ -12,6 +14,8 @@ export type Property = "safe" | "quiet" | "busy" | "reachable" | "tidy";
 
 export interface Worker {
   readonly process: AppProcess;
+  readonly link: OwnPorts;
+  readonly clients: Copse[];
   /** The option `signal` of its recipes. */
   readonly stopping: AbortController;
   readonly closes: ((how: Stop) => Promise<unknown>)[];
@@ -93,9 +97,15 @@ export class Stage {
     this.done[recipe] = (this.done[recipe] ?? 0) + 1;
   }
 
-  crash({ process }: Worker): void {
+  isHolding(subject: string): boolean {
+    const holder = this.rig.holders.get(subject);
+    return holder?.process.isAlive === true && !holder.signal.aborted;
+  }
+
+  crash({ process, link }: Worker): void {
     if (process.isAlive) this.failedAt = this.now;
     process.kill();
+    if (this.program.closesSockets) link.unplug();
   }
 
   /** The start of a user's function. */
@@ -122,21 +132,21 @@ export class Stage {
     const end = this.now + ms;
     while (this.now < end && worker.process.isAlive && !signal?.aborted) {
       extend?.();
-      await this.#sleep(Math.min(end - this.now, extend ? 1_000 : ms), signal);
+      await this.#sleep(worker, Math.min(end - this.now, extend ? 1_000 : ms), signal);
     }
     const isAborted = worker.process.isAlive && signal?.aborted === true;
-    if (isAborted) await this.rig.sleep(this.program.cleanupMs);
+    if (isAborted) await this.#sleep(worker, this.program.cleanupMs);
     return worker.process.isAlive ? !isAborted : never();
   }
 
-  #sleep(ms: number, signal: AbortSignal | undefined): Promise<void> {
+  #sleep({ link }: Worker, ms: number, signal?: AbortSignal): Promise<void> {
     return new Promise((resolve) => {
       const end = () => {
         cancel();
         signal?.removeEventListener("abort", end);
         resolve();
       };
-      const cancel = this.rig.hub.after(ms, end);
+      const cancel = link.ports.after(ms, end);
       signal?.addEventListener("abort", end);
     });
   }
