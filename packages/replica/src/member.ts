@@ -31,6 +31,7 @@ import type { StateTime } from "./order/state-time.ts";
 import type { PartHost } from "./part-options.ts";
 import { KnownEdges } from "./peers/known-edges.ts";
 import type { PeerFacts, PeerRefusal } from "./peers/peer-facts.ts";
+import { type AnonymousRead, anonymousRead } from "./reads/anonymous-read.ts";
 import { Downloads } from "./snapshots/downloads.ts";
 import { Tally } from "./tally.ts";
 
@@ -175,6 +176,11 @@ export class Member {
   /** True if everyone may change znodes below the root. */
   get isRootOpen(): boolean {
     return isRootOpen(this.tree);
+  }
+
+  /** Null unless a client at this address could read the znode now without credentials. */
+  anonymousRead(path: string, address: string): AnonymousRead | null {
+    return anonymousRead(this.tree, this.#parts, path, address);
   }
 
   /** True for a member that reads no txns after format 2. */

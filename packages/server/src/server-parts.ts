@@ -197,6 +197,8 @@ export function openListeners(
       hasPage: config.inspector === "public",
     }),
     isReady: () => health.checks.every(({ why }) => why === null),
+    member: () => startup.member,
+    sharedCacheMs: config.sharedCacheMs,
     sharesPort: config.shared !== null,
     tls: config.tls,
   };

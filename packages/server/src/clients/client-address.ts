@@ -9,6 +9,7 @@
 
 import { BlockList, isIP } from "node:net";
 import { isLoopback } from "../endpoint.ts";
+import { memoized } from "./memoized.ts";
 
 const hopsMax = 32;
 const forwardingHeaders = ["x-forwarded-for", "forwarded", "x-real-ip", "cf-connecting-ip"];
@@ -72,13 +73,14 @@ export class TrustedProxies {
     return "";
   }
 
-  trusts(address: string): boolean {
+  readonly trusts: (address: string) => boolean = memoized((address) => {
     const family = this.#isEmpty ? 0 : isIP(address);
     return family !== 0 && this.#list.check(address, family === 6 ? "ipv6" : "ipv4");
-  }
+  });
 }
 
 function hopsIn(header: string, value = ""): string[] {
+  if (value === "") return [];
   if (header !== "forwarded") return value.split(",").map(bareAddress);
   return value.split(",").map((element) => {
     const pair = element.split(";").find((one) => /^\s*for=/i.test(one));

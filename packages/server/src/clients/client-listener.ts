@@ -6,7 +6,7 @@
 
 import type { Limits } from "@copse/protocol";
 import { subprotocol } from "@copse/protocol";
-import type { Gateway, Input } from "@copse/replica";
+import type { Gateway, Input, Member } from "@copse/replica";
 import type { CredentialProver } from "../credentials/prover.ts";
 import type { ClientTls } from "../endpoint.ts";
 import type { FailureLog } from "../http/failure.ts";
@@ -33,6 +33,8 @@ export interface ListenerOptions {
   /** Bytes that the long compressed messages of one address may inflate to. */
   readonly inflation?: Rate;
   readonly http: Http;
+  readonly member?: () => Pick<Member, "anonymousRead" | "tally"> | null;
+  readonly sharedCacheMs?: number | null;
   readonly isReady?: () => boolean;
   readonly logFailure?: FailureLog;
   readonly sharesPort?: boolean;

@@ -66,6 +66,10 @@ export class Entrance {
     return null;
   }
 
+  get isShut(): boolean {
+    return this.#isShut;
+  }
+
   shut(): void {
     this.#isShut = true;
   }

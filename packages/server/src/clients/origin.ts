@@ -2,6 +2,8 @@
  * The origins that may connect (SPEC.md, C2). If all advertised URLs are wss, a page over plain
  * http is not accepted for its host name, because it may have been altered on its way.
  */
+import { memoized } from "./memoized.ts";
+
 export class OriginList {
   readonly #own: () => string;
   readonly #urls: () => readonly string[];
@@ -15,19 +17,19 @@ export class OriginList {
   constructor(own: () => string, urls: () => readonly string[], origins: readonly string[]) {
     this.#own = own;
     this.#urls = urls;
-    this.#origins = new Set(origins.map(normalOrigin));
+    this.#origins = new Set(origins.filter((one) => !hasStrayWildcard(one)).map(normalOrigin));
   }
 
   /** @param isOperators true on the operators' port, which has no TLS */
   allows(origin: string | undefined, isOperators = false): boolean {
     if (origin === undefined) return true;
-    if (this.#origins.has(origin)) return true;
-    if (!webOrigin.test(origin) || !URL.canParse(origin)) return false;
-    const { hostname, protocol } = new URL(origin);
-    const host = canonicalHost(hostname);
+    if (this.#origins.has(origin)) return !origin.includes("*");
+    const host = webOrigin.test(origin) ? hostOf(origin) : null;
+    if (host === null) return false;
+    if (this.#origins.has(origin.replace(/\/\/[\w-]+\./, "//*."))) return true;
     const [own, advertised] = [this.#own(), this.#advertised];
     if (host !== hostOf(own) && !advertised.has(host)) return false;
-    const isTrusted = protocol === "https:" || host === "localhost" || isOperators;
+    const isTrusted = /^https/i.test(origin) || host === "localhost" || isOperators;
     return isTrusted || isPlain(own) || this.#hasPlain;
   }
 
@@ -50,6 +52,11 @@ export class OriginList {
  */
 const webOrigin = /^https?:\/\/(?:[\w.-]{1,253}|\[[\da-f:.]{2,45}\])(?::\d{1,5})?\/?$/i;
 
+/** A wildcard is the whole leftmost label, before at least two others or before `localhost`. */
+export function hasStrayWildcard(text: string): boolean {
+  return text.replace(/^https?:\/\/\*\.(?=([\w-]+\.)+[a-z]|localhost\b)/i, "").includes("*");
+}
+
 /** Returns the origin that a host name without a scheme most likely means, or null. */
 export function completedOrigin(text: string): string | null {
   if (text === "null" || !webOrigin.test(`https://${text}`) || !URL.canParse(`https://${text}`))
@@ -71,9 +78,7 @@ function isPlain(url: string): boolean {
   return /^(ws|http):/i.test(url);
 }
 
-function hostOf(url: string): string | null {
-  return URL.canParse(url) ? canonicalHost(new URL(url).hostname) : null;
-}
+const hostOf = memoized((url) => (URL.canParse(url) ? canonicalHost(new URL(url).hostname) : null));
 
 function canonicalHost(host: string): string {
   return host === "127.0.0.1" || host === "[::1]" ? "localhost" : host;

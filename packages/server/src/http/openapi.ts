@@ -78,6 +78,11 @@ const znode = {
     summary: "Read the data of a znode",
     parameters: [
       ...reading,
+      parameter(
+        "after",
+        "query",
+        "Empty, or the last answer's cursor: wait for news, and answer with JSON that has cursor, stat and data",
+      ),
       aSwitch("stream", "Server-sent events with the present data, and with each change"),
       parameter("Last-Event-ID", "header", "With stream: send only changes after this event"),
     ],

@@ -241,13 +241,12 @@ function exchangeOf(
   bytesMax: number,
   certificate: HttpExchange["certificate"],
 ): HttpExchange {
-  return {
+  const { path, query } = partsOfTarget(request.url ?? "/");
+  const exchange: Omit<HttpExchange, "unsentBytes"> = {
     method: request.method ?? "GET",
-    ...partsOfTarget(request.url ?? "/"),
+    path,
+    query,
     address,
-    get unsentBytes() {
-      return response.writableLength;
-    },
     certificate,
     header: (name) => joinHeader(request.headers[name]),
     headerNames: () => Object.keys(request.headers),
@@ -271,9 +270,10 @@ function exchangeOf(
     delay: (ms, onGone) => void response.setTimeout(stillMsMax + ms).once("close", onGone),
     answer: (answer, left = () => {}) => {
       // The peer has gone, and `close` will not come again.
-      if (response.destroyed) return left();
+      if (response.destroyed || request.socket.destroyed) return left();
       response.setTimeout(stillMsMax);
-      response.once("close", left);
+      // A response that waits behind another on its socket does not hear of the socket's end.
+      (response.socket === null ? request : response).once("close", left);
       writeAnswer(response, answer);
     },
     stream: (headers, onClose, drained = () => {}) => {
@@ -288,6 +288,20 @@ function exchangeOf(
     },
     cut: () => void request.destroy(),
   };
+  return Object.assign(new ResponseBacklog(response), exchange);
+}
+
+/** A class, because a getter in an object literal is slow to create for each request. */
+class ResponseBacklog {
+  readonly #response: http.ServerResponse;
+
+  constructor(response: http.ServerResponse) {
+    this.#response = response;
+  }
+
+  get unsentBytes(): number {
+    return this.#response.writableLength;
+  }
 }
 
 /** Accepts clients without a certificate, such as browsers. */

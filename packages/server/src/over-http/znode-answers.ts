@@ -43,6 +43,15 @@ const headersByStatus: Readonly<Record<number, HeaderFields>> = {
   503: { "Retry-After": "1" },
 };
 
+export function isAnonymous(exchange: HttpExchange): boolean {
+  return exchange.header("authorization") === undefined && exchange.certificate() === null;
+}
+
+export function validatorHeaders({ tag, mtime }: Validator): HeaderFields {
+  const modified = mtime === undefined ? {} : { "Last-Modified": new Date(mtime).toUTCString() };
+  return { ETag: `"${tag}"`, ...modified };
+}
+
 export class ZnodeAnswers {
   /** For every answer, also for a stream. */
   readonly headers: HeaderFields;
@@ -71,9 +80,7 @@ export class ZnodeAnswers {
   ): HttpAnswer {
     const headers: Record<string, string> = { ...this.headers };
     if (hasContent(status)) headers["Content-Type"] = type;
-    if (validator !== null) headers["ETag"] = `"${validator.tag}"`;
-    if (validator?.mtime !== undefined)
-      headers["Last-Modified"] = new Date(validator.mtime).toUTCString();
+    if (validator !== null) Object.assign(headers, validatorHeaders(validator));
     return { status, headers, body: hasContent(status) ? body : "" };
   }
 
@@ -82,6 +89,15 @@ export class ZnodeAnswers {
     const type = { "Content-Type": "application/json" };
     const headers = { ...this.headers, ...type, ...headersByStatus[status] };
     return { status, headers, body: JSON.stringify({ error, status }) };
+  }
+
+  /** Without the challenge `Basic`, for which a browser would ask the visitor for a password. */
+  refusalToPage(error: Refusal): HttpAnswer {
+    const answer = this.refusal(error, 401);
+    return {
+      ...answer,
+      headers: { ...answer.headers, "WWW-Authenticate": 'Bearer realm="copse"' },
+    };
   }
 
   get preflight(): HttpAnswer {

@@ -3,6 +3,7 @@ import { durationMs } from "../duration.ts";
 import type { HttpExchange } from "../http/http-exchange.ts";
 import { Query, RequestFault } from "../http/query.ts";
 import { Conditions } from "./conditions.ts";
+import { ZnodeCursor } from "./cursor.ts";
 
 export const znodesEndpoint = "/v1/znodes";
 
@@ -20,6 +21,8 @@ export interface ZnodeCall {
   readonly isChildren: boolean;
   readonly isRecursive: boolean;
   readonly waitMs: number;
+  /** Only for a GET of data, without `wait` or `stream`. */
+  readonly after: ZnodeCursor | null;
   /** Only for PUT. */
   readonly ttlMs: number | null;
   readonly why: string | null;
@@ -29,6 +32,7 @@ export interface ZnodeCall {
 export function callOf(exchange: HttpExchange, isWrite: boolean): ZnodeCall {
   const query = new Query(exchange.query);
   const call: ZnodeCall = {
+    after: isWrite ? null : cursorOf(query),
     path: pathOf(exchange.path),
     auth: credentialsOf(exchange.header("authorization")),
     conditions: new Conditions(exchange, isWrite),
@@ -45,6 +49,12 @@ export function callOf(exchange: HttpExchange, isWrite: boolean): ZnodeCall {
   if (isWrite && exchange.header("content-range") !== undefined)
     throw new RequestFault("Content-Range is not supported: send the whole value");
   return call;
+}
+
+function cursorOf(query: Query): ZnodeCursor | null {
+  const text = query.text("after");
+  if (text === null || query.isOn("children") || query.isOn("stream")) return null;
+  return query.text("wait") === null ? new ZnodeCursor(text) : null;
 }
 
 /** Refuses the other kinds of znodes, because their sender would get a permanent one. */

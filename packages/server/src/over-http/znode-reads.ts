@@ -1,64 +1,195 @@
-/** GET and HEAD of a znode's data or children, at once or after a change (SPEC.md, N1 and N2). */
+/**
+ * GET and HEAD of a znode's data or children, at once or after a change (SPEC.md, N1, N2 and N9 to
+ * N11).
+ */
 import { createHash } from "node:crypto";
-import { type Refusal, refuse, type ShownData } from "@copse/protocol";
+import { type Refusal, refuse, type ShownData, type Stat } from "@copse/protocol";
 import { keptUnitsMin } from "@copse/protocol/internal";
+import type { ListenerOptions } from "../clients/client-listener.ts";
 import type { CompressedValues } from "../compression/compressed-values.ts";
 import { acceptsGzip } from "../http/http.ts";
 import type { HttpAnswer, HttpExchange } from "../http/http-exchange.ts";
 import { type Validator, validatorOf } from "./conditions.ts";
+import type { ZnodeCursor } from "./cursor.ts";
+import { type FinishedRead, FinishedReads } from "./finished-reads.ts";
 import type { InnerClient } from "./inner-client.ts";
-import type { ZnodeAnswers } from "./znode-answers.ts";
+import { isAnonymous, validatorHeaders, type ZnodeAnswers } from "./znode-answers.ts";
 import type { ZnodeCall } from "./znode-call.ts";
 
 type Content = readonly [type: string, body: string | Buffer];
 
-interface Representation {
-  readonly validator: Validator;
-  /** False for a list of children, because names have many authors. */
-  readonly isLongValue: boolean;
-  /** Lazy, because a 304 needs none. */
-  readonly content: () => Content;
+export interface ZnodeRead {
+  readonly call: ZnodeCall;
+  readonly exchange: HttpExchange;
+  readonly answers: ZnodeAnswers;
 }
 
-export async function readZnode(
-  call: ZnodeCall,
-  client: InnerClient,
-  exchange: HttpExchange,
-  answers: ZnodeAnswers,
-  values: CompressedValues | null,
-): Promise<HttpAnswer | Refusal> {
-  const { conditions, waitMs } = call;
-  if (waitMs > 0) {
-    exchange.delay(waitMs, () => client.close());
-    await waitForNews(call, client);
+/** Of kept answers that have not left. Further requests count for the budgets of connections. */
+const sendingBytesMax = 67_108_864;
+/** How long a cache may serve a first answer while the hub is down. */
+const outageSecondsMax = 86_400;
+
+export class ZnodeReads {
+  readonly #options: ListenerOptions;
+  readonly #values: CompressedValues | null;
+  readonly #finished: FinishedReads = new FinishedReads();
+  #sendingBytes = 0;
+
+  constructor(options: ListenerOptions, values: CompressedValues | null) {
+    this.#options = options;
+    this.#values = values;
   }
-  const found = await representationOf(call, client, false);
-  if ("code" in found) return found;
-  const { validator } = found;
-  if (!conditions.allow(validator)) return conditionFailed(call.path);
-  const answer = conditions.isKnown(validator)
-    ? answers.of(304, validator)
-    : answers.of(200, validator, found.content());
-  return values !== null && found.isLongValue ? encoded(answer, exchange, values) : answer;
+
+  /** Answers an anonymous request with a kept body. Returns false if it needs a connection. */
+  answerKept(read: ZnodeRead): boolean {
+    const { call, exchange } = read;
+    if (call.isChildren || call.isStream || call.waitMs > 0) return false;
+    const member = this.#options.member?.();
+    const allowed = member?.anonymousRead(call.path, exchange.address);
+    const finished = allowed && this.#finished.find(call, allowed.stat);
+    if (!finished || this.#sendingBytes > sendingBytesMax) return false;
+    const isUnzipped = finished.zipped === undefined || finished.zipped instanceof Promise;
+    if (isUnzipped && this.#wantsGzip(exchange, finished)) return false;
+    const answer = this.#answerOf(read, allowed.stat, finished, allowed.isPublic);
+    if ("code" in answer) return false;
+    const bytes = answer.body.length;
+    this.#sendingBytes += bytes;
+    member!.tally.answered("get", 0, undefined);
+    exchange.answer(answer, () => (this.#sendingBytes -= bytes));
+    return true;
+  }
+
+  async answer(read: ZnodeRead, client: InnerClient): Promise<HttpAnswer | Refusal> {
+    const { call, exchange, answers } = read;
+    const { path, after, conditions } = call;
+    const waitMs = after?.waitMs ?? call.waitMs;
+    if (waitMs > 0) exchange.delay(waitMs, () => client.close());
+    if (call.waitMs > 0) await waitForNews(call, client);
+    if (call.isChildren) {
+      const list = await listOf(path, client, false);
+      if ("code" in list) return list;
+      if (!conditions.allow(list)) return conditionFailed(path);
+      return answers.of(conditions.isKnown(list) ? 304 : 200, list, [
+        "application/json",
+        list.body,
+      ]);
+    }
+    const found =
+      after === null ? await client.ask("get", { path }) : await stateAfter(after, path, client);
+    if (found.error !== undefined) return found.error;
+    const { stat } = found;
+    const finished = this.#finished.findOrMake(call, stat, () =>
+      after === null ? plainRead(found) : cursorRead(after, found),
+    );
+    const isPublic = this.#isPublic(read, stat);
+    if (this.#wantsGzip(exchange, finished)) {
+      if (finished.zipped === undefined) finished.zipped = this.#values!.gzipOf(finished.body);
+      finished.zipped = await finished.zipped;
+    }
+    return this.#answerOf(read, stat, finished, isPublic);
+  }
+
+  #isPublic({ call, exchange }: ZnodeRead, stat: Stat | null): boolean {
+    const now = this.#options.member?.()?.anonymousRead(call.path, exchange.address);
+    if (!now?.isPublic || !isAnonymous(exchange)) return false;
+    // The ACL may have changed since the read.
+    return stat === null || (now.stat?.czxid === stat.czxid && now.stat.aversion === stat.aversion);
+  }
+
+  #isLong({ body }: FinishedRead): boolean {
+    return this.#values !== null && body.length >= keptUnitsMin;
+  }
+
+  #wantsGzip(exchange: HttpExchange, finished: FinishedRead): boolean {
+    return this.#isLong(finished) && acceptsGzip.test(exchange.header("accept-encoding") ?? "");
+  }
+
+  /**
+   * The tag is weak for a client that accepts gzip, because its bytes may come in either form.
+   * A 304 has the same tag and `Vary` as the full answer, and no type.
+   */
+  #answerOf(
+    { call: { after, conditions, path }, exchange, answers }: ZnodeRead,
+    stat: Stat | null,
+    finished: FinishedRead,
+    isPublic: boolean,
+  ): HttpAnswer | Refusal {
+    const headers: Record<string, string> = Object.assign({}, answers.headers, finished.headers);
+    const wantsGzip = this.#wantsGzip(exchange, finished);
+    const { sharedCacheMs } = this.#options;
+    if (this.#isLong(finished)) headers["Vary"] += ", Accept-Encoding";
+    if (after === null) {
+      if (wantsGzip) headers["ETag"] = `W/${headers["ETag"]}`;
+      const validator = conditions.isEmpty ? null : validatorOf(stat!);
+      if (!conditions.allow(validator)) return conditionFailed(path);
+      if (conditions.isKnown(validator)) {
+        delete headers["Content-Type"];
+        return { status: 304, headers, body: "" };
+      }
+    } else if (isPublic && sharedCacheMs) {
+      // Not `s-maxage`, which forbids stale answers. Not `Vary: Origin`, which some CDNs ignore.
+      const stale = after.text === "" ? `, stale-if-error=${outageSecondsMax}` : "";
+      headers["Cache-Control"] = `public, max-age=${Math.ceil(sharedCacheMs / 1_000)}${stale}`;
+      headers["Access-Control-Allow-Origin"] = "*";
+      if (this.#isLong(finished)) headers["Vary"] = "Accept-Encoding";
+      else delete headers["Vary"];
+    }
+    if (!wantsGzip || !Buffer.isBuffer(finished.zipped))
+      return { status: 200, headers, body: finished.body };
+    headers["Content-Encoding"] = "gzip";
+    return { status: 200, headers, body: finished.zipped };
+  }
 }
 
-/**
- * The tag is weak for a client that accepts gzip, because its bytes may come in either form. A 304
- * has the same tag and `Vary` as the full answer.
- */
-async function encoded(
-  { status, headers: plain, body }: HttpAnswer,
-  exchange: HttpExchange,
-  values: CompressedValues,
-): Promise<HttpAnswer> {
-  const varied = { ...plain, Vary: `${plain["Vary"]}, Accept-Encoding` };
-  if (!acceptsGzip.test(exchange.header("accept-encoding") ?? ""))
-    return { status, headers: varied, body };
-  const headers = { ...varied, ETag: `W/${plain["ETag"]}` };
-  const zipped = status === 200 ? await values.gzipOf(Buffer.from(body)) : null;
-  return zipped === null
-    ? { status, headers, body }
-    : { status, headers: { ...headers, "Content-Encoding": "gzip" }, body: zipped };
+type FoundZnode = ShownData & {
+  readonly stat: Stat | null;
+  readonly zxid: number;
+  readonly error?: undefined;
+};
+
+function plainRead(found: FoundZnode): FinishedRead {
+  const [type, body] = contentOf(found);
+  const headers = { "Content-Type": type, ...validatorHeaders(validatorOf(found.stat!)) };
+  return { headers, body: Buffer.from(body) };
+}
+
+/** It has no validator, because a cache would renew its old cursor with a 304. */
+function cursorRead(after: ZnodeCursor, { stat, zxid, data, data64 }: FoundZnode): FinishedRead {
+  const cursor = after.next(stat, zxid);
+  const content = after.names(stat) ? { unchanged: true } : { data, data64 };
+  const headers = {
+    "Content-Type": "application/json",
+    "Copse-Cursor": cursor,
+    "Access-Control-Expose-Headers": "Copse-Cursor",
+    // A page may have more requests open if it can see that they share a connection.
+    "Timing-Allow-Origin": "*",
+  };
+  const body = JSON.stringify({ after: after.text, cursor, zxid, stat, ...content });
+  return { headers, body: Buffer.from(body) };
+}
+
+/** Waits for news or for the end of the slot. Its state is never older than the cursor's. */
+async function stateAfter(
+  after: ZnodeCursor,
+  path: string,
+  client: InnerClient,
+): Promise<FoundZnode | { readonly error: Refusal }> {
+  const until = performance.now() + after.waitMs;
+  // Either this member lags, or the cursor is from before a restore.
+  if (client.zxid < after.zxid) {
+    const synced = await client.ask("sync", {});
+    if (synced.error !== undefined) return synced;
+  }
+  for (let watch = after.waitMs > 0; after.text !== ""; ) {
+    const seen = await client.ask("exists", { path, watch });
+    if (seen.error !== undefined) return seen;
+    if (!after.names(seen.stat)) break;
+    if (!watch) return seen;
+    client.used();
+    watch = await client.watchFires(until - performance.now());
+  }
+  const reply = await client.ask("get", { path });
+  return reply.error?.code === "NO_NODE" ? { stat: null, zxid: reply.zxid } : reply;
 }
 
 export function conditionFailed(path: string): Refusal {
@@ -89,27 +220,22 @@ async function watchedValidator(
   if (reply.error !== undefined) return "refused";
   if (reply.stat === null) return null;
   if (!call.isChildren) return validatorOf(reply.stat);
-  const listed = await representationOf(call, client, true);
-  return "code" in listed ? "refused" : listed.validator;
+  const listed = await listOf(call.path, client, true);
+  return "code" in listed ? "refused" : listed;
 }
 
-async function representationOf(
-  { path, isChildren }: ZnodeCall,
+/** A list is never compressed, because names have many authors. */
+async function listOf(
+  path: string,
   client: InnerClient,
   watch: boolean,
-): Promise<Representation | Refusal> {
-  if (!isChildren) {
-    const reply = await client.ask("get", { path, watch });
-    if (reply.error !== undefined) return reply.error;
-    const isLongValue = reply.stat.dataLength >= keptUnitsMin;
-    return { validator: validatorOf(reply.stat), isLongValue, content: () => contentOf(reply) };
-  }
+): Promise<(Validator & { readonly body: string }) | Refusal> {
   const reply = await client.ask("children", { path, watch });
   if (reply.error !== undefined) return reply.error;
   const body = JSON.stringify({ children: reply.children });
   // No zxid names the list, because rules hide different names from different callers.
   const tag = createHash("sha256").update(body).digest("hex").slice(0, 32);
-  return { validator: { tag }, isLongValue: false, content: () => ["application/json", body] };
+  return { tag, body };
 }
 
 function contentOf({ data = "", data64 }: ShownData): Content {

@@ -1,6 +1,6 @@
 /**
  * `/v1/znodes`: single znodes over plain HTTP (SPEC.md, part N). Each request is a client of its
- * own, with the rights and limits of every other.
+ * own, with the rights and limits of every other, unless a kept body answers it.
  *
  * A page can point its own host name at a hub on loopback, and its GET then has no `Origin`. So the
  * host must be a name of this hub, unless the request has a credential that the hub verifies. A
@@ -9,16 +9,16 @@
 import { isIP } from "node:net";
 import { type Refusal, refuse } from "@copse/protocol";
 import type { Proof } from "@copse/replica";
-import { type ListenerOptions, refusalOf } from "../clients/client-listener.ts";
+import type { ListenerOptions } from "../clients/client-listener.ts";
 import type { ClientSockets } from "../clients/client-sockets.ts";
 import type { CompressedValues } from "../compression/compressed-values.ts";
 import { refusalFor } from "../http/failure.ts";
 import type { HttpAnswer, HttpExchange } from "../http/http-exchange.ts";
 import { type HttpConnections, httpEndpoint } from "./http-connections.ts";
 import { InnerClient } from "./inner-client.ts";
-import { methods, ZnodeAnswers } from "./znode-answers.ts";
+import { isAnonymous, methods, statuses, ZnodeAnswers } from "./znode-answers.ts";
 import { callOf, type ZnodeCall, znodesEndpoint } from "./znode-call.ts";
-import { readZnode } from "./znode-reads.ts";
+import { type ZnodeRead, ZnodeReads } from "./znode-reads.ts";
 import { ZnodeStream } from "./znode-stream.ts";
 import { deleteZnode, putZnode } from "./znode-writes.ts";
 
@@ -45,15 +45,17 @@ const atEntrance = {
   503: refuse("UNAVAILABLE", "this member accepts no more connections now"),
 } as const;
 
+const knownMethods = methods.split(", ");
+
 type EntranceStatus = keyof typeof atEntrance;
 
 export class ZnodeRequests {
   readonly #options: ListenerOptions;
   readonly #sockets: ClientSockets;
-  readonly #values: CompressedValues | null;
+  readonly #reads: ZnodeReads;
 
   constructor(options: ListenerOptions, sockets: ClientSockets, values: CompressedValues | null) {
-    this.#values = values;
+    this.#reads = new ZnodeReads(options, values);
     this.#options = options;
     this.#sockets = sockets;
   }
@@ -69,19 +71,26 @@ export class ZnodeRequests {
     if (status !== null) return exchange.answer(answers.refusal(atEntrance[status], status));
     if (method === "OPTIONS") return exchange.answer(answers.preflight);
     const isWrite = method === "PUT" || method === "DELETE";
+    let call: ZnodeCall;
+    try {
+      call = callOf(exchange, isWrite);
+    } catch (error) {
+      return exchange.answer(answers.refusal(refusalFor(error, this.#options.logFailure)));
+    }
+    const { entrance } = this.#options;
+    const mayBeKept = !isWrite && isAnonymous(exchange) && !entrance.isShut;
+    if (mayBeKept && this.#reads.answerKept({ call, exchange, answers })) return;
+    const full = entrance.refusal(exchange.address)?.status;
+    if (full !== undefined) return exchange.answer(answers.refusal(atEntrance[full], full));
     const client = new InnerClient(this.#sockets, exchange, certificate as Proof | null);
     let outcome: HttpAnswer | Refusal | "streaming";
     try {
-      outcome = await this.#serve(callOf(exchange, isWrite), exchange, client, answers);
+      outcome = await this.#serve(call, exchange, client, answers);
     } catch (error) {
       outcome = refusalFor(error, this.#options.logFailure);
     }
     if (outcome === "streaming") return;
-    const isAnonymous = exchange.header("authorization") === undefined && certificate === null;
-    const answer =
-      "code" in outcome
-        ? answers.refusal(outcome, outcome.code === "NO_AUTH" && isAnonymous ? 401 : undefined)
-        : outcome;
+    const answer = "code" in outcome ? refusalTo({ call, exchange, answers }, outcome) : outcome;
     // A reader has no session, and its connection counts what has not left.
     exchange.answer(answer, () => (isWrite ? undefined : client.close()));
     client.used();
@@ -93,7 +102,7 @@ export class ZnodeRequests {
     certificate: Proof | "wrong" | null,
   ): EntranceStatus | null {
     const { origins, entrance } = this.#options;
-    const { method, address } = exchange;
+    const { method } = exchange;
     if (certificate === "wrong") return entrance.refused("certificate", 403);
     const host = (exchange.header("host") ?? "").replace(/:\d+$/, "").toLowerCase();
     // The connect refuses a token that the hub can't verify. A preflight has none, and reads
@@ -106,11 +115,10 @@ export class ZnodeRequests {
       origins.allows(`https://${host}`) ||
       origins.allows(`http://${exchange.header("host")}`);
     if (!isOurs && !isVerified && method !== "OPTIONS") return entrance.refused("origin", 421);
-    if (!methods.split(", ").includes(method)) return 405;
+    if (!knownMethods.includes(method)) return 405;
     if (method === "PUT" && !/^(identity)?$/i.test(exchange.header("content-encoding") ?? ""))
       return 415;
-    const upgrade = { path: "/v1", query: "", address, origin: undefined, offered: undefined };
-    return (refusalOf(upgrade, this.#options)?.status ?? null) as EntranceStatus | null;
+    return null;
   }
 
   async #serve(
@@ -125,6 +133,9 @@ export class ZnodeRequests {
       method === "GET" || method === "HEAD" ? { readOnly: true } : { timeout: sessionMs };
     const connected = await client.ask("connect", { name: "HTTP", auth: call.auth, ...terms });
     if (connected.error !== undefined) return connected.error;
+    // A reader would wait here for news that only the other members have.
+    if (connected.stale && call.after?.text)
+      return refuse("UNAVAILABLE", "this member has no quorum, or is behind the others");
     if (connected.session !== null) client.keepSession(connected.session.timeout);
     if (method === "DELETE") return deleteZnode(call, client, answers);
     if (arriving !== null) {
@@ -135,9 +146,16 @@ export class ZnodeRequests {
       return putZnode(call, body, client, answers);
     }
     if (!call.isStream || method === "HEAD")
-      return readZnode(call, client, exchange, answers, this.#values);
+      return this.#reads.answer({ call, exchange, answers }, client);
     const refusal = await new ZnodeStream(exchange, client).begin(call.path, answers.headers);
     // Never 401: an `EventSource` can't send a token, and the browser would ask for a password.
     return refusal === null ? "streaming" : answers.refusal(refusal);
   }
+}
+
+function refusalTo({ call, exchange, answers }: ZnodeRead, error: Refusal): HttpAnswer {
+  const status = error.code === "NO_AUTH" && isAnonymous(exchange) ? 401 : statuses[error.code];
+  return status === 401 && call.after !== null
+    ? answers.refusalToPage(error)
+    : answers.refusal(error, status);
 }

@@ -4,7 +4,7 @@
  */
 import { X509Certificate } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
-import { completedOrigin } from "../clients/origin.ts";
+import { completedOrigin, hasStrayWildcard } from "../clients/origin.ts";
 import { decodeText } from "../text-file.ts";
 import { faultOfAddress } from "./address.ts";
 import type { ServerConfig } from "./config.ts";
@@ -42,7 +42,7 @@ export function* doubtsOf(config: ServerConfig): Generator<string> {
 function faultOfOrigin(text: string): string | null {
   if (!/^[a-z][a-z0-9+.-]*:\/\/./i.test(text))
     return "is not an origin such as https://app.example.com";
-  if (text.includes("*")) return "has a wildcard";
+  if (hasStrayWildcard(text)) return "has a wildcard that is not like https://*.example.com";
   if (/^wss?:/i.test(text)) return "is the address of a WebSocket, not of a page";
   const { pathname, search, hash } = URL.canParse(text) ? new URL(text) : new URL("http://a");
   return /^\/?$/.test(pathname) && search === "" && hash === ""

@@ -55,7 +55,8 @@ export const settingTable = {
     group: "place",
     kind: "texts",
     value: "<origin>",
-    words: "an additional origin whose pages may connect; may be repeated",
+    words:
+      "an additional origin whose pages may connect, such as https://*.preview.example.com; may be repeated",
     field: "origins",
   },
   trustProxy: {
@@ -457,6 +458,13 @@ export const settingTable = {
       "ping a connection that has been silent this long, in milliseconds; close it after twice this time",
     default: 12_000,
     field: "silenceMs",
+  },
+  sharedCacheMs: {
+    group: "times",
+    kind: "duration",
+    words:
+      "let a CDN or proxy keep public values for readers this long, in milliseconds; off by default",
+    field: "sharedCacheMs",
   },
   reapMs: {
     group: "times",

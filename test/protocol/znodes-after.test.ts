@@ -1,0 +1,107 @@
+/** The requests of readers: cursors, shared caches and kept answers. */
+import { connect } from "@copse/client";
+import type { ServerConfig } from "@copse/server";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { nativeUws, startHub } from "../support/hub.ts";
+import { transports } from "../support/transports.ts";
+import { asSuper, forVisitors } from "../support/visitors.ts";
+
+describe.each(transports)("by %s", (transport) => {
+  async function start(settings: Partial<ServerConfig> = {}) {
+    const uws = transport === "uws" ? await nativeUws() : null;
+    const hub = await startHub({ ...forVisitors, uws, ...settings });
+    const admin = await connect(hub.url, asSuper);
+    onTestFinished(() => admin.close().then(hub.destroy));
+    await admin.create("/a", "one");
+    const get = (path: string, headers = {}) =>
+      fetch(`http://127.0.0.1:${hub.port}/v1/znodes${path}`, { headers });
+    const after = async (cursor: string) => (await get(`/a?after=${cursor}`)).json();
+    return { hub, admin, get, after };
+  }
+  const slotOf = (cursor: string): number => Number(cursor.split(".")[1]);
+  const inSlot = (cursor: string, slot: number): string => cursor.replace(/\d+$/, `${slot}`);
+
+  it("[N9] a cursor waits for a change, a deletion or a creation, and never repeats", async () => {
+    const { hub, admin, after } = await start();
+    const first = await after("");
+    expect(first).toMatchObject({ after: "", data: "one", stat: await admin.exists("/a") });
+    // The present slot may end at any moment.
+    const cursors = [inSlot(first.cursor, slotOf(first.cursor) + 2)];
+    for (const text of ["two", undefined, "three", undefined]) {
+      const answer = after(cursors.at(-1)!);
+      await expect.poll(() => hub.member.figures.watches).toBe(2);
+      await (text ? admin.update("/a", () => text) : admin.delete("/a"));
+      const { data, stat, cursor } = await answer;
+      expect([data, stat === null]).toEqual([text, !text]);
+      cursors.push(cursor);
+    }
+    expect(new Set(cursors).size).toBe(5);
+  });
+
+  it("[N9] a past slot gets no data again, a foreign cursor the present data, and rubbish 400", async () => {
+    const { get, after } = await start();
+    const { cursor } = await after("");
+    const same = await after(inSlot(cursor, 0));
+    expect([same.unchanged, same.data]).toEqual([true, undefined]);
+    const restored = await after(`99999-abc.${slotOf(cursor)}`);
+    expect(restored.data).toBe("one");
+    expect(slotOf(restored.cursor)).toBeGreaterThan(slotOf(cursor));
+    expect((await get("/a?after=%0d%0a")).status).toBe(400);
+    expect((await get("/a?after=")).headers.get("cache-control")).toBe("private, no-cache");
+  });
+
+  it("[N10] only what everyone may read is public", async () => {
+    const { admin, get } = await start({ sharedCacheMs: 1_500 });
+    await admin.create("/office", "x", {
+      acl: [{ scheme: "ip", id: "127.0.0.1", perms: ["read"] }],
+    });
+    const [shared, own] = ["public, max-age=2", "private, no-cache"];
+    const cases = [
+      ["/a?after=", {}, `${shared}, stale-if-error=86400`],
+      ["/none?after=1-a.0", {}, shared],
+      ["/a", {}, own],
+      ["/office?after=", {}, own],
+      ["/copse/config?after=", {}, own],
+      ["/a?after=", { Authorization: `Basic ${btoa("ann:secret")}` }, own],
+    ] as const;
+    for (const [path, sent, wanted] of [...cases, ...cases]) {
+      const { status, headers } = await get(path, sent);
+      expect([path, status, headers.get("cache-control")]).toEqual([path, 200, wanted]);
+    }
+  });
+
+  it.each(["/a", "/a?after="])(
+    "[N11] %s is kept for 500 pages, until data or rights change",
+    async (path) => {
+      const { admin, get } = await start({ handshakes: { perSecond: 1, burst: 20 } });
+      for (let page = 0; page < 500; page++)
+        expect(await (await get(path)).text()).toContain("one");
+      await admin.set("/a", "two");
+      expect(await (await get(path)).text()).toContain("two");
+      await admin.update("/copse/rules", () => '{"version":1,"otherwise":"deny","rules":[]}');
+      expect((await get(path)).status).toBe(401);
+      await admin.delete("/copse/rules");
+      const Authorization = `Basic ${btoa("ann:secret")}`;
+      await admin.auth({ scheme: "digest", credential: "ann:secret" });
+      await admin.setAcl("/a", [{ scheme: "auth", id: "", perms: ["read"] }]);
+      expect((await get(path, { Authorization })).status).toBe(200);
+      const { status, headers } = await get(path);
+      expect([status, headers.get("www-authenticate")!.includes("Basic")]).toEqual([
+        401,
+        path === "/a",
+      ]);
+    },
+  );
+
+  it("[C2] a wildcard in an origin matches one leftmost label", async () => {
+    const { get } = await start({ origins: ["https://*.Preview.example.com/", "https://*.com"] });
+    expect((await get("/a", { Origin: "https://pr-7.preview.example.com" })).status).toBe(200);
+    for (const Origin of [
+      ...["", "a.b.", "*.", ".", "evil"].map((start) => `https://${start}preview.example.com`),
+      ...[":444", ".example.org"].map((end) => `https://a.preview.example.com${end}`),
+      "http://a.preview.example.com",
+      "https://example.com",
+    ])
+      expect([Origin, (await get("/a", { Origin })).status]).toEqual([Origin, 403]);
+  });
+});
