@@ -293,7 +293,7 @@ importers:
         version: 5.0.7
       vite:
         specifier: 'catalog:'
-        version: 8.3.8(@types/node@20.19.43)(yaml@2.9.1)
+        version: 8.3.8(@types/node@20.19.43)(esbuild@0.21.5)(yaml@2.9.1)
       yaml:
         specifier: 'catalog:'
         version: 2.9.1
@@ -396,7 +396,7 @@ importers:
         version: 20.19.43
       vite:
         specifier: 'catalog:'
-        version: 8.3.8(@types/node@20.19.43)(yaml@2.9.1)
+        version: 8.3.8(@types/node@20.19.43)(esbuild@0.21.5)(yaml@2.9.1)
 
   apps/inspector:
     dependencies:
@@ -460,7 +460,7 @@ importers:
     devDependencies:
       vite:
         specifier: 'catalog:'
-        version: 8.3.8(@types/node@20.19.43)(yaml@2.9.1)
+        version: 8.3.8(@types/node@20.19.43)(esbuild@0.21.5)(yaml@2.9.1)
 
   packages/buffers:
     dependencies:
@@ -774,7 +774,7 @@ importers:
         version: 1.65.1
       vite:
         specifier: 'catalog:'
-        version: 8.3.8(@types/node@20.19.43)(yaml@2.9.1)
+        version: 8.3.8(@types/node@20.19.43)(esbuild@0.21.5)(yaml@2.9.1)
       ws:
         specifier: 'catalog:'
         version: 8.23.0(bufferutil@4.0.7)(utf-8-validate@6.0.3)
@@ -782,6 +782,9 @@ importers:
       '@arethetypeswrong/core':
         specifier: 'catalog:'
         version: 0.18.5
+      '@mdn/browser-compat-data':
+        specifier: 8.1.9
+        version: 8.1.9
       '@openfeature/core':
         specifier: 'catalog:'
         version: 1.12.0
@@ -818,6 +821,9 @@ importers:
       axe-core:
         specifier: 'catalog:'
         version: 4.14.1
+      esbuild:
+        specifier: 0.21.5
+        version: 0.21.5
       idb-keyval:
         specifier: 6.3.0
         version: 6.3.0
@@ -1423,6 +1429,9 @@ packages:
 
   '@marijn/find-cluster-break@1.0.4':
     resolution: {integrity: sha512-Wy0V7+SGUjnF9/TkiM1hKVDPj7jKXduPNboMVtHTA8dySMURWqfg/JZ9E2Sq8JgSJmkl7k7Qe9FLeMSrSraWmQ==}
+
+  '@mdn/browser-compat-data@8.1.9':
+    resolution: {integrity: sha512-7d8D9yzVS4ugLbt4clzc5DKU8dq85K0lRebjzpP43GxSr7vYKmczgfuEU+0beimjl5YmnHkcErtolg5t5ttb0A==}
 
   '@napi-rs/wasm-runtime@1.2.6':
     resolution: {integrity: sha512-mRyDmEw9/fCDXCGfL1sbgIw/GUK0PVxRW4YwgPN61F3LQ+fSyoBFarJVzgGyhF6kRzEQZ0FejDqm4WLXSeqQmw==}
@@ -4380,6 +4389,8 @@ snapshots:
 
   '@marijn/find-cluster-break@1.0.4': {}
 
+  '@mdn/browser-compat-data@8.1.9': {}
+
   '@napi-rs/wasm-runtime@1.2.6(@emnapi/core@2.0.0-beta.2)(@emnapi/runtime@2.0.0-beta.2)':
     dependencies:
       '@emnapi/core': 2.0.0-beta.2
@@ -4916,7 +4927,7 @@ snapshots:
       estree-walker: 3.0.3
       magic-string: 0.30.21
     optionalDependencies:
-      vite: 8.3.8(@types/node@20.19.43)(yaml@2.9.1)
+      vite: 8.3.8(@types/node@20.19.43)(esbuild@0.21.5)(yaml@2.9.1)
 
   '@vitest/pretty-format@4.1.12':
     dependencies:
@@ -6325,7 +6336,7 @@ snapshots:
       fsevents: 2.3.3
       lightningcss: 1.33.0
 
-  vite@8.3.8(@types/node@20.19.43)(yaml@2.9.1):
+  vite@8.3.8(@types/node@20.19.43)(esbuild@0.21.5)(yaml@2.9.1):
     dependencies:
       lightningcss: 1.33.0
       picomatch: 4.0.7
@@ -6334,6 +6345,7 @@ snapshots:
       tinyglobby: 0.2.17
     optionalDependencies:
       '@types/node': 20.19.43
+      esbuild: 0.21.5
       fsevents: 2.3.3
       yaml: 2.9.1
 
@@ -6407,7 +6419,7 @@ snapshots:
       tinyexec: 1.3.1
       tinyglobby: 0.2.17
       tinyrainbow: 3.2.0
-      vite: 8.3.8(@types/node@20.19.43)(yaml@2.9.1)
+      vite: 8.3.8(@types/node@20.19.43)(esbuild@0.21.5)(yaml@2.9.1)
       why-is-node-running: 2.3.0
     optionalDependencies:
       '@opentelemetry/api': 1.9.0

@@ -2,7 +2,8 @@
 import type { CachedValue, ValueCache } from "@copse/client";
 import { localCache } from "@copse/client/cache";
 import { TestEnsemble } from "@copse/testing";
-import { expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
+import { storeClients } from "../support/store-clients.ts";
 
 function cacheOf(first: CachedValue, isAsync = false): ValueCache & { kept: CachedValue | null } {
   return {
@@ -16,47 +17,52 @@ function cacheOf(first: CachedValue, isAsync = false): ValueCache & { kept: Cach
   };
 }
 
-it.each([false, true])("a store without a subscriber renews its cache (async: %s)", async (is) => {
-  const copse = await new TestEnsemble().connect();
-  const paths = ["/changed", "/deleted", "/binary"];
-  const caches = [];
-  for (const path of paths) {
-    await copse.create(path, "bad");
-    caches.push(cacheOf(await copse.get(path), is));
-  }
-  await copse.set("/changed", "good");
-  await copse.delete("/deleted");
-  await copse.set("/binary", new Uint8Array([255]));
-  for (const [at, cache] of caches.entries()) copse.store(paths[at]!, { cache });
-  await copse.sync();
-  await copse.sync();
-  expect(caches.map(({ kept }) => kept?.data)).toEqual(["good", undefined, undefined]);
-  expect((await copse.stats()).subscriptions).toBe(0);
-});
-
-it.each([["7"], [-1], [0.5], [2 ** 60], [null], [{}], [true]])(
-  "a stat with %j for a number does not end the store",
-  async (wrong) => {
-    const copse = await new TestEnsemble().connect();
-    const { stat } = await copse.create("/a", "live");
-    for (const name of ["mzxid", "mtime", "version"]) {
-      const stored = {
-        data: name === "version" ? "live" : "old",
-        stat: { ...stat, [name]: wrong },
-      };
-      const text = JSON.stringify(stored);
-      const ignore = (): null => null;
-      const storage = { getItem: () => text, setItem: ignore, removeItem: ignore, key: ignore };
-      const cache = localCache({ storage: { ...storage, length: 1 } });
-      expect(cache.read("/a")).toBeNull();
-      for (const options of [{ cache }, { cache: cacheOf(stored) }, { hydrated: stored }]) {
-        const store = copse.store("/a", options);
-        await store.ready();
-        expect([store.get(), store.stat]).toEqual(["live", stat]);
+describe.each(storeClients)("with %s", (_name, storesOf) => {
+  it.each([false, true])(
+    "a store without a subscriber renews its cache (async: %s)",
+    async (is) => {
+      const hub = new TestEnsemble();
+      const copse = await hub.connect();
+      const paths = ["/changed", "/deleted", "/binary"];
+      const caches = [];
+      for (const path of paths) {
+        await copse.create(path, "bad");
+        caches.push(cacheOf(await copse.get(path), is));
       }
-    }
-  },
-);
+      await copse.set("/changed", "good");
+      await copse.delete("/deleted");
+      await copse.set("/binary", new Uint8Array([255]));
+      for (const [at, cache] of caches.entries()) storesOf(copse).store(paths[at]!, { cache });
+      await hub.advance(1_100);
+      expect(caches.map(({ kept }) => kept?.data)).toEqual(["good", undefined, undefined]);
+      expect((await copse.stats()).subscriptions).toBe(0);
+    },
+  );
+
+  it.each([["7"], [-1], [0.5], [2 ** 60], [null], [{}], [true]])(
+    "a stat with %j for a number does not end the store",
+    async (wrong) => {
+      const copse = await new TestEnsemble().connect();
+      const { stat } = await copse.create("/a", "live");
+      for (const name of ["mzxid", "mtime", "version"]) {
+        const stored = {
+          data: name === "version" ? "live" : "old",
+          stat: { ...stat, [name]: wrong },
+        };
+        const text = JSON.stringify(stored);
+        const ignore = (): null => null;
+        const storage = { getItem: () => text, setItem: ignore, removeItem: ignore, key: ignore };
+        const cache = localCache({ storage: { ...storage, length: 1 } });
+        expect(cache.read("/a")).toBeNull();
+        for (const options of [{ cache }, { cache: cacheOf(stored) }, { hydrated: stored }]) {
+          const store = storesOf(copse).store("/a", options);
+          await store.ready();
+          expect([store.get(), store.stat]).toEqual(["live", stat]);
+        }
+      }
+    },
+  );
+});
 
 it.each([
   [{ id: 5, secret: 6 }],

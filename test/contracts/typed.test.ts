@@ -10,6 +10,7 @@ import { type } from "arktype";
 import * as v from "valibot";
 import { describe, expect, expectTypeOf, it } from "vitest";
 import { z } from "zod";
+import { storeClients } from "../support/store-clients.ts";
 
 interface Web {
   theme: "light" | "dark";
@@ -30,46 +31,49 @@ const definitions: Record<string, NodeDefinition<Web>> = {
 
 describe("a definition", () => {
   for (const [library, Definition] of Object.entries(definitions)) {
-    it(`over ${library} checks reads and writes, and a store keeps the last good value`, async () => {
-      const hub = new TestEnsemble();
-      const copse = await hub.connect();
-      const initial: Web = { theme: "light", limit: 20 };
-      const store = copse.store(Definition, { initial });
-      const seen: Web[] = [];
-      store.subscribe((value) => seen.push(value));
-      await store.ready();
-      expect(store.status).toBe("missing");
-      await copse.update(Definition, () => ({ theme: "dark", limit: 1 }));
-      await copse.sync();
-      expect([store.get(), store.status]).toEqual([{ theme: "dark", limit: 1 }, "live"]);
-      expect(Object.isFrozen(store.get())).toBe(true);
-      await copse.set("/config/web", '{"theme":"dark","limit":0.5}');
-      await copse.sync();
-      expect(store.get()).toEqual({ theme: "dark", limit: 1 });
-      expect(store.error).toMatchObject({
-        code: "SCHEMA",
-        path: "/config/web",
-        help: "https://unpkg.com/@copse/client/dist/errors.md#schema",
-      });
-      expect(store.error?.issues[0]?.message).toMatch(/integer|int/i);
-      const bad = copse.update(Definition, () => ({ theme: "pink" }) as unknown as Web);
-      await expect(bad).rejects.toMatchObject({ code: "SCHEMA" });
-      await copse.set("/config/web", '{"theme":"light","limit":3}');
-      const { value } = await copse.update(Definition, (web) => ({
-        ...web!,
-        limit: web!.limit + 1,
-      }));
-      const known = await copse.get(Definition);
-      expect([known.value.limit, store.version]).toEqual([4, known.stat.version]);
-      await expect(
-        copse.set(Definition, { ...known.value, limit: 5 }, { version: 0 }),
-      ).rejects.toMatchObject({ code: "BAD_VERSION" });
-      await expect(
-        copse.set(Definition, { limit: "many" } as unknown as Web),
-      ).rejects.toMatchObject({ code: "SCHEMA" });
-      await copse.sync();
-      expect([value.limit, store.error, store.get().limit]).toEqual([4, null, 4]);
-    });
+    it.each(storeClients)(
+      `over ${library} checks reads and writes, and a store of %s keeps the last good value`,
+      async (_name, storesOf) => {
+        const hub = new TestEnsemble();
+        const copse = await hub.connect();
+        const initial: Web = { theme: "light", limit: 20 };
+        const store = storesOf(copse).store(Definition, { initial });
+        const seen: Web[] = [];
+        store.subscribe((value) => seen.push(value));
+        await store.ready();
+        expect(store.status).toBe("missing");
+        await copse.update(Definition, () => ({ theme: "dark", limit: 1 }));
+        await copse.sync();
+        expect([store.get(), store.status]).toEqual([{ theme: "dark", limit: 1 }, "live"]);
+        expect(Object.isFrozen(store.get())).toBe(true);
+        await copse.set("/config/web", '{"theme":"dark","limit":0.5}');
+        await copse.sync();
+        expect(store.get()).toEqual({ theme: "dark", limit: 1 });
+        expect(store.error).toMatchObject({
+          code: "SCHEMA",
+          path: "/config/web",
+          help: "https://unpkg.com/@copse/client/dist/errors.md#schema",
+        });
+        expect(store.error?.issues[0]?.message).toMatch(/integer|int/i);
+        const bad = copse.update(Definition, () => ({ theme: "pink" }) as unknown as Web);
+        await expect(bad).rejects.toMatchObject({ code: "SCHEMA" });
+        await copse.set("/config/web", '{"theme":"light","limit":3}');
+        const { value } = await copse.update(Definition, (web) => ({
+          ...web!,
+          limit: web!.limit + 1,
+        }));
+        const known = await copse.get(Definition);
+        expect([known.value.limit, store.version]).toEqual([4, known.stat.version]);
+        await expect(
+          copse.set(Definition, { ...known.value, limit: 5 }, { version: 0 }),
+        ).rejects.toMatchObject({ code: "BAD_VERSION" });
+        await expect(
+          copse.set(Definition, { limit: "many" } as unknown as Web),
+        ).rejects.toMatchObject({ code: "SCHEMA" });
+        await copse.sync();
+        expect([value.limit, store.error, store.get().limit]).toEqual([4, null, 4]);
+      },
+    );
   }
 
   it("writes only what an update has changed, also if the schema transforms or omits members", async () => {

@@ -11,7 +11,7 @@ import { asSuper, forVisitors } from "../support/visitors.ts";
 
 const docs = join(root, "apps/docs");
 
-it("a component renders again when the share of its flag changes", async () => {
+it("a component renders again when the share of its flag changes, and has its default without a hub", async () => {
   const hub = await startHub(forVisitors);
   const copse = await connect(hub.url, asSuper);
   const flagsOf = (share: number): string =>
@@ -21,7 +21,7 @@ it("a component renders again when the share of its flag changes", async () => {
     import { createElement } from "react";
     import { createRoot } from "react-dom/client";
     import { App, startFlags } from "${docs}/snippets/flags.tsx";
-    await startFlags(${JSON.stringify(hub.url)}, "ann");
+    startFlags(${JSON.stringify(hub.url)}, "ann");
     const place = document.body.appendChild(document.createElement("div"));
     createRoot(place).render(createElement(App));`;
   const served = await serveBundledPage(docs, script);
@@ -31,10 +31,12 @@ it("a component renders again when the share of its flag changes", async () => {
   await copse.set("/config/flags", flagsOf(100));
   await opened.page.getByText("new search", { exact: true }).waitFor();
   expectNoComplaints(opened);
-  await browser.close();
-  await served.close();
   await copse.close();
   await hub.destroy();
+  await opened.page.reload();
+  await opened.page.getByText("old search", { exact: true }).waitFor({ timeout: 10_000 });
+  await browser.close();
+  await served.close();
 });
 
 it("the guide shows the tested file", () => {

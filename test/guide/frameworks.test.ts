@@ -22,6 +22,7 @@ const frameworks = ["plain", "react", "svelte", "lit", "vue", "solid"];
 
 const main = (url: string): string => `
   import { connect } from "@copse/client";
+  import { openReader } from "@copse/client/reader";
   import { createElement } from "react";
   import { createRoot } from "react-dom/client";
   import { render } from "solid-js/web";
@@ -35,7 +36,7 @@ const main = (url: string): string => `
   import { defineTheme } from "${snippets}/lit.ts";
   import { Theme as VueTheme } from "${snippets}/vue.ts";
   const copse = await connect(${JSON.stringify(url)}, { readOnly: true });
-  const config = webConfig(copse);
+  const config = webConfig(location.search.includes("reader") ? openReader(${JSON.stringify(url)}) : copse);
   const place = (id) => document.body.appendChild(Object.assign(document.createElement("div"), { id }));
   defineTheme("lit-theme", config);
   const views = {
@@ -78,9 +79,10 @@ it("each shows the value and each change, and rejects a value on which its rende
   expect(hub.member.figures.subscriptions).toBe(1);
   expectNoComplaints(opened);
   // Each snippet alone, because one rejection returns all views of a store to the good value.
-  for (const id of ["svelte", "lit", "vue", "solid"]) {
+  for (const query of ["svelte", "lit", "vue", "solid", "svelte&reader", "vue&reader"]) {
+    const id = query.split("&")[0]!;
     await copse.set("/config/web", JSON.stringify({ theme: id, limit: 1 }));
-    await opened.page.goto(`${served.url}?only=${id}`);
+    await opened.page.goto(`${served.url}?only=${query}`);
     const view = opened.page.locator(`#${id}`).getByText(id, { exact: true });
     await view.waitFor();
     await copse.set("/config/web", '{"theme":7,"limit":1}');

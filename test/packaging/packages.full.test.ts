@@ -172,6 +172,7 @@ describe("installed in an empty folder", () => {
       "client/immer",
       "client/opentelemetry",
       "client/path",
+      "client/reader",
       "client/sealed",
       "client/server",
       "client/subtree",
@@ -349,6 +350,14 @@ describe("the size, minified and gzipped, in bytes", () => {
     budget: number,
   ])[] = [
     ["the client", 'export * from "@copse/client";', [], 20_500],
+    ["the reader", 'export * from "@copse/client/reader";', [], 6_600],
+    [
+      "the reader with React and flags",
+      `export * from "@copse/client/reader"; export { useStore } from "@copse/react";
+      export * from "@copse/openfeature/web";`,
+      ["react", "@openfeature/core", "@openfeature/web-sdk"],
+      10_500,
+    ],
     ["canaries", 'export * from "@copse/client/canary";', [], 3_500],
     [
       "lock and election",

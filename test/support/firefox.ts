@@ -1,4 +1,5 @@
 import { condaPrograms } from "./conda.ts";
+import { mayUse } from "./machine.ts";
 import { freePort, Process, until } from "./processes.ts";
 
 export class Firefox {
@@ -8,17 +9,33 @@ export class Firefox {
     this.#session = session;
   }
 
-  /** Returns null if it can't be installed here. */
-  static async start(): Promise<Firefox | null> {
+  /** Returns null if it can't be installed here. @param isOldest the oldest that pages support */
+  static async start(isOldest = false): Promise<Firefox | null> {
     // This Firefox needs a newer NSS than Debian has, but its package doesn't say so.
-    const folder = condaPrograms("firefox-nss", "firefox", "geckodriver", "nss");
+    const folder = isOldest
+      ? condaPrograms("firefox-100", "firefox=100", "geckodriver=0.30", "nss")
+      : condaPrograms("firefox-nss", "firefox", "geckodriver", "nss");
     if (folder === null) return null;
     const port = await freePort();
     const flags = ["--port", `${port}`, "--binary", `${folder}/bin/firefox`];
     const env = { ...process.env, LD_LIBRARY_PATH: `${folder}/lib` };
     await new Process(`${folder}/bin/geckodriver`, flags, { env }).printed(/Listening on/);
+    return Firefox.#begin(port, { "moz:firefoxOptions": { args: ["-headless"] } });
+  }
+
+  /** WebKit takes the same WebDriver commands. */
+  static async startWebKit(): Promise<Firefox | null> {
+    if (!mayUse("WebKit", ["WebKitWebDriver", "webkit2gtk-driver"], ["Xvfb", "xvfb"])) return null;
+    const [port, screen] = [await freePort(), new Process("Xvfb", ["-displayfd", "1"])];
+    await screen.printed(/\d\n/);
+    const env = { ...process.env, DISPLAY: `:${screen.out.trim()}` };
+    new Process("WebKitWebDriver", [`--port=${port}`], { env });
+    await until(() => fetch(`http://127.0.0.1:${port}/status`).catch(() => undefined));
+    return Firefox.#begin(port, {});
+  }
+
+  static async #begin(port: number, options: object): Promise<Firefox> {
     const url = `http://127.0.0.1:${port}/session`;
-    const options = { "moz:firefoxOptions": { args: ["-headless"] } };
     const { sessionId } = (await asked("POST", url, {
       capabilities: { alwaysMatch: options },
     })) as { sessionId: string };

@@ -19,6 +19,8 @@ export class HttpProxy {
   /** Requests to answer with 502, and those answered so. */
   failures = 0;
   failed = 0;
+  /** Of all plain requests. */
+  readonly urls: string[] = [];
   /** Requests that open a connection over HTTP. */
   opened = 0;
   /** Larger bodies get 413; 0 means no limit. */
@@ -67,6 +69,7 @@ export class HttpProxy {
 
   #pass(request: IncomingMessage, response: ServerResponse): void {
     const { method, headers, url: path } = request;
+    this.urls.push(path!);
     if (method === "POST" && !path!.includes("n=")) this.opened++;
     if (this.failures > 0) {
       this.failures--;

@@ -1,25 +1,18 @@
 /** Feature flags in React: the hooks of OpenFeature, over the flags in a znode. */
 
 import { OpenFeature, OpenFeatureProvider, useBooleanFlagValue } from "@openfeature/react-sdk";
-import { type Copse, type HydratedValue, open } from "copse/client";
+import type { HydratedValue } from "copse/client";
+import { type CopseReader, openReader } from "copse/client/reader";
 import { FlagProvider } from "copse/openfeature/web";
 import type { ReactElement } from "react";
 
-/**
- * Call this once, before the first render. Use the client that it returns for your other values,
- * too, so that the page has one WebSocket.
- */
-export async function startFlags(
-  url: string,
-  user: string,
-  hydrated?: HydratedValue,
-): Promise<Copse> {
-  const copse = open(url, { readOnly: true }); // visitors need no token
-  const provider = new FlagProvider(copse, "/config/flags", { hydrated });
-  // With flags from the server, the first render is right without waiting for the hub.
-  if (hydrated?.stat) OpenFeature.setProvider(provider, { targetingKey: user });
-  else await OpenFeature.setProviderAndWait(provider, { targetingKey: user });
-  return copse;
+/** Call this once. Use its reader for your other values too, so that the page has one WebSocket. */
+export function startFlags(url: string, user: string, hydrated?: HydratedValue): CopseReader {
+  const reader = openReader(url);
+  const provider = new FlagProvider(reader, "/config/flags", { hydrated });
+  // Not `setProviderAndWait`: the page must render even if the hub is down.
+  OpenFeature.setProvider(provider, { targetingKey: user });
+  return reader;
 }
 
 export function App(): ReactElement {

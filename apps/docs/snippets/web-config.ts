@@ -1,5 +1,5 @@
 /** The value in the snippets of all frameworks. */
-import { type Copse, defineNode, type NodeStore } from "copse/client";
+import { type CopseReader, defineNode, type NodeStore } from "copse/client/reader";
 
 export interface WebConfig {
   readonly theme: string;
@@ -8,7 +8,7 @@ export interface WebConfig {
 
 export const Web = defineNode<WebConfig>("/config/web");
 
-/** One store for the whole application. Add `rollout: canaries()` to take part in rollouts. */
-export function webConfig(copse: Copse): NodeStore<WebConfig> {
+/** One store for the whole application. With a client, you can add `rollout: canaries()`. */
+export function webConfig(copse: CopseReader): NodeStore<WebConfig> {
   return copse.store(Web, { initial: { theme: "light", limit: 20 } });
 }

@@ -9,6 +9,9 @@
 import type { Copse } from "./client.ts";
 import { CopseError, isCopseError } from "./errors.ts";
 
+/** A reader has no session timeout. */
+const readerPatienceMs = 30_000;
+
 export interface OutageOptions {
   /** Receives why it cannot work, once for each outage. Default: one line on the console. */
   readonly onError?: ((error: unknown) => void) | undefined;
@@ -31,11 +34,12 @@ export interface Outages {
  * outages.close();
  */
 export function reportOutages(
-  copse: Copse,
+  copse: Pick<Copse, "clock" | "status"> & Partial<Pick<Copse, "refusal" | "sessionTimeoutMs">>,
   what: string,
   onError?: OutageOptions["onError"],
 ): Outages {
   const { clock } = copse;
+  const patienceMs = (): number => copse.sessionTimeoutMs ?? readerPatienceMs;
   const told = new Set<string>();
   let failingSince: number | undefined;
   /** Set while the hub is unreachable. */
@@ -61,7 +65,8 @@ export function reportOutages(
     const { refusal } = copse;
     if (refusal) tell(refusal);
     if (state === "closed") return cancel?.();
-    if (state === "connected" && reason === null) {
+    // A reader in a hidden page is suspended without a reason.
+    if ((state === "connected" || state === "suspended") && reason === null) {
       cancel?.();
       cancel = undefined;
       isOverdue = false;
@@ -71,7 +76,7 @@ export function reportOutages(
     }
     if (isOverdue && !refusal)
       tell(new CopseError("UNAVAILABLE", `${endpoint}: ${reason ?? "no answer yet"}`));
-    cancel ??= clock.after(copse.sessionTimeoutMs, () => {
+    cancel ??= clock.after(patienceMs(), () => {
       isOverdue = true;
       // An attempt that is under way may still succeed. If it fails, the status changes.
       const { state, nextTryMs, attempt } = copse.status.get();
@@ -85,12 +90,12 @@ export function reportOutages(
       if (!isCopseError(error) || !error.retryable) return tell(error);
       if (cancel || error.code === "SESSION_EXPIRED") return;
       failingSince ??= clock.now();
-      if (clock.now() - failingSince >= copse.sessionTimeoutMs) tell(error);
+      if (clock.now() - failingSince >= patienceMs()) tell(error);
     },
     worked,
     close: () => {
       // The recipe may have heard of the client's end first.
-      if (copse.state === "closed") look();
+      if (copse.status.get().state === "closed") look();
       stop();
       cancel?.();
     },

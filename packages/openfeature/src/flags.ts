@@ -39,13 +39,16 @@ export interface FlagOptions
   readonly rollout?: Rollout<FlagSet>;
 }
 
+/** A client or a reader. */
+type FlagClient = Pick<Copse, "store" | "status" | "clock"> & Partial<Pick<Copse, "refusal">>;
+
 /** After the hub has refused the subscription. */
 const retryMs = 5_000;
 
 export abstract class Flags<Events extends ProviderEventEmitter<AnyProviderEvent>> {
   readonly metadata = { name: "copse" } as const;
   readonly events: Events;
-  readonly #copse: Copse;
+  readonly #copse: FlagClient;
   readonly #store: NodeStore<FlagSet>;
   /** Below a canary. Null if the provider takes no part in rollouts. */
   #stable: Store<FlagSet> | null = null;
@@ -55,7 +58,7 @@ export abstract class Flags<Events extends ProviderEventEmitter<AnyProviderEvent
   #stop: () => void = () => {};
 
   constructor(
-    copse: Copse,
+    copse: FlagClient,
     path: string,
     events: Events,
     { startMs = 15_000, rollout, onError, ...kept }: FlagOptions,
@@ -102,7 +105,7 @@ export abstract class Flags<Events extends ProviderEventEmitter<AnyProviderEvent
       const { error } = this.#stable ?? store;
       if (error === null) outages.worked();
       else outages.failed(error);
-      if (status === "failed" && copse.state !== "closed")
+      if (status === "failed" && copse.status.get().state !== "closed")
         cancelRetry = copse.clock.after(retryMs, () => store.ready().catch(outages.failed));
       const before = known;
       if (store.stat !== null || status === "missing") known = flags;

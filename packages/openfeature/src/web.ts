@@ -1,5 +1,6 @@
 /** The provider for browsers. */
 import type { Copse } from "@copse/client";
+import type { CopseReader } from "@copse/client/reader";
 import {
   type EvaluationContext,
   type JsonValue,
@@ -12,13 +13,13 @@ import { type FlagOptions, Flags } from "./flags.ts";
 /**
  * Follows the flags in the znode at `path`.
  * @example
- * await OpenFeature.setProviderAndWait(new FlagProvider(copse, "/flags"));
+ * OpenFeature.setProvider(new FlagProvider(openReader(url), "/flags"));
  * OpenFeature.getClient().getBooleanValue("new-header", false);
  */
 export class CopseProvider extends Flags<OpenFeatureEventEmitter> implements Provider {
   readonly runsOn = "client" as const;
 
-  constructor(copse: Copse, path: string, options: FlagOptions = {}) {
+  constructor(copse: Copse | CopseReader, path: string, options: FlagOptions = {}) {
     super(copse, path, new OpenFeatureEventEmitter(), options);
   }
 

@@ -48,6 +48,7 @@ export class ClientNetwork {
       after: (ms, run) => world.after(ms / speed, run),
       random: () => world.random.next(),
       id: (length) => Array.from({ length }, () => world.random.below(36).toString(36)).join(""),
+      fetch: () => Promise.reject(new Error("a simulated hub has no HTTP")),
       onWake: () => () => {},
       transport: Object.assign(dial, { isDirect: true }),
     };

@@ -135,9 +135,9 @@ export class WelcomeView extends PageElement {
       JSON.stringify(text),
     );
     return [
-      'import { connect } from "copse/client";',
+      'import { open } from "copse/client";',
       "",
-      `const copse = await connect(${url}, { readOnly: true });`,
+      `const copse = open(${url}, { readOnly: true });`,
       `const store = copse.store(${path});`,
       "store.subscribe((value) => console.log(value));",
     ].join("\n");

@@ -47,10 +47,38 @@ export function mend<T>(
 type Revise<T> = (data: string | null, value: T) => readonly [data: string, value: T];
 
 /** A modified copy has no entry, so its own `format` is used. */
-const revisions: WeakMap<object, unknown> = new WeakMap();
+const revisions: WeakMap<
+  object,
+  readonly [
+    schema: unknown,
+    read: (data: string, prepare: (json: string) => string) => unknown,
+    checkRoundTrip: (text: string, value: unknown) => string,
+  ]
+> = new WeakMap();
 
+/** Apart from `defineNode`, so that a page that only reads doesn't load it. */
 export function revisionOf<T>(definition: NodeDefinition<T>): Revise<T> | undefined {
-  return revisions.get(definition) as Revise<T> | undefined;
+  const parts = revisions.get(definition);
+  if (parts === undefined) return undefined;
+  const [schema, read, checkRoundTrip] = parts;
+  const merge = (data: string, before: T, after: T): string => {
+    // As marked strings, numbers keep digits that JavaScript would lose.
+    const mark = Math.random();
+    const stored = read(data, (json) =>
+      json.replace(stringOrNumber, (text) => (text[0] === '"' ? text : `"${mark}${text}${mark}"`)),
+    );
+    const text = JSON.stringify(revised(stored, before, after));
+    return text.replace(new RegExp(`"?${mark}"?`, "g"), "");
+  };
+  return (data, value) => {
+    const text =
+      data === null ? definition.format(value) : merge(data, definition.parse(data), value);
+    if (schema === undefined) return [text, value];
+    const normal = definition.parse(text);
+    if (data === null || isSame(normal, value)) return [text, normal];
+    // A schema that trims is harmless. One that multiplies would do so at each read and write.
+    return [checkRoundTrip(merge(text, value, normal), normal), normal];
+  };
 }
 
 /**
@@ -95,25 +123,7 @@ export function defineNode<T = unknown>(
       return checkRoundTrip(JSON.stringify(checked), checked);
     },
   };
-  const merge = (data: string, before: T, after: T): string => {
-    // As marked strings, numbers keep digits that JavaScript would lose.
-    const mark = Math.random();
-    const stored = read(data, (json) =>
-      json.replace(stringOrNumber, (text) => (text[0] === '"' ? text : `"${mark}${text}${mark}"`)),
-    );
-    const text = JSON.stringify(revised(stored, before, after));
-    return text.replace(new RegExp(`"?${mark}"?`, "g"), "");
-  };
-  const revise: Revise<T> = (data, value) => {
-    const text =
-      data === null ? definition.format(value) : merge(data, definition.parse(data), value);
-    if (schema === undefined) return [text, value];
-    const normal = definition.parse(text);
-    if (data === null || isSame(normal, value)) return [text, normal];
-    // A schema that trims is harmless. One that multiplies would do so at each read and write.
-    return [checkRoundTrip(merge(text, value, normal), normal), normal];
-  };
-  revisions.set(definition, revise);
+  revisions.set(definition, [schema, read, checkRoundTrip]);
   return definition;
 }
 

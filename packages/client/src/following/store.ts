@@ -174,11 +174,16 @@ export function createStore<T>(
     };
   };
   const store: LiveStore<T> = new LiveStore(initial, follow, judge);
+  // It comes from storage, and the hub would refuse other numbers.
+  const know = (value: CachedValue): void => {
+    if ([value.stat?.mzxid, value.stat?.mtime].every((n) => Number.isSafeInteger(n) && n >= 0))
+      known = value;
+  };
   const show = (cached: CachedValue | null): void => {
     if (cached === null || !isFirst) return;
     try {
       store.remember(definition.parse(cached.data), cached.stat);
-      known = cached;
+      know(cached);
       // If rendering this value throws, nobody subscribes, and each visit would show it again.
       if (cached !== hydrated) store.ready().catch(() => {});
     } catch {
@@ -187,6 +192,7 @@ export function createStore<T>(
   };
   if (hydrated?.stat && hydrated.data === undefined) {
     // A typed `get` has no data, so the hub sends it.
+    know({ data: null, stat: { ...hydrated.stat, mtime: 0 } });
     store.remember((hydrated as { value: T }).value, hydrated.stat);
     return store;
   }

@@ -33,6 +33,8 @@ export interface ClientPorts extends Clock {
   /** Names a znode of a recipe, with this many letters and digits. Default: `nanoid`. */
   readonly id?: (length: number) => string;
   readonly name?: () => string | undefined;
+  /** Makes the GET requests of a reader. Default: the host's `fetch`. */
+  readonly fetch?: (url: string, init: { readonly signal: AbortSignal }) => Promise<Response>;
   /** True while nobody can see the page. Default: never. */
   readonly isHidden?: () => boolean;
   /**

@@ -1,16 +1,16 @@
 <script lang="ts">
-import { open } from "copse/client";
+import { openReader } from "copse/client/reader";
 import { initial, Shop } from "$lib/config";
 
 const { data } = $props();
 let shop = $derived(data.shop.value);
 
 $effect(() => {
-  const copse = open(data.url, { readOnly: true, allowClusterChange: true });
-  copse.store(Shop, { initial, hydrated: data.shop }).subscribe((value) => {
+  const reader = openReader(data.url);
+  reader.store(Shop, { initial, hydrated: data.shop }).subscribe((value) => {
     shop = value;
   });
-  return () => void copse.close();
+  return () => void reader.close();
 });
 </script>
 

@@ -1,0 +1,146 @@
+/** Pages in real browsers get their values, whatever the browser or a proxy forbids. */
+import { join } from "node:path";
+import { connect } from "@copse/client";
+import { afterAll, expect, it, onTestFinished } from "vitest";
+import { serveBundledPage } from "../support/bundled-page.ts";
+import { catalog } from "../support/catalog.js";
+import { launch } from "../support/chromium.ts";
+import { openWindow } from "../support/devtools.ts";
+import { Firefox } from "../support/firefox.ts";
+import { HttpProxy } from "../support/http-proxy.ts";
+import { startHub } from "../support/hub.ts";
+import { killAll, root } from "../support/processes.ts";
+import { Relay } from "../support/relay.ts";
+import { long } from "../support/sizes.ts";
+
+afterAll(killAll);
+
+declare const shown: string;
+declare const dials: string[];
+
+async function site(body: (url: string) => string = () => "") {
+  const hub = await startHub();
+  const writer = await connect(hub.url);
+  await writer.create("/a", "first");
+  const [proxy, relay] = [new HttpProxy(hub.port), new Relay()];
+  relay.to = await proxy.listen();
+  const url = `http://127.0.0.1:${await relay.listen()}`;
+  const script = `
+    import { open } from "@copse/client";
+    import { openReader } from "@copse/client/reader";
+    window.errors = [];
+    window.onerror = window.onunhandledrejection = (error) => errors.push(String(error.reason ?? error));
+    const source = location.search === "?open" ? open("${url}", { readOnly: true }) : openReader("${url}");
+    source.store("/a").subscribe((text) => (window.shown = text));`;
+  const served = await serveBundledPage(join(root, "test"), script, { body: body(url) });
+  onTestFinished(async () => {
+    await writer.close();
+    relay.close();
+    proxy.close();
+    await Promise.all([hub.destroy(), served.close()]);
+  });
+  return { hub, writer, proxy, relay, page: served.url };
+}
+
+type DrivenPage = Pick<Firefox, "open" | "evaluate" | "close">;
+
+async function chromium(): Promise<DrivenPage> {
+  const page = await (await launch()).newPage();
+  return {
+    open: async (url) => void (await page.goto(url)),
+    evaluate: (code) => page.evaluate(code),
+    close: () => page.close(),
+  };
+}
+
+const shows = (browser: DrivenPage, text: string) =>
+  expect.poll(() => browser.evaluate("[window.shown, window.errors]")).toEqual([text, []]);
+
+async function followsBehindProxies(browser: DrivenPage | null): Promise<void> {
+  if (browser === null) return;
+  const { hub, writer, proxy, relay, page } = await site();
+  onTestFinished(() => browser.close());
+  // The hub keeps former data for deltas only while it has subscribers.
+  writer.store("/other").subscribe(() => {});
+  let text = catalog(100_000);
+  await writer.set("/a", text);
+  await browser.open(page);
+  await expect.poll(() => hub.member.figures.subscriptions).toBe(2);
+  text += " ";
+  await writer.set("/a", text);
+  await shows(browser, text);
+  console.log(`${text.length} bytes and a change: ${relay.downloadedBytes} bytes received`);
+  expect(relay.downloadedBytes).toBeLessThan(21_000);
+  for (const [upgrades, query] of [
+    ["pass", "?open"],
+    ["refuse", "?open"],
+    ["refuse", ""],
+    ["mute", ""],
+    ["swallow", ""],
+  ] as const) {
+    proxy.upgrades = upgrades;
+    await browser.open(page + query);
+    await shows(browser, text);
+    text = upgrades + query;
+    await writer.set("/a", text);
+    await shows(browser, text);
+  }
+}
+
+it("Chromium follows a value behind each proxy", async () =>
+  followsBehindProxies(await chromium()));
+long("so does Firefox", async () => followsBehindProxies(await Firefox.start()));
+long("so does Firefox 100", async () => followsBehindProxies(await Firefox.start(true)));
+long("so does WebKit", async () => followsBehindProxies(await Firefox.startWebKit()));
+
+it("a preloaded value is not requested again", async () => {
+  const { proxy, page } = await site(
+    (url) => `<link rel="preload" as="fetch" crossorigin href="${url}/v1/znodes/a?after=">`,
+  );
+  const browser = await chromium();
+  await browser.open(page);
+  await shows(browser, "first");
+  expect(proxy.urls.filter((url) => url.endsWith("after="))).toHaveLength(1);
+  await browser.close();
+});
+
+it.each([
+  "WebSocket = class { constructor() { throw new DOMException('insecure', 'SecurityError'); } }",
+  // As in React Native.
+  "delete window.WebSocket; delete Response.prototype.body; URL = class { constructor(url) { this.href = url + '/'; } }",
+])("both clients work after %s", async (code) => {
+  const { writer, page } = await site(() => `<script>${code}</script>`);
+  const browser = await chromium();
+  for (const query of ["?open", "?reader"]) {
+    await browser.open(page + query);
+    await writer.set("/a", query);
+    await shows(browser, query);
+  }
+  await browser.close();
+});
+
+it.each(["?open", "?reader"])(
+  "a page with %s that was left dials only after Back",
+  async (query) => {
+    const { hub, writer, page } = await site(
+      () => `<script>
+    let phase = "first";
+    window.dials = [];
+    addEventListener("pagehide", () => (phase = "left"));
+    addEventListener("pageshow", (event) => event.persisted && (phase = "back"));
+    WebSocket = class extends WebSocket { constructor(...all) { super(...all); dials.push(phase); } };
+  </script>`,
+    );
+    const window = await openWindow();
+    onTestFinished(window.close);
+    const tab = await window.open(page + query);
+    await expect.poll(() => hub.member.figures.subscriptions).toBe(1);
+    await tab.send("Page.navigate", { url: `${page}main.js` });
+    await tab.until("left", () => location.pathname === "/main.js");
+    await expect.poll(() => hub.member.figures.subscriptions).toBe(0);
+    await writer.set("/a", "second");
+    await tab.run(() => history.back());
+    await tab.until("caught up", () => shown === "second");
+    expect(await tab.run(() => dials)).toEqual(["first", "back"]);
+  },
+);

@@ -1,0 +1,266 @@
+/**
+ * The reader in simulated time. Its WebSocket reaches the product's member. Its GETs reach a model
+ * with the server's cursors, through a proxy that each test chooses.
+ */
+import type { ClientPorts, Stat } from "@copse/client";
+import { openReader, type ReaderOptions } from "@copse/client/reader";
+import { subscribers } from "@copse/client/subscribers";
+import { TestEnsemble } from "@copse/testing";
+import fc from "fast-check";
+import { afterEach, expect, it, vi } from "vitest";
+import { ZnodeCursor } from "../../packages/server/src/over-http/cursor.ts";
+import { isFull } from "../support/sizes.ts";
+
+afterEach(() => vi.restoreAllMocks());
+
+/** A real `Response` would deliver its body in real time. */
+const responseOf = (status: number, body: string, headers = {}) =>
+  ({ status, headers: new Headers(headers), text: async () => body }) as Response;
+
+async function start(options: ReaderOptions = {}) {
+  const hub = new TestEnsemble();
+  vi.spyOn(Date, "now").mockImplementation(hub.now);
+  const writer = await hub.connect({ allowClusterChange: true });
+  const pause = (ms: number) => new Promise<void>((resolve) => hub.after(ms, resolve));
+  const values = new Map<string, { stat: Stat; data: string }>();
+  const write = async (data: string | null, path = "/a"): Promise<void> => {
+    if (data !== null)
+      values.set(path, { data, stat: (await hub.until(writer.update(path, () => data))).stat });
+    else if (values.has(path)) await hub.until(writer.delete(path).then(() => values.delete(path)));
+  };
+  const origin = async (url: string): Promise<Response> => {
+    const [path, text] = url.split("/znodes")[1]!.split("?after=") as [string, string];
+    const after = new ZnodeCursor(text);
+    const until = hub.now() + after.waitMs;
+    while (hub.now() < until && after.names(values.get(path)?.stat ?? null)) await pause(100);
+    const [{ stat = null, data = undefined } = {}, { zxid }] = [values.get(path), writer];
+    const cursor = after.next(stat, zxid);
+    const content = after.names(stat) ? { unchanged: true } : { data };
+    return responseOf(200, JSON.stringify({ after: text, cursor, zxid, stat, ...content }), {
+      "Copse-Cursor": cursor,
+    });
+  };
+  const page = {
+    proxy: origin,
+    urls: [] as string[],
+    open: 0,
+    openMax: 0,
+    units: 0,
+    timers: 0,
+    isHidden: false,
+    isMute: false,
+    wake: (): void => {},
+  };
+  const base = writer.clock as ClientPorts;
+  const ports: ClientPorts = {
+    ...base,
+    after: (ms, run) =>
+      base.after(ms, () => {
+        page.timers++;
+        run();
+      }),
+    isHidden: () => page.isHidden,
+    onWake: (look) => {
+      page.wake = look;
+      return () => {};
+    },
+    transport: (url, events) => {
+      let isMute = false;
+      const received = (text: string): void => {
+        page.units += text.length;
+        isMute ||= page.isMute;
+        if (!isMute) events.received(text);
+      };
+      return base.transport(url, { ...events, received });
+    },
+    fetch: (url, { signal }) => {
+      page.urls.push(url);
+      page.openMax = Math.max(page.openMax, ++page.open);
+      const aborted = new Promise<never>((_, reject) => signal.addEventListener("abort", reject));
+      return Promise.race([pause(10).then(() => page.proxy(url)), aborted]).finally(
+        () => page.open--,
+      );
+    },
+  };
+  const reader = openReader("ws://member-1", { ...options, ports });
+  const follow = (path = "/a", storeOptions = {}): string[] => {
+    const shown: string[] = [];
+    reader.store(path, storeOptions).subscribe((text) => text !== shown.at(-1) && shown.push(text));
+    return shown;
+  };
+  return { hub, writer, write, values, origin, pause, page, reader, follow };
+}
+
+it("a value comes with one GET, and its changes as deltas over a WebSocket that reports", async () => {
+  const { hub, writer, write, page, reader, follow } = await start();
+  // The hub keeps former data for deltas only while it has subscribers.
+  writer.store("/other").subscribe(() => {});
+  const large = "x".repeat(100_000);
+  await write(large);
+  const shown = [follow(), follow()];
+  await hub.advance(60_000);
+  await write(`${large}!`);
+  for (const one of shown) expect(one).toEqual(["", large, `${large}!`]);
+  expect(page.urls).toEqual(["http://member-1/v1/znodes/a?after="]);
+  expect(page.units).toBeLessThan(5_000);
+  expect(await hub.until(subscribers(writer, "/a"))).toMatchObject({ total: 1, current: 1 });
+  const store = reader.store("/a");
+  await store.ready();
+  store.reject(new Error("too long"));
+  hub.dropConnections();
+  await hub.advance(5_000);
+  expect(await hub.until(subscribers(writer, "/a"))).toMatchObject({ rejected: 1 });
+  expect(shown[0]!.at(-1)).toBe(large);
+});
+
+it.each([{}, { transport: "http" }, { whenHidden: "follow" }] as const)(
+  "a hidden page with %o",
+  async (options) => {
+    const { hub, write, page, follow } = await start(options);
+    const shown = follow();
+    page.isHidden = true;
+    page.wake();
+    await hub.advance(20_001);
+    page.timers = 0;
+    await write("new");
+    await hub.advance(120_000);
+    expect([shown.at(-1), hub.member().figures.subscriptions, page.open, page.timers]).toEqual(
+      "whenHidden" in options ? ["new", 1, 0, 0] : ["", 0, 0, 0],
+    );
+    page.isHidden = false;
+    page.wake();
+    await hub.advance(100);
+    expect(shown.at(-1)).toBe("new");
+  },
+);
+
+it("without frames, 20 values change within 2 s over four connections", async () => {
+  const { hub, write, page, follow } = await start();
+  page.isMute = true;
+  const shown = Array.from({ length: 20 }, (_, at) => follow(`/${at}`));
+  for (const at of shown.keys()) {
+    await write("new", `/${at}`);
+    await hub.advance(2_000);
+    expect(shown[at]).toEqual(["", "new"]);
+  }
+  expect(page.openMax).toBe(4);
+});
+
+it("over HTTP, an idle value costs three requests a minute, each for a new URL", async () => {
+  const { hub, page, follow } = await start({ transport: "http" });
+  follow();
+  await hub.advance(120_000);
+  expect([page.urls.length, new Set(page.urls).size, page.units]).toEqual([8, 8, 0]);
+});
+
+it.each<readonly [string, Response]>([
+  ["a portal", responseOf(200, "<h1>", { ETag: '"12-abcdefgh"', "Content-Type": "text/html" })],
+  ["foreign JSON", responseOf(200, '{"stat":null}')],
+  ["a replaced body", responseOf(200, "{}", { "Copse-Cursor": "1-.1" })],
+  ...[204, 304, 401, 404, 502].map((status) => [`${status}`, responseOf(status, "")] as const),
+])("%s is no value, and causes pauses until the page wakes", async (_what, response) => {
+  const { hub, origin, page, reader } = await start({ transport: "http" });
+  page.proxy = async () => response;
+  const store = reader.store("/a");
+  store.subscribe(() => {});
+  await hub.advance(120_000);
+  expect([store.status, reader.status.get().state]).toEqual(["waiting", "connecting"]);
+  expect(page.urls.length).toBeLessThan(13);
+  page.proxy = origin;
+  page.wake();
+  await hub.advance(100);
+  expect([store.status, reader.status.get().state]).toEqual(["missing", "connected"]);
+});
+
+it.each([true, false])(
+  "a cache that ignores queries undoes no hydrated value (with data: %s)",
+  async (hasData) => {
+    const { hub, write, values, origin, page, follow } = await start({ transport: "http" });
+    await write("old");
+    const old = origin("/znodes/a?after=");
+    await write("new");
+    page.proxy = () => old;
+    const { data, stat } = values.get("/a")!;
+    const shown = follow("/a", { hydrated: hasData ? { data, stat } : { value: data, stat } });
+    await hub.advance(59_500);
+    expect(page.urls.length).toBeLessThanOrEqual(60);
+    page.proxy = origin;
+    await hub.advance(31_000);
+    expect(shown).toEqual(["new"]);
+  },
+);
+
+it("wrong options and paths are errors, and so is a closed reader", async () => {
+  const { hub, page, reader } = await start();
+  for (const options of [{ token: "x" }, { auth: () => [] }, { transport: "ws" }])
+    expect(() => openReader("ws://member-1", options as never)).toThrow(Object.keys(options)[0]);
+  expect(() => reader.store("/a", { rollout: {} as never })).toThrow("rollout");
+  for (const path of ["a", "/a/", "/a/../b", "//a", "/\ud800"])
+    await expect(reader.store(path).ready()).rejects.toMatchObject({ code: "BAD_ARGUMENTS" });
+  const waiting = reader.store("/a").ready();
+  await reader.close();
+  for (const ready of [waiting, reader.store("/b").ready()])
+    await expect(ready).rejects.toMatchObject({ code: "CLOSED" });
+  await hub.advance(60_000);
+  expect([page.open, page.timers, reader.status.get().state]).toEqual([0, 0, "closed"]);
+});
+
+it("with late, repeated, cached and lost answers, it never goes back, and ends at the hub's value", async () => {
+  const step = fc.tuple(
+    fc.constantFrom("set", "set", "set", "delete", "wipe", "mute", "hide"),
+    fc.integer({ min: 0, max: 12_000 }),
+  );
+  const fault = fc.tuple(
+    fc.constantFrom("late", "cached", "cached", "repeated", "lost", "failed"),
+    fc.nat(3_000),
+  );
+  const lists = [
+    fc.array(step, { maxLength: 20, size: "max" }),
+    fc.array(fault, { maxLength: 60, size: "max" }),
+  ] as const;
+  const property = fc.asyncProperty(
+    fc.constantFrom("auto", "http"),
+    ...lists,
+    async (transport, steps, faults) => {
+      const { hub, write, values, origin, pause, page, reader, follow } = await start({
+        transport,
+      });
+      const [kept, left] = [new Map<string, Response>(), [...faults]];
+      page.proxy = async (url) => {
+        const [kind, number] = left.pop() ?? ["late", 0];
+        if (kind === "failed") throw new Error("reset");
+        if (kind === "lost") return new Promise(() => {});
+        if (kind === "repeated" && kept.size > 0) return [...kept.values()][number % kept.size]!;
+        if (kind !== "cached" || !kept.has(url)) kept.set(url, await origin(url));
+        await pause(number);
+        return kept.get(url)!;
+      };
+      const [shown, written] = [follow(), [""]];
+      for (const [at, [kind, ms]] of steps.entries()) {
+        if (kind === "set" || kind === "delete") await write(kind === "set" ? `${at}` : null);
+        if (kind === "mute") page.isMute = !page.isMute;
+        if (kind === "hide") page.isHidden = !page.isHidden;
+        if (kind === "wipe") {
+          hub.restart({ wiped: true });
+          values.clear();
+          await hub.advance(6_000);
+        }
+        written.push(values.get("/a")?.data ?? "");
+        page.wake();
+        await hub.advance(ms);
+      }
+      left.length = 0;
+      page.isHidden = false;
+      page.wake();
+      await hub.advance(75_000);
+      expect(shown.at(-1)).toBe(written.at(-1));
+      let place = 0;
+      for (const text of shown) {
+        place = written.indexOf(text, place);
+        expect(place, `shown: ${shown}; written: ${written}`).not.toBe(-1);
+      }
+      await Promise.all([reader.close(), hub.close()]);
+    },
+  );
+  await fc.assert(property, { numRuns: isFull ? 400 : 15 });
+});

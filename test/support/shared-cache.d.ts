@@ -1,0 +1,5 @@
+export function startCache(
+  kind: "nginx" | "varnish",
+  port: number,
+  hubPort: number,
+): Promise<() => Promise<void>>;
