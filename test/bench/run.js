@@ -17,7 +17,9 @@ import { runCores } from "./cores.js";
 import { linesOfCrowds, measureCrowds, pagesMax } from "./crowd.js";
 import { buildEarlier } from "./earlier-build.js";
 import { compareEqualWork } from "./equal-work.js";
+import { measureFirstValues } from "./first-value.js";
 import { measureFollowers } from "./followers.js";
+import { measureCaches, measureGets } from "./gets.js";
 import { measureHandOvers } from "./hand-overs.js";
 import { measureLoneWrites } from "./lone.js";
 import { runNats } from "./nats.js";
@@ -250,6 +252,20 @@ if (only?.includes("crowd") ?? !isQuick) {
     port: port + 1_100,
   });
   printTable(linesOfCrowds(pages, report.crowd));
+}
+const forReaders = { reader: measureFirstValues, gets: measureGets, caches: measureCaches };
+for (const [name, measure] of Object.entries(forReaders)) {
+  if (!(only?.includes(name) ?? !isQuick)) continue;
+  const pages = Number(after("--pages") ?? Math.min(10_000, pagesMax()));
+  report[name] = await measure({
+    begin,
+    builds: Object.keys(builds),
+    port: port + 1_500,
+    seconds,
+    rounds,
+    pages,
+  });
+  printTable(report[name]);
 }
 const minutes = Number(after("--soak")) || (isQuick ? 1 : 10);
 if (given.includes("--size")) {

@@ -1,0 +1,151 @@
+/** The cost of readers for a hub: its GETs beside a bare `node:http` server, and behind caches. */
+import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { Agent, createServer, get } from "node:http";
+import { createConnection } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { text } from "node:stream/consumers";
+import { setTimeout as pause } from "node:timers/promises";
+import { hostPorts } from "@copse/client";
+import { openReader } from "@copse/client/reader";
+import { catalog } from "../support/catalog.js";
+import { startCache } from "../support/shared-cache.js";
+
+const target = "/v1/znodes/shop?after=";
+export const put = (port, body) =>
+  fetch(`http://127.0.0.1:${port}/v1/znodes/shop`, { method: "PUT", body });
+export const median = (all) => all.sort((a, b) => a - b)[all.length >> 1];
+
+/** Linux only. */
+const cpuNs = (pid) => Number(readFileSync(`/proc/${pid}/schedstat`, "utf8").split(" ")[0]);
+
+/** Answers with the status 200: a second, and for each second of the server's main thread. */
+async function ratesOf(port, pid, seconds) {
+  const request = `GET ${target} HTTP/1.1\r\nHost: localhost\r\nOrigin: http://localhost\r\nAccept-Encoding: gzip\r\n\r\n`;
+  const before = cpuNs(pid);
+  let count = 0;
+  const sockets = Array.from({ length: 32 }, () => {
+    const socket = createConnection(port, "127.0.0.1", () => socket.write(request));
+    let left = 0;
+    return socket.on("data", (chunk) => {
+      if (left === 0) {
+        const head = chunk.latin1Slice(0, chunk.indexOf("\r\n\r\n") + 4);
+        left = head.length + Number(/content-length: (\d+)/i.exec(head)[1]);
+        if (head.startsWith("HTTP/1.1 200")) count++;
+      }
+      left -= chunk.length;
+      if (left === 0) socket.write(request);
+    });
+  });
+  await pause(seconds * 1_000);
+  for (const socket of sockets) socket.destroy();
+  return [count / seconds, (count * 1e9) / (cpuNs(pid) - before)];
+}
+
+/** It sends one prepared buffer, compressed where the hub's is. */
+const bareServer = `
+  const plain = fs.readFileSync(0), body = plain.length < 4096 ? plain : zlib.gzipSync(plain);
+  http.createServer((_, response) => response.setHeader("Content-Type", "application/json").end(body))
+    .listen(process.argv[1], "127.0.0.1", () => console.log("up"));`;
+
+export async function measureGets({ begin, builds, port, seconds, rounds }) {
+  const lines = [["GET", "a second", "bare server", "ratio", "ratio at equal CPU"]];
+  for (const build of builds)
+    for (const kB of [1, 100]) {
+      const hub = await begin(build, 1, port);
+      await put(hub.ports[0], catalog(kB * 1_000));
+      const bare = spawn(process.execPath, ["-e", bareServer, `${port + 10}`]);
+      bare.stdin.end(catalog(kB * 1_000));
+      await once(bare.stdout, "data");
+      const all = [];
+      for (let round = 0; round <= rounds; round++) {
+        const own = await ratesOf(hub.ports[0], hub.pids[0], seconds);
+        const other = await ratesOf(port + 10, bare.pid, seconds);
+        // The first round warms up.
+        if (round > 0)
+          all.push([
+            Math.round(own[0]),
+            Math.round(other[0]),
+            own[0] / other[0],
+            own[1] / other[1],
+          ]);
+      }
+      lines.push([
+        `${build}, ${kB} kB`,
+        ...all[0].map((_, at) => median(all.map((one) => one[at]))),
+      ]);
+      bare.kill();
+      await hub.end();
+    }
+  return lines;
+}
+
+/** Node's `fetch` is too slow for a crowd in one process. */
+const fetchBy =
+  (agent) =>
+  (url, { signal }) =>
+    new Promise((resolve, reject) => {
+      const answered = (answer) =>
+        resolve({
+          status: answer.statusCode,
+          headers: new Map(Object.entries(answer.headers)),
+          text: () => text(answer),
+        });
+      get(url, { agent, signal }, answered).on("error", reject);
+    });
+
+export async function measureCaches({ begin, port, pages }) {
+  const lines = [
+    [`${pages} readers behind`, "most requests to the hub for a change", "median ms to the last"],
+  ];
+  const config = join(tmpdir(), `copse-caches-${process.pid}.json`);
+  writeFileSync(config, '{"sharedCacheMs":2000}');
+  for (const [kind, program] of [
+    ["nginx", "nginx"],
+    ["varnish", "varnishd"],
+  ]) {
+    if (spawnSync(program, ["-V"]).error) {
+      console.log(`${kind} is not installed`);
+      continue;
+    }
+    const hub = await begin("copse", 1, port, ["--config", config]);
+    let requests = 0;
+    const counter = createServer(({ url: path }, response) => {
+      requests++;
+      get({ host: "127.0.0.1", port: hub.ports[0], path }, (answer) =>
+        answer.pipe(response.writeHead(answer.statusCode, answer.headers)),
+      ).on("error", () => response.destroy());
+    }).listen(port + 10, "127.0.0.1");
+    const stop = await startCache(kind, port + 11, port + 10);
+    await put(hub.ports[0], "0");
+    const agent = new Agent({ keepAlive: true, maxFreeSockets: pages });
+    const options = { transport: "http", ports: { ...hostPorts, fetch: fetchBy(agent) } };
+    const readers = Array.from({ length: pages }, () =>
+      openReader(`http://127.0.0.1:${port + 11}`, options),
+    );
+    const stores = readers.map((reader) => reader.store("/shop"));
+    for (const [at, store] of stores.entries()) {
+      store.subscribe(() => {});
+      if (at % 100 === 0) await store.ready();
+    }
+    await pause(3_000);
+    const [counts, times] = [[], []];
+    for (const value of "12345") {
+      const [before, from] = [requests, performance.now()];
+      await put(hub.ports[0], value);
+      while (stores.some((store) => store.get() !== value)) await pause(20);
+      times.push(Math.round(performance.now() - from));
+      await pause(1_000);
+      counts.push(requests - before);
+    }
+    lines.push([kind, Math.max(...counts), median(times)]);
+    for (const reader of readers) await reader.close();
+    agent.destroy();
+    counter.close().closeAllConnections();
+    await Promise.all([stop(), hub.end()]);
+  }
+  rmSync(config);
+  return lines;
+}
