@@ -22,6 +22,7 @@ import {
   type CronRun,
   type CronState,
   cronStateIn,
+  forgivenStopsMax,
   jsonIn,
   nextRunInMs,
   timeIn,
@@ -237,10 +238,11 @@ class Scheduler implements Schedule {
 
   /** The delay counts from the stored start of the last attempt, so it outlasts a restart. */
   async #pace(last: CronState, signal: AbortSignal): Promise<void> {
-    if (last.begun === last.ended || last.attempt < 2 || this.#options.missed === "skip") return;
+    const crashes = last.attempt - stopsOf(last);
+    if (last.begun === last.ended || crashes < 2 || this.#options.missed === "skip") return;
     if (await isDevelopmentHub(this.#copse, signal)) return;
     const { clock } = this.#copse;
-    const delayMs = backoffMs(repeatMs, last.attempt - 1, repeatMsMax);
+    const delayMs = backoffMs(repeatMs, crashes - 1, repeatMsMax);
     const leftMs = delayMs - Math.max(0, wallNow(clock) - timeIn(last.attempted));
     if (leftMs > 0) await sleep(clock, leftMs, signal);
   }
@@ -250,10 +252,19 @@ class Scheduler implements Schedule {
     const attempt = last.ended === last.begun ? 1 : last.attempt + 1;
     const { clock } = this.#copse;
     const attempted = new Date(wallNow(clock)).toISOString();
-    const running = { ...last, begun, attempt, attempted, ...this.#crashes(last, attempt) };
+    const stops = stopsOf(last);
+    const running = {
+      ...last,
+      begun,
+      attempt,
+      attempted,
+      stops: stops || undefined,
+      ...this.#crashes(last, attempt - stops),
+    };
     // Without `attempted`, the next worker knows that this attempt has not crashed.
-    const noteStop = (): Promise<unknown> =>
-      this.#write(term, { ...running, attempted: undefined });
+    const noteStop = async (): Promise<unknown> =>
+      stops < forgivenStopsMax &&
+      this.#write(term, { ...running, attempted: undefined, stops: stops + 1 });
     const stopListening = beforeClose(this.#copse, noteStop);
     const startedAt = clock.now();
     const outcome = await this.#write(term, running)
@@ -268,7 +279,7 @@ class Scheduler implements Schedule {
         : { outcome: "failed" as const, error: messageOf(outcome.error) }),
     };
     try {
-      await this.#write(term, { ...last, ended: begun, begun, attempt, attempted, lastRun });
+      await this.#write(term, { ...running, ended: begun, stops: undefined, lastRun });
     } finally {
       if (outcome !== "done") this.#report(outcome.error);
     }
@@ -387,6 +398,12 @@ class Scheduler implements Schedule {
     const { onError = throwToHost } = this.#options;
     report((given) => onError(given), error, undefined);
   }
+}
+
+/** An older worker keeps the field when it ends a run, so it may belong to an earlier run. */
+function stopsOf({ begun, ended, attempt, stops }: CronState): number {
+  const isValid = begun !== ended && typeof stops === "number" && stops > 0 && stops <= attempt;
+  return isValid ? stops : 0;
 }
 
 function progressOf(data: string, path: string): CronState {

@@ -20,6 +20,8 @@ export interface CronState {
   readonly from?: string;
   /** When the last attempt began. A worker that stops a run in an orderly way removes it. */
   readonly attempted?: string | undefined;
+  /** The orderly stops that the unfinished run was forgiven. */
+  readonly stops?: unknown;
   /** Read it with `nextRunInMs`. */
   readonly next?: unknown;
   /** Read it with `lastRunOf`. */
