@@ -2,7 +2,7 @@
 import type { Copse } from "@copse/client";
 import { lock } from "@copse/recipes/lock";
 import { describe, expect, it } from "vitest";
-import { sized } from "../support/sizes.ts";
+import { long, sized } from "../support/sizes.ts";
 import { TimedHub } from "../support/timed-hub.ts";
 import { runProgress } from "./progress.ts";
 
@@ -60,6 +60,20 @@ describe("a slow hub", () => {
     for (const { disk } of hub.ensemble.nodes) disk.delayMs = () => ms;
     expect(await hub.time(() => write(copse))).toBeLessThan(ms + 200);
     expect(hub.repeats).toBe(ms < 15_000 ? 0 : 1);
+  });
+
+  long("repeats few of 128 large writes, although its log refuses some", async () => {
+    const hub = await new TimedHub().start();
+    const clients: Copse[] = [];
+    while (clients.length < 128) clients.push(await hub.connect(hub.followers[0]));
+    for (const { disk } of hub.ensemble.nodes) disk.delayMs = () => 2_500;
+    const writes: Promise<unknown>[] = [];
+    for (const copse of clients) {
+      writes.push(write(copse, "x".repeat(1_000_000)));
+      await hub.advance(15);
+    }
+    await hub.until(Promise.all(writes));
+    expect(hub.repeats).toBeLessThan(128);
   });
 
   it("answers a linearizable read, although each answer arrives after the next attempt", async () => {

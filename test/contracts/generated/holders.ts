@@ -1,6 +1,6 @@
 /** The recipes in which one worker holds something: owners, cron, elections, locks. */
 import type { Program } from "./program.ts";
-import type { Model, Stage } from "./stage.ts";
+import { forgivenMax, type Model, type Stage, type Worker } from "./stage.ts";
 
 function isHeld({ rig }: Stage, subject: string): boolean {
   return rig.holders.get(subject)?.process.isAlive === true;
@@ -48,7 +48,14 @@ export function cronModel(stage: Stage, { ms, ...options }: NonNullable<Program[
   /** The time of the last run that returned or threw by itself. */
   let endedAt = 0;
   let isInterrupted = false;
+  /** The worker of a run whose next stop counts as a crash (E7). */
+  let unforgiven: Worker | null = null;
   let begunAt = Number.POSITIVE_INFINITY;
+  const noteStop = (): void => {
+    if (!unforgiven?.isStopping) return;
+    stage.failedAt = stage.now;
+    unforgiven = null;
+  };
   return {
     start: (worker) => {
       const { process, stopping } = worker;
@@ -62,19 +69,22 @@ export function cronModel(stage: Stage, { ms, ...options }: NonNullable<Program[
         process.copse,
         "/app/cron",
         "*/10 * * * * *",
-        ({ at, since, signal, extend }) =>
+        ({ at, since, signal, extend, attempt }) =>
           process.call("run", signal, async () => {
+            noteStop();
             if (+at <= endedAt && !stage.hasFailed)
               stage.violate("quiet", "a finished run is repeated");
             if (isInterrupted && +since >= begunAt)
               stage.violate("safe", "an interrupted run is lost");
             begunAt = +at;
+            unforgiven = attempt > forgivenMax ? worker : null;
             isInterrupted = false;
             await stage.useDependency(worker);
             isInterrupted = options.missed !== "skip";
             if (!(await stage.work(worker, ms, signal, options.holdMs ? extend : undefined)))
               return;
             isInterrupted = false;
+            unforgiven = null;
             endedAt = +at;
             stage.count("runs");
           }),
@@ -83,6 +93,7 @@ export function cronModel(stage: Stage, { ms, ...options }: NonNullable<Program[
       return () => job.close();
     },
     check: () => {
+      noteStop();
       const isDue = isInterrupted || stage.rig.wall >= begunAt + periodMs;
       stage.idle("a run is due", isDue && !isHeld(stage, "run"), 1_000);
     },

@@ -3,13 +3,11 @@ import type { ExtendableJob } from "@copse/recipes/work-queue";
 import { noteOf } from "@copse/tree/internal";
 import { never } from "../under-failure/rig.ts";
 import type { Put, Step, Stop } from "./program.ts";
-import type { Model, Stage, Worker } from "./stage.ts";
+import { forgivenMax, type Model, type Stage, type Worker } from "./stage.ts";
 
 const queues = ["/app/orders", "/app/mails"] as const;
 const [orders, mails] = queues;
 const pauseMs = 55_000;
-/** J4. */
-const forgivenMax = 10;
 
 interface KnownJob {
   readonly queue: string;
@@ -215,6 +213,11 @@ export class JobsModel implements Model {
     this.#running.add(attempt);
     known.attempts.add(job.guard.czxid);
     this.#attempts.set(job, attempt);
+    // Such a stop counts as a crash (J4).
+    if (known.attempts.size > forgivenMax)
+      job.signal.addEventListener("abort", () => {
+        if (worker.isStopping) stage.failedAt = stage.now;
+      });
     try {
       await worker.process.call(`job ${job.data}`, job.signal, () => this.#body(attempt));
     } catch (error) {

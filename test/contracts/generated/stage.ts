@@ -31,6 +31,9 @@ export interface Model {
   isFinished?(): boolean;
 }
 
+/** The orderly stops that a job or run is forgiven. */
+export const forgivenMax = 10;
+
 export const dependencyError = new Error("the database is down");
 
 export class Stage {
