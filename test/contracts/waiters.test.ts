@@ -8,13 +8,14 @@ import { semaphore } from "@copse/recipes/semaphore";
 import { type TestEnsemble, testEnsemble } from "@copse/testing";
 import { describe, expect, it } from "vitest";
 import { ownPorts } from "../support/own-ports.ts";
+import { TimedHub } from "../support/timed-hub.ts";
 import { pathsIn } from "../support/worker-clients.ts";
 
 type Take = (copse: Copse) => Promise<{ isHeld: boolean; close(): Promise<void> }>;
 
-async function clientOf(hub: TestEnsemble, { delayMs = 0, members = hub.members } = {}) {
+async function clientOf(hub: TestEnsemble, { delayMs = 0 } = {}) {
   const link = ownPorts(hub.client({ readOnly: true }).clock as ClientPorts, delayMs);
-  const urls = members.map((id) => `ws://member-${id}`);
+  const urls = hub.members.map((id) => `ws://member-${id}`);
   const copse = new Copse(urls, { ports: link.ports });
   await hub.until(copse.connected());
   return Object.assign(link, { copse });
@@ -100,25 +101,30 @@ it("[L23] a reader that was told is not skipped along with the reader before it"
 });
 
 it("[L23] a resume that is ordered first wins against a skip", async () => {
-  const hub = await testEnsemble({ members: 3 });
-  const [follower, third] = hub.members.filter((id) => id !== hub.leader) as [string, string];
-  const link = await clientOf(hub, { members: [follower] });
-  const first = await hub.until(lock(await hub.connect({ member: third }), "/l"));
-  const waiter = lock(link.copse, "/l");
+  const hub = await new TimedHub().start();
+  const {
+    leader,
+    followers: [lagging],
+  } = hub;
+  const link = ownPorts(hub.ensemble.clientPorts(1));
+  const other = await hub.connect(leader);
+  const first = await hub.until(lock(other, "/l"));
+  const waiter = lock(new Copse([`ws://member-${lagging.id}`], { ports: link.ports }), "/l");
   await hub.advance(100);
-  link.unplug();
-  await hub.advance(50);
+  link.cutOff();
+  for (const connection of hub.ensemble.clients.open)
+    if (connection.client !== other.clock) hub.ensemble.clients.break(connection);
+  await hub.advance(100);
   await hub.until(first.close());
-  await hub.advance(100);
-  // The follower proposes its skip without knowing of the resume.
-  hub.partition([follower], [hub.leader!, third]);
-  link.route = () => `ws://member-${third}`;
+  await hub.advance(1_750);
+  // The waiter's old member proposes its skip before it hears of the resume.
+  hub.ensemble.linkDelayMs = (_, to) => (to === lagging.id ? 600 : 1);
+  link.route = () => `ws://member-${leader.id}`;
   link.heal();
   const held = await hub.until(waiter);
-  await hub.advance(2_500);
-  hub.heal();
-  await hub.advance(40_000);
-  expect(pathsIn(hub, "/l")).toEqual([held.path]);
+  await hub.advance(3_000);
+  expect(held.path).toBe("/l/lock-0000000001");
+  expect(await hub.until(other.exists(held.path))).not.toBeNull();
 });
 
 it("[L23] 1 000 calls of a dead process hold the queue up once", async () => {
@@ -188,4 +194,16 @@ it("[L22] a wait that is given up at any moment leaves neither place nor lease",
     await hub.advance(100);
     expect(pathsIn(hub)).toEqual([]);
   }
+});
+
+it("[L22] becoming the first waiter during a reconnect grants no permit", async () => {
+  const hub = await testEnsemble();
+  const [{ copse }, other] = [await clientOf(hub), await hub.connect()];
+  await semaphore(other, "/s", { permits: 1 });
+  const waiting = semaphore(copse, "/s", { permits: 1, waitMs: 1_000 });
+  await hub.advance(10);
+  // A member that has not yet got `awaitTurn` takes the place for that of a lock.
+  const [path] = pathsIn(hub, "/s/queue") as [string];
+  copse.calls.queues.dispatch({ what: "granted", path, czxid: (await other.exists(path))!.czxid });
+  await expect(hub.until(waiting)).rejects.toThrow("TIMEOUT");
 });

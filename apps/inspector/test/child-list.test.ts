@@ -110,3 +110,14 @@ it("stops loading a large folder that may not be listed", async () => {
   await writer.setAcl("/f", [{ scheme: "world", id: "anyone", perms: ["create"] }]);
   expect((await open()).isLoading).toBe(false);
 });
+
+it("finds a new child that matches the filter of a large folder", async () => {
+  const { writer, wish, pass, open } = await folderOf(300);
+  wish.filter = "129";
+  const list = await open();
+  const before = list.rows.length;
+  await writer.create("/f/new-129");
+  const later = vi.spyOn(performance, "now").mockReturnValue(performance.now() + 6_000);
+  await pass(6_000).finally(() => later.mockRestore());
+  expect(list.rows.length).toBe(before + 1);
+});
