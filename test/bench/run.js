@@ -21,6 +21,7 @@ import { measureFirstValues } from "./first-value.js";
 import { measureFollowers } from "./followers.js";
 import { measureCaches, measureGets } from "./gets.js";
 import { measureHandOvers } from "./hand-overs.js";
+import { measureHolders } from "./holders.js";
 import { measureLoneWrites } from "./lone.js";
 import { runNats } from "./nats.js";
 import { measureOwners } from "./owners.js";
@@ -201,8 +202,9 @@ for (const [name, measure] of Object.entries({
   locks: measureLocks,
   jobs: measureJobs,
   services: measureServices,
+  holders: measureHolders,
 })) {
-  if (!(only?.includes(name) ?? true)) continue;
+  if (!(only?.includes(name) ?? (name !== "holders" || !isQuick))) continue;
   const rivals = {
     hasRedis: !isAlone && hasRedis(given.includes("--install")),
     hasEarlier: "earlier" in builds,

@@ -51,7 +51,12 @@ export async function compare(loads, loopCounts, { seconds, warmSeconds, rounds 
   return medians;
 }
 
-async function withServers({ begin, port, hasRedis, hasEarlier }, members, redises, measure) {
+export async function withServers(
+  { begin, port, hasRedis, hasEarlier },
+  members,
+  redises,
+  measure,
+) {
   const folder = mkdtempSync(join(tmpdir(), "copse-bench-redis-"));
   const hub = await begin("copse", members, port);
   const redis = hasRedis ? await startRedis(redises, folder, port + 100) : null;

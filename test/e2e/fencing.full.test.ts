@@ -1,10 +1,10 @@
 /** The figures of the guide's page on fencing: updates that are lost while holders are paused. */
-import { chmodSync, existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, expect, it } from "vitest";
+import { afterAll, expect, it, onTestFinished } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
-import { mayUse, run } from "../support/machine.ts";
+import { mayUse } from "../support/machine.ts";
 import { peerLibraries } from "../support/peer-libraries.js";
+import { hasPostgres, startPostgres } from "../support/postgres.js";
 import { freePort, killAll, Process, root, serve, until } from "../support/processes.ts";
 
 const pauses = 5;
@@ -15,41 +15,16 @@ const linesOf = (workers: readonly Process[], line: string): number =>
 
 afterAll(killAll);
 
-async function startPostgres(): Promise<{ port: number; stop(): Promise<unknown> }> {
-  const [folder, port] = [temporaryFolder("postgres"), await freePort()];
-  const programs = join(
-    "/usr/lib/postgresql",
-    readdirSync("/usr/lib/postgresql").sort().at(-1)!,
-    "bin",
-  );
-  // PostgreSQL refuses to run as root.
-  const user =
-    process.getuid?.() === 0
-      ? { uid: Number(run("id", "-u", "postgres")), gid: Number(run("id", "-g", "postgres")) }
-      : {};
-  for (let above = folder; above !== "/tmp" && above !== "/"; above = join(above, ".."))
-    chmodSync(above, above === folder ? 0o777 : 0o755);
-  const start = (name: string, ...args: string[]) =>
-    new Process(join(programs, name), ["-D", join(folder, "data"), ...args], {
-      ...user,
-      cwd: folder,
-    });
-  expect(await start("initdb", "-U", "postgres", "-A", "trust", "--no-sync").exited).toBe(0);
-  const server = start("postgres", "-p", String(port), "-h", "127.0.0.1", "-k", folder);
-  await server.printed(/ready to accept/);
-  return { port, stop: async () => server.child.kill("SIGINT") && server.exited };
-}
-
 it("only the token prevents lost updates", async () => {
   mayUse("fencing in PostgreSQL", ["redis-server", "redis-server"]);
-  if (!existsSync("/usr/lib/postgresql"))
-    mayUse("fencing in PostgreSQL", ["pg_ctlcluster", "postgresql"]);
+  if (!hasPostgres()) mayUse("fencing in PostgreSQL", ["pg_ctlcluster", "postgresql"]);
   const { Client } = peerLibraries()("pg");
   const [postgres, hub, redisPort] = await Promise.all([
-    startPostgres(),
+    startPostgres(await freePort()),
     serve(join(temporaryFolder("fencing"), "data"), await freePort()),
     freePort(),
   ]);
+  onTestFinished(postgres.stop);
   const redis = new Process("redis-server", [
     "--port",
     String(redisPort),

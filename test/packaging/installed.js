@@ -12,6 +12,7 @@ import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { connect } from "copse/client";
 import { fileCache } from "copse/client/file-cache";
+import { bindToProcess } from "copse/client/process";
 import { startHub } from "copse/hub";
 import { withLock } from "copse/recipes/lock";
 
@@ -60,6 +61,7 @@ console.log("ok: copse dev, the inspector, the lock of the directory");
 
 const path = "/config/web/shop";
 const copse = await connect(url);
+await bindToProcess(copse);
 copse.store(path, { cache: fileCache("cache") }).subscribe(() => {});
 const follow = start(command, "follow", path, "--file", "shop", "--reload", "echo done> reloaded");
 await until(() => textOf("shop").includes("first"));

@@ -173,6 +173,7 @@ describe("installed in an empty folder", () => {
       "client/opentelemetry",
       "client/path",
       "client/reader",
+      "client/process",
       "client/sealed",
       "client/server",
       "client/subtree",

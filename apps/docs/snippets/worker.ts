@@ -1,14 +1,16 @@
 /** A worker: start it several times. One of them leads, and another takes over. */
 import { setTimeout as pause } from "node:timers/promises";
 import { isCopseError, open } from "copse/client";
+import { bindToProcess } from "copse/client/process";
 import { schedule } from "copse/recipes/cron";
 import { election, type Term } from "copse/recipes/election";
 
 // Unlike `connect`, `open` returns at once. Calls wait until the hub is reachable.
 const copse = open(process.env["COPSE_URL"] ?? "ws://127.0.0.1:7181", {
   token: process.env["COPSE_TOKEN"], // with the role worker; a hub on a laptop needs none
-  sessionTimeoutMs: 10_000, // after a crash, another worker leads this much later
+  sessionTimeoutMs: 10_000, // after a kill -9, another worker leads this much later
 });
+await bindToProcess(copse); // keeps the lead while it computes, and frees it at an exit
 const stopping = new AbortController();
 process.once("SIGTERM", () => {
   stopping.abort();
@@ -25,7 +27,7 @@ for await (const term of election(copse, "/election/mail", { signal: stopping.si
   try {
     while (!stopping.signal.aborted) await sendNext(term);
   } catch (error) {
-    if (!isCopseError(error)) throw error; // a fault of the work
+    if (!isCopseError(error)) throw error; // a bug in your code
     console.warn(error.message); // the lead or the hub is lost: campaign again
     if (!stopping.signal.aborted) await pause(1_000);
   }

@@ -1,0 +1,55 @@
+/** A worker that holds a lock, and then does what each line of its input says. */
+import { execSync } from "node:child_process";
+import { writeSync } from "node:fs";
+import { createInterface } from "node:readline";
+import { open } from "@copse/client";
+import { bindToProcess } from "@copse/client/process";
+import { lock } from "@copse/recipes/lock";
+import { workQueue } from "@copse/recipes/work-queue";
+
+const { urls, path, binding = {}, ...options } = JSON.parse(process.argv[2]);
+const copse = open(urls, options);
+const say = (line) => writeSync(1, `${line}\n`);
+let held;
+let thread;
+process.on("worker", (started) => (thread = started));
+
+function block(ms) {
+  const end = performance.now() + Number(ms);
+  while (performance.now() < end && !held.signal.aborted)
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20);
+}
+
+const actions = {
+  lock: async () => {
+    held = await lock(copse, path);
+    held.signal.addEventListener("abort", () => say(`aborted at ${Date.now()}`));
+  },
+  take: () => workQueue(copse, `${path}-jobs`).take(),
+  block,
+  mark: () => say("marked"),
+  chunks: async (ms) => {
+    for (let chunk = 0; chunk < 8; chunk++) {
+      block(ms / 8);
+      await new Promise(setImmediate);
+    }
+  },
+  exec: (ms) => execSync(`sleep ${ms / 1_000}`),
+  write: () => copse.multi([], { guard: held.guard }),
+  exit: () => process.exit(3),
+  throw: () => setImmediate(() => JSON.parse("a bug")),
+  reject: () => void Promise.reject(new Error("a bug")),
+  stopThread: () => thread.terminate(),
+  close: () => copse.close(),
+};
+
+async function main() {
+  if (binding !== null) await bindToProcess(copse, binding);
+  for await (const line of createInterface({ input: process.stdin })) {
+    say(`begins ${line}`);
+    for (const [action, ms] of line.split(", ").map((step) => step.split(" ")))
+      await actions[action](ms);
+    say(`after ${line}: ${held.isHeld ? "held" : "lost"}`);
+  }
+}
+void main();
