@@ -23,11 +23,8 @@ export function locksModel(
   const take = (build: ClientBuild, copse: Copse, isReader: boolean, signal: AbortSignal) => {
     const options = { waitMs, policy: program.policy, signal };
     if (kind === "semaphore") return build.semaphore(copse, path, { ...options, permits });
-    return build[kind === "lock" ? kind : isReader ? "readLock" : "writeLock"](
-      copse,
-      path,
-      options,
-    );
+    if (kind === "lock") return build.lock(copse, path, options);
+    return isReader ? build.readLock(copse, path, options) : build.writeLock(copse, path, options);
   };
   const use = async (worker: Worker, held: Lock, isReader: boolean, leaving: AbortSignal) => {
     if (!worker.process.isAlive || !held.isHeld) return;
