@@ -2,11 +2,10 @@
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
-import { Agent, createServer, get } from "node:http";
+import { createServer, get } from "node:http";
 import { createConnection } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { text } from "node:stream/consumers";
 import { setTimeout as pause } from "node:timers/promises";
 import { hostPorts } from "@copse/client";
 import { openReader } from "@copse/client/reader";
@@ -82,19 +81,38 @@ export async function measureGets({ begin, builds, port, seconds, rounds }) {
   return lines;
 }
 
-/** Node's `fetch` is too slow for a crowd in one process. */
-const fetchBy =
-  (agent) =>
-  (url, { signal }) =>
-    new Promise((resolve, reject) => {
-      const answered = (answer) =>
-        resolve({
-          status: answer.statusCode,
-          headers: new Map(Object.entries(answer.headers)),
-          text: () => text(answer),
-        });
-      get(url, { agent, signal }, answered).on("error", reject);
+/** A `fetch` over one socket, for short answers. Node's clients are too slow for a crowd. */
+function pageFetch(port, at) {
+  // With one local address, the search for a free port would take most of the time.
+  const route = { host: "127.0.0.1", port, localAddress: `127.1.0.${1 + (at & 127)}` };
+  let socket;
+  let pending;
+  let received = "";
+  const heard = (chunk) => {
+    received += chunk;
+    const [head, body] = received.split("\r\n\r\n");
+    const header = (name) => new RegExp(`^${name}: (.*)`, "im").exec(head)?.[1];
+    if (body?.length !== Number(header("content-length"))) return;
+    received = "";
+    pending.resolve({
+      status: Number(head.slice(9, 12)),
+      headers: { get: header },
+      text: () => body,
     });
+  };
+  const close = () => socket?.destroy();
+  return (url, { signal }) =>
+    new Promise((resolve, reject) => {
+      pending = { resolve, reject };
+      signal.onabort = close;
+      if (!socket?.writable)
+        socket = createConnection(route)
+          .on("data", heard)
+          .on("error", () => {})
+          .on("close", () => pending.reject(new Error("closed")));
+      socket.write(`GET ${url.slice(url.indexOf("/v1"))} HTTP/1.1\r\nHost: localhost\r\n\r\n`);
+    });
+}
 
 export async function measureCaches({ begin, port, pages }) {
   const lines = [
@@ -120,10 +138,11 @@ export async function measureCaches({ begin, port, pages }) {
     }).listen(port + 10, "127.0.0.1");
     const stop = await startCache(kind, port + 11, port + 10);
     await put(hub.ports[0], "0");
-    const agent = new Agent({ keepAlive: true, maxFreeSockets: pages });
-    const options = { transport: "http", ports: { ...hostPorts, fetch: fetchBy(agent) } };
-    const readers = Array.from({ length: pages }, () =>
-      openReader(`http://127.0.0.1:${port + 11}`, options),
+    const readers = Array.from({ length: pages }, (_, at) =>
+      openReader(`http://127.0.0.1:${port + 11}`, {
+        transport: "http",
+        ports: { ...hostPorts, fetch: pageFetch(port + 11, at) },
+      }),
     );
     const stores = readers.map((reader) => reader.store("/shop"));
     for (const [at, store] of stores.entries()) {
@@ -142,7 +161,6 @@ export async function measureCaches({ begin, port, pages }) {
     }
     lines.push([kind, Math.max(...counts), median(times)]);
     for (const reader of readers) await reader.close();
-    agent.destroy();
     counter.close().closeAllConnections();
     await Promise.all([stop(), hub.end()]);
   }

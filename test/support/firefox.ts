@@ -11,6 +11,8 @@ export class Firefox {
 
   /** Returns null if it can't be installed here. @param isOldest the oldest that pages support */
   static async start(isOldest = false): Promise<Firefox | null> {
+    if (isOldest && !mayUse("Firefox 100", ["dbus-binding-tool", "libdbus-glib-1-dev-bin"]))
+      return null;
     // This Firefox needs a newer NSS than Debian has, but its package doesn't say so.
     const folder = isOldest
       ? condaPrograms("firefox-100", "firefox=100", "geckodriver=0.30", "nss")
