@@ -2,13 +2,16 @@
  * `pnpm publish-packages`: publishes the root as one package, under the name that `config` of its
  * manifest gives. The parts follow only if that name is in their scope, which must be ours.
  *
+ * `--pack DIR` only writes the tarballs, and `--from DIR` only publishes them, without installing or
+ * running any dependency.
+ *
  * Invariant: a version that the registry has is skipped, so a failed run can be repeated.
  */
-import { spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { execFileSync, spawnSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { prepare, root, run, toolOf } from "./bootstrap.js";
+import { join, resolve } from "node:path";
+import { pnpm, prepare, root, run } from "./bootstrap.js";
 
 const manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
 const {
@@ -16,21 +19,38 @@ const {
   config: { publishedName: name },
 } = manifest;
 
+const [half, given, ...rest] = process.argv.slice(2);
 // Also npm's --dry-run must not end in a real publication.
-if (process.argv.length > 2) {
-  console.error("Usage: pnpm publish-packages");
+if (half !== undefined && (!["--pack", "--from"].includes(half) || !given || rest.length > 0)) {
+  console.error("Usage: pnpm publish-packages [--pack DIR | --from DIR]");
   process.exit(2);
 }
-prepare();
-const known = spawnSync("npm", ["view", `${name}@${version}`, "version"], { encoding: "utf8" });
-if (known.stdout.trim() === version) console.log(`${name} ${version} is already published`);
-else publishWhole();
-if (name.startsWith("@copse/")) run(process.execPath, [toolOf("@changesets/cli"), "publish"]);
-console.log(`In any project: npm install copse@npm:${name}`);
+const staged = mkdtempSync(join(tmpdir(), "copse-publish-"));
+process.once("exit", () => rmSync(staged, { recursive: true }));
+const tarballs = resolve(given ?? join(staged, "tarballs"));
+if (half !== "--from") {
+  prepare();
+  mkdirSync(tarballs, { recursive: true });
+  packWhole();
+  const parts = ["--filter", "./packages/*", "--filter", "./apps/cli"];
+  if (name.startsWith("@copse/"))
+    pnpm(["-r", ...parts, "pack", "--pack-destination", tarballs], { quiet: true });
+}
+if (half !== "--pack") {
+  for (const file of readdirSync(tarballs)) publish(join(tarballs, file));
+  console.log(`In any project: npm install copse@npm:${name}`);
+}
 
-function publishWhole() {
-  const staged = mkdtempSync(join(tmpdir(), "copse-publish-"));
-  process.once("exit", () => rmSync(staged, { recursive: true }));
+/** @param {string} tarball */
+function publish(tarball) {
+  const own = JSON.parse(String(execFileSync("tar", ["-xzOf", tarball, "package/package.json"])));
+  const known = spawnSync("npm", ["view", `${own.name}@${own.version}`, "version"]);
+  if (String(known.stdout).trim() === own.version)
+    console.log(`${own.name} ${own.version} is already published`);
+  else run("npm", ["publish", tarball, "--access", "public", "--ignore-scripts"]);
+}
+
+function packWhole() {
   run("npm", ["pack", "--pack-destination", staged], { quiet: true });
   run("tar", ["-xzf", join(staged, `copse-${version}.tgz`), "-C", staged]);
   const folder = join(staged, "package");
@@ -45,5 +65,5 @@ function publishWhole() {
     errors,
     readFileSync(errors, "utf8").replace("unpkg.com/@copse/client/dist/", link),
   );
-  run("npm", ["publish", folder, "--access", "public"]);
+  run("npm", ["pack", folder, "--pack-destination", tarballs], { quiet: true });
 }

@@ -4,7 +4,7 @@
  *     --rest        the tests that CI runs after the quick ones
  *     --full        all tests, with the sizes of `test:full`
  *     --shard NAME  one part of the tests (`shards.js`)
- *     --no-skips    a skipped test counts as failed
+ *     --no-skips    a skipped test counts as failed, unless it needs a missing ../shared/oracles
  *
  * Other arguments go to vitest. The last line is `N passed, N failed`, followed by `, N skipped` if
  * tests were skipped. Formatting counts as one test, and so does each of the three type checks.
@@ -112,7 +112,11 @@ async function runTests() {
 function printSummary() {
   const { passed, failed, skipped } = summary;
   const skips = Object.values(skipped).reduce((sum, count) => sum + count, 0);
-  const failures = failed.length + (areSkipsFailures ? skips : 0);
+  const lacksOracles = !existsSync(join(root, "../shared/oracles"));
+  const allowed = Object.entries(skipped)
+    .filter(([need]) => !areSkipsFailures || (lacksOracles && need.includes("shared/oracles")))
+    .reduce((sum, [, count]) => sum + count, 0);
+  const failures = failed.length + skips - allowed;
   const seconds = Math.round((Date.now() - startedAt) / 1_000);
   console.log();
   for (const name of failed) console.log(`failed: ${name}`);
@@ -120,7 +124,7 @@ function printSummary() {
     console.log(`${count} skipped, ${count === 1 ? "which needs" : "which need"} ${need}`);
   const more = tier === "quick" ? "; `npm run test:rest` runs the other tests of CI" : "";
   console.log(`took ${Math.floor(seconds / 60)} min ${seconds % 60} s${more}`);
-  const third = skips === 0 || areSkipsFailures ? "" : `, ${skips} skipped`;
+  const third = allowed === 0 ? "" : `, ${allowed} skipped`;
   console.log(`${passed} passed, ${failures} failed${third}`);
   return failures === 0;
 }

@@ -37,7 +37,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 24
       - uses: mamba-org/setup-micromamba@v2
       # Root installs the programs that the tests need, mounts disks and creates networks.
       - run: sudo env "PATH=$PATH" npm run test:full -- --shard ${{ matrix.shard }}
@@ -50,5 +50,5 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 24
       - run: COPSE_SEEDS=100 npm run test:full -- rollout-figures

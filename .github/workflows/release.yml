@@ -5,11 +5,7 @@ on:
     branches: [main]
 
 permissions:
-  contents: write
-  pull-requests: write
-  packages: write
-  # Trusted publishing: npm accepts this workflow without a token, and records its commit and run.
-  id-token: write
+  contents: read
 
 concurrency: release
 
@@ -34,37 +30,69 @@ jobs:
     if: needs.plan.outputs.publishes == 'true'
     uses: ./.github/workflows/nightly.yml
 
-  release:
-    needs: [plan, tests]
-    if: ${{ !cancelled() && !failure() && needs.plan.result == 'success' }}
+  version:
+    needs: plan
+    if: needs.plan.outputs.publishes != 'true'
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    permissions:
+      contents: write
+      pull-requests: write
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+      - run: npx --yes pnpm@10 install --frozen-lockfile
+      - name: Open the release's pull request
+        uses: changesets/action@v1
+        with:
+          version: npx --yes pnpm@10 version-packages
+        env:
+          GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}
+
+  build:
+    needs: tests
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          # Trusted publishing needs npm 11.5.1. No registry-url: its .npmrc would demand a token.
           node-version: 24
       - run: npx --yes pnpm@10 install --frozen-lockfile
-      - run: npx --yes pnpm@10 build
-      - name: Build the single executable and the image
+      - name: Build the single executable, the image and the packages
         run: |
-          npx --yes pnpm@10 release:executable "$RUNNER_TEMP/executable"
+          npx --yes pnpm@10 release:executable "$RUNNER_TEMP/release/executable"
           docker build --file apps/operations/container/Containerfile --tag copse .
+          docker save --output "$RUNNER_TEMP/release/image.tar" copse
+          .github/pack.sh "$RUNNER_TEMP/release/packages"
       - uses: actions/upload-artifact@v7
         with:
-          name: copse-linux-x64
-          path: ${{ runner.temp }}/executable
-      - name: Open the release's pull request, or publish what was merged
-        id: changesets
-        uses: changesets/action@v1
+          name: release
+          path: ${{ runner.temp }}/release
+
+  # A separate job that installs nothing, so no dependency runs with the permission to publish.
+  publish:
+    needs: build
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    permissions:
+      contents: write
+      packages: write
+      # Trusted publishing: npm accepts this job without a token, and records its commit and run.
+      id-token: write
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
         with:
-          version: npx --yes pnpm@10 version-packages
-          publish: ${{ needs.tests.result == 'success' && '.github/publish.sh' || '' }}
-        env:
-          GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}
-      - name: Publish the executable and the image of a release
-        if: steps.changesets.outputs.published == 'true'
-        run: .github/publish-builds.sh "$RUNNER_TEMP/executable/copse"
+          # Trusted publishing needs npm 11.5.1. No registry-url: its .npmrc would demand a token.
+          node-version: 24
+      - uses: actions/download-artifact@v7
+        with:
+          name: release
+          path: ${{ runner.temp }}/release
+      - run: node scripts/publish.js --from "$RUNNER_TEMP/release/packages"
+      - run: .github/publish-builds.sh "$RUNNER_TEMP/release"
         env:
           GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}

@@ -1,10 +1,11 @@
 /**
  * The one way to skip a test: say what the machine lacks. The summary of a run counts skipped
- * tests, with a line for each reason, and `.ci/run` counts them as failed.
+ * tests, with a line for each reason, and `.ci/run` counts them as failed, except those that
+ * need the missing folder `../shared/oracles`.
  */
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
-import { join } from "node:path";
+import { join, relative } from "node:path";
 import { it, TestRunner } from "vitest";
 
 const root = join(import.meta.dirname, "../..");
@@ -27,7 +28,7 @@ export class Missing extends Error {
 
 /** Test data that others wrote is kept beside the clone, in `../shared/oracles`. */
 export function hasOracle(what: string, path: string): boolean {
-  return existsSync(path) || missing(what, "the published test suites in ../shared/oracles");
+  return existsSync(path) || missing(what, `the suite ${relative(root, path)} (test/README.md)`);
 }
 
 export function hasCommit(what: string, commit: string): boolean {

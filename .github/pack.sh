@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Publishes what was released. npm's provenance demands that each package says which repository it
+# pack.sh DIR packs a release. npm's provenance demands that each package says which repository it
 # comes from; that is known here, so a fork need not change anything.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -8,4 +8,4 @@ npx --yes pnpm@10 --recursive exec sh -c 'npm pkg set repository.type=git \
   "repository.url=git+https://github.com/$GITHUB_REPOSITORY.git" \
   "repository.directory=${PWD#"$ROOT"/}"'
 npm pkg set repository.type=git "repository.url=git+https://github.com/$GITHUB_REPOSITORY.git"
-npx --yes pnpm@10 publish-packages
+node scripts/publish.js --pack "$1"
