@@ -251,3 +251,11 @@ function removeOrphans() {
     }
   }
 }
+
+/** The line that puts the clone's `copse` on the PATH. Each start of `npx` would take seconds. */
+export function pathLine() {
+  const folder = join(root, "node_modules/.bin");
+  return process.platform === "win32"
+    ? `$env:PATH = '${folder.replaceAll("'", "''")};' + $env:PATH`
+    : `export PATH="${folder.replace(/["$`\\]/g, "\\$&")}:$PATH"`;
+}

@@ -8,7 +8,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as after } from "node:timers/promises";
-import { prepare, root, toolOf } from "./bootstrap.js";
+import { pathLine, prepare, root, toolOf } from "./bootstrap.js";
 import { freePort } from "./free-port.js";
 
 /** @typedef {import("node:child_process").ChildProcessByStdio<null, Readable, null>} Child */
@@ -95,19 +95,34 @@ try {
   stop(1);
 }
 
-console.log(`
+const links = `
   Open     http://127.0.0.1:${pagePort}/wall.html${query}     twenty shops: two rollouts begin when you open it
   Open     http://127.0.0.1:${pagePort}/${query}     a page that follows /config/web
   Open     http://127.0.0.1:${hubPort}/     the tree, live
-  and change the config in a second terminal:
+`;
+console.log(`${links}  and change the config in a second terminal:
 
-    npx --no -- copse${flags} set /config/web '{"title":"Hello","theme":"dark","limit":7,"banner":"from the command line"}'
+    ${pathLine()}
+    copse${flags} set /config/web '{"title":"Hello","theme":"dark","limit":7,"banner":"from the command line"}'
 
   Three workers count in one file, under the lock /locks/counter, and share nine bots.
   Kill one with kill -9: the others go on counting, and take over its bots.
   Ctrl-C ends the demo.
 `);
 let isWallOpen = false;
+/** The links come again before they scroll off a small terminal. */
+const linesBetweenLinks = 15;
+let linesSinceLinks = 8;
+
+/** @param {Buffer} lines */
+function showWork(lines) {
+  process.stdout.write(lines);
+  linesSinceLinks += String(lines).split("\n").length - 1;
+  if (linesSinceLinks < linesBetweenLinks) return;
+  linesSinceLinks = 0;
+  console.log(links);
+}
+
 for (const name of ["ash", "birch", "cedar"]) {
   const file = join(folder, "counter.json");
   const worker = start(process.execPath, [
@@ -126,7 +141,7 @@ for (const name of ["ash", "birch", "cedar"]) {
     "9",
   ]);
   // Their lines would push the rollouts off the screen.
-  worker.stdout.on("data", (lines) => isWallOpen || process.stdout.write(lines));
+  worker.stdout.on("data", (lines) => isWallOpen || showWork(lines));
   worker.once(
     "exit",
     (_code, signal) =>
@@ -144,7 +159,7 @@ function rolloutOf(data) {
 
 /** @param {readonly string[]} args */
 function typed(args) {
-  return `npx --no -- copse${flags} ${args.map((arg) => (/^[\w/,-]+$/.test(arg) ? arg : `'${arg}'`)).join(" ")}`;
+  return `copse${flags} ${args.map((arg) => (/^[\w/,-]+$/.test(arg) ? arg : `'${arg}'`)).join(" ")}`;
 }
 
 /** @type {(title: string, args: readonly string[]) => Promise<void>} */
@@ -165,7 +180,7 @@ async function showRollouts() {
     ${typed(rolloutOf(dollars))}
 
   Close the wall to see the workers again.
-`);
+${links}`);
 }
 
 // These exist only after the build.

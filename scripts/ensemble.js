@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { prepare, root } from "./bootstrap.js";
+import { pathLine, prepare, root } from "./bootstrap.js";
 import { freePort } from "./free-port.js";
 
 prepare();
@@ -60,7 +60,7 @@ function start(id) {
     console.log(
       `member ${id} was ended by ${signal ?? `code ${code}`}. The others keep running. To start it again:`,
     );
-    console.log(`\n    npx --no -- copse ${flagsOf(id).slice(0, -2).join(" ")}\n`);
+    console.log(`\n    copse ${flagsOf(id).slice(0, -2).join(" ")}\n`);
   });
   return new Promise((resolve, reject) => {
     child.stdout.once("data", resolve);
@@ -90,12 +90,13 @@ console.log(`
 
 ${lines.join("\n")}
 
-  and in a second terminal try
+  Open the first link, and watch it while you kill member 3 from a second terminal:
 
-    npx --no -- copse --url ${urls} member list
-    npx --no -- copse --url ${urls} create /hello world
-    kill -9 ${members.get(1)?.pid}
-    npx --no -- copse --url ${urls} get /hello
+    ${pathLine()}
+    copse --url ${urls} member list
+    copse --url ${urls} create /hello world
+    kill -9 ${members.get(3)?.pid}
+    copse --url ${urls} set /hello again
 
   Any one member may fail. Ctrl-C stops them all and deletes their data.
 `);

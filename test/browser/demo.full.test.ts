@@ -46,6 +46,7 @@ it("npm run demo shows a value, workers that count without a gap, and two rollou
   await page.getByText("8", { exact: true }).waitFor();
   expect(JSON.parse((await copse(url, "get", "/config/web")).out)).toMatchObject({ limit: 8 });
   await demo.printed(/count 6\b/);
+  await demo.printed(/count \d[\s\S]*Open\s+http/);
   const counts = [...demo.out.matchAll(/count (\d+)/g)].map((found) => Number(found[1]));
   expect(counts).toEqual(counts.map((_, at) => at + 1));
   expect(new Set([...demo.out.matchAll(/^(\w+): turn/gm)].map((found) => found[1])).size).toBe(3);
@@ -59,9 +60,7 @@ it("npm run demo shows a value, workers that count without a gap, and two rollou
 
   const wall = await openPage(browser, /http:\S+wall\S+/.exec(demo.out)![0]);
   await demo.printed(/Close the wall/);
-  expect(demo.out).toMatch(
-    /20 subscribers[^$]+\$ npx --no -- copse .*de-DE[^$]+60 %[^$]+promoted after/,
-  );
+  expect(demo.out).toMatch(/20 subscribers[^$]+\$ copse .*de-DE[^$]+60 %[^$]+promoted after/);
   expect(demo.out).toMatch(/withdrawn after .* of \d rejected it.*\n +\d × RangeError/);
   await wall.page.getByText(/^\d tried a bad value.* 1\d never saw it/).waitFor();
   expect(await wall.page.locator(".price", { hasText: "€" }).count()).toBe(20);

@@ -456,11 +456,10 @@ describe("npm start", () => {
     expect(start.out + start.err).not.toContain("building");
     const response = await fetch(page!);
     expect(response.headers.get("content-type")).toContain("text/html");
-    const tries = start.out.match(/npx --no -- copse .+/g) ?? [];
+    const tries = start.out.match(/(?<=^ {4})copse .+/gm) ?? [];
     expect(tries).toHaveLength(3);
     for (const line of tries) {
-      // npx takes seconds.
-      const own = line === tries[0] ? line : line.replace("npx --no -- copse", `node ${command}`);
+      const own = `PATH=${join(process.execPath, "..")}; ${/export PATH.*/.exec(start.out)}; ${line}`;
       expect([line, await new Process("sh", ["-c", own]).exited]).toEqual([line, 0]);
     }
     start.child.kill("SIGTERM");

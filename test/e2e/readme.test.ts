@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, it } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
-import { freePort, killAll, Process, root, serve } from "../support/processes.ts";
+import { copse, freePort, killAll, Process, root, serve } from "../support/processes.ts";
 import { long } from "../support/sizes.ts";
 
 afterEach(killAll);
@@ -16,19 +16,18 @@ function blocksOf(language: string): string {
 
 it("the commands work, line by line", async () => {
   const hub = await serve(temporaryFolder("tour"), await freePort());
-  const npx = "npx --no -- copse";
-  const lines = blocksOf("sh")
-    .split("\n")
-    .filter((line) => line.startsWith(npx));
+  const [setUp, ...lines] = blocksOf("sh").match(/^(export|copse) .*/gm) ?? [];
   expect(lines).toHaveLength(3);
   const printed: string[] = [];
-  const own = join(root, "node_modules/.bin/copse");
-  for (const [at, line] of [`${npx} history on /config`, ...lines].entries()) {
-    // Each start of npx takes seconds of a core.
-    const typed = new Process("sh", ["-c", at === 0 ? line : line.replaceAll(npx, own)], {
-      cwd: root,
-      env: { ...process.env, COPSE_URL: hub.url },
-    });
+  for (const line of ["copse history on /config", ...lines]) {
+    const typed = new Process(
+      "sh",
+      ["-c", `PATH=${join(process.execPath, "..")}; ${setUp}; ${line}`],
+      {
+        cwd: root,
+        env: { ...process.env, COPSE_URL: hub.url },
+      },
+    );
     expect([line, await typed.exited, typed.err.replace(/npm warn.*\n/g, "")]).toEqual([
       line,
       0,
@@ -50,10 +49,12 @@ long("the first `npx copse` in a clone leaves its modules as they are", async ()
   expect([await run.exited, run.out]).toEqual([0, "true\n"]);
 });
 
-it("the code runs at the top of a clone", async () => {
+it("the code runs at the top of a clone, and shows a live change", async () => {
   const hub = await serve(temporaryFolder("code"), await freePort());
   const code = blocksOf("js").replace("ws://127.0.0.1:7181", hub.url);
   const run = new Process(process.execPath, ["--input-type=module", "--eval", code]);
-  expect([await run.exited, run.err]).toEqual([0, ""]);
-  expect(run.out).toMatch(/new checkout: false[\s\S]*fencing token \d+/);
+  await run.printed(/theme: default[\s\S]*fencing token \d+/);
+  await copse(hub.url, "create", "/config/site", '{"theme":"live"}', "--parents");
+  await run.printed(/theme: live/);
+  expect(run.err).toBe("");
 });

@@ -22,7 +22,6 @@ const pages = readdirSync(docs, { recursive: true, encoding: "utf8" })
   .filter((name) => name.endsWith(".md") && !/node_modules|^\.vitepress|^reference/.test(name))
   .sort();
 const generated = join(root, "test/.artifacts/guide");
-const own = `${process.execPath} ${join(root, "apps/cli/bin/copse.js")}`;
 /** Codes that only a client returns. */
 const clientCodes = ["TIMEOUT", "CLOSED", "SCHEMA", "OVERLOADED"];
 
@@ -270,17 +269,11 @@ describe("the commands of", () => {
       const lines = blocksOf(page)
         .filter(({ language }) => language === "sh")
         .flatMap(({ code }) => code.trim().split("\n"));
-      for (const [at, line] of lines.entries()) {
-        // Each start of npx takes seconds of a core.
-        const isAsTyped = page === "start.md" && at === 0;
-        const typed = new Process(
-          "sh",
-          ["-c", isAsTyped ? line : line.replace(/npx (--no -- )?copse/, own)],
-          {
-            cwd: root,
-            env: { ...process.env, COPSE_URL: hub.url },
-          },
-        );
+      for (const line of lines) {
+        const typed = new Process("sh", ["-c", `PATH="$PWD/node_modules/.bin:$PATH"; ${line}`], {
+          cwd: root,
+          env: { ...process.env, COPSE_URL: hub.url },
+        });
         expect([line, await typed.exited, typed.err.replace(/npm warn.*\n/g, "")]).toEqual([
           line,
           0,

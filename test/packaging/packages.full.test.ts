@@ -303,7 +303,9 @@ describe("installed in an empty folder", () => {
       if (pastedFrom(text, language, "") === null) continue;
       const fresh = await startHub({ identityFile: identityFile() });
       const file = `page.m${language}`;
-      writeFileSync(join(installed, file), pastedFrom(text, language, fresh.url)!);
+      // The README's program follows its value until Ctrl-C.
+      const end = page === "README.md" ? "\nreader.close();" : "";
+      writeFileSync(join(installed, file), pastedFrom(text, language, fresh.url) + end);
       const [program = "", ...args] = language === "js" ? ["node", file] : ["npx", "tsx", file];
       const run = new Process(program, args, { cwd: installed });
       expect([page, await run.exited, run.err]).toEqual([page, 0, ""]);

@@ -103,11 +103,12 @@ it.each(["npm install --no-audit", "pnpm add"])(
       `const hub = await startHub({ port: ${port} });`,
       pastedFrom(readFileSync(join(root, "README.md"), "utf8"), "js", `ws://127.0.0.1:${port}`),
       'console.log(new CopseError("NO_NODE", "").help);',
+      "reader.close();",
       "await hub.close();",
     ];
     writeFileSync(join(app, "try.js"), lines.join("\n"));
     const out = await run(app, local, "node try.js");
-    expect(out).toMatch(/new checkout: false\n[\s\S]*charging with fencing token \d+/);
+    expect(out).toMatch(/theme: default\n[\s\S]*charging with fencing token \d+/);
     const [, file = ""] = out.split(`${config.publishedName}@${raised}/`);
     expect([file, existsSync(join(app, "node_modules/copse", file.split("#")[0]!))]).toEqual([
       "dist/client/errors.md#no-node",

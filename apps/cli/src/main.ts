@@ -24,6 +24,7 @@ import { addRolloutCommands } from "./program/rollout-commands.ts";
 import { addServerCommands } from "./program/server-commands.ts";
 import { addServiceCommands } from "./program/service-commands.ts";
 import { addSetupCommands } from "./program/setup-commands.ts";
+import { adviseOnSynonyms } from "./program/synonyms.ts";
 import { addZnodeCommands } from "./program/znode-commands.ts";
 import { pathOf, writtenPathOf } from "./settings/flags.ts";
 import { note, noteLines, print, tokenIn } from "./terminal.ts";
@@ -35,6 +36,7 @@ export function defineProgram(): { readonly program: Command; readonly shared: F
     .addHelpText("after", `\ncopse --version prints ${version}.\n${exitCodeHelp}`)
     .showHelpAfterError("(copse --help lists the commands, copse COMMAND --help its flags)")
     .exitOverride();
+  adviseOnSynonyms(program);
   const shared = addCommonOptions(program);
   addSetupCommands(program, shared);
   addZnodeCommands(program, shared);

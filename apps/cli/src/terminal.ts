@@ -227,6 +227,20 @@ function unsupported(copse: Copse, waitMs: number): Promise<never> {
 }
 
 const readinessMsMax = 1_000;
+/** For Node's errors that starting a hub would not cure. */
+const adviceByCode: readonly (readonly [RegExp, string])[] = [
+  [/ALTNAME/, "The server's certificate is for another host name: use that name in --url"],
+  [
+    /CERT_HAS_EXPIRED|NOT_YET_VALID/,
+    "The server's certificate is not valid at this time: renew it",
+  ],
+  [
+    /SELF_SIGNED|UNABLE_TO_|UNTRUSTED/,
+    "The server's certificate is not trusted: set NODE_EXTRA_CA_CERTS to the file of its authority",
+  ],
+  [/WRONG_VERSION_NUMBER|PACKET_LENGTH/, "The server does not speak TLS: use ws:// in --url"],
+  [/ENOTFOUND/, "The host name is unknown: check --url"],
+];
 
 async function readinessOf(urls: string): Promise<string> {
   const probes = urls.split(",").map(async (url) => {
@@ -237,9 +251,11 @@ async function readinessOf(urls: string): Promise<string> {
       ? `The hub at ${url} is ${line}`
       : `A server answers at ${url}: is that the client port of a hub?`;
   });
-  return Promise.any(probes).catch(
-    () => `Is a hub running at ${urls}? Start one with: copse serve`,
-  );
+  return Promise.any(probes).catch(({ errors }: AggregateError) => {
+    const codes = errors.map((error) => error?.cause?.code).join();
+    const found = adviceByCode.find(([pattern]) => pattern.test(codes));
+    return found?.[1] ?? `Is a hub running at ${urls}? Start one with: copse serve`;
+  });
 }
 
 export function tokenIn(file: string): string {

@@ -1,5 +1,5 @@
 /** history, diff, undo, restore, forget. */
-import { type Copse, CopseError } from "@copse/client";
+import { type Copse, CopseError, isCopseError } from "@copse/client";
 import {
   asOf,
   forget,
@@ -178,7 +178,12 @@ export async function restoreZnodes(
   await withClient(shared, {}, async (copse) => {
     const scope = tree === true ? "tree" : "node";
     const when = await pastMomentOf(copse, path, at);
-    printReverted(await restore(copse, path, when, { scope, ...flags }), flags, shared);
+    const restored = await restore(copse, path, when, { scope, ...flags }).catch((error) => {
+      if (/^\d+$/.test(at) && isCopseError(error, "NO_HISTORY"))
+        error.message += `. A plain number is a zxid; for version ${at}, use --at v${at}`;
+      throw error;
+    });
+    printReverted(restored, flags, shared);
   });
 }
 

@@ -19,9 +19,12 @@ export function welcome(server: Server, config: ServerConfig): void {
 }
 
 function suggestionFor({ member }: Server, config: ServerConfig, url: string): string {
+  // Only `npm start` knows where the clone is.
+  const pathLine = process.env["WELCOME_PATH_LINE"];
+  const setUp = pathLine === undefined ? "" : `\n    ${pathLine}`;
   if (!isTrusting(config) || config.identityFile !== null)
-    return "Clients of this hub need a credential. npx --no -- copse init writes a set-up with tokens.";
-  const copse = `npx --no -- copse${url === `ws://${settingTable.listen.default}` ? "" : ` --url ${url}`}`;
+    return `Clients of this hub need a credential. copse init writes a set-up with tokens.${setUp}`;
+  const copse = `copse${url === `ws://${settingTable.listen.default}` ? "" : ` --url ${url}`}`;
   const canTry =
     !config.isReadOnly &&
     member.tree.find(example) === undefined &&
@@ -35,5 +38,5 @@ function suggestionFor({ member }: Server, config: ServerConfig, url: string): s
       ]
     : ["tree /"];
   const lines = commands.map((command) => `    ${copse} ${command}`);
-  return `and in a second terminal try\n\n${lines.join("\n")}`;
+  return `and in a second terminal try\n${setUp}\n${lines.join("\n")}`;
 }

@@ -55,7 +55,8 @@ export class Writes {
   answer(connection: Connection, request: WriteOpRequest): void {
     const { answers, isReadOnly } = this.#state;
     const { id, write } = request;
-    if (connection.isReadOnly || isReadOnly) return answers.refuse(connection, id, readOnly);
+    if (isReadOnly) return answers.refuse(connection, id, readOnlyServer);
+    if (connection.isReadOnly) return answers.refuse(connection, id, readOnlyClient);
     const mustWait = connection.holdsWrites || dependsOnEarlierWrites(write);
     let examined = mustWait ? null : this.#examine(connection, request, null);
     if (examined !== null && !(examined instanceof WriteCheck))
@@ -148,4 +149,5 @@ function dependsOnEarlierWrites(write: Write): boolean {
   return findsItsChanges(write) || opOf(write).named(write).some(isPolicyWrite);
 }
 
-const readOnly = refuse("READ_ONLY", "this server or this connection is read-only");
+const readOnlyServer = refuse("READ_ONLY", "this server is read-only: it runs with --read-only");
+const readOnlyClient = refuse("READ_ONLY", "this client is read-only: it connected with readOnly");

@@ -1,0 +1,36 @@
+/** The command's advice for the mistakes of a new user. */
+import { afterAll, expect, it } from "vitest";
+import { CertificateAuthority } from "../support/certificates.ts";
+import { temporaryFolder } from "../support/hub.ts";
+import { copse, freePort, killAll, serve } from "../support/processes.ts";
+
+afterAll(killAll);
+
+it.each([
+  ["delete", "Did you mean rm?"],
+  ["mv", "copse export FROM | copse import TO"],
+  ["craete", "Did you mean create?"],
+])("%s gets the command that was meant", async (typed, advice) => {
+  const { code, err } = await copse("ws://127.0.0.1:1", typed, "/a");
+  expect(code).toBe(2);
+  expect(err).toContain(advice);
+  expect(err).not.toMatch(/elect|move/);
+});
+
+it("restore explains a version without its v", async () => {
+  const { url } = await serve(temporaryFolder("mistakes"), await freePort(), "--welcome");
+  await copse(url, "create", "/config/a", "1", "--parents");
+  const { code, err } = await copse(url, "restore", "/config/a", "--at", "0");
+  expect(code).toBe(3);
+  expect(err).toContain("use --at v0");
+});
+
+it("an untrusted certificate is no reason to start a hub", async () => {
+  const { key, cert } = new CertificateAuthority().sign("localhost", "localhost");
+  const tls = ["--tls-cert", cert, "--tls-key", key];
+  const { port } = await serve(temporaryFolder("mistakes"), await freePort(), ...tls);
+  const { code, err } = await copse(`wss://localhost:${port}`, "--timeout", "500", "get", "/");
+  expect(code).toBe(5);
+  expect(err).toContain("NODE_EXTRA_CA_CERTS");
+  expect(err).not.toContain("copse serve");
+});
