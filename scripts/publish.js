@@ -2,8 +2,8 @@
  * `pnpm publish-packages`: publishes the root as one package, under the name that `config` of its
  * manifest gives. The parts follow only if that name is in their scope, which must be ours.
  *
- * `--pack DIR` only writes the tarballs, and `--from DIR` only publishes them, without installing or
- * running any dependency.
+ * `--pack DIR` only writes the tarballs, and `--from DIR` only publishes them, without installing
+ * or running any dependency.
  *
  * Invariant: a version that the registry has is skipped, so a failed run can be repeated.
  */

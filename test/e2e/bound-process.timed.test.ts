@@ -1,4 +1,4 @@
-/** `bindToProcess` in real processes: the rules R of the recipes' SPEC.md. */
+/** `bindToProcess` in real processes: the rules X8 to X10 of the recipes' SPEC.md. */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { type Copse, connect } from "@copse/client";
@@ -56,7 +56,7 @@ async function holder(options = {}, { program = source, env = {} } = {}) {
 }
 
 describe.concurrent("a blocked holder", () => {
-  it.each(["block", "exec"])("R1: keeps its lock, and logs it once: %s", async (how) => {
+  it.each(["block", "exec"])("X8: keeps its lock, and logs it once: %s", async (how) => {
     const worker = await holder();
     expect(await worker.does(`${how} ${blockMs}, write`)).toBe("held");
     const [, ms] = await worker.printed(/blocked for (\d+) ms; bindToProcess has kept/);
@@ -64,11 +64,11 @@ describe.concurrent("a blocked holder", () => {
     expect(worker.err.trim().split("\n")).toHaveLength(1);
   });
 
-  it("R1: keeps its lock if the loop turns only once between blocks", async () => {
+  it("X8: keeps its lock if the loop turns only once between blocks", async () => {
     expect(await (await holder()).does(`chunks ${blockMs}, write`)).toBe("held");
   });
 
-  it("R1: loses its lock after blockedMsMax, and is served in its next session", async () => {
+  it("X8: loses its lock after blockedMsMax, and is served in its next session", async () => {
     const worker = await holder({ binding: { blockedMsMax: timeoutMs } });
     expect(await worker.does("block 60000")).toBe("lost");
     await worker.printed(/session is lost: blockedMsMax is/);
@@ -76,7 +76,7 @@ describe.concurrent("a blocked holder", () => {
     expect(await worker.does(`block ${timeoutMs}, write`)).toBe("held");
   });
 
-  it("R2: finds its signal aborted before the next holder begins, if it is cut off", async () => {
+  it("X9: finds its signal aborted before the next holder begins, if it is cut off", async () => {
     const relay = Object.assign(new Relay(), { to: await freePort() });
     const urls = `ws://127.0.0.1:${await relay.listen()}`;
     const own = await serve(temporaryFolder("cut"), relay.to, "--advertise", urls);
@@ -92,7 +92,7 @@ describe.concurrent("a blocked holder", () => {
     relay.close();
   });
 
-  it("R2: finds its signal aborted at its first look after a freeze", async () => {
+  it("X9: finds its signal aborted at its first look after a freeze", async () => {
     const worker = await holder();
     await worker.does(`block ${timeoutMs / 2}`);
     worker.child.kill("SIGSTOP");
@@ -102,7 +102,7 @@ describe.concurrent("a blocked holder", () => {
     expect(await looked).toBe("lost");
   });
 
-  it("R2: hears during the block that an operator has ended its session", async () => {
+  it("X9: hears during the block that an operator has ended its session", async () => {
     const worker = await holder({ sessionTimeoutMs: 30_000 });
     const { children } = await other.childrenWithStats(worker.path);
     await worker.begin("block 9000");
@@ -110,7 +110,7 @@ describe.concurrent("a blocked holder", () => {
     expect(await worker.outcome()).toBe("lost");
   });
 
-  it("R2: says that its thread has failed, and then acts as if unbound", async () => {
+  it("X9: says that its thread has failed, and then acts as if unbound", async () => {
     const worker = await holder();
     expect(await worker.does("stopThread, block 60000")).toBe("lost");
     await worker.printed(/the thread of bindToProcess has failed/);
@@ -135,7 +135,7 @@ describe("the end of a process", () => {
     ["reject", 1],
     [`block ${timeoutMs / 2}, exit`, 3],
     [`block ${timeoutMs / 2}, close`, 0],
-  ])("R3: frees the lock after its signal has aborted: %s", async (how, code) => {
+  ])("X10: frees the lock after its signal has aborted: %s", async (how, code) => {
     const worker = await holder();
     const next = lock(other, worker.path).then(Date.now);
     worker.child.stdin!.end(`${how}\n`);
@@ -145,7 +145,7 @@ describe("the end of a process", () => {
     expect(waitedMs).toBeLessThan(timeoutMs / 2);
   });
 
-  it("R3: is a crash for its jobs", async () => {
+  it("X10: is a crash for its jobs", async () => {
     const worker = await holder();
     const path = `${worker.path}-jobs`;
     await workQueue(other, path).put("");
@@ -155,7 +155,7 @@ describe("the end of a process", () => {
     expect(taken).toMatchObject({ attempt: 2, interruptions: 1 });
   });
 
-  it("R3: is not prevented by a block, or by a hub that hangs", async () => {
+  it("X10: is not prevented by a block, or by a hub that hangs", async () => {
     const [blocked, exiting] = [await holder(), await holder()];
     await blocked.begin("block 600000");
     blocked.child.kill("SIGTERM");
@@ -166,7 +166,7 @@ describe("the end of a process", () => {
   });
 });
 
-describe("R1: it works", () => {
+describe("X8: it works", () => {
   it("in a minified bundle, over TLS", async () => {
     const program = join(temporaryFolder("bundle"), "worker.cjs");
     const terms = { bundle: true, minify: true, keepNames: true, target: "es2016" };

@@ -18,7 +18,8 @@ it.each([
 });
 
 it("restore explains a version without its v", async () => {
-  const { url } = await serve(temporaryFolder("mistakes"), await freePort(), "--welcome");
+  const { url } = await serve(temporaryFolder("mistakes"), await freePort());
+  await copse(url, "history", "on", "/config");
   await copse(url, "create", "/config/a", "1", "--parents");
   const { code, err } = await copse(url, "restore", "/config/a", "--at", "0");
   expect(code).toBe(3);

@@ -51,7 +51,7 @@ long("the first `npx copse` in a clone leaves its modules as they are", async ()
 
 it("the code runs at the top of a clone, and shows a live change", async () => {
   const hub = await serve(temporaryFolder("code"), await freePort());
-  const code = blocksOf("js").replace("ws://127.0.0.1:7181", hub.url);
+  const code = blocksOf("js").replaceAll("ws://127.0.0.1:7181", hub.url);
   const run = new Process(process.execPath, ["--input-type=module", "--eval", code]);
   await run.printed(/theme: default[\s\S]*fencing token \d+/);
   await copse(hub.url, "create", "/config/site", '{"theme":"live"}', "--parents");

@@ -95,10 +95,10 @@ function moduleOf({ module, examples }: (typeof tested)[number], url: string): s
         `const url = ${JSON.stringify(url)};`,
         "const copse = await client.connect(url);",
         "const other = await client.connect(url);",
-        'const Web = client.defineNode<{ limit: number }>("/app/web");',
-        'await copse.create("/app/title", "Hello", { parents: true }).catch(() => {});',
-        'await copse.create("/app/web", JSON.stringify({ limit: 20 })).catch(() => {});',
-        'await copse.create("/copse/history/app", "{}", { parents: true }).catch(() => {});',
+        'const Web = client.defineNode<{ limit: number }>("/config/web");',
+        'await copse.create("/config/title", "Hello", { parents: true }).catch(() => {});',
+        'await copse.create("/config/web", JSON.stringify({ limit: 20 })).catch(() => {});',
+        'await copse.create("/copse/history/config", "{}", { parents: true }).catch(() => {});',
         "void other; void Web;",
       ];
   return [

@@ -10,12 +10,14 @@ import { Converter } from "typedoc";
 
 const packages = join(import.meta.dirname, "../../../packages");
 
+const folders = ["client", "recipes", "react", "openfeature", "testing", "hub"];
+
 /** Only this repository imports these. */
 const ownModules = ["./internal", "./simulation"];
 
 /** Imports by the file of their types. */
 const imports = new Map(
-  ["client", "recipes", "react", "openfeature", "testing", "hub"].flatMap((folder) => {
+  folders.flatMap((folder) => {
     const { exports } = JSON.parse(readFileSync(join(packages, folder, "package.json"), "utf8"));
     return Object.entries(exports)
       .filter(([path]) => !ownModules.includes(path))
@@ -52,5 +54,8 @@ export default {
   hideBreadcrumbs: true,
   hidePageHeader: true,
   skipErrorChecking: true,
-  validation: false,
+  validation: { notDocumented: true, notExported: false, invalidLink: false },
+  // By default it checks only the package of the guide, which has no names.
+  packagesRequiringDocumentation: [...folders, "protocol"].map((name) => `@copse/${name}`),
+  treatValidationWarningsAsErrors: true,
 };

@@ -8,13 +8,18 @@ const prefix = "copse:";
 /** The fields of a stat that are numbers. */
 const counts = /^([cmp]zxid|[cm]time|[ca]?version|dataLength|numChildren)$/;
 
+/** The methods of `localStorage` that a cache needs. */
 export type ValueStorage = Pick<Storage, "getItem" | "setItem" | "removeItem" | "key" | "length">;
 
+/** A cache of last good values in `localStorage`. */
 export interface LocalCache extends ValueCache {
+  /** Deletes the cached values, for example at a logout. */
   clear(): void;
 }
 
+/** A cache of last good values in IndexedDB. */
 export interface IdbCache extends ValueCache {
+  /** Deletes the cached values, for example at a logout. */
   clear(): Promise<void>;
 }
 
@@ -23,7 +28,7 @@ export interface IdbCache extends ValueCache {
  * @param user owner of the values; required for a client with `auth`
  * @example
  * const copse = open(url);
- * const title = copse.store("/app/title", { cache: localCache({ user: "ann" }) });
+ * const title = copse.store("/config/title", { cache: localCache({ user: "ann" }) });
  * console.log(title.get());
  * await copse.close();
  */
@@ -67,11 +72,17 @@ export function localCache({
   };
 }
 
+/** The functions of the package idb-keyval that `idbCache` needs. */
 export interface KeyValueStore {
+  /** Reads an entry. */
   readonly get: (key: string) => Promise<unknown>;
+  /** Writes an entry. */
   readonly set: (key: string, value: unknown) => Promise<void>;
+  /** Deletes an entry. */
   readonly del: (key: string) => Promise<void>;
+  /** Deletes several entries. */
   readonly delMany: (keys: IDBValidKey[]) => Promise<void>;
+  /** Lists the keys of all entries. */
   readonly keys: () => Promise<IDBValidKey[]>;
 }
 
@@ -79,7 +90,7 @@ export interface KeyValueStore {
  * Keeps values in IndexedDB, which has space for large ones.
  * @example
  * const idb = await import("idb-keyval");
- * const map = copse.store("/app/map", { cache: idbCache(idb, { user: "ann" }) });
+ * const map = copse.store("/config/map", { cache: idbCache(idb, { user: "ann" }) });
  */
 export function idbCache(idb: KeyValueStore, { user }: { readonly user?: string } = {}): IdbCache {
   const own = ownPrefix(user);

@@ -20,12 +20,19 @@ import type { Rollout } from "./following/store.ts";
 
 export { bucketOf } from "./canaries/bucket.ts";
 
+/** The options of `canaries`. */
 export interface CanaryOptions<T> {
-  /** Decides the group. Default: random, one for each browser profile or each client in Node. */
+  /**
+   * Identifies this participant, and so decides when it gets a canary. Default: random, for each
+   * browser profile or Node client.
+   */
   readonly key?: string | undefined;
-  /** If it throws or returns false, the canary is rejected before any listener sees it. */
+  /**
+   * Tests a canary. If it throws or returns false, the canary is rejected before any listener sees
+   * it.
+   */
   readonly check?: ((value: T) => unknown) | undefined;
-  /** False does not count the uncaught errors of the page or process. */
+  /** Whether uncaught errors of the page or process count against a canary. Default: true. */
   readonly errors?: boolean | undefined;
 }
 
@@ -34,7 +41,7 @@ export interface CanaryOptions<T> {
  * is that of the stable value.
  * @example
  * const { canaries } = await import("@copse/client/canary");
- * const title = copse.store("/app/title", { rollout: canaries() });
+ * const title = copse.store("/config/title", { rollout: canaries() });
  * title.subscribe((text) => console.log(text, title.isCanary))();
  */
 export function canaries<T = unknown>(options: CanaryOptions<T> = {}): Rollout<T> {

@@ -51,6 +51,7 @@ const configWatch = { op: "get", path: "/copse/config", watch: true } as const;
 /** For `bindToProcess`. */
 export const sessionOf: WeakMap<object, ClientSession> = new WeakMap();
 
+/** A client of a hub, from `connect` or `open`. It reconnects by itself until it is closed. */
 export class Copse extends Operations {
   readonly #session: ClientSession;
   readonly #outbox: Outbox = new Outbox();
@@ -125,32 +126,37 @@ export class Copse extends Operations {
     this.#session.start();
   }
 
+  /** The current state of the connection and the session. */
   get state(): SessionState {
     return this.#session.state;
   }
 
+  /** The state with its details, such as the reason for an outage. You can subscribe to it. */
   readonly status: Live<ClientStatus> = live(this, "status", () => this.#session.status);
 
+  /** The identities that this client has proved. You can subscribe to them. */
   readonly identities: Live<readonly Identity[]> = live(
     this,
     "identities",
     () => this.#session.renewal.identities,
   );
 
-  /** Milliseconds since the epoch; null if no identity expires. */
+  /** When the first identity expires, in ms since the epoch; null if none does. */
   get expiresAt(): number | null {
     return this.#session.renewal.endsAt;
   }
 
-  /** The server's refusal of two tokens in a row, after which users should log in. */
+  /** Why the hub refuses this client for good, or has refused two tokens in a row; else null. */
   get refusal(): CopseError | null {
     return this.#refusal ?? this.#session.renewal.refusal;
   }
 
+  /** The id of the current session; null while there is none, and with `readOnly`. */
   get sessionId(): string | null {
     return this.#session.facts.credentials?.id ?? null;
   }
 
+  /** The session timeout that the hub has agreed to, in ms. */
   get sessionTimeoutMs(): number {
     return this.#session.facts.timeoutMs;
   }
@@ -160,15 +166,17 @@ export class Copse extends Operations {
     return this.sessionTimeoutMs;
   }
 
+  /** The number of the newest transaction that this client knows of. */
   get zxid(): number {
     return this.#session.facts.zxid;
   }
 
+  /** True if the client has the option `readOnly`, or its server refuses all writes. */
   get isReadOnly(): boolean {
     return this.#session.facts.isReadOnly;
   }
 
-  /** For your own timers, so that tests control them. */
+  /** The client's clock. Use it for your own timers, so that tests can simulate their time. */
   get clock(): Clock {
     return this.#ports;
   }
@@ -178,6 +186,7 @@ export class Copse extends Operations {
     return this.#session.life.signal;
   }
 
+  /** Aborts when the current connection is lost, even if the session survives. */
   get connectionSignal(): AbortSignal {
     return this.#session.connection.signal;
   }
@@ -220,12 +229,17 @@ export class Copse extends Operations {
   /**
    * Iterates over the events of a znode or subtree. `resync`: some were lost.
    * @example
-   * for await (const { event, path } of copse.watch("/app", { mode: "recursive", signal }))
+   * for await (const { event, path } of copse.watch("/config", { mode: "recursive", signal }))
    *   console.log(event, path);
    */
   watch(
     path: string,
-    options: { mode?: WatchMode; signal?: AbortSignal | undefined } = {},
+    options: {
+      /** One znode ("persistent", the default), or its subtree ("recursive"). */
+      mode?: WatchMode;
+      /** Ends the loop. */
+      signal?: AbortSignal | undefined;
+    } = {},
   ): AsyncIterableIterator<WatchEvent> {
     checkLoop("watch", options, ["mode", "signal"]);
     const stream = new Stream<WatchEvent>(() => ({ event: "resync", path, zxid: this.zxid }));
@@ -243,7 +257,7 @@ export class Copse extends Operations {
    * @param options.known is not sent again
    * @example
    * copse.observe(
-   *   "/app",
+   *   "/config",
    *   { scope: "tree" },
    *   { state: ({ size }) => console.log(size), changes: () => {}, failed: () => {} },
    * );
@@ -269,12 +283,19 @@ export class Copse extends Operations {
    * Iterates over changes of a part of the tree. `resync`: some were lost. `denied`: a znode may
    * not be read.
    * @example
-   * for await (const { path } of copse.changes("/app", { scope: "tree", signal }))
+   * for await (const { path } of copse.changes("/config", { scope: "tree", signal }))
    *   console.log(path);
    */
   changes(
     path: string,
-    options: { scope?: Scope; data?: boolean; signal?: AbortSignal } = {},
+    options: {
+      /** One znode ("node", the default), also its children, or its subtree. */
+      scope?: Scope;
+      /** Whether changes include the data. Default: true. */
+      data?: boolean;
+      /** Ends the loop. */
+      signal?: AbortSignal;
+    } = {},
   ): AsyncIterableIterator<Change> {
     checkLoop("changes", options, ["scope", "data", "signal"]);
     const stream = new Stream<Change>(() => nothing("resync", path, this.zxid));
@@ -288,15 +309,18 @@ export class Copse extends Operations {
   }
 
   /**
-   * A live value of a znode.
-   * @example const off = copse.store("/app/title").subscribe((text) => console.log(text));
+   * Returns a store that follows the value of a znode while it has a subscriber.
+   * @example const off = copse.store("/config/title").subscribe((text) => console.log(text));
    */
   store(path: string, options?: StoreOptions<string>): NodeStore<string>;
+  /** Returns a store that follows the value of a znode while it has a subscriber. */
   store<T>(
     definition: NodeDefinition<T>,
     options: StoreOptions<Defined<T>> & { initial: Defined<T> },
   ): NodeStore<T>;
+  /** Returns a store that follows the value of a znode while it has a subscriber. */
   store<T>(definition: NodeDefinition<T>, options: StoreOptions<T> & { initial: T }): NodeStore<T>;
+  /** Returns a store that follows the value of a znode while it has a subscriber. */
   store<T>(definition: NodeDefinition<T>, options?: StoreOptions<T>): NodeStore<T | undefined>;
   store<T>(
     node: string | NodeDefinition<T>,
@@ -314,58 +338,86 @@ export class Copse extends Operations {
 
   /**
    * For recipes: the entry of a path in a cache, unless this client may not use that cache.
-   * @example copse.cacheSlot({ read: () => null, write: () => {} }, "/app/title")?.read();
+   * @example copse.cacheSlot({ read: () => null, write: () => {} }, "/config/title")?.read();
    */
   cacheSlot(cache: ValueCache | undefined, path: string): CacheSlot | undefined {
     return cacheSlot(cache, path, this.#place);
   }
 
   /**
-   * Changes a znode with compare-and-set. Creates it if it is missing.
-   * @example await copse.update("/visits", (text = "0") => String(Number(text) + 1));
+   * Changes a znode with compare-and-set, retrying on conflicts. Creates it if it is missing.
+   * @example await copse.update("/config/visits", (text = "0") => String(Number(text) + 1));
    */
   async update(
     path: string,
     change: (value: string) => string | Promise<string>,
-    options: CallOptions & { initial: string },
+    options: CallOptions & {
+      /** The value that `change` gets if the znode is missing. */
+      initial: string;
+    },
   ): Promise<UpdateResult<string>>;
+  /** Changes a znode with compare-and-set, retrying on conflicts. Creates it if it is missing. */
   async update(
     path: string,
     change: (value: string | undefined) => string | Promise<string>,
-    options?: CallOptions & { initial?: string },
+    options?: CallOptions & {
+      /** The value that `change` gets if the znode is missing. */
+      initial?: string;
+    },
   ): Promise<UpdateResult<string>>;
+  /** Changes a znode with compare-and-set, retrying on conflicts. Creates it if it is missing. */
   async update<T, const Next extends T | Literal<T> = T>(
     node: NodeDefinition<T>,
     change: (value: Defined<T>) => Next | Promise<Next>,
-    options: CallOptions & { initial: Defined<T> },
+    options: CallOptions & {
+      /** The value that `change` gets if the znode is missing. */
+      initial: Defined<T>;
+    },
   ): Promise<UpdateResult<T>>;
-  /** For an `initial` with a wider type than the znode's. */
+  /** Changes a znode with compare-and-set, retrying on conflicts. Creates it if it is missing. */
   async update<T>(
     node: NodeDefinition<T>,
     change: (value: T) => T | Promise<T>,
-    options: CallOptions & { initial: T },
+    options: CallOptions & {
+      /** The value that `change` gets if the znode is missing. */
+      initial: T;
+    },
   ): Promise<UpdateResult<T>>;
+  /** Changes a znode with compare-and-set, retrying on conflicts. Creates it if it is missing. */
   async update<T, const Next extends T | Literal<T> = T>(
     node: NodeDefinition<T>,
     change: (value: Defined<T> | undefined) => Next | Promise<Next>,
-    options?: CallOptions & { initial?: Defined<T> },
+    options?: CallOptions & {
+      /** The value that `change` gets if the znode is missing. */
+      initial?: Defined<T>;
+    },
   ): Promise<UpdateResult<T>>;
+  /** Changes a znode with compare-and-set, retrying on conflicts. Creates it if it is missing. */
   async update<T>(
     node: NodeDefinition<T>,
     change: (value: T | undefined) => T | Promise<T>,
-    options?: CallOptions & { initial?: T },
+    options?: CallOptions & {
+      /** The value that `change` gets if the znode is missing. */
+      initial?: T;
+    },
   ): Promise<UpdateResult<T>>;
   /** @deprecated Accept undefined in `change`, for a missing znode, or pass `initial`. */
   async update(
     path: string,
     change: (value: string) => string | Promise<string>,
-    options?: CallOptions & { initial?: string },
+    options?: CallOptions & {
+      /** The value that `change` gets if the znode is missing. */
+      initial?: string;
+    },
   ): Promise<UpdateResult<string>>;
   /** @deprecated Accept undefined in `change`, for a missing znode, or pass `initial`. */
   async update<T>(
     node: NodeDefinition<T>,
     change: (value: T) => T | Promise<T>,
-    options?: CallOptions & { initial?: T },
+    options?: CallOptions & {
+      /** The value that `change` gets if the znode is missing. */
+      initial?: T;
+    },
   ): Promise<UpdateResult<T>>;
   async update<T>(
     node: string | NodeDefinition<T>,
@@ -396,6 +448,7 @@ export class Copse extends Operations {
     this.#end();
   }
 
+  /** Calls `close()` at the end of an `await using` block. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }

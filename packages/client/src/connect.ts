@@ -13,7 +13,7 @@ const known =
  * Returns a client at once; its calls wait for the connection.
  * @example
  * const copse = open(url);
- * copse.store("/app/title").subscribe((title) => console.log(title))();
+ * copse.store("/config/title").subscribe((title) => console.log(title))();
  * await copse.close();
  */
 export function open(urls: string | readonly string[], options: ConnectOptions = {}): Copse {

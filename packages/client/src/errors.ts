@@ -1,6 +1,7 @@
 /** The public error class. A brand identifies it across copies of this package. */
 import type { ErrorCode, Refusal, Reply, Stat } from "@copse/protocol";
 
+/** The code of a `CopseError`: a refusal by the hub, or a failure in the client. */
 export type CopseErrorCode =
   | ErrorCode
   | "TIMEOUT"
@@ -11,17 +12,21 @@ export type CopseErrorCode =
 
 const brand = "copse.error";
 
+/** The optional fields of a new `CopseError`. */
 export interface CopseErrorDetails {
+  /** The znode that the error concerns. */
   readonly path?: string | undefined;
-  /** With BAD_VERSION. */
+  /** The znode's current metadata, for BAD_VERSION. */
   readonly stat?: Stat | undefined;
+  /** The position of the operation that failed in a `multi`. */
   readonly index?: number | undefined;
-  /** With AUTH_FAILED. */
+  /** Why a token was not accepted, for AUTH_FAILED. */
   readonly reason?: "expired" | "refused" | undefined;
-  /** unknown: the write may have happened. */
+  /** `unknown` if the write may have happened; `none` if it certainly has not. */
   readonly outcome?: "none" | "unknown";
-  /** With SCHEMA. */
+  /** What the schema has found, for SCHEMA. */
   readonly issues?: readonly { readonly message: string }[] | undefined;
+  /** The error that led to this error. */
   readonly cause?: unknown;
 }
 
@@ -35,18 +40,33 @@ const retryableCodes: readonly CopseErrorCode[] = [
 
 const helpUrl = "https://unpkg.com/@copse/client/dist/errors.md";
 
+/** The error of a failed call. Test for it with `isCopseError(error, code)`. */
 export class CopseError extends Error {
+  /** Always "CopseError". */
   override readonly name: string = "CopseError";
+  /** Lets `isCopseError` recognize errors from another copy of this package. */
   readonly brand: string = brand;
+  /** The kind of error, such as NO_NODE. Unlike the message, it never changes between releases. */
   readonly code: CopseErrorCode;
+  /** True if the same call may succeed later. Check `outcome` before you repeat a write. */
   readonly retryable: boolean;
+  /** `unknown` if the write may have happened; `none` if it certainly has not. */
   readonly outcome: "none" | "unknown";
+  /** The znode that the error concerns. */
   readonly path: string | undefined;
+  /** The URL of the explanation of this code. */
   readonly help: string;
+  /** The znode's current metadata, for BAD_VERSION. */
   readonly stat: Stat | undefined;
+  /** The position of the operation that failed in a `multi`. */
   readonly index: number | undefined;
+  /** Why a token was not accepted, for AUTH_FAILED. */
   readonly reason: "expired" | "refused" | undefined;
-  readonly issues: readonly { readonly message: string }[];
+  /** What the schema has found, for SCHEMA. */
+  readonly issues: readonly {
+    /** What is wrong with the value. */
+    readonly message: string;
+  }[];
 
   constructor(code: CopseErrorCode, message: string, details: CopseErrorDetails = {}) {
     const head = message.startsWith(`${code}: `) ? "" : `${code}: `;
@@ -70,7 +90,7 @@ export class CopseError extends Error {
 /**
  * True for a CopseError, with this code if one is given.
  * @example
- * const title = await copse.get("/app/none").catch((error) => {
+ * const title = await copse.get("/config/none").catch((error) => {
  *   if (isCopseError(error, "NO_NODE")) return null;
  *   throw error;
  * });
@@ -78,7 +98,10 @@ export class CopseError extends Error {
 export function isCopseError<Code extends CopseErrorCode = CopseErrorCode>(
   error: unknown,
   code?: Code,
-): error is CopseError & { readonly code: Code } {
+): error is CopseError & {
+  /** The code that was asked for. */
+  readonly code: Code;
+} {
   if (typeof error !== "object" || error === null || (error as { brand?: unknown }).brand !== brand)
     return false;
   return code === undefined || (error as CopseError).code === code;

@@ -16,7 +16,7 @@ const format = 1;
  * Keeps values in a folder, for stores, `liveValues`, flags and `discover`.
  * @param user keeps the values of clients with different credentials apart in one folder
  * @example
- * const title = copse.store("/app/title", { cache: fileCache(".cache/copse") });
+ * const title = copse.store("/config/title", { cache: fileCache(".cache/copse") });
  * console.log(title.get());
  */
 export function fileCache(dir: string, { user }: { readonly user?: string } = {}): ValueCache {

@@ -8,22 +8,29 @@ import { joinPath } from "./path.ts";
 
 export type { HistoryChange, PastZnode } from "@copse/protocol";
 
+/** Whether a call concerns one znode, or its whole subtree. */
 export type HistoryScope = "node" | "tree";
 
+/** A point in the history: a zxid or a time. */
 export type When = number | Date;
 
+/** Selects the changes that `history` returns. */
 export interface HistoryOptions extends CallOptions {
+  /** One znode, or its subtree. Default: "node". */
   readonly scope?: HistoryScope;
-  /** Exclusive; `until` is inclusive. */
+  /** Only changes after this zxid. */
   readonly since?: number;
+  /** Only changes up to and including this zxid. */
   readonly until?: number;
-  /** Exclusive, in milliseconds since the epoch. */
+  /** Only changes after this time, in ms since the epoch. */
   readonly sinceTime?: number;
-  /** In the path, author, reason or data, ignoring case. */
+  /** Only changes with this text in their path, author, reason or data, ignoring case. */
   readonly contains?: string;
+  /** Whether the changes include their data. Default: true. */
   readonly data?: boolean;
-  /** Default 1 000. */
+  /** The maximum number of changes. Default: 1 000. */
   readonly limit?: number;
+  /** Continues after an earlier page: pass that page's `after`. */
   readonly after?: string;
 }
 
@@ -32,7 +39,7 @@ export interface HistoryOptions extends CallOptions {
  * @throws CopseError NO_NODE
  * @example
  * const { history } = await import("@copse/client/history");
- * for (const { zxid, by, why } of (await history(copse, "/app")).changes)
+ * for (const { zxid, by, why } of (await history(copse, "/config")).changes)
  *   console.log(zxid, by.identities, why);
  */
 export async function history(
@@ -69,8 +76,8 @@ export async function history(
  * @example
  * const { asOf } = await import("@copse/client/history");
  * const { zxid } = copse;
- * await copse.set("/app", "new");
- * console.log((await asOf(copse, "/app", zxid)).get("/app")?.data);
+ * await copse.set("/config", "new");
+ * console.log((await asOf(copse, "/config", zxid)).get("/config")?.data);
  */
 export async function asOf(
   copse: Copse,
@@ -105,14 +112,17 @@ export async function asOf(
   return found;
 }
 
+/** The options of `undo` and `restore`. */
 export interface RevertOptions extends WriteOptions {
   /** Writes nothing, and throws what the real call would throw. */
   readonly dryRun?: boolean;
 }
 
+/** What `undo` or `restore` has reverted. */
 export interface UndoResult {
+  /** The number of znodes that were reverted. */
   readonly znodes: number;
-  /** Newest first. Each znode gets the `was` of its oldest change. */
+  /** The reverted changes, newest first. Each znode gets the `was` of its oldest change. */
   readonly changes: readonly HistoryChange[];
 }
 
@@ -121,8 +131,8 @@ export interface UndoResult {
  * @throws CopseError BAD_VERSION if a znode has changed since, NO_HISTORY
  * @example
  * const { undo } = await import("@copse/client/history");
- * const { mzxid } = await copse.set("/app", "by mistake");
- * await undo(copse, mzxid, { path: "/app", why: "broke the page" });
+ * const { mzxid } = await copse.set("/config", "by mistake");
+ * await undo(copse, mzxid, { path: "/config", why: "broke the page" });
  */
 export function undo(
   copse: Copse,
@@ -138,8 +148,8 @@ export function undo(
  * @example
  * const { restore } = await import("@copse/client/history");
  * const { zxid } = copse;
- * await copse.set("/app", "wrong");
- * await restore(copse, "/app", zxid);
+ * await copse.set("/config", "wrong");
+ * await restore(copse, "/config", zxid);
  */
 export async function restore(
   copse: Copse,
@@ -182,7 +192,7 @@ async function revert(
  * Removes former data of a znode from its history. For admins.
  * @example
  * const { forget } = await import("@copse/client/history");
- * await forget(copse, "/app");
+ * await forget(copse, "/config");
  */
 export async function forget(
   copse: Copse,

@@ -15,7 +15,7 @@ const calls: readonly (readonly PropertyKey[])[] = [
 /**
  * Wraps a client so that each call makes a span.
  * @example
- * await traced(copse).create("/traced", "a span named copse create");
+ * await traced(copse).create("/config/traced", "a span named copse create");
  */
 export function traced(copse: Copse, tracer: Tracer = trace.getTracer("@copse/client")): Copse {
   return new Proxy(copse, {

@@ -12,16 +12,19 @@ import { CopseError, isCopseError } from "./errors.ts";
 /** A reader has no session timeout. */
 const readerPatienceMs = 30_000;
 
+/** The option of everything that runs in the background. */
 export interface OutageOptions {
   /** Receives why it cannot work, once for each outage. Default: one line on the console. */
   readonly onError?: ((error: unknown) => void) | undefined;
 }
 
+/** Reports each outage of a recipe once. `reportOutages` returns it. */
 export interface Outages {
   /** An attempt has failed. */
   failed(error: unknown): void;
   /** An attempt has succeeded, so the next failure is a new outage. */
   worked(): void;
+  /** Stops the reports. */
   close(): void;
 }
 

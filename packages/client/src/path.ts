@@ -3,7 +3,7 @@ import type { QueueKind } from "@copse/protocol";
 
 /**
  * Returns the last name of a path.
- * @example nameOf("/app/title"); // "title"
+ * @example nameOf("/config/title"); // "title"
  */
 export function nameOf(path: string): string {
   return path.slice(path.lastIndexOf("/") + 1);
@@ -11,7 +11,7 @@ export function nameOf(path: string): string {
 
 /**
  * Returns the parent's path; the root is its own parent.
- * @example parentOf("/app/title"); // "/app"
+ * @example parentOf("/config/title"); // "/config"
  */
 export function parentOf(path: string): string {
   return path.slice(0, path.lastIndexOf("/")) || "/";
@@ -19,7 +19,7 @@ export function parentOf(path: string): string {
 
 /**
  * Returns the path of a child.
- * @example joinPath("/", "app"); // "/app"
+ * @example joinPath("/", "app"); // "/config"
  */
 export function joinPath(parent: string, name: string): string {
   return parent === "/" ? `/${name}` : `${parent}/${name}`;
@@ -50,7 +50,7 @@ export function encodeName(text: string): string {
 
 /**
  * Returns a path relative to `top`; "." for `top` itself.
- * @example relativePath("/app", "/app/web/title"); // "web/title"
+ * @example relativePath("/config", "/config/web/title"); // "web/title"
  */
 export function relativePath(top: string, path: string): string {
   return path === top ? "." : path.slice(top === "/" ? 1 : top.length + 1);
@@ -58,7 +58,7 @@ export function relativePath(top: string, path: string): string {
 
 /**
  * Reverses `relativePath`.
- * @example absolutePath("/app", "web/title"); // "/app/web/title"
+ * @example absolutePath("/config", "web/title"); // "/config/web/title"
  */
 export function absolutePath(top: string, path: string): string {
   return path === "." || path === "" ? top : joinPath(top, path);

@@ -66,7 +66,7 @@ function check(options: object, allowed: RegExp): void {
  * @throws TypeError for an invalid URL, and for an option that only `open` has
  * @example
  * const reader = openReader(url);
- * reader.store("/app/title").subscribe((title) => console.log(title));
+ * reader.store("/config/title").subscribe((title) => console.log(title));
  * await reader.close();
  */
 export function openReader(

@@ -13,21 +13,27 @@ import { type NodeDefinition, revisionOf } from "./following/node-schema.ts";
 const fixedReason = "a sealed value can't be used";
 const utf8 = new TextEncoder();
 
-/** The first key seals, all open. */
-export type SealingKeys = readonly { readonly id: string; readonly key: CryptoKey }[];
+/** The keys for encrypted values. The first encrypts, and each of them decrypts. */
+export type SealingKeys = readonly {
+  /** Names the key in each sealed value. */
+  readonly id: string;
+  /** The secret key. */
+  readonly key: CryptoKey;
+}[];
 
 /**
- * Returns the client's methods for sealed values.
+ * Returns methods that encrypt values in the client, so that the hub never sees them.
  * @example
  * const aes = { name: "AES-GCM", length: 256 };
  * const key = await crypto.subtle.generateKey(aes, false, ["encrypt", "decrypt"]);
- * await sealed(copse, [{ id: "2026", key }]).update(client.textNode("/secret"), () => "Hello");
+ * await sealed(copse, [{ id: "2026", key }]).update(client.textNode("/jobs/key"), () => "Hello");
  */
 export function sealed(copse: Copse, keys: SealingKeys): Sealed {
   if (keys.length === 0) throw new CopseError("BAD_ARGUMENTS", "sealed needs a key");
   return new Sealed(copse, keys);
 }
 
+/** Reads and writes values that are encrypted in the client. */
 export class Sealed {
   readonly #copse: Copse;
   readonly #keys: SealingKeys;
@@ -37,6 +43,7 @@ export class Sealed {
     this.#keys = keys;
   }
 
+  /** Encrypts a string for the znode at `path`. */
   async seal(path: string, text: string): Promise<string> {
     const { id, key } = this.#keys[0]!;
     const iv = crypto.getRandomValues(new Uint8Array(12));
@@ -45,7 +52,10 @@ export class Sealed {
     return ["sealed-1", encodeBase64(iv), encodeBase64(new Uint8Array(bytes)), id].join(" ");
   }
 
-  /** @throws CopseError SCHEMA */
+  /**
+   * Decrypts the data of the znode at `path`.
+   * @throws CopseError SCHEMA
+   */
   async open(path: string, data: string | null): Promise<string> {
     const [format, iv = "", bytes = "", ...id] = (data ?? "").split(" ");
     const known = this.#keys.find((one) => format === "sealed-1" && one.id === id.join(" "));
@@ -59,11 +69,13 @@ export class Sealed {
     }
   }
 
+  /** Reads and decrypts a value. */
   async get<T>(node: NodeDefinition<T>): Promise<UpdateResult<T>> {
     const { data, stat } = await this.#copse.get(node.path);
     return { value: node.parse(await this.open(node.path, data)), stat };
   }
 
+  /** Changes an encrypted value with compare-and-set. */
   async update<T>(node: NodeDefinition<T>, change: (value?: T) => T): Promise<UpdateResult<T>> {
     let value: T | undefined;
     const { stat } = await this.#copse.update(node.path, async (data?: string) => {
@@ -76,6 +88,7 @@ export class Sealed {
     return { value: value as T, stat };
   }
 
+  /** Returns a store of the decrypted value. */
   store<T>(node: NodeDefinition<T>, { initial }: { readonly initial: T }): NodeStore<T> {
     const source = this.#copse.store(node.path) as LiveStore<string>;
     const follow = (sink: StoreSink<T>): (() => void) => {

@@ -22,18 +22,24 @@ import type { CachedValue, LiveZnode } from "./following/subscriptions.ts";
 import { type OutageOptions, type Outages, reportOutages } from "./outages.ts";
 import type { ConnectOptions } from "./session/connect-options.ts";
 
+/** The options of `liveValues`. */
 export interface LiveValuesOptions extends ConnectOptions, OutageOptions {
-  /** For the first value of a path. Default 800. */
+  /** How long `read` waits for the first value of a path. Default: 800 ms. */
   readonly waitMs?: number;
-  /** Its values are served if the hub has not answered by then: `fileCache(dir)`. */
+  /** Serves values if the hub has not answered within `waitMs`: `fileCache(dir)`. Default: none. */
   readonly cache?: ValueCache | undefined;
 }
 
 /** Plain data, which a page can pass to its stores as `hydrated`. */
 export interface RenderedValue<T> {
+  /** The parsed value, or the default. */
   readonly value: T;
+  /** The znode's data as a string. */
   readonly data: string | null;
-  /** Null if `value` is the default: the znode is missing, invalid, or has not arrived. */
+  /**
+   * The znode's metadata; null if `value` is the default, because the znode is missing, invalid, or
+   * has not arrived.
+   */
   readonly stat: Stat | null;
 }
 
@@ -62,7 +68,7 @@ const retryMs = 5_000;
  * @example
  * const { liveValues } = await import("@copse/client/server");
  * const values = liveValues(url);
- * const { value } = await values.read("/app/title", { initial: "Shop" });
+ * const { value } = await values.read("/config/title", { initial: "Shop" });
  * await values.close();
  */
 export function liveValues(
@@ -76,17 +82,20 @@ export function liveValues(
   );
 }
 
+/** Values that a server keeps up to date in memory, for rendering. */
 export interface LiveValues {
-  /** Opened at the first use. It is read-only unless the options have `readOnly: false`. */
+  /** The shared client. It opens at its first use, and is read-only unless `readOnly` is false. */
   readonly client: Copse;
   /** Returns the present value from memory; else the last good one; else `initial`. */
   read(path: string, options?: { readonly initial?: string }): Promise<RenderedValue<string>>;
+  /** Returns the present value from memory; else the last good one; else `initial`. */
   read<T>(
     node: NodeDefinition<T>,
     options: { readonly initial: Defined<T> },
   ): Promise<RenderedValue<T>>;
+  /** Returns the present value from memory; else the last good one; else `initial`. */
   read<T>(node: NodeDefinition<T>): Promise<RenderedValue<T | undefined>>;
-  /** Lets the process exit. A later read connects again. */
+  /** Closes the connection, so that the process can exit. A later read connects again. */
   close(): Promise<void>;
 }
 

@@ -27,7 +27,7 @@ export { canaryName } from "./canaries/names.ts";
  * @throws CopseError NO_NODE; NO_AUTH without the permissions to read and write
  * @example
  * const { subscribers } = await import("@copse/client/subscribers");
- * const { current, total } = await subscribers(copse, "/app/title");
+ * const { current, total } = await subscribers(copse, "/config/title");
  */
 export async function subscribers(
   copse: Copse,
@@ -50,19 +50,23 @@ export async function rejectedValues(
   return (await copse.calls.read({ op: "rejected" }, options)).values;
 }
 
+/** A rollout that is in progress. */
 export interface RunningRollout {
+  /** The znode's path. */
   readonly path: string;
-  /** Milliseconds since the epoch: its start, and that of its present hold. */
+  /** When it began, in ms since the epoch. */
   readonly startedAt: number;
+  /** When its current step began, in ms since the epoch. */
   readonly holdAt: number;
   /** The driver's session. */
   readonly session: string;
+  /** How many participants have the new value, and how they are doing. */
   readonly canary: NonNullable<ShownSubscribers["canary"]>;
   /** Milliseconds since the epoch: when the present hold ends. Absent before the first. */
   readonly holdEndsAt?: number;
-  /** Absent if all members have restarted since. */
+  /** Who began it. Absent if all members have restarted since. */
   readonly author?: RolloutAuthor;
-  /** Such as "step 1 of 3". */
+  /** Its progress, such as "step 1 of 3". */
   readonly step?: string;
 }
 
@@ -131,8 +135,8 @@ export async function withdraw(
  * @param use.rejected why it can't use that value
  * @example
  * const { reportUse } = await import("@copse/client/subscribers");
- * const { stat } = await copse.get("/app");
- * reportUse(copse, "/app", { mzxid: stat.mzxid, rejected: "the check has failed" })();
+ * const { stat } = await copse.get("/config");
+ * reportUse(copse, "/config", { mzxid: stat.mzxid, rejected: "the check has failed" })();
  */
 export function reportUse(
   copse: Copse,

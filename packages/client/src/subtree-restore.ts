@@ -9,10 +9,15 @@ import type { LiveZnode } from "./following/subscriptions.ts";
 import { absolutePath, parentOf } from "./path.ts";
 import { beginnings, type CarriedZnode, readSubtree } from "./subtree.ts";
 
+/** The changes that `restoreSubtree` will make. */
 export interface RestorePlan {
+  /** The paths that it creates. */
   readonly created: readonly string[];
+  /** The paths that it changes. */
   readonly changed: readonly string[];
+  /** The paths that it deletes. */
   readonly deleted: readonly string[];
+  /** The operations of its transaction. */
   readonly ops: readonly MultiOp[];
 }
 
@@ -24,8 +29,8 @@ export interface RestorePlan {
  * its parent
  * @example
  * const { carrySubtree } = await import("@copse/client/subtree");
- * const { znodes } = await carrySubtree(copse, "/app");
- * const { created, changed, deleted } = await planRestore(copse, "/app", znodes);
+ * const { znodes } = await carrySubtree(copse, "/config");
+ * const { created, changed, deleted } = await planRestore(copse, "/config", znodes);
  */
 export async function planRestore(
   copse: Copse,
@@ -88,9 +93,9 @@ export async function planRestore(
  * @throws CopseError
  * @example
  * const { carrySubtree } = await import("@copse/client/subtree");
- * const { znodes } = await carrySubtree(copse, "/app");
- * await copse.set("/app", "by mistake");
- * await restoreSubtree(copse, "/app", await planRestore(copse, "/app", znodes));
+ * const { znodes } = await carrySubtree(copse, "/config");
+ * await copse.set("/config", "by mistake");
+ * await restoreSubtree(copse, "/config", await planRestore(copse, "/config", znodes));
  */
 export async function restoreSubtree(
   copse: Copse,

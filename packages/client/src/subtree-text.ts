@@ -16,9 +16,11 @@ const order =
   "path data data64 acl default ttl container counter ephemeral perms all scheme id".split(" ");
 const newer = ["acl", "default", "ttl", "container", "counter", "ephemeral"] as const;
 
+/** The content of an exported file. */
 export interface SubtreeText {
+  /** The exported znodes. */
   readonly znodes: readonly CarriedZnode[];
-  /** For `scrypt` identities; null if unknown. */
+  /** The cluster's salt for `scrypt` identities; null if it is unknown. */
   readonly salt: string | null;
 }
 
@@ -27,9 +29,9 @@ export interface SubtreeText {
  * @param salt of its cluster (`ensemble`); null writes format 1
  * @example
  * const { carrySubtree, withAcls } = await import("@copse/client/subtree");
- * const { znodes } = await carrySubtree(copse, "/app");
+ * const { znodes } = await carrySubtree(copse, "/config");
  * const { salt = "" } = await copse.ensemble();
- * const text = [...formatSubtree(await withAcls(copse, "/app", znodes), salt)].join("\n");
+ * const text = [...formatSubtree(await withAcls(copse, "/config", znodes), salt)].join("\n");
  */
 export function* formatSubtree(
   znodes: Iterable<CarriedZnode>,

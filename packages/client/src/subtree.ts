@@ -12,47 +12,66 @@ import { absolutePath, parentOf, relativePath } from "./path.ts";
 
 export { raiseCounter } from "./calls/counters.ts";
 
+/** A znode in an export or a copy. */
 export interface CarriedZnode {
-  /** Relative to the top, which is ".". */
+  /** Its path relative to the top of the subtree, which is ".". */
   readonly path: string;
+  /** Its data. */
   readonly data: Data;
+  /** The options with which it is created. */
   readonly kind?: Pick<CreateKind, "acl" | "ttl" | "container">;
+  /** The ACL of descendants that are created without an ACL. */
   readonly defaultAcl?: readonly AclItem[];
-  /** Of its next sequential child. */
+  /** The number of its next sequential child. */
   readonly counter?: number;
+  /** True if it belonged to a session. */
   readonly isEphemeral?: boolean;
-  /** Its czxid and version. */
+  /** Its czxid and version at the time of reading. */
   readonly read?: string;
 }
 
+/** What `writeSubtree` does with a znode that already exists. */
 export type Conflict = "fail" | "skip" | "overwrite";
 
+/** The result of `carrySubtree`. */
 export interface SubtreeContents {
+  /** The znodes to copy, parents first. */
   readonly znodes: readonly CarriedZnode[];
+  /** The paths of the subtree's ephemerals. */
   readonly ephemerals: readonly string[];
-  /** Quotas, rules and history settings. */
+  /** The paths of quotas, rules and history settings, which are left out. */
   readonly system: readonly string[];
 }
 
+/** What `writeSubtree` would do. */
 export interface SubtreePlan {
+  /** How many znodes it would create. */
   readonly created: number;
-  /** Only the first five. */
+  /** The first five paths that already exist. */
   readonly present: readonly string[];
+  /** How many znodes already exist. */
   readonly presentCount: number;
 }
 
+/** The options of `writeSubtree`. */
 export interface WriteSubtreeOptions {
-  /** Default "fail". */
+  /** What to do with a znode that already exists. Default: "fail". */
   readonly conflict?: Conflict;
+  /** Whether a znode that is overwritten also gets the copy's ACL. */
   readonly overwritesAcls?: boolean;
   /** Continues sequence numbers; for admins. */
   readonly counters?: boolean;
+  /** Stops the writing. Earlier batches stay. */
   readonly signal?: AbortSignal;
+  /** Receives the counts after each batch. */
   readonly onProgress?: (sofar: Written) => void;
 }
 
+/** The progress or result of `writeSubtree`. */
 export interface Written {
+  /** How many znodes were written. */
   readonly written: number;
+  /** How many existing znodes were left as they are. */
   readonly skipped: number;
 }
 
@@ -64,7 +83,7 @@ const presentShown = 5;
 /**
  * Reads a subtree as of one moment, parents first.
  * @throws CopseError NO_NODE
- * @example const znodes = await readSubtree(copse, "/app", { data: false });
+ * @example const znodes = await readSubtree(copse, "/config", { data: false });
  */
 export function readSubtree(
   copse: Copse,
@@ -91,7 +110,7 @@ export function readSubtree(
 /**
  * Reads a subtree without the system's znodes and, by default, without ephemerals.
  * @throws CopseError NO_NODE, NO_AUTH
- * @example const { znodes, ephemerals } = await carrySubtree(copse, "/app");
+ * @example const { znodes, ephemerals } = await carrySubtree(copse, "/config");
  */
 export async function carrySubtree(
   copse: Copse,
@@ -125,8 +144,8 @@ function orDeleted(error: unknown): null {
  * Adds ACLs and sequence numbers. Znodes that were deleted meanwhile are left out.
  * @throws CopseError NO_AUTH
  * @example
- * const { znodes } = await carrySubtree(copse, "/app");
- * await writeSubtree(copse, "/copy", await withAcls(copse, "/app", znodes));
+ * const { znodes } = await carrySubtree(copse, "/config");
+ * await writeSubtree(copse, "/jobs/copy", await withAcls(copse, "/config", znodes));
  */
 export async function withAcls(
   copse: Copse,
@@ -163,8 +182,8 @@ export async function withAcls(
 /**
  * True if nothing changed between two reads.
  * @example
- * const { znodes } = await carrySubtree(copse, "/app");
- * const isUnchanged = isSameSubtree(znodes, (await carrySubtree(copse, "/app")).znodes);
+ * const { znodes } = await carrySubtree(copse, "/config");
+ * const isUnchanged = isSameSubtree(znodes, (await carrySubtree(copse, "/config")).znodes);
  */
 export function isSameSubtree(
   one: readonly CarriedZnode[],
@@ -179,8 +198,8 @@ export function isSameSubtree(
 /**
  * Returns the effect of `writeSubtree` without writing.
  * @example
- * const { znodes } = await carrySubtree(copse, "/app");
- * const { created, presentCount } = await planSubtree(copse, "/app-copy", znodes);
+ * const { znodes } = await carrySubtree(copse, "/config");
+ * const { created, presentCount } = await planSubtree(copse, "/config-copy", znodes);
  */
 export async function planSubtree(
   copse: Copse,
@@ -202,8 +221,8 @@ export async function planSubtree(
  * Writes znodes below `top` in batches, or nothing if the hub would refuse a part.
  * @throws CopseError
  * @example
- * const { znodes } = await carrySubtree(copse, "/app");
- * await writeSubtree(copse, "/app-copy", znodes, { conflict: "overwrite" });
+ * const { znodes } = await carrySubtree(copse, "/config");
+ * await writeSubtree(copse, "/config-copy", znodes, { conflict: "overwrite" });
  */
 export async function writeSubtree(
   copse: Copse,
@@ -245,7 +264,7 @@ export async function writeSubtree(
 
 /**
  * The `counter` of each create, less the children that will be created.
- * @example const counters = beginnings((await carrySubtree(copse, "/app")).znodes);
+ * @example const counters = beginnings((await carrySubtree(copse, "/config")).znodes);
  */
 export function beginnings(znodes: readonly CarriedZnode[]): Map<string, number> {
   const children = new Map<string, number>();

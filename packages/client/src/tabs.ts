@@ -9,8 +9,9 @@ import { hostPorts } from "./transport/host-ports.ts";
 /** After this time without a worker, this tab serves. */
 const workerMsMax = 1_000;
 
+/** The options of `connectShared`. */
 export interface SharedOptions extends Omit<ConnectOptions, "readOnly" | "ports"> {
-  /** Required with `auth` or `token`, because tabs share only with the same user. */
+  /** Names the logged-in user, whose tabs share a connection. Required with `auth` or `token`. */
   readonly user?: string;
 }
 

@@ -11,8 +11,9 @@ import { basename, dirname, join, resolve } from "node:path";
 import { commandFile } from "./command-file.ts";
 import { HubProcess } from "./hub-process.ts";
 
+/** The options of `startHub`. */
 export interface StartHubOptions {
-  /** Default: a free port, or the port of `config`. */
+  /** The port for clients. Default: a free port, or the port of `config`. */
   readonly port?: number | undefined;
   /**
    * The data directory; a new one gets a `.gitignore`. Default: a temporary directory that is
@@ -25,8 +26,9 @@ export interface StartHubOptions {
   readonly config?: string | undefined;
 }
 
+/** A hub that runs as a child process. */
 export interface StartedHub extends AsyncDisposable {
-  /** For clients on this machine, and for a proxy. */
+  /** The hub's URL, for clients on this machine and for a proxy. */
   readonly url: string;
   /** The inspector's address. */
   readonly page: string;

@@ -25,21 +25,27 @@ export class FlagError extends Error {
   }
 }
 
+/** A feature flag with named values. */
 interface Variants {
+  /** The flag's values, by name. */
   readonly variants: Readonly<Record<string, JsonValue>>;
-  /** Null: the caller's default. */
+  /** The name of the value that is served; null for the caller's default. */
   readonly defaultVariant?: string | null;
 }
 
+/** A feature flag that is on for a percentage of the users. */
 interface Share {
   /** Percent of the users, by `targetingKey`. */
   readonly share: number;
+  /** The value for users within the share. */
   readonly on: JsonValue;
+  /** The value for all other users. */
   readonly off: JsonValue;
   /** Values of the context, by key, that get `on` whatever the share is. */
   readonly for?: Readonly<Record<string, readonly JsonValue[]>>;
 }
 
+/** The content of a znode with feature flags, by key. */
 export type FlagSet = Readonly<Record<string, JsonValue | Variants | Share>>;
 
 const anyone = { targetingKey: "" };

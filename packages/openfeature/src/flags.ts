@@ -30,10 +30,11 @@ import {
 } from "@openfeature/core";
 import { evaluate, FlagError, type FlagSet, flagSet, unbroken } from "./flag-set.ts";
 
+/** The options of an OpenFeature provider. */
 export interface FlagOptions
   extends Pick<StoreOptions<FlagSet>, "hydrated" | "cache">,
     OutageOptions {
-  /** Default 15 000. */
+  /** How long the provider waits for its first flags. Default: 15 000 ms. */
   readonly startMs?: number;
   /** Takes part in rollouts: `canaries()` of `@copse/client/canary`. */
   readonly rollout?: Rollout<FlagSet>;
@@ -45,8 +46,14 @@ type FlagClient = Pick<Copse, "store" | "status" | "clock"> & Partial<Pick<Copse
 /** After the hub has refused the subscription. */
 const retryMs = 5_000;
 
+/** What the OpenFeature providers for browsers and servers share. */
 export abstract class Flags<Events extends ProviderEventEmitter<AnyProviderEvent>> {
-  readonly metadata = { name: "copse" } as const;
+  /** The provider's name. */
+  readonly metadata: {
+    /** The name in OpenFeature's logs. */
+    readonly name: "copse";
+  } = { name: "copse" };
+  /** Tells OpenFeature of changed flags and of outages. */
   readonly events: Events;
   readonly #copse: FlagClient;
   readonly #store: NodeStore<FlagSet>;
@@ -82,7 +89,10 @@ export abstract class Flags<Events extends ProviderEventEmitter<AnyProviderEvent
     });
   }
 
-  /** @throws CopseError NO_AUTH; TIMEOUT, unless it has kept flags */
+  /**
+   * Subscribes to the flags, and waits for them. OpenFeature calls it.
+   * @throws CopseError NO_AUTH; TIMEOUT, unless it has kept flags
+   */
   async initialize(): Promise<void> {
     const [copse, store] = [this.#copse, this.#store];
     const outages = reportOutages(copse, `the flag provider ${this.#path}`, this.#onError);
@@ -165,10 +175,12 @@ export abstract class Flags<Events extends ProviderEventEmitter<AnyProviderEvent
     return { promise, cancel };
   }
 
+  /** Ends the subscription. OpenFeature calls it. */
   async onClose(): Promise<void> {
     this.#stop();
   }
 
+  /** Evaluates a flag from memory. */
   protected resolve<T extends JsonValue>(
     name: string,
     like: T,

@@ -12,16 +12,18 @@ import { type FlagOptions, Flags } from "./flags.ts";
 /**
  * Follows the flags in the znode at `path`.
  * @example
- * await OpenFeature.setProviderAndWait(new FlagProvider(copse, "/flags"));
+ * await OpenFeature.setProviderAndWait(new FlagProvider(copse, "/config/flags"));
  * await OpenFeature.getClient().getBooleanValue("new-header", false);
  */
 export class CopseProvider extends Flags<OpenFeatureEventEmitter> implements Provider {
+  /** The kind of OpenFeature SDK that it works with. */
   readonly runsOn = "server" as const;
 
   constructor(copse: Copse, path: string, options: FlagOptions = {}) {
     super(copse, path, new OpenFeatureEventEmitter(), options);
   }
 
+  /** Evaluates a boolean flag. */
   async resolveBooleanEvaluation(
     name: string,
     otherwise: boolean,
@@ -30,6 +32,7 @@ export class CopseProvider extends Flags<OpenFeatureEventEmitter> implements Pro
     return this.resolve(name, otherwise, context);
   }
 
+  /** Evaluates a string flag. */
   async resolveStringEvaluation(
     name: string,
     otherwise: string,
@@ -38,6 +41,7 @@ export class CopseProvider extends Flags<OpenFeatureEventEmitter> implements Pro
     return this.resolve(name, otherwise, context);
   }
 
+  /** Evaluates a number flag. */
   async resolveNumberEvaluation(
     name: string,
     otherwise: number,
@@ -46,6 +50,7 @@ export class CopseProvider extends Flags<OpenFeatureEventEmitter> implements Pro
     return this.resolve(name, otherwise, context);
   }
 
+  /** Evaluates an object flag. */
   async resolveObjectEvaluation<T extends JsonValue>(
     name: string,
     otherwise: T,

@@ -17,18 +17,21 @@ export function flagValue(
   otherwise: boolean,
   context?: EvaluationContext,
 ): boolean;
+/** Returns what the providers would: the flag's value for this context, or else `otherwise`. */
 export function flagValue(
   flags: FlagSet | undefined,
   name: string,
   otherwise: string,
   context?: EvaluationContext,
 ): string;
+/** Returns what the providers would: the flag's value for this context, or else `otherwise`. */
 export function flagValue(
   flags: FlagSet | undefined,
   name: string,
   otherwise: number,
   context?: EvaluationContext,
 ): number;
+/** Returns what the providers would: the flag's value for this context, or else `otherwise`. */
 export function flagValue<T extends JsonValue>(
   flags: FlagSet | undefined,
   name: string,

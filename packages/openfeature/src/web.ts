@@ -13,16 +13,18 @@ import { type FlagOptions, Flags } from "./flags.ts";
 /**
  * Follows the flags in the znode at `path`.
  * @example
- * OpenFeature.setProvider(new FlagProvider(openReader(url), "/flags"));
+ * OpenFeature.setProvider(new FlagProvider(openReader(url), "/config/flags"));
  * OpenFeature.getClient().getBooleanValue("new-header", false);
  */
 export class CopseProvider extends Flags<OpenFeatureEventEmitter> implements Provider {
+  /** The kind of OpenFeature SDK that it works with. */
   readonly runsOn = "client" as const;
 
   constructor(copse: Copse | CopseReader, path: string, options: FlagOptions = {}) {
     super(copse, path, new OpenFeatureEventEmitter(), options);
   }
 
+  /** Evaluates a boolean flag. */
   resolveBooleanEvaluation(
     name: string,
     otherwise: boolean,
@@ -31,6 +33,7 @@ export class CopseProvider extends Flags<OpenFeatureEventEmitter> implements Pro
     return this.resolve(name, otherwise, context);
   }
 
+  /** Evaluates a string flag. */
   resolveStringEvaluation(
     name: string,
     otherwise: string,
@@ -39,6 +42,7 @@ export class CopseProvider extends Flags<OpenFeatureEventEmitter> implements Pro
     return this.resolve(name, otherwise, context);
   }
 
+  /** Evaluates a number flag. */
   resolveNumberEvaluation(
     name: string,
     otherwise: number,
@@ -47,6 +51,7 @@ export class CopseProvider extends Flags<OpenFeatureEventEmitter> implements Pro
     return this.resolve(name, otherwise, context);
   }
 
+  /** Evaluates an object flag. */
   resolveObjectEvaluation<T extends JsonValue>(
     name: string,
     otherwise: T,

@@ -4,14 +4,17 @@
  */
 import { type Refusal, refuse } from "./replies/error-code.ts";
 
-/** A grant to one identity, or (`all`) to clients with several at once. */
+/** An entry of an access control list. With `all`, a client needs all of those identities. */
 export type AclItem = { readonly perms: readonly string[] } & (
   | (Identity & { readonly all?: undefined })
   | { readonly all: readonly Identity[]; readonly scheme?: undefined; readonly id?: undefined }
 );
 
+/** A name that a client has proved, or that an ACL demands. */
 export interface Identity {
+  /** The kind of identity, such as `token`. */
   readonly scheme: string;
+  /** The name within the scheme. */
   readonly id: string;
 }
 

@@ -1,19 +1,30 @@
 /** The limits that a server announces in its connect reply (SPEC.md, part C). */
 export interface Limits {
+  /** Bytes of data in a znode. */
   readonly dataBytes: number;
+  /** Bytes in a WebSocket frame. */
   readonly frameBytes: number;
+  /** Bytes in a path. */
   readonly pathBytes: number;
+  /** Names in a path. */
   readonly pathDepth: number;
   /** Unanswered requests on a connection. */
   readonly requests: number;
+  /** Bytes of a connection's unanswered requests. */
   readonly receivedBytes: number;
+  /** Bytes that wait to be sent on a connection. */
   readonly unsentBytes: number;
+  /** Operations in a multi. */
   readonly multiOps: number;
   /** Znodes per recursive delete. */
   readonly recursiveDeletes: number;
+  /** Ephemerals of a session. */
   readonly ephemerals: number;
+  /** Identities of a session. */
   readonly identities: number;
+  /** Watches of a connection. */
   readonly watches: number;
+  /** Subscriptions of a connection. */
   readonly subscriptions: number;
   /** Changes kept for `since`, if their data fits. */
   readonly historyChanges: number;

@@ -90,6 +90,7 @@ export function isWithin(path: string, ancestor: string): boolean {
 /** The prefixes of recipes' znodes. */
 export const queueKinds = ["lock", "read", "write", "candidate", "lease"] as const;
 
+/** The kind of a znode in a recipe's queue. */
 export type QueueKind = (typeof queueKinds)[number];
 
 export function isReserved(path: string): boolean {

@@ -16,15 +16,17 @@ import { closeAfterRenewals } from "./renewals.ts";
 const context = createContext<Copse | null>(null);
 let hasWarned = false;
 
+/** The props of `CopseProvider`. */
 export interface CopseProviderProps {
-  /** The component opens and closes this client. */
+  /** The hub's URL. The component opens a client for it, and closes that client. */
   readonly url?: string | readonly string[];
-  /** Read only when the URL changes. */
+  /** The options of that client. They are read again only when the URL changes. */
   readonly options?: ConnectOptions;
   /** Your own client, which you must close. Pass null while you have none. */
   readonly value?: Copse | null;
   /** By path: what the server has read, for each `useNode` without its own `hydrated`. */
   readonly hydrated?: Readonly<Record<string, HydratedValue>>;
+  /** The components whose hooks use the client. */
   readonly children?: ReactNode;
 }
 

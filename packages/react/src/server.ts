@@ -10,17 +10,21 @@ import { CopseProvider } from "./provider.ts";
 
 declare const process: { readonly env: Readonly<Record<string, string | undefined>> };
 
+/** The props of `LiveProvider`. */
 export interface LiveProviderProps {
   /** The znodes for the first HTML. Every visitor can see their data. */
   readonly read: readonly (string | Pick<NodeDefinition<unknown>, "path" | "parse">)[];
-  /** Awaited first. In Next.js pass `connection`, so that a build reads nothing. */
+  /** A function that is awaited first. In Next.js pass `connection`, so a build reads nothing. */
   readonly waitFor?: () => Promise<unknown>;
-  /** Default: `COPSE_URL` at the time of the request, or else ws://127.0.0.1:7181. */
+  /** The hub's URL. Default: `COPSE_URL` at the time of the request, or ws://127.0.0.1:7181. */
   readonly url?: string | readonly string[] | undefined;
-  /** For a server that reads at another address than the browser, or with a token or a cache. */
+  /**
+   * Your own `liveValues`, if the server needs another URL than the browser, a token or a cache.
+   */
   readonly values?: LiveValues;
   /** Plain data for the browser's client. By default it only reads, and accepts a restored hub. */
   readonly options?: ConnectOptions;
+  /** The components whose hooks use the values. */
   readonly children?: ReactNode;
 }
 

@@ -4,10 +4,15 @@ import type { ClientStatus, CopseError, NodeStore, Stat, Store, StoreStatus } fr
 import { useMemo, useSyncExternalStore } from "react";
 import { useCopse } from "./provider.ts";
 
+/** The state of a store during one render. */
 export interface StoreState<T> {
+  /** The current value. */
   readonly value: T;
+  /** Whether the value is live, or else why it isn't. */
   readonly status: StoreStatus;
+  /** Why the store has no live value, such as a schema error; else null. */
   readonly error: CopseError | null;
+  /** The znode's metadata. */
   readonly stat: Stat | null;
 }
 

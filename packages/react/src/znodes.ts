@@ -23,10 +23,13 @@ import { whenReady } from "./suspense.ts";
  */
 type OfNode<T> = [T][T extends unknown ? 0 : never];
 
+/** The options of `useNode`. */
 export interface NodeOptions<T> extends StoreOptions<T> {
+  /** Suspends the component until it has a first value. Default: false. */
   readonly suspense?: boolean;
 }
 
+/** The result of `useNode`. */
 export interface NodeState<T> extends StoreState<T> {
   /** For an error boundary: returns to the last good value, and reports it. */
   readonly reject: NodeStore<T>["reject"];
@@ -39,6 +42,7 @@ export interface NodeState<T> extends StoreState<T> {
  * @param options.hydrated from `read` or `get` on the server
  */
 export function useNode(path: string, options?: NodeOptions<string>): NodeState<string>;
+/** Returns the value of a znode. Options are read only at first and for another path. */
 export function useNode<T>(
   node: NodeDefinition<T>,
   options: NodeOptions<OfNode<T>> & { initial: OfNode<T> },
@@ -48,6 +52,7 @@ export function useNode<T>(
   node: NodeDefinition<T>,
   options: NodeOptions<T> & { initial: T },
 ): NodeState<T>;
+/** Returns the value of a znode. Options are read only at first and for another path. */
 export function useNode<T>(
   node: NodeDefinition<T>,
   options?: NodeOptions<T>,
@@ -58,8 +63,16 @@ export function useNode<T>(
 export function useNode(
   node: NodeDefinition<unknown>,
   options?: NodeOptions<unknown>,
-  // biome-ignore lint/suspicious/noExplicitAny: absent in a stub, and usable without a check
-): NodeState<unknown> | (StoreState<unknown> & { readonly reject?: any; readonly isCanary?: any });
+):
+  | NodeState<unknown>
+  | (StoreState<unknown> & {
+      /** Returns to the last good value, and reports the error. */
+      // biome-ignore lint/suspicious/noExplicitAny: absent in a stub, and usable without a check
+      readonly reject?: any;
+      /** True while `value` is on trial. */
+      // biome-ignore lint/suspicious/noExplicitAny: the same
+      readonly isCanary?: any;
+    });
 export function useNode(
   node: string | NodeDefinition<unknown>,
   options: NodeOptions<unknown> = {},

@@ -9,19 +9,23 @@ import { vanished } from "./waiting/own-znode.ts";
 import type { OwnedOptions } from "./waiting/owned.ts";
 import { withRetries } from "./waiting/retries.ts";
 
+/** A gate at which clients wait until someone lowers it. */
 export interface Barrier {
-  /** False if it was already raised. */
+  /** Closes the gate. Returns false if it was already raised. */
   raise(options?: { readonly ephemeral?: boolean }): Promise<boolean>;
-  /** False if it was already down. */
+  /** Opens the gate. Returns false if it was already down. */
   lower(): Promise<boolean>;
-  /** @throws CopseError TIMEOUT */
+  /**
+   * Resolves when the barrier is down.
+   * @throws CopseError TIMEOUT
+   */
   passed(options?: Pick<WaitOptions, "signal" | "waitMs">): Promise<void>;
 }
 
 /**
  * Returns the barrier at `path`.
  * @example
- * const closed = barrier(copse, "/barriers/migration");
+ * const closed = barrier(copse, "/locks/migration");
  * await closed.raise();
  * await closed.lower();
  * await closed.passed();

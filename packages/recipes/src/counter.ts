@@ -2,16 +2,20 @@
 import { type CallOptions, type Copse, CopseError, defineNode, isCopseError } from "@copse/client";
 import { checkCall } from "./waiting/arguments.ts";
 
+/** An integer that many clients change atomically. */
 export interface Counter {
-  /** 0 without a znode. @throws CopseError SCHEMA if the data is not a safe integer */
+  /**
+   * Returns the current number, or 0 if its znode is missing.
+   * @throws CopseError SCHEMA if the data is not a safe integer
+   */
   get(options?: CallOptions): Promise<number>;
-  /** Returns the sum. */
+  /** Adds `amount`, and returns the new number. */
   add(amount: number, options?: CallOptions): Promise<number>;
 }
 
 /**
  * Returns the counter at `path`.
- * @example const visits = await counter(copse, "/counters/visits").add(1);
+ * @example const visits = await counter(copse, "/jobs/visits").add(1);
  */
 export function counter(copse: Copse, path: string): Counter {
   checkCall("counter", copse, path);

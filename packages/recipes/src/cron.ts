@@ -50,19 +50,20 @@ const stopMs = 30_000;
 /** Before the third attempt of a run, which probably crashes its workers. */
 const [repeatMs, repeatMsMax] = [1_000, 55_000];
 
+/** The options of `schedule`. */
 export interface ScheduleOptions extends PlaceOptions {
-  /** Such as `Europe/Berlin`. Default: `UTC`. */
+  /** The time zone of the cron expression, such as `Europe/Berlin`. Default: `UTC`. */
   readonly timeZone?: string | undefined;
   /**
-   * `run`, the default: each run at least once, but several missed ones become one. `skip`: each at
-   * most once, and none over a minute late.
+   * What happens to missed runs. `run`, the default: each runs at least once, but several missed
+   * runs become one. `skip`: each runs at most once, and none over a minute late.
    */
   readonly missed?: "run" | "skip" | undefined;
   /** Ends the schedule, and aborts the signal of a run. */
   readonly signal?: AbortSignal | undefined;
   /**
-   * A run that takes longer has failed: its signal aborts with TIMEOUT, and then the next run can
-   * begin. `extend()` starts the time again. Default: no limit.
+   * The time limit of a run, in ms. Default: no limit. A run that exceeds it has failed, and its
+   * signal aborts with TIMEOUT. `extend()` starts the time again.
    */
   readonly holdMs?: number | undefined;
   /**
@@ -72,16 +73,21 @@ export interface ScheduleOptions extends PlaceOptions {
   readonly onError?: ((error: unknown) => void) | undefined;
 }
 
+/** One run of a cron job. */
 export interface Run extends Pick<Term, "token" | "guard" | "signal"> {
+  /** The time for which the run was scheduled. */
   readonly at: Date;
   /** The `at` of the last run that has ended. */
   readonly since: Date;
-  /** 1, and one more for each interrupted run. */
+  /** The number of this attempt: 1, plus one for each interruption. */
   readonly attempt: number;
 }
 
+/** This worker's part in a cron job. */
 export interface Schedule {
+  /** Stops taking runs, and resolves when the current run has ended. */
   close(): Promise<void>;
+  /** Calls `close()` at the end of an `await using` block. */
   [Symbol.asyncDispose](): Promise<void>;
 }
 
@@ -92,7 +98,7 @@ export interface Schedule {
  * @example
  * const report = schedule(copse, "/cron/report", "0 3 * * *", async ({ at, signal, guard }) => {
  *   signal.throwIfAborted();
- *   await copse.create("/reports/last", at.toISOString(), { parents: true, guard });
+ *   await copse.create("/jobs/reports/last", at.toISOString(), { parents: true, guard });
  * });
  * await report.close();
  */
@@ -125,7 +131,9 @@ export function schedule(
   return new Scheduler(copse, path, { expression, timeZone: timezone }, job, options);
 }
 
+/** Lets only one instance of an app run a task of node-cron. */
 export interface RunCoordinator {
+  /** Returns true for the one instance that gets the run `key`. */
   shouldRun(key: string, leaseMs: number): Promise<boolean>;
 }
 

@@ -17,19 +17,23 @@ import { withRetries } from "./waiting/retries.ts";
 import { untilSeen } from "./waiting/until-seen.ts";
 import { checkedList } from "./waiting/whole-list.ts";
 
+/** The options of `doubleBarrier`. */
 export interface DoubleBarrierOptions extends Pick<WaitOptions, "acl" | "signal" | "waitMs"> {
-  /** A positive integer, equal for all. */
+  /** How many participants must enter before all go on. All must pass the same number. */
   readonly count: number;
 }
 
+/** A participant that has entered a double barrier. */
 export interface Inside {
+  /** Identifies this use of the barrier. */
   readonly round: number;
   /** Aborts if the session is lost: this participant then counts as having left. */
   readonly signal: AbortSignal;
-  /** Resolves when all have left. */
+  /** Leaves the barrier, and resolves when all participants have left. */
   leave(options?: Pick<WaitOptions, "signal" | "waitMs">): Promise<void>;
   /** Leaves without waiting for the others. */
   close(): Promise<void>;
+  /** Calls `close()` at the end of an `await using` block. */
   [Symbol.asyncDispose](): Promise<void>;
 }
 
@@ -38,8 +42,8 @@ export interface Inside {
  * @throws CopseError TIMEOUT, SESSION_EXPIRED; RangeError
  * @example
  * const [one, two] = await Promise.all([
- *   doubleBarrier(copse, "/barriers/job", { count: 2 }),
- *   doubleBarrier(other, "/barriers/job", { count: 2 }),
+ *   doubleBarrier(copse, "/locks/job", { count: 2 }),
+ *   doubleBarrier(other, "/locks/job", { count: 2 }),
  * ]);
  * await Promise.all([one.leave(), two.leave()]);
  */

@@ -20,18 +20,25 @@ import { childrenOf, type HeldPlace, type PlaceOptions } from "./waiting/place.t
 import { withRetries } from "./waiting/retries.ts";
 import { untilSeen } from "./waiting/until-seen.ts";
 
+/** The options of `election`. */
 export interface ElectionOptions extends PlaceOptions, OutageOptions {
-  /** `curator` campaigns together with Curator's LeaderLatch. */
+  /** How the znodes are named. Default: "copse". "curator" campaigns with Curator's LeaderLatch. */
   readonly naming?: Naming | undefined;
 }
 
+/** The time for which this client is the leader. */
 export interface Term extends HeldPlace {
+  /** Ends the term, so that the next candidate leads. */
   resign(): Promise<void>;
 }
 
+/** The current leader of an election. */
 export interface Leader {
+  /** The path of the leader's znode. */
   readonly path: string;
+  /** The leader's option `data`, such as its address. */
   readonly data: string | null;
+  /** The fencing token of its term. */
   readonly token: number;
 }
 

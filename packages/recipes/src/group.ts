@@ -13,28 +13,34 @@ import { newId } from "./waiting/ids.ts";
 import { liveChildren } from "./waiting/live-children.ts";
 import { nameOf } from "./waiting/paths.ts";
 
+/** A member of a group. */
 export interface GroupMember {
+  /** The member's id, which is the name of its znode. */
   readonly id: string;
+  /** The data with which it has joined. */
   readonly data: string | null;
-  /** The oldest membership has the smallest. */
+  /** A number that orders the members: the oldest membership has the smallest. */
   readonly token: number;
 }
 
+/** This client's membership in a group. Close it to leave. */
 export interface Membership extends PersistentEphemeral {
+  /** The member's id. */
   readonly id: string;
 }
 
+/** A set of clients that are alive. */
 export interface Group {
-  /** Sorted by id. */
+  /** A store of the current members, sorted by id. */
   readonly members: Store<readonly GroupMember[]>;
-  /** If another session uses the id, the call waits. */
+  /** Joins the group, also in later sessions. If another session uses the id, the call waits. */
   join(data?: string | null, options?: KeepOptions & { readonly id?: string }): Promise<Membership>;
 }
 
 /**
  * Returns the group at `path`.
  * @example
- * const workers = group(copse, "/groups/workers");
+ * const workers = group(copse, "/jobs/workers");
  * const self = await workers.join("10.0.0.7");
  * console.log(workers.members.get());
  * await self.close();

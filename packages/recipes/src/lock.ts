@@ -13,11 +13,14 @@ import type { HeldPlace } from "./waiting/place.ts";
 import type { HoldOptions } from "./waiting/tenure.ts";
 
 export type { Naming };
+/** A lock that this client holds. Close it to release it. */
 export type Lock = HeldPlace;
 /** A lock with `holdMs`. */
 export type TimedLock = Lock & Extendable;
 
+/** The options of `lock` and `withLock`. */
 export interface LockOptions extends WaitOptions, HoldOptions {
+  /** How the znodes are named. Default: "copse". "curator" shares the lock with Curator. */
   readonly naming?: Naming | undefined;
 }
 
@@ -28,17 +31,18 @@ const knownToTry = known.filter((name) => name !== "waitMs");
 const kindOf = exclusive("lock");
 
 /**
- * Waits for the lock at `path`.
+ * Waits for the exclusive lock at `path`, and returns it. Release it with `close()`.
  * @throws CopseError TIMEOUT, SESSION_EXPIRED
  * @example
  * await using held = await lock(copse, "/locks/billing", { waitMs: 30_000 });
- * await copse.set("/app/title", "Mine", { guard: held.guard });
+ * await copse.create("/jobs/billed", "today", { parents: true, guard: held.guard });
  */
 export function lock<Stub>(
   copse: Copse,
   path: string,
   options: LockOptions & WithHold,
 ): Promise<TimedResult<Lock, Stub>>;
+/** Waits for the exclusive lock at `path`, and returns it. Release it with `close()`. */
 export function lock<_Stub>(copse: Copse, path: string, options?: LockOptions): Promise<Lock>;
 export async function lock(
   copse: Copse,
@@ -62,6 +66,7 @@ export function tryLock<Stub>(
   path: string,
   options: TryOptions & WithHold,
 ): Promise<TimedResult<Lock, Stub> | null>;
+/** Acquires the lock if it is free, or returns null. It never joins the queue. */
 export function tryLock<_Stub>(
   copse: Copse,
   path: string,
@@ -84,7 +89,7 @@ export async function tryLock(
  * lost meanwhile: end with `held.check()` if that must be an error.
  * @example
  * await withLock(copse, "/locks/billing", { waitMs: 30_000 }, async ({ token, guard }) => {
- *   await copse.set("/app/title", `Written under ${token}`, { guard });
+ *   await copse.create(`/jobs/invoice-${token}`, "paid", { parents: true, guard });
  * });
  */
 export function withLock<T, _Hold extends HoldOptions = WithHold>(
@@ -94,6 +99,10 @@ export function withLock<T, _Hold extends HoldOptions = WithHold>(
   work: ((lock: Lock) => Promise<T>) & LockOptions,
   ...none: never[]
 ): Promise<T>;
+/**
+ * Runs `work` with the lock, and releases it. It returns the result of `work` even if the lock was
+ * lost meanwhile: end with `held.check()` if that must be an error.
+ */
 export function withLock<T, Hold extends HoldOptions = WithHold>(
   copse: Copse,
   path: string,

@@ -17,8 +17,9 @@ import { ignoreFailure } from "./waiting/own-znode.ts";
 import type { HeldPlace } from "./waiting/place.ts";
 import { checkHold, type HoldOptions, Tenure } from "./waiting/tenure.ts";
 
+/** Several locks that this client holds together. */
 export interface MultiLock extends Handle {
-  /** In the order of locking. */
+  /** The paths of the locks, sorted. */
   readonly paths: readonly string[];
   /**
    * The largest of the locks' fencing tokens.
@@ -26,7 +27,7 @@ export interface MultiLock extends Handle {
    * `token`, so a resource that checks it refuses a rightful holder.
    */
   readonly token: number;
-  /** Writes succeed only while all locks are held. */
+  /** Pass it to a write, which then succeeds only while all locks are held. */
   readonly guard: readonly Guard[];
   /**
    * Returns the fencing token of one lock, which increases with each holder of that path.
@@ -40,7 +41,7 @@ const pathsMax = 256;
 const kindOf = exclusive("lock");
 
 /**
- * Waits for all the locks.
+ * Waits until it holds the locks at all `paths`, without the risk of a deadlock.
  * @throws CopseError TIMEOUT, SESSION_EXPIRED; RangeError
  * @example
  * const held = await multiLock(copse, ["/locks/a", "/locks/b"]);
@@ -52,6 +53,7 @@ export function multiLock<Stub>(
   paths: readonly string[],
   options: WaitOptions & { readonly holdMs: number },
 ): Promise<TimedResult<MultiLock, Stub>>;
+/** Waits until it holds the locks at all `paths`, without the risk of a deadlock. */
 export function multiLock<_Stub>(
   copse: Copse,
   paths: readonly string[],

@@ -13,9 +13,11 @@ import { liveChildren } from "./waiting/live-children.ts";
 
 export type { OwnedKey, Owner, OwnOptions };
 
+/** The worker that owns a key. */
 export interface KeyOwner {
   /** The worker's option `data`. */
   readonly data: string | null;
+  /** The fencing token, which increases with each owner of the key. */
   readonly token: number;
 }
 

@@ -27,23 +27,29 @@ import { ignoreFailure, removeOwn, vanished } from "./waiting/own-znode.ts";
 import { createOwned, type OwnedOptions } from "./waiting/owned.ts";
 import { withRetries } from "./waiting/retries.ts";
 
+/** An ephemeral znode that is created again in each new session. */
 export interface PersistentEphemeral {
+  /** The znode's path. */
   readonly path: string;
-  /** The czxid, or 0 while the znode is missing. */
+  /** The znode's czxid, as a fencing token; 0 while the znode is missing. */
   readonly token: number;
+  /** Pass it to a write, which then succeeds only while the current znode exists. */
   readonly guard: Guard;
   /** Aborts when the handle is closed or the client has ended. */
   readonly signal: AbortSignal;
-  /** Also for later sessions. */
+  /** Replaces the znode's data, also for later sessions. */
   set(data: Data): Promise<void>;
+  /** Deletes the znode for good. */
   close(): Promise<void>;
+  /** Calls `close()` at the end of an `await using` block. */
   [Symbol.asyncDispose](): Promise<void>;
 }
 
+/** The options of a znode that is created again in each new session. */
 export interface KeepOptions extends OwnedOptions, OutageOptions {
   /** Cancels only the first creation. */
   readonly signal?: AbortSignal | undefined;
-  /** Used if another session has the first path, or if its name is invalid. */
+  /** A second path, used if another session has the first, or if its name is invalid. */
   readonly otherPath?: string | undefined;
   /** Replaces the znode of its own lost session in one write, so that the path is never missing. */
   readonly takesOver?: boolean | undefined;
@@ -59,7 +65,7 @@ const ownSessionsMax = 8;
  * Creates a znode, and again after each lost session.
  * @throws CopseError NO_AUTH or another permanent error
  * @example
- * const self = await persistentEphemeral(copse, "/hosts/10.0.0.7", "up");
+ * const self = await persistentEphemeral(copse, "/jobs/hosts/10.0.0.7", "up");
  * await self.set("busy");
  * await self.close();
  */

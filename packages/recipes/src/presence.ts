@@ -13,43 +13,58 @@ import { newId } from "./waiting/ids.ts";
 import { liveChildren } from "./waiting/live-children.ts";
 import { nameOf } from "./waiting/paths.ts";
 
+/** Whether a participant is looking at the page, or has just left. */
 export type PresenceState = "online" | "hidden" | "suspended" | "gone";
 
+/** Someone who is present in a room. */
 export interface Participant<User> {
+  /** The participant's id. */
   readonly id: string;
+  /** What the participant says about itself. Treat it as untrusted. */
   readonly user: User;
+  /** Whether the participant is looking at the page, or has just left. */
   readonly state: PresenceState;
 }
 
 /** Whether a user is looking at the page. */
 export interface Attention {
+  /** Returns the current state. */
   readonly state: () => Exclude<PresenceState, "gone">;
+  /** Calls `look` when the state may have changed. Returns a function that unsubscribes. */
   readonly onChange: (look: () => void) => () => void;
 }
 
+/** The options of `presence`. */
 export interface PresenceOptions<User> extends KeepOptions {
-  /** Sent as JSON. */
+  /** What the others see of this participant, such as a name. It is sent as JSON. */
   readonly user: User;
-  /** Equal in all tabs of a participant. Default: random. */
+  /** The participant's id. Tabs with the same id count as one participant. Default: random. */
   readonly id?: string;
-  /** Default 3 000. */
+  /** How long someone who has left is still listed as "gone". Default: 3 000 ms. */
   readonly goneMs?: number;
+  /** Tells whether the user is looking. Default: the page's visibility. */
   readonly attention?: Attention;
 }
 
+/** This client's presence in a room. */
 export interface Room<User> {
+  /** This participant's id. */
   readonly id: string;
-  /** Sorted by id. */
+  /** A store of the other participants, sorted by id. */
   readonly others: Store<readonly Participant<User>[]>;
   /** Aborts when this participant has left or can't stay. */
   readonly signal: AbortSignal;
+  /** Replaces what the others see of this participant. */
   update(user: User): Promise<void>;
+  /** Leaves the room. */
   close(): Promise<void>;
+  /** Calls `close()` at the end of an `await using` block. */
   [Symbol.asyncDispose](): Promise<void>;
 }
 
 /**
- * Enters the room at `path`. Resolves when the others can see this participant.
+ * Enters the room at `path`. Resolves when the others can see this participant. A hub from
+ * `copse init` needs a rule that lets your users write there.
  * @example
  * const room = await presence(copse, "/presence/doc-42", { user: { name: "Ann" } });
  * room.others.subscribe((users) => console.log(users.length))();

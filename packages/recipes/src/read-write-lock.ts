@@ -10,6 +10,7 @@ import type { TimedResult } from "./waiting/handle.ts";
 import type { HeldPlace, PlaceKind } from "./waiting/place.ts";
 import type { HoldOptions } from "./waiting/tenure.ts";
 
+/** The exclusive side of a read-write lock. */
 export interface WriteLock extends HeldPlace {
   /**
    * Becomes a reader without releasing the lock, and ends this handle. @throws CopseError if the
@@ -29,7 +30,7 @@ const writer: PlaceKind = {
 };
 
 /**
- * Waits for the writers before this client.
+ * Takes a lock that readers share. It waits for the writers before this client.
  * @throws CopseError TIMEOUT, SESSION_EXPIRED
  * @example
  * const held = await readLock(copse, "/locks/report");
@@ -40,6 +41,7 @@ export function readLock<Stub>(
   path: string,
   options: TimedOptions,
 ): Promise<TimedResult<HeldPlace, Stub>>;
+/** Takes a lock that readers share. It waits for the writers before this client. */
 export function readLock<_Stub>(
   copse: Copse,
   path: string,
@@ -56,7 +58,7 @@ export async function readLock(
 }
 
 /**
- * Waits for all readers and writers before this client.
+ * Takes the exclusive side of a read-write lock, after all earlier readers and writers.
  * @throws CopseError TIMEOUT, SESSION_EXPIRED
  * @example
  * const held = await writeLock(copse, "/locks/report", { waitMs: 30_000 });
@@ -68,6 +70,7 @@ export function writeLock<Stub>(
   path: string,
   options: TimedOptions,
 ): Promise<TimedResult<WriteLock, Stub>>;
+/** Takes the exclusive side of a read-write lock, after all earlier readers and writers. */
 export function writeLock<_Stub>(
   copse: Copse,
   path: string,

@@ -16,16 +16,18 @@ import { joined } from "./waiting/joined.ts";
 export type { RolloutValue } from "./rollouts/canaries.ts";
 export type { RolloutStep } from "./rollouts/driver.ts";
 
+/** The options of `rollout`. */
 export interface RolloutOptions {
-  /** Rising percentages. Default: 1, 10, 50. */
+  /** The percentages of clients that get the new value, in rising order. Default: 1, 10, 50. */
   readonly steps?: readonly number[] | undefined;
-  /** For each step. Default: a minute. */
+  /** How long each step lasts. Default: 60 000 ms. */
   readonly holdMs?: number | undefined;
   /**
    * Participants that the canary group of each znode must have. Default: a tenth of them, at least
    * 1 and at most 10. With 0, a znode without participants passes; others have the default.
    */
   readonly min?: number | undefined;
+  /** The reason for the change, shown in the history. */
   readonly why?: string | undefined;
   /** Withdraws the rollout. */
   readonly signal?: AbortSignal | undefined;
@@ -37,10 +39,13 @@ export interface RolloutOptions {
   readonly atPromotion?: readonly MultiOp[] | undefined;
 }
 
+/** How a rollout has ended. */
 export interface RolloutResult {
+  /** Whether the value was stored, taken back, or replaced by another write. */
   readonly outcome: "promoted" | "withdrawn" | "overwritten";
+  /** Why it has ended that way, for people. */
   readonly reason: string;
-  /** The canary group's own texts, the most frequent first. */
+  /** The error messages of the canary group, the most frequent first. Treat them as untrusted. */
   readonly reasons: readonly ShownReason[];
   /** After a promotion: the subscribers that could not take part, if there were any. */
   readonly outside?: number;
@@ -49,10 +54,11 @@ export interface RolloutResult {
 const minMax = 10_000;
 
 /**
+ * Tries new values on a growing share of clients, and stores them unless those clients fail.
  * @throws CopseError what a `set` of the values would throw; NODE_EXISTS if another rollout runs
  * @example
  * const { rollout } = await import("@copse/recipes/rollout");
- * const values = [{ path: "/app/title", data: "New" }];
+ * const values = [{ path: "/config/title", data: "New" }];
  * const { outcome, reason } = await rollout(copse, values, { holdMs: 10, min: 0 });
  */
 export async function rollout(

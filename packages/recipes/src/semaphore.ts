@@ -20,15 +20,16 @@ import type { HoldOptions } from "./waiting/tenure.ts";
 import { untilSeen } from "./waiting/until-seen.ts";
 import { checkedList } from "./waiting/whole-list.ts";
 
+/** The options of `semaphore`. */
 export interface SemaphoreOptions extends WaitOptions, HoldOptions {
-  /** A positive integer. */
+  /** How many holders there may be at the same time. All clients must pass the same number. */
   readonly permits: number;
 }
 
 const kind: PlaceKind = { prefix: "lease-", waitsFor: () => false };
 
 /**
- * Waits for a lease at `path`.
+ * Waits for one of a limited number of permits, and returns it. Release it with `close()`.
  * @throws CopseError TIMEOUT, SESSION_EXPIRED; RangeError
  * @example
  * const lease = await semaphore(copse, "/locks/downloads", { permits: 3 });
@@ -39,6 +40,7 @@ export function semaphore<Stub>(
   path: string,
   options: SemaphoreOptions & { readonly holdMs: number },
 ): Promise<TimedResult<HeldPlace, Stub>>;
+/** Waits for one of a limited number of permits, and returns it. Release it with `close()`. */
 export function semaphore<_Stub>(
   copse: Copse,
   path: string,

@@ -46,8 +46,9 @@ export type {
   TryContext,
 };
 
+/** The live list of a service's instances. */
 export interface Discovery {
-  /** Sorted by id, including draining ones. */
+  /** A store of the instances, sorted by id. It includes those that are draining. */
   readonly instances: Store<readonly ServiceInstance[]>;
   /** Resolves when the hub has answered, or if it is unreachable and a list is cached. */
   ready(): Promise<void>;
@@ -56,10 +57,13 @@ export interface Discovery {
     readonly zone?: string;
     readonly random?: () => number;
   }): ServiceInstance | null;
+  /** Stops following the service. */
   close(): Promise<void>;
+  /** Calls `close()` at the end of an `await using` block. */
   [Symbol.asyncDispose](): Promise<void>;
 }
 
+/** Calls a service, with load balancing and retries. */
 export interface ServiceClient extends Discovery {
   /**
    * Calls `ask` with an instance, and with another address if it throws or takes too long.
@@ -77,15 +81,20 @@ export interface ServiceClient extends Discovery {
   fetch(path: string, init?: ServiceFetchOptions): Promise<Response>;
 }
 
+/** A registry of services. */
 export interface Services<
   Own extends Registration = Registration,
   Found extends Discovery = Discovery,
 > {
-  /** @throws CopseError SCHEMA if the offer is invalid */
+  /**
+   * Lists this process as an instance of the service `name`, until it leaves or dies.
+   * @throws CopseError SCHEMA if the offer is invalid
+   */
   register(name: string, offer: ServiceOffer, options?: RegisterOptions): Promise<Own>;
   /**
-   * Calls with the same name return the same discovery, so `close` ends it for all. The options of
-   * the first call apply, but a later call can add a `cache`.
+   * Follows the instances of the service `name`. Calls with the same name share one discovery, so
+   * `close` ends it for all. The options of the first call apply, but a later call can add a
+   * `cache`.
    */
   discover(name: string, options?: DiscoverOptions): Found;
 }
@@ -109,7 +118,7 @@ const registerOptions = [
 const known: WeakMap<Copse, Map<string, ServiceRegistry>> = new WeakMap();
 
 /**
- * Returns the registry below `root`.
+ * Returns the service registry below `root`. Default: `/services`.
  * @example
  * const self = await services(copse).register("payments", { url: "https://10.0.0.7:8443" });
  * const payments = services(copse).discover("payments");

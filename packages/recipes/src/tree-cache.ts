@@ -14,30 +14,36 @@ import { type Draft, enableMapSet, freeze, produce } from "immer";
 import { checkCall } from "./waiting/arguments.ts";
 import { nameOf, parentOf } from "./waiting/paths.ts";
 
+/** A znode with its descendants, in a `treeCache`. */
 export interface CachedZnode {
+  /** The znode's path. */
   readonly path: string;
+  /** The data as a string, or null. */
   readonly data: string | null;
+  /** The data as bytes, if it isn't UTF-8; else null. */
   readonly bytes: Uint8Array | null;
-  /** Then `data` is the last that was read. */
+  /** True if this client may not read the znode. `data` then follows `whenDenied`. */
   readonly isDenied: boolean;
+  /** The znode's metadata. */
   readonly stat: Stat;
-  /** By name. */
+  /** The direct children, by name. */
   readonly children: ReadonlyMap<string, CachedZnode>;
 }
 
 enableMapSet();
 
+/** The options of `treeCache`. */
 export interface TreeCacheOptions {
-  /** Default true. */
+  /** Whether the znodes include their data. Default: true. */
   readonly data?: boolean;
-  /** The last data ("keep", the default) or none. */
+  /** What a znode shows once it may not be read: its last data ("keep", the default), or none. */
   readonly whenDenied?: "keep" | "drop";
 }
 
 /**
  * Returns a store of the subtree at `path`; null without such a znode.
  * @example
- * const cache = treeCache(copse, "/app");
+ * const cache = treeCache(copse, "/config");
  * cache.subscribe((tree) => console.log(tree?.children.size))();
  */
 export function treeCache(

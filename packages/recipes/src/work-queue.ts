@@ -26,29 +26,42 @@ export {
 } from "./jobs/operations.ts";
 export type { ExtendableJob, Job, QueueWorker, WorkOptions };
 
+/** The options of `workQueue`. */
 export interface WorkQueueOptions extends OwnedOptions {
-  /** Waiting, delayed and running jobs. Default 10 000. */
+  /** The number of waiting, delayed and running jobs at which `put` fails. Default: 10 000. */
   readonly jobsMax?: number;
-  /** After this time a worker loses its job, unless it calls `extend()`. Default: no limit. */
+  /** The time limit of an attempt, in ms. Default: no limit. `job.extend()` starts it again. */
   readonly leaseMs?: number;
 }
 
+/** The options of `put`. */
 export interface PutOptions extends CallOptions {
-  /** The job starts after this time at the earliest. */
+  /** How long the job waits before it can start, in ms. Default: 0. */
   readonly delayMs?: number | undefined;
-  /** While a job with this key waits, is delayed or runs, `put` only returns that job's path. */
+  /**
+   * Prevents duplicates: while a job with this key waits, is delayed or runs, `put` only returns
+   * that job's path.
+   */
   readonly key?: string | undefined;
 }
 
+/** A queue of jobs, each of which is processed at least once. */
 export interface WorkQueue<Taken extends Job = Job> {
-  /** Returns the job's path. @throws CopseError QUOTA_EXCEEDED */
+  /**
+   * Adds a job, and returns its path.
+   * @throws CopseError QUOTA_EXCEEDED
+   */
   put(data: Data, options?: PutOptions): Promise<string>;
-  /** @throws CopseError TIMEOUT, SESSION_EXPIRED */
+  /**
+   * Waits for one job. End it with `done()`, or hand it back with `close()`.
+   * @throws CopseError TIMEOUT, SESSION_EXPIRED
+   */
   take(options?: Pick<WaitOptions, "signal" | "waitMs">): Promise<Taken>;
-  /** Waiting, delayed and running jobs. */
+  /** Returns the number of waiting, delayed and running jobs. */
   size(options?: CallOptions): Promise<number>;
 }
 
+/** A queue on which a worker can be started. */
 export interface Workable<Taken extends Job = Job> {
   /**
    * Calls `run` for each job. The job is done when it returns. If it throws, the job is tried again
@@ -64,9 +77,9 @@ export interface OpenQueue<Taken extends Job> extends WorkQueue<Taken>, Workable
 const putOptions = ["delayMs", "key", "signal", "timeoutMs", "traceparent", "guard", "why"];
 
 /**
- * Returns the queue at `path`.
+ * Returns the work queue at `path`, for adding jobs and for working on them.
  * @example
- * const jobs = workQueue(copse, "/queues/resize");
+ * const jobs = workQueue(copse, "/jobs/resize");
  * await jobs.put("a.png");
  * const job = await jobs.take();
  * await job.done();

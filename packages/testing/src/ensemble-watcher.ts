@@ -3,11 +3,16 @@ import type { PeerMessage, TraceEvent } from "@copse/replica";
 import type { ClientConnection } from "./client-connection.ts";
 import type { SimulatedMember } from "./simulated-member.ts";
 
+/** Callbacks that observe a simulated ensemble. */
 export interface EnsembleWatcher {
-  /** After each turn of a member's loop. */
+  /** A member has finished a turn of its loop. */
   turned(node: SimulatedMember): void;
+  /** A member has logged an event. */
   traced?(node: SimulatedMember, event: TraceEvent): void;
+  /** A member has sent a message to another member. */
   sent(from: SimulatedMember, to: string, message: PeerMessage): void;
+  /** A frame goes from a client to a member. */
   toServer(connection: ClientConnection, text: string): void;
+  /** A frame goes from a member to a client. */
   toClient(connection: ClientConnection, text: string): void;
 }

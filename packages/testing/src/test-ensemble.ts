@@ -16,20 +16,25 @@ import { SimulatedEnsemble } from "./simulated-ensemble.ts";
 import type { SimulatedMember } from "./simulated-member.ts";
 import { World } from "./world.ts";
 
+/** The options of a simulated hub. */
 export interface TestEnsembleOptions {
-  /** Default 1. */
+  /** The number of members. Default: 1. */
   readonly members?: number;
+  /** The seed of all randomness, which makes a run repeatable. Default: 1. */
   readonly seed?: number;
+  /** The limits that differ from a real hub's defaults. */
   readonly limits?: Partial<Limits>;
-  /** Between checks of containers. */
+  /** The time between two searches for empty containers. Default: 60 000 ms. */
   readonly reapMs?: number;
+  /** Observes the members and their messages. */
   readonly watcher?: EnsembleWatcher;
 }
 
+/** The options of a simulated client. */
 export interface TestClientOptions extends ConnectOptions {
-  /** Relative to the members' clocks. */
+  /** The rate of the client's clock, relative to the members' clocks. Default: 1. */
   readonly speed?: number;
-  /** Default: all. */
+  /** The ids of the members that it may connect to. Default: all. */
   readonly member?: string | readonly string[];
 }
 
@@ -54,6 +59,7 @@ const stillTurns = 10;
 /** Between a session's timeout and its expiry. */
 const expiryTickMs = 1_000;
 
+/** A hub and its clients in one process, on simulated time, for tests. */
 export class TestEnsemble {
   readonly #world: World;
   readonly #ensemble: SimulatedEnsemble;
@@ -91,9 +97,10 @@ export class TestEnsemble {
     checkLinks();
   }
 
+  /** Returns the simulated time, in ms. */
   now = (): number => this.#world.now;
 
-  /** Returns a function that cancels it. */
+  /** Calls `run` after a simulated time. Returns a function that cancels the timer. */
   after = (ms: number, run: () => void): (() => void) => this.#world.after(ms, run);
 
   /**
@@ -161,10 +168,12 @@ export class TestEnsemble {
     return copse;
   }
 
+  /** The ids of the members. */
   get members(): readonly string[] {
     return this.#ensemble.nodes.map(({ id }) => id);
   }
 
+  /** The id of the leader; null while there is none. */
   get leader(): string | null {
     return (
       this.#ensemble.nodes.find(({ member }) => member?.order.coordinates === true)?.id ?? null
@@ -182,6 +191,7 @@ export class TestEnsemble {
     return member;
   }
 
+  /** How many connections clients have dialled so far. */
   get connections(): number {
     return this.#ensemble.clients.dialled;
   }
@@ -312,6 +322,7 @@ export class TestEnsemble {
     for (const node of this.#ensemble.nodes) this.#ensemble.crash(node);
   }
 
+  /** Calls `close()` at the end of an `await using` block. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }

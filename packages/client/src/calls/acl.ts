@@ -3,9 +3,10 @@
  * has; the server checks it. Results have the exact types.
  */
 
+/** A right that an ACL grants. `create` and `delete` concern the znode's children. */
 export type Permission = "read" | "write" | "create" | "delete" | "admin";
 
-/** In an ACL, `auth` means each identity of the session that writes it. */
+/** A kind of identity. In an ACL, `auth` means each identity of the session that writes it. */
 export type Scheme =
   | "world"
   | "auth"
@@ -20,31 +21,54 @@ export type Scheme =
 
 type OrText<T> = T | (string & {});
 
+/** The identity to which an ACL item grants its permissions. */
 export interface AclIdentity {
+  /** The kind of identity, such as `world` or `token`. */
   readonly scheme: OrText<Scheme>;
-  /** "anyone" for world, "" for auth, "ISSUER:SUBJECT" for token, "ISSUER:NAME=VALUE" for claim. */
+  /**
+   * The name within the scheme: "anyone" for world, "" for auth, "ISSUER:SUBJECT" for token, and
+   * "ISSUER:NAME=VALUE" for claim.
+   */
   readonly id: string;
 }
 
-/** With `all`, a client needs all of these identities. */
-export type AclItem = { readonly perms: readonly OrText<Permission>[] } & (
-  | (AclIdentity & { readonly all?: undefined })
+/** An entry of an access control list. With `all`, a client needs all of those identities. */
+export type AclItem = {
+  /** The rights that the item grants. */
+  readonly perms: readonly OrText<Permission>[];
+} & (
+  | (AclIdentity & {
+      /** Several identities, all of which a client needs. It excludes `scheme` and `id`. */
+      readonly all?: undefined;
+    })
   | {
+      /** Several identities, all of which a client needs. It excludes `scheme` and `id`. */
       readonly all: readonly AclIdentity[];
       // Code that does not know `all` reads these two as text.
+      /** Absent with `all`. */
       // biome-ignore lint/suspicious/noExplicitAny: undefined, and text for those programs
       readonly scheme?: any;
+      /** Absent with `all`. */
       // biome-ignore lint/suspicious/noExplicitAny: the same
       readonly id?: any;
     }
 );
 
-/** An item as the server returns it. */
-export type StoredAclItem = { readonly perms: readonly Permission[] } & (
-  | (StoredIdentity & { readonly all?: undefined })
+/** An ACL item as the hub returns it. */
+export type StoredAclItem = {
+  /** The rights that the item grants. */
+  readonly perms: readonly Permission[];
+} & (
+  | (StoredIdentity & {
+      /** Several identities, all of which a client needs. It excludes `scheme` and `id`. */
+      readonly all?: undefined;
+    })
   | {
+      /** Several identities, all of which a client needs. It excludes `scheme` and `id`. */
       readonly all: readonly StoredIdentity[];
+      /** Absent with `all`. */
       readonly scheme?: undefined;
+      /** Absent with `all`. */
       readonly id?: undefined;
     }
 );

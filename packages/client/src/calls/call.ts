@@ -8,79 +8,139 @@ import { type Data, decodeData, encodeData } from "./data.ts";
 
 export type { Data };
 
+/** The options that every call accepts. */
 export interface CallOptions {
-  /** A write that was sent may still happen. */
+  /** Cancels the call. A write that was already sent may still happen. */
   readonly signal?: AbortSignal | undefined;
-  /** A write that was sent may still happen. */
+  /**
+   * How long to wait for the answer before rejecting with TIMEOUT, in ms. Default: no limit. A
+   * write that was already sent may still happen.
+   */
   readonly timeoutMs?: number | undefined;
+  /** A W3C trace context, to which the hub adds its spans. */
   readonly traceparent?: string | undefined;
 }
 
-/** A write succeeds only while this znode exists with this czxid. */
+/** A condition for a write: it succeeds only while this znode exists with this czxid. */
 export interface Guard {
+  /** The znode that must exist. */
   readonly path: string;
+  /** The zxid of its creation, which tells it from a later znode at the same path. */
   readonly czxid: number;
 }
 
+/** The options of a write. */
 export interface WriteOptions extends CallOptions {
+  /** Makes the write fail with GUARD_FAILED unless a lock is still held: pass `held.guard`. */
   readonly guard?: Guard | readonly Guard[] | undefined;
-  /** For the history and the audit log. */
+  /** The reason for the write, shown in the history and the audit log. */
   readonly why?: string | undefined;
 }
 
+/** The options of a read. */
 export interface ReadOptions extends CallOptions {
-  /** Includes every write that was acknowledged anywhere before this call. */
+  /**
+   * Includes every write that was acknowledged to any client before this call, at the cost of a
+   * round trip between the members. Default: false.
+   */
   readonly linearizable?: boolean;
   /** Waits until the server has applied this zxid. */
   readonly atLeast?: number;
 }
 
+/** The data and metadata of a znode. */
 export interface Znode {
-  /** Null also for bytes that are not UTF-8. */
+  /** The data as a string; null if there is none, or if it isn't UTF-8. */
   readonly data: string | null;
+  /** The data as bytes, if it isn't UTF-8; else null. */
   readonly bytes: Uint8Array | null;
+  /** The znode's metadata. */
   readonly stat: Stat;
 }
 
+/** The options that decide what kind of znode is created. */
 export interface CreateKind {
+  /** Deletes the znode when this client's session ends. Default: false. */
   readonly ephemeral?: boolean;
+  /** Appends an increasing number of ten digits to the name. Default: false. */
   readonly sequential?: boolean;
+  /** Deletes the znode some time after its last child is deleted. Default: false. */
   readonly container?: boolean;
-  /** Milliseconds from the last change until a childless znode is removed. */
+  /**
+   * Deletes the znode this many ms after its last change, unless it has children. Default: never.
+   */
   readonly ttl?: number;
-  /** Default: the client's `acl`, or the default ACL of the parent. */
+  /** Who may access the znode. Default: the client's `acl`, or the parent's default ACL. */
   readonly acl?: readonly AclItem[] | undefined;
+  /** Also creates missing ancestors, like `mkdir -p`. Default: false. */
   readonly parents?: boolean;
-  /** Of its children's sequence; for admins. */
+  /** The number of the znode's first sequential child. Default: 0. Only admins may set it. */
   readonly counter?: number;
 }
 
+/** Selects one page of a long list. */
 export interface PageOptions extends CallOptions {
-  /** An id or path. */
+  /** The id or path after which the page begins. */
   readonly after?: string;
+  /** The maximum number of items. */
   readonly limit?: number;
 }
 
+/** The options of `create`. */
 export interface CreateOptions extends CreateKind, WriteOptions {}
 
+/** One operation of a transaction, for `multi`. */
 export type MultiOp =
-  | (CreateKind & { readonly op: "create"; readonly path: string; readonly data?: Data })
-  | { readonly op: "set"; readonly path: string; readonly data?: Data; readonly version?: number }
-  | {
-      readonly op: "setAcl";
+  | (CreateKind & {
+      /** The client's method of the same name. */
+      readonly op: "create";
+      /** The znode's path. */
       readonly path: string;
-      readonly acl?: readonly AclItem[];
-      readonly default?: readonly AclItem[];
+      /** The znode's data. */
+      readonly data?: Data;
+    })
+  | {
+      /** The client's method of the same name. */
+      readonly op: "set";
+      /** The znode's path. */
+      readonly path: string;
+      /** The znode's data. */
+      readonly data?: Data;
+      /** Fails with BAD_VERSION unless the znode has this version. Default: any. */
       readonly version?: number;
     }
   | {
-      readonly op: "delete";
+      /** The client's method of the same name. */
+      readonly op: "setAcl";
+      /** The znode's path. */
       readonly path: string;
+      /** The access control list. */
+      readonly acl?: readonly AclItem[];
+      /** The ACL of descendants that are created without an ACL. */
+      readonly default?: readonly AclItem[];
+      /** Fails with BAD_VERSION unless the znode has this version. Default: any. */
       readonly version?: number;
+    }
+  | {
+      /** The client's method of the same name. */
+      readonly op: "delete";
+      /** The znode's path. */
+      readonly path: string;
+      /** Fails with BAD_VERSION unless the znode has this version. Default: any. */
+      readonly version?: number;
+      /** Also deletes all descendants. Default: false. */
       readonly recursive?: boolean;
     }
-  | { readonly op: "check"; readonly path: string; readonly version?: number };
+  | {
+      /** The client's method of the same name. */
+      readonly op: "check";
+      /** The znode's path. */
+      readonly path: string;
+      /** Fails with BAD_VERSION unless the znode has this version. Default: any. */
+      readonly version?: number;
+    };
 
+/** The result of one operation of `multi`. */
 export type MultiResult<Op extends MultiOp> = Op["op"] extends "create"
   ? { readonly path: string; readonly stat: Stat }
   : Op["op"] extends "set" | "setAcl"
@@ -89,13 +149,28 @@ export type MultiResult<Op extends MultiOp> = Op["op"] extends "create"
       ? { readonly deleted?: number }
       : Record<never, never>;
 
+/** One operation of `read`. */
 export type ReadOp =
-  | { readonly op: "get"; readonly path: string }
-  | { readonly op: "exists"; readonly path: string }
   | {
-      readonly op: "children";
+      /** The client's method of the same name. */
+      readonly op: "get";
+      /** The znode's path. */
       readonly path: string;
+    }
+  | {
+      /** The client's method of the same name. */
+      readonly op: "exists";
+      /** The znode's path. */
+      readonly path: string;
+    }
+  | {
+      /** The client's method of the same name. */
+      readonly op: "children";
+      /** The znode's path. */
+      readonly path: string;
+      /** The name after which the next page begins. */
       readonly after?: string;
+      /** The maximum number of children. Default: all. */
       readonly limit?: number;
     };
 
@@ -109,10 +184,14 @@ interface ReadResults {
   };
 }
 
+/** The result of one operation of `read`, or its error. */
 export type ReadResult<Op extends ReadOp> = CopseError | ReadResults[Op["op"]];
 
+/** A value with the metadata of its znode. */
 export interface UpdateResult<T> {
+  /** The value that the znode has. */
   readonly value: T;
+  /** The znode's metadata. */
   readonly stat: Stat;
 }
 
@@ -124,12 +203,17 @@ export type Call = <O extends Op>(
   isWrite: boolean,
 ) => Promise<ReplyOf<O>>;
 
-/** What the recipes need for the ops that have no method. */
+/** Raw requests of the protocol, for recipes that need an op without a method. */
 export interface Calls {
+  /** The listeners for the hub's notices about locks and jobs. */
   readonly queues: QueueListeners;
+  /** Converts data to the fields of a request. */
   readonly encodeData: typeof encodeData;
+  /** Converts the fields of a reply to data. */
   readonly decodeData: typeof decodeData;
+  /** Sends a request that changes no znode. */
   read<O extends Op>(message: RequestBody<O>, options: ReadOptions): Promise<ReplyOf<O>>;
+  /** Sends a write, which is applied at most once. */
   write<O extends Op>(message: RequestBody<O>, options: WriteOptions): Promise<ReplyOf<O>>;
 }
 

@@ -9,7 +9,7 @@ const passing = ".counting";
  * Creates and deletes children until the next sequential child has at least this number.
  * @example
  * const { raiseCounter } = await import("@copse/client/subtree");
- * await raiseCounter(copse, "/app", 15);
+ * await raiseCounter(copse, "/config", 15);
  */
 export async function raiseCounter(copse: Copse, path: string, wanted: number): Promise<void> {
   const { counter } = await copse.getAcl(path);

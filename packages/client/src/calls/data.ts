@@ -1,6 +1,7 @@
 /** The data of a znode, as the fields of a message. */
 import { decodeBase64, encodeBase64 } from "./base64.ts";
 
+/** The content of a znode: a string, bytes, or null for none. At most 1 MiB by default. */
 export type Data = string | Uint8Array | null;
 
 interface WireData {

@@ -2,7 +2,7 @@
 import type { AclItem, Identity } from "@copse/protocol";
 
 /**
- * True without the secret part: such an item must not be written back.
+ * True if the hub has hidden an identity's password hash. Don't write such an item back.
  * @example
  * isMasked({ scheme: "digest", id: "bob:x" }); // true
  */

@@ -51,7 +51,9 @@ const opFields = [
   ...kindOptions,
 ];
 
+/** The client's calls that read and write znodes. */
 export class Operations extends OperatorCalls {
+  /** The ACL that this client gives new znodes, from its options. */
   readonly acl: readonly AclItem[] | undefined;
 
   constructor(call: Call, acl: readonly AclItem[] | undefined, why?: string) {
@@ -63,7 +65,7 @@ export class Operations extends OperatorCalls {
    * Creates a znode.
    * @throws CopseError NODE_EXISTS, NO_NODE (the parent)
    * @example
-   * const { path } = await copse.create("/app/jobs/job-", "resize", {
+   * const { path } = await copse.create("/config/jobs/job-", "resize", {
    *   sequential: true,
    *   parents: true,
    * });
@@ -72,7 +74,12 @@ export class Operations extends OperatorCalls {
     path: string,
     data: Data = null,
     options: CreateOptions = {},
-  ): Promise<{ path: string; stat: Stat }> {
+  ): Promise<{
+    /** The new znode's path, with its number if it is sequential. */
+    path: string;
+    /** The znode's metadata. */
+    stat: Stat;
+  }> {
     checkOptions("create", options, createOptions);
     const {
       ephemeral,
@@ -95,13 +102,19 @@ export class Operations extends OperatorCalls {
   /**
    * Reads a znode, or its value if a definition is given.
    * @throws CopseError NO_NODE, SCHEMA
-   * @example const { data, stat } = await copse.get("/app/title");
+   * @example const { data, stat } = await copse.get("/config/title");
    */
   async get(path: string, options?: ReadOptions): Promise<Znode>;
+  /** Reads a znode, or its value if a definition is given. */
   async get<T>(
     node: NodeDefinition<T>,
     options?: ReadOptions,
-  ): Promise<{ readonly value: T; readonly stat: Stat }>;
+  ): Promise<{
+    /** The parsed value. */
+    readonly value: T;
+    /** The znode's metadata. */
+    readonly stat: Stat;
+  }>;
   async get(
     node: string | NodeDefinition<unknown>,
     options: ReadOptions = {},
@@ -113,23 +126,37 @@ export class Operations extends OperatorCalls {
   }
 
   /**
-   * Replaces the data of a znode.
+   * Replaces the data of a znode. With a definition, its schema checks the value first.
    * @throws CopseError NO_NODE, BAD_VERSION with the current stat
    * @example
-   * const { stat } = await copse.get("/app/title");
-   * await copse.set("/app/title", "Hello again", { version: stat.version });
+   * const { stat } = await copse.get("/config/title");
+   * await copse.set("/config/title", "Hello again", { version: stat.version });
    */
-  async set(path: string, data: Data, options?: WriteOptions & { version?: number }): Promise<Stat>;
+  async set(
+    path: string,
+    data: Data,
+    options?: WriteOptions & {
+      /** Fails with BAD_VERSION unless the znode has this version. Default: any. */
+      version?: number;
+    },
+  ): Promise<Stat>;
+  /** Replaces the data of a znode. With a definition, its schema checks the value first. */
   async set<T>(
     node: NodeDefinition<T>,
     value: Defined<T>,
-    options?: WriteOptions & { version?: number },
+    options?: WriteOptions & {
+      /** Fails with BAD_VERSION unless the znode has this version. Default: any. */
+      version?: number;
+    },
   ): Promise<Stat>;
-  /** For a value with a wider type than the znode's. The schema checks it when it is written. */
+  /** Replaces the data of a znode. With a definition, its schema checks the value first. */
   async set<T, const Value = T>(
     node: NodeDefinition<T>,
     value: Value & Defined<Plausible<T, Value>>,
-    options?: WriteOptions & { version?: number },
+    options?: WriteOptions & {
+      /** Fails with BAD_VERSION unless the znode has this version. Default: any. */
+      version?: number;
+    },
   ): Promise<Stat>;
   async set(
     node: string | NodeDefinition<unknown>,
@@ -148,12 +175,17 @@ export class Operations extends OperatorCalls {
    * Deletes a znode. Returns the number of deleted ones.
    * @throws CopseError NO_NODE, BAD_VERSION, NOT_EMPTY
    * @example
-   * await copse.create("/app/old");
-   * await copse.delete("/app/old", { recursive: true });
+   * await copse.create("/config/old");
+   * await copse.delete("/config/old", { recursive: true });
    */
   async delete(
     path: string,
-    options: WriteOptions & { version?: number; recursive?: boolean } = {},
+    options: WriteOptions & {
+      /** Fails with BAD_VERSION unless the znode has this version. Default: any. */
+      version?: number;
+      /** Also deletes all descendants. Default: false. */
+      recursive?: boolean;
+    } = {},
   ): Promise<number> {
     checkOptions("delete", options, deleteOptions);
     const { version, recursive, ...rest } = options;
@@ -162,7 +194,7 @@ export class Operations extends OperatorCalls {
 
   /**
    * Returns the stat of a znode, or null.
-   * @example const isMissing = (await copse.exists("/app/title")) === null;
+   * @example const isMissing = (await copse.exists("/config/title")) === null;
    */
   async exists(path: string, options: ReadOptions = {}): Promise<Stat | null> {
     checkOptions("exists", options, callOptions);
@@ -172,23 +204,51 @@ export class Operations extends OperatorCalls {
   /**
    * Returns the sorted names of the children.
    * @throws CopseError NO_NODE
-   * @example const { children } = await copse.children("/app", { limit: 100 });
+   * @example const { children } = await copse.children("/config", { limit: 100 });
    */
   async children(
     path: string,
-    options: ReadOptions & { after?: string; limit?: number } = {},
-  ): Promise<{ children: string[]; stat: Stat; more: boolean; after?: string }> {
+    options: ReadOptions & {
+      /** The name after which the next page begins. */
+      after?: string;
+      /** The maximum number of children. Default: all. */
+      limit?: number;
+    } = {},
+  ): Promise<{
+    /** The direct children, sorted by name. */
+    children: string[];
+    /** The znode's metadata. */
+    stat: Stat;
+    /** True if another page follows. */
+    more: boolean;
+    /** The name after which the next page begins. */
+    after?: string;
+  }> {
     return this.#children(path, options);
   }
 
   /**
-   * As `children`, with the stat of each.
-   * @example const { children } = await copse.childrenWithStats("/app");
+   * Returns the sorted names of the children, each with its stat.
+   * @example const { children } = await copse.childrenWithStats("/config");
    */
   async childrenWithStats(
     path: string,
-    options: ReadOptions & { after?: string; limit?: number } = {},
-  ): Promise<{ children: NamedStat[]; stat: Stat; more: boolean; after?: string }> {
+    options: ReadOptions & {
+      /** The name after which the next page begins. */
+      after?: string;
+      /** The maximum number of children. Default: all. */
+      limit?: number;
+    } = {},
+  ): Promise<{
+    /** The direct children, sorted by name. */
+    children: NamedStat[];
+    /** The znode's metadata. */
+    stat: Stat;
+    /** True if another page follows. */
+    more: boolean;
+    /** The name after which the next page begins. */
+    after?: string;
+  }> {
     return this.#children(path, options, true);
   }
 
@@ -220,7 +280,7 @@ export class Operations extends OperatorCalls {
   /**
    * Returns the number of all descendants.
    * @throws CopseError NO_NODE
-   * @example const znodes = await copse.count("/app");
+   * @example const znodes = await copse.count("/config");
    */
   async count(path: string, options: ReadOptions = {}): Promise<number> {
     return (await this.calls.read({ op: "count", path }, options)).count;
@@ -229,15 +289,19 @@ export class Operations extends OperatorCalls {
   /**
    * Returns the permissions of a znode. Password hashes are masked without admin permission.
    * @throws CopseError NO_NODE, NO_AUTH
-   * @example const { acl } = await copse.getAcl("/app");
+   * @example const { acl } = await copse.getAcl("/config");
    */
   async getAcl(
     path: string,
     options: ReadOptions = {},
   ): Promise<{
+    /** The access control list. */
     acl: readonly StoredAclItem[];
+    /** The ACL of descendants that are created without an ACL. */
     default?: readonly StoredAclItem[];
+    /** The number of the next sequential child. */
     counter: number;
+    /** The znode's metadata. */
     stat: Stat;
   }> {
     const result = resultOf(await this.calls.read({ op: "getAcl", path }, options));
@@ -252,14 +316,19 @@ export class Operations extends OperatorCalls {
    * created without an ACL.
    * @throws CopseError INVALID_ACL, BAD_VERSION, NO_NODE, NO_AUTH
    * @example
-   * await copse.setAcl("/app", [
+   * await copse.setAcl("/config", [
    *   { perms: ["read", "write", "create", "delete", "admin"], scheme: "world", id: "anyone" },
    * ]);
    */
   async setAcl(
     path: string,
     acl: readonly AclItem[] | null,
-    options: WriteOptions & { version?: number; default?: readonly AclItem[] } = {},
+    options: WriteOptions & {
+      /** Fails with BAD_VERSION unless the znode has this version. Default: any. */
+      version?: number;
+      /** The ACL of descendants that are created without an ACL. */
+      default?: readonly AclItem[];
+    } = {},
   ): Promise<Stat> {
     checkOptions("setAcl", options, ["default", ...setOptions]);
     const { version, default: handedOn, ...rest } = options;
@@ -272,12 +341,12 @@ export class Operations extends OperatorCalls {
   }
 
   /**
-   * Applies all ops or none.
+   * Runs a transaction: applies all operations, or none.
    * @throws CopseError with the `index` of the failed op
    * @example
    * await copse.multi([
-   *   { op: "check", path: "/app", version: -1 },
-   *   { op: "set", path: "/app/title", data: "Both or neither" },
+   *   { op: "check", path: "/config", version: -1 },
+   *   { op: "set", path: "/config/title", data: "Both or neither" },
    * ]);
    */
   async multi<const Ops extends readonly MultiOp[]>(
@@ -301,8 +370,8 @@ export class Operations extends OperatorCalls {
    * Executes several reads on the same state. A failed one returns a CopseError.
    * @example
    * const [title, names] = await copse.read([
-   *   { op: "get", path: "/app/title" },
-   *   { op: "children", path: "/app" },
+   *   { op: "get", path: "/config/title" },
+   *   { op: "children", path: "/config" },
    * ]);
    */
   async read<const Ops extends readonly ReadOp[]>(
@@ -340,7 +409,7 @@ export class Operations extends OperatorCalls {
 
   /**
    * Returns whether and why an operation is allowed. `as`: for other identities; for admins.
-   * @example const { because } = await copse.explain("/app/title", "write");
+   * @example const { because } = await copse.explain("/config/title", "write");
    */
   async explain(
     path: string,
@@ -363,7 +432,12 @@ export class Operations extends OperatorCalls {
    * write.
    * @example const { isAdmin } = await copse.standing();
    */
-  async standing(options: CallOptions = {}): Promise<{ isAdmin: boolean; isRootOpen: boolean }> {
+  async standing(options: CallOptions = {}): Promise<{
+    /** True if this client may administer the root. */
+    isAdmin: boolean;
+    /** True if an exposed hub lets every client write. */
+    isRootOpen: boolean;
+  }> {
     const { admin, rootOpen } = await this.calls.read({ op: "whoami" }, options);
     return { isAdmin: admin === true, isRootOpen: rootOpen === true };
   }

@@ -21,7 +21,9 @@ import {
 } from "./call.ts";
 import type { MemberWanted, Page, SearchPage } from "./inspection.ts";
 
+/** The client's calls for operators. Most need the admin permission on the root. */
 export class OperatorCalls extends EventTarget {
+  /** Raw requests of the protocol, for recipes. */
   readonly calls: Calls;
 
   constructor(calls: Calls) {
@@ -57,7 +59,9 @@ export class OperatorCalls extends EventTarget {
    */
   async sessions({ after, limit, ...options }: PageOptions = {}): Promise<
     Page & {
+      /** The sessions of this page. */
       sessions: readonly ShownSession[];
+      /** The connections without a session. */
       readers: readonly ShownReader[];
       /** The members and edges that did not answer; absent if all did. */
       missing?: readonly string[];
@@ -71,18 +75,19 @@ export class OperatorCalls extends EventTarget {
    * Returns the queues of locks and elections, in pages.
    * @example const { queues } = await copse.queues();
    */
-  async queues({
-    after,
-    limit,
-    ...options
-  }: PageOptions = {}): Promise<Page & { queues: readonly ShownQueue[] }> {
+  async queues({ after, limit, ...options }: PageOptions = {}): Promise<
+    Page & {
+      /** The queues of this page. */
+      queues: readonly ShownQueue[];
+    }
+  > {
     const reply = await this.calls.read({ op: "queues", after, limit }, options);
     return { more: false, ...resultOf(reply) };
   }
 
   /**
    * Returns the watchers of exactly this path, on all members and edges that answer.
-   * @example const watchers = await copse.watchers("/app/title");
+   * @example const watchers = await copse.watchers("/config/title");
    */
   async watchers(path: string, options: CallOptions = {}): Promise<readonly ShownWatcher[]> {
     return (await this.calls.read({ op: "watchers", path }, options)).watchers;
@@ -110,8 +115,8 @@ export class OperatorCalls extends EventTarget {
   }
 
   /**
-   * As `stats`. `history`: figures after this time, in milliseconds since the epoch. `changes`:
-   * those after this zxid.
+   * Returns `stats`, with the samples after the time `history` (ms since the epoch) and the changes
+   * after the zxid `changes`.
    * @example const { changes } = await copse.recent({});
    */
   async recent(
@@ -129,7 +134,12 @@ export class OperatorCalls extends EventTarget {
   async snapshot(
     offset: number,
     options: CallOptions = {},
-  ): Promise<{ readonly data: Uint8Array; readonly more: boolean }> {
+  ): Promise<{
+    /** The bytes of this chunk. */
+    readonly data: Uint8Array;
+    /** True if another chunk follows. */
+    readonly more: boolean;
+  }> {
     const { data64, more = false } = await this.calls.read({ op: "snapshot", offset }, options);
     return { data: decodeBase64(data64), more };
   }

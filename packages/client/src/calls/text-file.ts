@@ -34,7 +34,7 @@ function encodingOf([first, second]: Uint8Array): string {
 }
 
 /**
- * Both count from 1.
+ * Returns the line and column of an offset in a text. Both count from 1.
  * @example
  * const { placeIn } = await import("@copse/client/subtree-text");
  * const place = placeIn("one\ntwo", 5); // "line 2, column 2"

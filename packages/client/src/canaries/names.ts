@@ -6,7 +6,7 @@ export const rolloutRoot = "/copse/rollout";
  * Returns the name of a path's canary below `/copse/canary`, and of its step below `rolloutRoot`.
  * @example
  * const { canaryName } = await import("@copse/client/subscribers");
- * const isOnTrial = (await copse.exists(`/copse/canary/${canaryName("/app/title")}`)) !== null;
+ * const isOnTrial = (await copse.exists(`/copse/canary/${canaryName("/config/title")}`)) !== null;
  */
 export function canaryName(path: string): string {
   return path.replaceAll("%", "%25").replaceAll("/", "%2F");

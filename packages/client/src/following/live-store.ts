@@ -10,23 +10,31 @@ import { CopseError } from "../errors.ts";
 import { callListener } from "./listener.ts";
 
 /**
- * cached: from the last visit, or from the server that rendered the page. failed: the store has
- * ended.
+ * Where a store's value comes from. `live`: from the hub. `cached`: from the last visit, or from
+ * the server that rendered the page. `failed`: the store has ended.
  */
 export type StoreStatus = "waiting" | "cached" | "live" | "missing" | "denied" | "failed";
 
 /** @deprecated Use `StoreStatus`. */
 export type ShownStatus = StoreStatus;
 
+/** A value that stays up to date. It works with React's `useStore`, and as a Svelte store. */
 export interface Store<T> {
+  /** Returns the current value, without a request. */
   get: () => T;
-  /** Calls `listener` immediately and on each change. */
+  /** Calls `listener` at once and on each change. Returns a function that unsubscribes. */
   subscribe: (listener: (value: T) => void) => () => void;
+  /** Whether the value is live, or else why it isn't. */
   readonly status: StoreStatus;
+  /** Why the store has no live value, such as a schema error; else null. */
   readonly error: CopseError | null;
+  /** The metadata of the znode that the value is from; null without a znode. */
   readonly stat: Stat | null;
+  /** The znode's data version, for a conditional `set`; null without a znode. */
   readonly version: number | null;
-  /** Rejects if the server refuses or the znode may not be read. */
+  /**
+   * Resolves at the hub's first answer. Rejects if the hub refuses, or the znode may not be read.
+   */
   ready(): Promise<void>;
 }
 
@@ -42,12 +50,17 @@ export interface NodeStore<T> extends Store<T> {
   readonly isCanary: boolean;
 }
 
+/** How the source of a `liveStore` reports to its store. */
 export interface StoreSink<T> {
+  /** Sets a new value. */
   live(value: T, stat?: Stat): void;
+  /** Reports that the znode doesn't exist. */
   missing(): void;
-  /** Keeps the last good value. */
+  /** Reports a bad value. The store keeps the last good value. */
   invalid(error: CopseError): void;
+  /** Reports that the znode may not be read. */
   denied(path: string, isDropped?: boolean): void;
+  /** Ends the store with an error. */
   failed(error: CopseError): void;
 }
 

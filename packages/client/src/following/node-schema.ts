@@ -2,13 +2,25 @@
 import { CopseError } from "../errors.ts";
 import { isSame, revised } from "./revised.ts";
 
-/** Of https://standardschema.dev, version 1. */
+/** A schema of Zod, Valibot, ArkType or another library that follows Standard Schema 1. */
 export interface StandardSchema<T> {
+  /** The schema's validator and types. */
   readonly "~standard": {
+    /** The version of the standard. */
     readonly version: 1;
+    /** The name of the library. */
     readonly vendor: string;
+    /** Returns the value, or its issues. */
     readonly validate: (value: unknown) => SchemaResult<T> | Promise<SchemaResult<T>>;
-    readonly types?: { readonly input: unknown; readonly output: T } | undefined;
+    /** Only for the compiler. */
+    readonly types?:
+      | {
+          /** The type that it accepts. */
+          readonly input: unknown;
+          /** The type that it returns. */
+          readonly output: T;
+        }
+      | undefined;
   };
 }
 
@@ -16,10 +28,16 @@ type SchemaResult<T> =
   | { readonly value: T; readonly issues?: undefined }
   | { readonly issues: readonly { readonly message: string }[] };
 
+/** A path with the type of its value, from `defineNode` or `textNode`. */
 export interface NodeDefinition<T> {
+  /** The znode's path. */
   readonly path: string;
-  /** @throws CopseError SCHEMA */
+  /**
+   * Converts the znode's data to a value.
+   * @throws CopseError SCHEMA
+   */
   parse(data: string | null): T;
+  /** Converts a value to the znode's data. */
   format(value: T): string;
 }
 
@@ -82,9 +100,9 @@ export function revisionOf<T>(definition: NodeDefinition<T>): Revise<T> | undefi
 }
 
 /**
- * Defines a znode of JSON. The schema must be synchronous.
+ * Defines a znode that holds JSON, with an optional schema. The schema must be synchronous.
  * @example
- * const limits = defineNode<{ limit: number }>("/app/limits");
+ * const limits = defineNode<{ limit: number }>("/config/limits");
  * await copse.update(limits, (value = { limit: 20 }) => ({ limit: value.limit + 1 }));
  */
 export function defineNode<T = unknown>(
@@ -130,8 +148,8 @@ export function defineNode<T = unknown>(
 const stringOrNumber = /"[^"\\]*(\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 
 /**
- * A znode of plain text.
- * @example const { value } = await copse.get(textNode("/app/title"));
+ * Defines a znode that holds a plain string.
+ * @example const { value } = await copse.get(textNode("/config/title"));
  */
 export function textNode(path: string): NodeDefinition<string> {
   return { path, parse: (data) => data ?? "", format: (value) => value };

@@ -7,9 +7,11 @@
 import { parentOf } from "../path.ts";
 import { callListener } from "./listener.ts";
 
+/** The hub's message that a lock is granted or broken, or that a job is free. */
 export interface QueueNotice {
-  /** `removed` also concerns all znodes below `path`. `job`: a job in the folder `path` is free. */
+  /** What has happened. `removed` also concerns all znodes below `path`. */
   readonly what: "granted" | "removed" | "job";
+  /** The client's znode, or for `job` the folder of the jobs. */
   readonly path: string;
   /** If present, it concerns only the znode with this czxid. */
   readonly czxid?: number | undefined;

@@ -13,20 +13,32 @@ import type { CachedValue, LiveZnode, Observer } from "./subscriptions.ts";
 
 export type { CachedValue } from "./subscriptions.ts";
 
-/** It must not throw. */
+/** Keeps last good values, so that a program can start without the hub. It must not throw. */
 export interface ValueCache {
+  /** Whose values it holds. A client with credentials needs this, unless the cache is private. */
   readonly user?: string;
   /** True if it belongs to one program, unlike a browser's storage, and so needs no `user`. */
   readonly isPrivate?: boolean;
-  /** Synchronous if possible, for the first paint. */
+  /** Returns an entry, or null. It should be synchronous, for the first paint. */
   read(key: string): CachedValue | null | Promise<CachedValue | null>;
+  /** Stores an entry, or deletes it for null. */
   write(key: string, value: CachedValue | null): void;
 }
 
-/** The result of `read` of `@copse/client/server`, or of `get`. Without a stat it has no effect. */
+/**
+ * A value that the server has read for a page, with `liveValues` or `get`. Without a stat it has no
+ * effect.
+ */
 export type HydratedValue =
   | CachedValue
-  | { readonly value: unknown; readonly data?: string | null; readonly stat: Stat | null };
+  | {
+      /** The parsed value. */
+      readonly value: unknown;
+      /** The znode's data. */
+      readonly data?: string | null;
+      /** The znode's metadata. */
+      readonly stat: Stat | null;
+    };
 
 interface LooselyHydrated {
   readonly value: unknown;
@@ -35,19 +47,29 @@ interface LooselyHydrated {
   readonly stat: any;
 }
 
+/** The options of a store. */
 export interface StoreOptions<T> {
+  /** The value until the hub has answered, and while the znode is missing. */
   readonly initial?: T;
-  /** The last good value ("keep", the default) or the initial one. */
+  /**
+   * What to show if the right to read is withdrawn: the last good value ("keep", the default), or
+   * `initial`.
+   */
   readonly whenDenied?: "keep" | "drop";
+  /** Keeps the last good value for the next start, such as `localCache()`. Default: none. */
   readonly cache?: ValueCache;
-  /** Read by the server that rendered the page. */
+  /** The value that the server has rendered, so that the first render in the browser matches. */
   readonly hydrated?: CachedValue | LooselyHydrated | undefined;
   /** Takes part in rollouts: `canaries()` of `@copse/client/canary`. */
   readonly rollout?: Rollout<T> | undefined;
 }
 
+/** Lets a store take part in rollouts. `canaries()` returns it. */
 export interface Rollout<T> {
-  /** @param client the `Copse` of the store */
+  /**
+   * Returns a store that shows canaries in place of the stable value.
+   * @param client the `Copse` of the store
+   */
   wrap<Own extends T>(
     stable: NodeStore<Own>,
     node: NodeDefinition<Own>,
@@ -63,7 +85,9 @@ export interface StorePlace {
 
 /** The entry of one path in a cache. */
 export interface CacheSlot {
+  /** Returns the cached value, or null. */
   read(): ReturnType<ValueCache["read"]>;
+  /** Stores a value, or deletes it for null. */
   write(value: CachedValue | null): void;
 }
 

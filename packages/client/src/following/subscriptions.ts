@@ -20,36 +20,49 @@ import { CopseError, errorOf } from "../errors.ts";
 import { isCount } from "../session/received.ts";
 import { callListener } from "./listener.ts";
 
+/** A znode as a subscription sees it. */
 export interface LiveZnode {
+  /** The znode's path. */
   readonly path: string;
-  /** Null also if the data was not requested or is denied. */
+  /** The data as a string; null if it is absent, not UTF-8, not requested or denied. */
   readonly data: string | null;
+  /** The data as bytes, if it isn't UTF-8; else null. */
   readonly bytes: Uint8Array | null;
+  /** True if this client may not read the data. */
   readonly isDenied: boolean;
+  /** The znode's metadata. */
   readonly stat: Stat;
 }
 
+/** A change of one znode in a subscription. */
 export interface Change {
-  /** Only `copse.changes` yields "resync" and "denied". */
+  /** What has happened. Only `copse.changes` yields "resync" and "denied". */
   readonly kind: ChangeKind | "resync" | "denied";
+  /** The znode's path. */
   readonly path: string;
+  /** The number of the transaction. */
   readonly zxid: number;
+  /** The znode after the change; null if it is deleted. */
   readonly znode: LiveZnode | null;
+  /** The znode's metadata. */
   readonly stat: Stat | null;
+  /** The znode's data as a string, or null. */
   readonly data: string | null;
 }
 
 /** @deprecated Use `Change`. */
 export type ChangeItem = Change;
 
+/** The callbacks of `observe`. */
 export interface Observer {
   /**
-   * First, and after a gap. The map is live and must not be changed.
+   * Receives all znodes, at first and after a gap. The map stays up to date; don't change it.
    * @param isHidden the znode exists, but may not be seen
    */
   state(znodes: ReadonlyMap<string, LiveZnode>, zxid: number, isHidden: boolean): void;
-  /** All of one zxid, already applied to the map. */
+  /** Receives the changes of one transaction, which the map already includes. */
   changes(changes: readonly Change[], zxid: number): void;
+  /** Receives the error that has ended the subscription. */
   failed(error: CopseError): void;
 }
 
@@ -60,8 +73,11 @@ export interface SubscriptionRequest {
   readonly brief?: boolean | undefined;
 }
 
+/** An entry of a `ValueCache`. */
 export interface CachedValue {
+  /** The znode's data. */
   readonly data: string | null;
+  /** The znode's metadata. */
   readonly stat: Stat;
 }
 

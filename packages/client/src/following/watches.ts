@@ -9,6 +9,7 @@ import { type CopseError, errorOf } from "../errors.ts";
 import { parentOf } from "../path.ts";
 import { callListener } from "./listener.ts";
 
+/** What a watch covers: one znode (`persistent`), or its whole subtree (`recursive`). */
 export type WatchMode = "persistent" | "recursive";
 
 export interface WatchListener {

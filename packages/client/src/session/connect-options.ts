@@ -5,21 +5,32 @@ import type { ClientPorts } from "../transport/transport.ts";
 import type { AuthReason } from "./renewal.ts";
 import type { SessionKeeper, SessionOptions } from "./session-events.ts";
 
+/** The options of `connect` and `open`. */
 export interface ConnectOptions {
-  /** Silence until expiry, clamped to the server's limits. Default 30 000. */
+  /**
+   * How long the hub keeps the session, with its locks and ephemerals, after it last heard from
+   * this client. Default: 30 000 ms. The hub clamps it to its own limits.
+   */
   readonly sessionTimeoutMs?: number;
   /** @deprecated Use `sessionTimeoutMs`: `timeoutMs` is the option of a call. */
   readonly timeoutMs?: number;
-  /** For operators. Default: the title of the page or the machine and the process id. */
+  /**
+   * The client's name, which operators see. Default: the page's title, or the host name and pid.
+   */
   readonly name?: string;
+  /**
+   * Connects without a session, which is cheaper, but allows no writes or locks. Default: false.
+   */
   readonly readOnly?: boolean;
-  /** False for a tool that only looks: `copse subscribers` does not count it. */
+  /** Whether `copse subscribers` counts this client. Default: true. */
   readonly subscriber?: boolean;
-  /** A token that is never renewed, such as one of `copse token create`. `auth` comes first. */
+  /**
+   * An access token, such as from `copse token create`. It is never renewed; `auth` overrides it.
+   */
   readonly token?: string | undefined;
   /**
-   * Called before each connect, before a token expires, and after refusals; again if it has not
-   * answered after 5 minutes.
+   * Returns the client's credentials. It is called before each connect, before a token expires, and
+   * after a refusal; and again if it has not answered after 5 minutes.
    * @example
    * const auth = async () => [
    *   { scheme: "token", credential: await (await fetch("/token")).text() },
@@ -28,19 +39,22 @@ export interface ConnectOptions {
   readonly auth?: (ask: {
     readonly reason: AuthReason;
   }) => Promise<readonly Credential[]> | readonly Credential[];
+  /** The ACL of the znodes that this client creates. Default: the parent's default ACL. */
   readonly acl?: readonly AclItem[];
   /** The reason of each write that gives none, for the history and the audit log. */
   readonly why?: string | undefined;
+  /** Cancels `connect` while it waits. It doesn't close a client that has connected. */
   readonly signal?: AbortSignal;
-  /** Default 15 000; Infinity for none. */
+  /** How long `connect` tries before it rejects. Default: 15 000 ms; Infinity for no limit. */
   readonly connectTimeoutMs?: number;
   /**
-   * Accepts another cluster at a configured URL. Otherwise the client ends with CLUSTER_CHANGED.
+   * Goes on if the hub was restored from a backup or replaced. Default: false, so the client ends
+   * with CLUSTER_CHANGED.
    */
   readonly allowClusterChange?: boolean;
-  /** Lets a reloaded page resume its session. */
+  /** Stores the session's key, so that a reloaded page resumes its session. Default: none. */
   readonly keep?: SessionKeeper;
-  /** For tests and unusual hosts. */
+  /** Replaces the network and the clock, for tests and unusual platforms. Default: `hostPorts`. */
   readonly ports?: ClientPorts;
 }
 

@@ -10,6 +10,7 @@ import { CopseError } from "../errors.ts";
 import type { ClientPorts } from "../transport/transport.ts";
 import type { Outbox, PendingRequest } from "./outbox.ts";
 
+/** Why the client calls `auth`. */
 export type AuthReason = "connect" | "expiring" | "refused";
 
 export type CredentialSource = (reason: AuthReason) => Promise<readonly Credential[]>;

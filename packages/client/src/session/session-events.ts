@@ -5,13 +5,19 @@ import type { ClockReading } from "./liveness.ts";
 import type { CredentialSource } from "./renewal.ts";
 import type { SessionState } from "./status.ts";
 
+/** What a client needs to resume a session. */
 export interface ResumeKey {
+  /** The session's id. */
   readonly id: string;
+  /** The session's password. */
   readonly secret: string;
 }
 
+/** Stores a session's key across reloads, for the option `keep`. */
 export interface SessionKeeper {
+  /** Returns the stored key, or null. */
   load(): ResumeKey | null;
+  /** Stores the key, or deletes it for null. */
   save(session: ResumeKey | null): void;
 }
 

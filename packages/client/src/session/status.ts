@@ -1,17 +1,24 @@
 /** A client's status. */
 
+/**
+ * The state of a client. `suspended`: disconnected, but the session may be alive. `expired`: the
+ * session is lost, and the client opens a new session.
+ */
 export type SessionState = "connecting" | "connected" | "suspended" | "expired" | "closed";
 
+/** The state of a client, with details for a status display. */
 export interface ClientStatus {
+  /** The state of the connection and the session. */
   readonly state: SessionState;
+  /** The URL that the client uses or tries. */
   readonly endpoint: string;
-  /** Since the last connection. */
+  /** The number of attempts to connect since the last connection. */
   readonly attempt: number;
   /** For people: why there is no connection, or why writes wait. */
   readonly reason: string | null;
-  /** Null during an attempt. */
+  /** The pause before the next attempt, in ms; null during an attempt. */
   readonly nextTryMs: number | null;
-  /** The member has no quorum, or is behind the others: values may be old. */
+  /** True if values may be old, because the member has no quorum or lags behind. */
   readonly isStale?: true;
 }
 
@@ -22,8 +29,11 @@ const unconnected = {
   nextTryMs: null,
 } as const;
 
+/** The client's events `state` and `status`. */
 export class SessionEvent extends Event {
+  /** The client's new state. */
   readonly state: SessionState;
+  /** The new state with its details. */
   readonly status: ClientStatus;
 
   constructor(type: "state" | "status", status: ClientStatus);
@@ -36,8 +46,11 @@ export class SessionEvent extends Event {
   }
 }
 
+/** A property of the client that changes over time. */
 export interface Live<T> {
+  /** Returns the current value. */
   get(): T;
+  /** Calls `listener` with each value. Returns a function that unsubscribes. */
   subscribe(listener: (value: T) => void): () => void;
 }
 

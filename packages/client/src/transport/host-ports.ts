@@ -12,6 +12,7 @@ export const hostTransport = (): Transport =>
     { isDirect: true },
   );
 
+/** The platform's own network, clock and randomness: the default of the option `ports`. */
 export const hostPorts: ClientPorts = {
   ...hostClock,
   transport: hostTransport(),

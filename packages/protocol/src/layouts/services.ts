@@ -6,18 +6,27 @@
  */
 import { fieldsOf } from "./fields.ts";
 
+/** What an instance of a service registers. */
 export interface ServiceOffer {
+  /** The address at which callers reach the instance. */
   readonly url: string;
+  /** Its availability zone. Callers may prefer their own zone. */
   readonly zone?: string;
-  /** Relative. Default 1; with 0 the instance is never selected. */
+  /** Its share of the traffic, relative to the others. Default: 1. With 0 it is never selected. */
   readonly weight?: number;
+  /** True if it should get no new calls. Default: false. */
   readonly isDraining?: boolean;
+  /** Any further JSON for callers, such as a version. */
   readonly meta?: Readonly<Record<string, unknown>>;
 }
 
+/** A registered instance of a service. */
 export interface ServiceInstance extends ServiceOffer {
+  /** The name of its znode. */
   readonly id: string;
+  /** Its share of the traffic, relative to the others. */
   readonly weight: number;
+  /** True if it should get no new calls. */
   readonly isDraining: boolean;
   /** Why it is draining, if the instance has not asked for that itself. */
   readonly drainedBy?: "check" | "operator";
@@ -26,8 +35,8 @@ export interface ServiceInstance extends ServiceOffer {
 }
 
 /**
- * draining: by its own wish, or with the weight 0. drained: by an operator. replaced: a newer
- * registration has its address.
+ * The state of an instance. `draining`: by its own wish, or with the weight 0. `drained`: by an
+ * operator. `replaced`: a newer registration has its address.
  */
 export type InstanceState = "healthy" | "unhealthy" | "draining" | "drained" | "replaced";
 

@@ -29,6 +29,7 @@ export const errorCodes = [
   "INTERNAL",
 ] as const;
 
+/** The code with which the hub refuses a request. */
 export type ErrorCode = (typeof errorCodes)[number];
 
 export interface Refusal {

@@ -22,6 +22,7 @@ import {
 } from "../text/value.ts";
 import { encodeStat, type Stat } from "./stat.ts";
 
+/** What has happened to a watched znode. */
 export type WatchEventKind = "created" | "deleted" | "changed" | "childrenChanged";
 
 export function encodeWatchEvent(
@@ -45,12 +46,17 @@ export function encodeAuthEvent(identity: string, expiresAt: number): string {
   return `{"event":"auth","identity":${JSON.stringify(identity)},"expiresAt":${expiresAt}}`;
 }
 
+/** Tells a watch that a znode has changed, without its data. */
 export interface WatchEvent {
+  /** What has happened. `resync` means that events were lost, so read the znodes again. */
   readonly event: WatchEventKind | "resync";
+  /** The znode's path. */
   readonly path: string;
+  /** The number of the transaction. */
   readonly zxid: number;
 }
 
+/** What has happened to a znode in a subscription. */
 export type ChangeKind = "created" | "changed" | "deleted" | "acl" | "children";
 
 export interface SubscribedZnode {

@@ -37,19 +37,30 @@ export interface PageFields {
   readonly more?: true;
 }
 
+/** Whether and why an operation is allowed. */
 export interface Explanation {
+  /** True if the operation is allowed. */
   readonly allowed: boolean;
   /** The rules that match the path, by their place in the document. */
-  readonly rules?: readonly { readonly index: number; readonly granted: boolean }[];
+  readonly rules?: readonly {
+    /** The rule's position in the document. */
+    readonly index: number;
+    /** True if the rule grants the permission. */
+    readonly granted: boolean;
+  }[];
+  /** The ACL that applies. */
   readonly acl?: readonly AclItem[];
+  /** The reason, for people. */
   readonly because: string;
 }
 
-/** Credentials of this identity that were issued before this time are refused. */
+/** A revoked identity: the hub refuses its credentials from before a certain time. */
 export interface Revocation {
+  /** The identity, such as `token hub:billing`. */
   readonly identity: string;
+  /** Credentials that were issued before this time are refused, in ms since the epoch. */
   readonly before: number;
-  /** When it was revoked. Both in ms since the epoch. */
+  /** When it was revoked, in ms since the epoch. */
   readonly at: number;
 }
 
@@ -134,8 +145,16 @@ export interface Results extends WriteResults {
   watchers: { readonly watchers: readonly ShownWatcher[] } & Missing;
   search: { readonly paths: readonly string[]; readonly looked: number; readonly after?: string };
   stats: {
+    /** The member's current figures. */
     readonly stats: MemberStats;
-    readonly history?: { readonly everyMs: number; readonly samples: readonly MemberSample[] };
+    /** Its earlier figures. */
+    readonly history?: {
+      /** The time between two samples. */
+      readonly everyMs: number;
+      /** The samples, oldest first. */
+      readonly samples: readonly MemberSample[];
+    };
+    /** The recent changes of znodes. */
     readonly changes?: readonly ShownChange[];
     /** With `changes`: the member remembers all since this time. */
     readonly changesSince?: number;

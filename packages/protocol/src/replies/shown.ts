@@ -2,19 +2,25 @@
 import type { AclItem, Identity } from "../acl.ts";
 import type { EngineName } from "../requests/reconfig.ts";
 
+/** A member of the ensemble. */
 export interface ShownMember {
+  /** The member's `--id`. */
   readonly id: string;
+  /** Its part in the consensus. */
   readonly role: "leader" | "follower" | "observer";
+  /** Its address for clients. */
   readonly url: string;
+  /** Whether the answering member can reach it. */
   readonly state: "up" | "down";
   /** The newest zxid that it is known to have applied; 0 if unknown. */
   readonly zxid: number;
   /** HOST:PORT for other members; for admins only. */
   readonly peer?: string;
+  /** True if an operator has sent its clients elsewhere. */
   readonly drained?: true;
-  /** Of its tree at `comparedAt`; null if it did not answer in time. */
+  /** The hash of its tree at `comparedAt`; null if it did not answer in time. */
   readonly hash?: string | null;
-  /** With `stats`; absent if it did not answer. */
+  /** Its figures, if `stats` was requested and it has answered. */
   readonly stats?: MemberStats;
   /** With `stats`: where its identity file differs from most: issuers, keys, admins, anonymous. */
   readonly differs?: readonly string[];
@@ -22,130 +28,201 @@ export interface ShownMember {
 
 /** A process that serves clients from a copy, without vote or disk. */
 export interface ShownEdge {
+  /** The edge's id. */
   readonly id: string;
+  /** Its address for clients. */
   readonly url: string;
+  /** The member or edge that it follows. */
   readonly of: string;
+  /** The newest zxid that it is known to have applied. */
   readonly zxid: number;
-  /** With `compare`; null if it did not answer. */
+  /** The hash of its tree, if `compare` was requested; null if it did not answer. */
   readonly hash?: string | null;
-  /** With `stats`; absent if it did not answer. */
+  /** Its throttled clients, if `stats` was requested and it has answered. */
   readonly floods?: readonly ShownFlood[];
 }
 
+/** The members and edges of a hub. */
 export type ShownEnsemble = {
+  /** The edges, if there are any. */
   readonly edges?: readonly ShownEdge[];
+  /** The members. */
   readonly members: readonly ShownMember[];
+  /** The id of the leader. */
   readonly leader: string;
   /** `reconfig` compares it. */
   readonly version: number;
   /** ACLs with `scrypt` identities fit only clusters with the same salt. */
   readonly salt?: string;
+  /** What orders the writes. */
   readonly order?: EngineName;
   /** Writes wait until the move ends. */
   readonly movingTo?: EngineName;
+  /** The zxid at which the trees were hashed, with `compare`. */
   readonly comparedAt?: number;
 };
 
+/** A session, as operators see it. */
 export interface ShownSession {
+  /** The session's id. */
   readonly id: string;
   /** The client's own name for itself, which is not verified. */
   readonly name?: string;
-  /** Absent if an older build opened the session. */
+  /** The member that served it last. Absent if an older build opened the session. */
   readonly member?: string;
-  /** Until it expires if its client is silent. */
+  /** The time until it expires if its client stays silent, in ms. */
   readonly endsInMs?: number;
-  /** No member has a connection of it. */
+  /** True if it has no connection to any member. */
   readonly lost?: true;
+  /** The session timeout, in ms. */
   readonly timeout: number;
+  /** How many ephemerals it owns. */
   readonly ephemerals: number;
+  /** The identities that the client has proved. */
   readonly identities: readonly Pick<Identity, "scheme" | "id">[];
+  /** Its connection; null if none is known. */
   readonly connection: ShownConnection | null;
 }
 
+/** A client's connection, as operators see it. */
 export interface ShownConnection {
+  /** The client's IP address. */
   readonly address: string;
-  /** Not verified. */
+  /** The client's own name for itself, which is not verified. */
   readonly name?: string;
+  /** The time since it was opened, in ms. */
   readonly ageMs: number;
+  /** The time since its last message, in ms. */
   readonly silentMs: number;
+  /** The number of watches. */
   readonly watches: number;
+  /** The number of subscriptions. */
   readonly subscriptions: number;
+  /** The bytes that wait to be sent to the client. */
   readonly queueBytes: number;
-  /** Since it was opened. Members of older builds lack both. */
+  /** The number of its requests. Older members don't report it. */
   readonly requests?: number;
+  /** How many of those were refused. */
   readonly refusals?: number;
 }
 
 /** A connection without a session; `endSession` accepts its id. */
 export interface ShownReader extends ShownConnection {
+  /** The connection's id. */
   readonly id: string;
+  /** The identities that the client has proved. */
   readonly identities: readonly Pick<Identity, "scheme" | "id">[];
 }
 
+/** The queue of a lock, a semaphore or an election. */
 export interface ShownQueue {
+  /** The folder of the queue. */
   readonly path: string;
+  /** The number of holders and waiters. */
   readonly size: number;
-  /** Since when the first place is the first. */
+  /** When the current holder got the lock, in ms since the epoch. */
   readonly heldSince?: number;
   /** Waiters that have left since then: when the first began to wait, and when the last left. */
-  readonly gaveUp?: { readonly count: number; readonly since: number; readonly until: number };
-  /** In order. `czxid` is the fencing token, `ctime` the time of entry. */
+  readonly gaveUp?: {
+    /** How many have left. */
+    readonly count: number;
+    /** When the first began to wait. */
+    readonly since: number;
+    /** When the last left. */
+    readonly until: number;
+  };
+  /** The first holders and waiters. `czxid` is the fencing token, `ctime` the time of entry. */
   readonly places: readonly {
+    /** The name of its znode. */
     readonly name: string;
+    /** The id of its session. */
     readonly session: string;
+    /** The client's own name for itself. */
     readonly client?: string;
+    /** Its fencing token. */
     readonly czxid: number;
+    /** When it joined the queue, in ms since the epoch. */
     readonly ctime: number;
   }[];
 }
 
+/** A client that watches or subscribes to a znode. */
 export interface ShownWatcher {
+  /** The client's session id; null without a session. */
   readonly session: string | null;
+  /** The client's IP address. */
   readonly address: string;
+  /** The kinds of its watches and subscriptions. */
   readonly kinds: readonly string[];
   /** The member or edge, unless it is the one that answers. */
   readonly member?: string;
 }
 
+/** The current figures of one member. */
 export interface MemberStats {
+  /** The member's id. */
   readonly member: string;
+  /** Its part in the consensus. */
   readonly role: string;
+  /** The id of the leader; null if it knows of none. */
   readonly leader: string | null;
+  /** The number of the leader's term. */
   readonly term: number;
+  /** The newest transaction that it has applied. */
   readonly zxid: number;
-  /** The newest log entries that this member has applied, and that it knows as committed. */
+  /** The newest log entry that it has applied. */
   readonly index: number;
+  /** The newest log entry that it knows to be committed. */
   readonly committed: number;
-  /** The state's time, in ms since the epoch, and how far the member's wall clock is ahead. */
+  /** The time that all members share, in ms since the epoch. */
   readonly time: number;
+  /** How far its wall clock is ahead of `time`, in ms. */
   readonly wallOffsetMs: number;
+  /** The number of client connections. */
   readonly connections: number;
+  /** The number of sessions. */
   readonly sessions: number;
+  /** The number of znodes. */
   readonly znodes: number;
+  /** The number of watches. */
   readonly watches: number;
+  /** The number of subscriptions. */
   readonly subscriptions: number;
+  /** The transactions that it has proposed and not yet applied. */
   readonly pendingTxns: number;
-  /** Of unanswered requests, of unsent data, and of watches and subscriptions. */
+  /** The bytes of unanswered requests. */
   readonly receivedBytes: number;
+  /** The bytes that wait to be sent to clients. */
   readonly unsentBytes: number;
+  /** The memory of watches and subscriptions. */
   readonly followedBytes: number;
-  /** Kept for readers of an older state, and for all distinct ACLs. */
+  /** The memory that is kept for readers of an older state. */
   readonly asideBytes: number;
+  /** The memory of all distinct ACLs. */
   readonly aclBytes: number;
+  /** How many snapshots it has written. */
   readonly snapshots: number;
+  /** The age of its newest snapshot, in ms; null if it is unknown. */
   readonly snapshotAgeMs: number | null;
+  /** The 99th percentile of its disk syncs, in ms; null without samples. */
   readonly syncMsP99: number | null;
-  /** Of this member and of each linked member that reports one. Absent on edges and with etcd. */
+  /** The disk and link times of this member and its peers. Absent on edges and with etcd. */
   readonly paces?: readonly ShownPace[];
   /** Why this member sends its clients elsewhere, although it is not drained. */
   readonly limping?: string;
+  /** The members that have stalled lately. */
   readonly stalls?: readonly ShownStalls[];
+  /** The clients that it throttles most. */
   readonly floods?: readonly ShownFlood[];
   /** Resources that are nearly full: heap, disk. */
   readonly pressures: readonly string[];
+  /** Its warnings for operators. */
   readonly warnings?: readonly string[];
+  /** The number of requests, by op. */
   readonly requests: Readonly<Record<string, number>>;
+  /** The number of refusals, by code. */
   readonly refusals: Readonly<Record<string, number>>;
+  /** The number of refusals, by the budget that was full. */
   readonly overBudget: Readonly<Record<string, number>>;
   /** Of an edge: the stats of the member that it follows, some seconds old. */
   readonly follows?: MemberStats;
@@ -153,19 +230,25 @@ export interface MemberStats {
 
 /** A member that has stalled repeatedly in the last minute: the one that reports, or its peer. */
 export interface ShownStalls {
+  /** The member's id. */
   readonly member: string;
+  /** The number of stalls. */
   readonly count: number;
+  /** The longest stall, in ms. */
   readonly longestMs: number;
 }
 
 /** A client with 100 or more THROTTLED requests a minute. */
 export interface ShownFlood {
+  /** The client's session id; null without a session. */
   readonly session: string | null;
-  /** Not verified; "" if it gave none. */
+  /** The client's own name for itself, which is not verified; "" if it gave none. */
   readonly name: string;
+  /** The client's IP address. */
   readonly address: string;
-  /** Such as `token hub:billing`; "" without a token or certificate. */
+  /** Its identity, such as `token hub:billing`; "" without a token or certificate. */
   readonly identity: string;
+  /** The number of its refused requests. */
   readonly refusals: number;
 }
 
@@ -181,88 +264,138 @@ export interface MemberPace {
   readonly isBusy: boolean;
 }
 
+/** The disk and link times that a member has reported. */
 export interface ShownPace extends MemberPace {
+  /** The member's id. */
   readonly member: string;
   /** The time of a commit if that member led; null if it could not lead. */
   readonly commitMs: number | null;
-  /** Since its report arrived. */
+  /** The age of the report, in ms. */
   readonly ageMs: number;
 }
 
-/** Over ten seconds. `time` is their end on the member's wall clock, in ms since the epoch. */
+/** A member's figures over ten seconds. */
 export interface MemberSample {
+  /** The end of the period on the member's wall clock, in ms since the epoch. */
   readonly time: number;
-  /** Per second; txns are those of the ensemble. */
+  /** The member's requests per second. */
   readonly requests: number;
+  /** The ensemble's transactions per second. */
   readonly txns: number;
-  /** Means: from a request's arrival to its answer, and of one write of the log with its sync. */
+  /** The mean time from a request's arrival to its answer, in ms. */
   readonly answerMs: number;
+  /** The mean time of a write of the log with its sync, in ms. */
   readonly syncMs: number;
+  /** The number of client connections. */
   readonly connections: number;
+  /** The number of sessions. */
   readonly sessions: number;
+  /** The transactions that are proposed and not yet applied. */
   readonly pending: number;
 }
 
-/** `time` is the state's. */
+/** A recent change, with its author. */
 export interface ShownChange {
+  /** The number of the transaction. */
   readonly zxid: number;
+  /** When it happened, in ms since the epoch. */
   readonly time: number;
+  /** What has happened to the znode. */
   readonly kind: "created" | "changed" | "deleted" | "acl";
+  /** The znode's path. */
   readonly path: string;
+  /** True if the znode is an ephemeral. */
   readonly ephemeral?: true;
   /** The request, or an action of the ensemble: expire, reap, close, configure. */
   readonly op: string;
+  /** The client's session id; null without a session. */
   readonly session: string | null;
+  /** The client's IP address. */
   readonly address: string | null;
+  /** The client's own name for itself. */
   readonly name?: string;
+  /** The identities that the client has proved. */
   readonly identities: readonly Pick<Identity, "scheme" | "id">[];
+  /** The reason that its author gave. */
   readonly why?: string;
 }
 
+/** A former state of a znode. */
 export interface PastZnode {
+  /** Its data version. */
   readonly version: number;
+  /** Its data, if that is UTF-8. */
   readonly data?: string;
+  /** Any other data, in base64. */
   readonly data64?: string;
+  /** Its access control list. */
   readonly acl: readonly AclItem[];
+  /** True if `forget` has removed the data. */
   readonly forgotten?: true;
 }
 
+/** One change in the history of a znode. */
 export interface HistoryChange {
+  /** The number of the transaction. */
   readonly zxid: number;
+  /** When it happened, in ms since the epoch. */
   readonly time: number;
+  /** The znode's path. */
   readonly path: string;
+  /** The request that made it, such as `set`. */
   readonly op: string;
+  /** Its author. */
   readonly by: {
+    /** The identities that the client had proved. */
     readonly identities: readonly string[];
+    /** The client's own name for itself. */
     readonly name?: string;
     /** For admins only. */
     readonly address?: string;
   };
+  /** The reason that its author gave. */
   readonly why?: string;
+  /** The znode before the change; null if it didn't exist. */
   readonly was: PastZnode | null;
+  /** The znode after the change; null if it was deleted. */
   readonly is: PastZnode | null;
 }
 
+/** One page of a history. */
 export interface ShownHistory {
+  /** The changes, newest first. */
   readonly changes: readonly HistoryChange[];
   /** The path of the nearest policy. */
   readonly policy: string | null;
   /** No change after this zxid is missing; null without a policy. */
   readonly complete: number | null;
+  /** The hub's current time, in ms since the epoch. */
   readonly time: number;
   /** With `sinceTime`: the zxid at that time, or null if changes since then may be missing. */
   readonly since?: number | null;
   /** For one znode: `copse apply` wrote its present data, even if that change is not kept. */
   readonly applied?: true;
+  /** The option `after` for the next page; absent on the last page. */
   readonly after?: string;
 }
 
-/** Soft limits only warn. */
+/** The quota of a subtree, with its usage. */
 export interface ShownQuota {
+  /** The top of the subtree. */
   readonly path: string;
+  /** The maximum number of znodes. */
   readonly count?: number;
+  /** The maximum bytes of data. */
   readonly bytes?: number;
+  /** The number of znodes above which the hub only warns. */
   readonly softCount?: number;
+  /** The bytes above which the hub only warns. */
   readonly softBytes?: number;
-  readonly used: { readonly count: number; readonly bytes: number };
+  /** What the subtree uses. */
+  readonly used: {
+    /** The number of znodes. */
+    readonly count: number;
+    /** The bytes of data. */
+    readonly bytes: number;
+  };
 }

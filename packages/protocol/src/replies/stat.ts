@@ -2,23 +2,33 @@
 import { type ByteWriter, phrase } from "../text/byte-writer.ts";
 import { integerUnits, literal, literalUnits } from "../text/literal.ts";
 
+/** The metadata of a znode. A zxid is the number of a transaction. */
 export interface Stat {
-  /** The txn that created the znode. Times are ms since the epoch. */
+  /** The zxid of the znode's creation. */
   readonly czxid: number;
+  /** The zxid of the last change of its data. */
   readonly mzxid: number;
-  /** The last creation or deletion of a direct child. */
+  /** The zxid of the last creation or deletion of a direct child. */
   readonly pzxid: number;
+  /** When it was created, in ms since the epoch. */
   readonly ctime: number;
+  /** When its data last changed, in ms since the epoch. */
   readonly mtime: number;
-  /** Changes of data, of the child list and of the ACL. */
+  /** How often its data has changed. Pass it to `set` or `delete` for compare-and-set. */
   readonly version: number;
+  /** How often its list of children has changed. */
   readonly cversion: number;
+  /** How often its ACL has changed. */
   readonly aversion: number;
+  /** The id of the session that owns it; null unless it is an ephemeral. */
   readonly ephemeralOwner: string | null;
+  /** The size of its data, in bytes. */
   readonly dataLength: number;
+  /** The number of its direct children. */
   readonly numChildren: number;
-  /** Ms, for TTL znodes only. */
+  /** Its time to live, in ms. Only TTL znodes have it. */
   readonly ttl?: number;
+  /** True if it is deleted after its last child. */
   readonly container?: boolean;
 }
 

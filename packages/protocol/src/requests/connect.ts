@@ -4,8 +4,11 @@ import type { Refusal } from "../replies/error-code.ts";
 import { FieldReader } from "./field-reader.ts";
 import { isMessage } from "./write.ts";
 
+/** What a client shows to prove an identity. */
 export interface Credential {
+  /** The kind of credential, such as `token` or `digest`. */
   readonly scheme: string;
+  /** The token, or "USER:PASSWORD". */
   readonly credential: string;
 }
 

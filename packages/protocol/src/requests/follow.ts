@@ -23,6 +23,7 @@ export interface RestoreWatches {
   readonly recursive: readonly string[];
 }
 
+/** What a subscription covers: one znode, also its children, or its whole subtree. */
 export type Scope = "node" | "children" | "tree";
 
 export interface Subscribe {

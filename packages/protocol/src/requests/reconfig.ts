@@ -28,6 +28,7 @@ export interface Reconfig {
 }
 
 export const engines = ["raft", "etcd"] as const;
+/** What orders a hub's writes: its own consensus, or etcd. */
 export type EngineName = (typeof engines)[number];
 
 export const membersMax = 32;

@@ -15,23 +15,34 @@ import { withRetries } from "../waiting/retries.ts";
 import { Tenure } from "../waiting/tenure.ts";
 import { aclToKeep, type QueueContext } from "./queue-znodes.ts";
 
+/** A job that this worker has taken. */
 export interface Job {
+  /** The path of the job's znode, as `put` has returned it. */
   readonly path: string;
+  /** The job's data as a string; null if there is none, or if it isn't UTF-8. */
   readonly data: string | null;
+  /** The data as bytes, if it isn't UTF-8; else null. */
   readonly bytes: Uint8Array | null;
+  /** The number of this attempt, from 1. */
   readonly attempt: number;
+  /** The fencing token, which increases with each attempt. */
   readonly token: number;
   /** Aborts before another worker can get the job. */
   readonly signal: AbortSignal;
-  /** Writes succeed only while the lease is held. */
+  /** Pass it to a write, which then succeeds only while this worker has the job. */
   readonly guard: Guard;
-  /** Deletes the job. @throws CopseError GUARD_FAILED if the lease was lost */
+  /**
+   * Marks the job as finished, which deletes it. `work` does that when your function returns.
+   * @throws CopseError GUARD_FAILED if the lease was lost
+   */
   done(): Promise<void>;
   /** Returns the job to the queue. In a running `work`, it gets the delay of a retry. */
   close(): Promise<void>;
+  /** Calls `close()` at the end of an `await using` block. */
   [Symbol.asyncDispose](): Promise<void>;
 }
 
+/** A job whose time limit can be renewed. */
 export interface ExtendableJob extends Job {
   /** Starts `leaseMs` again, without a request. @throws the signal's reason if the job is lost */
   extend(): void;

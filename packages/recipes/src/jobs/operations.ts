@@ -10,13 +10,17 @@ import { ifSupported } from "../waiting/queue-ops.ts";
 import { withRetries } from "../waiting/retries.ts";
 import { aclToKeep } from "./queue-znodes.ts";
 
+/** The jobs of a queue, by their state. */
 export interface JobCounts {
   /** Jobs that could start at once. */
   readonly waiting: number;
+  /** Jobs that a worker has taken. */
   readonly running: number;
-  /** Jobs that wait for their next attempt, and for the end of their `delayMs`. */
+  /** Jobs that wait for their next attempt. */
   readonly retrying: number;
+  /** Jobs that wait for the end of their `delayMs`. */
   readonly delayed: number;
+  /** Jobs that have used up their attempts. */
   readonly failed: number;
 }
 
@@ -29,8 +33,8 @@ const overtakenCodes = ["NO_NODE", "BAD_VERSION", "GUARD_FAILED"] as const;
  * @param name a child of `PATH/failed`
  * @throws CopseError NO_NODE; NODE_EXISTS while another job has its key
  * @example
- * const failed = await copse.children("/queues/resize/failed").catch(() => ({ children: [] }));
- * for (const name of failed.children) await retryJob(copse, "/queues/resize", name);
+ * const failed = await copse.children("/jobs/resize/failed").catch(() => ({ children: [] }));
+ * for (const name of failed.children) await retryJob(copse, "/jobs/resize", name);
  */
 export async function retryJob(copse: Copse, path: string, name: string): Promise<string> {
   checkCall("retryJob", copse, path);
@@ -62,8 +66,8 @@ export async function retryJob(copse: Copse, path: string, name: string): Promis
  * @param name a child of `PATH/failed`
  * @throws CopseError NO_NODE, BAD_ARGUMENTS
  * @example
- * const gone = await copse.children("/queues/resize/failed").catch(() => ({ children: [] }));
- * for (const name of gone.children) await discardJob(copse, "/queues/resize", name);
+ * const gone = await copse.children("/jobs/resize/failed").catch(() => ({ children: [] }));
+ * for (const name of gone.children) await discardJob(copse, "/jobs/resize", name);
  */
 export async function discardJob(copse: Copse, path: string, name: string): Promise<void> {
   checkCall("discardJob", copse, path);
@@ -78,7 +82,7 @@ export async function discardJob(copse: Copse, path: string, name: string): Prom
  * @param job its name, or the path that `put` has returned
  * @throws CopseError BAD_ARGUMENTS, NO_AUTH
  * @example
- * const wasThere = await cancelJob(copse, "/queues/mail", "job-0000000007");
+ * const wasThere = await cancelJob(copse, "/jobs/mail", "job-0000000007");
  */
 export async function cancelJob(copse: Copse, path: string, job: string): Promise<boolean> {
   checkCall("cancelJob", copse, path);
@@ -101,7 +105,7 @@ export async function cancelJob(copse: Copse, path: string, job: string): Promis
  * Deletes the jobs that wait, are delayed or wait for a retry, and returns their number. Running
  * jobs finish, and failed jobs stay, as do the jobs that are put meanwhile.
  * @throws CopseError NO_AUTH
- * @example console.log(await clearJobs(copse, "/queues/mail"));
+ * @example console.log(await clearJobs(copse, "/jobs/mail"));
  */
 export async function clearJobs(copse: Copse, path: string): Promise<number> {
   checkCall("clearJobs", copse, path);
@@ -154,7 +158,7 @@ function deleteJob(
 /**
  * Counts the jobs of a queue by their state, with one request for any size.
  * @throws CopseError NO_AUTH
- * @example const { waiting, failed } = await countJobs(copse, "/queues/mail");
+ * @example const { waiting, failed } = await countJobs(copse, "/jobs/mail");
  */
 export async function countJobs(copse: Copse, path: string): Promise<JobCounts> {
   checkCall("countJobs", copse, path);

@@ -19,25 +19,28 @@ import { Suspects } from "./suspects.ts";
 import type { CrashGuards, Taker } from "./taker.ts";
 import { Trials } from "./trials.ts";
 
+/** The options of `work`. */
 export interface WorkOptions {
-  /** Jobs at the same time. Default 1. */
+  /** How many jobs this worker runs at the same time. Default: 1. */
   readonly concurrency?: number | undefined;
   /**
    * The attempts after which a job has failed. Default 5. A crash or an outage uses up an attempt
    * too, but a job's first ten orderly stops do not.
    */
   readonly attemptsMax?: number | undefined;
-  /** The delay after the first attempt. It doubles each time, up to five minutes. Default 1 000. */
+  /** The delay before the first retry. Default: 1 000 ms. It doubles, up to five minutes. */
   readonly retryMs?: number | undefined;
   /** Receives the error of each attempt, and each outage once, without a job. Default: logged. */
   readonly onError?: ((error: unknown, job: Job | undefined) => void) | undefined;
-  /** Has the effect of `close()`. It does not abort running jobs. */
+  /** Stops the worker, like `close()`. It does not abort running jobs. */
   readonly signal?: AbortSignal | undefined;
 }
 
+/** A running worker of a queue. */
 export interface QueueWorker {
   /** Takes no further job, and resolves when the running ones have ended or exceeded `leaseMs`. */
   close(): Promise<void>;
+  /** Calls `close()` at the end of an `await using` block. */
   [Symbol.asyncDispose](): Promise<void>;
 }
 

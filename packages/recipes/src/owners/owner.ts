@@ -31,27 +31,33 @@ import { keysFor } from "./plan.ts";
 import { WorkerStanding } from "./standing.ts";
 import { keepsClaims, type ListedWorker, planned } from "./workers.ts";
 
+/** The options of `own`. */
 export interface OwnOptions extends PlaceOptions {
   /** What `ownerOf` shows for this worker's keys, such as its address. */
   readonly data?: string | undefined;
-  /** The keys are then "0" to "N-1", in place of the children of `PATH/keys`. */
+  /** A fixed number of keys, named "0" to "N-1". Default: the children of `PATH/keys`. */
   readonly partitions?: number | undefined;
-  /** A callback loses its key if it has not returned this long after its abort. Default 30 000. */
+  /**
+   * How long a callback may take to return after its signal aborts, before the key moves anyway.
+   * Default: 30 000 ms.
+   */
   readonly stopMs?: number | undefined;
-  /** Has the effect of `close()`. */
+  /** Stops the worker, like `close()`. */
   readonly signal?: AbortSignal | undefined;
   /**
-   * `key` is undefined for an error of the whole worker. Default: errors are logged, but a wrong
-   * number of partitions is thrown, which ends a process of Node.
+   * Receives errors; `key` is undefined for an error of the whole worker. Default: errors are
+   * logged, but a wrong number of partitions is thrown, which ends a Node process.
    */
   readonly onError?: ((error: unknown, key: string | undefined) => void) | undefined;
 }
 
+/** A running worker of `own`. */
 export interface Owner {
   /** The keys that this worker owns, sorted. */
   readonly keys: Store<readonly string[]>;
   /** Hands all keys over, and resolves when they are released. */
   close(): Promise<void>;
+  /** Calls `close()` at the end of an `await using` block. */
   [Symbol.asyncDispose](): Promise<void>;
 }
 

@@ -14,6 +14,7 @@ import { messageOf } from "../waiting/report.ts";
 import { Tenure } from "../waiting/tenure.ts";
 import type { CrashMarks } from "./crashes.ts";
 
+/** The signal, fencing token and guard of a key that this worker owns. */
 export type OwnedKey = Pick<Lock, "signal" | "token" | "guard">;
 
 export interface OwnershipTerms {

@@ -13,8 +13,11 @@ import {
 } from "@copse/client/subscribers";
 import { withRetries } from "../waiting/retries.ts";
 
+/** A new value for `rollout`. */
 export interface RolloutValue {
+  /** The znode's path. */
   readonly path: string;
+  /** The new data. */
   readonly data: string;
   /** The rollout does not begin if the znode has another version. */
   readonly version?: number | undefined;

@@ -14,16 +14,21 @@ import { buckets, defaultMinMax, shareFor, sum, voting, wholeHoldMs } from "./ve
 import { objectionInWords, spaced } from "./wording.ts";
 import { ZnodeTrial } from "./znode-trial.ts";
 
+/** The progress of a rollout. */
 export interface RolloutStep {
-  /** The step's. The groups are larger if `min` needs it. */
+  /** The share of clients in this step. The groups are larger if `min` needs it. */
   readonly percent: number;
-  /** 0, unless the step holds again. */
+  /** How often this step has been repeated. */
   readonly repeat: number;
-  /** Why it holds again. */
+  /** Why it is repeated. */
   readonly because: string | null;
+  /** The participants of each znode. */
   readonly znodes: readonly {
+    /** The znode's path. */
     readonly path: string;
+    /** The participants with the new value. */
     readonly canary: GroupCounts;
+    /** The participants with the stable value. */
     readonly control: GroupCounts;
     /** The subscribers that can't take part, if there are any. */
     readonly outside?: number;

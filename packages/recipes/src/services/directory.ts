@@ -22,10 +22,11 @@ import { AddressBook } from "./address-book.ts";
 import { listService, parseInstance, type ServiceEntry, type ServiceInstance } from "./entries.ts";
 import { WeightedPool } from "./pool.ts";
 
+/** The options of `discover`. */
 export interface DiscoverOptions extends OutageOptions {
   /** Lets `call` and `fetch` start without a hub: `fileCache(dir)` in Node. */
   readonly cache?: ValueCache | undefined;
-  /** How long a vanished instance is a fallback while the hub is reachable. Default 600 000. */
+  /** How long a vanished instance is a fallback while the hub is reachable. Default: 600 000 ms. */
   readonly keepMs?: number | undefined;
 }
 

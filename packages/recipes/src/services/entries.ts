@@ -20,16 +20,21 @@ import { nameOf, parentOf } from "../waiting/paths.ts";
 
 export type { InstanceState, ServiceInstance, ServiceOffer };
 
+/** One registration of a service. */
 export interface ServiceEntry {
   /** The URL without slashes at its end. */
   readonly address: string;
+  /** Whether it gets traffic, or else why it doesn't. */
   readonly state: InstanceState;
+  /** What the instance has registered. */
   readonly instance: ServiceInstance;
+  /** The znode's metadata. */
   readonly stat: Stat;
 }
 
+/** The registrations of a service. */
 export interface ServiceListing {
-  /** Sorted by id. */
+  /** The valid registrations, sorted by id. */
   readonly entries: readonly ServiceEntry[];
   /** The addresses that an operator has drained, also those without an instance. */
   readonly drained: ReadonlySet<string>;

@@ -7,10 +7,14 @@ import { sleep } from "../waiting/sleep.ts";
 import { Tenure } from "../waiting/tenure.ts";
 import { causesOf } from "./tries.ts";
 
+/** The health check of an instance. */
 export interface HealthOptions {
-  /** Unhealthy if this returns false or null, throws or times out, twice in a row. */
+  /**
+   * Tests the instance. It is unhealthy if this returns false or null, throws or times out, twice
+   * in a row.
+   */
   readonly check?: ((context: { readonly signal: AbortSignal }) => unknown) | undefined;
-  /** The time between two checks, and the time limit of each. Default 2 000. */
+  /** The time between two checks, and the time limit of each. Default: 2 000 ms. */
   readonly checkMs?: number | undefined;
 }
 

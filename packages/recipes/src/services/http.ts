@@ -11,6 +11,7 @@ import { type DialWatch, watchDialling } from "./dialling.ts";
 import type { ServiceDirectory } from "./directory.ts";
 import { isConnectError, type ServiceCallOptions, type TryPlan, withTries } from "./tries.ts";
 
+/** The options of the standard `fetch`, with those of `call`. */
 export type ServiceFetchOptions = Omit<RequestInit, "signal"> & ServiceCallOptions;
 
 const idempotent = /^(?:GET|HEAD|OPTIONS|TRACE|PUT|DELETE)$/i;

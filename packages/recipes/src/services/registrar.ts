@@ -22,17 +22,23 @@ import { untilSeen } from "../waiting/until-seen.ts";
 import { checkOffer, parseInstance, type ServiceOffer } from "./entries.ts";
 import { HealthCheck, type HealthOptions } from "./health.ts";
 
+/** The options of `register`. */
 export interface RegisterOptions extends KeepOptions, HealthOptions {
+  /** The instance's id. Default: random. */
   readonly id?: string;
 }
 
+/** This process's entry in a service. */
 export interface Registration extends PersistentEphemeral {
+  /** The instance's id. */
   readonly id: string;
+  /** Changes what the instance has registered. */
   update(change: Partial<ServiceOffer>): Promise<void>;
   /** Clients stop selecting the instance, and running work can finish. It waits for the hub. */
   drain(): Promise<void>;
 }
 
+/** A registration that can leave without dropping a request. */
 export interface ServiceRegistration extends Registration {
   /**
    * Drains, waits `lingerMs` (default 1 000) for requests that are on their way, and closes. Keep

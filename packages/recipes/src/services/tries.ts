@@ -12,21 +12,24 @@ import { messageOf } from "../waiting/report.ts";
 import type { ServiceDirectory } from "./directory.ts";
 import type { ServiceTarget, TryOutcome } from "./target.ts";
 
+/** The options of a call to a service. */
 export interface ServiceCallOptions {
-  /** Preferred while it has an instance that works. */
+  /** The zone to prefer, as long as it has an instance that works. */
   readonly zone?: string | undefined;
   /**
    * The number of tries. Default 3. Each goes to another address, but if the last address closes
    * its connection, it is tried once more.
    */
   readonly triesMax?: number | undefined;
-  /** The time limit of each try; for `fetch`, until the headers have arrived. Default 5 000. */
+  /** The time limit of each try; for `fetch`, until the headers arrive. Default: 5 000 ms. */
   readonly tryMs?: number | undefined;
+  /** Cancels the call. */
   readonly signal?: AbortSignal | null | undefined;
-  /** If it returns false, the call ends with this error. Default: always true. */
+  /** Decides whether an error leads to another try. Default: every error does. */
   readonly isRetryable?: ((error: unknown) => boolean) | undefined;
 }
 
+/** What the function of `call` gets for one try. */
 export interface TryContext {
   /** Aborts after `tryMs`, and with the caller's signal. */
   readonly signal: AbortSignal;

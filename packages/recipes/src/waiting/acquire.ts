@@ -13,8 +13,9 @@ import {
 } from "./place.ts";
 import { checkHold, type HoldOptions } from "./tenure.ts";
 
+/** The options of a call that waits for its turn. */
 export interface WaitOptions extends PlaceOptions {
-  /** 0 tries once. Default: no limit. */
+  /** How long to wait before rejecting with TIMEOUT, in ms. Default: no limit. 0 tries once. */
   readonly waitMs?: number | undefined;
 }
 

@@ -2,15 +2,28 @@
 /// <reference lib="esnext.disposable" preserve="true" />
 import type { HoldOptions, Tenure } from "./tenure.ts";
 
+/** Something that this client holds: a lock, a permit or a leader's term. */
 export interface Handle {
-  /** Aborts before another client can hold it. */
+  /**
+   * Aborts when the lock is lost or released, before another client can hold it. If an operator
+   * breaks the lock or ends the session, it may abort a moment later.
+   */
   readonly signal: AbortSignal;
+  /** True until the lock is lost or released. */
   readonly isHeld: boolean;
-  /** @throws the signal's reason if it is not held */
+  /**
+   * Throws unless the lock is still held.
+   * @throws the signal's reason if it is not held
+   */
   check(): void;
-  /** Returns the result only if it is still held then. @throws the signal's reason */
+  /**
+   * Runs `work`, and checks before and after it that the lock is held.
+   * @throws the signal's reason
+   */
   run<T>(work: (signal: AbortSignal) => T | Promise<T>): Promise<T>;
+  /** Releases the lock. Calling it again has no effect. */
   close(): Promise<void>;
+  /** Calls `close()` at the end of an `await using` block. */
   [Symbol.asyncDispose](): Promise<void>;
 }
 

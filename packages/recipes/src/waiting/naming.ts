@@ -5,7 +5,7 @@ import type { PlaceKind } from "./place.ts";
 import { randomOf } from "./random.ts";
 
 /**
- * `curator` is for queues with clients of ZooKeeper: Curator unchanged, kazoo with a lock class
+ * How a lock names its znodes. `curator` shares a queue with Curator, and with a kazoo lock class
  * that has `_NODE_NAME = "-lock-"` and `_EXCLUDE_NAMES = ["-lock-"]`.
  */
 export type Naming = "copse" | "curator";

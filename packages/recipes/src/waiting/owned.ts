@@ -11,8 +11,9 @@ import {
 } from "@copse/client";
 import { parentOf } from "./paths.ts";
 
+/** The option of every recipe that creates znodes. */
 export interface OwnedOptions {
-  /** Default: those of the client. */
+  /** Who may access the recipe's znodes. Default: the client's `acl`. */
   readonly acl?: readonly AclItem[] | undefined;
 }
 

@@ -27,9 +27,16 @@ import { wholeList } from "./whole-list.ts";
  */
 export type LossPolicy = "session" | "connection";
 
+/** The options of every recipe that joins a queue. */
 export interface PlaceOptions extends OwnedOptions {
+  /** Describes this holder to operators and other clients. Default: none. */
   readonly data?: string | undefined;
+  /** Cancels the wait. It doesn't release a lock that is already held. */
   readonly signal?: AbortSignal | undefined;
+  /**
+   * When the holder gives up: when its session is lost ("session", the default), or as soon as its
+   * connection is ("connection").
+   */
   readonly policy?: LossPolicy | undefined;
 }
 
@@ -40,11 +47,13 @@ export interface PlaceKind {
   readonly waitsFor: (name: string) => boolean;
 }
 
+/** A lock, a permit or a leader's term that this client holds. */
 export interface HeldPlace extends Handle {
+  /** The path of this holder's own znode. */
   readonly path: string;
-  /** Increases with each holder. The protected resource must refuse smaller tokens. */
+  /** The fencing token, which increases with each holder. Let your database refuse smaller ones. */
   readonly token: number;
-  /** Writes succeed only while the place is held. */
+  /** Pass it to a write, which then succeeds only while the lock is held. */
   readonly guard: Guard;
 }
 

@@ -12,10 +12,11 @@ import { type Clock, CopseError, type CopseErrorCode, lookingSignal } from "@cop
 import { checkLimit } from "./arguments.ts";
 import { onAbort } from "./joined.ts";
 
+/** The time limit of a holder. */
 export interface HoldOptions {
   /**
-   * After this time the signal aborts with TIMEOUT, and then the lock is released. `extend()`
-   * starts the time again. Default: no limit.
+   * The longest time to hold the lock, in ms. Default: no limit. Then the signal aborts with
+   * TIMEOUT, and the lock is released. `extend()` starts the time again.
    */
   readonly holdMs?: number | undefined;
 }
