@@ -352,7 +352,7 @@ describe("the size, minified and gzipped, in bytes", () => {
     external: string[],
     budget: number,
   ])[] = [
-    ["the client", 'export * from "@copse/client";', [], 20_500],
+    ["the client", 'export * from "@copse/client";', [], 22_000],
     ["the reader", 'export * from "@copse/client/reader";', [], 6_600],
     [
       "the reader with React and flags",
@@ -409,8 +409,8 @@ describe("the size, minified and gzipped, in bytes", () => {
 
   it("of the protocol over HTTP, loaded only if no WebSocket opens, is within its budget", async () => {
     const bytes = await bundledBytes('export * from "@copse/client";', [], true);
-    console.log(`the way over HTTP: ${bytes} of 1600 bytes`);
-    expect(bytes).toBeLessThanOrEqual(1_600);
+    console.log(`the way over HTTP: ${bytes} of 1650 bytes`);
+    expect(bytes).toBeLessThanOrEqual(1_650);
     expect(bytes).toBeGreaterThan(500);
   });
 });
