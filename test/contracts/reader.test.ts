@@ -190,6 +190,25 @@ it.each([true, false])(
   },
 );
 
+it("after a wipe, a cache can't replay what followed an equal tag", async () => {
+  const { hub, write, values, origin, page, follow } = await start({ transport: "http" });
+  const kept = new Map<string, Response>();
+  page.proxy = async (url) => {
+    // After a failure, the reader asks with its own tag.
+    if (page.urls.length % 2 === 0) throw new Error("reset");
+    if (!kept.has(url)) kept.set(url, await origin(url));
+    return kept.get(url)!;
+  };
+  const shown = follow();
+  await hub.advance(100);
+  await write("old");
+  while (shown.length < 2) await hub.advance(100);
+  values.clear();
+  hub.restart({ wiped: true });
+  await hub.advance(30_000);
+  expect(shown).toEqual(["", "old", ""]);
+});
+
 it("wrong options and paths are errors, and so is a closed reader", async () => {
   const { hub, page, reader } = await start();
   for (const options of [{ token: "x" }, { auth: () => [] }, { transport: "ws" }])
@@ -262,5 +281,5 @@ it("with late, repeated, cached and lost answers, it never goes back, and ends a
       await Promise.all([reader.close(), hub.close()]);
     },
   );
-  await fc.assert(property, { numRuns: isFull ? 400 : 15 });
+  await fc.assert(property, { numRuns: isFull ? 500 : 30, endOnFailure: true });
 });

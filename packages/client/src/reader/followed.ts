@@ -20,6 +20,8 @@ export interface FollowedZnode {
   readonly path: string;
   readonly observers: Set<Observer>;
   held?: ZnodeVersion | undefined;
+  /** How often the hub went back. Its tags may then recur, but URLs that a cache knows must not. */
+  restores?: number;
   /** Undefined until the hub has answered. */
   isDenied?: boolean | undefined;
   /** True while the WebSocket leaves it to its first GET. */
@@ -42,6 +44,8 @@ export function tagOf({ stat, zxid }: ZnodeVersion): string {
 
 /** @param version undefined if the znode may not be read */
 export function show(followed: FollowedZnode, version?: ZnodeVersion): void {
+  if (version && !isAtLeast(version, followed.held))
+    followed.restores = (followed.restores ?? 0) + 1;
   followed.held = version ?? followed.held;
   followed.isDenied = !version;
   for (const observer of [...followed.observers]) tell(followed, observer);

@@ -87,10 +87,11 @@ export function polls(
       abort();
     };
     const ask = async (): Promise<void> => {
-      const { held, isNew, path } = followed;
+      const { held, isNew, path, restores } = followed;
       const waits = cursor && waiting < most - 1 ? 1 : 0;
       // The slot 0 is over, so its answer comes at once.
-      const after = waits ? cursor : held && !isNew ? `${tagOf(held)}.0` : "";
+      let after = waits ? cursor : held && (!isNew || restores) ? `${tagOf(held)}.0` : "";
+      if (after && restores) after += `.${restores}`;
       const ownTurn = turn;
       const endpoint = urls[turn % urls.length]!;
       let dueAt = ports.now() + paceMs;

@@ -26,7 +26,7 @@ export class ZnodeCursor {
 
   /** @throws RequestFault */
   constructor(text: string) {
-    const parts = /^(?:((\d{1,16})-[\da-z]{0,11})\.(\d{1,12}))?$/.exec(text);
+    const parts = /^(?:((\d{1,16})-[\da-z]{0,11})\.(\d{1,12})(?:\.\d{1,9})?)?$/.exec(text);
     if (parts === null) throw new RequestFault("after must be empty, or the cursor of an answer");
     this.text = text;
     this.#tag = parts[1] ?? "";
