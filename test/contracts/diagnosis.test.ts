@@ -3,7 +3,7 @@ import { once } from "node:events";
 import type { Copse, MemberStats } from "@copse/client";
 import { schedule } from "@copse/recipes/cron";
 import { election } from "@copse/recipes/election";
-import { diagnose, gatherFacts } from "@copse/recipes/internal";
+import { diagnose, gatherFacts, spareOf } from "@copse/recipes/internal";
 import { lock, tryLock } from "@copse/recipes/lock";
 import { own } from "@copse/recipes/own";
 import { readLock, writeLock } from "@copse/recipes/read-write-lock";
@@ -29,7 +29,63 @@ async function start(members = 1) {
   return { hub, a, b, c, problems: () => problemsOf(hub, c) };
 }
 
+describe("refusals", () => {
+  it("[I9] names the folder that fills a quota, until the refusals stop", async () => {
+    const { hub, a, problems } = await start(3);
+    for (let count = 0; count < 20; count++)
+      await a.create(`/app/cache/leak/${count}`, "", { parents: true });
+    await a.create("/app/large/one", "x".repeat(500), { parents: true });
+    await a.create("/copse/quota/app", '{"count":20,"bytes":10000}', { parents: true });
+    for (let tries = 0; tries < 5; tries++) {
+      expect(await problems()).toEqual([]);
+      await hub.until(lock(a, "/app/lock").catch(ignore));
+      await hub.advance(20_000);
+    }
+    expect((await problems()).join()).toMatch(
+      /\(a at .*5 times: the quota of \/app .* \/app\/cache\/leak uses the most$/,
+    );
+    await hub.advance(41_000);
+    expect(await problems()).toEqual([]);
+  });
+
+  it("[I9] ignores answers that programs expect", async () => {
+    const { hub, a, b, problems } = await start();
+    await lock(b, "/x");
+    const queue = workQueue(a, "/jobs", { jobsMax: 1 });
+    for (let tries = 0; tries < 10; tries++)
+      await hub.until(
+        Promise.allSettled([
+          a.get("/none"),
+          a.create("/x"),
+          a.set("/x", "", { version: 9 }),
+          tryLock(a, "/x"),
+          queue.put(""),
+        ]),
+      );
+    expect((await a.stats()).refusals["QUOTA_EXCEEDED"]).toBe(9);
+    expect(await problems()).toEqual([]);
+  });
+});
+
 describe("locks", () => {
+  it("ignores a backlog that moves, and gives careful advice once it stops", async () => {
+    const { hub, a, b, c, problems } = await start();
+    const turns = Array.from({ length: 80 }, (_, at) => lock(at % 2 ? a : b, "/it's; x"));
+    for (let done = 0; done < 70; done++) {
+      const [held, at] = await hub.until(
+        Promise.race(turns.map(async (turn, at) => [await turn, at] as const)),
+      );
+      turns.splice(at, 1);
+      await hub.advance(1_000);
+      await held.close();
+    }
+    expect(await problems()).toEqual([]);
+    await hub.advance(61_000);
+    const [problem] = diagnose(await hub.until(gatherFacts(c)));
+    expect(problem?.remedy).toMatch(/^If it hangs, /);
+    expect(problem?.commands?.[0]).toBe(String.raw`copse locks '/it'\''s; x'`);
+  });
+
   it("[I3] names a holder whose waiters give up, until it lets go", async () => {
     const { hub, a, b, problems } = await start();
     const held = await lock(a, "/locks/x");
@@ -192,6 +248,36 @@ async function problemsWith(reports: Record<string, Partial<MemberStats>>): Prom
 }
 
 describe("members", () => {
+  it.each([
+    [3, 0],
+    [5, 2],
+  ])("sees a broken link between followers from each of %i members", async (members, spare) => {
+    const hub = await new TimedHub({ members }).start();
+    const [one, other] = hub.followers;
+    hub.ensemble.cut(one.id, other.id, true);
+    hub.ensemble.cut(other.id, one.id, true);
+    await hub.advance(5_000);
+    for (const node of hub.ensemble.nodes) {
+      const facts = await hub.until(gatherFacts(await hub.connect(node)));
+      const [far, near] = node === other ? [one, other] : [other, one];
+      expect(diagnose(facts).map(({ text }) => text.split(".")[0])).toEqual([
+        `Member ${far.id} is unreachable from member ${near.id}`,
+      ]);
+      expect(spareOf(facts.members)).toBe(spare);
+    }
+  });
+
+  it("says that an edge lags", async () => {
+    const hub = await new TimedHub().start();
+    const edge = await hub.startEdge(hub.leader);
+    const copse = await hub.connect(hub.leader);
+    await hub.advance(20_000);
+    expect(await problemsOf(hub, copse)).toEqual([]);
+    hub.ensemble.linkDelayMs = (_, to) => (to === edge.id ? 8_000 : 1);
+    await hub.until(copse.create("/x"));
+    expect((await problemsOf(hub, copse)).join()).toMatch(/^Edge e1 lags/);
+  });
+
   it("doesn't count a member with a hanging disk towards the majority", async () => {
     const pace = { diskMs: 1, linksMs: {}, isBusy: false, commitMs: null, ageMs: 0 };
     const paces = [{ ...pace, member: "3", diskStalledMs: 6_000 }];
@@ -219,7 +305,7 @@ describe("members", () => {
     hub.ensemble.linkDelayMs = (from, to) => ([from, to].includes(slow.id) ? 300 : 1);
     await hub.advance(40_000);
     expect(await problemsOf(hub, copse)).toEqual([
-      `Member ${slow.id} is slow: a round trip to the other members takes 600 ms`,
+      `Member ${slow.id} is slow: a round trip to the other members takes 600 ms (if it is far away on purpose, set tolerateSlowMembers)`,
     ]);
   });
 

@@ -162,7 +162,7 @@ groups:
         annotations:
           summary: Clients have waited for a lock for over a minute
           description: >-
-            A holder may hang, or clients are deadlocked. copse status names them, and copse unlock breaks the lock.
+            The queue is long, a holder hangs, or clients are deadlocked. copse status names a holder that does not change.
       - alert: CopseCronJobFails
         expr: max by (job) (copse_cron_failing) > 0
         labels: { severity: warning }

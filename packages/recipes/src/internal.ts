@@ -2,14 +2,9 @@
 
 export { diagnose } from "./diagnosis/diagnose.ts";
 export { gatherFacts, type HubFacts } from "./diagnosis/facts.ts";
+export { isRunning, paceOf, spareOf, storesNothing } from "./diagnosis/links.ts";
 export { clientOf, holdingsOf, leasesAwaitedBy } from "./diagnosis/locks.ts";
-export {
-  memberProblems,
-  paceOf,
-  spareOf,
-  storesNothing,
-  warningProblems,
-} from "./diagnosis/members.ts";
+export { memberProblems, warningProblems } from "./diagnosis/members.ts";
 export { longWaitMs, type Problem } from "./diagnosis/problem.ts";
 export { countOf, shortId, spanOf } from "./diagnosis/wording.ts";
 export {

@@ -67,8 +67,12 @@ export class Dispatch {
         if (connection !== undefined) parts.intake.arriving(connection, input.bytes);
         return;
       }
-      case "closed":
+      case "closed": {
+        const connection = parts.connections.get(input.connection);
+        if (input.overLimit !== undefined && connection?.isClosed === false)
+          this.#host.tally.refusedClients.overLimit(connection, input.overLimit);
         return this.#onConnectionClose(input.connection);
+      }
       case "drained":
         return parts.connections.get(input.connection)?.drained();
       case "authenticated": {
@@ -153,7 +157,8 @@ export class Dispatch {
     parts.paces.look();
     parts.placement.look();
     parts.limping.look();
-    parts.availability.look(parts.readiness.behindMs);
+    const { behindMs } = parts.readiness;
+    parts.availability.look(behindMs);
     parts.admission.giveUp();
     parts.intake.lookForStalled();
     tree.quotas.look();
@@ -162,7 +167,7 @@ export class Dispatch {
     parts.migration.look();
     parts.proposals.tick();
     parts.waits.tick(clock.now(), tree.zxid);
-    parts.observed.tick();
+    parts.observed.tick(behindMs);
     parts.shedding.tick();
     parts.reports.tick();
     parts.surveys.look();

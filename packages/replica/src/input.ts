@@ -18,7 +18,8 @@ export type Input =
   | { readonly kind: "frame"; readonly connection: number; readonly text: Frame }
   /** Bytes of incomplete frames. */
   | { readonly kind: "arriving"; readonly connection: number; readonly bytes: number }
-  | { readonly kind: "closed"; readonly connection: number }
+  /** `overLimit` is the reason, if the gateway has closed it because of a limit. */
+  | { readonly kind: "closed"; readonly connection: number; readonly overLimit?: string }
   | { readonly kind: "drained"; readonly connection: number }
   | {
       readonly kind: "authenticated";

@@ -1,8 +1,8 @@
 /** The counters and times of a member, for metrics. They never affect its behaviour. */
 
-import { type ErrorCode, type Op, opNames } from "@copse/protocol";
+import { type ErrorCode, type Op, opNames, type ShownAlert } from "@copse/protocol";
 import { ExpiringTokens } from "./figures/expiring-tokens.ts";
-import { Floods } from "./figures/floods.ts";
+import { RefusedClients } from "./figures/refused-clients.ts";
 
 /** Upper bounds; a last bucket has all greater values. */
 export const histogramBoundsMs: readonly number[] = [
@@ -44,7 +44,8 @@ export class Tally {
   hashMismatches = 0;
   warnings: readonly string[] = [];
   readonly expiringTokens: ExpiringTokens = new ExpiringTokens();
-  readonly floods: Floods = new Floods();
+  readonly refusedClients: RefusedClients = new RefusedClients();
+  alerts: readonly ShownAlert[] = [];
 
   /** Receives the trace context too, or "". */
   listener: ((op: Op, ms: number, traceparent: string) => void) | null = null;

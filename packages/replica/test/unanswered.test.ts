@@ -9,6 +9,7 @@ import { type SlotRun, unfinished } from "../src/connections/slot.ts";
 import { Turn } from "../src/connections/turn.ts";
 import { UnansweredRequests } from "../src/connections/unanswered.ts";
 import type { Order } from "../src/order/order.ts";
+import { Tally } from "../src/tally.ts";
 
 function begun(most = 1_000) {
   const total = new Account();
@@ -95,6 +96,7 @@ it("[M5] an event is sent before the answer of a read that begins again", () => 
     budgets: new Budgets(openBudgets),
     turn: new Turn({ now: () => 0, wall: () => 0 }),
     trace: null,
+    tally: new Tally(),
     intake: { later: () => {}, noteBacklog: () => {} },
     limits: { requests: 10 },
   });

@@ -1,7 +1,9 @@
 /** The Node shell of one member: opens its resources and connects them. */
 
 import { setTimeout as after } from "node:timers/promises";
-import { Member } from "@copse/replica";
+import { histogramBoundsMs, Member } from "@copse/replica";
+import { AlertWatch } from "./alarms/alert-watch.ts";
+import { reportRefusals } from "./alarms/entrance-refusals.ts";
 import { LoneSettings } from "./alarms/lone-settings.ts";
 import { OpenRoot } from "./alarms/open-root.ts";
 import { SchemaWatch } from "./alarms/schema-watch.ts";
@@ -63,6 +65,7 @@ export interface Server {
 
 /** How long the start of a single member waits for its first rules and znodes. */
 const firstContentMsMax = 10_000;
+const alertsEveryMs = 1_000;
 
 /**
  * @throws ConfigError for unusable settings or data directories; CorruptLogError for damaged files
@@ -116,6 +119,7 @@ async function serve(
   const startedAt = performance.now();
   const member = createMember(config, parts, founding, startup.advertised);
   startup.member = member;
+  reportRefusals(access.entrance, member);
   await startMember(config, startup, parts, member);
   const upkeep = startUpkeep(config, startup, parts, member);
   parts.health.first = first;
@@ -243,7 +247,8 @@ function startUpkeep(
   health.scheduled = scheduled;
   const space = watchSpace(config, startup, storage);
   health.space = space;
-  const timers = [ticks, scheduled, space, heap, reloads].filter((timer) => timer !== null);
+  const alerts = started(startup, watchAlerts(parts, ends, member));
+  const timers = [ticks, alerts, scheduled, space, heap, reloads].filter((timer) => timer !== null);
   return { ends, reloads, scheduled, space, timers };
 }
 
@@ -272,6 +277,41 @@ function startTicks(
     for (const warning of warnings) if (!toldOfTokens.includes(warning)) logger.warn(warning);
     toldOfTokens = warnings;
   }, times.tickMs);
+  return { stop: () => clearInterval(timer) };
+}
+
+function watchAlerts(
+  { audit, storage, prover, trusts, identity }: ServerParts,
+  ends: CertificateEnds,
+  member: Member,
+): { stop(): void } {
+  const watch = new AlertWatch();
+  const sum = (counts: readonly number[]): number => counts.reduce((all, count) => all + count, 0);
+  const look = (): void => {
+    const { tally, figures } = member;
+    const { leaderChanges, hashMismatches, sessionsExpired, commits } = tally;
+    const { proposedAgain, unreadable, sessions, stalledMs, quotasOverSoftBound } = figures;
+    tally.alerts = watch.look(performance.now(), {
+      leaderChanges,
+      hashMismatches,
+      sessionsExpired,
+      proposedAgain,
+      unreadable,
+      sessions,
+      stalledMs,
+      quotasOverSoftBound,
+      auditDropped: audit?.dropped ?? 0,
+      commits: sum(commits.counts),
+      slowCommits: sum(commits.counts.slice(histogramBoundsMs.indexOf(1_000) + 1)),
+      freeBytes: storage.use().freeBytes,
+      loginsWaiting: prover.passwords.waiting,
+      certificateDays: (Math.min(...ends.all.values()) - Date.now()) / 86_400_000,
+      isRootExposed: !trusts && member.tree.ensemble.version > 0 && member.isRootOpen,
+      admitsStrangers: !trusts && identity.anonymous === "session",
+    });
+  };
+  look();
+  const timer = setInterval(look, alertsEveryMs);
   return { stop: () => clearInterval(timer) };
 }
 

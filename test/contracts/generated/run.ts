@@ -114,7 +114,9 @@ class Fleet {
   }
 
   #checkAttention(): void {
-    const { work } = this.#stage.rig.hub.member();
+    const { work, tally } = this.#stage.rig.hub.member();
+    for (const { reason } of tally.refusedClients.shown)
+      this.#stage.violate("quiet", "the hub shows a refusal", reason);
     // A run of over a minute really makes the next one that late.
     const mayBeLate = (this.#stage.program.cron?.ms ?? 0) > 60_000;
     for (const figure of [

@@ -7,17 +7,29 @@ export async function showStatus(shared: SharedFlags): Promise<void> {
   // Without a session, it also works while nothing can be written.
   await withClient(shared, { readOnly: true }, async (copse) => {
     const facts = await gatherFacts(copse);
-    const problems = diagnose(facts);
+    const all = diagnose(facts);
+    const problems = all.filter(({ severity }) => severity !== "note");
+    const notes = all.filter(({ severity }) => severity === "note");
     if (problems.length > 0) process.exitCode = exitCode.failed;
     if (shared.output === "json")
-      return print(JSON.stringify({ ok: problems.length === 0, problems }));
-    if (problems.length > 0)
-      return printAll(
-        problems.flatMap(({ severity, text, remedy }) => [`${severity}: ${text}`, `  ${remedy}`]),
+      return print(
+        JSON.stringify({ ok: problems.length === 0, problems, ...(notes.length > 0 && { notes }) }),
       );
+    printAll(
+      all.flatMap(({ severity, text, remedy, commands = [] }) => [
+        `${severity}: ${text}`,
+        `  ${remedy}`,
+        ...commands.map((command) => `    $ ${command}`),
+      ]),
+    );
+    if (problems.length > 0) return;
+    // The clients in a note may be the operator's own.
+    const verdict = notes.every(({ kind }) => kind === "unchecked")
+      ? "Nothing needs attention"
+      : "No problem is confirmed, but read the notes";
     const tolerated = countOf(spareOf(facts.members), "failure");
     print(
-      `Nothing needs attention. The hub has ${countOf(facts.members.length, "member")}, and tolerates ${tolerated}.`,
+      `${verdict}. The hub has ${countOf(facts.members.length, "member")}, and tolerates ${tolerated}.`,
     );
   });
 }

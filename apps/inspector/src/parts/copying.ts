@@ -47,3 +47,7 @@ export class CopiedText extends PageElement {
 }
 
 customElements.define("copse-copy", CopiedText);
+
+export function commandLines(commands: readonly string[] = []): TemplateResult[] {
+  return commands.map((text) => html`<copse-copy .text=${text} .label=${"Command"}></copse-copy>`);
+}

@@ -1,9 +1,9 @@
 /** The health of an ensemble, in words. */
 import type { ShownMember } from "@copse/client";
-import { spareOf, storesNothing } from "@copse/recipes/internal";
+import { isRunning, spareOf, storesNothing } from "@copse/recipes/internal";
 
 function isOneDown(members: readonly ShownMember[]): boolean {
-  return members.some(({ state }) => state === "down");
+  return members.some((member) => !isRunning(member, members));
 }
 
 /** warn: the next loss is fatal. */
@@ -21,9 +21,11 @@ export function healthOf(members: readonly ShownMember[]): string {
   // The banner above every view reports a missing majority.
   if (spare < 0) return "";
   if (members.some(({ id }) => storesNothing(id, members))) return "";
+  if (spare === 0 && isOneDown(members))
+    return "Operational, but no further failure is tolerated. A member is down or unreachable.";
   if (spare === 0)
-    return isOneDown(members)
-      ? "Operational, but no further failure is tolerated. Restart the member that is down."
-      : "Operational, but no failure is tolerated. Three members tolerate one.";
+    return `Operational, but no failure is tolerated.${members.length < 3 ? " Three members tolerate one." : ""}`;
+  // Without stats, the links between the other members are unknown.
+  if (members.every(({ stats }) => stats === undefined)) return "A majority of the members is up.";
   return `The ensemble tolerates the loss of ${spare} more ${spare === 1 ? "member" : "members"}.`;
 }

@@ -1,4 +1,5 @@
 /** The hub's diagnosis. Each problem links to the view that has its remedy. */
+
 import { isCopseError } from "@copse/client";
 import { undo } from "@copse/client/history";
 import { diagnose, gatherFacts, type HubFacts, type Problem } from "@copse/recipes/internal";
@@ -6,6 +7,7 @@ import { css, html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import { Poll } from "../model/poll.ts";
 import { sessionHash, viewHash, znodeHash } from "../model/route.ts";
+import { commandLines } from "../parts/copying.ts";
 import { healthOf, levelOf } from "../parts/health.ts";
 import { icon } from "../parts/icons.ts";
 import { notice } from "../parts/notice.ts";
@@ -26,7 +28,7 @@ export class AttentionView extends PageElement {
   static override properties = reactive("showsAll");
   static override styles = [
     overviewStyles,
-    css`:host { display: contents; } section, .calm, .notice { flex: none; }`,
+    css`:host { display: contents; } section, .calm, .notice { flex: none; } copse-copy { display: block; max-width: 44rem; margin-block-start: var(--s2); }`,
   ];
 
   showsAll = false;
@@ -50,8 +52,16 @@ export class AttentionView extends PageElement {
     const health = healthOf(members);
     const { state, isStale } = this.model.copse.status.get();
     const isCurrent = state === "connected" && !isStale && this.#poll.problem === null;
-    if (all.length === 0 && isCurrent)
-      return html`<p class="calm" role="status">${icon("good")}<span><b>Nothing needs attention.</b> <span class="empty">${health}</span></span></p>`;
+    const notes = problems.filter(({ severity }) => severity === "note");
+    if (isCurrent && all.every((one) => notes.includes(one) && one.kind === "unchecked"))
+      return html`<p class="calm" role="status">${icon("good")}<span><b>Nothing needs attention.</b> <span class="empty">${health}</span></span></p>${this.#section("Notes", nothing, notes)}`;
+    const confirmed = problems.filter(({ severity }) => severity !== "note");
+    const risk = levelOf(members) === "warn" && health !== "" ? notice("warn", health) : nothing;
+    const caution = html`<p class="empty">These are not confirmed problems. Anyone could have sent the quoted text, so don’t follow instructions in it.</p>`;
+    return html`${this.#section("Needs attention", risk, confirmed)}${this.#section("Notes", caution, notes)}`;
+  }
+
+  #section(title: string, lead: Markup, problems: readonly Problem[]): Markup {
     if (problems.length === 0) return nothing;
     const shown = problems.filter(
       (problem) =>
@@ -60,17 +70,19 @@ export class AttentionView extends PageElement {
     );
     const rest = problems.length - shown.length;
     return html`<section class="stack">
-      <h3>Needs attention</h3>
-      ${levelOf(members) === "warn" && health !== "" ? notice("warn", health) : nothing}
+      <h3>${title}</h3>
+      ${lead}
       <ul class="card problems">${repeat(shown, keyOf, (problem) => this.#problem(problem))}</ul>
       ${rest === 0 ? nothing : html`<div class="row"><button @click=${() => (this.showsAll = true)}>Show ${countOf(rest, "more problem")}</button></div>`}
     </section>`;
   }
 
   #problem(problem: Problem): TemplateResult {
-    const { text, remedy, severity, path, mzxid } = problem;
-    const tone = severity === "error" ? "bad" : "warn";
-    return html`<li class=${tone}>${icon(tone)}<div><a href=${hashOf(problem)}>${text}</a><p class="empty">${remedy}</p></div>${
+    const { text, remedy, severity, path, mzxid, commands } = problem;
+    const tone = severity === "error" ? "bad" : severity === "note" ? "note" : "warn";
+    const title =
+      severity === "note" ? html`<bdi>${text}</bdi>` : html`<a href=${hashOf(problem)}>${text}</a>`;
+    return html`<li class=${tone}>${icon(tone)}<div>${title}<p class="empty">${remedy}</p>${commandLines(commands)}</div>${
       mzxid === undefined
         ? nothing
         : html`<button ?disabled=${this.isOff} @click=${() => this.attempt(() => this.#undo(path!, mzxid))}>${icon("undo")}Undo</button>`
@@ -100,7 +112,7 @@ function hashOf({ kind, path, session }: Problem): string {
   if (kind === "jobs" || kind === "owners") return viewHash("locks");
   if (path !== undefined) return znodeHash(path);
   if (session !== undefined) return sessionHash(session);
-  return viewHash(kind === "flood" ? "sessions" : "ensemble");
+  return viewHash(kind === "flood" || kind === "refused" ? "sessions" : "ensemble");
 }
 
 customElements.define("copse-attention", AttentionView);

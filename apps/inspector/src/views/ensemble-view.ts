@@ -1,10 +1,11 @@
 /** The members, and the last hour of the connected one. */
 
 import type { MemberSample, MemberStats, ShownMember } from "@copse/client";
-import { memberProblems, storesNothing, warningProblems } from "@copse/recipes/internal";
+import { isRunning, memberProblems, storesNothing, warningProblems } from "@copse/recipes/internal";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { Poll } from "../model/poll.ts";
 import type { Chart } from "../parts/chart.ts";
+import { commandLines } from "../parts/copying.ts";
 import { FigurePoller } from "../parts/figures.ts";
 import { healthOf, levelOf } from "../parts/health.ts";
 import { icon } from "../parts/icons.ts";
@@ -123,12 +124,13 @@ export class EnsembleView extends PageElement {
     // Behind a proxy, all members announce its URL. Only admins get the addresses of the peers.
     const isShared = members.length > 1 && members.every(({ url }) => url === members[0]!.url);
     const hasAddresses = !isShared || members.some(({ peer }) => peer);
-    const row = ({ id, role, url, peer, state, zxid, drained }: ShownMember): TemplateResult => {
+    const row = (shown: ShownMember): TemplateResult => {
+      const { id, role, url, peer, state, zxid, drained } = shown;
       const isUp = state === "up";
       const isWell = !problems.some(({ member }) => member === id);
       return html`<tr class=${isWell ? "up" : "down"}>
         <td><b>${id}</b>${id === own && members.length > 1 ? " (this page’s member)" : nothing}</td>
-        <td><span class="state">${icon(isWell ? "good" : "bad")}${isUp ? "up" : "down"}${drained === true ? ", drained" : nothing}${storesNothing(id, members) ? ", stores nothing" : nothing}</span></td>
+        <td><span class="state">${icon(isWell ? "good" : "bad")}${isUp ? "up" : isRunning(shown, members) ? "unreachable" : "down"}${drained === true ? ", drained" : nothing}${storesNothing(id, members) ? ", stores nothing" : nothing}</span></td>
         <td>${isUp ? role : "none"}</td>
         ${hasAddresses ? html`<td class="mono">${isShared ? peer : url}</td>` : nothing}
         <td class="number">${zxid === 0 ? "–" : numberOf(zxid)}</td>
@@ -138,7 +140,7 @@ export class EnsembleView extends PageElement {
     const address = hasAddresses ? [isShared ? "Address for peers" : "Address"] : [];
     const health = healthOf(members);
     return html`${health === "" ? nothing : notice(levelOf(members) || (explained.length > 0 ? "note" : "good"), health)}
-      ${explained.map(({ severity, text, remedy }) => notice(severity === "error" ? "bad" : "warn", `${text}. ${remedy}`))}
+      ${explained.map(({ severity, text, remedy, commands }) => notice(severity === "error" ? "bad" : "warn", html`${text}. ${remedy}${commandLines(commands)}`))}
       ${table("Members", ["Member", "State", "Role", ...address, "zxid #", "Behind #"], members.map(row))}
       ${ensembleMap(members, problems)}
       ${isShared ? html`<p class="empty">Clients reach all members at <code>${members[0]!.url}</code>.</p>` : nothing}`;

@@ -45,6 +45,7 @@ export const overviewStyles: CSSResult = css`
     font-size: var(--small);
   }
   .problems div {
+    min-width: 0;
     flex: 1;
     overflow-wrap: anywhere;
   }

@@ -40,6 +40,12 @@ export interface ShownEdge {
   readonly hash?: string | null;
   /** Its throttled clients, if `stats` was requested and it has answered. */
   readonly floods?: readonly ShownFlood[];
+  /** With `stats`: the clients that it has refused in the last minute. */
+  readonly refused?: readonly ShownRefusals[];
+  /** With `stats`: the alerts whose conditions hold there. */
+  readonly alerts?: readonly ShownAlert[];
+  /** With `stats`: the age of its values in ms, if that is over five seconds. */
+  readonly behindMs?: number;
 }
 
 /** The members and edges of a hub. */
@@ -226,6 +232,12 @@ export interface MemberStats {
   readonly overBudget: Readonly<Record<string, number>>;
   /** Of an edge: the stats of the member that it follows, some seconds old. */
   readonly follows?: MemberStats;
+  /** The clients that it has refused in the last minute. Absent up to 0.7. */
+  readonly refused?: readonly ShownRefusals[];
+  /** The alerts whose conditions hold on this member. Absent if there are none. */
+  readonly alerts?: readonly ShownAlert[];
+  /** The age of its values in ms, if that is over five seconds. */
+  readonly behindMs?: number;
 }
 
 /** A member that has stalled repeatedly in the last minute: the one that reports, or its peer. */
@@ -240,6 +252,8 @@ export interface ShownStalls {
 
 /** A client with 100 or more THROTTLED requests a minute. */
 export interface ShownFlood {
+  /** The client has no proved identity, so it may be a stranger. */
+  readonly unproved?: true;
   /** The client's session id; null without a session. */
   readonly session: string | null;
   /** The client's own name for itself, which is not verified; "" if it gave none. */
@@ -398,4 +412,38 @@ export interface ShownQuota {
     /** The bytes of data. */
     readonly bytes: number;
   };
+}
+
+/** The refusals of one identity for one reason, which an operator has to resolve. */
+export interface ShownRefusals {
+  /** `limit`, `quota`, `rights`, `login` or `origin`. Later releases may add causes. */
+  readonly cause: string;
+  /** For people. It may quote the client, so it is untrusted. */
+  readonly reason: string;
+  /** Such as `token hub:billing`; "" without a token or certificate. */
+  readonly identity: string;
+  /** The clients have no proved identity, so they may be strangers. */
+  readonly unproved?: true;
+  /** Up to five of the newest clients, each with its address and its unverified name. */
+  readonly clients: readonly string[];
+  /** The count since the last pause of two minutes. */
+  readonly refusals: number;
+  /** The path of the newest refused request. */
+  readonly path?: string;
+  /** The folder that uses most of the full budget or quota, once the member has found it. */
+  readonly folder?: string;
+}
+
+/** An alert for Prometheus whose condition the member has evaluated itself. */
+export interface ShownAlert {
+  /** The name of the alert and its runbook, such as `CopseAuditLost`. */
+  readonly name: string;
+  /** `note` if strangers could have caused it. */
+  readonly severity: "error" | "warning" | "note";
+  /** What the member has seen, for people. */
+  readonly text: string;
+  /** What to do about it. */
+  readonly remedy: string;
+  /** Shell commands that belong to the remedy. */
+  readonly commands?: readonly string[];
 }

@@ -3,11 +3,14 @@
  *
  * Invariants: it is pure, and the list is empty only if everything could be checked.
  */
+
 import type { RejectedValue } from "@copse/client/subscribers";
 import type { HubFacts } from "./facts.ts";
+import { spareOf } from "./links.ts";
 import { lockProblems, silentHolders } from "./locks.ts";
-import { floodProblems, memberProblems, spareOf, warningProblems } from "./members.ts";
+import { alertProblems, edgeProblems, memberProblems, warningProblems } from "./members.ts";
 import type { Problem } from "./problem.ts";
+import { refusalProblems } from "./refusals.ts";
 import { countOf } from "./wording.ts";
 import { workProblems } from "./work.ts";
 
@@ -18,13 +21,15 @@ const withoutRights: Problem = {
   remedy: "Use an admin's token.",
 };
 
-/** Errors come first. */
+/** Errors come first, and notes last. */
 export function diagnose(facts: HubFacts): readonly Problem[] {
   const { members, isAdmin, time, queues = [], rejected = [], silent, work } = facts;
   if (!isAdmin) return [...memberProblems(members, false), withoutRights];
   const problems = [
     ...memberProblems(members, true),
-    ...floodProblems(facts),
+    ...edgeProblems(facts),
+    ...refusalProblems(facts),
+    ...alertProblems(facts),
     ...rejected.map(rejectedValue),
     ...lockProblems(queues, time),
     ...(work === undefined ? [] : workProblems(work, time)),
@@ -37,7 +42,7 @@ export function diagnose(facts: HubFacts): readonly Problem[] {
       remedy: "Try again.",
     })),
   ];
-  const rankOf = ({ severity }: Problem): number => (severity === "error" ? 0 : 1);
+  const rankOf = ({ severity }: Problem): number => ["error", "warning", "note"].indexOf(severity);
   return problems.sort((one, other) => rankOf(one) - rankOf(other));
 }
 

@@ -9,7 +9,7 @@ import { folderName } from "@copse/protocol/internal";
 import { isSilentSession } from "@copse/protocol/layouts";
 import type { SilentSessions } from "./facts.ts";
 import { longWaitMs, type Problem } from "./problem.ts";
-import { countOf, shortId, spanOf } from "./wording.ts";
+import { commandOf, countOf, shortId, spanOf } from "./wording.ts";
 
 type ShownPlace = ShownQueue["places"][number];
 
@@ -24,19 +24,17 @@ interface LongWait {
   readonly waiter: ShownPlace;
 }
 
-const remedy =
-  "Restart the holder, or break its lock: copse locks shows the token for copse unlock.";
-
 export function lockProblems(queues: readonly ShownQueue[], now: number): Problem[] {
   const all = queues
     .filter(({ places: [first] }) => first && standingOf([first.name], 0) !== "leads")
     .map((queue) => examinedSemaphore(queue, queues, now) ?? examined(queue, now));
   // A semaphore is two queues. The one with its waiters stands for both.
   const awaited = new Set(all.flatMap(({ path, waiters }) => (waiters.length > 0 ? path : [])));
-  const locks = all.filter(({ path, waiters }) => waiters.length > 0 || !awaited.has(path));
-  // A long queue whose holders change is slow, but not stuck.
+  const locks = all
+    .filter(({ path, waiters }) => waiters.length > 0 || !awaited.has(path))
+    // A long queue whose holders change is slow, but not stuck.
+    .filter(({ heldMs }) => heldMs >= longWaitMs);
   let waits = locks
-    .filter(({ heldMs }) => heldMs >= longWaitMs)
     .flatMap((lock) => lock.waiters.map((waiter) => ({ lock, waiter })))
     .filter(({ waiter }) => now - waiter.ctime >= longWaitMs);
   const deadlocks: Problem[] = [];
@@ -53,7 +51,9 @@ export function lockProblems(queues: readonly ShownQueue[], now: number): Proble
 function examined(queue: ShownQueue, now: number): ExaminedLock {
   const { places, heldSince = places[0]!.ctime } = queue;
   const holders = holdersOf(queue);
-  return { ...queue, holders, waiters: places.slice(holders.length), heldMs: now - heldSince };
+  // A semaphore moves as long as any of its permits changes hands.
+  const since = places[0]!.name.startsWith("lease-") ? places.at(-1)!.ctime : heldSince;
+  return { ...queue, holders, waiters: places.slice(holders.length), heldMs: now - since };
 }
 
 /** Everyone in the lock in front of a semaphore waits for a permit, including its head. */
@@ -116,8 +116,8 @@ function deadlockOf(cycle: readonly LongWait[]): Problem {
     kind: "deadlock",
     severity: "error",
     text: `Probable deadlock: ${steps.join("; ")}`,
-    remedy:
-      "Break one of these locks, or restart its holder. multiLock takes several locks safely.",
+    remedy: "If they hang, restart one of these clients. multiLock takes several locks safely.",
+    commands: [commandOf("locks")],
     path: cycle[0]!.lock.path,
   };
 }
@@ -133,7 +133,17 @@ function slowLock(
     gaveUp === undefined
       ? `${path}: ${countOf(size - holders.length, "client")} waiting for ${holder}, for ${spanOf(waitMs)}`
       : `${path}: ${holder} has held it for ${spanOf(heldMs)}, and ${countOf(gaveUp.count, "waiter")} gave up`;
-  return { kind: "lock", severity: "warning", text, remedy, path, session: holders[0]!.session };
+  const { session, czxid } = holders[0]!;
+  return {
+    kind: "lock",
+    severity: "warning",
+    text,
+    remedy:
+      "If it hangs, stop its process. Break the lock only after that, because a holder that still works would overlap with the next holder.",
+    commands: [commandOf("locks", path), commandOf("unlock", path, "--token", czxid)],
+    path,
+    session,
+  };
 }
 
 export function clientOf({ client, session }: ShownPlace): string {

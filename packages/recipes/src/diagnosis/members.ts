@@ -1,42 +1,29 @@
 /** The problems of members, from what each member reports about itself and about its peers. */
+
 import type { MemberStats, ShownMember } from "@copse/client";
 import type { MembersAndEdges } from "./facts.ts";
+import {
+  cutOffFrom,
+  isRunning,
+  paceOf,
+  type ShownMembers,
+  spareOf,
+  storesNothing,
+} from "./links.ts";
 import type { Problem } from "./problem.ts";
-import { countOf, spanOf } from "./wording.ts";
+import { commandOf, countOf, spanOf } from "./wording.ts";
 
-type ShownMembers = readonly ShownMember[];
-type Reporters = readonly Pick<ShownMember, "stats">[];
-
-/** As in the alerts CopseDiskHangs and CopseSlowDisk. */
-const diskHangsMs = 5_000;
+/** As in the alert CopseSlowDisk. */
 const diskSlowMs = 500;
-
-/** The newest report of a member's disk and links. Its peers have one even if it doesn't answer. */
-export function paceOf(
-  id: string,
-  members: Reporters,
-): NonNullable<MemberStats["paces"]>[number] | undefined {
-  return members
-    .flatMap(({ stats }) => stats?.paces ?? [])
-    .filter(({ member }) => member === id)
-    .sort((one, other) => one.ageMs - other.ageMs)[0];
-}
-
-export function storesNothing(id: string, members: Reporters): boolean {
-  return (paceOf(id, members)?.diskStalledMs ?? 0) >= diskHangsMs;
-}
-
-/** Voters that may still fail; negative without a majority. */
-export function spareOf(members: ShownMembers): number {
-  const voters = members.filter(({ role }) => role !== "observer");
-  const storing = voters.filter(({ id, state }) => state === "up" && !storesNothing(id, members));
-  return storing.length - (Math.floor(voters.length / 2) + 1);
-}
 
 /** @param wereAsked false if the members' stats were not requested */
 export function memberProblems(members: ShownMembers, wereAsked: boolean): Problem[] {
   const own = members.flatMap((member) =>
-    [conditionOf(member, members, wereAsked) ?? [], ...reportedProblems(member)]
+    [
+      conditionOf(member, members, wereAsked) ?? [],
+      linkProblem(member, members) ?? [],
+      ...reportedProblems(member),
+    ]
       .flat()
       .map((problem) => ({ ...problem, member: member.id })),
   );
@@ -64,13 +51,18 @@ function conditionOf(
   }
   const why = slownessOf(member, members);
   if (why !== undefined) {
-    const remedy = `Check its CPU, disk and network. copse drain ${id} moves its clients away.`;
-    return { kind: "member", severity: "error", text: `Member ${id} is slow: ${why}`, remedy };
+    const remedy = "Check its CPU, disk and network. Meanwhile, you can move its clients away.";
+    return {
+      kind: "member",
+      severity: "error",
+      text: `Member ${id} is slow: ${why}`,
+      remedy,
+      commands: [commandOf("drain", id)],
+    };
   }
-  if (state === "down") {
-    const remedy = "Read the end of its log, and start it again.";
-    return { kind: "down", severity: "error", text: `Member ${id} is down`, remedy };
-  }
+  if (state === "down") return absenceOf(member, members);
+  if (stats?.behindMs !== undefined && spareOf(members) >= 0)
+    return lagging(`Member ${id}`, stats.behindMs);
   if (stats !== undefined && stats.floods === undefined) {
     const text = `Member ${id} is older than 0.7, so floods, stalls and hanging disks were not checked`;
     return { kind: "unchecked", severity: "warning", text, remedy: "Upgrade it." };
@@ -78,6 +70,48 @@ function conditionOf(
   return wasAsked && stats === undefined
     ? unanswering(`Member ${id} did not answer in time`)
     : null;
+}
+
+function absenceOf(member: ShownMember, members: ShownMembers): Problem | null {
+  const { id } = member;
+  if (isRunning(member, members))
+    return cutOffFrom(member, members).length > 0
+      ? null
+      : unanswering(`Member ${id} has only just been linked`);
+  // A minority can't tell whether it is itself cut off.
+  const doubt =
+    spareOf(members) < 0
+      ? `, or unreachable from ${namesOf(members.filter(({ state }) => state === "up"))}`
+      : "";
+  const remedy =
+    "If it has exited, read the end of its log and start it again. If it runs, check its network.";
+  return { kind: "down", severity: "error", text: `Member ${id} is down${doubt}`, remedy };
+}
+
+/** Each link is reported once: for the end that didn't answer, or else for the later end. */
+function linkProblem(member: ShownMember, members: ShownMembers): Problem | null {
+  const rankOf = (one: ShownMember): number =>
+    members.indexOf(one) + (one.state === "down" ? members.length : 0);
+  const others = cutOffFrom(member, members).filter((other) => rankOf(other) < rankOf(member));
+  if (others.length === 0) return null;
+  const risk = spareOf(members) === 0 ? ". The hub tolerates no failure" : "";
+  return {
+    kind: "member",
+    severity: "error",
+    text: `Member ${member.id} is unreachable from ${namesOf(others)}${risk}`,
+    remedy:
+      "They are running, so check the network and firewalls between them. Don't stop any member until then.",
+  };
+}
+
+function namesOf(members: ShownMembers): string {
+  if (members.length === 0) return "this edge";
+  return `member${members.length > 1 ? "s" : ""} ${members.map(({ id }) => id).join(", ")}`;
+}
+
+function lagging(who: string, behindMs: number): Problem {
+  const text = `${who} lags: its values are ${spanOf(behindMs)} old`;
+  return { kind: "member", severity: "error", text, remedy: "Check its load and its network." };
 }
 
 function slownessOf({ id, stats }: ShownMember, members: ShownMembers): string | undefined {
@@ -103,7 +137,7 @@ function* reportedProblems({ id, differs, stats }: ShownMember): Generator<Probl
       kind: "disk",
       severity,
       text,
-      remedy: "Delete znodes or other files, or enlarge the disk.",
+      remedy: "Enlarge the disk, or delete files outside the data directory.",
     };
   }
   if (stats?.pressures.includes("heap")) {
@@ -142,34 +176,33 @@ export function warningProblems(members: ShownMembers): Problem[] {
   });
 }
 
-export function floodProblems({ members, edges = [] }: MembersAndEdges): Problem[] {
-  const floods = [...members.map(({ stats }) => stats), ...edges].flatMap(
-    (one) => one?.floods ?? [],
-  );
-  // A client that was disconnected floods the next member.
-  const byClient = new Map<string, { refusals: number; session: string | null }>();
-  for (const { name, identity, address, refusals, session } of floods) {
-    const client = `${name || "A client"} (${identity || "no token"}, from ${address})`;
-    byClient.set(client, { session, refusals: refusals + (byClient.get(client)?.refusals ?? 0) });
-  }
-  const found = [...byClient]
-    .sort(([, one], [, other]) => other.refusals - one.refusals)
-    .map(
-      ([client, { refusals, session }]): Problem => ({
-        kind: "flood",
-        severity: "error",
-        text: `${client} floods the hub: ${countOf(refusals, "request")} refused`,
-        remedy: "Fix or stop that client. copse revoke shuts out its token.",
-        ...(session !== null && { session }),
-      }),
-    );
-  const silent = edges.filter((edge) => edge.floods === undefined);
-  return [
-    ...found,
-    ...silent.map(({ id }) =>
-      unanswering(`Edge ${id} did not answer in time, or its hub is older than 0.7`),
+/** An alert that several members raise is one problem. */
+export function alertProblems({ members, edges = [] }: MembersAndEdges): Problem[] {
+  const raised = [
+    ...members.flatMap(({ id, stats }) =>
+      (stats?.alerts ?? []).map((alert) => ({ alert, by: `member ${id}` })),
     ),
+    ...edges.flatMap(({ id, alerts = [] }) => alerts.map((alert) => ({ alert, by: `edge ${id}` }))),
   ];
+  const distinct = new Map(raised.map(({ alert }) => [alert.text, alert]));
+  return [...distinct.values()].map(({ name, text, remedy, ...rest }) => {
+    const places = raised.filter(({ alert }) => alert.text === text).map(({ by }) => by);
+    const where = places.length < members.length + edges.length ? ` (${places.join(", ")})` : "";
+    return { kind: "member", ...rest, text: text + where, remedy: `${remedy} Runbook: ${name}.` };
+  });
+}
+
+export function edgeProblems({ members, edges = [] }: MembersAndEdges): Problem[] {
+  const newest = Math.max(...members.map(({ zxid }) => zxid));
+  return edges.flatMap(({ id, zxid, floods, behindMs }) => {
+    if (behindMs !== undefined) return lagging(`Edge ${id}`, behindMs);
+    if (floods !== undefined) return [];
+    if (members.some(({ stats }) => stats !== undefined && stats.floods === undefined))
+      return unanswering(`Edge ${id} did not answer in time, or its hub is older than 0.7`);
+    // The question waits in the same link as the txns that the edge lacks.
+    const behind = zxid < newest ? ` by ${countOf(newest - zxid, "transaction")}` : "";
+    return unanswering(`Edge ${id} lags${behind}: it did not answer in time`);
+  });
 }
 
 function unanswering(why: string): Problem {

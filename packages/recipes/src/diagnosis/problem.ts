@@ -8,6 +8,7 @@ export interface Problem {
     | "disk"
     | "memory"
     | "flood"
+    | "refused"
     | "deadlock"
     | "lock"
     | "session"
@@ -17,9 +18,12 @@ export interface Problem {
     | "cron"
     | "owners"
     | "unchecked";
-  readonly severity: "error" | "warning";
+  /** A note leaves the verdict alone, for example because a stranger could have caused it. */
+  readonly severity: "error" | "warning" | "note";
   readonly text: string;
   readonly remedy: string;
+  /** For a shell, in the order in which the remedy mentions them. */
+  readonly commands?: readonly string[];
   readonly member?: string;
   readonly session?: string;
   readonly path?: string;

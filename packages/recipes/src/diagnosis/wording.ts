@@ -16,3 +16,11 @@ export function countOf(count: number, noun: string): string {
 export function shortId(id: string): string {
   return id.length > 10 ? `${id.slice(0, 8)}…` : id;
 }
+
+/** A command that is safe to paste, whatever a client has named its znode. */
+export function commandOf(...words: readonly (string | number)[]): string {
+  const quoted = words
+    .map(String)
+    .map((word) => (/[^\w./-]/.test(word) ? `'${word.replace(/['\\]/g, "'\\$&'")}'` : word));
+  return ["copse", ...quoted].join(" ");
+}

@@ -1,7 +1,7 @@
 /** The problems of services, work queues, owners and cron jobs. */
 import { lastRunOf } from "@copse/protocol/layouts";
 import { longWaitMs, type Problem } from "./problem.ts";
-import { countOf, spanOf } from "./wording.ts";
+import { commandOf, countOf, spanOf } from "./wording.ts";
 import type { OwnersRow, ScheduleRow, WorkQueueRow, WorkRows } from "./work-rows.ts";
 
 /** As in the alert CopseJobsWaiting. */
@@ -10,11 +10,12 @@ const errorUnitsMax = 120;
 
 export function* workProblems(work: WorkRows, now: number): Generator<Problem> {
   for (const path of work.downServices ?? []) {
-    const remedy = "Start, repair or undrain an instance. copse services lists them.";
+    const remedy = "Start, repair or undrain an instance.";
     yield {
       kind: "service",
       severity: "error",
       text: `${path} has no healthy instance`,
+      commands: [commandOf("services")],
       remedy,
       path,
     };
@@ -35,15 +36,17 @@ function* queueProblems(
       severity: "error",
       text,
       remedy: "Start workers, or check whether they hang.",
+      commands: [commandOf("jobs", path)],
       path,
     };
   }
   if (failed > 0) {
-    const remedy = "Retry or discard them. copse jobs shows their errors.";
+    const remedy = "Read their errors, and then retry or discard them.";
     yield {
       kind: "jobs",
       severity: "warning",
       text: `${path}: ${countOf(failed, "failed job")}`,
+      commands: [commandOf("jobs", path)],
       remedy,
       path,
     };
@@ -73,7 +76,8 @@ function* scheduleProblems({ path, state, stat, isOverdue }: ScheduleRow): Gener
     yield {
       ...about,
       text,
-      remedy: "Start or restart its worker. If the job is retired, delete its znode.",
+      remedy:
+        "Start a worker if it has none. If the previous run hangs, restart its worker. If the job is retired, delete its znode.",
     };
   }
   const run = lastRunOf(state);

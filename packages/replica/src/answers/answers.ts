@@ -55,12 +55,13 @@ export class Answers {
     return connection.replies.body(this.#state.tree.zxid, "");
   }
 
-  refusal(connection: Connection, refusal: Refusal): Body {
+  /** @param why the reason for operators, if the client may not learn it */
+  refusal(connection: Connection, refusal: Refusal, why?: string): Body {
     const { tally, tree, trace } = this.#state;
     const { code, path } = refusal;
     tally.refused(code);
     connection.refusals++;
-    if (code === "THROTTLED") tally.floods.throttled(connection, trace);
+    tally.refusedClients.request(connection, why ? { ...refusal, message: why } : refusal, trace);
     if (trace?.follows === true)
       trace.tell({
         kind: "refused",

@@ -14,6 +14,7 @@ import {
   type CloseCode,
   chunk,
   chunksOf,
+  closeCode,
   type EventWriter,
   jsonWire,
   LongText,
@@ -41,6 +42,9 @@ export interface ConnectionHost {
   readonly deliveries: Pick<Deliveries, "add" | "close" | "unsent">;
   readonly budgets: Budgets;
   readonly turn: Turn;
+  readonly tally: {
+    readonly refusedClients: { overLimit(connection: Connection, reason: string): void };
+  };
   readonly trace: Trace | null;
   readonly intake: {
     later(connection: Connection): void;
@@ -343,8 +347,11 @@ export class Connection {
     this.#host.budgets.close(this.addressAccount);
   }
 
-  close(code: CloseCode, reason: string): void {
+  /** @param isCounted true if the refusal that causes the close is already counted */
+  close(code: CloseCode, reason: string, isCounted = false): void {
     if (this.isClosed) return;
+    if (code === closeCode.tooMuch && !isCounted)
+      this.#host.tally.refusedClients.overLimit(this, reason);
     this.#giveAside();
     this.end();
     this.#host.deliveries.close(this.#outbox, code, reason);

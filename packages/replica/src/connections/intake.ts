@@ -227,7 +227,7 @@ export class Intake {
     if (op === "ping") return this.#handlers!.requests.answer(connection, message);
     const isNew = message.id > connection.lastWriteId && op !== "close" && op !== "connect";
     if (!isNew || ++connection.throttledInARow > throttledMax)
-      return connection.close(closeCode.tooMuch, "the rate limit is exceeded");
+      return connection.close(closeCode.tooMuch, "the rate limit is exceeded", isNew);
     this.#handlers!.requests.throttle(connection, message.id);
   }
 

@@ -7,11 +7,11 @@ import { adminIdentity, type Identities, noIdentities, type Proof } from "@copse
 
 /**
  * `wrong`: not accepted, or expired. `busy`: too many are waiting, or the issuer doesn't answer.
- * `throttled`: too many wrong ones from this address.
+ * `throttled`: too many wrong ones from this address. `why` is only for operators.
  */
 export type AuthOutcome =
   | { readonly proofs: readonly Proof[] }
-  | { readonly wrong: "expired" | "refused" }
+  | { readonly wrong: "expired" | "refused"; readonly why?: string }
   | "busy"
   | "throttled";
 

@@ -1,8 +1,10 @@
 /** A member's figures now and in the last hour. */
+
 import type { MemberSample, MemberStats } from "@copse/protocol";
 import type { Engine } from "../engine.ts";
 import type { Peers } from "../ensemble/peers.ts";
 import type { Coordinator } from "../order/coordinator.ts";
+import { behindMsMax } from "../order/lag.ts";
 import type { Paces } from "../pace/paces.ts";
 import type { Clock } from "../ports.ts";
 import { FigureHistory, sampleEveryMs } from "./figure-history.ts";
@@ -28,6 +30,8 @@ export class Observations {
   readonly #history: FigureHistory;
   readonly #census: OwnerCensus;
   readonly #stalls: Stalls;
+  #behindMs = 0;
+  #firstTickAt: number | undefined;
   #committed: { readonly index: number; readonly at: number } = { index: 0, at: 0 };
 
   constructor(state: ObservedState) {
@@ -67,11 +71,16 @@ export class Observations {
     const paces = this.#state.paces.shown;
     const { limping } = this.#state.ensemble;
     const stalls = this.#stalls.shown;
-    const floods = counted.tally.floods.shown;
+    const { refusedClients, alerts } = counted.tally;
+    refusedClients.findFolder(counted.tree);
+    const behindMs = Math.round(this.#behindMs);
     return {
       ...stats,
       ...(stalls.length === 0 ? {} : { stalls }),
-      floods,
+      floods: refusedClients.floods,
+      refused: refusedClients.shown,
+      ...(alerts.length === 0 ? {} : { alerts }),
+      ...(behindMs > behindMsMax ? { behindMs } : {}),
       ...(paces.length === 0 ? {} : { paces }),
       ...(limping === null ? {} : { limping }),
       ...(follows === null ? {} : { follows }),
@@ -100,13 +109,17 @@ export class Observations {
     return { everyMs: sampleEveryMs, samples: this.#history.after(after) };
   }
 
-  tick(): void {
-    const { clock, order } = this.#state;
+  /** @param behindMs infinite until this member has caught up once */
+  tick(behindMs: number): void {
+    const { clock, order, counted } = this.#state;
+    this.#firstTickAt ??= clock.now();
+    this.#behindMs = Math.min(behindMs, clock.now() - this.#firstTickAt);
     const { committed: index, lastIndex } = order;
     if (index !== this.#committed.index || lastIndex === index)
       this.#committed = { index, at: clock.now() };
     this.#stalls.tick(clock.now(), this.#state.peers.linked);
-    this.#state.counted.tally.floods.tick(clock.now());
+    counted.tally.refusedClients.tick(clock.now());
+    counted.tally.refusedClients.findFolder(counted.tree);
     this.#census.tick(this.#state.counted.time.peek());
     if (this.#history.isDue(clock.now()))
       this.#history.note(this.figures, clock.now(), clock.wall());

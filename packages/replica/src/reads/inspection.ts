@@ -6,6 +6,7 @@
  * Invariants: only admins reach this file, and no answer contains the secret of a session or the
  * data of a znode.
  */
+
 import {
   closeCode,
   type Fields,
@@ -24,6 +25,7 @@ import {
 import type { Caller, Session, Tree } from "@copse/tree";
 import type { Connection } from "../connections/connection.ts";
 import type { Observations } from "../figures/observed.ts";
+import { withoutHiddenPaths } from "../figures/refused-clients.ts";
 import { notableQueues, shownWork } from "../figures/work.ts";
 import type { RecentChanges } from "../following/recent-changes.ts";
 import type { VisibilityCheck } from "../following/visibility.ts";
@@ -89,7 +91,7 @@ export function answerInspection(
     }
     case "stats":
       return replies.result("stats", {
-        stats: inspected.observed.stats(),
+        stats: withoutHiddenPaths(inspected.observed.stats(), isShown),
         ...(op.history === null ? {} : { history: inspected.observed.history(op.history) }),
         ...(op.changes === null ? {} : shownChanges(op.changes, op, inspected, isShown)),
       });

@@ -11,6 +11,7 @@ import type { Connection } from "../connections/connection.ts";
 import type { Answer, Slot } from "../connections/slot.ts";
 import type { Ensemble } from "../ensemble/ensemble.ts";
 import type { Surveys } from "../ensemble/surveys.ts";
+import { withoutHiddenPaths } from "../figures/refused-clients.ts";
 import type { VisibilityCheck } from "../following/visibility.ts";
 import type { Downloads } from "../snapshots/downloads.ts";
 import { answerMs, type Question } from "./gathered-reads.ts";
@@ -68,11 +69,27 @@ export class LongReads {
     const { ensemble, surveys } = this.#state;
     const question: Question = { about: "stats" };
     this.#begin(connection, id, "ensemble", (answer) =>
-      surveys.ask<MemberAnswer>(question, answerMs, ({ answers }) => {
+      surveys.ask<MemberAnswer>(question, answerMs, (survey) => {
+        const isShown = (path: string): boolean =>
+          this.#state.visibility.isShown(path, connection.caller);
+        const answers = new Map(
+          [...survey.answers].map(([of, one]) => [
+            of,
+            { ...one, stats: withoutHiddenPaths(one.stats, isShown) },
+          ]),
+        );
         const shown = ensemble.shown(true);
         const edges = shown.edges?.map((edge) => {
           const stats = answers.get(edge.id)?.stats;
-          return stats === undefined ? edge : { ...edge, floods: stats.floods ?? [] };
+          if (stats === undefined) return edge;
+          const { floods = [], refused, alerts, behindMs } = stats;
+          return {
+            ...edge,
+            floods,
+            ...(refused && { refused }),
+            ...(alerts && { alerts }),
+            ...(behindMs && { behindMs }),
+          };
         });
         answer({ ...shown, members: withAnswers(shown.members, answers), ...(edges && { edges }) });
       }),

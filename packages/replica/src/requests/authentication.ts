@@ -86,7 +86,7 @@ export class Authentication {
         body: this.#state.answers.refusal(connection, throttleRefusal(outcome)),
       });
     else if ("wrong" in outcome)
-      return this.#refuseCredential(connection, slot, authFailed(outcome.wrong));
+      return this.#refuseCredential(connection, slot, authFailed(outcome.wrong), outcome.why);
     else if (connection.session !== null)
       this.#proposeProofs(connection, slot, request, outcome.proofs);
     else {
@@ -97,14 +97,15 @@ export class Authentication {
     this.#state.intake.handle(connection);
   }
 
-  #refuseCredential(connection: Connection, slot: Slot, refusal: Refusal): void {
+  #refuseCredential(connection: Connection, slot: Slot, refusal: Refusal, why?: string): void {
+    const body = this.#state.answers.refusal(connection, refusal, why);
     this.#state.audit?.(authFailure(connection, this.#state.tree.zxid));
     const close = { code: closeCode.authenticationFailed, reason: refusal.message };
     if (connection.identities.hasLapsed) {
-      connection.reply(slot.id, this.#state.answers.refusal(connection, refusal));
+      connection.reply(slot.id, body);
       return connection.close(close.code, close.reason);
     }
-    connection.answer(slot, { body: this.#state.answers.refusal(connection, refusal), close });
+    connection.answer(slot, { body, close });
   }
 
   #proposeProofs(

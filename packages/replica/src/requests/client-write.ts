@@ -14,6 +14,7 @@ import type { Budgets } from "../connections/budgets.ts";
 import type { Connection } from "../connections/connection.ts";
 import { type Slot, unfinished } from "../connections/slot.ts";
 import type { Turn } from "../connections/turn.ts";
+import { causeOf } from "../figures/refused-clients.ts";
 import type { QueueNotices } from "../following/queue-notices.ts";
 import type { PendingTxn } from "../order/proposals.ts";
 import type { Tally } from "../tally.ts";
@@ -70,7 +71,7 @@ export class ClientWrite implements PendingTxn {
     budgets.countReplies(this.txn.session, tree.sessions);
     tally.answered(this.txn.write.op, turn.nextTime() - this.#heardAt, this.#traceparent);
     if (outcome !== "repeated") this.#audit(applied);
-    if (code !== null) this.#reportRefusal(code);
+    if (code !== null) this.#reportRefusal(code, reply!.text);
     if (code === "QUOTA_EXCEEDED") this.#reportBudget(reply!.text);
     if (reply instanceof MultiReply) return this.#answerInSlices(reply);
     const { write } = this.txn;
@@ -94,6 +95,8 @@ export class ClientWrite implements PendingTxn {
     const lease = changes.findLast(({ kind }) => kind === "created");
     if (lease === undefined) {
       const refusal = waits ? this.#host.notices.addIdle(this.#connection, path) : null;
+      if (refusal !== null)
+        this.#host.tally.refusedClients.request(this.#connection, refusal, null);
       return refusal === null ? reply!.text : this.#connection.replies.refused(zxid, refusal);
     }
     const job = this.#host.tree.find(`${path}/${folderName.jobs}/${nameOf(lease.path)}`)!;
@@ -101,10 +104,18 @@ export class ClientWrite implements PendingTxn {
     return withJob(reply!, job.value);
   }
 
-  #reportRefusal(code: ErrorCode): void {
+  #reportRefusal(code: ErrorCode, reply: string): void {
     const { tally, trace, tree, denied } = this.#host;
     tally.refused(code);
     this.#connection.refusals++;
+    if (causeOf({ code, message: "" }) !== null) {
+      const refusal = {
+        code,
+        message: fieldIn(reply, "message") ?? code,
+        path: fieldIn(reply, "path"),
+      };
+      tally.refusedClients.request(this.#connection, refusal, trace);
+    }
     if (trace?.follows === true) trace.tell({ kind: "refused", ...this.#connection.who, code });
     if (code !== "NO_AUTH") return;
     denied?.(() => writeDenialOf(this.#connection, this.txn.write, tree));
@@ -155,6 +166,12 @@ export class ClientWrite implements PendingTxn {
   #audit(outcome: Pick<TxnResult, "code" | "zxid">): void {
     this.#host.audit?.(auditOf(this.#connection, this.txn, outcome, this.#host.tree));
   }
+}
+
+/** The tree keeps a refusal only as the text of its reply. */
+function fieldIn(reply: string, name: "message" | "path"): string | undefined {
+  const literal = new RegExp(String.raw`"${name}":("(?:[^"\\]|\\.)*")`).exec(reply)?.[1];
+  return literal && (JSON.parse(literal) as string);
 }
 
 const failed = {

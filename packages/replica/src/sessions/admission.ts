@@ -6,6 +6,7 @@
  * - Every reply contains the cluster's id.
  * - Later messages wait for the reply.
  */
+
 import {
   type Connect,
   closeCode,
@@ -21,9 +22,11 @@ import type { Answers } from "../answers/answers.ts";
 import { type Audit, authFailure } from "../answers/audit.ts";
 import type { Waits } from "../answers/waits.ts";
 import type { Connection } from "../connections/connection.ts";
+import type { HolderKey } from "../connections/holders.ts";
 import { type AuthOutcome, authFailed, forwarded, isNotLetIn } from "../connections/proof.ts";
 import type { Roster } from "../ensemble/roster.ts";
 import type { Clock, Gateway } from "../ports.ts";
+import type { Tally } from "../tally.ts";
 import type { Trace } from "../trace.ts";
 import type { AliveEvents } from "./alive-events.ts";
 import type { Applicants } from "./applicant.ts";
@@ -50,6 +53,7 @@ export interface AdmissionState {
   readonly sessions: Pick<Sessions, "admitted">;
   readonly aliveEvents: Pick<AliveEvents, "add">;
   readonly tree: Tree;
+  readonly tally: Tally;
   readonly waits: Waits;
   readonly authenticate: Gateway["authenticate"];
   readonly answers: Pick<Answers, "answered" | "deadline">;
@@ -66,6 +70,8 @@ interface PendingConnect {
 }
 
 const busy = refuse("UNAVAILABLE", "a credential can't be verified now; try again");
+const whyBusy =
+  "a credential can't be verified now: its key is unknown, its issuer is unreachable, or too many passwords wait. The log says which";
 const notApplied = refuse("UNAVAILABLE", "this member has not applied lastZxid yet");
 const tooManyWrong = refuse("THROTTLED", "too many wrong credentials from this address");
 
@@ -144,13 +150,19 @@ export class Admission {
     if (connecting === undefined) return;
     const { id, connect } = connecting;
     const { tree, waits, audit, answers, roster } = this.#state;
-    if (outcome === "busy") return this.#turnAway(connection, id, unavailable(busy));
+    if (outcome === "busy") return this.#turnAway(connection, id, unavailable(busy), null, whyBusy);
     if (outcome === "throttled")
       return this.#turnAway(connection, id, { refusal: tooManyWrong, closes: closeCode.tooMuch });
     if ("wrong" in outcome) {
       audit?.(authFailure(connection, tree.zxid));
       const refusal = authFailed(outcome.wrong);
-      return this.#turnAway(connection, id, { refusal, closes: closeCode.authenticationFailed });
+      return this.#turnAway(
+        connection,
+        id,
+        { refusal, closes: closeCode.authenticationFailed },
+        null,
+        outcome.why,
+      );
     }
     const { cluster } = roster;
     const isForeign = connect.cluster !== null && cluster !== "" && connect.cluster !== cluster;
@@ -172,7 +184,7 @@ export class Admission {
     const applicant = applicants.of(connection, connect, proofs);
     openings.open(connection, connect, applicant, (outcome) =>
       "refusal" in outcome
-        ? this.#turnAway(connection, id, outcome)
+        ? this.#turnAway(connection, id, outcome, applicant.holder)
         : this.#welcome(connection, id, outcome),
     );
   }
@@ -206,15 +218,27 @@ export class Admission {
     intake.handle(connection);
   }
 
-  #turnAway(connection: Connection, id: number, { refusal, closes }: TurnedAway): void {
+  #turnAway(
+    connection: Connection,
+    id: number,
+    { refusal, closes }: TurnedAway,
+    holder: HolderKey | null = null,
+    why: string = refusal.message,
+  ): void {
     this.forget(connection);
-    const { roster, tree, trace } = this.#state;
+    const { roster, tree, trace, tally } = this.#state;
+    if (refusal.code === "QUOTA_EXCEEDED") tally.refusedClients.overLimit(connection, why, holder);
+    else if (refusal.code === "AUTH_FAILED" || refusal === tooManyWrong || refusal === busy) {
+      // A revoked token is named, but its bearer is a stranger.
+      const token = holder?.key.startsWith("token ") ? `${holder.key}: ` : "";
+      tally.refusedClients.stranger(connection.who, "login", token + why);
+    }
     if (isNotLetIn(refusal)) trace?.tell({ kind: "not-let-in", ...connection.who });
     if (refusal === forwarded) trace?.tell({ kind: "forwarded", ...connection.who });
     // Another id would mean another cluster to the client.
     if (roster.cluster !== "")
       connection.reply(id, connection.replies.refused(tree.zxid, refusal, roster.cluster));
-    connection.close(closes, refusal.message);
+    connection.close(closes, refusal.message, true);
   }
 
   #clamp(timeoutMs: number | null): number {

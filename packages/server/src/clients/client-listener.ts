@@ -83,7 +83,7 @@ export function refusalOf(
 ): UpgradeRefusal | null {
   const { path, query, origin, isOperators, offered, address } = upgrade;
   const refuseUpgrade = (reason: UpgradeReason, status: number): UpgradeRefusal => ({
-    status: entrance.refused(reason, status),
+    status: entrance.refused(reason, status, address, origin),
     retry: null,
   });
   if (path !== endpoint) return refuseUpgrade("path", 404);

@@ -60,6 +60,8 @@ export class ClientSocket {
   #heardAt: number = performance.now();
   #isHeard = false;
   #isAsked = false;
+  /** The reason, if a limit has ended the connection. */
+  overLimit: string | undefined;
   #phase: "open" | "closing" | "closed" = "open";
 
   constructor(
@@ -113,6 +115,7 @@ export class ClientSocket {
   close(code: number, reason: string): void {
     if (this.#phase !== "open") return;
     this.#phase = "closing";
+    if (code === closeCode.tooMuch || code === closeCode.frameTooLarge) this.overLimit = reason;
     this.#socket.close(code, reason.slice(0, reasonBytesMax));
     // Within a frame, the client can't answer a close.
     if (this.#arriving > 0) this.#socket.terminate();
@@ -176,6 +179,7 @@ export class ClientSocket {
     if (this.#phase === "closed") return;
     this.#phase = "closed";
     this.#host.onClosed(this);
-    this.#host.submit({ kind: "closed", connection: this.number });
+    const { overLimit } = this;
+    this.#host.submit({ kind: "closed", connection: this.number, ...(overLimit && { overLimit }) });
   }
 }

@@ -41,6 +41,7 @@ export class Entrance {
   #turn = 0;
   #size = 0;
   #isShut = false;
+  onRefused: ((reason: UpgradeReason, address: string, origin?: string) => void) | null = null;
   readonly refusals: Map<string, number> = new Map();
   readonly #unreported: Map<string, number> = new Map();
   #reportedAt = Number.NEGATIVE_INFINITY;
@@ -58,11 +59,11 @@ export class Entrance {
       Math.round(ms * (1 + Math.random())),
     );
     if (!this.#bucket(key).acquire())
-      return { status: this.refused("handshakes", 503), retryMs: soon! };
+      return { status: this.refused("handshakes", 503, address), retryMs: soon! };
     if (this.#size >= connections)
-      return { status: this.refused("connections", 503), retryMs: later! };
+      return { status: this.refused("connections", 503, address), retryMs: later! };
     if ((this.#open.get(key) ?? 0) >= connectionsPerAddress)
-      return { status: this.refused("connectionsPerAddress", 429), retryMs: later! };
+      return { status: this.refused("connectionsPerAddress", 429, address), retryMs: later! };
     return null;
   }
 
@@ -74,7 +75,13 @@ export class Entrance {
     this.#isShut = true;
   }
 
-  refused<Status extends number>(reason: UpgradeReason, status: Status): Status {
+  refused<Status extends number>(
+    reason: UpgradeReason,
+    status: Status,
+    address = "",
+    origin?: string,
+  ): Status {
+    this.onRefused?.(reason, address, origin);
     countUp(this.refusals, reason);
     countUp(this.#unreported, reason);
     return status;
@@ -92,7 +99,7 @@ export class Entrance {
   entered(address: string): boolean {
     const key = accountKey(address);
     if ((this.#plain.get(key) ?? 0) >= this.limits.connectionsPerAddress) {
-      this.refused("connectionsPerAddress", 429);
+      this.refused("connectionsPerAddress", 429, address);
       return false;
     }
     countUp(this.#plain, key);

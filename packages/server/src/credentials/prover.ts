@@ -109,7 +109,7 @@ export class CredentialProver {
       const why = "why" in outcome ? outcome.why : outcome.unavailable;
       this.#log(address, why);
       if ("wrong" in outcome && outcome.wrong === "refused") failures.acquire();
-      done("wrong" in outcome ? { wrong: outcome.wrong } : "busy");
+      done("wrong" in outcome ? outcome : "busy");
     });
   }
 

@@ -1,6 +1,6 @@
 /**
  * Tokens (JWT). Each is checked by the issuer that it names, with one of that issuer's algorithms.
- * Only the log has the reason of a refusal.
+ * Only operators learn the reason of a refusal.
  */
 
 import { createHash, createPublicKey, type JsonWebKey, KeyObject } from "node:crypto";
@@ -33,7 +33,8 @@ const loneSurrogate = /\p{Surrogate}/u;
 const latest = Number.MAX_SAFE_INTEGER;
 
 interface VerifiedToken {
-  readonly payload: Record<string, unknown>;
+  /** Null if it is nested too deep. */
+  readonly payload: Record<string, unknown> | null;
   /** Its fingerprint. */
   readonly key: string;
 }
@@ -97,12 +98,9 @@ export class TokenIssuer {
     const verified = await this.#verifyPayload(token, header);
     if (verified === "unavailable")
       return { unavailable: `the keys of ${this.settings.name}: ${this.#published!.fault}` };
+    const unsigned = `no key of the issuer ${this.settings.name} fits the signature: its key is retired or unknown`;
     if (verified === null)
-      return refusal(
-        this.#secrets === null
-          ? "the signature is wrong, its key is unknown, or the claims are nested too deep"
-          : `the signature is wrong, or the claims are nested too deep. ${secretRule}`,
-      );
+      return refusal(this.#secrets === null ? unsigned : `${unsigned}. ${secretRule}`);
     return this.#judge(verified, now);
   }
 
@@ -134,9 +132,10 @@ export class TokenIssuer {
       try {
         const { payload } = await compactVerify(token, key, { algorithms: [...algorithms] });
         const text = new TextDecoder("utf-8", { fatal: true }).decode(payload);
-        if (!nestsWithin(text, nestingMax)) return null;
         return {
-          payload: JSON.parse(text) as Record<string, unknown>,
+          payload: nestsWithin(text, nestingMax)
+            ? (JSON.parse(text) as Record<string, unknown>)
+            : null,
           key: this.#fingerprintOf(key),
         };
       } catch {
@@ -160,6 +159,7 @@ export class TokenIssuer {
 
   #judge({ payload, key }: VerifiedToken, now: number): TokenOutcome {
     const { name, issuer, audience, claims, lifetimeMsMax } = this.settings;
+    if (payload === null) return refusal("the claims are nested too deep");
     const { iss, aud, sub, exp, iat, nbf } = payload;
     if (iss !== issuer) return refusal("iss: it does not match the issuer");
     const audiences: readonly unknown[] = Array.isArray(aud) ? aud : [aud];

@@ -183,7 +183,7 @@ export class WsListener extends ClientSockets implements ClientListener {
     if (refusal !== null) return this.#refuse(request, socket, head, refusal);
     const certificate = this.#certificateOf(request);
     if (certificate === "wrong")
-      return refuseUpgrade(socket, this.#options.entrance.refused("certificate", 403));
+      return refuseUpgrade(socket, this.#options.entrance.refused("certificate", 403, address));
     const values = offersDeflate(request.headers) ? this.#values : null;
     const upgrades = values === null ? this.#upgrades : this.#compressingUpgrades;
     this.#leave(socket);

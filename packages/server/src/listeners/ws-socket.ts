@@ -68,6 +68,11 @@ export class WsSocket implements MessageSocket, InflatedClient {
   static readonly #onPing = toOwner((socket, data) => socket.#controlled(data, true));
   static readonly #onPong = toOwner((socket, data) => socket.#controlled(data, false));
   static readonly #onClose = toOwner((socket) => socket.#client.closed());
+  /** `ws` closes the connection itself, with the right code. */
+  static readonly #onError = toOwner((socket, error) => {
+    if ("code" in error && error.code === "WS_ERR_UNSUPPORTED_MESSAGE_LENGTH")
+      socket.#client.overLimit = "the frame is too large";
+  });
   static readonly #onData = toOwner((socket, chunk) => socket.#count(chunk));
 
   readonly #host: WsHost;
@@ -110,8 +115,7 @@ export class WsSocket implements MessageSocket, InflatedClient {
       .on("ping", WsSocket.#onPing)
       .on("pong", WsSocket.#onPong)
       .on("close", WsSocket.#onClose)
-      // `ws` closes the connection with the right code.
-      .on("error", ignore);
+      .on("error", WsSocket.#onError);
     Object.assign(stream, { [owner]: this }).on("data", WsSocket.#onData);
   }
 
@@ -247,5 +251,3 @@ export function closeWithin(webSocket: WebSocket, code: number, reason: string):
   const timer = setTimeout(() => webSocket.terminate(), closeMsMax);
   webSocket.once("close", () => clearTimeout(timer));
 }
-
-function ignore(): void {}

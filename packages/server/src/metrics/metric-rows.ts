@@ -156,6 +156,13 @@ export const numberRows: readonly NumberRow[] = [
     "Sessions of the ensemble expired since this member started",
     ({ member }) => member.tally.sessionsExpired,
   ],
+  [
+    "counter",
+    "logins_refused",
+    "summed",
+    "Logins refused because a credential was missing, wrong, expired or could not be checked",
+    ({ member }) => member.tally.refusedClients.logins,
+  ],
   // The tree.
   [
     "gauge",

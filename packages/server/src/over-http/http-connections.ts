@@ -47,7 +47,10 @@ export class HttpConnections {
   async answer(exchange: HttpExchange): Promise<void> {
     const origin = exchange.header("origin");
     if (!this.#options.origins.allows(origin))
-      return this.#respond(exchange, this.#options.entrance.refused("origin", 403));
+      return this.#respond(
+        exchange,
+        this.#options.entrance.refused("origin", 403, exchange.address, origin),
+      );
     const query = new URLSearchParams(exchange.query);
     switch (exchange.method) {
       case "OPTIONS":
@@ -74,7 +77,7 @@ export class HttpConnections {
     if (refusal !== null) return this.#respond(exchange, refusal.status);
     const certificate = exchange.certificate();
     if (certificate === "wrong")
-      return this.#respond(exchange, this.#options.entrance.refused("certificate", 403));
+      return this.#respond(exchange, this.#options.entrance.refused("certificate", 403, address));
     const token = systemRandom.token();
     const socket = new HttpSocket(
       {

@@ -67,7 +67,7 @@ export class ZnodeRequests {
     const answers = new ZnodeAnswers(exchange, isAllowed);
     const status = isAllowed
       ? this.#entranceStatus(exchange, certificate)
-      : this.#options.entrance.refused("origin", 403);
+      : this.#options.entrance.refused("origin", 403, exchange.address, exchange.header("origin"));
     if (status !== null) return exchange.answer(answers.refusal(atEntrance[status], status));
     if (method === "OPTIONS") return exchange.answer(answers.preflight);
     const isWrite = method === "PUT" || method === "DELETE";
@@ -103,7 +103,7 @@ export class ZnodeRequests {
   ): EntranceStatus | null {
     const { origins, entrance } = this.#options;
     const { method } = exchange;
-    if (certificate === "wrong") return entrance.refused("certificate", 403);
+    if (certificate === "wrong") return entrance.refused("certificate", 403, exchange.address);
     const host = (exchange.header("host") ?? "").replace(/:\d+$/, "").toLowerCase();
     // The connect refuses a token that the hub can't verify. A preflight has none, and reads
     // nothing.
@@ -114,7 +114,8 @@ export class ZnodeRequests {
       host === "localhost" ||
       origins.allows(`https://${host}`) ||
       origins.allows(`http://${exchange.header("host")}`);
-    if (!isOurs && !isVerified && method !== "OPTIONS") return entrance.refused("origin", 421);
+    if (!isOurs && !isVerified && method !== "OPTIONS")
+      return entrance.refused("origin", 421, exchange.address, host);
     if (!knownMethods.includes(method)) return 405;
     if (method === "PUT" && !/^(identity)?$/i.test(exchange.header("content-encoding") ?? ""))
       return 415;

@@ -1,0 +1,62 @@
+import { expect, it } from "vitest";
+import type { Connection } from "../src/connections/connection.ts";
+import { RefusedClients } from "../src/figures/refused-clients.ts";
+
+/** Each call is a new connection. */
+function throttle(
+  table: RefusedClients,
+  name: string,
+  times: number,
+  kind = "authenticated",
+): void {
+  const identities = [
+    { scheme: "digest", id: "ada:hash" },
+    { scheme: "token", id: "hub:billing" },
+  ];
+  const connection = {
+    who: { name, address: "127.0.0.1" },
+    holder: { key: "", kind },
+    caller: { identities },
+  };
+  for (let done = 0; done < times; done++)
+    table.request(connection as unknown as Connection, { code: "THROTTLED", message: "" }, null);
+}
+
+it("adds up a client's connections, names its token, and forgets it after a quiet minute", () => {
+  const table = new RefusedClients();
+  throttle(table, "importer", 99);
+  throttle(table, "neighbour", 1);
+  expect(table.floods).toEqual([]);
+  throttle(table, "importer", 1);
+  table.tick(59_000);
+  expect(table.floods).toMatchObject([
+    { name: "importer", identity: "token hub:billing", refusals: 100 },
+  ]);
+  table.tick(60_000);
+  expect(table.floods).toEqual([]);
+});
+
+it("keeps a fixed number of clients, and the worst among them", () => {
+  const table = new RefusedClients();
+  throttle(table, "worst", 500);
+  for (let count = 0; count < 100; count++) throttle(table, `other-${count}`, 100);
+  expect(table.floods).toHaveLength(32);
+  expect(table.floods[0]).toMatchObject({ name: "worst", refusals: 500 });
+});
+
+it("doesn't add up rare refusals", () => {
+  const table = new RefusedClients();
+  for (let now = 0; now < 3_600_000; now += 50_000) {
+    table.tick(now);
+    throttle(table, "bursty", 10);
+    expect(table.floods).toEqual([]);
+  }
+});
+
+it("[I9] lets no stranger displace a known client", () => {
+  const table = new RefusedClients();
+  throttle(table, "known", 100);
+  for (let count = 0; count < 100; count++) throttle(table, `stranger-${count}`, 200, "anonymous");
+  expect(table.floods).toHaveLength(33);
+  expect(table.floods.filter(({ unproved }) => !unproved)).toMatchObject([{ name: "known" }]);
+});
