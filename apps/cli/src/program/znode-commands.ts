@@ -63,6 +63,12 @@ export function addZnodeCommands(program: Command, shared: FlagSource): void {
     .option("--data", "show the beginning of each znode's data")
     .action((path: string | undefined, flags) => tree(path ?? "/", flags, shared()));
   program
+    .command("search <text> [path]")
+    .description("find the values that contain a text, ignoring case, with the first matching line")
+    .action(async (text: string, path: string | undefined) =>
+      (await import("../commands/search.ts")).search(text, path ?? "/", shared()),
+    );
+  program
     .command("watch [path]")
     .description("print every change as it happens")
     .option("--scope <scope>", "node, children or tree", "node")

@@ -36,7 +36,7 @@ export class FindBox extends PageElement {
           name="wanted"
           aria-label="Find or go to"
           title="Press / to type here"
-          placeholder="Find a name, or go to a /path"
+          placeholder="Find text, or go to a /path"
           autocapitalize="off"
           spellcheck="false"
           autocomplete="off"

@@ -7,7 +7,21 @@ import { sessionHash, type TabName, znodeHash } from "../model/route.ts";
 const wholeCharactersMax = 20;
 const tailCharacters = 11;
 
-export function cut(name: string): TemplateResult {
+/** Joiners are left alone, because emoji and some scripts need them. */
+const invisible = /(?![ \u200c]|\u200d)[\p{Z}\p{Cc}\p{Cf}]/gu;
+
+/** Shows invisible characters, and spaces that aren't alone between two words. */
+export function spelledOut(path: string): string {
+  return path
+    .replace(/ +/g, (spaces: string, at: number) => {
+      const isInside = [path[at - 1], path[at + 1]].every((beside = "/") => !"/ ".includes(beside));
+      return isInside ? spaces : "␣".repeat(spaces.length);
+    })
+    .replace(invisible, (letter) => `\\u{${letter.codePointAt(0)!.toString(16)}}`);
+}
+
+export function cut(given: string): TemplateResult {
+  const name = spelledOut(given);
   const characters = [...name];
   if (characters.length <= wholeCharactersMax)
     return html`<span class="cut"><span>${name}</span></span>`;
@@ -22,7 +36,7 @@ export function znodeLink(
   tab: TabName = "data",
 ): TemplateResult {
   const isLong = name.length > wholeCharactersMax;
-  return html`<a class="path" href=${znodeHash(path, tab)} aria-label=${isLong ? name : nothing}>${isLong ? cut(name) : name}</a>`;
+  return html`<a class="path" href=${znodeHash(path, tab)} aria-label=${isLong ? name : nothing}>${isLong ? cut(name) : spelledOut(name)}</a>`;
 }
 
 /** Only admins can open a session. */

@@ -1,9 +1,12 @@
-/** The search for names in the whole tree. Each request checks a limited number of znodes. */
+/** The search in all names and values. Each request checks a limited number of znodes. */
 
+import { isCopseError } from "@copse/client";
+import { searchValues, type ValueMatch } from "@copse/recipes/internal";
 import { css, html, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { findNames, includesText } from "../model/finding.ts";
 import { findLandmarks } from "../model/landmarks.ts";
 import { znodeHash } from "../model/route.ts";
+import { spelledOut } from "../parts/names.ts";
 import { notice } from "../parts/notice.ts";
 import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { sentence } from "../parts/sentence.ts";
@@ -26,6 +29,16 @@ export class SearchView extends PageElement {
         font: var(--code) / 2 var(--mono);
         overflow-wrap: anywhere;
       }
+      .matches li {
+        padding: var(--s2) var(--s4);
+        line-height: 1.6;
+      }
+      .matches li + li {
+        border-block-start: 1px solid var(--line);
+      }
+      .card {
+        flex: none;
+      }
       mark {
         background: var(--selected);
         color: inherit;
@@ -38,6 +51,11 @@ export class SearchView extends PageElement {
   state: SearchState = { kind: "idle" };
   looked: number = 0;
   #paths: string[] = [];
+  #values: { matches: ValueMatch[]; looked: number; state: SearchState } = {
+    matches: [],
+    looked: 0,
+    state: this.state,
+  };
   #flags: TemplateResult[] = [];
   #run: AbortController | null = null;
 
@@ -52,53 +70,72 @@ export class SearchView extends PageElement {
 
   override render(): TemplateResult {
     return html`<div class="view">
-      <h2>Search</h2>
-      ${this.#flags.length === 0 ? nothing : html`<h3>Flags</h3><ul aria-label="Flags">${this.#flags}</ul><h3>Znodes</h3>`}
-      ${this.#summary()}
-      ${this.#button()}
+      <div class="row apart"><h2>Search</h2>${this.#button()}</div>
+      ${this.#flags.length === 0 ? nothing : html`<h3>Flags</h3><ul aria-label="Flags">${this.#flags}</ul>`}
+      ${this.text === "" ? nothing : html`<h3>Names</h3>`}
+      ${this.#summary(this.state, this.#paths.length, this.looked, "path")}
       ${
         this.#paths.length === 0
           ? nothing
           : html`<ul aria-label="Found">${this.#paths.map((path) => html`<li>${this.#link(path)}</li>`)}</ul>`
       }
+      ${this.text === "" ? nothing : this.#matches()}
     </div>`;
+  }
+
+  #matches(): TemplateResult {
+    const { matches, looked, state } = this.#values;
+    const rows = matches.map(
+      ({ path, line, text }) =>
+        html`<li><a href=${znodeHash(path)}>${spelledOut(path)}</a> <span class="empty">line ${line}</span><p>${this.#marked(text, 0)}</p></li>`,
+    );
+    return html`<h3>Values</h3>
+      ${this.#summary(state, matches.length, looked, "value")}
+      ${rows.length === 0 ? nothing : html`<ul class="card matches" aria-label="Values">${rows}</ul>`}`;
   }
 
   #button(): Markup {
     if (this.text === "") return nothing;
-    return this.state.kind === "running"
+    return this.state.kind === "running" || this.#values.state.kind === "running"
       ? html`<div class="row"><button @click=${() => this.#stop()}>Stop</button></div>`
       : html`<div class="row"><button @click=${() => this.#begin()}>Search again</button></div>`;
   }
 
-  #summary(): TemplateResult {
-    const { state, looked } = this;
-    const found = `${countOf(this.#paths.length, "path")} found in ${countOf(looked, "znode")}`;
+  #summary(
+    state: SearchState,
+    count: number,
+    looked: number,
+    noun: "path" | "value",
+  ): TemplateResult {
+    const found = `${countOf(count, noun)} found in ${countOf(looked, "znode")}`;
     switch (state.kind) {
       case "idle":
-        return html`<p class="empty">Type part of a name in the box above to search the whole tree. Case is ignored.</p>`;
+        return html`<p class="empty">Type part of a name or a value in the box above to search the whole tree. Case is ignored.</p>`;
       case "running":
         return html`<p class="empty" role="status">${found} so far …</p>`;
       case "stopped":
         return notice(
           "note",
-          `${found}. ${this.#paths.length >= shownMax ? `The first ${numberOf(shownMax)} are shown: type more to narrow the search.` : "Stopped before the end."}`,
+          `${found}. ${count >= shownMax ? `The first ${numberOf(shownMax)} are shown: type more to narrow the search.` : "Stopped before the end."}`,
         );
       case "done":
-        return html`<p class="empty" role="status">${found}${this.#paths.length === 0 ? ": no name contains that text" : ""}.</p>`;
+        return html`<p class="empty" role="status">${found}${noun === "value" ? " that you may read" : count === 0 ? ": no name contains that text" : ""}.</p>`;
       case "failed":
         return notice("bad", state.why);
     }
   }
 
   #link(path: string): TemplateResult {
-    const at = path.toLowerCase().indexOf(this.text.toLowerCase(), path.lastIndexOf("/") + 1);
+    const shown = spelledOut(path);
+    return html`<a href=${znodeHash(path)}>${this.#marked(shown, shown.lastIndexOf("/") + 1)}</a>`;
+  }
+
+  #marked(text: string, from: number): TemplateResult | string {
+    const at = text.toLowerCase().indexOf(this.text.toLowerCase(), from);
     const end = at + this.text.length;
-    return html`<a href=${znodeHash(path)}>${
-      at < 0
-        ? path
-        : html`${path.slice(0, at)}<mark>${path.slice(at, end)}</mark>${path.slice(end)}`
-    }</a>`;
+    return at < 0
+      ? text
+      : html`${text.slice(0, at)}<mark>${text.slice(at, end)}</mark>${text.slice(end)}`;
   }
 
   #begin(): void {
@@ -108,12 +145,35 @@ export class SearchView extends PageElement {
     this.looked = 0;
     this.#flags = [];
     this.state = { kind: "running" };
+    this.#values = { matches: [], looked: 0, state: this.state };
     void this.#search(this.text, this.#run.signal);
+    void this.#searchValues(this.text, this.#run.signal).then(() => this.requestUpdate());
   }
 
   #stop(): void {
     this.#run?.abort();
-    this.state = { kind: "stopped" };
+    for (const part of [this, this.#values])
+      if (part.state.kind === "running") part.state = { kind: "stopped" };
+    this.requestUpdate();
+  }
+
+  async #searchValues(contains: string, signal: AbortSignal): Promise<void> {
+    const values = this.#values;
+    try {
+      for await (const { matches, looked } of searchValues(this.model.copse, "/", contains)) {
+        if (signal.aborted) return;
+        values.matches.push(...matches.slice(0, shownMax - values.matches.length));
+        values.looked += looked;
+        if (values.matches.length >= shownMax) break;
+        this.requestUpdate();
+      }
+      values.state = { kind: values.matches.length < shownMax ? "done" : "stopped" };
+    } catch (error) {
+      const why = isCopseError(error, "UNIMPLEMENTED")
+        ? "Values were not searched, because the hub runs 0.7 or older."
+        : sentence(error);
+      if (!signal.aborted) values.state = { kind: "failed", why };
+    }
   }
 
   async #search(contains: string, signal: AbortSignal): Promise<void> {
@@ -134,9 +194,9 @@ export class SearchView extends PageElement {
         if (signal.aborted) return;
         this.#paths.push(...page.paths.slice(0, shownMax - this.#paths.length));
         this.looked += page.looked;
-        if (this.#paths.length >= shownMax) return this.#stop();
+        if (this.#paths.length >= shownMax) break;
       }
-      this.state = { kind: "done" };
+      this.state = { kind: this.#paths.length < shownMax ? "done" : "stopped" };
     } catch (error) {
       if (!signal.aborted) this.state = { kind: "failed", why: sentence(error) };
     }

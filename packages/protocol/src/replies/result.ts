@@ -143,7 +143,18 @@ export interface Results extends WriteResults {
   work: ShownWork;
   jobs: ShownJobs;
   watchers: { readonly watchers: readonly ShownWatcher[] } & Missing;
-  search: { readonly paths: readonly string[]; readonly looked: number; readonly after?: string };
+  search: {
+    readonly paths: readonly string[];
+    readonly looked: number;
+    readonly after?: string;
+    /** With `values`: the first match in each of `paths`. Members up to 0.7 lack it. */
+    readonly lines?: readonly {
+      /** The number of the line, from 1. */
+      readonly line: number;
+      /** The line, shortened around the match. */
+      readonly text: string;
+    }[];
+  };
   stats: {
     /** The member's current figures. */
     readonly stats: MemberStats;

@@ -126,6 +126,8 @@ export type InspectionOp =
   /** Finds names below `path`. `after` is the last path that was checked. */
   | {
       readonly op: "search";
+      /** Searches values instead of names. */
+      readonly isInValues?: boolean;
       readonly path: string;
       readonly contains: string;
       readonly after: string | null;
@@ -228,6 +230,8 @@ function decodeJobs(reader: FieldReader): Read {
   };
 }
 
+const soughtUnitsMax = 256;
+
 function decodeSearch(reader: FieldReader): Read {
   const path = reader.path();
   const { after, limit } = page(reader);
@@ -236,7 +240,11 @@ function decodeSearch(reader: FieldReader): Read {
     (pathFault(after, reader.limits.pathBytes) === null &&
       after.startsWith(path === "/" ? path : `${path}/`));
   if (!isWithin) reader.blame("after", "must be a path below path");
-  return { op: "search", path, contains: reader.text("contains"), after, limit };
+  const contains = reader.text("contains");
+  if (!reader.flag("values")) return { op: "search", path, contains, after, limit };
+  if (contains === "" || contains.length > soughtUnitsMax)
+    reader.blame("contains", `must have 1 to ${soughtUnitsMax} characters`);
+  return { op: "search", path, contains, after, limit, isInValues: true };
 }
 
 function decodeExplain(reader: FieldReader): Explain {

@@ -6,6 +6,7 @@
  * - A read that fails sets no watch. `exists` on a missing znode does not fail.
  * - A reply over the limit of a frame is refused.
  */
+
 import {
   type Children,
   type Fields,
@@ -41,6 +42,7 @@ import { answerInspection } from "./inspection.ts";
 import { jobsPage } from "./jobs-page.ts";
 import { type BatchResult, ReadBatch } from "./read-batch.ts";
 import { mayReadAcl, type Reader, type WatchRequest } from "./reader.ts";
+import { searchValues } from "./search.ts";
 import { endless, isLargerThanAFrame, SlicedRead, tooLarge } from "./sliced-read.ts";
 
 /** Reads that need only the state. */
@@ -150,6 +152,7 @@ function answer(
     case "search":
     case "stats":
     case "revoked":
+      if (read.op === "search" && read.isInValues) return searchValues(tree, read, reader);
       return reader.isAdmin
         ? answerInspection(tree, read, reader, replies)
         : refuse("NO_AUTH", "needs the permission to administer the root", "/");

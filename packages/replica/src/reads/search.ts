@@ -1,12 +1,15 @@
 /**
- * Finds names below a path that contain a string, ignoring case.
+ * Finds the names or values below a path that contain a string, ignoring case.
  *
  * Invariants: one request looks at a limited number of znodes, so none blocks the loop for long.
  * The next continues after the last path, so nothing is kept between requests. In that cursor, a
- * hidden name is replaced by its rank among its siblings.
+ * hidden name is replaced by its rank among its siblings. A search in values is open to all, so it
+ * neither reads nor counts what its caller may not read.
  */
-import { joinPath } from "@copse/protocol";
-import type { Tree, Znode } from "@copse/tree";
+
+import { type Fields, joinPath, type Refusal, refuse, textOf } from "@copse/protocol";
+import { mayDo, type Tree, type Znode } from "@copse/tree";
+import type { Reader } from "./reader.ts";
 
 export interface Search {
   readonly path: string;
@@ -24,8 +27,12 @@ export interface SearchResult {
 
 /** Znodes checked by one request: some ms. */
 const looksMax = 10_000;
-/** UTF-16 units of names checked by one request. */
+/** UTF-16 units of names, or bytes of values, checked by one request. */
 const unitsMax = 1_000_000;
+/** The rules judge each znode of a search in values, so it checks fewer. */
+const valueLooksMax = 2_000;
+/** UTF-16 units on each side of a match. */
+const contextUnits = 80;
 const pathsMax = 1_000;
 const rankPattern = /^~rank-(\d+)$/;
 
@@ -34,7 +41,6 @@ interface SearchLevel {
   readonly children: Iterator<Znode, undefined>;
 }
 
-/** Order: a znode, then all below it; siblings by code unit. */
 /** @param isShown false for a path that must not be revealed */
 export function search(
   tree: Tree,
@@ -44,25 +50,110 @@ export function search(
   const wanted = contains.toLowerCase();
   const size = Math.min(limit ?? pathsMax, pathsMax);
   const paths: string[] = [];
-  const levels = levelsBehind(tree, path, after);
   let looked = 0;
   let units = 0;
-  let last = path;
+  const last = walk(levelsBehind(tree, path, after), (znode, at) => {
+    units += znode.name.length;
+    if (znode.name.toLowerCase().includes(wanted) && isShown(at)) paths.push(at);
+    return ++looked < looksMax && units < unitsMax && paths.length < size;
+  });
+  return { paths, looked, after: last && cursorOf(tree, path, last, isShown) };
+}
+
+export function searchValues(
+  tree: Tree,
+  { path, contains, after, limit }: Search,
+  { visibility, caller, replies }: Reader,
+): Fields | Refusal {
+  const isShown = (at: string): boolean => visibility.isShown(at, caller);
+  const mayList = ({ acl }: Znode): boolean => mayDo(acl, "read", caller);
+  const top = tree.find(path);
+  // Rules usually hide the root, and open some folders below it.
+  if ((path !== "/" && !isShown(path)) || (top !== undefined && !mayList(top)))
+    return refuse("NO_AUTH", "needs the permission to read", path);
+  if (top === undefined) return refuse("NO_NODE", "the znode to search does not exist", path);
+  // A made-up position among hidden names would reveal, by its rank, how those names sort.
+  if (after !== null && namesHidden(tree, path, after, isShown))
+    return refuse("BAD_ARGUMENTS", "after names a path that you may not read: search again");
+  const levels = levelsBehind(tree, path, after, mayList);
+  const wanted = folded(contains);
+  const size = Math.min(limit ?? pathsMax, pathsMax);
+  const found = { paths: [] as string[], lines: [] as MatchingLine[], looked: 0 };
+  let visits = 0;
+  let bytes = 0;
+  const visit = (znode: Znode, at: string): boolean => {
+    bytes += at.length;
+    if (visibility.mayRead(at, znode.acl, caller)) {
+      const { value } = znode;
+      found.looked++;
+      bytes += znode.dataLength;
+      const line = value && matchingLine(textOf(value) ?? "", wanted);
+      if (line !== null) {
+        found.paths.push(at);
+        found.lines.push(line);
+      }
+    }
+    return ++visits < valueLooksMax && bytes < unitsMax && found.paths.length < size;
+  };
+  if (after === null) visit(top, path);
+  const last = walk(levels, visit, mayList);
+  return replies.result("search", {
+    ...found,
+    ...(last && { after: cursorOf(tree, path, last, isShown) }),
+  });
+}
+
+interface MatchingLine {
+  readonly line: number;
+  readonly text: string;
+}
+
+/** Keeps all positions: only the lower case of İ has another length. */
+function folded(text: string): string {
+  return text.replaceAll("İ", "i").toLowerCase().replaceAll("ς", "σ");
+}
+
+function matchingLine(text: string, wanted: string): MatchingLine | null {
+  const at = folded(text).indexOf(wanted);
+  if (at < 0) return null;
+  let line = 1;
+  let start = 0;
+  for (let end = text.indexOf("\n"); end >= 0 && end < at; end = text.indexOf("\n", start)) {
+    line++;
+    start = end + 1;
+  }
+  const lineBreak = text.indexOf("\n", at + wanted.length);
+  const end = lineBreak < 0 ? text.length : lineBreak;
+  const from = Math.max(start, at - contextUnits);
+  const to = Math.min(end, at + wanted.length + contextUnits);
+  const shown = text
+    .slice(from, to)
+    .replace(/\p{Surrogate}/gu, "")
+    .trim();
+  return { line, text: `${from > start ? "…" : ""}${shown}${to < end ? "…" : ""}` };
+}
+
+/**
+ * Visits a znode, then all below it; siblings by code unit.
+ * @returns the path at which `visit` has returned false, or null at the end
+ */
+function walk(
+  levels: SearchLevel[],
+  visit: (znode: Znode, path: string) => boolean,
+  mayList: (znode: Znode) => boolean = () => true,
+): string | null {
   for (let level = levels.at(-1); level !== undefined; level = levels.at(-1)) {
-    if (looked >= looksMax || units >= unitsMax || paths.length >= size)
-      return { paths, looked, after: cursorOf(tree, path, last, isShown) };
     const { done, value: znode } = level.children.next();
     if (done === true) {
       levels.pop();
       continue;
     }
-    looked++;
-    units += znode.name.length;
-    last = joinPath(level.path, znode.name);
-    if (znode.name.toLowerCase().includes(wanted) && isShown(last)) paths.push(last);
-    if (znode.children !== null) levels.push({ path: last, children: znode.children.after(null) });
+    const path = joinPath(level.path, znode.name);
+    if (!visit(znode, path)) return path;
+    if (znode.children !== null && mayList(znode))
+      levels.push({ path, children: znode.children.after(null) });
   }
-  return { paths, looked, after: null };
+  return null;
 }
 
 function namesBelow(top: string, path: string): readonly string[] {
@@ -87,8 +178,34 @@ function cursorOf(
   return cursor;
 }
 
+/** False for each position that `cursorOf` gives under the same rules. */
+function namesHidden(
+  tree: Tree,
+  top: string,
+  after: string,
+  isShown: (path: string) => boolean,
+): boolean {
+  let path = top;
+  let isOneHidden = false;
+  for (const segment of namesBelow(top, after)) {
+    path = joinPath(path, nameAt(tree.find(path), segment) ?? segment);
+    isOneHidden ||= !rankPattern.test(segment) && !isShown(path);
+  }
+  return isOneHidden && !isShown(path);
+}
+
+function nameAt(folder: Znode | undefined, segment: string): string | undefined {
+  const rank = Number(rankPattern.exec(segment)?.[1] ?? -1);
+  return rank < 0 ? segment : folder?.children?.slice(rank, rank + 1)[0]?.name;
+}
+
 /** Returns the levels after a position, innermost last. */
-function levelsBehind(tree: Tree, top: string, after: string | null): SearchLevel[] {
+function levelsBehind(
+  tree: Tree,
+  top: string,
+  after: string | null,
+  mayList: (znode: Znode) => boolean = () => true,
+): SearchLevel[] {
   let znode = tree.find(top);
   if (znode === undefined) return [];
   if (after === null)
@@ -96,15 +213,14 @@ function levelsBehind(tree: Tree, top: string, after: string | null): SearchLeve
   const levels: SearchLevel[] = [];
   let path = top;
   for (const segment of namesBelow(top, after)) {
-    if (znode?.children == null) return levels;
-    const rank = Number(rankPattern.exec(segment)?.[1] ?? -1);
-    const name: string | undefined =
-      rank < 0 ? segment : znode.children.slice(rank, rank + 1)[0]?.name;
+    if (znode?.children == null || !mayList(znode)) return levels;
+    const name = nameAt(znode, segment);
     if (name === undefined) return levels;
     levels.push({ path, children: znode.children.after(name) });
     znode = znode.child(name);
     path = joinPath(path, name);
   }
-  if (znode?.children != null) levels.push({ path, children: znode.children.after(null) });
+  if (znode?.children != null && mayList(znode))
+    levels.push({ path, children: znode.children.after(null) });
   return levels;
 }
