@@ -93,7 +93,7 @@ const limits: Record<string, readonly [number, Visit, string | RegExp]> = {
   "budgets.requestsPerSecond": [50, flood, floods],
   "budgets.bytesPerSecond": [5_000, { ...flood, isUnbatched: true }, floods],
   "budgets.stallMs": [200, unread, "does not read"],
-  "budgets.connections": [16, { isParallel: true }, /^note: .*limit connections /],
+  "budgets.connections": [1, {}, /^note: .*limit connections /],
   "budgets.connectionsPerAddress": [1, {}, /^note: .*connectionsPerAddress/],
   "budgets.derivationsPerAddress": [1, { isParallel: true }, /^note: .*can't be verified now/],
   "budgets.superFailuresPerMinute": [1, login("super", "wrong"), /^note: .*too many wrong/],

@@ -91,6 +91,9 @@ export class WsListener extends ClientSockets implements ClientListener {
     this.#sockets = new OpenSockets(this.#web);
     // Sockets without a WebSocket need descriptors, too.
     this.#web.maxConnections = options.entrance.limits.connections;
+    this.#web.on("drop", (from) =>
+      options.entrance.refused("connections", 503, from?.remoteAddress),
+    );
     this.#web.timeout = stillMsMax;
     this.#web.on(tls === null ? "connection" : "secureConnection", (socket: Socket) =>
       this.#enter(socket),

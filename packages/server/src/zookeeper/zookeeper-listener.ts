@@ -59,8 +59,12 @@ export class ZookeeperListener extends ClientSockets {
       ...(tlsListen === null ? [] : [[this.#secure(enter), tlsListen] as const]),
     ];
     this.#sockets = this.#servers.map(([server]) => new OpenSockets(server));
-    for (const [server] of this.#servers)
+    for (const [server] of this.#servers) {
       server.maxConnections = options.entrance.limits.connections;
+      server.on("drop", (from) =>
+        options.entrance.refused("connections", 503, from?.remoteAddress),
+      );
+    }
   }
 
   #secure(enter: (socket: TLSSocket) => void): TlsServer {
