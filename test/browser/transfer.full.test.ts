@@ -202,9 +202,6 @@ describe("a subtree", () => {
     await button(page, "Dry run").click();
     await page.getByText("4 to create, 1 exist already.").waitFor();
     await button(page, "Import").click();
-    await page.getByText("A znode of this name exists already.").waitFor();
-    await page.getByRole("combobox", { name: "Those that exist" }).selectOption("overwrite");
-    await button(page, "Import").click();
     await page.getByText("5 znodes written.").waitFor();
     expect(await contentsOf("/imported")).toEqual(await contentsOf("/from"));
     expectNoComplaints(opened);

@@ -1,9 +1,11 @@
 /** The dialogs that create a znode and delete one. */
+import "./affected-view.ts";
 import { history } from "@copse/client/history";
 import { joinPath, parentOf } from "@copse/client/path";
 import { html, nothing, type TemplateResult } from "lit";
 import { policyPathOf } from "../model/policies.ts";
 import { dialogStyles } from "../parts/form-styles.ts";
+import { spelledOut } from "../parts/names.ts";
 import { PageElement, reactive } from "../parts/page-element.ts";
 
 /** `create` makes a child, `value` asks for a whole path, and `first` also suggests a flag. */
@@ -100,7 +102,7 @@ export class ActionDialog extends PageElement {
     const { selected } = this.model;
     const below = selected.kind === "present" ? selected.znode.stat.numChildren : 0;
     return html`<form method="dialog" @submit=${(event: SubmitEvent) => this.#submit(event)}>
-      <h2 id="title">Delete ${this.#path}</h2>
+      <h2 id="title">Delete ${spelledOut(this.#path)}</h2>
       ${
         below === 0
           ? html`<p>The znode and its data are permanently deleted.</p>`
@@ -109,6 +111,7 @@ export class ActionDialog extends PageElement {
             }.</p>
             <label><span>Type <code>${this.#path}</code> to go on</span><input name="confirm" autocomplete="off" autofocus /></label>`
       }
+      <copse-affected .path=${this.#path}></copse-affected>
       ${this.#buttons("Delete", "danger")}
     </form>`;
   }

@@ -3,6 +3,8 @@
  * was shown. A move deletes the source only if it has not changed since it was copied.
  */
 
+import { spelledOut } from "../parts/names.ts";
+import "./affected-view.ts";
 import { type Copse, isCopseError } from "@copse/client";
 import { absolutePath, nameOf } from "@copse/client/path";
 import {
@@ -42,6 +44,8 @@ interface TransferPlan {
   readonly znodes: readonly CarriedZnode[];
   readonly ephemerals: readonly string[];
   readonly plan: SubtreePlan;
+  /** The choice that is offered first. */
+  readonly conflict: Conflict;
 }
 
 export class TransferDialog extends PageElement {
@@ -109,7 +113,7 @@ export class TransferDialog extends PageElement {
   }
 
   #body(what: Transfer): TemplateResult {
-    return html`<h2 id="title">${titles[what]} ${this.#path}</h2>
+    return html`<h2 id="title">${titles[what]} ${spelledOut(this.#path)}</h2>
       ${
         what === "import"
           ? html`<label>File, as exported here or by the command line<input name="file" type="file"
@@ -118,6 +122,7 @@ export class TransferDialog extends PageElement {
             ?readonly=${this.prepared !== null}
             .value=${`${this.#path}-${what === "move" ? "moved" : "copy"}`} /></label>`
       }
+      ${what === "move" && this.result === null ? html`<copse-affected .path=${this.#path}></copse-affected>` : nothing}
       ${this.prepared === null ? nothing : this.#plan(what, this.prepared)}
       ${
         this.done === null || this.prepared === null
@@ -148,8 +153,8 @@ export class TransferDialog extends PageElement {
                 <select name="conflict"
                   @change=${(event: Event) => (this.conflict = (event.target as HTMLSelectElement).value as Conflict)}>
                   <option value="fail">Stop at the first</option>
-                  <option value="skip">Leave as they are</option>
-                  <option value="overwrite">Overwrite their data</option>
+                  <option value="skip" ?selected=${this.conflict === "skip"}>Leave as they are</option>
+                  <option value="overwrite" ?selected=${this.conflict === "overwrite"}>Overwrite their data</option>
                 </select>
               </label>`
       }`;
@@ -178,7 +183,7 @@ export class TransferDialog extends PageElement {
       if (this.prepared === null) {
         const prepared = await this.#prepare(what, path, fields);
         // The dialog was closed meanwhile.
-        if (!signal.aborted) this.prepared = prepared;
+        if (!signal.aborted) [this.prepared, this.conflict] = [prepared, prepared.conflict];
       } else {
         const result = await this.#run(this.prepared, signal);
         if (!signal.aborted) this.result = result;
@@ -201,13 +206,18 @@ export class TransferDialog extends PageElement {
       const bytes = await (fields.get("file") as File).arrayBuffer();
       const znodes = znodesOf(decodeText(new Uint8Array(bytes)));
       if (znodes.length === 0) throw new Error("There is no znode in this file.");
+      const plan = await planSubtree(copse, path, znodes);
+      // The target always exists. It takes the data of the file's top only if nothing is lost.
+      const isEmpty = plan.presentCount === 1 && (await copse.exists(path))?.dataLength === 0;
+      const fills = isEmpty && znodes.some((one) => one.path === "." && one.data !== null);
       return {
         what,
         path,
         top: path,
         znodes,
         ephemerals: [],
-        plan: await planSubtree(copse, path, znodes),
+        plan,
+        conflict: fills ? "overwrite" : "skip",
       };
     }
     const top = String(fields.get("to")).trim();
@@ -225,7 +235,7 @@ export class TransferDialog extends PageElement {
     const plan = await planSubtree(copse, top, whole);
     if (what === "move" && plan.presentCount > 0)
       throw new Error(`${plan.present[0]} exists already: move to another path.`);
-    return { what, path, top, znodes: whole, ephemerals, plan };
+    return { what, path, top, znodes: whole, ephemerals, plan, conflict: "fail" };
   }
 
   async #run({ what, path, top, znodes }: TransferPlan, signal: AbortSignal): Promise<string> {

@@ -1,6 +1,6 @@
 /** An edit of a znode's data. */
 import type { LiveZnode, Stat } from "@copse/client";
-import { hexText, laidOut } from "../parts/data-forms.ts";
+import { binaryOf, hexText, laidOut } from "../parts/data-forms.ts";
 
 export interface Edit {
   readonly path: string;
@@ -23,13 +23,14 @@ export interface SavedEdit {
 }
 
 export function editOf(znode: LiveZnode): Edit {
-  const { path, stat, bytes } = znode;
+  const { path, stat } = znode;
   const { version, czxid } = stat;
   const base = editable(znode);
-  const isHex = bytes !== null;
+  const isHex = binaryOf(znode) !== null;
   return { path, base, version, text: base, isHex, czxid, problem: null, isSaving: false, why: "" };
 }
 
-export function editable({ data, bytes }: Pick<LiveZnode, "data" | "bytes">): string {
-  return bytes === null ? laidOut(data ?? "") : hexText(bytes);
+export function editable(znode: Pick<LiveZnode, "data" | "bytes">): string {
+  const bytes = binaryOf(znode);
+  return bytes === null ? laidOut(znode.data ?? "") : hexText(bytes);
 }

@@ -113,6 +113,21 @@ export class RowIndex {
     return -1;
   }
 
+  /** The last loaded row before the place of a path that has no row. */
+  indexBefore(path: string): number {
+    // A znode's descendants come before its next sibling, so the slash must sort first.
+    const keyOf = (one: string): string => one.replaceAll("/", "\0");
+    const key = keyOf(path);
+    let before = 0;
+    for (let index = 1; index < this.length; index++) {
+      const row = this.at(index);
+      if (row === undefined) continue;
+      if (keyOf(row.path) > key) break;
+      before = index;
+    }
+    return before;
+  }
+
   /** To the end, then from the start. */
   *from(index: number): Generator<TreeRow> {
     const { length } = this;

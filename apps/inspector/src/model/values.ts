@@ -2,7 +2,7 @@
  * The short values of the znodes in view. A value is read again only after its znode has changed.
  */
 import type { Copse, Stat } from "@copse/client";
-import { looksLikeJson } from "../parts/data-forms.ts";
+import { binaryOf, looksLikeJson } from "../parts/data-forms.ts";
 
 const valueBytesMax = 256;
 const readMax = 200;
@@ -66,6 +66,7 @@ export class Values {
 }
 
 export function lineOf(data: string | null): string {
+  if (binaryOf({ data, bytes: null }) !== null) return "binary data";
   return (data ?? "").replace(/\s+/g, " ").trim();
 }
 

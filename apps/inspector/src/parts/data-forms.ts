@@ -54,6 +54,27 @@ export function jsonFault(text: string): string | null {
   }
 }
 
+/** The bytes of data that isn't text for people. A small binary number is valid UTF-8. */
+export function binaryOf({
+  data,
+  bytes,
+}: {
+  readonly data: string | null;
+  readonly bytes: Uint8Array | null;
+}): Uint8Array | null {
+  return bytes ?? (data?.includes("\0") ? new TextEncoder().encode(data) : null);
+}
+
+/** The counters of ZooKeeper's clients have four or eight bytes, big-endian. */
+export function integerOf(bytes: Uint8Array): string | null {
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  return bytes.length === 8
+    ? `${view.getBigInt64(0)}`
+    : bytes.length === 4
+      ? `${view.getInt32(0)}`
+      : null;
+}
+
 export function hexText(bytes: Uint8Array): string {
   const pairs = [...bytes].map((byte) => byte.toString(16).padStart(2, "0"));
   return Array.from({ length: Math.ceil(pairs.length / 16) }, (_, line) =>

@@ -26,6 +26,7 @@ export const treeStyles: CSSResult = css`
     flex: 1;
     overflow: auto;
     contain: strict;
+    overflow-anchor: none;
     outline: none;
   }
   .scroller:focus-visible .active {

@@ -45,6 +45,11 @@ export class TreeView extends PageElement {
   /** The keyboard has moved to this row, which is still loading. */
   #awaitedIndex: number | null = null;
 
+  /** The rows of the last render, by path. */
+  #indexes: ReadonlyMap<string, number> = new Map();
+  /** The scroll position that keeps the user's row in place, if rows above it came or went. */
+  #keptTop: number | null = null;
+
   override connectedCallback(): void {
     super.connectedCallback();
     this.model.isTreeShown = true;
@@ -57,17 +62,35 @@ export class TreeView extends PageElement {
     this.model.isTreeShown = false;
   }
 
+  override willUpdate(): void {
+    const { rows } = this.model;
+    const { scrollTop = 0, clientHeight = 0 } = this.#scroller ?? {};
+    const visible = [...this.#indexes].filter(
+      ([path, at]) =>
+        (at + 1) * rowPx() > scrollTop &&
+        at * rowPx() < scrollTop + clientHeight &&
+        rows.indexOf(path) >= 0,
+    );
+    const anchor = visible.find(([path]) => path === this.#activePath) ?? visible[0];
+    const moved = anchor === undefined ? 0 : rows.indexOf(anchor[0]) - anchor[1];
+    this.#keptTop = moved === 0 ? null : scrollTop + moved * rowPx();
+  }
+
   override render(): TemplateResult {
     const { rows } = this.model;
     const { scrollTop = 0, clientHeight = 0 } = this.#scroller ?? {};
     const count = Math.ceil(clientHeight / rowPx()) + 2 * spareRows;
     // The browser scrolls back only after the rows have become fewer.
-    const wanted = Math.min(Math.floor(scrollTop / rowPx()) - spareRows, rows.length - count);
+    const wanted = Math.min(
+      Math.floor((this.#keptTop ?? scrollTop) / rowPx()) - spareRows,
+      rows.length - count,
+    );
     const first = Math.max(0, wanted);
     const slots = Array.from({ length: count }, (_, at) => rows.at(first + at));
     const shown = slots.filter((row) => row !== undefined);
     this.#inView = { first, count };
     this.#shown = shown;
+    this.#indexes = new Map(shown.map((row) => [row.path, first + slots.indexOf(row)]));
     // Other rows are not in the page.
     const isActiveShown = shown.some(({ path }) => path === this.#activePath);
     return html`
@@ -86,7 +109,7 @@ export class TreeView extends PageElement {
           ${repeat(
             shown,
             ({ path }) => path,
-            (row) => this.#row(row, (first + slots.indexOf(row)) * rowPx()),
+            (row) => this.#row(row, this.#indexes.get(row.path)! * rowPx()),
           )}
         </div>
       </div>
@@ -137,6 +160,7 @@ export class TreeView extends PageElement {
   }
 
   override updated(): void {
+    if (this.#keptTop !== null) this.#scroller!.scrollTop = this.#keptTop;
     if (this.#awaited !== null) this.#reveal();
     if ((this.#awaitedIndex ?? 0) >= this.model.rows.length) this.#awaitedIndex = null;
     if (this.#awaitedIndex !== null) this.#move(this.model.rows.at(this.#awaitedIndex));
@@ -236,12 +260,13 @@ export class TreeView extends PageElement {
 
   #onKey(event: KeyboardEvent): void {
     const { rows } = this.model;
-    const at = this.#awaitedIndex ?? Math.max(0, rows.indexOf(this.#activePath));
+    const own = this.#awaitedIndex ?? rows.indexOf(this.#activePath);
+    const at = own < 0 ? rows.indexBefore(this.#activePath) : own;
     const row = rows.at(at);
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     const targets: Readonly<Record<string, number>> = {
       ArrowDown: at + 1,
-      ArrowUp: at - 1,
+      ArrowUp: own < 0 ? at : at - 1,
       PageDown: at + this.#page(),
       PageUp: at - this.#page(),
       Home: 0,

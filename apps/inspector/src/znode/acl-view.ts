@@ -1,11 +1,13 @@
-/** A znode's ACL. */
+/** Who has access to a znode, and its ACL. */
 
 import { type AclItem, isCopseError, type Stat } from "@copse/client";
 import { css, html, nothing, type PropertyValues, type TemplateResult } from "lit";
+import { type EffectiveAccess, effectiveAccess } from "../model/access.ts";
 import { jsonFault } from "../parts/data-forms.ts";
 import { waiting } from "../parts/notice.ts";
 import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { permissions } from "../parts/permissions.ts";
+import { sentence } from "../parts/sentence.ts";
 import { table, tableStyles } from "../parts/table.ts";
 
 export class AclView extends PageElement {
@@ -13,6 +15,9 @@ export class AclView extends PageElement {
   static override styles = [
     tableStyles,
     css`
+      details > :not(summary) {
+        margin-block-start: var(--s3);
+      }
       textarea {
         width: 100%;
         min-height: 10rem;
@@ -25,6 +30,7 @@ export class AclView extends PageElement {
   shown: { readonly acl: readonly AclItem[]; readonly aversion: number } | null = null;
   text: string | null = null;
   #base = 0;
+  #access: EffectiveAccess | null = null;
 
   override willUpdate(changed: PropertyValues): void {
     const isOther = changed.has("path");
@@ -39,10 +45,17 @@ export class AclView extends PageElement {
 
   override render(): TemplateResult {
     const { shown } = this;
+    if (shown === null) return html`${this.feedback === null ? waiting : this.feedbackNotice}`;
+    const own = html`${this.#table(shown.acl)}${this.text === null ? this.#begin() : this.#editor(this.text)}`;
+    if (this.#access === null) return html`${this.feedbackNotice}${own}`;
+    const rows = this.#access.rows.map(
+      ({ who, verdicts }) =>
+        html`<tr><td class="words">${who}</td>${verdicts.map((verdict) => html`<td>${verdict}</td>`)}</tr>`,
+    );
     return html`${this.feedbackNotice}
-      ${shown === null ? (this.feedback === null ? waiting : nothing) : this.#table(shown.acl)}
-      <p class="empty">The hub’s rules may allow less than this list. “Check access” applies both.</p>
-      ${this.text === null ? this.#begin() : this.#editor(this.text)}`;
+      ${table("Effective access", ["Who", ...permissions], rows)}
+      <p class="empty">${this.#access.remark} Create and delete apply to children.</p>
+      <details><summary>The znode’s ACL, before the hub’s rules narrow it</summary>${own}</details>`;
   }
 
   #table(acl: readonly AclItem[]): TemplateResult {
@@ -98,7 +111,12 @@ export class AclView extends PageElement {
     const { path } = this;
     try {
       const { acl, stat } = await this.model.copse.getAcl(path);
-      if (path === this.path) this.shown = { acl, aversion: stat.aversion };
+      const access = await effectiveAccess(this.model.copse, path, acl).catch((error: unknown) => ({
+        rows: [],
+        remark: `The rules could not be applied. ${sentence(error)}`,
+      }));
+      if (path === this.path)
+        [this.#access, this.shown] = [access, { acl, aversion: stat.aversion }];
     } catch (error) {
       if (path === this.path) this.fail(error);
     }

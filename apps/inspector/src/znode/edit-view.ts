@@ -14,6 +14,7 @@ import { type Edit, editable, editOf, type SavedEdit } from "../model/edit.ts";
 import type { ValueSchema } from "../model/policies.ts";
 import { onlyFirstClick } from "../parts/clicks.ts";
 import {
+  binaryOf,
   bytesOfHex,
   isOnOneLine,
   jsonFault,
@@ -330,7 +331,7 @@ export class EditView extends PageElement {
 
   async #merge(edit: Edit, theirs: LiveZnode): Promise<void> {
     const { merge } = await import("../values/merge.ts");
-    if (edit.isHex || theirs.bytes !== null)
+    if (edit.isHex || binaryOf(theirs) !== null)
       edit.problem = "Binary data can't be merged: choose one version.";
     else {
       const { text, hasConflict } = merge(edit.base, edit.text, editable(theirs));

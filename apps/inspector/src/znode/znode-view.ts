@@ -6,11 +6,11 @@ import type { DialogKind } from "../dialogs/dialogs.ts";
 import { editOf, type SavedEdit } from "../model/edit.ts";
 import { type TabName, viewHash, znodeHash } from "../model/route.ts";
 import { coloured } from "../parts/colours.ts";
-import { hexOf, pretty } from "../parts/data-forms.ts";
+import { binaryOf, hexOf, integerOf, pretty } from "../parts/data-forms.ts";
 import { icon } from "../parts/icons.ts";
 import { hasFlags, isCronState, isFields, isSettings, parsed } from "../parts/kinds.ts";
 import { menu } from "../parts/menu.ts";
-import { sessionLink, znodeLink } from "../parts/names.ts";
+import { sessionLink, spelledOut, znodeLink } from "../parts/names.ts";
 import { notice, waiting } from "../parts/notice.ts";
 import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { sentence } from "../parts/sentence.ts";
@@ -26,7 +26,7 @@ const offeredMax = 50;
 const tabs: readonly (readonly [string, Partial<Record<TabName, string>>])[] = [
   ["Data", { data: "" }],
   ["History", { history: "Versions", past: "Look back" }],
-  ["Access", { acl: "ACL", who: "Check access" }],
+  ["Access", { acl: "Permissions", who: "Check access" }],
   ["Details", { raw: "Raw", watches: "Watches" }],
 ];
 
@@ -155,7 +155,7 @@ export class ZnodeView extends PageElement {
   }
 
   #actions(znode: LiveZnode): TemplateResult {
-    const { path, stat, bytes, isDenied } = znode;
+    const { path, stat, isDenied } = znode;
     const { permissions, edits, copse, connection } = this.model;
     const canWrite = !isSystem(path) && !copse.isReadOnly;
     const button = (
@@ -177,7 +177,7 @@ export class ZnodeView extends PageElement {
     const isEditable =
       this.tab === "data" &&
       !isDenied &&
-      (bytes?.length ?? 0) <= hexBytesMax &&
+      (binaryOf(znode)?.length ?? 0) <= hexBytesMax &&
       // A form without a schema can't add a key, so the text stays one click away.
       !(this.#isForm(znode) && this.#hasOwnForm(znode));
     const isFolder = stat.dataLength === 0 && (stat.numChildren > 0 || path === "/");
@@ -298,10 +298,14 @@ export class ZnodeView extends PageElement {
       ${isForm || edits.has(path) ? this.#editor(znode, isForm) : this.#data(znode)}`;
   }
 
-  #data({ path, data, bytes, isDenied, stat }: LiveZnode): Markup {
+  #data(znode: LiveZnode): Markup {
+    const { path, data, isDenied, stat } = znode;
+    const bytes = binaryOf(znode);
+    const integer = bytes && integerOf(bytes);
     if (isDenied) return notice("note", "Your identity may not read the data of this znode.");
     if (bytes !== null)
-      return html`<h3>Data · ${numberOf(bytes.length)} bytes, not text</h3><pre tabindex="0">${hexOf(bytes.subarray(0, 4_096))}</pre>`;
+      return html`<h3>Data · ${numberOf(bytes.length)} bytes, not text</h3><pre tabindex="0">${hexOf(bytes.subarray(0, 4_096))}</pre>
+        ${integer === null ? nothing : html`<p>As a big-endian integer: <code>${integer}</code></p>`}`;
     if (data === null)
       return stat.numChildren > 0 || path === "/"
         ? nothing
@@ -380,8 +384,8 @@ function crumbsOf(path: string): TemplateResult {
   const names = path.split("/").slice(1);
   const own = names.pop();
   const link = (name: string, at: number): TemplateResult =>
-    html`<a href=${znodeHash(`/${names.slice(0, at + 1).join("/")}`)}>/${name}</a>`;
-  return html`${names.map(link)}<span class=${own === "" ? "" : "slash"}>/</span>${own}`;
+    html`<a href=${znodeHash(`/${names.slice(0, at + 1).join("/")}`)}>/${spelledOut(name)}</a>`;
+  return html`${names.map(link)}<span class=${own === "" ? "" : "slash"}>/</span>${spelledOut(own ?? "")}`;
 }
 
 customElements.define("copse-znode", ZnodeView);

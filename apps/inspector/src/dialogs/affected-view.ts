@@ -1,0 +1,80 @@
+/**
+ * The subscribers that lose their value if a subtree is moved or deleted.
+ *
+ * Invariant: it says that there are none only if every znode and every member was asked.
+ */
+
+import { joinPath } from "@copse/client/path";
+import { subscribers } from "@copse/client/subscribers";
+import { html, type TemplateResult } from "lit";
+import { spelledOut } from "../parts/names.ts";
+import { notice } from "../parts/notice.ts";
+import { PageElement, reactive } from "../parts/page-element.ts";
+import { countOf } from "../parts/wording.ts";
+
+/** Each znode costs a question to all members. */
+const askedMax = 50;
+const shownMax = 5;
+
+export class AffectedView extends PageElement {
+  static override properties = reactive("counted");
+
+  declare path: string;
+  counted: {
+    readonly totals: readonly (readonly [string, number])[];
+    readonly isWhole: boolean;
+  } | null = null;
+
+  override firstUpdated(): void {
+    void this.#count();
+  }
+
+  override render(): TemplateResult {
+    if (this.counted === null) return html`<p class="empty">Counting subscribers …</p>`;
+    const { totals, isWhole } = this.counted;
+    if (totals.length === 0 && isWhole) return html`<p class="empty">It has no subscriber now.</p>`;
+    const lines = totals
+      .slice(0, shownMax)
+      .map(
+        ([path, total]) => `${countOf(total, "subscriber")} will lose ${spelledOut(path)} at once.`,
+      );
+    if (totals.length > shownMax)
+      lines.push(`So will those of ${countOf(totals.length - shownMax, "more znode")}.`);
+    if (!isWhole) lines.push("Not all subscribers could be counted.");
+    return notice(
+      "note",
+      lines.map((line) => html`<p>${line}</p>`),
+    );
+  }
+
+  async #count(): Promise<void> {
+    const { copse } = this.model;
+    const totals: [string, number][] = [];
+    const paths = [this.path];
+    let isWhole = true;
+    const failed = (): void => {
+      isWhole = false;
+    };
+    const list = async (path: string): Promise<void> => {
+      const { children } = await copse.children(path, { limit: askedMax });
+      paths.push(...children.map((name) => joinPath(path, name)));
+    };
+    for (let listed = 0; listed < paths.length && paths.length <= askedMax; ) {
+      const level = paths.slice(listed);
+      listed = paths.length;
+      await Promise.all(level.map((path) => list(path).catch(failed)));
+    }
+    const ask = async (path: string): Promise<void> => {
+      const { total, missing } = await subscribers(copse, path);
+      if (total > 0) totals.push([path, total]);
+      if (missing.length > 0) failed();
+    };
+    await Promise.all(paths.slice(0, askedMax).map((path) => ask(path).catch(failed)));
+    this.counted = {
+      totals: totals.sort((one, other) => other[1] - one[1]),
+      isWhole: isWhole && paths.length <= askedMax,
+    };
+  }
+}
+
+customElements.define("copse-affected", AffectedView);

@@ -1,0 +1,83 @@
+/**
+ * Who has access to a znode, by its ACL and the hub's rules together.
+ *
+ * Invariant: the page only collects the identities that both mention. The hub gives each verdict.
+ */
+import type { AclItem, Copse } from "@copse/client";
+import { joinPath } from "@copse/client/path";
+import { permissions } from "../parts/permissions.ts";
+
+const granteesMax = 30;
+
+export interface EffectiveAccess {
+  readonly rows: readonly { readonly who: string; readonly verdicts: readonly string[] }[];
+  /** What the rows leave out. */
+  readonly remark: string;
+}
+
+interface StoredRule {
+  readonly path: string;
+  readonly allow: readonly AclItem[];
+}
+
+/** Null on a hub without rules, where the ACL says it all. */
+export async function effectiveAccess(
+  copse: Copse,
+  path: string,
+  acl: readonly AclItem[],
+): Promise<EffectiveAccess | null> {
+  const rowOf = async (who: string, options: { as?: readonly string[] }) => {
+    const verdicts = permissions.map(async (permission) => {
+      // As in an ACL, these two are about the children.
+      const at = permission === "create" || permission === "delete" ? joinPath(path, "new") : path;
+      const { allowed, because } = await copse.explain(at, permission, options);
+      return allowed ? "yes" : because.endsWith("only for ephemerals") ? "ephemerals" : "–";
+    });
+    return { who, verdicts: await Promise.all(verdicts) };
+  };
+  const { isAdmin } = await copse.standing();
+  const { rules: matching } = await copse.explain(path, "read", isAdmin ? { as: [] } : {});
+  if (matching === undefined) return null;
+  if (!isAdmin)
+    return { rows: [await rowOf("You", {})], remark: "Only admins see the access of others." };
+  const { rules } = JSON.parse((await copse.get("/copse/rules")).data!) as { rules: StoredRule[] };
+  const all = [...rules, { path, allow: acl }].flatMap((rule) => granteesOf(rule, path));
+  const grantees = new Map(all.map((identities) => [identities.join(" + "), identities]));
+  grantees.delete("world anyone");
+  // The hub can't be asked about an address.
+  const asked = [...grantees]
+    .filter(([, identities]) => !identities.some((one) => one.startsWith("ip ")))
+    .slice(0, granteesMax);
+  const rows = await Promise.all([
+    ...asked.map(([who, identities]) => rowOf(who, { as: identities.flatMap(withIssuer) })),
+    rowOf("Anyone who can connect", { as: [] }),
+  ]);
+  const rest =
+    asked.length < grantees.size
+      ? " Addresses or further identities in /copse/rules or the ACL may have access too."
+      : "";
+  return { rows, remark: `The hub’s admins may do everything.${rest}` };
+}
+
+/** Those of a rule that concerns the path or its children, with its variables filled in. */
+function granteesOf({ path: pattern, allow }: StoredRule, path: string): string[][] {
+  const [parts, names] = [pattern, path].map((one) => one.split("/").filter(Boolean)) as [
+    string[],
+    string[],
+  ];
+  const fits = names.every((name, at) =>
+    at < parts.length ? parts[at] === name || /^[*{]/.test(parts[at]!) : parts.at(-1) === "**",
+  );
+  if (!fits || /^[^*{]/.test(parts[names.length] ?? "")) return [];
+  const filled = (id: string): string =>
+    id.replace(/\{[^}]+\}/, (variable) => names[parts.indexOf(variable)] ?? variable);
+  return allow.map((item) =>
+    (item.all ?? [item]).map(({ scheme, id }) => `${scheme} ${filled(id!)}`),
+  );
+}
+
+/** Each token also proves its issuer. */
+function withIssuer(identity: string): string[] {
+  const issuer = /^(?:token|claim) ([^:]+):/.exec(identity)?.[1];
+  return issuer === undefined ? [identity] : [identity, `issuer ${issuer}`];
+}

@@ -1,0 +1,144 @@
+/** An admin's everyday tasks on a hub from `init`. */
+import { join } from "node:path";
+import { type Copse, connect } from "@copse/client";
+import type { Page } from "playwright";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { complaintsOf } from "../support/axe.ts";
+import { launch, openPage } from "../support/chromium.ts";
+import { copse as command, killAll, root } from "../support/processes.ts";
+import { RawClient } from "../support/raw-client.ts";
+import { startWritten, tokenFrom } from "../support/written-hub.ts";
+
+let copse: Copse;
+let page: Page;
+let url: string;
+let token: string;
+
+const go = (hash: string) => page.evaluate(`location.hash = ${JSON.stringify(hash)}`);
+const see = (text: string | RegExp) => page.getByText(text).first().waitFor();
+const press = (name: string) => page.getByRole("button", { name, exact: true }).last().click();
+
+async function choose(action: string): Promise<void> {
+  await page.locator("copse-znode summary", { hasText: "More" }).click();
+  await press(action);
+}
+
+async function photograph(name: string): Promise<void> {
+  for (const width of [390, 1_440]) {
+    await page.setViewportSize({ width, height: 800 });
+    await page.screenshot({ path: join(root, `test/.artifacts/everyday/${name}-${width}.png`) });
+  }
+  expect(await complaintsOf(page)).toEqual([]);
+}
+
+beforeAll(async () => {
+  const hub = await startWritten();
+  const link = await tokenFrom(hub.config, "ada", "admin", "--link");
+  [url, token] = [hub.url, link.split("=")[1]!];
+  copse = await connect(url, { token, name: "billing" });
+  await copse.create("/config/shop/db", "port: 5432\nhost: db-old.example.com <b>", {
+    parents: true,
+  });
+  ({ page } = await openPage(await launch(), link));
+  await see("Nothing needs attention.");
+  page.setDefaultTimeout(8000);
+});
+afterAll(async () => {
+  await copse.close();
+  killAll();
+});
+
+it("notes strangers without failing, and links a full quota to its folder", async () => {
+  const headers = { origin: "https://www.example.com" };
+  for (let count = 0; count < 5; count++)
+    await expect(RawClient.open(`${url}/v1`, { headers })).rejects.toThrow("403");
+  await see("the origin https://www.example.com is not allowed");
+  expect(await command(url, "--token", token, "status")).toMatchObject({
+    code: 0,
+    out: expect.stringMatching(/^note: /),
+  });
+  await copse.create("/app/leak/a", "", { parents: true });
+  await copse.create("/copse/quota/app", '{"count":2}', { parents: true });
+  for (let count = 0; count < 5; count++) await expect(copse.create("/app/x")).rejects.toThrow();
+  expect(await page.getByRole("link", { name: "uses the most" }).getAttribute("href")).toBe(
+    "#/n/app/leak",
+  );
+  expect(await command(url, "--token", token, "status")).toMatchObject({
+    code: 1,
+    out: expect.stringContaining("$ copse ls /app/leak\n"),
+  });
+  await photograph("refusals");
+});
+
+it("shows the matching line of a value", async () => {
+  await go("#/search?text=db-old.example");
+  await see("host: db-old.example.com <b>");
+  await photograph("search");
+});
+
+it("shows first who really has access", async () => {
+  await go("#/n/config/shop/db?tab=acl");
+  await page.getByRole("row", { name: /role=editor yes yes/ }).waitFor();
+  await page.getByRole("row", { name: /^Anyone who can connect \S+ – – – –/ }).waitFor();
+  expect(await page.getByRole("row", { name: /^world/ }).count()).toBe(0);
+  await photograph("access");
+});
+
+it("tells similar names apart, and shows a binary counter", async () => {
+  for (const name of ["db ", " db"])
+    await copse.create(`/config/shop/${name}`, Uint8Array.of(0, 0, 0, 0, 0, 0, 0, 42));
+  await go("#/n/config/shop/db%20");
+  await see("As a big-endian integer: 42");
+  for (const name of ["db␣", "␣db"]) await page.getByRole("treeitem", { name }).waitFor();
+  await photograph("names");
+});
+
+it("names the subscribers before a move or a delete", async () => {
+  const reader = await RawClient.connect(`${url}/v1`, {
+    auth: [{ scheme: "token", credential: token }],
+  });
+  await reader.answering().ask({ op: "subscribe", path: "/config/shop/db", scope: "node" });
+  await go("#/n/config/shop");
+  await page.getByRole("heading", { name: /shop$/ }).waitFor();
+  for (const action of ["Move to …", "Delete"]) {
+    await choose(action);
+    await see("1 subscriber will lose /config/shop/db at once.");
+    await photograph(action.split(" ")[0]!.toLowerCase());
+    await press("Cancel");
+  }
+  await reader.cut();
+});
+
+it.each([
+  [null, "new"],
+  ["old", "old"],
+])("imports by default into a folder with the data %s", async (before, after) => {
+  const { path } = await copse.create(`/import-${before}`, before);
+  await go(`#/n${path}`);
+  await page.getByRole("heading", { name: path.slice(1) }).waitFor();
+  await choose("Import");
+  const buffer = Buffer.from('{"path":".","data":"new"}\n{"path":"a"}\n');
+  await page.getByLabel("File").setInputFiles({ name: "a.ndjson", mimeType: "text/plain", buffer });
+  await press("Dry run");
+  await press("Import");
+  await press("Close");
+  expect(await copse.get(path)).toMatchObject({ data: after, stat: { numChildren: 1 } });
+});
+
+it.each([200, 900])("keeps the place in a draining queue of %i", async (length) => {
+  const { path: top } = await copse.create(`/queue-${length}`);
+  const paths = Array.from({ length }, (_, at) => `${top}/job-${1_000 + at}`);
+  await copse.multi(paths.map((path) => ({ op: "create", path })));
+  const row = (at: number) => page.locator(`[role=treeitem][data-path="${paths[at]}"]`);
+  await go(`#/n${paths[120]}`);
+  await row(115).click();
+  await page.getByRole("heading", { name: "job-1115" }).waitFor();
+  const before = await row(115).boundingBox();
+  await copse.multi(paths.slice(0, 60).map((path) => ({ op: "delete", path })));
+  await expect.poll(() => row(115).getAttribute("aria-posinset")).toBe("56");
+  expect(await row(115).boundingBox()).toEqual(before);
+  await copse.delete(paths[115]!);
+  await row(115).waitFor({ state: "detached" });
+  await page.getByRole("tree").press("ArrowDown");
+  await page.getByRole("heading", { name: "job-1116" }).waitFor();
+});
