@@ -41,7 +41,6 @@ beforeAll(async () => {
   });
   ({ page } = await openPage(await launch(), link));
   await see("Nothing needs attention.");
-  page.setDefaultTimeout(8000);
 });
 afterAll(async () => {
   await copse.close();

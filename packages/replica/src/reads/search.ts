@@ -7,9 +7,16 @@
  * neither reads nor counts what its caller may not read.
  */
 
-import { type Fields, joinPath, type Refusal, refuse, textOf } from "@copse/protocol";
-import { mayDo, type Tree, type Znode } from "@copse/tree";
-import type { Reader } from "./reader.ts";
+import {
+  type Fields,
+  joinPath,
+  type Refusal,
+  type ReplyWriter,
+  refuse,
+  textOf,
+} from "@copse/protocol";
+import { type Caller, mayDo, type Tree, type Znode } from "@copse/tree";
+import type { VisibilityCheck } from "../following/visibility.ts";
 
 export interface Search {
   readonly path: string;
@@ -35,6 +42,12 @@ const valueLooksMax = 2_000;
 const contextUnits = 80;
 const pathsMax = 1_000;
 const rankPattern = /^~rank-(\d+)$/;
+
+interface Searcher {
+  readonly visibility: VisibilityCheck;
+  readonly caller: Caller;
+  readonly replies: ReplyWriter;
+}
 
 interface SearchLevel {
   readonly path: string;
@@ -63,7 +76,7 @@ export function search(
 export function searchValues(
   tree: Tree,
   { path, contains, after, limit }: Search,
-  { visibility, caller, replies }: Reader,
+  { visibility, caller, replies }: Searcher,
 ): Fields | Refusal {
   const isShown = (at: string): boolean => visibility.isShown(at, caller);
   const mayList = ({ acl }: Znode): boolean => mayDo(acl, "read", caller);
