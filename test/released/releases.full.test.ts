@@ -49,39 +49,46 @@ const differences: Readonly<Record<string, Readonly<Record<string, string>>>> = 
 };
 /** The same for the previous release's tests of programs. Empty it with each new record. */
 const programDifferences: Readonly<Record<string, string>> = {
-  "a run that ends during a shutdown is done if its fetch had finished":
-    "it can't be told from a run that has caught the abort of its fetch, so it is repeated",
-  "D5: an address counts once, and its newest registration decides":
-    "an address serves while any of its live registrations does",
 };
 /** Its tests that use only what programs use, by the start of their paths. */
 const ofPrograms = [
   ...[
-    "after-a-lock",
+    "arguments",
+    "barrier",
     "cached-stores",
     "client",
-    "coordination",
+    "counter",
+    "cron",
+    "double-barrier",
+    "election",
     "failures",
+    "feature-flags",
+    "group",
+    "job-attempts",
     "job-failures",
+    "job-operations",
     "jobs",
-    "keep-working",
     "live-values",
+    "lock",
     "lock-per-key",
     "many-listeners",
+    "multi-lock",
     "owners",
-    "recipes",
-    "registries",
+    "persistent-ephemeral",
+    "presence",
+    "read-write-lock",
+    "semaphore",
     "service-fetch",
     "services",
     "signals",
     "stale-readers",
     "testing",
+    "tree-cache",
     "typed",
-    "waits",
   ].map((name) => `contracts/${name}.`),
   ...[
     "access-command",
-    "brought-files",
+    "host-files",
     "client-",
     "command",
     "config-in-git",
