@@ -23,7 +23,15 @@ const json = <T>(commit: string, name: string): T => JSON.parse(recorded(commit,
 
 it("all releases have a record", () => {
   expect(releases()).toEqual(
-    expect.arrayContaining(["2fcb366", "632986d", "df677e91", "fb1369bf", "a868a07b", "6755fa89", "1175efa0"]),
+    expect.arrayContaining([
+      "2fcb366",
+      "632986d",
+      "df677e91",
+      "fb1369bf",
+      "a868a07b",
+      "6755fa89",
+      "1175efa0",
+    ]),
   );
 });
 

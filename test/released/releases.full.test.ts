@@ -48,8 +48,7 @@ const differences: Readonly<Record<string, Readonly<Record<string, string>>>> = 
   },
 };
 /** The same for the previous release's tests of programs. Empty it with each new record. */
-const programDifferences: Readonly<Record<string, string>> = {
-};
+const programDifferences: Readonly<Record<string, string>> = {};
 /** Its tests that use only what programs use, by the start of their paths. */
 const ofPrograms = [
   ...[
