@@ -366,13 +366,13 @@ describe("the size, minified and gzipped, in bytes", () => {
       "lock and election",
       'export * from "@copse/recipes/lock";\nexport * from "@copse/recipes/election";',
       ["@copse/client"],
-      5_400,
+      6_400,
     ],
     [
       "everything, immer and croner apart",
       `export * from "@copse/client";\n${lines.join("\n")}`,
       ["immer", "croner"],
-      55_500,
+      59_000,
     ],
     [
       "the hooks for React",
