@@ -21,7 +21,7 @@ it("the page shows an alarm for a nearly full disk, with a remedy", async () => 
   const { page } = await openPage(browser, `${hub.page}/#/ensemble`);
   await page
     .getByRole("alert")
-    .getByText(/nearly full.*Delete znodes/)
+    .getByText(/nearly full.*Enlarge the disk/)
     .waitFor();
   await page.close();
 });

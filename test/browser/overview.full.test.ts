@@ -36,7 +36,10 @@ it("begins with an overview, which marks a lock with a long queue time", async (
   // Waits are measured on the hub's clock, so the reply is aged instead of the page.
   await page.evaluate(() => {
     const { parse } = JSON;
-    JSON.parse = (text) => parse(text, (key, value) => (key === "ctime" ? value - 120_000 : value));
+    JSON.parse = (text) =>
+      parse(text, (key, value) =>
+        key === "ctime" || key === "heldSince" ? value - 120_000 : value,
+      );
   });
   await page
     .getByRole("link", {

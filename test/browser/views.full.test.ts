@@ -164,7 +164,7 @@ describe("sessions and locks", () => {
     await page.getByText("Last changes").waitFor();
     expect(await page.getByRole("link", { name: /Sessions|Ensemble/ }).count()).toBe(0);
     await page.evaluate(() => (location.hash = "#/ensemble"));
-    await page.getByText("The ensemble tolerates the loss of 1 more member.").waitFor();
+    await page.getByText("A majority of the members is up.").waitFor();
     await page.getByText("You need admin on / to see this member's statistics.").waitFor();
     await copse.setAcl("/", [{ scheme: "world", id: "anyone", perms: [...everything, "admin"] }]);
     await page.getByText("applied log index").waitFor();
