@@ -10,7 +10,6 @@ const copse = open(process.env["COPSE_URL"] ?? "ws://127.0.0.1:7181", {
   token: process.env["COPSE_TOKEN"], // with the role worker; a hub on a laptop needs none
   sessionTimeoutMs: 10_000, // after a kill -9, another worker leads this much later
 });
-await bindToProcess(copse); // keeps the lead while it computes, and frees it at an exit
 const stopping = new AbortController();
 process.once("SIGTERM", () => {
   stopping.abort();
@@ -21,6 +20,7 @@ process.once("SIGTERM", () => {
 const report = schedule(copse, "/cron/report", "0 3 * * *", () => console.log("reporting"), {
   onError: console.error,
 });
+await bindToProcess(copse); // keeps the lead while it computes, and frees it at an exit
 
 for await (const term of election(copse, "/election/mail", { signal: stopping.signal })) {
   console.log("leading with token", term.token);
