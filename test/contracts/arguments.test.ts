@@ -164,6 +164,15 @@ it.each<[string | null, (copse: Copse) => unknown]>([
   ["Use session or connection", (copse) => lock(copse, "/l", untyped({ policy: "socket" }))],
   ["work has attemptsMax", (copse) => workQueue(copse, "/q").put("", untyped({ attempts: 3 }))],
   [null, async (copse) => copse.set("/", "", await lock(copse, "/l", untyped({ waitMs: "50" })))],
+  [
+    null,
+    async (copse) => {
+      const queue = workQueue(copse, "/q");
+      await queue.put("");
+      await copse.set("/", "", await queue.take());
+    },
+  ],
+  [null, async (copse) => copse.set("/", "", await persistentEphemeral(copse, "/e", ""))],
   [null, (copse) => multiLock(copse, untyped(new Set(["/a", "/b"])))],
   [null, (copse) => workQueue(copse, "/q", untyped({ leaseMs: "9" })).put("")],
   [null, (copse) => copse.update("/a", () => "", untyped({ ttl: 5 }))],
@@ -172,6 +181,13 @@ it.each<[string | null, (copse: Copse) => unknown]>([
   onTestFinished(() => warned.mockRestore());
   await call(await new TestEnsemble().connect());
   expect(warned.mock.calls.flat()).toEqual(warning ? [expect.stringContaining(warning)] : []);
+});
+
+it("takes a signal of null for no signal, as fetch does", async () => {
+  const copse = await new TestEnsemble().connect();
+  const options = untyped({ signal: null, waitMs: 1_000 });
+  expect((await lock(copse, "/a", options)).isHeld).toBe(true);
+  expect((await multiLock(copse, ["/b"], options)).isHeld).toBe(true);
 });
 
 it.each<[string, (copse: Copse, waitMs: number) => Promise<unknown>]>([

@@ -30,8 +30,9 @@ export function checkOptions(
       throw new TypeError(
         `signal must be an AbortSignal: ${call}(…, { signal: controller.signal })`,
       );
-    // The handle of a lock serves as options, with its guard and its signal.
-    if (value === undefined || known.includes(name) || "isHeld" in given) continue;
+    if (value === undefined || known.includes(name)) continue;
+    // A lock, a job or a cron run serves as options, with its guard and its signal.
+    if ("isHeld" in given || ("guard" in given && "token" in given)) continue;
     const meant = known.find((one) => stemOf(one) === stemOf(name));
     const advice = meant ? `Did you mean ${meant}?` : advise?.(name);
     warnOnce(`${call} ignores the unknown option ${JSON.stringify(name)}`, known, advice);

@@ -16,7 +16,7 @@ const shared: WeakMap<AbortSignal, AbortCalls> = new WeakMap();
 /** Calls `call` when the signal aborts, at once if it has. Returns a function that cancels it. */
 export function onAbort(signal: AbortSignal | undefined, call: () => void): () => void {
   if (signal?.aborted !== false) {
-    if (signal !== undefined) call();
+    if (signal) call();
     return doNothing;
   }
   const { calls, listener } = shared.get(signal) ?? share(signal);
@@ -47,7 +47,7 @@ export interface JoinedSignal {
 
 /** A signal that aborts with the first of several. */
 export function joined(...given: readonly (AbortSignal | undefined)[]): JoinedSignal {
-  const sources = given.filter((source) => source !== undefined);
+  const sources = given.filter((source) => source != null);
   const controller = new AbortController();
   const stops: (() => void)[] = [];
   const stop = (): void => {
