@@ -100,6 +100,19 @@ it("[L23] a reader that was told is not skipped along with the reader before it"
   expect(pathsIn(hub, "/locks/x")).toEqual([held.path]);
 });
 
+it("[L21] a waiter that an operator has removed during an outage does not queue again", async () => {
+  const hub = await testEnsemble();
+  const [link, operator] = [await clientOf(hub), await hub.connect()];
+  await lock(operator, "/l");
+  const waiting = lock(link.copse, "/l", { waitMs: 10_000 });
+  await hub.advance(10);
+  link.unplug();
+  await hub.advance(10);
+  await operator.delete("/l/lock-0000000001");
+  link.heal();
+  await expect(hub.until(waiting)).rejects.toThrow("the lock was broken");
+});
+
 it("[L23] a resume that is ordered first wins against a skip", async () => {
   const hub = await new TimedHub().start();
   const {
