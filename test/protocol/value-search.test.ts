@@ -49,6 +49,11 @@ it("[I6] finds each value once, and only what the caller may read", async () => 
     await expect(found(visitor, "x", path)).rejects.toMatchObject({ code: "NO_AUTH" });
 });
 
+it("[I6] shows the addresses of peers only to admins, as get does", async () => {
+  expect(await found(team.admin, '"peer"')).toMatchObject([{ path: "/copse/config" }]);
+  expect(await found(visitor, '"peer"')).toEqual([]);
+});
+
 it("[I6] keeps hidden names out of positions", async () => {
   const ask = (after?: string) =>
     visitor.calls.read({ op: "search", values: true, path: "/", contains: "db-old", after }, {});

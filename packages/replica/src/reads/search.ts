@@ -16,6 +16,7 @@ import {
   textOf,
 } from "@copse/protocol";
 import { type Caller, mayDo, type Tree, type Znode } from "@copse/tree";
+import { publicValue } from "../following/shown-config.ts";
 import type { VisibilityCheck } from "../following/visibility.ts";
 
 export interface Search {
@@ -46,6 +47,7 @@ const rankPattern = /^~rank-(\d+)$/;
 interface Searcher {
   readonly visibility: VisibilityCheck;
   readonly caller: Caller;
+  readonly isAdmin: boolean;
   readonly replies: ReplyWriter;
 }
 
@@ -76,7 +78,7 @@ export function search(
 export function searchValues(
   tree: Tree,
   { path, contains, after, limit }: Search,
-  { visibility, caller, replies }: Searcher,
+  { visibility, caller, isAdmin, replies }: Searcher,
 ): Fields | Refusal {
   const isShown = (at: string): boolean => visibility.isShown(at, caller);
   const mayList = ({ acl }: Znode): boolean => mayDo(acl, "read", caller);
@@ -97,7 +99,7 @@ export function searchValues(
   const visit = (znode: Znode, at: string): boolean => {
     bytes += at.length;
     if (visibility.mayRead(at, znode.acl, caller)) {
-      const { value } = znode;
+      const value = isAdmin ? znode.value : publicValue(at, znode.value);
       found.looked++;
       bytes += znode.dataLength;
       const line = value && matchingLine(textOf(value) ?? "", wanted);
