@@ -1,5 +1,6 @@
 /** The client costs a page little when the network fails or the hub is full. */
 import { type ClientPorts, connect, hostPorts, open, type SocketEvents } from "@copse/client";
+import { readSubtree } from "@copse/client/subtree";
 import { completeConfig } from "@copse/server";
 import { TestEnsemble } from "@copse/testing";
 import { expect, it } from "vitest";
@@ -62,7 +63,15 @@ it("in an outage, a hidden page tries three times a minute, and at once when it 
   await hub.close();
 });
 
-it("a store that a shared budget refuses tries again", async () => {
+it("a URL may end with an empty fragment", async () => {
+  const hub = await startHub();
+  const page = await connect(`${hub.url}#`);
+  expect(page.status.get().endpoint).toBe(hub.url);
+  await page.close();
+  await hub.destroy();
+});
+
+it("a store that a shared budget refuses says so and tries again, while calls fail", async () => {
   const { budgets } = completeConfig({ dataDirectory: "" } as never);
   const hub = await startHub({ budgets: { ...budgets, followedBytes: 1_000_000 } });
   const crowd = await connect(hub.url);
@@ -81,7 +90,13 @@ it("a store that a shared budget refuses tries again", async () => {
   await crowd.sync();
   const store = page.store("/wanted");
   store.subscribe(() => {});
-  await expect.poll(() => refusals).toBeGreaterThan(1);
+  const full = { code: "QUOTA_EXCEEDED" };
+  const changes = page.changes("/wanted")[Symbol.asyncIterator]();
+  const calls = [store.ready(), changes.next(), readSubtree(page, "/wanted")];
+  await Promise.all(calls.map((call) => expect(call).rejects.toMatchObject(full)));
+  expect(store).toMatchObject({ status: "failed", error: full });
+  refusals = 0;
+  await expect.poll(() => refusals).toBeGreaterThan(0);
   await crowd.close();
   await expect.poll(() => [store.status, store.get()]).toEqual(["live", "there"]);
   await page.close();

@@ -162,6 +162,7 @@ function childrenOf(copse: Copse | null, path: string): Store<readonly LiveZnode
         },
         changes: show,
         failed: (error) => sink.failed(error),
+        retrying: (error) => sink.failed(error, true),
       },
     );
     return stop ?? (() => {});

@@ -11,7 +11,7 @@ import { callListener } from "./listener.ts";
 
 /**
  * Where a store's value comes from. `live`: from the hub. `cached`: from the last visit, or from
- * the server that rendered the page. `failed`: the store has ended.
+ * the server that rendered the page. `failed`: the store has ended, or waits for a full budget.
  */
 export type StoreStatus = "waiting" | "cached" | "live" | "missing" | "denied" | "failed";
 
@@ -60,8 +60,8 @@ export interface StoreSink<T> {
   invalid(error: CopseError): void;
   /** Reports that the znode may not be read. */
   denied(path: string, isDropped?: boolean): void;
-  /** Ends the store with an error. */
-  failed(error: CopseError): void;
+  /** Ends the store with an error, unless the source is retrying. */
+  failed(error: CopseError, isRetrying?: boolean): void;
 }
 
 const reasonUnitsMax = 200;
@@ -191,8 +191,8 @@ export class LiveStore<T> implements NodeStore<T> {
           isDropped ? this.#initial : this.#value,
           new CopseError("NO_AUTH", "the znode may not be read", { path }),
         ),
-      failed: (error) => {
-        this.#stop = null;
+      failed: (error, isRetrying) => {
+        if (!isRetrying) this.#stop = null;
         this.status = "failed";
         this.error = error;
         this.#notifyListeners();

@@ -64,6 +64,11 @@ export interface Observer {
   changes(changes: readonly Change[], zxid: number): void;
   /** Receives the error that has ended the subscription. */
   failed(error: CopseError): void;
+  /**
+   * Receives each refusal by a budget that other clients may free, while the subscription tries
+   * again. Default: such a refusal ends it, with `failed`.
+   */
+  retrying?(error: CopseError): void;
 }
 
 export interface SubscriptionRequest {
@@ -220,9 +225,10 @@ export class ClientSubscriptions {
     // Another attempt, perhaps on another connection, may succeed.
     if (isFull || error?.code === "UNAVAILABLE" || error?.code === "THROTTLED") {
       feed.isFirstAsked = true;
-      return this.#ports.later(() => feed.observers.size > 0 && this.#subscribe(feed), feed.fullMs);
+      this.#ports.later(() => feed.observers.size > 0 && this.#subscribe(feed), feed.fullMs);
+      if (!isFull) return;
     }
-    if (error !== undefined) return this.#failFeed(feed, errorOf(error, feed.wanted.path));
+    if (error !== undefined) return this.#failFeed(feed, errorOf(error, feed.wanted.path), isFull);
     const { sub, resumed, ...rest } = reply as ReplyOf<"subscribe">;
     feed.sub = sub;
     if (feed.observers.size === 0) return this.#unsubscribe(feed);
@@ -234,10 +240,15 @@ export class ClientSubscriptions {
     for (const feed of [...this.#feeds.values()]) this.#failFeed(feed, error);
   }
 
-  #failFeed(feed: ServerSubscription, error: CopseError): void {
-    for (const [key, known] of this.#feeds) if (known === feed) this.#feeds.delete(key);
-    for (const observer of [...feed.observers]) callListener(() => observer.failed(error));
-    feed.observers.clear();
+  #failFeed(feed: ServerSubscription, error: CopseError, mayRetry = false): void {
+    const observers = [...feed.observers];
+    const stays = (observer: Observer) => mayRetry && observer.retrying;
+    feed.isWhole = false;
+    for (const observer of observers) if (!stays(observer)) feed.observers.delete(observer);
+    if (feed.observers.size === 0)
+      for (const [key, known] of this.#feeds) if (known === feed) this.#feeds.delete(key);
+    for (const observer of observers)
+      callListener(() => (stays(observer) || observer.failed).call(observer, error));
   }
 
   #applyPiece(

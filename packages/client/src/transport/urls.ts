@@ -10,7 +10,7 @@ export function urlList(urls: string | readonly string[]): readonly string[] {
 /** The WebSocket URL of the protocol, or null if `url` can't be a hub's. */
 export function endpointUrl(url: string): string | null {
   try {
-    const [, base, query] = /^([^?#]*)([^#]*)$/.exec(url.trim())!;
+    const [, base, query] = /^([^?#]*)([^#]*)#?$/.exec(url.trim())!;
     const [, rest, path] = /^(?:ws|http)(s?:\/\/[^/]+)(.*)/.exec(new URL(base!).href)!;
     return `ws${rest}${path!.replace(/(\/v1)?\/*$/, "/v1")}${query}`;
   } catch {
