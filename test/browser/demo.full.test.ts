@@ -51,6 +51,11 @@ it("npm run demo shows a value, workers that count without a gap, and two rollou
   expect(counts).toEqual(counts.map((_, at) => at + 1));
   expect(new Set([...demo.out.matchAll(/^(\w+): turn/gm)].map((found) => found[1])).size).toBe(3);
   expectNoComplaints(opened);
+  // The page's own server is no hub.
+  const alone = await openPage(browser, new URL(`?hub=ws://127.0.0.1:${pagePort}`, address).href);
+  await alone.page.getByRole("heading", { name: "Welcome" }).waitFor();
+  await alone.page.getByText("Nothing answers at").waitFor();
+  await alone.page.close();
   const botsOf = (name: string): number =>
     [...demo.out.matchAll(new RegExp(`^${name} runs the bots (.*)`, "gm"))].at(-1)?.[1]?.split(" ")
       .length ?? 0;

@@ -4,7 +4,7 @@
  * It keeps the last good value while the connection is away, and never shows what the server has
  * not committed.
  */
-import { connect, defineNode } from "@copse/client";
+import { defineNode, open } from "@copse/client";
 
 const hub = new URLSearchParams(location.search).get("hub") ?? `ws://${location.hostname}:7181`;
 const show = (id, text) => {
@@ -16,28 +16,22 @@ if (hub !== "ws://127.0.0.1:7181") {
   command.textContent = command.textContent.replace("-- copse", `-- copse --url ${hub}`);
 }
 
-const copse = await connect(hub, {
-  sessionTimeoutMs: 10_000,
-  signal: AbortSignal.timeout(5_000),
-}).catch((error) => {
-  show("title", "Nothing to show yet");
-  show("state", `Nothing answers at ${hub}. Is npm run demo running? Reload the page then.`);
-  throw error;
-});
-document.getElementById("more").disabled = false;
+const copse = open(hub, { sessionTimeoutMs: 10_000 });
 const words = {
   connected: `Live from ${hub}`,
   suspended: "Reconnecting …",
   expired: "Connecting anew …",
   closed: "Closed",
 };
-const showState = (state) => show("state", words[state] ?? "Connecting …");
-showState(copse.state);
-copse.onState(showState);
+copse.status.subscribe(({ state, reason }) => {
+  const waiting = reason ? `Nothing answers at ${hub}. Is npm run demo running?` : "Connecting …";
+  show("state", words[state] ?? waiting);
+  document.getElementById("more").disabled = state !== "connected";
+});
 
 const Web = defineNode("/config/web");
 copse
-  .store(Web, { initial: { title: "", theme: "light", limit: 0, banner: "" } })
+  .store(Web, { initial: { title: "Welcome", theme: "light", limit: 0, banner: "" } })
   .subscribe((config) => {
     document.documentElement.dataset.theme = config.theme;
     show("title", config.title);
