@@ -1,4 +1,5 @@
 /** Each alert that we ship has a counterpart in the diagnosis, or a reason to have none. */
+import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { diagnose, gatherFacts, type HubFacts } from "@copse/recipes/internal";
 import { TestEnsemble } from "@copse/testing";
@@ -135,6 +136,25 @@ it.each(Object.entries(watched))("raises Copse%s, and ends it", (name, sampleAt)
   expect(alerts[60]).toHaveLength(1);
   expect(textOf(stats({ alerts: alerts[60] })())).toContain(`Runbook: Copse${name}.`);
   expect(alerts.at(-1)).toEqual([]);
+});
+
+it.each(["SessionsExpire", "QuotaNearlyUsed", "LoginsWait"])(
+  "only notes Copse%s if strangers can cause it",
+  (name) => {
+    const watch = new AlertWatch();
+    watch.look(0, calm);
+    expect(
+      watch.look(60_000, { ...calm, ...watched[name]!(60), admitsStrangers: true }),
+    ).toMatchObject([{ severity: "note" }]);
+  },
+);
+
+it("advises commands in which a shell takes any name as one word", () => {
+  const odd = "/a b'; echo $HOME `echo c` \\";
+  const facts: object = work("workQueues", { path: odd, failed: 1 })();
+  const [command] = diagnose({ ...healthy, ...facts })[0]!.commands!;
+  const script = `copse() { printf %s "$2"; }; ${command}`;
+  expect(execFileSync("sh", ["-c", script], { encoding: "utf8" })).toBe(odd);
 });
 
 it.each(Object.entries(derived))("derives Copse%s", (_, [facts, text]) => {

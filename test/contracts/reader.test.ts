@@ -134,6 +134,21 @@ it.each([{}, { transport: "http" }, { whenHidden: "follow" }] as const)(
   },
 );
 
+it("a right that is withdrawn, and granted again, arrives over the WebSocket", async () => {
+  const { hub, writer, write, reader } = await start();
+  await write("public");
+  const store = reader.store("/a", { whenDenied: "drop" });
+  store.subscribe(() => {});
+  await hub.advance(1_000);
+  const shownWith = async (perm: "read" | "admin") => {
+    await hub.until(writer.setAcl("/a", [{ scheme: "world", id: "anyone", perms: [perm] }]));
+    await hub.advance(100);
+    return [store.status, store.get()];
+  };
+  expect(await shownWith("admin")).toEqual(["denied", ""]);
+  expect(await shownWith("read")).toEqual(["live", "public"]);
+});
+
 it("without frames, 20 values change within 2 s over four connections", async () => {
   const { hub, write, page, follow } = await start();
   page.isMute = true;

@@ -54,6 +54,12 @@ it("[I6] shows the addresses of peers only to admins, as get does", async () => 
   expect(await found(visitor, '"peer"')).toEqual([]);
 });
 
+it("[I6] skips a value whose name is listed, but whose ACL hides it", async () => {
+  await team.admin.set("/config/closed", "password");
+  expect(await found(team.admin, "password")).toHaveLength(1);
+  expect(await found(visitor, "password")).toEqual([]);
+});
+
 it("[I6] keeps hidden names out of positions", async () => {
   const ask = (after?: string) =>
     visitor.calls.read({ op: "search", values: true, path: "/", contains: "db-old", after }, {});

@@ -1,10 +1,23 @@
 /** The requests of readers: cursors, shared caches and kept answers. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { connect } from "@copse/client";
 import type { ServerConfig } from "@copse/server";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { nativeUws, startHub } from "../support/hub.ts";
+import { FinishedReads } from "../../packages/server/src/over-http/finished-reads.ts";
+import type { ZnodeCall } from "../../packages/server/src/over-http/znode-call.ts";
+import { nativeUws, startHub, temporaryFolder } from "../support/hub.ts";
+import { Issuer } from "../support/issuer.ts";
 import { transports } from "../support/transports.ts";
 import { asSuper, forVisitors } from "../support/visitors.ts";
+
+it("[N11] keeps at most 16 MiB of answers", () => {
+  const reads = new FinishedReads();
+  const read = { headers: {}, body: Buffer.alloc(1_048_576) };
+  const calls = Array.from({ length: 40 }, (_, at) => ({ path: `/${at}` }) as ZnodeCall);
+  for (const call of calls) reads.findOrMake(call, null, () => read);
+  expect(calls.filter((call) => reads.find(call, null)).length).toBeLessThanOrEqual(16);
+});
 
 describe.each(transports)("by %s", (transport) => {
   async function start(settings: Partial<ServerConfig> = {}) {
@@ -92,6 +105,24 @@ describe.each(transports)("by %s", (transport) => {
       ]);
     },
   );
+
+  it("[N11] a hub that admits no visitors gives them no kept answer", async () => {
+    const issuer = await Issuer.start();
+    onTestFinished(() => issuer.stop());
+    const identityFile = join(temporaryFolder("kept"), "identity.json");
+    writeFileSync(identityFile, JSON.stringify({ issuers: [issuer.settings()] }));
+    const { get } = await start({ anonymous: "deny", identityFile });
+    expect((await get("/a", { Authorization: `Bearer ${await issuer.token()}` })).status).toBe(200);
+    expect((await get("/a")).status).toBe(401);
+  });
+
+  it("[N11] a development hub gives no kept answer to a forwarded client", async () => {
+    const hub = await startHub({ uws: transport === "uws" ? await nativeUws() : null });
+    onTestFinished(hub.destroy);
+    const url = `http://127.0.0.1:${hub.port}/v1/znodes/a?after=`;
+    expect((await fetch(url)).status).toBe(200);
+    expect((await fetch(url, { headers: { "X-Forwarded-For": "192.0.2.1" } })).status).toBe(401);
+  });
 
   it("[C2] a wildcard in an origin matches one leftmost label", async () => {
     const { get } = await start({ origins: ["https://*.Preview.example.com/", "https://*.com"] });

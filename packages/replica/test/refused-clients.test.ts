@@ -1,6 +1,7 @@
+import type { MemberStats } from "@copse/protocol";
 import { expect, it } from "vitest";
 import type { Connection } from "../src/connections/connection.ts";
-import { RefusedClients } from "../src/figures/refused-clients.ts";
+import { RefusedClients, withoutHiddenPaths } from "../src/figures/refused-clients.ts";
 
 /** Each call is a new connection. */
 function throttle(
@@ -51,6 +52,18 @@ it("doesn't add up rare refusals", () => {
     throttle(table, "bursty", 10);
     expect(table.floods).toEqual([]);
   }
+});
+
+it("[I9] names no path that the rules hide from the admin", () => {
+  const refused = [
+    { cause: "quota", reason: "the quota of /hidden", path: "/hidden/a" },
+    { cause: "quota", reason: "full", path: "/open", folder: "/hidden" },
+    { cause: "rights", reason: "denied", path: "/open" },
+  ];
+  const stats = { refused, follows: { refused } } as unknown as MemberStats;
+  const shown = withoutHiddenPaths(stats, (path) => path === "/open");
+  expect(JSON.stringify(shown)).not.toContain("/hidden");
+  expect(shown.refused![2]).toEqual(refused[2]);
 });
 
 it("[I9] lets no stranger displace a known client", () => {
