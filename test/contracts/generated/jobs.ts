@@ -1,4 +1,5 @@
 /** Two work queues on each client. A job of the first may wait for a job of the second. */
+import type { Observer } from "@copse/client";
 import type { ExtendableJob } from "@copse/recipes/work-queue";
 import { noteOf } from "@copse/tree/internal";
 import { never } from "../under-failure/rig.ts";
@@ -50,6 +51,15 @@ export class JobsModel implements Model {
 
   constructor(stage: Stage) {
     this.#stage = stage;
+    // A session can get a lease and end between two checks, before the function is called.
+    const changes: Observer["changes"] = (all) => {
+      for (const { path, stat } of all)
+        for (const known of stat?.ephemeralOwner ? this.#open : [])
+          if (known.path === path.replace("/leases/", "/jobs/")) known.attempts.add(stat!.czxid);
+    };
+    const observer = { changes, state: () => {}, failed: () => {} };
+    for (const queue of queues)
+      stage.rig.admin.observe(`${queue}/leases`, { scope: "children", data: false }, observer);
   }
 
   start(worker: Worker) {
@@ -216,7 +226,9 @@ export class JobsModel implements Model {
     // Such a stop counts as a crash (J4).
     if (known.attempts.size > forgivenMax)
       job.signal.addEventListener("abort", () => {
-        if (worker.isStopping) stage.failedAt = stage.now;
+        if (!worker.isStopping) return;
+        stage.failedAt = stage.now;
+        known.isExposed = true;
       });
     try {
       await worker.process.call(`job ${job.data}`, job.signal, () => this.#body(attempt));
@@ -414,8 +426,7 @@ export class JobsModel implements Model {
         if (known.finishes === 0) stage.violate("safe", "a job is lost", known.path);
       } else if (!this.#isUsedUp(known))
         stage.violate("safe", "a job fails with attempts left", known.path);
-      else if (!known.isExposed && known.forgiven.size < forgivenMax)
-        stage.violate("quiet", "a good job has failed", known.path);
+      else if (!known.isExposed) stage.violate("quiet", "a good job has failed", known.path);
     }
     const { concurrency = 1 } = stage.program.jobs;
     for (const queue of queues) {
