@@ -210,3 +210,11 @@ it.each<[string, (copse: Copse, waitMs: number) => Promise<unknown>]>([
       expect(error.message.includes("this client itself holds")).toBe(copse === holder);
     }
 });
+
+it("an array of one path is that lock, also for a waiter", async () => {
+  const hub = new TestEnsemble();
+  const first = await lock(await hub.connect(), "/l");
+  const waiting = lock(await hub.connect(), untyped(["/l"]), { waitMs: 1_000 });
+  hub.after(100, first.close);
+  expect((await hub.until(waiting)).path).toBe("/l/lock-0000000001");
+});

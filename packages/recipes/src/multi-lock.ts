@@ -8,7 +8,7 @@
  */
 import { type Copse, CopseError, type Guard } from "@copse/client";
 import { notFree, reach, triesOnce, type WaitOptions, withinTime } from "./waiting/acquire.ts";
-import { checkCall, waitOptions } from "./waiting/arguments.ts";
+import { checkCall, isOnePath, waitOptions } from "./waiting/arguments.ts";
 import { type Handle, heldBy, type TimedResult } from "./waiting/handle.ts";
 import { holdingNote } from "./waiting/holdings.ts";
 import { whileNone } from "./waiting/joined.ts";
@@ -68,7 +68,7 @@ export function multiLock(
   checkHold(options);
   checkCall("multiLock", copse, "", options, waitOptions, extra);
   const sorted = [...new Set(paths)].sort();
-  if (typeof paths === "string" || sorted.some((path) => typeof path !== "string")) {
+  if (typeof paths === "string" || !sorted.every(isOnePath)) {
     const why = 'paths must be an array of strings: multiLock(copse, ["/locks/a", "/locks/b"])';
     return Promise.reject(new CopseError("BAD_ARGUMENTS", why));
   }

@@ -57,7 +57,7 @@ export async function reach(
     const { signal } = options;
     checkHold(options);
     signal?.throwIfAborted();
-    const place = new Place(copse, path, kind, options);
+    const place = new Place(copse, String(path), kind, options);
     const limitMs = limitOf(copse, options);
     const stop = (): void => {
       cancel?.();

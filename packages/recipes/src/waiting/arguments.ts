@@ -65,13 +65,19 @@ export function checkCall(
 ): void {
   if (typeof copse !== "object" || copse === null || "then" in copse || Array.isArray(copse))
     throw new TypeError(`the first argument must be a client: ${call}(await connect(url), …)`);
-  if (typeof path !== "string") {
+  if (!isOnePath(path)) {
     const isSeveral = Array.isArray(path) && /lock/i.test(call);
     const right = isSeveral ? "multiLock(copse, paths) takes several" : `${call}(copse, "/a/b", …)`;
     throw new CopseError("BAD_ARGUMENTS", `the path must be a string: ${right}`);
   }
   checkNoFunction(call, extra);
   checkOptions(call, options, known);
+}
+
+/** Released programs may pass anything whose text is a path, such as redlock's array of one. */
+export function isOnePath(path: unknown): boolean {
+  if (Array.isArray(path)) return path.length === 1 && isOnePath(path[0]);
+  return typeof path === "string" || String(path).startsWith("/");
 }
 
 /** It would never be called, and the lock would never be released. */
