@@ -1,5 +1,13 @@
 /** The client costs a page little when the network fails or the hub is full. */
-import { type ClientPorts, connect, hostPorts, open, type SocketEvents } from "@copse/client";
+import {
+  type ClientPorts,
+  connect,
+  hostPorts,
+  open,
+  type SocketEvents,
+  textNode,
+} from "@copse/client";
+import { sealed } from "@copse/client/sealed";
 import { readSubtree } from "@copse/client/subtree";
 import { completeConfig } from "@copse/server";
 import { TestEnsemble } from "@copse/testing";
@@ -90,15 +98,23 @@ it("a store that a shared budget refuses says so and tries again, while calls fa
   await crowd.sync();
   const store = page.store("/wanted");
   store.subscribe(() => {});
+  const key = await crypto.subtle.generateKey({ name: "AES-GCM", length: 256 }, false, ["decrypt"]);
+  const secret = sealed(page, [{ id: "a", key }]).store(textNode("/secret"), { initial: "" });
+  const stopSecret = secret.subscribe(() => {});
   const full = { code: "QUOTA_EXCEEDED" };
   const changes = page.changes("/wanted")[Symbol.asyncIterator]();
   const calls = [store.ready(), changes.next(), readSubtree(page, "/wanted")];
   await Promise.all(calls.map((call) => expect(call).rejects.toMatchObject(full)));
   expect(store).toMatchObject({ status: "failed", error: full });
+  await expect.poll(() => secret.status).toBe("failed");
   refusals = 0;
   await expect.poll(() => refusals).toBeGreaterThan(0);
   await crowd.close();
   await expect.poll(() => [store.status, store.get()]).toEqual(["live", "there"]);
+  await expect.poll(() => secret.status).toBe("missing");
+  expect((await page.stats()).subscriptions).toBe(2);
+  stopSecret();
+  expect((await page.stats()).subscriptions).toBe(1);
   await page.close();
   await hub.destroy();
 });

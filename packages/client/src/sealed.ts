@@ -97,7 +97,9 @@ export class Sealed {
         const state = ++newest; // An older one may take longer to open.
         if (source.status === "missing") sink.missing();
         else if (source.status === "denied") sink.denied(node.path);
-        else if (source.status === "failed") sink.failed(source.error!);
+        // The source tries again after a full budget, so it must still be stopped.
+        else if (source.status === "failed")
+          sink.failed(source.error!, source.error!.code === "QUOTA_EXCEEDED");
         else if (source.status === "live")
           this.open(node.path, data)
             .then((text) => state === newest && sink.live(node.parse(text), source.stat!))
