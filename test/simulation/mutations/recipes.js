@@ -50,6 +50,11 @@ const list = [
         from: "return waiting > 0 ||",
         to: "return",
       },
+      {
+        file: `${tree}/operations/acquire-permit.ts`,
+        from: '+ (tree.queues.at(turns)?.count("lock") ?? 0)',
+        to: "",
+      },
     ],
   },
   {
