@@ -13,6 +13,11 @@ interface Difference {
 const differences: Readonly<Record<"types" | "surface" | "guide", readonly Difference[]>> = {
   types: [
     {
+      of: ["1175efa0"],
+      why: "only the command and the inspector import it, and the diagnosis has refusals and notes",
+      lines: ["recipes/internal Problem.kind", "recipes/internal Problem.severity"],
+    },
+    {
       of: ["2fcb366", "df677e91"],
       why: '`changes` also yields "denied", as the types of 632986d state',
       lines: ["client Change.kind"],
