@@ -3,7 +3,6 @@ import type { Command } from "commander";
 import { Option } from "commander";
 import { campaign, holdLock } from "../commands/holding.ts";
 import { cancelOne, clearQueue, resolveJobs, showJobs } from "../commands/jobs.ts";
-import { listLocks, unlock } from "../commands/locks.ts";
 import { showOwners, showSchedules } from "../commands/owners.ts";
 import { pruneLocks } from "../commands/prune-locks.ts";
 import { UsageError } from "../exit-code.ts";
@@ -60,9 +59,10 @@ export function addLockCommands(program: Command, shared: FlagSource): void {
     )
     .option("--yes", "with --prune: remove them")
     .addOption(whyOption())
-    .action((path: string | undefined, { prune, yes }: { prune?: true; yes?: true }) => {
+    .action(async (path: string | undefined, { prune, yes }: { prune?: true; yes?: true }) => {
       if (prune === undefined && yes !== undefined) throw new UsageError("--yes needs --prune");
-      if (prune === undefined) return listLocks(path ?? "/", shared());
+      if (prune === undefined)
+        return (await import("../commands/locks.ts")).listLocks(path ?? "/", shared());
       if (path === undefined || path === "/")
         throw new UsageError("--prune needs the path below which your locks are, such as /locks");
       return pruneLocks(path, yes === true, shared());
@@ -79,10 +79,10 @@ export function addLockCommands(program: Command, shared: FlagSource): void {
       "\n--token is the holder's token, as copse locks shows it: another holder keeps the lock. To authenticate with a JWT, use COPSE_TOKEN or --token-file.",
     )
     .addOption(whyOption())
-    .action((path: string, { heldToken: token }: { heldToken?: number }) => {
+    .action(async (path: string, { heldToken: token }: { heldToken?: number }) => {
       if (token === undefined)
         throw new UsageError("--token is missing: copse locks shows the holder's token");
-      return unlock(path, token, shared());
+      return (await import("../commands/locks.ts")).unlock(path, token, shared());
     });
   program
     .command("jobs <path>")
