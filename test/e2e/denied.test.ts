@@ -4,6 +4,7 @@ import { presence } from "@copse/recipes/presence";
 import { treeCache } from "@copse/recipes/tree-cache";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Hub, startHub } from "../support/hub.ts";
+import { expectCurrent, storeClients } from "../support/store-clients.ts";
 
 const all = ["read", "write", "create", "delete", "admin"] as const;
 const owner: AclItem = { scheme: "auth", id: "", perms: all };
@@ -42,55 +43,53 @@ describe.each([
   ["denied below what one may list", true],
   ["hidden with its parent", false],
 ])("a znode that is %s", (_name, isListed) => {
-  it("makes a store denied, which keeps its last good value until it can read again", async () => {
-    const { own, reader, settled } = await world(isListed);
-    await own.create("/dir/a", "1", { acl: [open] });
-    const kept = reader.store(defineNode<number>("/dir/a"), { initial: 0 });
-    const dropped = reader.store("/dir/a", { initial: "none", whenDenied: "drop" });
-    const told: unknown[] = [];
-    kept.subscribe((value) => told.push([value, kept.status]));
-    dropped.subscribe(() => {});
-    await settled();
-    expect([kept.get(), kept.status, kept.version]).toEqual([1, "live", 0]);
-    await own.setAcl("/dir/a", [owner]);
-    await settled();
-    expect([kept.get(), kept.status, kept.error?.code, kept.error?.path, kept.stat]).toEqual([
-      1,
-      "denied",
-      "NO_AUTH",
-      "/dir/a",
-      null,
-    ]);
-    expect([dropped.get(), dropped.status]).toEqual(["none", "denied"]);
-    await own.set("/dir/a", "2");
-    await own.setAcl("/dir/a", [open]);
-    await settled();
-    expect([kept.get(), kept.status, kept.error, kept.version]).toEqual([2, "live", null, 1]);
-    expect(told).toEqual([
-      [0, "waiting"],
-      [1, "live"],
-      [1, "denied"],
-      [2, "live"],
-    ]);
-    await own.setAcl("/dir/a", [owner]);
-    await own.delete("/dir/a");
-    await settled();
-    expect([kept.get(), kept.status]).toEqual([0, "missing"]);
-    await own.create("/dir/a", "3", { acl: [owner] });
-    await settled();
-    expect([kept.get(), kept.status]).toEqual([0, "denied"]);
-  });
+  describe.each(storeClients)("for %s", (_client, storesOf) => {
+    it("makes a store denied, which keeps its last good value until it can read again", async () => {
+      const { own, reader } = await world(isListed);
+      const stores = storesOf(reader);
+      await own.create("/dir/a", "1", { acl: [open] });
+      const kept = stores.store(defineNode<number>("/dir/a"), { initial: 0 });
+      const dropped = stores.store("/dir/a", { initial: "none", whenDenied: "drop" });
+      const told: unknown[] = [];
+      kept.subscribe((value) => told.push([value, kept.status]));
+      dropped.subscribe(() => {});
+      const shows = (value: number, status: string) =>
+        expectCurrent(stores, () => [kept.get(), kept.status], [value, status]);
+      await shows(1, "live");
+      expect(kept.version).toBe(0);
+      await own.setAcl("/dir/a", [owner]);
+      await shows(1, "denied");
+      expect(kept).toMatchObject({ error: { code: "NO_AUTH", path: "/dir/a" }, stat: null });
+      expect([dropped.get(), dropped.status]).toEqual(["none", "denied"]);
+      await own.set("/dir/a", "2");
+      await own.setAcl("/dir/a", [open]);
+      await shows(2, "live");
+      expect(kept).toMatchObject({ error: null, version: 1 });
+      expect(told).toEqual([
+        [0, "waiting"],
+        [1, "live"],
+        [1, "denied"],
+        [2, "live"],
+      ]);
+      await own.setAcl("/dir/a", [owner]);
+      await own.delete("/dir/a");
+      await shows(0, "missing");
+      await own.create("/dir/a", "3", { acl: [owner] });
+      await shows(0, "denied");
+    });
 
-  it("has no value at first, and a wait for one fails", async () => {
-    const { own, reader } = await world(isListed);
-    await own.create("/dir/a", "1", { acl: [owner] });
-    const store = reader.store("/dir/a");
-    await expect(store.ready()).rejects.toMatchObject({ code: "NO_AUTH", path: "/dir/a" });
-    const stop = store.subscribe(() => {});
-    for (let time = 0; time < 2; time++)
+    it("has no value at first, and a wait for one fails", async () => {
+      const { own, reader } = await world(isListed);
+      const stores = storesOf(reader);
+      await own.create("/dir/a", "1", { acl: [owner] });
+      const store = stores.store("/dir/a");
       await expect(store.ready()).rejects.toMatchObject({ code: "NO_AUTH", path: "/dir/a" });
-    stop();
-    await reader.store("/dir/b").ready();
+      const stop = store.subscribe(() => {});
+      for (let time = 0; time < 2; time++)
+        await expect(store.ready()).rejects.toMatchObject({ code: "NO_AUTH", path: "/dir/a" });
+      stop();
+      await stores.store("/dir/b").ready();
+    });
   });
 
   it("is a denied item in a stream, and a denied tree in a cache", async () => {

@@ -8,6 +8,7 @@ import { metric } from "../support/ensemble.ts";
 import { type Hub, startHub } from "../support/hub.ts";
 import { until } from "../support/processes.ts";
 import { type Message, RawClient } from "../support/raw-client.ts";
+import { expectCurrent, storeClients } from "../support/store-clients.ts";
 import { asSuper, forVisitors } from "../support/visitors.ts";
 
 let hub: Hub;
@@ -182,55 +183,74 @@ describe("a store", () => {
     expect(await metric(hub.port, "copse_rejected_values")).toBe(0);
   });
 
-  test("[Y3] [Y4] reports a listener that throws, and keeps that value out of its cache", async () => {
-    const kept = new Map<string, unknown>();
-    const cache = {
-      read: () => null,
-      write: (key: string, value: unknown) => void kept.set(key, value),
-    };
-    const store = (await client()).store(path, { cache });
-    store.subscribe(() => {});
-    await store.ready();
-    expect([...kept.values()]).toMatchObject([{ data: "1" }]);
-    const throwing = (): void => {
-      if (store.status === "live") throw new RangeError("wrong locale");
-    };
-    expect(() => store.subscribe(throwing)).toThrow("wrong locale");
-    expect([store.get(), store.error, ...kept.values()]).toEqual(["1", null, null]);
-    expect(await subscribers(admin, path)).toMatchObject({
-      rejected: 1,
-      reasons: [{ reason: "RangeError: wrong locale" }],
-    });
-  });
+  describe.each(storeClients)("of %s", (_client, storesOf) => {
+    /** A reader has its first value before its WebSocket, which carries the reports. */
+    const subscribed = () => expect.poll(() => hub.member.figures.subscriptions).toBe(1);
 
-  test("[Y4] reject returns all stores of the path to the last good value, until the next change", async () => {
-    const page = await client();
-    const kept: unknown[] = [];
-    const cache = { read: () => null, write: (_: string, value: unknown) => void kept.push(value) };
-    const [one, other] = [page.store(number, { initial: 0, cache }), page.store(path)];
-    const seen: number[] = [];
-    one.subscribe((value) => seen.push(value));
-    other.subscribe(() => {});
-    await one.ready();
-    await admin.set(path, "2");
-    await page.sync();
-    one.reject(new Error("stale"), 1);
-    expect(one.get()).toBe(2);
-    one.reject(new Error("blank page"), 2);
-    one.reject(new Error("a second boundary"));
-    expect([one.get(), other.get(), one.version, kept.at(-1)]).toEqual([1, "1", 0, null]);
-    expect(other.error).toMatchObject({ code: "SCHEMA", cause: { message: "blank page" } });
-    const later = page.store(number, { initial: -1 });
-    await later.ready();
-    expect(later.get()).toBe(-1);
-    expect(await subscribers(admin, path)).toMatchObject({
-      total: 1,
-      reasons: [{ reason: "Error: blank page" }],
+    test("[Y3] reports a first value that does not fit its schema, unasked", async () => {
+      await admin.set(path, '"two"');
+      const store = storesOf(await client()).store(number, { initial: 0 });
+      store.subscribe(() => {});
+      await expect
+        .poll(() => rejectedValues(admin))
+        .toMatchObject([{ path, count: 1, reason: expect.stringContaining("no number") }]);
     });
-    await admin.set(path, "2");
-    await page.sync();
-    expect([seen, one.error, one.isCanary]).toEqual([[0, 1, 2, 1, 2], null, false]);
-    expect(await subscribers(admin, path)).toMatchObject({ current: 1 });
+
+    test("[Y3] [Y4] reports a listener that throws, and keeps that value out of its cache", async () => {
+      const kept = new Map<string, unknown>();
+      const cache = {
+        read: () => null,
+        write: (key: string, value: unknown) => void kept.set(key, value),
+      };
+      const store = storesOf(await client()).store(path, { cache });
+      store.subscribe(() => {});
+      await store.ready();
+      await subscribed();
+      expect([...kept.values()]).toMatchObject([{ data: "1" }]);
+      const throwing = (): void => {
+        if (store.status === "live") throw new RangeError("wrong locale");
+      };
+      expect(() => store.subscribe(throwing)).toThrow("wrong locale");
+      expect([store.get(), store.error, ...kept.values()]).toEqual(["1", null, null]);
+      expect(await subscribers(admin, path)).toMatchObject({
+        rejected: 1,
+        reasons: [{ reason: "RangeError: wrong locale" }],
+      });
+    });
+
+    test("[Y4] reject returns all stores of the path to the last good value, until the next change", async () => {
+      const page = storesOf(await client());
+      const kept: unknown[] = [];
+      const cache = {
+        read: () => null,
+        write: (_: string, value: unknown) => void kept.push(value),
+      };
+      const [one, other] = [page.store(number, { initial: 0, cache }), page.store(path)];
+      const seen: number[] = [];
+      one.subscribe((value) => seen.push(value));
+      other.subscribe(() => {});
+      await one.ready();
+      await subscribed();
+      await admin.set(path, "2");
+      await expectCurrent(page, one.get, 2);
+      one.reject(new Error("stale"), 1);
+      expect(one.get()).toBe(2);
+      one.reject(new Error("blank page"), 2);
+      one.reject(new Error("a second boundary"));
+      expect([one.get(), other.get(), one.version, kept.at(-1)]).toEqual([1, "1", 0, null]);
+      expect(other.error).toMatchObject({ code: "SCHEMA", cause: { message: "blank page" } });
+      const later = page.store(number, { initial: -1 });
+      await later.ready();
+      expect(later.get()).toBe(-1);
+      expect(await subscribers(admin, path)).toMatchObject({
+        total: 1,
+        reasons: [{ reason: "Error: blank page" }],
+      });
+      await admin.set(path, "2");
+      await expectCurrent(page, () => seen, [0, 1, 2, 1, 2]);
+      expect(one).toMatchObject({ error: null, isCanary: false });
+      expect(await subscribers(admin, path)).toMatchObject({ current: 1 });
+    });
   });
 
   test("[Y3] that is sealed reports a fixed text", async () => {
