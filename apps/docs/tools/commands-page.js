@@ -12,7 +12,6 @@ export const commandsPage = "commands.md";
 /** Help is plain text, in which Markdown and Vue must find nothing. */
 const prose = (text) =>
   text.replace(/[\\|*_[\]<>{}`]/g, "\\$&").replace(/\b(https?):\/\//g, "$1\\://");
-const cell = (code) => `\`${code.replaceAll("|", "\\|")}\``;
 const sentence = (text) => `${text[0].toUpperCase()}${prose(text.slice(1))}.`;
 
 /** The top of the page explains these flags once. */
@@ -59,11 +58,12 @@ function sectionsOf(command, parent) {
   const name = `${parent} ${command.name()}`;
   const usage = command.usage().replace(/\[options\] ?/, "");
   const why = command.options.some(({ long, hidden }) => long === "--why" && !hidden);
+  const synopsis = `${`${name} ${usage}`.trim()}${why ? " [--why <text>]" : ""}`;
   return [
     "",
     `### ${name}`,
-    "",
-    `\`${`${name} ${usage}`.trim()}${why ? " [--why <text>]" : ""}\``,
+    // Without arguments, it would only repeat the heading.
+    ...(synopsis === name ? [] : ["", `\`${synopsis}\``]),
     "",
     sentence(command.description()),
     ...flagsOf(command),
@@ -81,8 +81,8 @@ function flagsOf(command) {
       .map((one) => [one.flags, help.optionDescription(one)]),
   ].filter(([, words]) => words !== "");
   if (rows.length === 0) return [];
-  const table = rows.map(([flag, words]) => `| ${cell(flag)} | ${prose(words)} |`);
-  return ["", "| flag or argument | meaning |", "| --- | --- |", ...table];
+  // Most commands have one or two flags, for which a table would be mostly its header.
+  return ["", ...rows.map(([flag, words]) => `- \`${flag}\`: ${prose(words)}`)];
 }
 
 /** The text that a command prints after its flags. */
