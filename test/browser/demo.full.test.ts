@@ -34,6 +34,7 @@ it("npm run demo shows a value, workers that count without a gap, and two rollou
   const { page } = opened;
   await page.getByRole("heading", { name: "The copse shop" }).waitFor();
   const url = `ws://127.0.0.1:${port}`;
+  expect(await page.locator("#command").textContent()).toContain(`copse --url ${url} set `);
   await copse(
     url,
     "set",

@@ -13,7 +13,7 @@ const show = (id, text) => {
 
 if (hub !== "ws://127.0.0.1:7181") {
   const command = document.getElementById("command");
-  command.textContent = command.textContent.replace("-- copse", `-- copse --url ${hub}`);
+  command.textContent = command.textContent.replace("copse", `copse --url ${hub}`);
 }
 
 const copse = open(hub, { sessionTimeoutMs: 10_000 });
