@@ -185,6 +185,15 @@ describe("the examples in the comments", () => {
     expect(names.filter((name) => !shown.has(name))).toEqual([]);
   });
 
+  it("use paths that the roles of copse init allow", () => {
+    const paths = tested
+      .filter(({ module }) => !/^@copse\/(testing|recipes\/presence)/.test(module))
+      .flatMap(({ examples }) => examples)
+      .flatMap(({ code }) => code.match(/(?<!fetch\(")(?<=["`])\/[\w-]+/g) ?? []);
+    const allowed = /^\/(config|locks|election|cron|jobs|services|copse)$/;
+    expect(paths.filter((path) => !allowed.test(path))).toEqual([]);
+  });
+
   it("have correct types", () => {
     for (const source of tested)
       writeFileSync(fileOf(source), moduleOf(source, "ws://127.0.0.1:7181"));

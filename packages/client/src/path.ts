@@ -19,7 +19,7 @@ export function parentOf(path: string): string {
 
 /**
  * Returns the path of a child.
- * @example joinPath("/", "app"); // "/config"
+ * @example joinPath("/", "config"); // "/config"
  */
 export function joinPath(parent: string, name: string): string {
   return parent === "/" ? `/${name}` : `${parent}/${name}`;

@@ -144,8 +144,8 @@ function orDeleted(error: unknown): null {
  * Adds ACLs and sequence numbers. Znodes that were deleted meanwhile are left out.
  * @throws CopseError NO_AUTH
  * @example
- * const { znodes } = await carrySubtree(copse, "/config");
- * await writeSubtree(copse, "/jobs/copy", await withAcls(copse, "/config", znodes));
+ * const { znodes } = await carrySubtree(copse, "/config/web");
+ * await writeSubtree(copse, "/config/backup", await withAcls(copse, "/config/web", znodes));
  */
 export async function withAcls(
   copse: Copse,
@@ -198,8 +198,8 @@ export function isSameSubtree(
 /**
  * Returns the effect of `writeSubtree` without writing.
  * @example
- * const { znodes } = await carrySubtree(copse, "/config");
- * const { created, presentCount } = await planSubtree(copse, "/config-copy", znodes);
+ * const { znodes } = await carrySubtree(copse, "/config/web");
+ * const { created, presentCount } = await planSubtree(copse, "/config/copy", znodes);
  */
 export async function planSubtree(
   copse: Copse,
@@ -221,8 +221,8 @@ export async function planSubtree(
  * Writes znodes below `top` in batches, or nothing if the hub would refuse a part.
  * @throws CopseError
  * @example
- * const { znodes } = await carrySubtree(copse, "/config");
- * await writeSubtree(copse, "/config-copy", znodes, { conflict: "overwrite" });
+ * const { znodes } = await carrySubtree(copse, "/config/web");
+ * await writeSubtree(copse, "/config/copy", znodes, { conflict: "overwrite" });
  */
 export async function writeSubtree(
   copse: Copse,

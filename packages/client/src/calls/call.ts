@@ -118,7 +118,7 @@ export type MultiOp =
       readonly acl?: readonly AclItem[];
       /** The ACL of descendants that are created without an ACL. */
       readonly default?: readonly AclItem[];
-      /** Fails with BAD_VERSION unless the znode has this version. Default: any. */
+      /** Fails with BAD_VERSION unless the znode has this `aversion`. Default: any. */
       readonly version?: number;
     }
   | {

@@ -65,7 +65,7 @@ export class Operations extends OperatorCalls {
    * Creates a znode.
    * @throws CopseError NODE_EXISTS, NO_NODE (the parent)
    * @example
-   * const { path } = await copse.create("/config/jobs/job-", "resize", {
+   * const { path } = await copse.create("/jobs/tasks/task-", "resize", {
    *   sequential: true,
    *   parents: true,
    * });
@@ -316,15 +316,13 @@ export class Operations extends OperatorCalls {
    * created without an ACL.
    * @throws CopseError INVALID_ACL, BAD_VERSION, NO_NODE, NO_AUTH
    * @example
-   * await copse.setAcl("/config", [
-   *   { perms: ["read", "write", "create", "delete", "admin"], scheme: "world", id: "anyone" },
-   * ]);
+   * await copse.setAcl("/config/web", [{ perms: ["read"], scheme: "world", id: "anyone" }]);
    */
   async setAcl(
     path: string,
     acl: readonly AclItem[] | null,
     options: WriteOptions & {
-      /** Fails with BAD_VERSION unless the znode has this version. Default: any. */
+      /** Fails with BAD_VERSION unless the znode has this `aversion`. Default: any. */
       version?: number;
       /** The ACL of descendants that are created without an ACL. */
       default?: readonly AclItem[];
