@@ -68,7 +68,13 @@ beforeAll(async () => {
   writeFileSync(join(clone, ".changeset/step.md"), '---\n"@copse/cli": patch\n---\n\nA test.\n');
   await run(clone, user, "git config user.name test; git config user.email test@example.com");
   await run(clone, user, "pnpm install --frozen-lockfile; pnpm version-packages; pnpm build");
-  await run(clone, local, "pnpm publish-packages");
+  // As in the workflow: the job that publishes has only a checkout and the other job's tarballs.
+  const job = { ...local, CI: "true", GITHUB_REPOSITORY: "someone/copse" };
+  await run(clone, job, ".github/pack.sh ../tarballs");
+  expect((await fetch(`http://${address}/@copse/client`)).status).toBe(404);
+  execFileSync("git", ["clone", "--quiet", root, join(top, "checkout")]);
+  await run(join(top, "checkout"), job, "node scripts/publish.js --from ../tarballs");
+  expect(existsSync(join(top, "checkout/node_modules"))).toBe(false);
 }, 1_200_000);
 afterAll(killAll);
 
@@ -88,6 +94,13 @@ it("the raised version outdates no page, and a second run publishes nothing", as
   );
   expect(await run(top, local, "npm view @copse/client version")).toBe(raised);
 });
+
+it.each([config.publishedName, "@copse/cli", "@copse/client"])(
+  "%s names its repository, as provenance demands",
+  async (name) => {
+    expect(await run(top, local, `npm view ${name} repository.url`)).toContain("someone/copse");
+  },
+);
 
 it.each(["npm install --no-audit", "pnpm add"])(
   "%s gives the command and runs the README's example",
@@ -109,7 +122,7 @@ it.each(["npm install --no-audit", "pnpm add"])(
     writeFileSync(join(app, "try.js"), lines.join("\n"));
     const out = await run(app, local, "node try.js");
     expect(out).toMatch(/theme: default\n[\s\S]*charging with fencing token \d+/);
-    const [, file = ""] = out.split(`${config.publishedName}@${raised}/`);
+    const [file = ""] = out.split(`${config.publishedName}@${raised}/`)[1]!.split("\n");
     expect([file, existsSync(join(app, "node_modules/copse", file.split("#")[0]!))]).toEqual([
       "dist/client/errors.md#no-node",
       true,
