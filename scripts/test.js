@@ -16,6 +16,7 @@ import { delimiter, join } from "node:path";
 import { prepare, root, toolOf } from "./bootstrap.js";
 import { findChromium, installDebianChromium } from "./chromium.js";
 import { pathsOf, shards } from "./shards.js";
+import { excusedSkips } from "./skips.js";
 
 const given = process.argv.slice(2);
 const isFull = take("--full", 1) !== undefined;
@@ -112,10 +113,8 @@ async function runTests() {
 function printSummary() {
   const { passed, failed, skipped } = summary;
   const skips = Object.values(skipped).reduce((sum, count) => sum + count, 0);
-  const lacksOracles = !existsSync(join(root, "../shared/oracles"));
-  const allowed = Object.entries(skipped)
-    .filter(([need]) => !areSkipsFailures || (lacksOracles && need.includes("shared/oracles")))
-    .reduce((sum, [, count]) => sum + count, 0);
+  const hasOracles = existsSync(join(root, "../shared/oracles"));
+  const allowed = areSkipsFailures ? excusedSkips(skipped, hasOracles) : skips;
   const failures = failed.length + skips - allowed;
   const seconds = Math.round((Date.now() - startedAt) / 1_000);
   console.log();

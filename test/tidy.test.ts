@@ -1,9 +1,10 @@
 /** The sources keep the rules of CONTRIBUTING.md, and broken rules are found. */
 
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { shards } from "../scripts/shards.js";
+import { excusedSkips } from "../scripts/skips.js";
 import {
   arrowsOf,
   citedRules,
@@ -50,6 +51,23 @@ describe("the documents", () => {
 it("the nightly workflow runs every shard of test:full", () => {
   const workflow = readFileSync(join(root, ".github/workflows/nightly.yml"), "utf8");
   expect(/shard:\s+\[([^\]]*)\]/.exec(workflow)?.[1]?.match(/\w+/g)).toEqual(shards);
+});
+
+it("only the jobs that publish can prove their identity to a registry", () => {
+  const folder = join(root, ".github/workflows");
+  const jobs = readdirSync(folder).flatMap((file) =>
+    readFileSync(join(folder, file), "utf8")
+      .split(/^(?=(?: {2})?[\w-]+:$)/m)
+      .filter((part) => part.includes("id-token"))
+      .map((part) => `${file} ${/[\w-]+/.exec(part)}`),
+  );
+  expect(jobs).toEqual(["release.yml publish", "site.yml publish"]);
+});
+
+it("CI excuses only the skips that a missing folder of oracles causes", () => {
+  const skipped = { "the suite ../shared/oracles/yaml": 2, "root on Linux": 5 };
+  expect(excusedSkips(skipped, false)).toBe(2);
+  expect(excusedSkips(skipped, true)).toBe(0);
 });
 
 describe("the specification", () => {

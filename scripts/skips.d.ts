@@ -1,0 +1,5 @@
+/** The types of `skips.js`, for its test. */
+export function excusedSkips(
+  skipped: Readonly<Record<string, number>>,
+  hasOracles: boolean,
+): number;
