@@ -1,4 +1,5 @@
 /** The command's advice for the mistakes of a new user. */
+import { connect } from "@copse/client";
 import { afterAll, expect, it } from "vitest";
 import { CertificateAuthority } from "../support/certificates.ts";
 import { temporaryFolder } from "../support/hub.ts";
@@ -24,6 +25,15 @@ it("restore explains a version without its v", async () => {
   const { code, err } = await copse(url, "restore", "/config/a", "--at", "0");
   expect(code).toBe(3);
   expect(err).toContain("use --at v0");
+});
+
+it("a refused write says whether the server or the client is read-only", async () => {
+  const still = await serve(temporaryFolder("mistakes"), await freePort(), "--read-only");
+  expect((await copse(still.url, "create", "/a")).err).toContain("it runs with --read-only");
+  const { url } = await serve(temporaryFolder("mistakes"), await freePort());
+  const reader = await connect(url, { readOnly: true });
+  await expect(reader.create("/a")).rejects.toThrow("it connected with readOnly");
+  await reader.close();
 });
 
 it("an untrusted certificate is no reason to start a hub", async () => {

@@ -38,6 +38,22 @@ it("the commands work, line by line", async () => {
   expect(printed.join("")).toContain("reverted 1 znode\n");
 });
 
+long("npm run ensemble prints commands that work, and its first link survives them", async () => {
+  const env = { ...process.env, COPSE_ENSEMBLE_PORT: String(await freePort()) };
+  const ensemble = new Process(process.execPath, [join(root, "scripts/ensemble.js")], { env });
+  try {
+    const [, page, lines] = await ensemble.printed(/(http:\S+)[\s\S]*(export PATH[\s\S]*)Any one/);
+    const typed = new Process("sh", ["-ec", `PATH=${join(process.execPath, "..")}; ${lines}`]);
+    expect(await typed.exited, typed.err).toBe(0);
+    await ensemble.printed(/was ended by SIGKILL/);
+    expect((await fetch(page!)).status).toBe(200);
+  } finally {
+    // A SIGKILL would leave its members running.
+    ensemble.child.kill("SIGTERM");
+    await ensemble.exited;
+  }
+});
+
 long("the first `npx copse` in a clone leaves its modules as they are", async () => {
   // With an empty cache, npx links the clone and runs its `prepare`.
   const env = { ...process.env, npm_config_cache: temporaryFolder("npx") };
