@@ -24,6 +24,7 @@ import {
 import { releases } from "./record/records.ts";
 
 const credential = "a hub that `origins` exposes refuses clients without a credential";
+const lastAttempt = "only the last attempt shows `attemptsMax`; several attempts did";
 /** Tests of releases that fail on purpose, with the reason. */
 const differences: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   "2fcb366": {
@@ -48,7 +49,12 @@ const differences: Readonly<Record<string, Readonly<Record<string, string>>>> = 
   },
 };
 /** The same for the previous release's tests of programs. Empty it with each new record. */
-const programDifferences: Readonly<Record<string, string>> = {};
+const programDifferences: Readonly<Record<string, string>> = {
+  "[L19] by copse.close() uses up no attempt, and holds no job back": lastAttempt,
+  "[L19] by job.close() uses up no attempt, and holds no job back": lastAttempt,
+  "no document and no output has a command that could download the npm package copse":
+    "it reads the repository's own documents, which are not copied",
+};
 /** Its tests that use only what programs use, by the start of their paths. */
 const ofPrograms = [
   ...[
