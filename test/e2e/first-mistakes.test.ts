@@ -18,6 +18,18 @@ it.each([
   expect(err).not.toMatch(/elect|move/);
 });
 
+it.each([
+  ["member delete", "Did you mean remove?"],
+  ["session delete", "Did you mean kill?"],
+  ["token delete", "It has create, list"],
+  ["member ls", "Did you mean list?"],
+  ["member demot", "Did you mean demote?"],
+])("%s gets advice from its own group", async (typed, advice) => {
+  const { code, err } = await copse("ws://127.0.0.1:1", ...typed.split(" "));
+  expect(code).toBe(2);
+  expect(err).toContain(advice);
+});
+
 it("restore explains a version without its v", async () => {
   const { url } = await serve(temporaryFolder("mistakes"), await freePort());
   await copse(url, "history", "on", "/config");
@@ -36,12 +48,16 @@ it("a refused write says whether the server or the client is read-only", async (
   await reader.close();
 });
 
-it("an untrusted certificate is no reason to start a hub", async () => {
+it.each([
+  ["an untrusted certificate", "wss", "NODE_EXTRA_CA_CERTS"],
+  ["a port with TLS", "ws", "use wss://"],
+])("%s is no reason to start a hub", async (_, scheme, advice) => {
   const { key, cert } = new CertificateAuthority().sign("localhost", "localhost");
   const tls = ["--tls-cert", cert, "--tls-key", key];
   const { port } = await serve(temporaryFolder("mistakes"), await freePort(), ...tls);
-  const { code, err } = await copse(`wss://localhost:${port}`, "--timeout", "500", "get", "/");
+  const url = `${scheme}://localhost:${port}`;
+  const { code, err } = await copse(url, "--timeout", "500", "get", "/");
   expect(code).toBe(5);
-  expect(err).toContain("NODE_EXTRA_CA_CERTS");
+  expect(err).toContain(advice);
   expect(err).not.toContain("copse serve");
 });

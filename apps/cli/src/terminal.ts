@@ -239,6 +239,7 @@ const adviceByCode: readonly (readonly [RegExp, string])[] = [
     "The server's certificate is not trusted: set NODE_EXTRA_CA_CERTS to the file of its authority",
   ],
   [/WRONG_VERSION_NUMBER|PACKET_LENGTH/, "The server does not speak TLS: use ws:// in --url"],
+  [/UND_ERR_SOCKET/, "The server closes the connection: if it speaks TLS, use wss:// in --url"],
   [/ENOTFOUND/, "The host name is unknown: check --url"],
 ];
 

@@ -16,11 +16,33 @@ const advice: readonly (readonly [RegExp, string])[] = [
   [/^(mv|rename)$/, "To rename znodes: copse export FROM | copse import TO, then copse rm -r FROM"],
 ];
 
+/** Names that mean the same in a group of commands, such as `copse member`. */
+const alike: readonly RegExp[] = [
+  /^(remove|kill|retire|rm|del|delete)$/,
+  /^(list|ls)$/,
+  /^(get|status|show|cat)$/,
+  /^(add|create|set|new|put)$/,
+];
+
 export function adviseOnSynonyms(program: Command): void {
-  const fail = program.error.bind(program);
-  program.error = (message, options) => {
+  advise(program, (typed) => advice.find(([names]) => names.test(typed))?.[1]);
+  program.hook("preSubcommand", (_, group) => advise(group, (typed) => adviceIn(group, typed)));
+}
+
+function adviceIn(group: Command, typed: string): string | undefined {
+  const names = alike.find((one) => one.test(typed));
+  if (names === undefined) return undefined;
+  const own = group.commands.map((command) => command.name());
+  const meant = own.find((name) => names.test(name));
+  return meant === undefined ? `It has ${own.join(", ")}` : `Did you mean ${meant}?`;
+}
+
+/** @param adviceFor returns undefined to keep Commander's suggestion */
+function advise(command: Command, adviceFor: (typed: string) => string | undefined): void {
+  const fail = command.error.bind(command);
+  command.error = (message, options) => {
     const isUnknown = options?.code === "commander.unknownCommand";
-    const meant = isUnknown && advice.find(([names]) => names.test(program.args[0] ?? ""));
-    return fail(meant ? `${message.split("\n")[0]}\n(${meant[1]})` : message, options);
+    const meant = isUnknown && adviceFor(command.args[0] ?? "");
+    return fail(meant ? `${message.split("\n")[0]}\n(${meant})` : message, options);
   };
 }
