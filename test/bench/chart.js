@@ -17,7 +17,8 @@ const style =
 
 function groupsOf({ results, lock }) {
   const groups = results.filter(({ name }) => name in titles).map((row) => [titles[row.name], row]);
-  if (lock !== undefined) groups.push(["Hand-overs of one lock a second, three servers", lock]);
+  if (lock?.zookeeper !== undefined)
+    groups.push(["Hand-overs of one lock a second, three servers", lock]);
   return groups.map(([title, systems]) => ({
     title,
     bars: Object.keys(names)
