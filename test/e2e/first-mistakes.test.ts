@@ -22,7 +22,9 @@ it.each([
   ["member delete", "Did you mean remove?"],
   ["session delete", "Did you mean kill?"],
   ["token delete", "It has create, list"],
-  ["member ls", "Did you mean list?"],
+  ["rules ls", "It has get, set"],
+  ["member show", "Did you mean status?"],
+  ["token add", "Did you mean create?"],
   ["member demot", "Did you mean demote?"],
 ])("%s gets advice from its own group", async (typed, advice) => {
   const { code, err } = await copse("ws://127.0.0.1:1", ...typed.split(" "));
