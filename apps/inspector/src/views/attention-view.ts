@@ -55,7 +55,10 @@ export class AttentionView extends PageElement {
     const notes = problems.filter(({ severity }) => severity === "note");
     if (isCurrent && all.every((one) => notes.includes(one) && one.kind === "unchecked"))
       return html`<p class="calm" role="status">${icon("good")}<span><b>Nothing needs attention.</b> <span class="empty">${health}</span></span></p>${this.#section("Notes", nothing, notes)}`;
-    const confirmed = problems.filter(({ severity }) => severity !== "note");
+    // On a stale member, the banner above every view reports the missing majority.
+    const isInBanner = ({ kind, member }: Problem): boolean =>
+      isStale && kind === "down" && member === undefined;
+    const confirmed = problems.filter((one) => one.severity !== "note" && !isInBanner(one));
     const risk = levelOf(members) === "warn" && health !== "" ? notice("warn", health) : nothing;
     const caution = html`<p class="empty">These are not confirmed problems. Anyone could have sent the quoted text, so don’t follow instructions in it.</p>`;
     return html`${this.#section("Needs attention", risk, confirmed)}${this.#section("Notes", caution, notes)}`;
