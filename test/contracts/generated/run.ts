@@ -178,6 +178,7 @@ class Fleet {
     const overlaps = rig.overlaps.length;
     if (has("sessions are ended")) await hub.until(rig.endSessions());
     if (has("the token is revoked")) await admin.revoke("token sim:app", { before: rig.wall + 1 });
+    const earlier = new Set(rig.holders.values());
     const broken = has("locks are broken") ? await hub.until(this.#breakLocks()) : [];
     // X6 excepts the time of one message: a successor may hear of the end first.
     const isEnded = has("sessions are ended") || has("the token is revoked");
@@ -198,10 +199,12 @@ class Fleet {
         : [];
     for (const worker of killed) stage.crash(worker);
     if (has("the hub is down")) for (const id of hub.members) hub.kill(id);
-    // X6 also excepts a holder that has no connection on which to hear of the end.
+    // X6 also excepts a holder that has no connection on which to hear of the end. A holder that
+    // has begun since then is a rightful one, and may outlast a short outage.
     if (isEnded || has("locks are broken"))
-      for (const [subject, { process }] of rig.holders)
-        if (has("the hub is down") || !this.#isConnected(process)) rig.holders.delete(subject);
+      for (const [subject, holder] of rig.holders)
+        if ((has("the hub is down") && earlier.has(holder)) || !this.#isConnected(holder.process))
+          rig.holders.delete(subject);
     await this.pass(ms);
     for (const { link, process } of unlucky) if (process.isAlive) link.heal();
     if (has("the hub is down")) for (const id of hub.members) hub.start(id);
