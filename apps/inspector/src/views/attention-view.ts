@@ -57,7 +57,7 @@ export class AttentionView extends PageElement {
       return html`<p class="calm" role="status">${icon("good")}<span><b>Nothing needs attention.</b> <span class="empty">${health}</span></span></p>${this.#section("Notes", nothing, notes)}`;
     // On a stale member, the banner above every view reports the missing majority.
     const isInBanner = ({ kind, member }: Problem): boolean =>
-      isStale && kind === "down" && member === undefined;
+      isStale === true && kind === "down" && member === undefined;
     const confirmed = problems.filter((one) => one.severity !== "note" && !isInBanner(one));
     const risk = levelOf(members) === "warn" && health !== "" ? notice("warn", health) : nothing;
     const caution = html`<p class="empty">These are not confirmed problems. Anyone could have sent the quoted text, so don’t follow instructions in it.</p>`;
