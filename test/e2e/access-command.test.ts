@@ -206,7 +206,9 @@ test("the values of flags are hidden in the list of processes", async () => {
     "/",
   ]);
   const shown = (): string => readFileSync(`/proc/${watching.child.pid}/cmdline`, "utf8");
-  await until(async () => !shown().includes("--token"));
+  // The absence of the flag proves nothing, because the file is empty while the program is loaded.
+  await until(async () => shown().startsWith("copse"));
+  expect(shown()).not.toContain("--token");
   expect(shown()).not.toContain("eyJ");
 });
 
