@@ -51,7 +51,7 @@ describe.each(transports)("by %s", (transport) => {
     expect(new Set(cursors).size).toBe(5);
   });
 
-  it("[N9] a past slot gets no data again, a foreign cursor the present data, and rubbish 400", async () => {
+  it("[N9] a past slot gets no data again, and a foreign cursor the present data", async () => {
     const { get, after } = await start();
     const { cursor } = await after("");
     const same = await after(inSlot(cursor, 0));
@@ -59,8 +59,18 @@ describe.each(transports)("by %s", (transport) => {
     const restored = await after(`99999-abc.${slotOf(cursor)}`);
     expect(restored.data).toBe("one");
     expect(slotOf(restored.cursor)).toBeGreaterThan(slotOf(cursor));
-    expect((await get("/a?after=%0d%0a")).status).toBe(400);
     expect((await get("/a?after=")).headers.get("cache-control")).toBe("private, no-cache");
+  });
+
+  it("[N9] a value that is no cursor is ignored, and its answer is not shared", async () => {
+    const { get } = await start({ sharedCacheMs: 1_000 });
+    for (const text of ["1767027600000", "0.5", "2026-12-29T17:00", "junk", "%0d%0aX:%20y"]) {
+      const answer = await get(`/a?after=${text}`);
+      expect([answer.status, await answer.text()]).toEqual([200, "one"]);
+      expect(answer.headers.get("copse-cursor")).toBeNull();
+      expect(answer.headers.get("cache-control")).toBe("private, no-cache");
+      expect((await get(`/none?after=${text}`)).status).toBe(404);
+    }
   });
 
   it("[N10] only what everyone may read is public", async () => {

@@ -6,12 +6,17 @@
  * between answers that a cache has kept.
  */
 import type { Stat } from "@copse/protocol";
-import { RequestFault } from "../http/query.ts";
 import { validatorOf } from "./conditions.ts";
 
 const slotMs = 20_000;
 /** Longer than a slot, so that a cursor from a clock that is ahead falls back into step. */
 const waitMsMax = 25_000;
+const form = /^(?:((\d{1,16})-[\da-z]{0,11})\.(\d{1,12})(?:\.\d{1,9})?)?$/;
+
+/** The empty text is a cursor too. */
+export function isCursor(text: string): boolean {
+  return form.test(text);
+}
 
 export function presentSlot(): number {
   return Math.floor(Date.now() / slotMs);
@@ -24,10 +29,9 @@ export class ZnodeCursor {
   readonly #tag: string;
   readonly #slot: number;
 
-  /** @throws RequestFault */
+  /** @param text for which `isCursor` holds */
   constructor(text: string) {
-    const parts = /^(?:((\d{1,16})-[\da-z]{0,11})\.(\d{1,12})(?:\.\d{1,9})?)?$/.exec(text);
-    if (parts === null) throw new RequestFault("after must be empty, or the cursor of an answer");
+    const parts = form.exec(text)!;
     this.text = text;
     this.#tag = parts[1] ?? "";
     this.zxid = Number(parts[2] ?? 0);

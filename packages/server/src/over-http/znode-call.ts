@@ -3,7 +3,7 @@ import { durationMs } from "../duration.ts";
 import type { HttpExchange } from "../http/http-exchange.ts";
 import { Query, RequestFault } from "../http/query.ts";
 import { Conditions } from "./conditions.ts";
-import { ZnodeCursor } from "./cursor.ts";
+import { isCursor, ZnodeCursor } from "./cursor.ts";
 
 export const znodesEndpoint = "/v1/znodes";
 
@@ -51,10 +51,11 @@ export function callOf(exchange: HttpExchange, isWrite: boolean): ZnodeCall {
   return call;
 }
 
+/** Ignores other values, because released programs may send any under this name. */
 function cursorOf(query: Query): ZnodeCursor | null {
   const text = query.text("after");
   if (text === null || query.isOn("children") || query.isOn("stream")) return null;
-  return query.text("wait") === null ? new ZnodeCursor(text) : null;
+  return query.text("wait") === null && isCursor(text) ? new ZnodeCursor(text) : null;
 }
 
 /** Refuses the other kinds of znodes, because their sender would get a permanent one. */
