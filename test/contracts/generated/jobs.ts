@@ -386,6 +386,7 @@ export class JobsModel implements Model {
     for (const known of mayGo) {
       known.isCancelled = !this.#isIn("jobs", known);
       if (known.isCancelled) this.#open.delete(known);
+      else if (how === "clear" && this.#isLeased(known)) continue;
       else if (this.#stage.isCalm && !this.#isHeld(known))
         this.#stage.violate("tidy", "a cancelled job stays");
     }
@@ -396,6 +397,12 @@ export class JobsModel implements Model {
 
   #isHeld(known: KnownJob): boolean {
     return [...this.#running].some((one) => one.known === known && !one.job.signal.aborted);
+  }
+
+  /** A job runs from its lease on, although the worker hears of that later. */
+  #isLeased({ path }: KnownJob): boolean {
+    const lease = this.#tree.find(path.replace("/jobs/", "/leases/"));
+    return lease?.kind.owner != null && lease.version === 0;
   }
 
   /** J6: a worker has taken it for a trial, and waits for its running jobs. */
