@@ -1,4 +1,5 @@
 /** `bindToProcess` in real processes: the rules X8 to X10 of the recipes' SPEC.md. */
+import { execFileSync } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { type Copse, connect } from "@copse/client";
@@ -120,6 +121,9 @@ describe.concurrent("a blocked holder", () => {
     const worker = await holder({ binding: null });
     expect(await worker.does("block 60000")).toBe("lost");
     await worker.does("lock");
+    // A freeze within the turn that has printed the line would count as a block.
+    const asked = ["-o", "stat=", "-p", String(worker.child.pid)];
+    await vi.waitUntil(() => execFileSync("ps", asked, { encoding: "utf8" }).includes("S"), 30_000);
     worker.child.kill("SIGSTOP");
     await (await lock(other, worker.path)).close();
     worker.child.kill("SIGCONT");
