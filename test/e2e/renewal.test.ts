@@ -14,6 +14,9 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { type Hub, startHub, temporaryFolder } from "../support/hub.ts";
 import { Issuer } from "../support/issuer.ts";
 
+/** In seconds. The notice comes after half of it, and the rest must outlast a stall of the test. */
+const shortLife = 8;
+
 let issuer: Issuer;
 let hub: Hub;
 const clients: Copse[] = [];
@@ -45,7 +48,7 @@ test("renews before the end, without an effect on locks, stores and identities",
   const asked: AuthReason[] = [];
   const ada = await client(({ reason }) => {
     asked.push(reason);
-    return issuer.token({ expiresIn: 3 });
+    return issuer.token({ expiresIn: shortLife });
   });
   await ada.create("/app/title", "one", { parents: true });
   const seen: string[] = [];
@@ -75,7 +78,7 @@ test("with a refused token asks for another once, and then reports the error", a
 
 test("with a token of another subject gets a new session, and the old one ends at once", async () => {
   let sub = "ada";
-  const one = await client(() => issuer.token({ sub, expiresIn: 2 }));
+  const one = await client(() => issuer.token({ sub, expiresIn: shortLife }));
   const { sessionId, sessionSignal } = one;
   await one.create("/mine", "x", { ephemeral: true });
   const root = await client(() => issuer.token({ sub: "root", claims: { roles: ["operator"] } }));

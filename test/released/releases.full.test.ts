@@ -123,7 +123,7 @@ const ofPrograms = [
 const ignored = "--dangerouslyIgnoreUnhandledErrors";
 
 function repair(tests: string, name: string, part: RegExp, by: string): void {
-  const file = join(tests, `test/protocol/${name}.test.ts`);
+  const file = join(tests, `test/${name}.test.ts`);
   const text = readFileSync(file, "utf8");
   const repaired = text.replace(part, by);
   expect(repaired).not.toBe(text);
@@ -136,16 +136,18 @@ function repairAll(tests: string, commit: string): void {
   const waiting =
     "$1const theirs = client.sendAll(writes);\n$2$1await client.reply(theirs[theirs.length - 1]!);\n";
   if (["2fcb366", "632986d"].includes(commit))
-    repair(tests, "messages", /^( +)client\.sendAll\(writes\);\n(.*\n)/m, waiting);
+    repair(tests, "protocol/messages", /^( +)client\.sendAll\(writes\);\n(.*\n)/m, waiting);
   // The hub cuts a socket 5 s after its close, and fifty scrapes may take longer.
   const answered = `if (name === "unsentBytes") await new Promise((resolve) => {
     let left = past.length;
     hub.member.tally.listener = () => --left === 0 && resolve();
   });`;
   if (["632986d", "df677e91"].includes(commit))
-    repair(tests, "limits", /for \(let turn = 0; turn < 50;.*/, answered);
+    repair(tests, "protocol/limits", /for \(let turn = 0; turn < 50;.*/, answered);
+  // A token of three seconds leaves one for its renewal, and a busy machine stalls for longer.
+  if (commit === "1175efa0") repair(tests, "e2e/renewal", /expiresIn: [23] /g, "expiresIn: 8 ");
   // Replies may have more members than in the release, but none less and no other values.
-  repair(tests, "inspection", /\.toEqual\((?=[[{])/g, ".toMatchObject(");
+  repair(tests, "protocol/inspection", /\.toEqual\((?=[[{])/g, ".toMatchObject(");
 }
 
 /** Runs tests of a release with this build, and returns the titles of those that fail. */
