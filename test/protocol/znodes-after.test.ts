@@ -64,7 +64,8 @@ describe.each(transports)("by %s", (transport) => {
 
   it("[N9] a value that is no cursor is ignored, and its answer is not shared", async () => {
     const { get } = await start({ sharedCacheMs: 1_000 });
-    for (const text of ["1767027600000", "0.5", "2026-12-29T17:00", "junk", "%0d%0aX:%20y"]) {
+    const texts = ["1767027600000", "0.5", "2026-12-29T17:00", "junk", "%0d%0aX:%20y"];
+    for (const text of [...texts, "1&after=2", "&after=2"]) {
       const answer = await get(`/a?after=${text}`);
       expect([answer.status, await answer.text()]).toEqual([200, "one"]);
       expect(answer.headers.get("copse-cursor")).toBeNull();

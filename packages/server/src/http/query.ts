@@ -34,12 +34,14 @@ export class Query {
     this.#values = new URLSearchParams(query);
   }
 
+  hasDifferentValues(name: string): boolean {
+    return new Set(this.#values.getAll(name)).size > 1;
+  }
+
   /** @throws RequestFault if it has different values */
   text(name: string): string | null {
-    const [first = null, ...others] = this.#values.getAll(name);
-    if (others.some((other) => other !== first))
-      throw new RequestFault(`${name} is given several times`);
-    return first;
+    if (this.hasDifferentValues(name)) throw new RequestFault(`${name} is given several times`);
+    return this.#values.get(name);
   }
 
   /** @throws RequestFault if it is neither on nor off */

@@ -53,7 +53,7 @@ export function callOf(exchange: HttpExchange, isWrite: boolean): ZnodeCall {
 
 /** Ignores other values, because released programs may send any under this name. */
 function cursorOf(query: Query): ZnodeCursor | null {
-  const text = query.text("after");
+  const text = query.hasDifferentValues("after") ? null : query.text("after");
   if (text === null || query.isOn("children") || query.isOn("stream")) return null;
   return query.text("wait") === null && isCursor(text) ? new ZnodeCursor(text) : null;
 }
