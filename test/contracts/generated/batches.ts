@@ -11,6 +11,8 @@ import * as build from "./this-build.ts";
 
 /** A batch computes for up to 20 s, but shrinking a failure takes minutes. */
 export const timeout = 600_000;
+/** Shrinking ends in time to report the violation, which a timeout would hide. */
+const shrinkingEndsMs = timeout - 120_000;
 
 const lastRelease = "1175efa0";
 const batchSize = 10;
@@ -22,5 +24,11 @@ export async function holdFor(hasFailures: boolean, seed: number): Promise<void>
   const property = fc.asyncProperty(programs(hasFailures), async (program) => {
     expect((await run(program, build, { released })).violations).toEqual({});
   });
-  await fc.assert(property, { seed, numRuns: batchSize, unbiased: true });
+  await fc.assert(property, {
+    seed,
+    numRuns: batchSize,
+    unbiased: true,
+    interruptAfterTimeLimit: shrinkingEndsMs,
+    markInterruptAsFailure: true,
+  });
 }
