@@ -51,6 +51,7 @@ export function cronModel(stage: Stage, { ms, ...options }: NonNullable<Program[
   /** The worker of a run whose next stop counts as a crash (E7). */
   let unforgiven: Worker | null = null;
   let begunAt = Number.POSITIVE_INFINITY;
+  let runs = 0;
   const noteStop = (): void => {
     if (!unforgiven?.isStopping) return;
     stage.failedAt = stage.now;
@@ -77,12 +78,24 @@ export function cronModel(stage: Stage, { ms, ...options }: NonNullable<Program[
             if (isInterrupted && +since >= begunAt)
               stage.violate("safe", "an interrupted run is lost");
             begunAt = +at;
+            const run = ++runs;
             unforgiven = attempt > forgivenMax ? worker : null;
             isInterrupted = false;
             await stage.useDependency(worker);
             isInterrupted = options.missed !== "skip";
-            if (!(await stage.work(worker, ms, signal, options.holdMs ? extend : undefined)))
-              return;
+            // A frozen worker can exceed `holdMs`. Its run has failed, so it need not be repeated.
+            const noteTimeout = (): void => {
+              if (run === runs && signal.reason.code === "TIMEOUT") isInterrupted = false;
+            };
+            signal.addEventListener("abort", noteTimeout);
+            const isDone = await stage.work(
+              worker,
+              ms,
+              signal,
+              options.holdMs ? extend : undefined,
+            );
+            signal.removeEventListener("abort", noteTimeout);
+            if (!isDone) return;
             isInterrupted = false;
             unforgiven = null;
             endedAt = +at;
