@@ -31,6 +31,7 @@ it("all releases have a record", () => {
       "a868a07b",
       "6755fa89",
       "1175efa0",
+      "1b29ff18",
     ]),
   );
 });

@@ -24,7 +24,6 @@ import {
 import { releases } from "./record/records.ts";
 
 const credential = "a hub that `origins` exposes refuses clients without a credential";
-const lastAttempt = "only the last attempt shows `attemptsMax`; several attempts did";
 /** Tests of releases that fail on purpose, with the reason. */
 const differences: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   "2fcb366": {
@@ -50,8 +49,6 @@ const differences: Readonly<Record<string, Readonly<Record<string, string>>>> = 
 };
 /** The same for the previous release's tests of programs. Empty it with each new record. */
 const programDifferences: Readonly<Record<string, string>> = {
-  "[L19] by copse.close() uses up no attempt, and holds no job back": lastAttempt,
-  "[L19] by job.close() uses up no attempt, and holds no job back": lastAttempt,
   "no document and no output has a command that could download the npm package copse":
     "it reads the repository's own documents, which are not copied",
 };
@@ -90,6 +87,7 @@ const ofPrograms = [
     "testing",
     "tree-cache",
     "typed",
+    "waiters",
   ].map((name) => `contracts/${name}.`),
   ...[
     "access-command",
@@ -144,8 +142,6 @@ function repairAll(tests: string, commit: string): void {
   });`;
   if (["632986d", "df677e91"].includes(commit))
     repair(tests, "protocol/limits", /for \(let turn = 0; turn < 50;.*/, answered);
-  // A token of three seconds leaves one for its renewal, and a busy machine stalls for longer.
-  if (commit === "1175efa0") repair(tests, "e2e/renewal", /expiresIn: [23] /g, "expiresIn: 8 ");
   // Replies may have more members than in the release, but none less and no other values.
   repair(tests, "protocol/inspection", /\.toEqual\((?=[[{])/g, ".toMatchObject(");
 }

@@ -33,7 +33,7 @@ function forReleases(program: Program): Program {
   };
 }
 
-for (const commit of ["6755fa89", "1175efa0"])
+for (const commit of ["1175efa0", "1b29ff18"])
   long(`G7: the release ${commit} gets no more work done`, async () => {
     if (!hasCommit("its recipes", commit)) return;
     const released = (await releasedClient(commit))!;

@@ -12,7 +12,10 @@ import { filesIn } from "./records.ts";
 import { serveBuild } from "./surface.ts";
 
 export interface StoredSamples {
-  /** Of the release: "defaults", "history" (with schemas, cron, sealed values), "jobs", "notes". */
+  /**
+   * Of the release: "defaults", "history" (with schemas, cron, sealed values), "jobs", "notes",
+   * "waiters" (with the limit of returns).
+   */
   readonly features: readonly string[];
   /** A session that is still open, with a write whose reply it has not acknowledged. */
   readonly session: Message;
@@ -49,6 +52,7 @@ export async function storeSamples(
   const features = [...(has("cache") ? ["defaults"] : []), ...(has("history") ? ["history"] : [])];
   if (has("file-cache")) features.push("jobs");
   if (existsSync(join(build, "packages/recipes/SPEC.md"))) features.push("notes");
+  if (has("process")) features.push("waiters");
 
   for (const request of writesBelow("/snapshot", features)) await done(request);
   const snapshots = (): string[] =>
@@ -61,6 +65,7 @@ export async function storeSamples(
   await until(async () => snapshots().some((name) => !before.includes(name)));
   for (const request of writesBelow("/log", features)) await done(request);
   if (features.includes("history")) await useClient(build, hub.url);
+  if (features.includes("waiters")) await skipWaiter(hub.url, done);
   const request = { id: client.nextId(), op: "create", path: "/once-", sequential: true };
   const unacknowledged = [request, await done(request)] as const;
 
@@ -140,7 +145,31 @@ function writesBelow(top: string, features: readonly string[]): Message[] {
           { op: "returnJob", path: `${top}/keyed`, name: "job-0000000000@a" },
         ]
       : []),
+    ...(features.includes("waiters") ? waiterWrites(top) : []),
   ];
+}
+
+/** A waiter for a permit, and a job whose eleventh return is a crash in entry format 18. */
+function waiterWrites(top: string): Message[] {
+  const permit = { op: "acquire", path: `${top}/permits/leases/lease-`, permits: 1, wait: true };
+  const path = `${top}/stopped`;
+  const stop = [
+    { op: "takeJob", path },
+    { op: "returnJob", path, name: "job-0000000000" },
+  ];
+  return [permit, permit, { op: "putJob", path, data: "job" }, ...Array(11).fill(stop).flat()];
+}
+
+/** Makes the hub write the txn that skips a waiter whose connection has ended. */
+async function skipWaiter(url: string, done: (request: Message) => Promise<Message>): Promise<void> {
+  const request = { op: "acquire", path: "/skips/lock-", requeue: true };
+  const gone = await RawClient.connect(url, { timeout: 120_000 });
+  const [holder, waiter] = [await done(request), await gone.ask(request)];
+  await done(request);
+  await gone.cut();
+  await done({ op: "sync" });
+  await done({ op: "delete", path: holder["path"] });
+  await until(async () => (await done({ op: "exists", path: waiter["path"] }))["stat"] === null);
 }
 
 /** A job in each state, a held lock and a released one, and the other znodes of recipes. */
