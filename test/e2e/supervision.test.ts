@@ -86,7 +86,18 @@ it("a script's trap runs, and --restart campaigns again after each loss", async 
   expect(wrapper.out.match(/cleaned/g)).toHaveLength(3);
 });
 
-it.each([0, 141, 143])("a script that exits with %i keeps its daemon", async (code) => {
+it.each(["SIGTERM", "SIGHUP"])(
+  "%s for a program below a shell ends its child first",
+  async (signal) => {
+    const program = "sleep 100 >/dev/null 2>&1 & echo $$ $! ready; wait";
+    const { living } = await wrap("lock /migrate", `sh -c '${program}'; exit $?`);
+    process.kill(living()[0]!, signal);
+    await (await lock(client, "/migrate")).close();
+    expect(living()).toEqual([]);
+  },
+);
+
+it.each([0, 1, 141, 255])("a script that exits with %i keeps its daemon", async (code) => {
   const script = "sleep 100 >/dev/null 2>&1 & cat /proc/$PPID/task/$PPID/children; echo $! ready";
   const { wrapper, living } = await wrap("lock /daemon", `${script}; exit ${code}`);
   expect(await wrapper.exited).toBe(code);

@@ -53,11 +53,8 @@ const signalSpreadMs = 100;
 /** Until SIGTERM follows another signal, which the command may not take as an order to stop. */
 const otherSignalMsMax = 30_000;
 const lastSignal = 31;
-/**
- * The codes with which a shell or npm reports a child that was killed or has crashed. A healthy
- * script passes on others, such as 141 from `yes | head`, or 143 from a child that it has stopped.
- */
-const crashCodes = (["SIGKILL", "SIGSEGV", "SIGABRT"] as const).map(exitCodeOf);
+/** A healthy script passes it on, as from `yes | head`. */
+const brokenPipe = exitCodeOf("SIGPIPE");
 const shell = "/bin/sh";
 /** A shell waits at almost no cost, and becomes copse only if the second line never comes. */
 const guardScript = 'read pid; read over || echo "$pid" | "$@"';
@@ -110,9 +107,10 @@ class CommandEnding {
   async after(exited: Promise<number>): Promise<number> {
     try {
       const code = await exited;
-      const { signalCode } = this.#child;
-      const wasKilled = signalCode === null ? crashCodes.includes(code) : signalCode !== "SIGPIPE";
-      if (code > 128 && code <= 128 + lastSignal) await sleep(signalSpreadMs);
+      // A shell or npm reports a killed child only by this code.
+      const isOfSignal = code > 128 && code <= 128 + lastSignal;
+      const wasKilled = isOfSignal && code !== brokenPipe;
+      if (isOfSignal) await sleep(signalSpreadMs);
       // The exit may arrive before the wrapper's own copy of the signal.
       if (this.#signalled === null && (await this.#witness()) !== null) this.stop();
       if (this.#signalled === null && wasKilled) this.kill();
