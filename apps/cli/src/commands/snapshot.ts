@@ -96,7 +96,7 @@ export async function restore(
   if (peers === undefined) {
     if (clusterId !== undefined) throw new ConfigError("cluster-id: needs --peers");
     const beginning = await restoreSnapshot(file, data, id);
-    warnOfLostRevocations(file);
+    warnAfterRestore(file);
     return show(
       beginning,
       shared,
@@ -115,7 +115,7 @@ export async function restore(
     peers: all,
     cluster: clusterId ?? null,
   });
-  warnOfLostRevocations(file);
+  warnAfterRestore(file);
   const others = ids.filter((other) => other !== id).join(" and ");
   const then =
     clusterId === undefined
@@ -138,7 +138,7 @@ export async function restoreToEtcd(
   const { beginCluster, prepareCluster } = await import("@copse/etcd");
   const ticket = await prepareCluster(access, cluster, state);
   await beginCluster(access, cluster, ticket);
-  warnOfLostRevocations(file);
+  warnAfterRestore(file);
   const then = `Start its members: copse serve --order ${flags.order} --cluster ${cluster} --id 1 …\nIt is a new cluster: restart the clients, too.`;
   show(
     begun,
@@ -147,18 +147,23 @@ export async function restoreToEtcd(
   );
 }
 
-function warnOfLostRevocations(file: string): void {
+function warnAfterRestore(file: string): void {
   const time = new Date(describeSnapshot(file).time).toISOString();
   note(
     `warning: tokens that were revoked after ${time} work again, and rules and ACLs are those of that time. Repeat each copse revoke before clients can reach the hub, or replace the signing key`,
   );
+  note(oldHoldersWarning);
 }
+
+const oldHoldersWarning =
+  "warning: workers of the old hub may still hold locks that the new hub takes for free. Stop the workers first, or start the hub only when the old hub has been down for their longest session timeout (30 s by default)";
 
 export async function recover(
   { data, keepCluster = false }: { data: string; alone: true; keepCluster?: boolean },
   shared: SharedFlags,
 ): Promise<void> {
   const beginning = await recoverAlone(data, keepCluster);
+  note(oldHoldersWarning);
   const { uncommitted } = beginning;
   const lost =
     "Writes that a majority of the other members had acknowledged, and that this member had not received, are lost. " +
