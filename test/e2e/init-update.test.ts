@@ -86,6 +86,9 @@ it("[V2] a deployer changes schemas and values together, and nothing else; an ed
   await admin.delete("/copse/quota/config");
   expect((await deployer.get(path)).data).toBe(data);
 
+  const loosened = await deployer.update(path, (text = "") => text.replace("20", "25"));
+  expect(loosened.value).not.toBe(data);
+
   const { version } = (await deployer.get(path)).stat;
   await admin.create("/copse/history/services", "{}");
   const set = (settings: object) =>

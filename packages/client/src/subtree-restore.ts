@@ -21,6 +21,11 @@ export interface RestorePlan {
   readonly ops: readonly MultiOp[];
 }
 
+/** The znode that each planned op has seen. A new znode at its path could have the same version. */
+const plannedFor: WeakMap<MultiOp, LiveZnode> = new WeakMap();
+/** Every hub accepts this many guards. */
+const guardsMax = 16;
+
 /**
  * Plans the changes that make the subtree at `top` equal to `znodes`.
  * @param options.counters continues sequence numbers; for admins
@@ -85,7 +90,9 @@ export async function planRestore(
   const deletions = [...deleted]
     .reverse()
     .map((path) => ({ op: "delete", path, version: there.get(path)!.stat.version }) as const);
-  return { created, changed, deleted, ops: [...deletions, ...ops] };
+  const all = [...deletions, ...ops];
+  for (const op of all) if (there.has(op.path)) plannedFor.set(op, there.get(op.path)!);
+  return { created, changed, deleted, ops: all };
 }
 
 /**
@@ -105,7 +112,29 @@ export async function restoreSubtree(
   if (ops.length === 0) return;
   const withParents = (op: MultiOp): MultiOp =>
     op.op === "create" && op.path === top ? { ...op, parents: true } : op;
-  await copse.multi(ops.map(withParents));
+  const seen = ops.flatMap((op) => plannedFor.get(op) ?? []);
+  // A guard needs the permission to read. Znodes without a guard get a second look instead.
+  const guarded = seen.filter(({ isDenied }) => !isDenied).slice(0, guardsMax);
+  if (guarded.length < seen.length) await checkNotReplaced(copse, top, ops);
+  const guard = guarded.map(({ path, stat }) => ({ path, czxid: stat.czxid }));
+  await copse.multi(ops.map(withParents), { guard }).catch(async (error: unknown) => {
+    if (isCopseError(error, "GUARD_FAILED")) await checkNotReplaced(copse, top, ops);
+    throw error;
+  });
+}
+
+/** @throws CopseError NO_NODE or BAD_VERSION, as for any other change since the plan */
+async function checkNotReplaced(copse: Copse, top: string, ops: readonly MultiOp[]): Promise<void> {
+  const there = await present(copse, top);
+  for (const [index, op] of ops.entries()) {
+    const [was, is] = [plannedFor.get(op), there.get(op.path)];
+    if (was === undefined || was.stat.czxid === is?.stat.czxid) continue;
+    const code = is === undefined ? "NO_NODE" : "BAD_VERSION";
+    throw new CopseError(code, "the znode was deleted or replaced meanwhile", {
+      path: op.path,
+      index,
+    });
+  }
 }
 
 /** Parents first. */

@@ -1,4 +1,10 @@
-/** Updates with compare-and-set, repeated if another write came between. */
+/**
+ * Updates with compare-and-set, repeated if another write came between.
+ *
+ * Invariant: it overwrites only the znode that it has read. A version can't ensure that, because a
+ * new znode at the same path starts at 0 again.
+ */
+import type { Stat } from "@copse/protocol";
 import { CopseError, isCopseError } from "../errors.ts";
 import { type NodeDefinition, revisionOf } from "../following/node-schema.ts";
 import type { CallOptions, ReadOptions, UpdateResult, WriteOptions, Znode } from "./call.ts";
@@ -6,6 +12,8 @@ import type { Operations } from "./operations.ts";
 
 const attemptsMax = 100;
 const races = ["BAD_VERSION", "NODE_EXISTS", "NO_NODE"] as const;
+/** The most guards that a write may have: on hubs before 0.7, and on later hubs. */
+const guardLimits = [16, 256];
 
 /** @param pause waits at most this time */
 export async function updateNode<T>(
@@ -32,7 +40,7 @@ export async function updateNode<T>(
       const stat =
         known === null
           ? (await calls.create(path, data, { ...options, parents: true })).stat
-          : await calls.set(path, data, { ...shared, version: known.stat.version });
+          : await overwrite(calls, path, data, known.stat, shared);
       return { value, stat };
     } catch (error) {
       const isRace = races.some((code) => isCopseError(error, code));
@@ -40,6 +48,29 @@ export async function updateNode<T>(
       await pause(Math.min(100, 2 ** attempt));
     }
   }
+}
+
+/** @throws CopseError BAD_VERSION also if the znode was replaced */
+async function overwrite(
+  calls: Operations,
+  path: string,
+  data: string,
+  { czxid, version }: Stat,
+  options: WriteOptions,
+): Promise<Stat> {
+  const replaced = (): CopseError =>
+    new CopseError("BAD_VERSION", "the znode was replaced", { path });
+  const given = [options.guard ?? []].flat();
+  const isGuarded = given.some((guard) => guard.path === path);
+  // A deployer may store schemas only without a guard. Then a second look has to do.
+  if (isGuarded || guardLimits.includes(given.length) || /^\/copse\/history\b/.test(path)) {
+    if (!isGuarded && (await calls.exists(path, options))?.czxid !== czxid) throw replaced();
+    return calls.set(path, data, { ...options, version });
+  }
+  const guard = [...given, { path, czxid }];
+  return calls.set(path, data, { ...options, version, guard }).catch((error: unknown) => {
+    throw isCopseError(error, "GUARD_FAILED") && error.path === String(path) ? replaced() : error;
+  });
 }
 
 /** Null if the value is not JSON and `initial` may replace it. */
