@@ -17,7 +17,7 @@ import { rollout } from "@copse/recipes/rollout";
 import { semaphore } from "@copse/recipes/semaphore";
 import { services } from "@copse/recipes/service";
 import { treeCache } from "@copse/recipes/tree-cache";
-import { discardJob, workQueue } from "@copse/recipes/work-queue";
+import { discardJob, type Job, workQueue } from "@copse/recipes/work-queue";
 import { TestEnsemble } from "@copse/testing";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { linkTo } from "../support/worker-clients.ts";
@@ -126,11 +126,11 @@ it.each<[string, (copse: Copse) => unknown]>([
     "takes no function",
     (copse) => Reflect.apply(semaphore, null, [copse, "/l", { permits: 1 }, nothing]),
   ],
-  ["{ holdMs: 60_000 }", (copse) => lock(copse, "/l", untyped({ holdMs: "60000" }))],
+  ["{ holdMs: 60_000 }", (copse) => lock(copse, "/l", untyped({ holdMs: "soon" }))],
   ["{ waitMs: 5_000 }", (copse) => lock(copse, "/l", untyped({ waitMs: "5s" }))],
   ["{ permits: 3 }", (copse) => semaphore(copse, "/l", untyped(undefined))],
-  ["leaseMs must", (copse) => workQueue(copse, "/q", untyped({ leaseMs: "9" })).work(nothing)],
-  ["leaseMs must", (copse) => workQueue(copse, "/q", untyped({ leaseMs: "9" })).take()],
+  ["leaseMs must", (copse) => workQueue(copse, "/q", untyped({ leaseMs: "soon" })).work(nothing)],
+  ["leaseMs must", (copse) => workQueue(copse, "/q", untyped({ leaseMs: "soon" })).take()],
   [
     "controller.signal",
     (copse) => copse.create("/a", "", untyped({ signal: new AbortController() })),
@@ -174,7 +174,7 @@ it.each<[string | null, (copse: Copse) => unknown]>([
   ],
   [null, async (copse) => copse.set("/", "", await persistentEphemeral(copse, "/e", ""))],
   [null, (copse) => multiLock(copse, untyped(new Set(["/a", "/b"])))],
-  [null, (copse) => workQueue(copse, "/q", untyped({ leaseMs: "9" })).put("")],
+  [null, (copse) => workQueue(copse, "/q", untyped({ leaseMs: "soon" })).put("")],
   [null, (copse) => copse.update("/a", () => "", untyped({ ttl: 5 }))],
 ])("a call that worked still does, with the warning %s", async (warning, call) => {
   const warned = vi.spyOn(console, "warn").mockImplementation(() => {});
@@ -217,4 +217,32 @@ it("an array of one path is that lock, also for a waiter", async () => {
   const waiting = lock(await hub.connect(), untyped(["/l"]), { waitMs: 1_000 });
   hub.after(100, first.close);
   expect((await hub.until(waiting)).path).toBe("/l/lock-0000000001");
+});
+
+it.each([
+  ["2000", true, 0],
+  [Number.NaN, false, 1],
+])("a time limit of %o, as from the environment, works", async (ms, isLimit, warnings) => {
+  const warned = vi.spyOn(console, "warn").mockImplementation(() => {});
+  onTestFinished(() => warned.mockRestore());
+  const hub = new TestEnsemble();
+  const copse = await hub.connect();
+  const queue = workQueue(copse, "/q", untyped({ leaseMs: ms }));
+  await Promise.all([queue.put(""), queue.put("")]);
+  const holders: { signal: AbortSignal }[] = [
+    await lock(copse, "/l", untyped({ holdMs: ms })),
+    await multiLock(copse, ["/a", "/b"], untyped({ holdMs: ms })),
+    await queue.take(),
+    await new Promise<Job>((taken) =>
+      queue.work((job) => new Promise(() => taken(job)), { onError: nothing }),
+    ),
+  ];
+  await hub.advance(1_900);
+  expect(holders.map(({ signal }) => signal.aborted)).toEqual(Array(4).fill(false));
+  await hub.advance(200);
+  expect(holders.map(({ signal }) => signal.aborted)).toEqual(Array(4).fill(isLimit));
+  for (const name of ["holdMs", "leaseMs"])
+    expect(warned.mock.calls.filter(([text]) => text.includes(`${name} is NaN`))).toHaveLength(
+      warnings,
+    );
 });

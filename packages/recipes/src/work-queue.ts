@@ -10,7 +10,7 @@ import type { ExtendableJob, Job } from "./jobs/lease.ts";
 import { Taker } from "./jobs/taker.ts";
 import { type QueueWorker, WorkLoops, type WorkOptions } from "./jobs/worker.ts";
 import { triesOnce, type WaitOptions, withinTime } from "./waiting/acquire.ts";
-import { checkCall, checkLimit, checkOptions } from "./waiting/arguments.ts";
+import { checkCall, checkOptions, limitIn } from "./waiting/arguments.ts";
 import { unlessAborted } from "./waiting/joined.ts";
 import { ignoreFailure } from "./waiting/own-znode.ts";
 import { createOwned, type OwnedOptions } from "./waiting/owned.ts";
@@ -143,7 +143,7 @@ export function workQueue(
     take: (options = {}) =>
       withinTime(copse, path, options, async (signal) => {
         checkOptions("take", options, ["waitMs", "signal"]);
-        checkLimit("leaseMs", leaseMs);
+        limitIn("leaseMs", leaseMs);
         const taking = taker.take(signal, triesOnce(options));
         const lease = await unlessAborted(signal, taking).catch((error: unknown) => {
           // A job that arrives after the abort must go to another worker.
@@ -155,8 +155,8 @@ export function workQueue(
         return lease.job;
       }),
     work: (run, options = {}) => {
-      checkLimit("leaseMs", leaseMs);
-      return new WorkLoops(queue, taker, run, options);
+      const limited = { ...queue, leaseMs: limitIn("leaseMs", leaseMs) };
+      return new WorkLoops(limited, taker, run, options);
     },
   };
 }

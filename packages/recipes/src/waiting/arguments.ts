@@ -5,6 +5,7 @@
  * because released programs may pass one.
  */
 import { type Copse, CopseError, checkOptions as checkNames } from "@copse/client";
+import { warnOnce } from "./report.ts";
 
 export const placeOptions: readonly string[] = ["acl", "data", "policy", "signal"];
 export const waitOptions: readonly string[] = [...placeOptions, "waitMs", "holdMs"];
@@ -89,10 +90,17 @@ function checkNoFunction(call: string, given: unknown): void {
   throw new TypeError(`${call} takes no function: ${right}`);
 }
 
-/** A string would be appended to the time, so the limit would end at once. @throws RangeError */
-export function checkLimit(name: string, ms: number | undefined): void {
-  if (ms !== undefined && !(typeof ms === "number" && ms > 0))
-    throw new RangeError(`${name} must be above 0, and a number: { ${name}: 60_000 }`);
+/**
+ * Returns a time limit as a number, or undefined for none. Limits often come from the environment:
+ * as text, or as NaN if the variable isn't set.
+ * @throws RangeError
+ */
+export function limitIn(name: string, given: unknown): number | undefined {
+  if (given === undefined) return undefined;
+  if (Number.isNaN(given)) return void warnOnce(`${name} is NaN, so there is no time limit`);
+  const ms = typeof given === "string" ? Number(given) : given;
+  if (typeof ms === "number" && ms > 0) return ms;
+  throw new RangeError(`${name} must be above 0, and a number: { ${name}: 60_000 }`);
 }
 
 /** @throws TypeError unless the function and the options are in their places */

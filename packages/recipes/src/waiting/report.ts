@@ -46,3 +46,13 @@ function textOf(error: unknown, causes: number): string {
 const causesMax = 3;
 /** UTF-16 units. */
 const messageLengthMax = 1_000;
+
+const warningsMax = 100;
+const warned: Set<string> = new Set();
+
+/** For a mistake in a program that keeps working. Each text is logged once in a process. */
+export function warnOnce(text: string): void {
+  if (warned.has(text) || warned.size >= warningsMax) return;
+  warned.add(text);
+  console.warn(`copse: ${text}`);
+}

@@ -9,7 +9,7 @@
  * lock.
  */
 import { type Clock, CopseError, type CopseErrorCode, lookingSignal } from "@copse/client";
-import { checkLimit } from "./arguments.ts";
+import { limitIn } from "./arguments.ts";
 import { onAbort } from "./joined.ts";
 
 /** The time limit of a holder. */
@@ -85,11 +85,12 @@ export class Tenure {
   /** @param release is called after the signal has aborted */
   limit(
     clock: Clock,
-    ms: number | undefined,
+    given: number | undefined,
     path: string,
     release: () => void,
     option = "holdMs",
   ): void {
+    const ms = limitIn(option, given);
     if (ms === undefined || ms === Number.POSITIVE_INFINITY) return;
     const late = (): void => {
       this.fail("TIMEOUT", `it was held for longer than ${ms} ms, the limit of ${option}`, path);
@@ -119,5 +120,5 @@ export class Tenure {
 
 /** @throws RangeError */
 export function checkHold({ holdMs }: HoldOptions): void {
-  checkLimit("holdMs", holdMs);
+  limitIn("holdMs", holdMs);
 }
