@@ -171,15 +171,15 @@ it.each(["its signal", "copse.close()"])(
   },
 );
 
-it("E7: a run that keeps making its process close the client is forgiven ten times", async () => {
+it("E7: a run that keeps making its process close the client is forgiven 100 times", async () => {
   const hub = new TestEnsemble();
   const failing: number[] = [];
-  for (let life = 0; life < 14; life++) {
+  for (let life = 0; life < 104; life++) {
     const copse = await hub.connect();
     schedule(copse, "/c", "* * * * * *", () => copse.close(), { onError });
     await hub.advance(5_000);
     expect(copse.state).toBe("closed");
     failing.push(hub.member().work.failingSchedules);
   }
-  expect(failing).toEqual([...Array(10 + 3).fill(0), 1]);
+  expect(failing).toEqual([...Array(100 + 3).fill(0), 1]);
 });

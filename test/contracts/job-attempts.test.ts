@@ -83,7 +83,7 @@ describe("J4: an orderly stop", () => {
   );
 
   it.each([1, 4])(
-    "[L19] is forgiven ten times, so a job that causes it fails alone (concurrency %i)",
+    "[L19] is forgiven 100 times, so a job that causes it fails alone (concurrency %i)",
     async (concurrency) => {
       let stops = 0;
       const { rig, queue, failed, supervise } = await queueOf(
@@ -93,17 +93,45 @@ describe("J4: an orderly stop", () => {
           await rig.sleep(job.data === "bad" ? 100 : 1_000);
           if (job.data !== "bad") return;
           stops++;
-          // As in a handler of `uncaughtException`.
+          // As after a failed health check.
           await process.copse.close();
           process.kill();
         },
       );
-      await supervise(180_000);
-      expect(stops).toBe(10 + 5);
+      await supervise(720_000);
+      expect(stops).toBe(100 + 5);
       expect(await queue.size()).toBe(0);
       expect(await failed()).toMatchObject([{ name: "job-0000000000" }]);
     },
   );
+
+  it.each([
+    ["host copse/0.9.0", { returns: 11 }],
+    ["host copse/0.8.0", { returns: 10, interruptions: 1 }],
+  ])("[L19] the hub counts the eleventh stop as the client %s does", async (name, counts) => {
+    const hub = new TestEnsemble();
+    const { calls } = await hub.connect({ name });
+    const take = () => calls.write({ op: "takeJob", path: "/q", interruptionsMax: 9 }, {});
+    await calls.write({ op: "putJob", path: "/q" }, {});
+    for (let stop = 0; stop < 11; stop++) {
+      await take();
+      await calls.write({ op: "returnJob", path: "/q", name: "job-0000000000" }, {});
+    }
+    expect(await take()).toMatchObject(counts);
+  });
+
+  it("J6: never shows a repeat as attempt 1, and keeps both of two attempts", async () => {
+    const attempts: number[] = [];
+    const { rig, hub } = await queueOf(["charge"], { attemptsMax: 2 }, (job) =>
+      attempts.push(job.attempt) === 1 ? never() : Promise.reject(new Error("declined")),
+    );
+    const { copse } = rig.start();
+    await hub.advance(100);
+    await copse.close();
+    rig.start();
+    await hub.advance(10_000);
+    expect(attempts).toEqual([1, 2, 2]);
+  });
 
   it("lets only the last attempt show attemptsMax", async () => {
     const attempts: number[] = [];

@@ -43,6 +43,7 @@ export { isMasked } from "./calls/masked.ts";
 export { compareSequences } from "./calls/sequence.ts";
 export { Copse } from "./client.ts";
 export { connect, open } from "./connect.ts";
+export { watchForCrash } from "./crashes.ts";
 export { CopseError, type CopseErrorCode, isCopseError } from "./errors.ts";
 export {
   liveStore,

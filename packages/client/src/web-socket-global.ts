@@ -19,3 +19,8 @@ export function hostName(): string | undefined {
 export function watchLoop(_dueMs: number): ((timeoutMs: number) => void) | undefined {
   return undefined;
 }
+
+/** An error doesn't end a page. */
+export function countUncaughtErrors(): number {
+  return 0;
+}

@@ -5,6 +5,8 @@ import { performance } from "node:perf_hooks";
 import process from "node:process";
 import { WebSocket as PlainWebSocket } from "ws";
 
+export { countUncaughtErrors } from "./process/uncaught-errors.ts";
+
 /** With the process id, so that an operator can tell the workers of one machine apart. */
 export function hostName(): string {
   return `${hostname()} (pid ${process.pid})`;

@@ -15,6 +15,7 @@ import {
   isCopseError,
   type Outages,
   reportOutages,
+  watchForCrash,
 } from "@copse/client";
 import { Cron } from "croner";
 import type { Term } from "./election.ts";
@@ -269,9 +270,11 @@ class Scheduler implements Schedule {
       stops: stops || undefined,
       ...this.#crashes(last, attempt - stops),
     };
+    const hasCrashed = watchForCrash();
     // Without `attempted`, the next worker knows that this attempt has not crashed.
     const noteStop = async (): Promise<unknown> =>
       stops < forgivenStopsMax &&
+      !hasCrashed() &&
       this.#write(term, { ...running, attempted: undefined, stops: stops + 1 });
     const stopListening = beforeClose(this.#copse, noteStop);
     const startedAt = clock.now();

@@ -43,8 +43,10 @@ export const txnFormat = {
   skips: 18,
   /** Of the same release: a snapshot declares its job notes. */
   notesInSnapshots: 18,
-  /** Of the same release: after `forgivenStopsMax` returns of a job, a return is a crash. */
+  /** Of the same release: after ten returns of a job, a return is a crash. */
   limitedReturns: 18,
+  /** A return says whether it is a crash, and `forgivenStopsMax` others are forgiven. */
+  crashedReturns: 19,
 } as const;
 
 export const fewGuardsMax = 16;

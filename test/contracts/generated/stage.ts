@@ -32,7 +32,7 @@ export interface Model {
 }
 
 /** The orderly stops that a job or run is forgiven. */
-export const forgivenMax = 10;
+export const forgivenMax = 100;
 
 export const dependencyError = new Error("the database is down");
 

@@ -56,6 +56,6 @@ export function errorPatternOf(error: string): string {
 
 /**
  * The orderly stops that one job or cron run is forgiven. Later stops count as crashes, because the
- * job may cause them: many programs shut down in an orderly way after an uncaught exception.
+ * job may cause them, for example by a failing health check.
  */
-export const forgivenStopsMax = 10;
+export const forgivenStopsMax = 100;

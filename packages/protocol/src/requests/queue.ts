@@ -98,6 +98,8 @@ export interface RetryJob extends QueueRequest {
 /** Ends an attempt that has not failed and doesn't count, as when its worker stops. */
 export interface ReturnJob extends Omit<RetryJob, "op"> {
   readonly op: "returnJob";
+  /** The worker stops after an uncaught error. It is only a wish: an older hub ignores it. */
+  readonly isCrash?: boolean;
 }
 
 /** Says that the reserved attempt of the job `name` begins, so that it counts. */
@@ -117,7 +119,13 @@ export type QueueWrite =
 
 export interface QueueResults {
   /** Empty if no place was created. `waitsFor` is absent if the place holds at once. */
-  acquire: { readonly path?: string; readonly czxid?: number; readonly waitsFor?: string };
+  acquire: {
+    readonly path?: string;
+    readonly czxid?: number;
+    readonly waitsFor?: string;
+    /** The folder has places of a plain lock and of a read-write lock, which ignore each other. */
+    readonly mixed?: true;
+  };
   putJob: { readonly path: string };
   /** Empty if no job is free. `czxid` is the lease's. */
   takeJob: {
@@ -178,8 +186,15 @@ function decodeOwn(
       const trialAt = reader.optionalInteger("trialAt", 1);
       return { op, path, acl, waits: reader.flag("wait"), interruptionsMax, trialAt };
     }
-    case "retryJob":
     case "returnJob":
+      return {
+        op,
+        path,
+        acl,
+        name: decodeName(reader),
+        ...(reader.flag("crashed") && { isCrash: true }),
+      };
+    case "retryJob":
     case "startJob":
       return { op, path, acl, name: decodeName(reader) };
     case "failJob":
@@ -276,6 +291,7 @@ function encodeOwn(write: QueueWrite): string {
     case "putUniqueJob":
       return `${encodeOwn({ ...write, op: "putDelayedJob" })},"key":${JSON.stringify(write.key)}`;
     case "returnJob":
+      return encodeOwn({ ...write, op: "retryJob" }) + (write.isCrash ? ',"crashed":true' : "");
     case "retryJob":
     case "startJob":
       return `,"name":${JSON.stringify(write.name)}`;

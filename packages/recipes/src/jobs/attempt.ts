@@ -7,7 +7,7 @@
  *   outlasts it. Only if the hub can't, the worker keeps the job's lease for that time.
  * - A function loses its slot without returning only at `leaseMs`, or if an operator has ended it.
  */
-import { CopseError, isCopseError } from "@copse/client";
+import { CopseError, isCopseError, watchForCrash } from "@copse/client";
 import { forgivenStopsMax } from "../layouts.ts";
 import { backoffMs } from "../waiting/backoff.ts";
 import { awaitCallback, type CallbackEnd, isAbortOf } from "../waiting/callback.ts";
@@ -39,6 +39,7 @@ export class JobAttempt {
   readonly count: number;
   readonly #terms: AttemptTerms;
   readonly #stopListening: () => void;
+  readonly #hasCrashed: () => boolean = watchForCrash();
   #isLate = false;
   /** Set once the ending is decided. It never rejects. */
   #ending: Promise<void> | undefined;
@@ -50,7 +51,7 @@ export class JobAttempt {
     // A program that allows one attempt relies on a job never starting twice.
     this.count = Math.max(1, lease.job.attempt - (terms.attemptsMax < 2 ? 0 : returns));
     this.#terms = terms;
-    this.#stopListening = beforeClose(terms.queue.copse, () => lease.giveBack());
+    this.#stopListening = beforeClose(terms.queue.copse, () => lease.giveBack(this.#hasCrashed()));
     lease.close = () => this.#close();
   }
 
@@ -59,8 +60,9 @@ export class JobAttempt {
     const { lease } = this;
     const { copse } = this.#terms.queue;
     // Attempts that don't count raise the number too, but programs know their last one by it.
+    // With only two attempts, it matters more that a repeat doesn't look like the first.
     const last = Math.floor(this.#terms.attemptsMax);
-    const attempt = this.count >= last ? last : Math.min(lease.job.attempt, last - 1);
+    const attempt = this.count >= last ? last : Math.min(lease.job.attempt, Math.max(2, last - 1));
     Object.assign(lease.job, { attempt });
     lease.limit(() => (this.#isLate = true));
     const end = await awaitCallback(copse.clock, lease.tenure, () => this.#graceMs(), call);
@@ -118,7 +120,8 @@ export class JobAttempt {
       // A handler of SIGTERM may close its jobs first, and its worker or client right after them.
       await Promise.resolve();
       const { stopping, attemptsMax, report, queue } = this.#terms;
-      if (stopping.aborted || queue.copse.sessionSignal.aborted) return lease.giveBack();
+      if (stopping.aborted || queue.copse.sessionSignal.aborted)
+        return lease.giveBack(this.#hasCrashed());
       const error = new Error("the function has handed the job back with job.close()");
       if (this.count >= attemptsMax) report(error, lease.job);
       return this.#storeFailure(error);

@@ -54,6 +54,7 @@ interface LeaseWrite {
   readonly op: "delayJob" | "failJob" | "returnJob" | "startJob";
   readonly error?: string;
   readonly delayMs?: number;
+  readonly crashed?: true | undefined;
 }
 
 export class JobLease {
@@ -129,14 +130,15 @@ export class JobLease {
     );
   }
 
-  /** Ends an attempt that doesn't count. The request leaves within this call. */
-  async giveBack(): Promise<void> {
+  /** Ends an attempt, which counts only if it is a crash. The request leaves within this call. */
+  async giveBack(isCrash = false): Promise<void> {
     this.end("the job was released");
     const { session } = this.#own!;
     // A write would wait for the next session.
     if (session.aborted && !isCopseError(session.reason, "CLOSED")) return;
     // An older hub counts the attempt, and a closed session has released the job.
-    const returned = await this.#write({ op: "returnJob" }, "notes").catch(ignoreFailure);
+    const request = { op: "returnJob", crashed: isCrash || undefined } as const;
+    const returned = await this.#write(request, "notes").catch(ignoreFailure);
     if (returned !== undefined) this.#released = Promise.resolve();
     await this.release();
   }

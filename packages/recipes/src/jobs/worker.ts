@@ -3,7 +3,7 @@
  *
  * Invariants:
  * - A job's time begins when its function is called, and not when it is taken.
- * - Apart from ten that an orderly stop interrupts, a job gets at most `attemptsMax` calls.
+ * - Apart from 100 that an orderly stop interrupts, a job gets at most `attemptsMax` calls.
  */
 /// <reference lib="esnext.disposable" preserve="true" />
 import { CopseError, isCopseError, type Outages, reportOutages } from "@copse/client";
@@ -25,7 +25,7 @@ export interface WorkOptions {
   readonly concurrency?: number | undefined;
   /**
    * The attempts after which a job has failed. Default 5. A crash or an outage uses up an attempt
-   * too, but a job's first ten orderly stops do not.
+   * too, but a job's first 100 orderly stops do not.
    */
   readonly attemptsMax?: number | undefined;
   /** The delay before the first retry. Default: 1 000 ms. It doubles, up to five minutes. */

@@ -13,6 +13,8 @@ export function olderPrints(
   if (write.op === "auth") return [printOf(encodeOperation(write), guards)];
   if (write.op === "acquire")
     return [true, false].map((waits) => printOf(encodeOperation({ ...write, waits }), guards));
+  if (write.op === "returnJob")
+    return [printOf(encodeOperation({ ...write, isCrash: false }), guards)];
   const older =
     write.op === "takeJob"
       ? [

@@ -40,7 +40,7 @@ import {
 import type { Connection } from "../connections/connection.ts";
 import type { Roster } from "../ensemble/roster.ts";
 import type { Clock, Hash } from "../ports.ts";
-import { formatOfCrash } from "../sessions/crash-format.ts";
+import { formatOfCrash, formatOfReturn } from "../sessions/crash-format.ts";
 import type { AccessPolicy } from "../sessions/policy.ts";
 import { olderPrints } from "./older-prints.ts";
 import { storesOnlySchemas } from "./schema-writers.ts";
@@ -206,8 +206,7 @@ export class WriteTxns {
       write.op === "endSession"
         ? "format" in formatOfCrash(this.#state, write.session)
         : concernsJobs(write) && roster.canUse(txnFormat.jobNotes);
-    const isLimited = write.op === "returnJob" && roster.canUse(txnFormat.limitedReturns);
-    const jobFormat = isLimited ? txnFormat.limitedReturns : txnFormat.jobNotes;
+    const jobFormat = write.op === "returnJob" ? formatOfReturn(roster, name) : txnFormat.jobNotes;
     const wanted = isOfJobs
       ? jobFormat
       : newerFormat(op.formatWanted(write), isOfApply ? txnFormat.recentSets : txnFormat.first);

@@ -45,6 +45,8 @@ const { jobs, leases, failed } = folderName;
 
 /** UTF-16 units of an error once the errors of a creator's jobs have used up their budget. */
 const shortErrorLength = 100;
+/** The returns that the format `limitedReturns` forgives. */
+const limitedReturnsMax = 10;
 
 export function delayJob(
   work: Work,
@@ -75,7 +77,10 @@ export function returnJob(
     if (isRefusal(job)) return job;
     const { returns = 0, crashes = 0 } = noteOf(job);
     // As crashes, the stops also separate the job that causes them from the jobs beside it.
-    const isCrash = returns >= forgivenStopsMax && work.format >= txnFormat.limitedReturns;
+    const isCrash =
+      work.format >= txnFormat.crashedReturns
+        ? write.isCrash === true || returns >= forgivenStopsMax
+        : work.format >= txnFormat.limitedReturns && returns >= limitedReturnsMax;
     if (hasBegun)
       amendNote(work, job, isCrash ? { crashes: crashes + 1 } : { returns: returns + 1 });
     return {};

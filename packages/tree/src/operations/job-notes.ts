@@ -2,8 +2,8 @@
  * Records how the attempts of a job have ended, so that workers need not guess (SPEC.md, L19).
  *
  * Invariants:
- * - The end of a session is a crash, unless it is an orderly `close`. So is a return of a job that
- *   was returned too often.
+ * - The end of a session is a crash, unless it is an orderly `close`. So is a return that says so,
+ *   or of a job that was returned too often.
  * - A job has at most one note, which goes with the job. So no quota or budget counts a note.
  */
 import { reservedRoot, textValue, type Value } from "@copse/protocol";
