@@ -75,17 +75,23 @@ export function standingOf(
 ): "holds" | "leads" | "reads" | "waits" {
   const kind = kindOf(names[at]!);
   if (kind === "lease" || kind === "job") return "holds";
-  if (kind === "read")
-    return names.slice(0, at).some((name) => ["write", "lock"].includes(kindOf(name)))
-      ? "waits"
-      : "reads";
-  if (at > 0) return "waits";
+  for (let before = 0; before < at; before++)
+    if (blocks(names[before]!, names[at]!)) return "waits";
+  if (kind === "read") return "reads";
   return kind === "candidate" ? "leads" : "holds";
+}
+
+function blocks(earlier: string, later: string): boolean {
+  const kinds = [kindOf(earlier), kindOf(later)];
+  if (kinds.every((kind) => kind === "read")) return false;
+  // In kazoo, the plain lock is the writer of the read-write lock.
+  if (kinds[0] === kinds[1] || /__\d+$/.test(earlier) || /__\d+$/.test(later)) return true;
+  return kinds.every((kind) => kind === "read" || kind === "write");
 }
 
 const foreignKinds: Readonly<Record<string, QueueKind>> = { latch: "candidate", rlock: "read" };
 
 function kindOf(name: string): QueueKind | "job" {
-  const [, kind = ""] = /([a-z]+)(?:-|__)\d+$/.exec(name) ?? [];
+  const [, kind = ""] = /([a-z]+)(?:-|__)\d+(?:@.*)?$/.exec(name) ?? [];
   return foreignKinds[kind] ?? (kind as QueueKind);
 }

@@ -68,6 +68,11 @@ export class Queue {
     return this.#lanes.get(lane)?.size ?? 0;
   }
 
+  /** True if a plain lock and a read-write lock share the folder. Each has its own holders. */
+  get isMixed(): boolean {
+    return this.count("lock") > 0 && this.count("read") + this.count("write") > 0;
+  }
+
   first(lane: ListedLane): QueuedZnode | undefined {
     return this.#lanes.get(lane)?.first;
   }
@@ -133,9 +138,10 @@ export class Queue {
     const [head, next] = this.firstOf("lock", 2);
     // The head of the lock in front of a semaphore waits for a permit.
     if (name === folderName.turns && top?.child(folderName.leases) !== undefined) return head;
-    const writer = this.first("write");
+    const [writer, nextWriter] = this.firstOf("write", 2);
     if (writer === undefined) return next;
-    return isBefore(this.first("read"), writer) ? writer : this.places(2)[1];
+    const reader = this.first("read");
+    return earlier(next, isBefore(reader, writer) ? writer : earlier(reader, nextWriter));
   }
 
   /** The waiters that have left without the lock, while its present holder has held it. */
@@ -174,10 +180,7 @@ export class Queue {
 
   #noteGivenUp(place: QueuedZnode, time: number): void {
     const { lane, znode } = place;
-    const hasWaited =
-      lane === "lock" ||
-      lane === "write" ||
-      (lane === "read" && isBefore(this.first("write"), place));
+    const hasWaited = lane !== "candidate" && this.isBlocked(place);
     if (hasWaited && this.folder.name !== folderName.takers) this.#countGivenUp(znode, time);
   }
 
@@ -312,6 +315,13 @@ function listedLaneOf(prefix: string, folder: Znode): ListedLane | null {
 /** False unless both exist. */
 function isBefore(one: QueuedZnode | undefined, other: QueuedZnode | undefined): boolean {
   return one !== undefined && other !== undefined && one.order < other.order;
+}
+
+function earlier(
+  one: QueuedZnode | undefined,
+  other: QueuedZnode | undefined,
+): QueuedZnode | undefined {
+  return one === undefined || isBefore(other, one) ? other : one;
 }
 
 function compareOrder(order: string, place: QueuedZnode): number {

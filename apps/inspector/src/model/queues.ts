@@ -90,13 +90,13 @@ export function describedHolders(
 
 function queueOf(queue: ShownQueue, all: readonly ShownQueue[] = []): QueueRow {
   const names = queue.places.map(({ name }) => name);
-  const waiting = leasesAwaitedBy(queue, all)
-    ? 0
-    : queue.places.findIndex((_, at) => standingOf(names, at) === "waits");
+  const waiters = leasesAwaitedBy(queue, all)
+    ? queue.places
+    : queue.places.filter((_, at) => standingOf(names, at) === "waits");
   return {
     ...queue,
-    holders: waiting < 0 ? names.length : waiting,
-    waitMs: waiting < 0 ? 0 : Math.max(0, hubTime() - queue.places[waiting]!.ctime),
+    holders: names.length - waiters.length,
+    waitMs: waiters.length === 0 ? 0 : Math.max(0, hubTime() - waiters[0]!.ctime),
     isElection: names[0]!.startsWith("candidate-"),
   };
 }

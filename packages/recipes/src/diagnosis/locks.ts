@@ -51,9 +51,10 @@ export function lockProblems(queues: readonly ShownQueue[], now: number): Proble
 function examined(queue: ShownQueue, now: number): ExaminedLock {
   const { places, heldSince = places[0]!.ctime } = queue;
   const holders = holdersOf(queue);
+  const waiters = places.filter((place) => !holders.includes(place));
   // A semaphore moves as long as any of its permits changes hands.
   const since = places[0]!.name.startsWith("lease-") ? places.at(-1)!.ctime : heldSince;
-  return { ...queue, holders, waiters: places.slice(holders.length), heldMs: now - since };
+  return { ...queue, holders, waiters, heldMs: now - since };
 }
 
 /** Everyone in the lock in front of a semaphore waits for a permit, including its head. */
@@ -81,8 +82,7 @@ function examinedSemaphore(
 
 function holdersOf({ places }: ShownQueue): readonly ShownPlace[] {
   const names = places.map(({ name }) => name);
-  const firstWaiter = names.findIndex((_, at) => standingOf(names, at) === "waits");
-  return firstWaiter < 0 ? places : places.slice(0, firstWaiter);
+  return places.filter((_, at) => standingOf(names, at) !== "waits");
 }
 
 /** Each wait of the result is for a lock that the next waiter holds. */

@@ -18,6 +18,7 @@ import { ignoreFailure, removeOwn, vanished } from "./own-znode.ts";
 import { createOwned, type OwnedOptions } from "./owned.ts";
 import { nameOf, parentOf } from "./paths.ts";
 import { ifSupported } from "./queue-ops.ts";
+import { warnOnce } from "./report.ts";
 import { withRetries } from "./retries.ts";
 import { Tenure } from "./tenure.ts";
 import { wholeList } from "./whole-list.ts";
@@ -139,7 +140,11 @@ export class Place {
       wait: awaitsPermit,
       requeue: !isTry || undefined,
     } as const;
-    const { path, czxid, waitsFor } = await copse.calls.write(request, { guard });
+    const { path, czxid, waitsFor, mixed } = await copse.calls.write(request, { guard });
+    if (mixed)
+      warnOnce(
+        `${this.#queue} is used with lock and with readLock or writeLock, which don't exclude each other. Use one kind for a path`,
+      );
     if (path === undefined || czxid === undefined) return "refused";
     this.#begin({ path, czxid }, copse.sessionSignal);
     return waitsFor === undefined ? "holds" : "waits";

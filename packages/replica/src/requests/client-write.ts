@@ -6,7 +6,7 @@
  */
 
 import { type Body, closeCode, type ErrorCode, MultiReply, nameOf } from "@copse/protocol";
-import { folderName, type TakeJob, withJob } from "@copse/protocol/internal";
+import { type Acquire, folderName, type TakeJob, withJob } from "@copse/protocol/internal";
 import type { Tree, TxnResult, WriteTxn } from "@copse/tree";
 import { singleWritesOf } from "@copse/tree/internal";
 import { type Audit, auditOf, type DenialSink, writeDenialOf } from "../answers/audit.ts";
@@ -75,19 +75,23 @@ export class ClientWrite implements PendingTxn {
     if (code === "QUOTA_EXCEEDED") this.#reportBudget(reply!.text);
     if (reply instanceof MultiReply) return this.#answerInSlices(reply);
     const { write } = this.txn;
-    if (outcome === "done" && write.op === "acquire") {
-      const { permits } = write;
-      this.#host.notices.joined(this.#connection, applied, { permits, requeues: this.#requeues });
-    }
-    const body =
-      write.op === "takeJob" && outcome === "done"
-        ? this.#taken(write, applied)
-        : this.#connection.replies.written(reply!);
+    let body: Body;
+    if (outcome === "done" && write.op === "acquire") body = this.#acquired(write, applied);
+    else if (outcome === "done" && write.op === "takeJob") body = this.#taken(write, applied);
+    else body = this.#connection.replies.written(reply!);
     // An `endSession` gets this code for another session, too.
     const hasExpired =
       code === "SESSION_EXPIRED" && tree.sessions.get(this.txn.session)?.isRevoked !== false;
     const close = hasExpired ? expired : code === "AUTH_FAILED" ? failed : undefined;
     this.#connection.answer(this.#slot, close === undefined ? { body } : { body, close });
+  }
+
+  /** Adds `mixed` here, because members of all builds must keep the same reply. */
+  #acquired({ permits }: Acquire, applied: TxnResult): Body {
+    const terms = { permits, requeues: this.#requeues };
+    const place = this.#host.notices.joined(this.#connection, applied, terms);
+    if (place?.queue.isMixed) return `${applied.reply!.text},"mixed":true`;
+    return this.#connection.replies.written(applied.reply!);
   }
 
   /** Adds the job's data here, so that the reply which every member keeps stays small. */
