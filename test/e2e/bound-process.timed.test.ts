@@ -7,10 +7,15 @@ import { lock } from "@copse/recipes/lock";
 import { workQueue } from "@copse/recipes/work-queue";
 import { build } from "esbuild";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { serveBuild } from "../released/record/surface.ts";
 import { CertificateAuthority } from "../support/certificates.ts";
 import { EnsembleProcesses } from "../support/ensemble.ts";
 import { hasEtcd } from "../support/etcd.ts";
 import { temporaryFolder } from "../support/hub.ts";
+import { hang } from "../support/hung-disk.ts";
+import { mayUseAsRoot } from "../support/machine.ts";
+import { hasCommit } from "../support/missing.ts";
+import { bundleCommit } from "../support/older-build.ts";
 import {
   command,
   freePort,
@@ -21,7 +26,7 @@ import {
   serve,
 } from "../support/processes.ts";
 import { Relay } from "../support/relay.ts";
-import { sized } from "../support/sizes.ts";
+import { isFull, sized } from "../support/sizes.ts";
 
 const timeoutMs = sized(4_000, 10_000);
 const blockMs = sized(6_000, 25_000);
@@ -132,6 +137,53 @@ describe.concurrent("a blocked holder", () => {
   });
 });
 
+describe.concurrent.each([
+  ["unbound", null],
+  ["bound", {}],
+])("X8: the same program works %s", (_, binding) => {
+  const options = { binding, sessionTimeoutMs: 10_000 };
+  const lengths = isFull ? [300, 1_300, 1_600, 2_000, 2_500] : [300, 1_600, 2_000];
+
+  it.each(lengths)("a release during a batch in steps of %i ms", async (ms) => {
+    const worker = await holder(options);
+    await worker.begin(`batch ${ms}`);
+    await lock(other, worker.path);
+    expect(worker.out.match(/step/g)?.length ?? 1).toBeLessThanOrEqual(1 + 1_500 / ms);
+    await worker.kill9();
+  });
+
+  it.each(lengths)("a stopping worker records its step of %i ms", async (ms) => {
+    expect(await (await holder(options)).does(`stopping, block ${ms}, write`)).toBe("held");
+  });
+
+  it.each(["exit", "throw", "unwrap, exit"])(
+    "X10: a handler saves before the next holder: %s",
+    async (how) => {
+      const worker = await holder({ binding });
+      const next = lock(other, worker.path).then(Date.now);
+      await worker.begin(`saveAtExit 500, ${how}`);
+      const waitedMs = (await next) - Number((await worker.printed(/saved at (\d+)/))[1]);
+      expect(waitedMs).toBeGreaterThanOrEqual(0);
+      if (binding !== null) expect(waitedMs).toBeLessThan(timeoutMs / 2);
+      expect(await other.exists(`${worker.path}-saved`)).not.toBeNull();
+    },
+  );
+});
+
+it("X8: a block costs no lock while both followers' disks stall, bound or not", async () => {
+  if (!mayUseAsRoot("a disk that hangs", ["strace", "strace"])) return;
+  const ensemble = await EnsembleProcesses.start(3);
+  const leader = await ensemble.leader();
+  const options = { urls: leader.url, sessionTimeoutMs: 10_000 };
+  const workers = await Promise.all([null, {}].map((binding) => holder({ ...options, binding })));
+  const followers = ensemble.members.filter((member) => member !== leader);
+  const tracers = await Promise.all(followers.map(({ process }) => hang(process)));
+  const outcomes = await Promise.all(workers.map((worker) => worker.does("block 1800, idle 6000")));
+  for (const one of [...tracers, ...ensemble.members.map(({ process }) => process)])
+    await one.kill9();
+  expect(outcomes).toEqual(["held", "held"]);
+});
+
 describe("the end of a process", () => {
   it.each([
     ["exit", 3],
@@ -187,6 +239,16 @@ describe("X8: it works", () => {
     const env = { NODE_EXTRA_CA_CERTS: ca };
     const worker = await holder({ urls: `wss://localhost:${port}` }, { program, env });
     expect(await worker.does(`block ${blockMs}, write`)).toBe("held");
+  });
+
+  it.concurrent("with a hub of 0.8, which has no side ping", async () => {
+    if (!hasCommit("0.8", "1b29ff18")) return;
+    const { url } = await serveBuild(await bundleCommit("1b29ff18"), temporaryFolder("older"));
+    const [worker, next] = [await holder({ urls: url }), await connect(url)];
+    expect(await worker.does(`block ${blockMs}, write`)).toBe("held");
+    await worker.begin("exit");
+    await lock(next, worker.path, { waitMs: timeoutMs / 2 });
+    await next.close();
   });
 
   /** The worker knows only the member that is killed, and learns of the others. */

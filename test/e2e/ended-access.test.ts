@@ -2,6 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "@copse/client";
+import { lock } from "@copse/recipes/lock";
 import { decodeJwt, decodeProtectedHeader, SignJWT } from "jose";
 import { afterAll, expect, it } from "vitest";
 import { restoreInitSamples } from "../released/record/init.ts";
@@ -71,10 +72,11 @@ it.concurrent("[A15] revoke accepts the name that the history prints, and warns 
   ]);
   expect(lifted.err).toContain("was not revoked");
   expect(restored.err).toMatch(/warning: tokens that were revoked after 20.* work again/);
+  expect(restored.err).toMatch(/Stop the workers first, or .* longest session timeout/);
   expect((await copse(url, "--token", billing, "set", "/config/a", "2")).code).toBe(6);
 });
 
-it.concurrent("[A13] removing a key ends the sessions that rely on it, and no others", async () => {
+it.concurrent("[A13] removing a key locks out the sessions that rely on it, which then expire", async () => {
   const { url, hub, folder, tokenOf, edit } = await startFolder();
   const old = await tokenOf("worker", "worker");
   let token = old;
@@ -82,7 +84,10 @@ it.concurrent("[A13] removing a key ends the sessions that rely on it, and no ot
   await renewing.create("/locks/renewed", null, { ephemeral: true });
   // The thief resumes its session without the token, so that no connection has shown it.
   const { session } = (await RawClient.connect(url, withToken(old))).session;
-  const thief = await RawClient.connect(url, { session, id: 10 });
+  const thief = await RawClient.connect(url, { session, id: 10, timeout: 10_000 });
+  thief.answering();
+  const forgotten = await connect(url, { token: old, sessionTimeoutMs: 15_000 });
+  const held = await lock(forgotten, "/locks/forgotten");
   await thief.ask({ op: "create", path: "/locks/stolen", ephemeral: true });
   for (const op of ["putJob", "takeJob"]) await thief.ask({ op, path: "/jobs/mail" });
   const reader = await RawClient.connect(url, { readOnly: true, ...withToken(old) });
@@ -101,6 +106,10 @@ it.concurrent("[A13] removing a key ends the sessions that rely on it, and no ot
   expect((await RawClient.connect(url, { session, id: 20 })).session).toMatchObject({
     error: { code: "AUTH_FAILED" },
   });
+  fresh.answering();
+  await lock(renewing, "/locks/forgotten");
+  expect(held.isHeld).toBe(false);
+  await forgotten.close();
   await until(
     async () => (await fresh.ask({ op: "exists", path: "/locks/stolen" }))["stat"] === null,
   );

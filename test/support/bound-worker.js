@@ -14,10 +14,12 @@ let held;
 let thread;
 process.on("worker", (started) => (thread = started));
 
+const { emit } = process;
+const sleep = (ms) => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, Number(ms));
+
 function block(ms) {
   const end = performance.now() + Number(ms);
-  while (performance.now() < end && !held.signal.aborted)
-    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20);
+  while (performance.now() < end && !held.signal.aborted) sleep(20);
 }
 
 const actions = {
@@ -27,12 +29,34 @@ const actions = {
   },
   take: () => workQueue(copse, `${path}-jobs`).take(),
   block,
+  idle: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
   mark: () => say("marked"),
   chunks: async (ms) => {
     for (let chunk = 0; chunk < 8; chunk++) {
       block(ms / 8);
       await new Promise(setImmediate);
     }
+  },
+  /** Another task releases the lock in the middle of a batch. */
+  batch: async (ms) => {
+    for (let step = 1; ; step++) {
+      sleep(ms);
+      say(`step ${step}`);
+      if (step === 1) void held.close();
+      await new Promise(setImmediate);
+    }
+  },
+  /** As the guide's worker does after SIGTERM. */
+  stopping: () => copse.onState((state) => state === "suspended" && void copse.close()),
+  saveAtExit: (ms) =>
+    process.on("exit", () => {
+      sleep(ms);
+      if (held.isHeld) say(`saved at ${Date.now()}`);
+      void copse.create(`${path}-saved`, "", { guard: held.guard });
+    }),
+  /** As a library that has kept `process.emit` from before the binding. */
+  unwrap: () => {
+    process.emit = emit;
   },
   exec: (ms) => execSync(`sleep ${ms / 1_000}`),
   write: () => copse.multi([], { guard: held.guard }),

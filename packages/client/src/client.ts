@@ -438,8 +438,7 @@ export class Copse extends Operations {
     this.#announcing(() => {
       this.#session.life.finish(closedError());
     });
-    // After a block, the client is only a moment away from its next connection.
-    if (this.state === "connected" || this.#session.standIn?.hasResumed) {
+    if (this.state === "connected" || this.#session.standIn?.isStandingIn) {
       const closed = this.#call({ op: "close", orderly: true }, { timeoutMs: 2_000 });
       // The process may end in this tick.
       this.#session.flush();

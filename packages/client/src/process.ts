@@ -13,6 +13,7 @@ import { checkOptions } from "./calls/arguments.ts";
 import { type Copse, sessionOf } from "./client.ts";
 import { closedError } from "./errors.ts";
 import { BoundClient } from "./process/bound-client.ts";
+import { afterExitHandlers } from "./process/last-exit.ts";
 import { blockedShare, cells, runThread } from "./process/thread.ts";
 import { hostPorts } from "./transport/host-ports.ts";
 
@@ -35,11 +36,13 @@ const exitMsMax = 1_000;
 
 const bindings: Map<Copse, BoundClient> = new Map();
 let thread: SharedThread | null = null;
+let isHooked = false;
 
 /**
  * Keeps the client's session, and so its locks, alive while the event loop is blocked, and ends the
- * session at once when the process exits or throws. It also serves the client's later sessions.
- * A process that is killed or frozen still loses its locks after the session timeout.
+ * session when the process exits or throws, after its exit handlers. It also serves the client's
+ * later sessions. A process that is killed or frozen still loses its locks after the session
+ * timeout.
  * @throws CopseError CLOSED; RangeError; the runtime's error if it can't start a thread
  * @example await bindToProcess(copse, { blockedMsMax: 60_000 });
  */
@@ -64,6 +67,8 @@ export async function bindToProcess(copse: Copse, options: BindOptions = {}): Pr
   binding.blockedMsMax = blockedMsMax;
   binding.update(copse.state === "connected");
   await ready;
+  // The thread sets its clock by the beat, which was older by the time of its start.
+  bindings.get(copse)?.update(copse.state === "connected");
 }
 
 function startThread(): SharedThread {
@@ -79,7 +84,8 @@ function startThread(): SharedThread {
     for (const copse of [...bindings.keys()]) unbind(copse);
   };
   worker.on("error", fail).on("exit", (code) => fail(`it exited with ${code}`));
-  process.on("exit", endSessions);
+  if (!isHooked) afterExitHandlers(endSessions);
+  isHooked = true;
   const started = Promise.race([once(worker, "message"), once(worker, "exit")]);
   return { worker, ready: started.then(() => worker.unref()) };
 }
@@ -87,7 +93,6 @@ function startThread(): SharedThread {
 function unbind(copse: Copse): void {
   bindings.get(copse)?.end();
   if (!bindings.delete(copse) || bindings.size > 0) return;
-  process.off("exit", endSessions);
   void thread?.worker.terminate();
   thread = null;
 }

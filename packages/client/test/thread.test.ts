@@ -3,9 +3,11 @@ import { EventEmitter } from "node:events";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { blockedShare, cells, runThread, type ThreadTerms } from "../src/process/thread.ts";
 
-it("X9: a slow answer proves only the time of its request", () => {
+/** Starts it at 5 000 by the wall clock and by its own clock. */
+function startThread(beatAt = 0) {
   vi.useFakeTimers({ now: 5_000 });
   onTestFinished(() => void vi.useRealTimers());
+  const sent: string[] = [];
   const socket = new EventEmitter();
   const parentPort = Object.assign(new EventEmitter(), { postMessage: () => {} });
   const host = {
@@ -15,24 +17,57 @@ it("X9: a slow answer proves only the time of its request", () => {
     },
     WebSocket: class {
       addEventListener = socket.on.bind(socket);
-      send(): void {}
+      send = (text: string) => sent.push(text);
+      close(): void {}
     },
   };
   runThread(host as unknown as typeof globalThis, cells, blockedShare);
   const memory = new BigInt64Array(new SharedArrayBuffer(8 * Object.keys(cells).length));
   const proof = () => [cells.provedAt, cells.provedWall].map((cell) => Number(memory[cell]));
+  memory[cells.beatAt] = BigInt(beatAt);
   parentPort.emit("message", {
     id: "s",
     memory,
     cluster: "c",
     urls: ["ws://hub"],
-    greeting: "",
+    ping: "ping",
+    greeting: "resume",
     timeoutMs: 10_000,
     blockedMsMax: 60_000,
   } satisfies ThreadTerms);
+  const answer = (reply: object) =>
+    socket.emit("message", { data: JSON.stringify({ id: 1, ...reply }) });
+  return { socket, sent, proof, answer };
+}
+
+it("X9: a slow answer proves only the time of its request", () => {
+  const { socket, proof, answer } = startThread();
   socket.emit("open");
-  vi.advanceTimersByTime(3_000);
+  vi.advanceTimersByTime(1_500);
   expect(proof()).toEqual([0, 0]);
-  socket.emit("message", { data: '{"id":1,"resumed":true}' });
+  answer({ zxid: 7 });
   expect(proof()).toEqual([5_000, 5_000]);
+});
+
+it.each([
+  [4503, "ping"],
+  [4401, "ping"],
+  [4409, "ping"],
+  [4400, "resume"],
+])("X8: a refusal with %i proves nothing, and a %s follows", (code, next) => {
+  const { socket, sent, proof, answer } = startThread();
+  socket.emit("open");
+  answer({ zxid: 7, error: { code: "UNAVAILABLE" } });
+  socket.emit("close", { code });
+  vi.advanceTimersByTime(250);
+  socket.emit("open");
+  expect({ sent, proof: proof() }).toEqual({ sent: ["ping", next], proof: [0, 0] });
+});
+
+it("X8: follows the event loop's clock if its own has started later, as on Bun and Deno", () => {
+  const { socket, proof, answer } = startThread(90_000);
+  vi.advanceTimersByTime(1_250);
+  socket.emit("open");
+  answer({ zxid: 7 });
+  expect(proof()).toEqual([91_250, 6_250]);
 });

@@ -51,10 +51,12 @@ import { Admission } from "./sessions/admission.ts";
 import { AliveEvents } from "./sessions/alive-events.ts";
 import { Applicants } from "./sessions/applicant.ts";
 import { Availability } from "./sessions/availability.ts";
+import { GracePeriods } from "./sessions/grace-periods.ts";
 import { IdentityExpiry } from "./sessions/identity-expiry.ts";
 import { Openings } from "./sessions/openings.ts";
 import { AccessPolicy } from "./sessions/policy.ts";
 import { Sessions } from "./sessions/sessions.ts";
+import { SidePings } from "./sessions/side-pings.ts";
 import { clientOf, Timing } from "./sessions/timing.ts";
 
 export interface MemberParts {
@@ -157,8 +159,10 @@ export function connectedParts(
   // Sessions and figures.
   const reports = new Reports({ ...given, visibility, subscriptions, policy });
   const answers = new Answers({ ...given, waits });
+  const gracePeriods = new GracePeriods({ ...given, policy });
   const identityExpiry = new IdentityExpiry({
     ...given,
+    gracePeriods,
     roster,
     proposals,
     coordinator,
@@ -213,6 +217,16 @@ export function connectedParts(
     waits,
     answers,
     intake,
+    roster,
+  });
+  const sidePings = new SidePings({
+    ...given,
+    waits,
+    timing,
+    gracePeriods,
+    availability,
+    sessions,
+    answers,
     roster,
   });
 
@@ -270,7 +284,7 @@ export function connectedParts(
     reports,
     authentication,
   });
-  intake.connect({ admission, requests });
+  intake.connect({ admission, sidePings, requests });
 
   return {
     turn,

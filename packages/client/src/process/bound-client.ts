@@ -23,6 +23,7 @@ export class BoundClient implements SessionStandIn {
   /** Null without a session. */
   #terms: ThreadTerms | null = null;
   #seenResumes = 0;
+  #seenProofAt = 0;
   #beatAt: number = steadyMs();
   /** The session that a block after the last beat would concern. */
   #beatOf: string | undefined;
@@ -37,6 +38,12 @@ export class BoundClient implements SessionStandIn {
 
   get hasResumed(): boolean {
     return this.#read(cells.resumes) > 0;
+  }
+
+  get isStandingIn(): boolean {
+    const provedAt = this.#read(cells.provedAt);
+    const isRecent = provedAt > 0 && steadyMs() - provedAt < this.#session.facts.timeoutMs / 3;
+    return isRecent || this.hasResumed;
   }
 
   update(isConnected: boolean): void {
@@ -55,13 +62,15 @@ export class BoundClient implements SessionStandIn {
   }
 
   look(): void {
-    const resumes = this.#read(cells.resumes);
-    if (resumes === 0) return;
     if (this.#read(cells.isOver) > 0) return this.#session.expire("the session has expired");
     const provedAt = this.#read(cells.provedAt);
-    // The client's clock is read first, so a pause between the two only makes the proof older.
-    const steady = performance.now() - (steadyMs() - provedAt);
-    if (provedAt > 0) this.#session.prove({ steady, wall: this.#read(cells.provedWall) });
+    if (provedAt > this.#seenProofAt) {
+      this.#seenProofAt = provedAt;
+      // The client's clock is read first, so a pause between the two only makes the proof older.
+      const steady = performance.now() - (steadyMs() - provedAt);
+      this.#session.prove({ steady, wall: this.#read(cells.provedWall) });
+    }
+    const resumes = this.#read(cells.resumes);
     if (resumes === this.#seenResumes) return;
     this.#seenResumes = resumes;
     this.#session.reconnect("the thread of bindToProcess has resumed the session");
@@ -69,12 +78,12 @@ export class BoundClient implements SessionStandIn {
 
   /** Aborts the signals, and then has the session closed. The result waits for the hub's answer. */
   exit(): (timeoutMs: number) => void {
-    const isClosing = this.#session.life.signal.aborted;
+    const isOrderly = this.#session.life.signal.aborted;
     const terms = this.#terms;
     this.#terms = null;
     if (terms === null) return () => {};
-    this.#session.expire("the process is exiting");
-    this.#thread.postMessage({ ...terms, close: isClosing ? "orderly" : "crash" });
+    const isCloseSent = this.#session.exit(isOrderly);
+    this.#thread.postMessage({ ...terms, close: isOrderly ? "orderly" : "crash", isCloseSent });
     return (timeoutMs) => void Atomics.wait(terms.memory, cells.isOver, BigInt(0), timeoutMs);
   }
 

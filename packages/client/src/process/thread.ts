@@ -1,6 +1,7 @@
 /**
  * The thread that keeps sessions alive while the event loop is blocked, and closes them at an exit.
- * It resumes a session (SPEC.md, S2), so it needs no token and works with every hub.
+ * It sends side pings (SPEC.md, S18), which need no token and leave the client's connection alone.
+ * Only if the hub can't confirm those does it resume the session (S2), which the client must undo.
  *
  * Invariants:
  * - It records a proof of life only for an answer of the hub, with the time of the request.
@@ -11,12 +12,12 @@
 
 /** The cells of the memory that both threads share for one session. Times are in milliseconds. */
 export const cells = {
-  /** When the event loop last ran, by `process.hrtime`. */
+  /** When the event loop last ran, by its `process.hrtime`. */
   beatAt: 0,
   isConnected: 1,
   /** Either side has seen the end of the session. */
   isOver: 2,
-  /** When the last answered request was sent, by `process.hrtime` and by the wall clock. */
+  /** When the last answered request was sent, by that clock and by the wall clock. */
   provedAt: 3,
   provedWall: 4,
   resumes: 5,
@@ -32,12 +33,15 @@ export interface ThreadTerms {
   readonly cluster: string | null;
   /** The client's own member first. */
   readonly urls: readonly string[];
-  /** The connect that resumes the session, with the id 1. */
+  /** The side ping, and the connect that resumes the session. Both have the id 1. */
+  readonly ping: string;
   readonly greeting: string;
   readonly timeoutMs: number;
   readonly blockedMsMax: number;
   /** The process is exiting. */
   readonly close?: "orderly" | "crash" | undefined;
+  /** The client has sent that close itself, behind its last calls, which a resume would cut off. */
+  readonly isCloseSent?: boolean;
 }
 
 interface KeptSession {
@@ -45,13 +49,29 @@ interface KeptSession {
   timer: ReturnType<typeof setInterval>;
   /** The last beat before the block; null while the client keeps its own session. */
   since: number | null;
+  /** When the event loop was last seen blocked. */
+  blockedAt: number;
+  way: "pinging" | "resuming" | "resumed";
   socket: WebSocket | null;
   /** The request that has no answer yet. */
   sent: { readonly at: number; readonly wall: number } | null;
-  isResumed: boolean;
   /** For the next dial or ping, or for giving up on an answer. */
   dueAt: number;
-  dials: number;
+  /** Selects the URL. */
+  member: number;
+  /** The dials that have failed since the last proof, and the time of the first. */
+  failures: number;
+  firstDialAt: number;
+  /** At an exit: when the thread stops waiting for the client's own close. */
+  closesAt: number;
+}
+
+interface HubReply {
+  readonly id: number;
+  readonly zxid?: number;
+  readonly error?: { readonly code: string };
+  readonly cluster?: string;
+  readonly resumed?: boolean;
 }
 
 export function runThread(host: typeof globalThis, cell: typeof cells, share: number): void {
@@ -59,9 +79,15 @@ export function runThread(host: typeof globalThis, cell: typeof cells, share: nu
   const Socket = host.WebSocket;
   const sessions = new Map<string, KeptSession>();
   const tickMsMax = 250;
+  const ownCloseMsMax = 250;
+  /** With etcd, only one member confirms a side ping, and a proxy may choose others first. */
+  const searchDialsMax = 12;
+  const closeCode = { lacksSidePings: 4400, isElsewhere: 4409 };
+  /** On Bun and Deno, each thread's clock starts at 0. Too low a value only makes proofs older. */
+  let behindMs = 0;
   const steps = {
     now(): number {
-      return Math.floor(Number(host.process.hrtime.bigint()) / 1e6);
+      return Math.floor(Number(host.process.hrtime.bigint()) / 1e6) + behindMs;
     },
     read(kept: KeptSession, at: number): number {
       return Number(Atomics.load(kept.terms.memory, at));
@@ -70,12 +96,14 @@ export function runThread(host: typeof globalThis, cell: typeof cells, share: nu
       Atomics.store(kept.terms.memory, at, BigInt(value));
       Atomics.notify(kept.terms.memory, at);
     },
-    isBlocked(kept: KeptSession): boolean {
-      return steps.now() - steps.read(kept, cell.beatAt) >= kept.terms.timeoutMs * share;
-    },
-    /** After a block, it stands in until the client has a connection again. */
+    /** After a block, it stands in while the client reconnects. */
     isNeeded(kept: KeptSession): boolean {
-      return !!kept.terms.close || steps.isBlocked(kept) || !steps.read(kept, cell.isConnected);
+      const { close, timeoutMs } = kept.terms;
+      const now = steps.now();
+      if (now - steps.read(kept, cell.beatAt) >= timeoutMs * share) kept.blockedAt = now;
+      if (close || kept.blockedAt === now) return true;
+      if (kept.since === null || steps.read(kept, cell.isConnected)) return false;
+      return kept.way !== "pinging" || now - kept.blockedAt < timeoutMs / 3;
     },
 
     tick(kept: KeptSession): void {
@@ -85,32 +113,35 @@ export function runThread(host: typeof globalThis, cell: typeof cells, share: nu
         sessions.delete(terms.id);
         return steps.hangUp(kept);
       }
+      const beatAt = steps.read(kept, cell.beatAt);
+      behindMs += Math.max(0, beatAt - steps.now());
+      const isNeeded = steps.isNeeded(kept);
       if (kept.since === null) {
-        if (!terms.close && !steps.isBlocked(kept)) return;
-        kept.since = steps.read(kept, cell.beatAt);
-        kept.dials = kept.dueAt = 0;
+        if (!isNeeded) return;
+        kept.since = beatAt;
+        kept.way = "pinging";
+        kept.member = kept.failures = kept.dueAt = 0;
       }
       const isTooLong = !terms.close && steps.now() - kept.since > terms.blockedMsMax;
-      if (isTooLong || (kept.socket === null && !steps.isNeeded(kept))) {
+      if (isTooLong || (kept.socket === null && !isNeeded)) {
         kept.since = null;
         return steps.hangUp(kept);
       }
       if (steps.now() < kept.dueAt) return;
-      if (kept.isResumed && kept.sent === null) steps.send(kept, '{"id":1,"op":"ping"}');
-      else steps.dial(kept);
+      if (kept.socket === null) steps.dial(kept);
+      else if (kept.way === "resumed" && !kept.sent) steps.send(kept, '{"id":1,"op":"ping"}');
+      else steps.lost(kept);
     },
 
     dial(kept: KeptSession): void {
-      steps.hangUp(kept);
       const { urls, timeoutMs } = kept.terms;
-      const socket = new Socket(urls[kept.dials++ % urls.length]!, "copse.v1");
+      const socket = new Socket(urls[kept.member % urls.length]!, "copse.v1");
       kept.socket = socket;
       kept.dueAt = steps.now() + timeoutMs * share;
+      if (kept.failures === 0) kept.firstDialAt = steps.now();
+      if (steps.now() >= kept.closesAt) kept.way = "resuming";
       socket.addEventListener("open", () => {
-        if (kept.socket !== socket) return;
-        if (!steps.isNeeded(kept) || steps.read(kept, cell.isOver)) return steps.hangUp(kept);
-        steps.write(kept, cell.resumes, steps.read(kept, cell.resumes) + 1);
-        steps.send(kept, kept.terms.greeting);
+        if (kept.socket === socket) steps.greet(kept);
       });
       socket.addEventListener("message", (event) => {
         if (kept.socket === socket) steps.receive(kept, event.data);
@@ -122,15 +153,24 @@ export function runThread(host: typeof globalThis, cell: typeof cells, share: nu
         });
     },
 
+    greet(kept: KeptSession): void {
+      if (steps.read(kept, cell.isOver)) return steps.hangUp(kept);
+      if (kept.way === "pinging") return steps.send(kept, kept.terms.ping);
+      if (!steps.isNeeded(kept)) return steps.hangUp(kept);
+      steps.write(kept, cell.resumes, steps.read(kept, cell.resumes) + 1);
+      steps.send(kept, kept.terms.greeting);
+    },
+
     send(kept: KeptSession, text: string): void {
       kept.sent = { at: steps.now(), wall: Date.now() };
-      // A resume waits for the members' disks.
-      kept.dueAt = kept.sent.at + kept.terms.timeoutMs / (kept.isResumed ? 6 : 3);
+      // A resume waits for the members' disks. If every member has failed, the hub may be slow.
+      const isPatient = kept.way === "resuming" || kept.failures >= kept.terms.urls.length;
+      kept.dueAt = kept.sent.at + kept.terms.timeoutMs / (isPatient ? 3 : 6);
       kept.socket!.send(text);
     },
 
     receive(kept: KeptSession, text: string): void {
-      let reply: { id: number; error?: { code: string }; cluster?: string; resumed?: boolean };
+      let reply: HubReply | undefined;
       try {
         reply = [JSON.parse(text)].flat().find((one) => one.id !== undefined);
       } catch {
@@ -140,31 +180,51 @@ export function runThread(host: typeof globalThis, cell: typeof cells, share: nu
       if (reply === undefined || sent === null) return;
       const isExpired = reply.error?.code === "SESSION_EXPIRED" && reply.cluster === terms.cluster;
       if (isExpired || (reply.id === 2 && !reply.error)) return steps.write(kept, cell.isOver, 1);
-      if (reply.error || !(kept.isResumed || reply.resumed)) return steps.lost(kept);
+      // The code of the close that follows says what to do next.
+      if (reply.error && kept.way === "pinging") return;
+      if (reply.resumed) kept.way = "resumed";
+      else if (reply.error || reply.zxid === undefined || kept.way === "resuming")
+        return steps.lost(kept);
       steps.write(kept, cell.provedWall, sent.wall);
       steps.write(kept, cell.provedAt, sent.at);
-      kept.isResumed = true;
       kept.sent = null;
+      kept.failures = 0;
       kept.dueAt = sent.at + terms.timeoutMs * share;
-      if (terms.close)
-        steps.send(
-          kept,
-          JSON.stringify({ id: 2, op: "close", orderly: terms.close === "orderly" }),
-        );
+      if (kept.way === "pinging") steps.hangUp(kept);
+      if (terms.close) steps.close(kept);
+    },
+
+    /** Closes a resumed session, or asks again whether the client's own close has arrived. */
+    close(kept: KeptSession): void {
+      const orderly = kept.terms.close === "orderly";
+      if (kept.way === "resumed") steps.send(kept, JSON.stringify({ id: 2, op: "close", orderly }));
+      else {
+        kept.dueAt = 0;
+        setTimeout(() => steps.tick(kept), ownCloseMsMax / 10);
+      }
     },
 
     lost(kept: KeptSession, code?: number): void {
+      const { close, timeoutMs, urls } = kept.terms;
       steps.hangUp(kept);
+      kept.dueAt = 0;
+      const isElsewhere = code === closeCode.isElsewhere;
+      if (kept.way === "pinging" && (isElsewhere || code === closeCode.lacksSidePings)) {
+        const hasTime = steps.now() - kept.firstDialAt < timeoutMs * share;
+        if (isElsewhere && hasTime && ++kept.failures < searchDialsMax) kept.member++;
+        else kept.way = "resuming";
+        return steps.tick(kept);
+      }
+      kept.member++;
       // The client has taken its session back, and gets time to say so.
-      const isTakenBack = code === 4409 && !kept.terms.close;
-      kept.dueAt = isTakenBack ? steps.now() + kept.terms.timeoutMs * share : 0;
-      if (kept.dials < kept.terms.urls.length) steps.tick(kept);
+      if (isElsewhere && !close) kept.dueAt = steps.now() + timeoutMs * share;
+      if (++kept.failures < urls.length) steps.tick(kept);
     },
 
     hangUp(kept: KeptSession): void {
       const socket = kept.socket;
       kept.socket = kept.sent = null;
-      kept.isResumed = false;
+      if (kept.way === "resumed") kept.way = "resuming";
       if (socket !== null) socket.close();
     },
   };
@@ -174,15 +234,23 @@ export function runThread(host: typeof globalThis, cell: typeof cells, share: nu
       terms,
       timer: setInterval(() => steps.tick(kept), Math.min(tickMsMax, terms.timeoutMs / 32)),
       since: null,
+      blockedAt: -1,
+      way: "pinging",
       socket: null,
       sent: null,
-      isResumed: false,
       dueAt: 0,
-      dials: 0,
+      member: 0,
+      failures: 0,
+      firstDialAt: 0,
+      closesAt: Number.POSITIVE_INFINITY,
     };
     sessions.set(terms.id, kept);
     kept.terms = terms;
-    if (terms.close) kept.dueAt = 0;
+    if (terms.close) {
+      if (kept.way !== "resumed" || kept.sent) steps.hangUp(kept);
+      kept.dueAt = 0;
+      kept.closesAt = steps.now() + (terms.isCloseSent ? ownCloseMsMax : 0);
+    }
     steps.tick(kept);
   });
   if (typeof Socket !== "function") throw new Error("this runtime's threads have no WebSocket");

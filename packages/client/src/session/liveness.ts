@@ -19,6 +19,7 @@ export type Verdict = "over" | "silent" | "due" | "alive";
 /** Short, because a change of the network leaves a dead socket open. */
 const quietMsMax = 10_000;
 const answerMsMax = 5_000;
+const lateMsMin = 2;
 /** A ping waits on the uplink behind earlier data. */
 const slowestBytesPerMs = 16;
 
@@ -29,7 +30,7 @@ export class Liveness {
   heardAt = 0;
   #timeoutMs = 0;
   #deadline: ClockReading = { steady: 0, wall: 0 };
-  #ping: { readonly id: number; readonly sent: ClockReading } | null = null;
+  #ping: { readonly id: number; readonly sent: ClockReading; isOverdue?: true } | null = null;
 
   constructor(clock: Clock, bytesInFlight: () => number = () => 0) {
     this.#clock = clock;
@@ -104,11 +105,19 @@ export class Liveness {
     )
       return "over";
     if (!isConnected) return "alive";
-    if (this.#ping !== null) return steady >= this.#silentAt ? "silent" : "alive";
+    if (this.#ping !== null) return this.#isSilent(steady) ? "silent" : "alive";
     const spareMs = this.#spareMs;
     return steady >= this.#deadline.steady - spareMs || wall >= this.#deadline.wall - spareMs
       ? "due"
       : "alive";
+  }
+
+  /** After a block, timers run before the socket is read, so a late look is repeated once. */
+  #isSilent(now: number): boolean {
+    const overdueMs = now - this.#silentAt;
+    if (overdueMs < lateMsMin || this.#ping!.isOverdue) return overdueMs >= 0;
+    this.#ping!.isOverdue = true;
+    return false;
   }
 
   untilLook(isConnected: boolean, hasSession: boolean): number {

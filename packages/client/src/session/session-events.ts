@@ -49,6 +49,8 @@ export interface SessionEvents {
 export interface SessionStandIn {
   /** True if it has ever resumed the present session, which closes the client's connection. */
   readonly hasResumed: boolean;
+  /** True if it has lately reached the hub, so the client's next connection is a moment away. */
+  readonly isStandingIn: boolean;
   /** The session, its state or its URLs have changed. */
   update(isConnected: boolean): void;
   /** Tells the session what has happened since the last look. */

@@ -119,10 +119,27 @@ export class ClientSession {
     if (this.facts.credentials !== null && this.#liveness.isOver) this.expire(unproved);
   }
 
-  /** What a stand-in needs to resume the session. */
-  get resumption(): { readonly urls: readonly string[]; readonly greeting: string } {
+  /** What a stand-in needs to ping or resume the session. */
+  get resumption(): {
+    readonly urls: readonly string[];
+    readonly ping: string;
+    readonly greeting: string;
+  } {
+    const ping = JSON.stringify({ id: 1, op: "ping", session: this.facts.credentials });
     const greeting = JSON.stringify(this.facts.greeting(1, this.#options, []));
-    return { urls: this.#endpoints.urls, greeting };
+    return { urls: this.#endpoints.urls, ping, greeting };
+  }
+
+  /** Aborts the signals, and then sends a close. Returns false if there is no connection for it. */
+  exit(orderly: boolean): boolean {
+    this.flush();
+    const phase = this.#phase;
+    // The expiry would otherwise end the socket.
+    if (phase.kind === "open") this.#phase = { ...phase, socket: { send() {}, close() {} } };
+    this.expire("the process is exiting");
+    if (phase.kind !== "open") return false;
+    phase.socket.send(JSON.stringify({ id: this.#outbox.nextId(), op: "close", orderly }));
+    return true;
   }
 
   prove(sent: ClockReading): void {

@@ -38,6 +38,7 @@ const sortedMax = 1_024;
 
 export interface MessageHandlers {
   readonly admission: { connect(connection: Connection, message: RawMessage): void };
+  readonly sidePings: { answer(connection: Connection, message: RawMessage): void };
   readonly requests: {
     answer(connection: Connection, message: RawMessage): void;
     /** Refuses a request because of the rate. */
@@ -189,6 +190,8 @@ export class Intake {
         return connection.close(closeCode.tooMuch, "the memory for requests is full");
       if (message.members["op"] === "connect")
         return this.#handlers!.admission.connect(connection, message);
+      if (message.members["op"] === "ping")
+        return this.#handlers!.sidePings.answer(connection, message);
       return connection.close(closeCode.malformed, "the first message must be connect");
     }
     connection.requests++;

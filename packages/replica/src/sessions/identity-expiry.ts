@@ -8,8 +8,8 @@
  *   `ping`, for `lapsedMsMax` at most.
  * - A connection without the identities that the policy requires closes at the end of the turn,
  *   after its replies.
- * - So does one that relies on a key which this member has lost. Its session ends, unless the
- *   client returns with another token within `disownedMsMax`.
+ * - So does one that relies on a key which this member has lost. Its session is left to its timeout,
+ *   because its client counts on its locks until then.
  */
 
 import { closeCode, identityText } from "@copse/protocol";
@@ -27,6 +27,7 @@ import type { Proposals } from "../order/proposals.ts";
 import type { Clock } from "../ports.ts";
 import type { Tally } from "../tally.ts";
 import { type CrashFormatState, formatOfCrash } from "./crash-format.ts";
+import type { GracePeriods } from "./grace-periods.ts";
 import { type AccessPolicy, holderKeyOf } from "./policy.ts";
 
 export interface IdentityExpiryState extends CrashFormatState {
@@ -36,6 +37,7 @@ export interface IdentityExpiryState extends CrashFormatState {
   readonly proposals: Proposals;
   readonly coordinator: Coordinator;
   readonly policy: AccessPolicy;
+  readonly gracePeriods: GracePeriods;
   readonly holders: Holders;
   readonly visibility: VisibilityCheck;
   readonly subscriptions: Pick<Subscriptions, "identitiesChanged">;
@@ -43,7 +45,6 @@ export interface IdentityExpiryState extends CrashFormatState {
 }
 
 const lapsedMsMax = 2_000;
-const disownedMsMax = 3_000;
 /** Milliseconds before the coordinator repeats a txn. */
 const patienceMs = 1_000;
 /** Milliseconds from the notice to the expiry; a fifth of the identity's life if that is more. */
@@ -63,12 +64,9 @@ export class IdentityExpiry {
   /** Time of the next check, on the wall clock. */
   #nextCheckAt = Number.POSITIVE_INFINITY;
   /** Sessions with identities that expire, with the last proposal to remove them. */
-  readonly #sessions: Map<string, { readonly endsAt: number; proposedAt: number }> = new Map();
+  readonly #sessions: Map<string, { readonly held: Identities; proposedAt: number }> = new Map();
   /** Revoked sessions that have not ended, with the last proposal. */
   readonly #evicted: Map<string, number> = new Map();
-  /** Sessions that rely on a removed key, with the time at which they end. */
-  readonly #disowned: Map<string, { readonly generation: number; readonly endsAt: number }> =
-    new Map();
   /** Connections to check against the policy, or to continue. */
   readonly #concerned: Set<Connection> = new Set();
   readonly #list: () => void;
@@ -108,22 +106,25 @@ export class IdentityExpiry {
   /** Handles new identities of a session, or its end. */
   changed(session: string): void {
     const storedSession = this.#state.tree.sessions.get(session);
+    this.#state.gracePeriods.review(session, this.#sessions.get(session)?.held);
     this.#sessions.delete(session);
     this.#evicted.delete(session);
     if (storedSession === undefined) return;
-    const { endsAt } = storedSession.held;
-    if (endsAt < Number.POSITIVE_INFINITY)
-      this.#sessions.set(session, { endsAt, proposedAt: Number.NEGATIVE_INFINITY });
+    const { held } = storedSession;
+    if (held.endsAt < Number.POSITIVE_INFINITY)
+      this.#sessions.set(session, { held, proposedAt: Number.NEGATIVE_INFINITY });
     if (storedSession.isRevoked) this.#evicted.set(session, Number.NEGATIVE_INFINITY);
   }
 
   restart(): void {
     this.#sessions.clear();
     this.#evicted.clear();
+    this.#state.gracePeriods.reviewAll();
     for (const { id } of this.#state.tree.sessions.values()) this.changed(id);
   }
 
   judgeAll(connections: Iterable<Connection>): void {
+    this.#state.gracePeriods.reviewAll();
     for (const connection of connections) if (connection.isAdmitted) this.#concern(connection);
   }
 
@@ -148,22 +149,12 @@ export class IdentityExpiry {
       if (lapsedAt === null || now - lapsedAt < lapsedMsMax) continue;
       connection.close(closeCode.authenticationFailed, "the client's credentials have expired");
     }
-    for (const [session, { generation, endsAt }] of this.#disowned) {
-      if (now < endsAt) break;
-      this.#disowned.delete(session);
-      // A session that was resumed has another generation. If the txn is lost, the timeout ends it.
-      if (this.#state.tree.sessions.get(session)?.generation === generation)
-        proposals.add(
-          { kind: "expire", session, generation, ...formatOfCrash(this.#state, session) },
-          nothing,
-        );
-    }
     if (!coordinator.isHere) return;
     const { term } = coordinator;
     const isStillDue = (): boolean => coordinator.isHereIn(term);
     const wall = clock.wall();
     for (const [session, due] of this.#sessions) {
-      if (wall < due.endsAt || now - due.proposedAt < patienceMs) continue;
+      if (wall < due.held.endsAt || now - due.proposedAt < patienceMs) continue;
       due.proposedAt = now;
       proposals.add(
         { kind: "lapse", session, wall, format: txnFormat.identities },
@@ -192,7 +183,10 @@ export class IdentityExpiry {
       if (connection.isClosed || !connection.isAdmitted) continue;
       const { isTrusted, caller, isReadOnly, identities } = connection;
       if (policy.disowns([...identities.held.proofs, identities.certificate]))
-        this.#disown(connection);
+        connection.close(
+          closeCode.authenticationFailed,
+          "the hub no longer accepts this credential",
+        );
       else if (isTrusted || policy.admits(caller.identities, isReadOnly)) connection.pump();
       else
         connection.close(
@@ -200,14 +194,6 @@ export class IdentityExpiry {
           "the client has no credential that allows this connection",
         );
     }
-  }
-
-  #disown(connection: Connection): void {
-    const { session } = connection;
-    const endsAt = this.#state.clock.now() + disownedMsMax;
-    if (session !== null)
-      this.#disowned.set(session.id, { generation: session.generation, endsAt });
-    connection.close(closeCode.authenticationFailed, "the hub no longer accepts this credential");
   }
 
   #checkExpiry(connection: Connection, wall: number): void {

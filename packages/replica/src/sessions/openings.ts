@@ -34,7 +34,7 @@ export interface Opening {
 
 export interface TurnedAway {
   readonly refusal: Refusal;
-  readonly closes: 4400 | 4401 | 4410 | 4429 | 4503;
+  readonly closes: 4400 | 4401 | 4409 | 4410 | 4429 | 4503;
 }
 
 /** A reply that does not reveal whether the session was unknown, expired, or had another secret. */

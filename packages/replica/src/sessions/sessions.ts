@@ -50,6 +50,8 @@ export class Sessions {
   readonly #state: SessionsState;
   readonly #expiry: SessionExpiry;
   readonly #bySession: Map<string, Connection> = new Map();
+  /** Only a hub for development notes it. */
+  readonly #sidePingedAt: WeakMap<Session, number> = new WeakMap();
   #tickedAt: number;
 
   constructor(state: SessionsState) {
@@ -80,6 +82,15 @@ export class Sessions {
       connection.session === null ||
       this.#expiry.touch(connection.session.id, this.#state.turn.time)
     );
+  }
+
+  /** Like `touch`, for a ping that comes on another connection. */
+  touchFromSide(id: string): boolean {
+    if (!this.#expiry.touch(id, this.#state.turn.time)) return false;
+    if (!this.isForDevelopment) return true;
+    this.#sidePingedAt.set(this.#state.tree.sessions.get(id)!, this.#state.clock.now());
+    this.#goOn(id);
+    return true;
   }
 
   end(connection: Connection, isOrderly: boolean, done: (applied: TxnResult | null) => void): void {
@@ -240,7 +251,10 @@ export class Sessions {
     const session = this.#state.tree.sessions.get(id);
     if (session === undefined) return;
     const { clock, lost, lostSessionMs = session.timeoutMs } = this.#state;
-    this.#expiry.start(id, lost.has(id) ? lostSessionMs : session.timeoutMs, clock.now());
+    // A long block costs a worker its connection, but its thread's next ping is about to come.
+    const pingedAt = this.#sidePingedAt.get(session) ?? Number.NEGATIVE_INFINITY;
+    const lostMs = Math.max(lostSessionMs, pingedAt + session.timeoutMs / 3 - clock.now());
+    this.#expiry.start(id, lost.has(id) ? lostMs : session.timeoutMs, clock.now());
   }
 
   #fence(session: string): void {

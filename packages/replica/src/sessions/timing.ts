@@ -56,6 +56,11 @@ export class Timing {
     return host === member || (coordinator.isHere && !roster.isLinked(host));
   }
 
+  /** True if a ping at this member reaches the timer of that connection's session. */
+  hearsPingsOf(connection: string): boolean {
+    return !this.isShared || memberOf(connection) === this.#state.member;
+  }
+
   /** True if a decision in that term is still valid. */
   isIn(term: number): boolean {
     const { outside, coordinator } = this.#state;

@@ -1,0 +1,126 @@
+/**
+ * Answers a ping that names its session and comes on a connection of its own (SPEC.md, S18). The
+ * thread of a blocked client sends it, because resuming would take the session from that client.
+ *
+ * Invariants:
+ * - It proposes nothing, and its connection is never admitted: one reply is all that it gets.
+ * - The end of a session doesn't close this connection, so the session is judged again once the
+ *   coordinator has confirmed the ping.
+ * - An unknown session and a wrong secret get the same answer, after the same barrier.
+ */
+import {
+  type Connect,
+  closeCode,
+  decodeConnect,
+  isRefusal,
+  type Limits,
+  type RawMessage,
+  refuse,
+} from "@copse/protocol";
+import type { Session, Tree } from "@copse/tree";
+import type { Answers } from "../answers/answers.ts";
+import type { ReadBarrier, Waits } from "../answers/waits.ts";
+import type { Connection } from "../connections/connection.ts";
+import { authFailed } from "../connections/proof.ts";
+import type { Roster } from "../ensemble/roster.ts";
+import type { Hash } from "../ports.ts";
+import { type Availability, noCoordinator } from "./availability.ts";
+import type { GracePeriods } from "./grace-periods.ts";
+import { expired, type TurnedAway } from "./openings.ts";
+import type { Sessions } from "./sessions.ts";
+import type { Timing } from "./timing.ts";
+
+export interface SidePingsState {
+  readonly tree: Tree;
+  readonly hash: Hash;
+  readonly limits: Limits;
+  readonly waits: Waits;
+  readonly timing: Timing;
+  readonly gracePeriods: GracePeriods;
+  readonly availability: Pick<Availability, "refusal">;
+  readonly sessions: Pick<Sessions, "touchFromSide">;
+  readonly answers: Pick<Answers, "answered" | "deadline" | "done">;
+  readonly roster: Pick<Roster, "cluster">;
+}
+
+interface SidePing {
+  readonly connection: Connection;
+  readonly id: number;
+  readonly key: NonNullable<Connect["session"]>;
+}
+
+const elsewhere: TurnedAway = {
+  refusal: refuse("UNAVAILABLE", "another member times this session"),
+  closes: closeCode.sessionMoved,
+};
+const unconfirmed: TurnedAway = { refusal: noCoordinator, closes: closeCode.unavailable };
+
+export class SidePings {
+  readonly #state: SidePingsState;
+
+  constructor(state: SidePingsState) {
+    this.#state = state;
+  }
+
+  answer(connection: Connection, { id, members }: RawMessage): void {
+    const { limits, availability, waits } = this.#state;
+    const decoded = decodeConnect({ session: members["session"] }, limits);
+    if (isRefusal(decoded) || decoded.session === null)
+      return connection.close(closeCode.malformed, "the first message must be connect");
+    connection.hold("connect");
+    const ping = { connection, id, key: decoded.session };
+    const refusal = availability.refusal(false);
+    if (refusal !== null) this.#refuse(ping, { refusal, closes: closeCode.unavailable });
+    else if (this.#sessionOf(ping) !== undefined) this.#count(ping);
+    // This member may not have applied the session's opening yet.
+    else this.#after(ping, waits.barrier(), () => this.#count(ping));
+  }
+
+  #count(ping: SidePing): void {
+    const { sessions, waits } = this.#state;
+    const refused = this.#judge(ping);
+    if (refused !== null) return this.#refuse(ping, refused);
+    // Its expiry is proposed, but may still fail.
+    if (!sessions.touchFromSide(ping.key.id)) return this.#refuse(ping, unconfirmed);
+    this.#after(ping, waits.ping(ping.key.id), () => this.#confirm(ping));
+  }
+
+  #confirm(ping: SidePing): void {
+    const { answers } = this.#state;
+    const { connection, id } = ping;
+    const refused = this.#judge(ping);
+    if (refused !== null) return this.#refuse(ping, refused);
+    answers.answered("ping", connection);
+    connection.reply(id, answers.done(connection));
+    connection.close(closeCode.sessionClosed, "answered");
+  }
+
+  /** Returns why the ping doesn't count, or null. */
+  #judge(ping: SidePing): TurnedAway | null {
+    const { gracePeriods, timing } = this.#state;
+    const session = this.#sessionOf(ping);
+    if (session === undefined || session.isRevoked) return expired;
+    if (!gracePeriods.covers(session))
+      return { refusal: authFailed("refused"), closes: closeCode.authenticationFailed };
+    return timing.hearsPingsOf(session.connection) ? null : elsewhere;
+  }
+
+  #sessionOf({ key }: SidePing): Session | undefined {
+    const secretHash = this.#state.hash.sha256(key.secret);
+    const session = this.#state.tree.sessions.get(key.id);
+    return session?.secretHash === secretHash ? session : undefined;
+  }
+
+  #after(ping: SidePing, barrier: ReadBarrier, go: () => void): void {
+    const { waits, tree, answers } = this.#state;
+    const deadline = answers.deadline(ping.connection);
+    const giveUp = (): void => this.#refuse(ping, unconfirmed);
+    waits.until(ping.connection, () => barrier.isConfirmed, tree.zxid, deadline, go, giveUp);
+  }
+
+  #refuse({ connection, id }: SidePing, { refusal, closes }: TurnedAway): void {
+    const { tree, roster } = this.#state;
+    connection.reply(id, connection.replies.refused(tree.zxid, refusal, roster.cluster));
+    connection.close(closes, refusal.message);
+  }
+}
