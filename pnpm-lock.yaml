@@ -680,6 +680,9 @@ importers:
       '@copse/replica':
         specifier: workspace:*
         version: link:../replica
+      '@copse/server':
+        specifier: workspace:*
+        version: link:../server
     devDependencies:
       '@types/node':
         specifier: 'catalog:'

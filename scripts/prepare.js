@@ -13,7 +13,7 @@ import { prepare, root, showProgressOn } from "./bootstrap.js";
 import { exported, writeModules } from "./short-names.js";
 
 /** The packages that the exported ones import. */
-const imported = ["protocol", "buffers", "raft", "tree", "log", "schemas", "replica"];
+const imported = ["protocol", "buffers", "raft", "tree", "log", "schemas", "replica", "server"];
 
 const { npm_lifecycle_event: script, npm_package_resolved: resolved } = process.env;
 const isPacked = script !== "prepare" || isAbsolute(resolved ?? "") || root.endsWith(".prepare");

@@ -1,17 +1,11 @@
-/**
- * The reader in simulated time. Its WebSocket reaches the product's member. Its GETs reach a model
- * with the server's cursors, through a proxy that each test chooses.
- */
+/** The reader on a simulated hub. Its GETs pass through a proxy that each test chooses. */
 import type { ClientPorts, Stat } from "@copse/client";
 import { openReader, type ReaderOptions } from "@copse/client/reader";
 import { subscribers } from "@copse/client/subscribers";
 import { TestEnsemble } from "@copse/testing";
 import fc from "fast-check";
-import { afterEach, expect, it, vi } from "vitest";
-import { ZnodeCursor } from "../../packages/server/src/over-http/cursor.ts";
+import { expect, it } from "vitest";
 import { isFull } from "../support/sizes.ts";
-
-afterEach(() => vi.restoreAllMocks());
 
 /** A real `Response` would deliver its body in real time. */
 const responseOf = (status: number, body: string, headers = {}) =>
@@ -19,7 +13,6 @@ const responseOf = (status: number, body: string, headers = {}) =>
 
 async function start(options: ReaderOptions = {}) {
   const hub = new TestEnsemble();
-  vi.spyOn(Date, "now").mockImplementation(hub.now);
   const writer = await hub.connect({ allowClusterChange: true });
   const pause = (ms: number) => new Promise<void>((resolve) => hub.after(ms, resolve));
   const values = new Map<string, { stat: Stat; data: string }>();
@@ -28,18 +21,8 @@ async function start(options: ReaderOptions = {}) {
       values.set(path, { data, stat: (await hub.until(writer.update(path, () => data))).stat });
     else if (values.has(path)) await hub.until(writer.delete(path).then(() => values.delete(path)));
   };
-  const origin = async (url: string): Promise<Response> => {
-    const [path, text] = url.split("/znodes")[1]!.split("?after=") as [string, string];
-    const after = new ZnodeCursor(text);
-    const until = hub.now() + after.waitMs;
-    while (hub.now() < until && after.names(values.get(path)?.stat ?? null)) await pause(100);
-    const [{ stat = null, data = undefined } = {}, { zxid }] = [values.get(path), writer];
-    const cursor = after.next(stat, zxid);
-    const content = after.names(stat) ? { unchanged: true } : { data };
-    return responseOf(200, JSON.stringify({ after: text, cursor, zxid, stat, ...content }), {
-      "Copse-Cursor": cursor,
-    });
-  };
+  const base = hub.openReader().clock as ClientPorts;
+  const origin = (url: string): Promise<Response> => base.fetch!(url, new AbortController());
   const page = {
     proxy: origin,
     urls: [] as string[],
@@ -51,7 +34,6 @@ async function start(options: ReaderOptions = {}) {
     isMute: false,
     wake: (): void => {},
   };
-  const base = writer.clock as ClientPorts;
   const ports: ClientPorts = {
     ...base,
     after: (ms, run) =>
@@ -192,7 +174,8 @@ it.each([true, false])(
   async (hasData) => {
     const { hub, write, values, origin, page, follow } = await start({ transport: "http" });
     await write("old");
-    const old = origin("/znodes/a?after=");
+    const old = origin("http://member-1/v1/znodes/a?after=");
+    await hub.until(old);
     await write("new");
     page.proxy = () => old;
     const { data, stat } = values.get("/a")!;

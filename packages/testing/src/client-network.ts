@@ -7,6 +7,7 @@ import type { ClientPorts, SocketEvents } from "@copse/client";
 import { type Chunk, encodeFrames } from "@copse/protocol";
 import type { ClientConnection } from "./client-connection.ts";
 import type { EnsembleWatcher } from "./ensemble-watcher.ts";
+import { SimulatedGets } from "./simulated-gets.ts";
 import type { SimulatedMember } from "./simulated-member.ts";
 import type { World } from "./world.ts";
 
@@ -19,6 +20,13 @@ export interface ClientDelays {
   readonly breakMs: Range;
 }
 
+/** A GET whose answer has not left its member. */
+interface PendingGet {
+  readonly node: SimulatedMember;
+  readonly client: ClientPorts;
+  readonly break: () => void;
+}
+
 export class ClientNetwork {
   readonly #world: World;
   readonly #delays: ClientDelays;
@@ -26,6 +34,9 @@ export class ClientNetwork {
   readonly #watcher: EnsembleWatcher;
   readonly #connections: Map<number, ClientConnection> = new Map();
   readonly #held: Map<ClientPorts, (() => void)[]> = new Map();
+  readonly #pendingGets: Set<PendingGet> = new Set();
+  /** Of the present run of each member that has had a GET. */
+  readonly #gets: Map<SimulatedMember, SimulatedGets> = new Map();
   dialled = 0;
 
   constructor(world: World, delays: ClientDelays, frameBytesMax: number, watcher: EnsembleWatcher) {
@@ -48,7 +59,7 @@ export class ClientNetwork {
       after: (ms, run) => world.after(ms / speed, run),
       random: () => world.random.next(),
       id: (length) => Array.from({ length }, () => world.random.below(36).toString(36)).join(""),
-      fetch: () => Promise.reject(new Error("a simulated hub has no HTTP")),
+      fetch: (url, { signal }) => this.#fetch(memberOf(new URL(url).hostname), ports, url, signal),
       onWake: () => () => {},
       transport: Object.assign(dial, { isDirect: true }),
     };
@@ -67,6 +78,57 @@ export class ClientNetwork {
 
   lose(node: SimulatedMember): void {
     for (const connection of this.open) if (connection.node === node) this.break(connection);
+    for (const get of this.#pendingGets) if (get.node === node) get.break();
+    this.#gets.delete(node);
+  }
+
+  /** Breaks the connections and GETs of one client, or of all for null. */
+  drop(client: ClientPorts | null): void {
+    const isMeant = (one: Pick<PendingGet, "client">): boolean =>
+      client === null || one.client === client;
+    for (const connection of this.open.filter(isMeant)) this.break(connection);
+    for (const get of [...this.#pendingGets].filter(isMeant)) get.break();
+  }
+
+  getsOf(node: SimulatedMember): SimulatedGets | undefined {
+    return this.#gets.get(node);
+  }
+
+  #fetch(
+    node: SimulatedMember,
+    client: ClientPorts,
+    url: string,
+    signal: AbortSignal,
+  ): Promise<Response> {
+    const { dialMs, frameMs, breakMs } = this.#delays;
+    const travel = (ms: Range, arrive: () => void): void =>
+      this.#travel({ client }, this.#world.random.between(...ms), arrive);
+    return new Promise((resolve, reject) => {
+      const gone = new AbortController();
+      const end = (ms: Range, settle: () => void): void => {
+        if (this.#pendingGets.delete(get)) travel(ms, settle);
+      };
+      const get: PendingGet = {
+        node,
+        client,
+        break: () => {
+          end(breakMs, () => reject(new TypeError("fetch failed")));
+          gone.abort();
+        },
+      };
+      this.#pendingGets.add(get);
+      signal.addEventListener("abort", () => {
+        reject(signal.reason);
+        get.break();
+      });
+      travel(dialMs, () => {
+        if (!node.isUp) return get.break();
+        const gets = this.#gets.get(node) ?? new SimulatedGets(this.#world, node);
+        this.#gets.set(node, gets);
+        const give = (response: Response): void => end(frameMs, () => resolve(response));
+        node.within(node.life, () => gets.answer(new URL(url), gone.signal, give));
+      });
+    });
   }
 
   #dial(
@@ -181,8 +243,8 @@ export class ClientNetwork {
     });
   }
 
-  #travel(connection: ClientConnection, ms: number, arrive: () => void): void {
-    const held = this.#held.get(connection.client);
+  #travel({ client }: Pick<ClientConnection, "client">, ms: number, arrive: () => void): void {
+    const held = this.#held.get(client);
     if (held === undefined) this.#world.after(ms, arrive);
     else held.push(arrive);
   }

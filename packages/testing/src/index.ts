@@ -3,5 +3,6 @@ export {
   type TestClientOptions,
   TestEnsemble,
   type TestEnsembleOptions,
+  type TestReaderOptions,
   testEnsemble,
 } from "./test-ensemble.ts";

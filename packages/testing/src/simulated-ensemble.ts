@@ -161,8 +161,14 @@ export class SimulatedEnsemble {
       chance: (below) => world.random.below(below),
       disk: node.diskOf(life),
       gateway: {
-        deliver: (connection, chunks) => this.clients.toClient(connection, chunks),
-        close: (connection, code) => this.clients.closeFromServer(connection, code),
+        deliver: (connection, chunks) => {
+          this.clients.getsOf(node)?.deliver(connection, chunks);
+          return this.clients.toClient(connection, chunks);
+        },
+        close: (connection, code) => {
+          this.clients.getsOf(node)?.close(connection);
+          this.clients.closeFromServer(connection, code);
+        },
         unsent: () => 0,
         authenticate: (connection, ticket, credentials) => {
           const outcome = outcomeOf(credentials, node.wall, node.member?.salt ?? "");

@@ -7,6 +7,7 @@
 /// <reference lib="esnext.disposable" preserve="true" />
 import { scheduler } from "node:timers/promises";
 import { type ClientPorts, type ConnectOptions, Copse } from "@copse/client";
+import { type CopseReader, openReader, type ReaderOptions } from "@copse/client/reader";
 import { defaultLimits, type Limits } from "@copse/protocol";
 import type { Member } from "@copse/replica";
 import { jsonSchemas } from "@copse/replica/json-schemas";
@@ -38,6 +39,11 @@ export interface TestClientOptions extends ConnectOptions {
   readonly member?: string | readonly string[];
 }
 
+/** The options of a simulated reader. */
+export interface TestReaderOptions
+  extends Omit<ReaderOptions, "ports">,
+    Pick<TestClientOptions, "speed" | "member"> {}
+
 const noDelays = {
   dialMs: [0, 0],
   frameMs: [0, 0],
@@ -63,7 +69,7 @@ const expiryTickMs = 1_000;
 export class TestEnsemble {
   readonly #world: World;
   readonly #ensemble: SimulatedEnsemble;
-  readonly #clients: Map<Copse, ClientPorts> = new Map();
+  readonly #clients: Map<Copse | CopseReader, ClientPorts> = new Map();
   #isRunning = false;
   #isPumping = false;
   #isClosed = false;
@@ -149,11 +155,7 @@ export class TestEnsemble {
   client(options: TestClientOptions = {}): Copse {
     const { speed = 1, member, ...rest } = options;
     const ports = this.#ensemble.clientPorts(speed);
-    const ids = member === undefined ? this.members : [member].flat();
-    const copse = new Copse(
-      ids.map((id) => `ws://member-${id}`),
-      { ...rest, ports },
-    );
+    const copse = new Copse(this.#urlsOf(member), { ...rest, ports });
     this.#clients.set(copse, ports);
     return copse;
   }
@@ -166,6 +168,20 @@ export class TestEnsemble {
     const copse = this.client(options);
     await this.until(copse.connected(options.signal));
     return copse;
+  }
+
+  /**
+   * Returns a reader, as a page has it. Its GETs and its WebSocket reach this hub.
+   * @example
+   * const title = ensemble.openReader().store("/config/title");
+   * await ensemble.until(title.ready());
+   */
+  openReader(options: TestReaderOptions = {}): CopseReader {
+    const { speed = 1, member, ...rest } = options;
+    const ports = this.#ensemble.clientPorts(speed);
+    const reader = openReader(this.#urlsOf(member), { ...rest, ports });
+    this.#clients.set(reader, ports);
+    return reader;
   }
 
   /** The ids of the members. */
@@ -202,11 +218,8 @@ export class TestEnsemble {
    * ensemble.dropConnections(copse);
    * await ensemble.until(copse.connected());
    */
-  dropConnections(copse?: Copse): void {
-    const client = copse === undefined ? null : this.#portsOf(copse);
-    for (const connection of this.#ensemble.clients.open) {
-      if (client === null || connection.client === client) this.#ensemble.clients.break(connection);
-    }
+  dropConnections(copse?: Copse | CopseReader): void {
+    this.#ensemble.clients.drop(copse === undefined ? null : this.#portsOf(copse));
   }
 
   /**
@@ -217,7 +230,7 @@ export class TestEnsemble {
    * await ensemble.advance(1_000);
    * ensemble.heal();
    */
-  cutOff(copse?: Copse): void {
+  cutOff(copse?: Copse | CopseReader): void {
     for (const ports of copse === undefined ? this.#clients.values() : [this.#portsOf(copse)])
       this.#ensemble.clients.hold(ports);
   }
@@ -333,7 +346,11 @@ export class TestEnsemble {
     return node;
   }
 
-  #portsOf(copse: Copse): ClientPorts {
+  #urlsOf(member: TestClientOptions["member"] = this.members): string[] {
+    return [member].flat().map((id) => `ws://member-${id}`);
+  }
+
+  #portsOf(copse: Copse | CopseReader): ClientPorts {
     const ports = this.#clients.get(copse);
     if (ports === undefined) throw new Error("this client does not belong to this ensemble");
     return ports;

@@ -13,6 +13,8 @@ export function hasContent(status: number): boolean {
   return status !== 204 && status !== 304;
 }
 
+export const acceptsGzip: RegExp = /\bgzip\b(?!\s*;\s*q=0(\.0*)?\s*(,|$))/i;
+
 export interface HttpExchange {
   readonly method: string;
   readonly path: string;

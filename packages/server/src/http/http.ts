@@ -9,7 +9,7 @@ import type { Check } from "@copse/replica";
 import { passedOn } from "../clients/failover.ts";
 import { invitationHeader, type LoginOutcome } from "../credentials/invitations.ts";
 import type { PageLogins } from "../credentials/page-login.ts";
-import type { HttpAnswer, HttpExchange } from "./http-exchange.ts";
+import { acceptsGzip, type HttpAnswer, type HttpExchange } from "./http-exchange.ts";
 import { openapi } from "./openapi.ts";
 import { paced } from "./paced.ts";
 import { partsOfTarget, Query } from "./query.ts";
@@ -66,7 +66,6 @@ function pagePolicy(tokenOrigins: readonly string[]): string {
 const always = { "X-Content-Type-Options": "nosniff", "Referrer-Policy": "no-referrer" } as const;
 
 const zippedBytesMin = 1_024;
-export const acceptsGzip: RegExp = /\bgzip\b(?!\s*;\s*q=0(\.0*)?\s*(,|$))/i;
 const gzipped = promisify(gzip);
 
 export function createHttp(

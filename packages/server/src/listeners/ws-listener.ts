@@ -31,7 +31,8 @@ import { WebRequest, writeAnswer } from "../http/node-http.ts";
 import { partsOfTarget } from "../http/query.ts";
 import { OpenSockets, withEmitter } from "../open-sockets.ts";
 import { HttpConnections } from "../over-http/http-connections.ts";
-import { requestsFor, ZnodeRequests } from "../over-http/znode-requests.ts";
+import { requestsFor } from "../over-http/routes.ts";
+import { ZnodeRequests } from "../over-http/znode-requests.ts";
 import { WsOutlet } from "./ws-outlet.ts";
 import { closeWithin, fragmentsMaxOf, type WsHost, WsSocket } from "./ws-socket.ts";
 

@@ -6,6 +6,7 @@
  * between answers that a cache has kept.
  */
 import type { Stat } from "@copse/protocol";
+import type { Clock } from "@copse/replica";
 import { validatorOf } from "./conditions.ts";
 
 const slotMs = 20_000;
@@ -18,8 +19,8 @@ export function isCursor(text: string): boolean {
   return form.test(text);
 }
 
-export function presentSlot(): number {
-  return Math.floor(Date.now() / slotMs);
+export function presentSlot(clock: Clock): number {
+  return Math.floor(clock.wall() / slotMs);
 }
 
 export class ZnodeCursor {
@@ -28,11 +29,13 @@ export class ZnodeCursor {
   readonly zxid: number;
   readonly #tag: string;
   readonly #slot: number;
+  readonly #clock: Clock;
 
   /** @param text for which `isCursor` holds */
-  constructor(text: string) {
+  constructor(text: string, clock: Clock) {
     const parts = form.exec(text)!;
     this.text = text;
+    this.#clock = clock;
     this.#tag = parts[1] ?? "";
     this.zxid = Number(parts[2] ?? 0);
     this.#slot = Number(parts[3] ?? 0);
@@ -40,7 +43,7 @@ export class ZnodeCursor {
 
   /** Until the end of its slot. */
   get waitMs(): number {
-    return Math.max(0, Math.min(waitMsMax, (this.#slot + 1) * slotMs - Date.now()));
+    return Math.max(0, Math.min(waitMsMax, (this.#slot + 1) * slotMs - this.#clock.wall()));
   }
 
   /** @param stat null for a missing znode */
@@ -51,8 +54,9 @@ export class ZnodeCursor {
   /** @param zxid of the state that `stat` is from */
   next(stat: Stat | null, zxid: number): string {
     const tag = stat === null ? `${zxid}-` : validatorOf(stat).tag;
-    if (this.names(stat)) return `${tag}.${Math.max(presentSlot(), this.#slot + 1)}`;
+    const present = presentSlot(this.#clock);
+    if (this.names(stat)) return `${tag}.${Math.max(present, this.#slot + 1)}`;
     const isRestored = this.text !== "" && (stat?.mzxid ?? zxid) <= this.zxid;
-    return `${tag}.${Math.max(presentSlot(), this.#slot) + (isRestored ? 1 : 0)}`;
+    return `${tag}.${Math.max(present, this.#slot) + (isRestored ? 1 : 0)}`;
   }
 }

@@ -5,6 +5,7 @@
  * has only if it may read the znode.
  */
 import { isReserved, type Stat } from "@copse/protocol";
+import type { Clock } from "@copse/replica";
 import { presentSlot } from "./cursor.ts";
 import type { ZnodeCall } from "./znode-call.ts";
 
@@ -22,12 +23,17 @@ const bytesEach = 8_192;
 
 export class FinishedReads {
   readonly #kept: Map<string, FinishedRead> = new Map();
+  readonly #clock: Clock;
   #bytes = 0;
   #slot = 0;
 
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
   find(call: ZnodeCall, stat: Stat | null): FinishedRead | undefined {
-    // Bodies name their slot.
-    if (this.#slot !== presentSlot()) this.#clear();
+    // A body contains the next cursor, which is outdated when its slot of time ends.
+    if (this.#slot !== presentSlot(this.#clock)) this.#clear();
     return this.#kept.get(keyOf(call, stat));
   }
 
@@ -47,7 +53,7 @@ export class FinishedReads {
   #clear(): void {
     this.#kept.clear();
     this.#bytes = 0;
-    this.#slot = presentSlot();
+    this.#slot = presentSlot(this.#clock);
   }
 }
 

@@ -12,9 +12,14 @@ import type {
   WatchEvent,
 } from "@copse/protocol";
 import type { Proof } from "@copse/replica";
-import type { ClientSocket, FrameSocket } from "../clients/client-socket.ts";
-import type { ClientSockets } from "../clients/client-sockets.ts";
+import type { FrameSocket } from "../clients/client-socket.ts";
 import type { HttpExchange } from "../http/http-exchange.ts";
+import {
+  type InnerConnection,
+  type InnerSockets,
+  type RequestClock,
+  systemRequestClock,
+} from "./ports.ts";
 
 export type InnerEvent = WatchEvent | SubscriptionChange | SubscriptionPiece;
 
@@ -28,8 +33,9 @@ const closed: Refusal = { code: "UNAVAILABLE", message: "the member closed the c
 
 export class InnerClient implements FrameSocket {
   readonly carrier = "http";
+  readonly clock: RequestClock;
   readonly #origin: InnerOrigin;
-  readonly #client: ClientSocket;
+  readonly #client: InnerConnection;
   readonly #waiting: Map<number, (reply: Omit<Reply, "id">) => void> = new Map();
   #pieces: string[] = [];
   #isClosed = false;
@@ -42,7 +48,13 @@ export class InnerClient implements FrameSocket {
   readonly #early: (InnerEvent | null)[] = [];
   #receive: ((event: InnerEvent | null) => void) | null = null;
 
-  constructor(sockets: Pick<ClientSockets, "add">, origin: InnerOrigin, certificate: Proof | null) {
+  constructor(
+    sockets: InnerSockets,
+    origin: InnerOrigin,
+    certificate: Proof | null,
+    clock: RequestClock = systemRequestClock,
+  ) {
+    this.clock = clock;
     this.#origin = origin;
     this.#client = sockets.add(this, origin.address, certificate);
   }
@@ -90,11 +102,11 @@ export class InnerClient implements FrameSocket {
   watchFires(waitMs: number): Promise<boolean> {
     return new Promise((resolve) => {
       const end = (hasFired: boolean): void => {
-        clearTimeout(timer);
+        cancel();
         this.#receive = null;
         resolve(hasFired);
       };
-      const timer = setTimeout(end, waitMs, false);
+      const cancel = this.clock.after(waitMs, () => end(false));
       this.follow((event) => end(event !== null));
     });
   }

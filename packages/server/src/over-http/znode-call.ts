@@ -1,4 +1,5 @@
 /** One request to `/v1/znodes`, after everything in it was read and found valid. */
+import type { Clock } from "@copse/replica";
 import { durationMs } from "../duration.ts";
 import type { HttpExchange } from "../http/http-exchange.ts";
 import { Query, RequestFault } from "../http/query.ts";
@@ -29,10 +30,10 @@ export interface ZnodeCall {
 }
 
 /** @throws RequestFault */
-export function callOf(exchange: HttpExchange, isWrite: boolean): ZnodeCall {
+export function callOf(exchange: HttpExchange, isWrite: boolean, clock: Clock): ZnodeCall {
   const query = new Query(exchange.query);
   const call: ZnodeCall = {
-    after: isWrite ? null : cursorOf(query),
+    after: isWrite ? null : cursorOf(query, clock),
     path: pathOf(exchange.path),
     auth: credentialsOf(exchange.header("authorization")),
     conditions: new Conditions(exchange, isWrite),
@@ -52,10 +53,10 @@ export function callOf(exchange: HttpExchange, isWrite: boolean): ZnodeCall {
 }
 
 /** Ignores other values, because released programs may send any under this name. */
-function cursorOf(query: Query): ZnodeCursor | null {
+function cursorOf(query: Query, clock: Clock): ZnodeCursor | null {
   const text = query.hasDifferentValues("after") ? null : query.text("after");
   if (text === null || query.isOn("children") || query.isOn("stream")) return null;
-  return query.text("wait") === null && isCursor(text) ? new ZnodeCursor(text) : null;
+  return query.text("wait") === null && isCursor(text) ? new ZnodeCursor(text, clock) : null;
 }
 
 /** Refuses the other kinds of znodes, because their sender would get a permanent one. */

@@ -5,14 +5,14 @@
 import { createHash } from "node:crypto";
 import { type Refusal, refuse, type ShownData, type Stat } from "@copse/protocol";
 import { keptUnitsMin } from "@copse/protocol/internal";
-import type { ListenerOptions } from "../clients/client-listener.ts";
+import type { Clock } from "@copse/replica";
 import type { CompressedValues } from "../compression/compressed-values.ts";
-import { acceptsGzip } from "../http/http.ts";
-import type { HttpAnswer, HttpExchange } from "../http/http-exchange.ts";
+import { acceptsGzip, type HttpAnswer, type HttpExchange } from "../http/http-exchange.ts";
 import { type Validator, validatorOf } from "./conditions.ts";
 import type { ZnodeCursor } from "./cursor.ts";
 import { type FinishedRead, FinishedReads } from "./finished-reads.ts";
 import type { InnerClient } from "./inner-client.ts";
+import type { ZnodeHost } from "./ports.ts";
 import { isAnonymous, validatorHeaders, type ZnodeAnswers } from "./znode-answers.ts";
 import type { ZnodeCall } from "./znode-call.ts";
 
@@ -30,12 +30,13 @@ const sendingBytesMax = 67_108_864;
 const outageSecondsMax = 86_400;
 
 export class ZnodeReads {
-  readonly #options: ListenerOptions;
+  readonly #options: ZnodeHost;
   readonly #values: CompressedValues | null;
-  readonly #finished: FinishedReads = new FinishedReads();
+  readonly #finished: FinishedReads;
   #sendingBytes = 0;
 
-  constructor(options: ListenerOptions, values: CompressedValues | null) {
+  constructor(options: ZnodeHost, values: CompressedValues | null, clock: Clock) {
+    this.#finished = new FinishedReads(clock);
     this.#options = options;
     this.#values = values;
   }
@@ -43,7 +44,6 @@ export class ZnodeReads {
   /** Answers an anonymous request with a kept body. Returns false if it needs a connection. */
   answerKept(read: ZnodeRead): boolean {
     const { call, exchange } = read;
-    if (call.isChildren || call.isStream || call.waitMs > 0) return false;
     const member = this.#options.member?.();
     const allowed = member?.anonymousRead(call.path, exchange.address);
     const finished = allowed && this.#finished.find(call, allowed.stat);
@@ -174,7 +174,7 @@ async function stateAfter(
   path: string,
   client: InnerClient,
 ): Promise<FoundZnode | { readonly error: Refusal }> {
-  const until = performance.now() + after.waitMs;
+  const until = client.clock.now() + after.waitMs;
   // Either this member lags, or the cursor is from before a restore.
   if (client.zxid < after.zxid) {
     const synced = await client.ask("sync", {});
@@ -186,7 +186,7 @@ async function stateAfter(
     if (!after.names(seen.stat)) break;
     if (!watch) return seen;
     client.used();
-    watch = await client.watchFires(until - performance.now());
+    watch = await client.watchFires(until - client.clock.now());
   }
   const reply = await client.ask("get", { path });
   return reply.error?.code === "NO_NODE" ? { stat: null, zxid: reply.zxid } : reply;
@@ -198,7 +198,7 @@ export function conditionFailed(path: string): Refusal {
 
 /** Returns when there is something that the client does not know, or when the time is over. */
 async function waitForNews(call: ZnodeCall, client: InnerClient): Promise<void> {
-  const until = performance.now() + call.waitMs;
+  const until = client.clock.now() + call.waitMs;
   const first = await watchedValidator(call, client);
   for (let seen = first; ; seen = await watchedValidator(call, client)) {
     if (seen === "refused" || first === "refused") return;
@@ -207,7 +207,7 @@ async function waitForNews(call: ZnodeCall, client: InnerClient): Promise<void> 
       : seen?.tag === first?.tag;
     // The reply would count as unsent while the request waits.
     client.used();
-    if (!isOld || !(await client.watchFires(until - performance.now()))) return;
+    if (!isOld || !(await client.watchFires(until - client.clock.now()))) return;
   }
 }
 

@@ -9,28 +9,22 @@
 import { isIP } from "node:net";
 import { type Refusal, refuse } from "@copse/protocol";
 import type { Proof } from "@copse/replica";
-import type { ListenerOptions } from "../clients/client-listener.ts";
-import type { ClientSockets } from "../clients/client-sockets.ts";
 import type { CompressedValues } from "../compression/compressed-values.ts";
 import { refusalFor } from "../http/failure.ts";
 import type { HttpAnswer, HttpExchange } from "../http/http-exchange.ts";
-import { type HttpConnections, httpEndpoint } from "./http-connections.ts";
+import { AddressTurns } from "./address-turns.ts";
 import { InnerClient } from "./inner-client.ts";
+import {
+  type InnerSockets,
+  type RequestClock,
+  systemRequestClock,
+  type ZnodeHost,
+} from "./ports.ts";
 import { isAnonymous, methods, statuses, ZnodeAnswers } from "./znode-answers.ts";
-import { callOf, type ZnodeCall, znodesEndpoint } from "./znode-call.ts";
+import { callOf, type ZnodeCall } from "./znode-call.ts";
 import { type ZnodeRead, ZnodeReads } from "./znode-reads.ts";
 import { ZnodeStream } from "./znode-stream.ts";
 import { deleteZnode, putZnode } from "./znode-writes.ts";
-
-/** Null for pages, health and metrics. */
-export function requestsFor(
-  path: string,
-  connections: HttpConnections,
-  znodes: ZnodeRequests,
-): HttpConnections | ZnodeRequests | null {
-  if (path === httpEndpoint) return connections;
-  return `${path}/`.startsWith(`${znodesEndpoint}/`) ? znodes : null;
-}
 
 /** A write's session lives as long as its request, and this long after the end of its member. */
 const sessionMs = 10_000;
@@ -50,12 +44,21 @@ const knownMethods = methods.split(", ");
 type EntranceStatus = keyof typeof atEntrance;
 
 export class ZnodeRequests {
-  readonly #options: ListenerOptions;
-  readonly #sockets: ClientSockets;
+  readonly #options: ZnodeHost;
+  readonly #sockets: InnerSockets;
+  readonly #clock: RequestClock;
+  readonly #turns: AddressTurns;
   readonly #reads: ZnodeReads;
 
-  constructor(options: ListenerOptions, sockets: ClientSockets, values: CompressedValues | null) {
-    this.#reads = new ZnodeReads(options, values);
+  constructor(
+    options: ZnodeHost,
+    sockets: InnerSockets,
+    values: CompressedValues | null,
+    clock: RequestClock = systemRequestClock,
+  ) {
+    this.#reads = new ZnodeReads(options, values, clock);
+    this.#turns = new AddressTurns(clock);
+    this.#clock = clock;
     this.#options = options;
     this.#sockets = sockets;
   }
@@ -73,16 +76,24 @@ export class ZnodeRequests {
     const isWrite = method === "PUT" || method === "DELETE";
     let call: ZnodeCall;
     try {
-      call = callOf(exchange, isWrite);
+      call = callOf(exchange, isWrite, this.#clock);
     } catch (error) {
       return exchange.answer(answers.refusal(refusalFor(error, this.#options.logFailure)));
     }
     const { entrance } = this.#options;
-    const mayBeKept = !isWrite && isAnonymous(exchange) && !entrance.isShut;
-    if (mayBeKept && this.#reads.answerKept({ call, exchange, answers })) return;
+    if (!isWrite && isAnonymous(exchange) && mayBeKept(call)) {
+      const turn = this.#turns.enter(exchange.address);
+      if (turn !== null) await turn;
+      if (!entrance.isShut && this.#reads.answerKept({ call, exchange, answers })) return;
+    }
     const full = entrance.refusal(exchange.address)?.status;
     if (full !== undefined) return exchange.answer(answers.refusal(atEntrance[full], full));
-    const client = new InnerClient(this.#sockets, exchange, certificate as Proof | null);
+    const client = new InnerClient(
+      this.#sockets,
+      exchange,
+      certificate as Proof | null,
+      this.#clock,
+    );
     let outcome: HttpAnswer | Refusal | "streaming";
     try {
       outcome = await this.#serve(call, exchange, client, answers);
@@ -152,6 +163,10 @@ export class ZnodeRequests {
     // Never 401: an `EventSource` can't send a token, and the browser would ask for a password.
     return refusal === null ? "streaming" : answers.refusal(refusal);
   }
+}
+
+function mayBeKept({ isChildren, isStream, waitMs }: ZnodeCall): boolean {
+  return !isChildren && !isStream && waitMs === 0;
 }
 
 function refusalTo({ call, exchange, answers }: ZnodeRead, error: Refusal): HttpAnswer {
