@@ -30,8 +30,10 @@ async function site(body: (url: string) => string = () => "") {
     import { openReader } from "@copse/client/reader";
     window.errors = [];
     window.onerror = window.onunhandledrejection = (error) => errors.push(String(error.reason ?? error));
-    const source = location.search === "?open" ? open("${url}", { readOnly: true }) : openReader("${url}");
-    source.store("/a").subscribe((text) => (window.shown = text));`;
+    const transport = location.search === "?http" ? "http" : "auto";
+    const source = location.search === "?open" ? open("${url}", { readOnly: true }) : openReader("${url}", { transport });
+    window.seen = [];
+    source.store("/a").subscribe((text) => seen.push((window.shown = text)));`;
   const served = await serveBundledPage(join(root, "test"), script, { body: body(url) });
   onTestFinished(async () => {
     await writer.close();
@@ -93,16 +95,65 @@ long("so does Firefox", async () => followsBehindProxies(await Firefox.start()))
 long("so does Firefox 100", async () => followsBehindProxies(await Firefox.start(true)));
 long("so does WebKit", async () => followsBehindProxies(await Firefox.startWebKit()));
 
-it("a preloaded value is not requested again", async () => {
-  const { proxy, page } = await site(
-    (url) => `<link rel="preload" as="fetch" crossorigin href="${url}/v1/znodes/a?after=">`,
-  );
-  const browser = await chromium();
+const preload = (url: string): string =>
+  `<link rel="preload" as="fetch" crossorigin href="${url}/v1/znodes/a?after=">`;
+
+async function usesPreload(browser: DrivenPage | null): Promise<void> {
+  if (browser === null) return;
+  const { proxy, page } = await site(preload);
+  onTestFinished(() => browser.close());
   await browser.open(page);
   await shows(browser, "first");
   expect(proxy.urls.filter((url) => url.endsWith("after="))).toHaveLength(1);
-  await browser.close();
-});
+}
+
+it("[N13] a preloaded value is not requested again", async () => usesPreload(await chromium()));
+long("nor does Firefox request it again", async () => usesPreload(await Firefox.start()));
+
+async function replaysNothing(
+  browser: DrivenPage | null,
+  cacheControl: string,
+  head: typeof preload,
+): Promise<void> {
+  if (browser === null) return;
+  // With this listener, Back loads the page anew, and prefers what the HTTP cache has.
+  const { writer, proxy, page } = await site(
+    (url) => `${head(url)}<script>onunload = () => {}</script>`,
+  );
+  onTestFinished(() => browser.close());
+  proxy.headers = { "cache-control": cacheControl };
+  await browser.open(`${page}?http`);
+  await shows(browser, "first");
+  for (const price of "123") {
+    await writer.set("/a", price);
+    await shows(browser, price);
+  }
+  await browser.open(`${page}main.js`);
+  await writer.set("/a", "4");
+  await browser.evaluate("void setTimeout(() => history.back())");
+  await shows(browser, "4");
+  expect(await browser.evaluate("seen"), "after Back").toEqual(["", "4"]);
+  await browser.open(`${page}main.js`);
+  await writer.set("/a", "5");
+  await browser.open(`${page}?http`);
+  await shows(browser, "5");
+  expect(await browser.evaluate("seen"), "at the next visit").toEqual(["", "5"]);
+}
+
+for (const [what, head] of [
+  ["with", preload],
+  ["without", () => ""],
+] as const) {
+  const [raised, usual] = ["public, max-age=14400", "private, no-cache"];
+  const title = `replays no earlier visit, ${what} a preload`;
+  it(`[N17] Chromium ${title}, if a CDN raises max-age`, async () =>
+    replaysNothing(await chromium(), raised, head));
+  long(`Chromium ${title}`, async () => replaysNothing(await chromium(), usual, head));
+  for (const cacheControl of [raised, usual])
+    long(`Firefox ${title} (${cacheControl})`, async () =>
+      replaysNothing(await Firefox.start(), cacheControl, head),
+    );
+}
 
 it.each([
   "WebSocket = class { constructor() { throw new DOMException('insecure', 'SecurityError'); } }",

@@ -1,10 +1,12 @@
 /** The reader on a simulated hub. Its GETs pass through a proxy that each test chooses. */
 import type { ClientPorts, Stat } from "@copse/client";
+import { canaries } from "@copse/client/canary";
 import { openReader, type ReaderOptions } from "@copse/client/reader";
-import { subscribers } from "@copse/client/subscribers";
+import { subscribers, withdraw } from "@copse/client/subscribers";
+import { rollout } from "@copse/recipes/rollout";
 import { TestEnsemble } from "@copse/testing";
 import fc from "fast-check";
-import { expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { isFull } from "../support/sizes.ts";
 
 /** A real `Response` would deliver its body in real time. */
@@ -24,7 +26,7 @@ async function start(options: ReaderOptions = {}) {
   const base = hub.openReader().clock as ClientPorts;
   const origin = (url: string): Promise<Response> => base.fetch!(url, new AbortController());
   const page = {
-    proxy: origin,
+    proxy: origin as (url: string, signal?: AbortSignal) => Promise<Response>,
     urls: [] as string[],
     open: 0,
     openMax: 0,
@@ -33,6 +35,7 @@ async function start(options: ReaderOptions = {}) {
     isHidden: false,
     isMute: false,
     wake: (): void => {},
+    leave: (_mayReturn: boolean): void => {},
   };
   const ports: ClientPorts = {
     ...base,
@@ -42,7 +45,8 @@ async function start(options: ReaderOptions = {}) {
         run();
       }),
     isHidden: () => page.isHidden,
-    onWake: (look) => {
+    onWake: (look, leave) => {
+      page.leave = leave;
       page.wake = look;
       return () => {};
     },
@@ -59,7 +63,7 @@ async function start(options: ReaderOptions = {}) {
       page.urls.push(url);
       page.openMax = Math.max(page.openMax, ++page.open);
       const aborted = new Promise<never>((_, reject) => signal.addEventListener("abort", reject));
-      return Promise.race([pause(10).then(() => page.proxy(url)), aborted]).finally(
+      return Promise.race([pause(10).then(() => page.proxy(url, signal)), aborted]).finally(
         () => page.open--,
       );
     },
@@ -73,7 +77,7 @@ async function start(options: ReaderOptions = {}) {
   return { hub, writer, write, values, origin, pause, page, reader, follow };
 }
 
-it("a value comes with one GET, and its changes as deltas over a WebSocket that reports", async () => {
+it("[N13] [N14] a value comes with one GET, and its changes as deltas over a WebSocket that reports", async () => {
   const { hub, writer, write, page, reader, follow } = await start();
   // The hub keeps former data for deltas only while it has subscribers.
   writer.store("/other").subscribe(() => {});
@@ -96,7 +100,7 @@ it("a value comes with one GET, and its changes as deltas over a WebSocket that 
 });
 
 it.each([{}, { transport: "http" }, { whenHidden: "follow" }] as const)(
-  "a hidden page with %o",
+  "[N15] a hidden page with %o",
   async (options) => {
     const { hub, write, page, follow } = await start(options);
     const shown = follow();
@@ -131,7 +135,7 @@ it("a right that is withdrawn, and granted again, arrives over the WebSocket", a
   expect(await shownWith("read")).toEqual(["live", "public"]);
 });
 
-it("without frames, 20 values change within 2 s over four connections", async () => {
+it("[N16] without frames, 20 values change within 2 s over four connections", async () => {
   const { hub, write, page, follow } = await start();
   page.isMute = true;
   const shown = Array.from({ length: 20 }, (_, at) => follow(`/${at}`));
@@ -143,7 +147,7 @@ it("without frames, 20 values change within 2 s over four connections", async ()
   expect(page.openMax).toBe(4);
 });
 
-it("over HTTP, an idle value costs three requests a minute, each for a new URL", async () => {
+it("[N18] over HTTP, an idle value costs three requests a minute, each for a new URL", async () => {
   const { hub, page, follow } = await start({ transport: "http" });
   follow();
   await hub.advance(120_000);
@@ -155,19 +159,22 @@ it.each<readonly [string, Response]>([
   ["foreign JSON", responseOf(200, '{"stat":null}')],
   ["a replaced body", responseOf(200, "{}", { "Copse-Cursor": "1-.1" })],
   ...[204, 304, 401, 404, 502].map((status) => [`${status}`, responseOf(status, "")] as const),
-])("%s is no value, and causes pauses until the page wakes", async (_what, response) => {
-  const { hub, origin, page, reader } = await start({ transport: "http" });
-  page.proxy = async () => response;
-  const store = reader.store("/a");
-  store.subscribe(() => {});
-  await hub.advance(120_000);
-  expect([store.status, reader.status.get().state]).toEqual(["waiting", "connecting"]);
-  expect(page.urls.length).toBeLessThan(13);
-  page.proxy = origin;
-  page.wake();
-  await hub.advance(100);
-  expect([store.status, reader.status.get().state]).toEqual(["missing", "connected"]);
-});
+])(
+  "[N12] [N18] %s is no value, and causes pauses until the page wakes",
+  async (_what, response) => {
+    const { hub, origin, page, reader } = await start({ transport: "http" });
+    page.proxy = async () => response;
+    const store = reader.store("/a");
+    store.subscribe(() => {});
+    await hub.advance(120_000);
+    expect([store.status, reader.status.get().state]).toEqual(["waiting", "connecting"]);
+    expect(page.urls.length).toBeLessThan(13);
+    page.proxy = origin;
+    page.wake();
+    await hub.advance(100);
+    expect([store.status, reader.status.get().state]).toEqual(["missing", "connected"]);
+  },
+);
 
 it.each([true, false])(
   "a cache that ignores queries undoes no hydrated value (with data: %s)",
@@ -207,11 +214,185 @@ it("after a wipe, a cache can't replay what followed an equal tag", async () => 
   expect(shown).toEqual(["", "old", ""]);
 });
 
+it("[N9] a cursor from a clock that is ahead is not given again", async () => {
+  const { hub, write, origin } = await start();
+  await write("same");
+  const next = async (after: string): Promise<string> =>
+    (await hub.until(origin(`http://member-1/v1/znodes/a?after=${after}`))).headers.get(
+      "copse-cursor",
+    )!;
+  const [tag, slot] = (await next("")).split(".");
+  expect(await next(`${tag}.${Number(slot) + 5}`)).toBe(`${tag}.${Number(slot) + 6}`);
+});
+
+it.each(["auto", "http"] as const)(
+  "[N17] with the transport %s, a lagging member turns no value back",
+  async (transport) => {
+    const hub = new TestEnsemble({ members: 3 });
+    await hub.elected();
+    const writer = await hub.connect({ member: hub.leader! });
+    const lagging = hub.members.find((id) => id !== hub.leader)!;
+    await hub.until(writer.create("/a", "old"));
+    await hub.advance(500);
+    hub.partition(
+      [lagging],
+      hub.members.filter((id) => id !== lagging),
+    );
+    await hub.until(writer.set("/a", "new"));
+    const hydrated = await hub.until(writer.get("/a"));
+    const store = hub.openReader({ transport, member: lagging }).store("/a", { hydrated });
+    const shown: string[] = [];
+    store.subscribe((text) => shown.push(`${text} ${store.status}`));
+    await hub.advance(1_500);
+    hub.heal();
+    await hub.advance(10_000);
+    expect(shown).toEqual(["new cached", "new live"]);
+    await hub.close();
+  },
+);
+
+it.each(["auto", "http"] as const)(
+  "[N18] with the transport %s, a change arrives within 2 s after a silent loss of the line",
+  async (transport) => {
+    const { hub, write, origin, page, follow } = await start({ transport });
+    const shown = follow();
+    await hub.advance(500);
+    for (const outageMs of [1_000, 8_000, 17_000, 45_000, 100_000]) {
+      Object.assign(page, { isMute: true, proxy: () => new Promise(() => {}) });
+      await write("last before the loss");
+      await hub.advance(outageMs);
+      await write(`${outageMs}`);
+      Object.assign(page, { isMute: false, proxy: origin });
+      page.wake();
+      await hub.advance(2_000);
+      expect(shown.at(-1)).toBe(`${outageMs}`);
+      await hub.advance(30_000);
+    }
+    const before = { requests: page.urls.length, dials: hub.connections };
+    for (let count = 0; count < 100; count++) {
+      page.wake();
+      await hub.advance(100);
+    }
+    expect(page.urls.length - before.requests).toBeLessThanOrEqual(transport === "http" ? 11 : 0);
+    expect(hub.connections).toBe(before.dials);
+  },
+);
+
+it.each([
+  { partMs: 1_000, arrivalMs: 6_100, by: "the GET" },
+  { partMs: 10_000, arrivalMs: 60_100, by: "the GET" },
+  { partMs: 100_000, arrivalMs: 15_100, by: "the WebSocket" },
+])(
+  "[N13] a first value in six parts of $partMs ms comes by $by",
+  async ({ partMs, arrivalMs, by }) => {
+    const { hub, write, origin, pause, page, follow } = await start();
+    const large = "€".repeat(50_001);
+    await write(large);
+    page.proxy = async (url, signal) => {
+      const response = await origin(url);
+      const bytes = Buffer.from(await response.text());
+      const size = Math.ceil(bytes.length / 6);
+      const body = new ReadableStream({
+        start: async (stream) => {
+          signal?.addEventListener("abort", () => stream.error(signal.reason));
+          for (let at = 0; at < bytes.length; at += size) {
+            await pause(partMs);
+            stream.enqueue(bytes.subarray(at, at + size));
+          }
+          stream.close();
+        },
+      });
+      return { ...response, body } as Response;
+    };
+    const shown = follow();
+    await hub.advance(500);
+    page.wake();
+    await hub.advance(arrivalMs - 500);
+    expect(shown).toEqual(["", large]);
+    expect(page.urls.filter((url) => url.endsWith("after="))).toHaveLength(1);
+    expect(page.units > large.length ? "the WebSocket" : "the GET").toBe(by);
+  },
+);
+
+it("[N19] it follows a hub that ignores cursors, as 0.7 does", async () => {
+  const { hub, write, origin, page, follow } = await start({ transport: "http" });
+  page.proxy = (url) => origin(url.split("?")[0]!);
+  const shown = follow();
+  for (const text of ["one", "two", null]) {
+    await write(text);
+    await hub.advance(15_000);
+  }
+  expect(shown).toEqual(["", "one", "two", ""]);
+});
+
+describe("[Y25] in a rollout", () => {
+  async function onTrial({ isMute = false } = {}) {
+    const started = await start();
+    const { hub, writer, write, page, follow } = started;
+    page.isMute = isMute;
+    await write("old");
+    const shown = follow("/a", { rollout: canaries() });
+    await hub.advance(100);
+    const result = rollout(writer, [{ path: "/a", data: "new" }], { steps: [100], min: 0 });
+    await hub.advance(1_000);
+    const counts = async () => (await hub.until(subscribers(writer, "/a"))).canary;
+    return { ...started, shown, result, counts };
+  }
+
+  it("it makes one GET and has one WebSocket, whose loss is no crash", async () => {
+    const { hub, page, shown, result } = await onTrial();
+    expect(hub.connections, "with the driver's").toBe(2);
+    hub.dropConnections();
+    expect(await hub.until(result)).toMatchObject({ outcome: "promoted" });
+    expect(shown).toEqual(["", "old", "new"]);
+    expect(page.urls).toHaveLength(1);
+  });
+
+  it("without a WebSocket, it shows the stable value and asks for no other", async () => {
+    const { hub, page, shown, result } = await onTrial({ isMute: true });
+    await hub.advance(50_000);
+    expect(shown).toEqual(["", "old"]);
+    await hub.until(result);
+    await hub.advance(2_000);
+    expect(shown).toEqual(["", "old", "new"]);
+    expect(page.urls.filter((url) => !url.includes("/znodes/a?"))).toEqual([]);
+  });
+
+  it.each(["hidden", "left", "closed"])("a page that is %s says goodbye", async (how) => {
+    const { hub, writer, page, reader, shown, counts } = await onTrial();
+    page.isHidden = true;
+    page.wake();
+    if (how === "left") page.leave(true);
+    if (how === "closed") await reader.close();
+    await hub.advance(24_000);
+    expect(await counts()).toMatchObject({ showing: 0, lost: 0 });
+    await hub.until(withdraw(writer, "/a"));
+    page.isHidden = false;
+    page.wake();
+    expect(shown, "at once").toEqual(["", "old", "new", "old"]);
+    await hub.advance(5_000);
+    expect(shown, "later").toEqual(["", "old", "new", "old"]);
+  });
+
+  it("a page that wakes takes part again", async () => {
+    const { hub, page, shown, counts } = await onTrial();
+    page.leave(true);
+    await hub.advance(5_000);
+    page.wake();
+    await hub.advance(1_000);
+    expect(await counts()).toMatchObject({ showing: 1, lost: 0 });
+    expect(shown).toEqual(["", "old", "new", "old", "new"]);
+  });
+});
+
 it("wrong options and paths are errors, and so is a closed reader", async () => {
   const { hub, page, reader } = await start();
   for (const options of [{ token: "x" }, { auth: () => [] }, { transport: "ws" }])
     expect(() => openReader("ws://member-1", options as never)).toThrow(Object.keys(options)[0]);
-  expect(() => reader.store("/a", { rollout: {} as never })).toThrow("rollout");
+  const overHttp = hub.openReader({ transport: "http" });
+  expect(() => overHttp.store("/a", { rollout: canaries() })).toThrow(
+    "rollout option needs a WebSocket",
+  );
   for (const path of ["a", "/a/", "/a/../b", "//a", "/\ud800"])
     await expect(reader.store(path).ready()).rejects.toMatchObject({ code: "BAD_ARGUMENTS" });
   const waiting = reader.store("/a").ready();
@@ -222,7 +403,7 @@ it("wrong options and paths are errors, and so is a closed reader", async () => 
   expect([page.open, page.timers, reader.status.get().state]).toEqual([0, 0, "closed"]);
 });
 
-it("with late, repeated, cached and lost answers, it never goes back, and ends at the hub's value", async () => {
+it("[N17] with late, repeated, cached and lost answers, it never goes back, and ends at the hub's value", async () => {
   const step = fc.tuple(
     fc.constantFrom("set", "set", "set", "delete", "wipe", "mute", "hide"),
     fc.integer({ min: 0, max: 12_000 }),

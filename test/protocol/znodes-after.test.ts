@@ -4,7 +4,9 @@ import { join } from "node:path";
 import { connect } from "@copse/client";
 import type { ServerConfig } from "@copse/server";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { AddressTurns } from "../../packages/server/src/over-http/address-turns.ts";
 import { FinishedReads } from "../../packages/server/src/over-http/finished-reads.ts";
+import { systemRequestClock } from "../../packages/server/src/over-http/ports.ts";
 import type { ZnodeCall } from "../../packages/server/src/over-http/znode-call.ts";
 import { nativeUws, startHub, temporaryFolder } from "../support/hub.ts";
 import { Issuer } from "../support/issuer.ts";
@@ -12,11 +14,26 @@ import { transports } from "../support/transports.ts";
 import { asSuper, forVisitors } from "../support/visitors.ts";
 
 it("[N11] keeps at most 16 MiB of answers", () => {
-  const reads = new FinishedReads();
+  const reads = new FinishedReads(systemRequestClock);
   const read = { headers: {}, body: Buffer.alloc(1_048_576) };
   const calls = Array.from({ length: 40 }, (_, at) => ({ path: `/${at}` }) as ZnodeCall);
   for (const call of calls) reads.findOrMake(call, null, () => read);
   expect(calls.filter((call) => reads.find(call, null)).length).toBeLessThanOrEqual(16);
+});
+
+it("[N11] addresses take turns, and each request gets one", async () => {
+  const turns = new AddressTurns(systemRequestClock);
+  const order: string[] = [];
+  const ask = async (address: string): Promise<void> => {
+    await turns.enter(address);
+    order.push(address);
+  };
+  // All of these are one network.
+  const busy = Array.from({ length: 500 }, (_, at) => `2001:db8::${at + 1}`);
+  await Promise.all([...busy, ...Array(20).fill("192.0.2.1")].map(ask));
+  expect(order.indexOf("192.0.2.1")).toBe(8);
+  expect(order.lastIndexOf("192.0.2.1")).toBeLessThan(48);
+  expect(order.filter((address) => busy.includes(address))).toEqual(busy);
 });
 
 describe.each(transports)("by %s", (transport) => {
@@ -116,6 +133,22 @@ describe.each(transports)("by %s", (transport) => {
       ]);
     },
   );
+
+  it("[N11] kept answers go on after 64 MiB have been sent", async () => {
+    const { admin, get } = await start({ handshakes: { perSecond: 0.01, burst: 6 } });
+    await admin.set("/a", "x".repeat(1_000_000));
+    for (let page = 0; page < 80; page++) {
+      const answer = await get("/a", { "Accept-Encoding": "identity" });
+      expect((await answer.arrayBuffer()).byteLength, `page ${page}`).toBe(1_000_000);
+    }
+  });
+
+  it("[N11] an office of 500 pages gets all its answers at one time", async () => {
+    const { get } = await start();
+    await get("/a");
+    const texts = Array.from({ length: 500 }, async () => (await get("/a")).text());
+    expect(await Promise.all(texts)).toEqual(Array(500).fill("one"));
+  });
 
   it("[N11] a hub that admits no visitors gives them no kept answer", async () => {
     const issuer = await Issuer.start();

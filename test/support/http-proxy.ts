@@ -29,6 +29,8 @@ export class HttpProxy {
   isBuffering = false;
   /** Closes a WebSocket after this time without data; 0 means never. */
   idleMs = 0;
+  /** Replaces these headers of each answer, as a CDN may. */
+  headers: Record<string, string> = {};
   passed = 0;
   /** Data chunks from the server on WebSockets. */
   pieces = 0;
@@ -85,7 +87,7 @@ export class HttpProxy {
     response.on("close", () => beyond.destroy());
     beyond.on("error", () => response.destroy());
     beyond.on("response", async (answer) => {
-      response.writeHead(answer.statusCode!, answer.headers);
+      response.writeHead(answer.statusCode!, { ...answer.headers, ...this.headers });
       const held: Buffer[] = [];
       answer.on("error", () => response.destroy());
       answer.on("data", (chunk: Buffer) =>

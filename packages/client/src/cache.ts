@@ -57,13 +57,14 @@ export function localCache({
         return value;
       }, null),
     write: (key, value) =>
-      withStorage(
-        (kept) =>
-          value === null
-            ? kept.removeItem(own + key)
-            : kept.setItem(own + key, JSON.stringify(value)),
-        undefined,
-      ),
+      withStorage((kept) => {
+        try {
+          if (value !== null) return kept.setItem(own + key, JSON.stringify(value));
+        } catch {
+          // The storage is full. The older value must go, or each visit would begin with it.
+        }
+        kept.removeItem(own + key);
+      }, undefined),
     clear: () =>
       withStorage((kept) => {
         const keys = Array.from({ length: kept.length }, (_, at) => kept.key(at) ?? "");
@@ -109,8 +110,10 @@ export function idbCache(idb: KeyValueStore, { user }: { readonly user?: string 
       if (value != null) void attempt(() => idb.del(own + key));
       return null;
     },
-    write: (key, value) =>
-      void attempt(() => (value === null ? idb.del(own + key) : idb.set(own + key, value))),
+    write: (key, value) => {
+      const remove = (): Promise<void> => idb.del(own + key);
+      void attempt(() => (value === null ? remove() : idb.set(own + key, value).catch(remove)));
+    },
     clear: async () => {
       await attempt(async () => {
         const keys = await idb.keys();

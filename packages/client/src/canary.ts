@@ -6,7 +6,6 @@
  */
 import type { Stat } from "@copse/protocol";
 import { participantOf, type TrialSeat } from "./canaries/participant.ts";
-import type { Copse } from "./client.ts";
 import type { CopseError } from "./errors.ts";
 import { callListener } from "./following/listener.ts";
 import {
@@ -45,16 +44,16 @@ export interface CanaryOptions<T> {
  * title.subscribe((text) => console.log(text, title.isCanary))();
  */
 export function canaries<T = unknown>(options: CanaryOptions<T> = {}): Rollout<T> {
-  return { wrap: (stable, node, client) => canaryStore(stable, node, client as Copse, options) };
+  return { wrap: (stable, node, client) => canaryStore(stable, node, client, options) };
 }
 
 function canaryStore<T>(
   stable: NodeStore<T>,
   node: NodeDefinition<T>,
-  copse: Copse,
+  client: object,
   { key, check, errors = true }: CanaryOptions<T>,
 ): NodeStore<T> {
-  const participant = participantOf(copse, node.path, key);
+  const participant = participantOf(client, node.path, key);
   const listeners = new Set<() => void>();
   let canary: { readonly value: T; readonly czxid: number } | null = null;
   const get = (): T => (canary === null ? stable.get() : canary.value);
@@ -80,7 +79,8 @@ function canaryStore<T>(
     },
     hide: () => become(null),
   };
-  return {
+  const store: NodeStore<T> & Pick<LiveStore<T>, "origin"> = {
+    origin: (stable as LiveStore<T>).origin,
     get,
     subscribe: (listener) => {
       const call = (): void => {
@@ -125,4 +125,5 @@ function canaryStore<T>(
       return stable.version;
     },
   };
+  return store;
 }

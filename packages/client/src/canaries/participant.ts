@@ -8,12 +8,11 @@
  *   and never again after one was rejected. A store that is opened later joins when it is ready.
  * - Each report has the whole state and the latest error, so repeating one does no harm.
  */
-import type { Copse } from "../client.ts";
 import type { LiveZnode } from "../following/subscriptions.ts";
-import type { ClientPorts } from "../transport/transport.ts";
 import { bucketOf } from "./bucket.ts";
 import { isPage, profileKey, watchErrors } from "./host.ts";
 import { canaryName, rolloutRoot } from "./names.ts";
+import { type RolloutClient, rolloutClientOf } from "./rollout-client.ts";
 
 /**
  * Changes what a store shows, and returns the function that calls its listeners. All stores change
@@ -60,35 +59,37 @@ const aloneMs = 30_000;
 /** Different errors that are reported in one hold. */
 const causesMax = 16;
 
-const clients: WeakMap<
-  Copse,
+const owners: WeakMap<
+  object,
   { readonly key: string; readonly byKey: Map<string, Map<string, RolloutParticipant>> }
 > = new WeakMap();
 
 const ignore = (): void => {};
 const reasonOf = (error: unknown): string => `${error}`.slice(0, 200);
-const tokenOf = ({ clock }: Copse): string =>
-  (clock as ClientPorts).random().toString(36).slice(2, 14) || "0";
+const tokenOf = ({ clock }: RolloutClient): string =>
+  clock.random().toString(36).slice(2, 14) || "0";
 const preparing = (): TrialPhase => ({ kind: "preparing", seats: new Map() });
 
 function switchAll(switches: readonly Switch[]): void {
   for (const notify of switches.map((one) => one())) notify();
 }
 
-export function participantOf(copse: Copse, path: string, key?: string): RolloutParticipant {
-  const client = clients.get(copse) ?? { key: profileKey(tokenOf(copse)), byKey: new Map() };
-  clients.set(copse, client);
-  const own = key ?? client.key;
-  const byPath: Map<string, RolloutParticipant> = client.byKey.get(own) ?? new Map();
-  client.byKey.set(own, byPath);
-  if (!byPath.has(path)) byPath.set(path, new RolloutParticipant(copse, path, own, byPath));
+/** @param owner the client or reader of a store */
+export function participantOf(owner: object, path: string, key?: string): RolloutParticipant {
+  const client = rolloutClientOf(owner);
+  const known = owners.get(owner) ?? { key: profileKey(tokenOf(client)), byKey: new Map() };
+  owners.set(owner, known);
+  const own = key ?? known.key;
+  const byPath: Map<string, RolloutParticipant> = known.byKey.get(own) ?? new Map();
+  known.byKey.set(own, byPath);
+  if (!byPath.has(path)) byPath.set(path, new RolloutParticipant(client, path, own, byPath));
   return byPath.get(path)!;
 }
 
 export class RolloutParticipant {
   /** True until the work in progress has ended. */
   hasJustRejected = false;
-  readonly #copse: Copse;
+  readonly #client: RolloutClient;
   readonly #path: string;
   readonly #key: string;
   readonly #id: string;
@@ -101,15 +102,15 @@ export class RolloutParticipant {
   #stopErrors: (() => void) | null = null;
 
   constructor(
-    copse: Copse,
+    client: RolloutClient,
     path: string,
     key: string,
     others: ReadonlyMap<string, RolloutParticipant>,
   ) {
-    this.#copse = copse;
+    this.#client = client;
     this.#path = path;
     this.#key = key;
-    this.#id = tokenOf(copse);
+    this.#id = tokenOf(client);
     this.#others = others;
   }
 
@@ -171,13 +172,9 @@ export class RolloutParticipant {
   }
 
   #follow(): () => void {
-    const copse = this.#copse;
+    const client = this.#client;
     const stepPath = `${rolloutRoot}/${canaryName(this.#path)}`;
     const advance = (): void => void this.#advance();
-    const listeners = [
-      [`report ${this.#path}`, advance],
-      ["leaving", () => this.#sayGoodbye()],
-    ] as const;
     const hideAll = (): void => {
       const all = [this, ...this.#siblings()];
       for (const one of all) one.#restart();
@@ -185,21 +182,20 @@ export class RolloutParticipant {
     };
     let cancel: (() => void) | null = null;
     const stops = [
-      copse.observe(
-        stepPath,
-        {},
-        {
-          state: (znodes) => this.#onStep(znodes.get(stepPath)),
-          changes: (changes) => this.#onStep(changes.at(-1)!.znode),
-          failed: () => {
-            hideAll();
-            void this.#end();
-          },
+      client.observe(stepPath, {
+        state: (znodes) => this.#onStep(znodes.get(stepPath)),
+        changes: (changes) => this.#onStep(changes.at(-1)!.znode),
+        failed: () => {
+          hideAll();
+          void this.#end();
         },
-      ),
-      copse.status.subscribe(({ state, isStale }) => {
-        if (state === "closed") cancel?.();
-        else if (state !== "connected" || isStale) cancel ??= copse.clock.after(aloneMs, hideAll);
+      }),
+      client.on(`report ${this.#path}`, advance),
+      client.on("leaving", () => this.#sayGoodbye()),
+      client.on("asleep", hideAll),
+      client.onContact((contact) => {
+        if (contact === "closed") cancel?.();
+        else if (contact === "none") cancel ??= client.clock.after(aloneMs, hideAll);
         else if (cancel !== null) {
           cancel();
           cancel = null;
@@ -207,11 +203,9 @@ export class RolloutParticipant {
         }
       }),
     ];
-    for (const [name, listener] of listeners) copse.addEventListener(name, listener);
     return () => {
       for (const one of [...stops, cancel]) one?.();
       this.#ignoreErrors();
-      for (const [name, listener] of listeners) copse.removeEventListener(name, listener);
     };
   }
 
@@ -253,9 +247,10 @@ export class RolloutParticipant {
       await this.#report(trial);
       if (fresh.length === 0) return;
       for (const { stable } of fresh) await stable.ready();
-      const canary = await this.#copse.get(`/copse/canary/${canaryName(this.#path)}`);
-      if (canary.stat.czxid !== trial.czxid || !isWanted()) return;
-      ({ data } = canary);
+      const path = `/copse/canary/${canaryName(this.#path)}`;
+      const canary = await this.#client.read({ op: "get", path });
+      if (canary.stat?.czxid !== trial.czxid || !isWanted()) return;
+      data = canary.data ?? null;
     } catch {
       // The next step, question or connection tries again.
       for (const seat of fresh) prepared!.delete(seat);
@@ -288,7 +283,7 @@ export class RolloutParticipant {
       one.#trial!.phase = {
         kind: "showing",
         seats: one.#prepared!,
-        since: this.#copse.clock.now(),
+        since: this.#client.clock.now(),
       };
     switchAll(switches);
     for (const one of changed) if (one.#prepared !== null) one.#report(one.#trial!).catch(ignore);
@@ -304,11 +299,11 @@ export class RolloutParticipant {
     for (const one of siblings) one.#stop();
     this.#trial = null;
     this.#ignoreErrors();
-    const stats = await Promise.all(
-      shown.map((one) => this.#copse.exists(one.#path).catch(ignore)),
+    const replies = await Promise.all(
+      shown.map((one) => this.#client.read({ op: "exists", path: one.#path }).catch(ignore)),
     );
     const isComing = ({ stable }: TrialSeat, at: number): boolean =>
-      !stable.reason && (stable.stat?.mzxid ?? 0) < (stats[at]?.mzxid ?? 0);
+      !stable.reason && (stable.stat?.mzxid ?? 0) < (replies[at]?.stat?.mzxid ?? 0);
     const seats = shown.flatMap((one, at) =>
       one.#prepared === null ? [...one.#seats].filter((seat) => !isComing(seat, at)) : [],
     );
@@ -336,15 +331,13 @@ export class RolloutParticipant {
   }
 
   #report({ czxid, bucket, phase, failed }: OwnTrial, gone?: true): Promise<unknown> {
-    const { calls, clock } = this.#copse;
+    const { clock } = this.#client;
     const ofStable = [...this.#seats].find(({ stable }) => stable.reason)?.stable.reason;
     const rejected =
       phase.kind === "rejected" ? phase.reason : phase.kind === "control" ? ofStable : undefined;
     const shownMs = phase.kind === "showing" ? Math.floor(clock.now() - phase.since) : null;
     const who = { rollout: czxid, participant: this.#id, bucket, page: isPage() || undefined };
-    return calls.read(
-      { op: "participate", path: this.#path, ...who, shownMs, rejected, ...failed, gone },
-      {},
-    );
+    const report = { path: this.#path, ...who, shownMs, rejected, ...failed, gone };
+    return this.#client.read({ op: "participate", ...report });
   }
 }

@@ -64,6 +64,17 @@ export interface StoreSink<T> {
   failed(error: CopseError, isRetrying?: boolean): void;
 }
 
+/** What `useStore` of `@copse/react` needs to know about the store of a znode. */
+export interface StoreOrigin<T> {
+  /** The same object for all stores of one client. */
+  readonly place: object;
+  readonly path: string;
+  readonly hasCache: boolean;
+  /** What it shows without a hub or a cache, and so in a server's HTML. */
+  readonly value: T;
+  readonly stat: Stat | null;
+}
+
 const reasonUnitsMax = 200;
 
 export interface StoreJudge {
@@ -102,6 +113,7 @@ export class LiveStore<T> implements NodeStore<T> {
   error: CopseError | null = null;
   stat: Stat | null = null;
   reason: string | undefined;
+  origin: StoreOrigin<T> | undefined;
   readonly isCanary = false;
 
   constructor(initial: T, follow: (sink: StoreSink<T>) => () => void, judge?: StoreJudge) {

@@ -68,7 +68,7 @@ export interface StoreOptions<T> {
 export interface Rollout<T> {
   /**
    * Returns a store that shows canaries in place of the stable value.
-   * @param client the `Copse` of the store
+   * @param client the `Copse` of the store, or the internals of its reader
    */
   wrap<Own extends T>(
     stable: NodeStore<Own>,
@@ -219,9 +219,15 @@ export function createStore<T>(
     // A typed `get` has no data, so the hub sends it.
     know({ data: null, stat: { ...hydrated.stat, mtime: 0 } });
     store.remember((hydrated as { value: T }).value, hydrated.stat);
-    return store;
-  }
-  const cached = hydrated?.stat ? (hydrated as CachedValue) : (cache?.read() ?? null);
+  } else if (hydrated?.stat) show(hydrated as CachedValue);
+  store.origin = {
+    place,
+    path,
+    hasCache: cache !== undefined,
+    value: store.get(),
+    stat: store.stat,
+  };
+  const cached = hydrated?.stat ? null : (cache?.read() ?? null);
   if (cached instanceof Promise) void cached.then(show, () => {});
   else show(cached);
   return store;

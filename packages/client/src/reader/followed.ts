@@ -7,6 +7,8 @@
 import type { Stat } from "@copse/protocol";
 import { callListener } from "../following/listener.ts";
 import type { LiveZnode, Observer } from "../following/subscriptions.ts";
+import type { Clock } from "../transport/transport.ts";
+import { StateTimer } from "./timing.ts";
 
 export interface ZnodeVersion {
   /** Null for a missing znode. */
@@ -16,18 +18,76 @@ export interface ZnodeVersion {
   readonly zxid?: number;
 }
 
-export interface FollowedZnode {
+/** What keeps a znode up to date: a poll or a subscription. */
+export interface ZnodeSource {
+  /** True while an answer is arriving, which another source would have to download again. */
+  readonly isDownloading?: boolean;
+  /** The network may have changed, so a pause or an open request may be pointless. */
+  hurry?(): void;
+  stop(): void;
+}
+
+export class FollowedZnode {
   readonly path: string;
-  readonly observers: Set<Observer>;
-  held?: ZnodeVersion | undefined;
+  readonly observers: Set<Observer> = new Set();
+  /** Ends the wait for the first GET, or for a new observer. */
+  readonly timer: StateTimer;
+  held: ZnodeVersion | undefined;
   /** How often the hub went back. Its tags may then recur, but URLs that a cache knows must not. */
-  restores?: number;
-  /** Undefined until the hub has answered. */
-  isDenied?: boolean | undefined;
-  /** True while the WebSocket leaves it to its first GET. */
-  isNew?: boolean;
-  /** Ends its requests or its subscription. Undefined while it has neither. */
-  stop?: (() => void) | undefined;
+  restores = 0;
+  /** What the hub has last said about the right to read. */
+  access: "unknown" | "granted" | "denied" = "unknown";
+  /** Which source it may have. The WebSocket leaves a new znode to its first GET. */
+  route: "first-get" | "any" | "socket" = "first-get";
+  source: ZnodeSource | undefined;
+
+  constructor(path: string, clock: Clock) {
+    this.timer = new StateTimer(clock);
+    this.path = path;
+  }
+
+  stopSource(): void {
+    this.source?.stop();
+    this.source = undefined;
+  }
+
+  endFirstGet(): void {
+    if (this.route === "first-get") this.route = "any";
+  }
+
+  /** Takes a version from a cache or a server's HTML, if it is later. The hub must confirm it. */
+  assume(known: ZnodeVersion): void {
+    if (this.held && isAtLeast(this.held, known)) return;
+    this.stopSource();
+    this.held = known;
+    this.access = "unknown";
+  }
+
+  show(version: ZnodeVersion): void {
+    if (!isAtLeast(version, this.held)) this.restores++;
+    this.held = version;
+    this.#announce("granted");
+  }
+
+  deny(): void {
+    this.#announce("denied");
+  }
+
+  tell(observer: Observer): void {
+    if (this.access === "unknown" || !this.observers.has(observer)) return;
+    const isDenied = this.access === "denied";
+    const { stat, data = null } = this.held ?? {};
+    // A store only asks whether there are bytes.
+    const bytes = !data && stat?.dataLength ? new Uint8Array() : null;
+    const znodes = new Map<string, LiveZnode>();
+    if (stat && !isDenied) znodes.set(this.path, { stat, data, bytes } as LiveZnode);
+    callListener(() => observer.state(znodes, 0, isDenied));
+  }
+
+  #announce(access: "granted" | "denied"): void {
+    this.access = access;
+    for (const observer of [...this.observers]) this.tell(observer);
+  }
 }
 
 /** Zxids alone can't tell, because each cluster counts its own. */
@@ -40,33 +100,4 @@ export function isAtLeast({ stat, zxid }: ZnodeVersion, held: ZnodeVersion | und
 /** The first part of a cursor (SPEC.md, N9). */
 export function tagOf({ stat, zxid }: ZnodeVersion): string {
   return stat ? `${stat.mzxid}-${stat.mtime.toString(36)}` : `${zxid}-`;
-}
-
-/** @param version undefined if the znode may not be read */
-export function show(followed: FollowedZnode, version?: ZnodeVersion): void {
-  if (version && !isAtLeast(version, followed.held))
-    followed.restores = (followed.restores ?? 0) + 1;
-  followed.held = version ?? followed.held;
-  followed.isDenied = !version;
-  for (const observer of [...followed.observers]) tell(followed, observer);
-}
-
-export function tell({ path, held, isDenied, observers }: FollowedZnode, observer: Observer): void {
-  if (isDenied === undefined || !observers.has(observer)) return;
-  const { stat, data = null } = held ?? {};
-  // A store only asks whether there are bytes.
-  const znode = {
-    stat,
-    data,
-    bytes: !data && stat?.dataLength ? new Uint8Array() : null,
-  } as LiveZnode;
-  callListener(() => observer.state(new Map(znode.stat ? [[path, znode]] : []), 0, isDenied));
-}
-
-const pauseMsMin = 1_000;
-const pauseMsMax = 30_000;
-
-/** Doubles with each failure. The jitter spreads a crowd that has failed together. */
-export function pauseMs(failures: number, random: number): number {
-  return Math.min(pauseMsMax, pauseMsMin * 2 ** failures) * (1 - random / 2);
 }

@@ -1,30 +1,31 @@
 /**
- * A reader's WebSocket. It takes a znode over from HTTP only after a frame has arrived.
- * Anything unexpected ends it, because HTTP then carries on.
+ * One WebSocket of a reader: its requests, their replies, and whether it is alive. Anything
+ * unexpected ends it, because HTTP then carries on.
  *
- * Invariant: each subscription follows a `sync`, so its state is not older than any that the reader
- * has from another member.
+ *     connecting → open ⇄ probing, until it is closed
+ *
+ * Invariant: each request gets one reply, which is an error if the link closes first.
  */
 import type { Refusal, SubscriptionChange, SubscriptionPiece } from "@copse/protocol";
 import { WebSocket } from "#web-socket";
 import type { ClientPorts, Socket, Transport } from "../transport/transport.ts";
-import { type FollowedZnode, show } from "./followed.ts";
+import { paceMs, StateTimer, silentMsMax } from "./timing.ts";
 
-/** The hub sends `alive` every 9 s. */
-const silentMsMax = 15_000;
-
-type LinkMessage = Partial<SubscriptionChange & SubscriptionPiece> & {
+export type LinkMessage = Partial<SubscriptionChange & SubscriptionPiece> & {
   readonly id?: number;
-  readonly zxid: number;
   readonly event?: string;
-  readonly error?: Refusal;
+  readonly stale?: true;
+  readonly error?: Pick<Refusal, "code">;
 };
 
-export interface ReaderLink {
-  /** Subscribes, unless it has tried that, or is not connected yet. */
-  take(followed: FollowedZnode): void;
-  send(message: object): void;
-  close(): void;
+export type LinkReceiver = (message: LinkMessage) => void;
+
+export interface LinkEvents {
+  opened(): void;
+  /** Gets each message, after its own receiver. */
+  heard: LinkReceiver;
+  /** Must close the link. @param wasProbed it has failed just after a change of the network */
+  lost(wasProbed: boolean): void;
 }
 
 export const plainWebSocket: Transport = (url, events) => {
@@ -37,104 +38,85 @@ export const plainWebSocket: Transport = (url, events) => {
   return { send: (text) => socket.send(text), close: () => terminate.call(socket) };
 };
 
-/**
- * @param heard is called for each message
- * @param lost must close the link
- */
-export function openLink(
-  url: string,
-  ports: ClientPorts,
-  heard: (message: LinkMessage) => void,
-  lost: () => void,
-): ReaderLink {
-  type Receiver = (message: LinkMessage) => void;
-  const byId = new Map<number | undefined, Receiver | undefined>();
-  const bySub = new Map<number | undefined, Receiver>();
-  /** Null for a znode that the hub has refused. It stays with HTTP. */
-  const taken = new Map<FollowedZnode, (() => void) | null>();
-  let socket: Socket | undefined;
-  let isConnected = false;
-  let lastId = 0;
-  let cancel = ports.after(silentMsMax, lost);
-  const send = (message: object, receiver?: Receiver): void => {
-    byId.set(++lastId, receiver);
-    socket?.send(JSON.stringify({ id: lastId, ...message }));
-  };
-  const take = (followed: FollowedZnode): void => {
-    if (!isConnected || taken.has(followed)) return;
-    const { path, held } = followed;
-    let sub: number | undefined;
-    const unsubscribe = (): unknown => bySub.delete(sub) && send({ op: "unsubscribe", sub });
-    const stop = (): void => {
-      followed.stop = undefined;
-      taken.delete(followed);
-      unsubscribe();
-    };
-    const apply: Receiver = (message) => {
-      const { nodes, change, zxid, delta } = message;
-      const { stat, data, denied } = nodes?.[0] ?? message;
-      const old = followed.held;
-      if (denied) return show(followed);
-      if (nodes ? message.more && !stat : !/^(crea|dele)ted|changed/.test(change!)) return;
-      if (!stat || change === "deleted") return show(followed, { stat: null, zxid });
-      if (delta && delta.of !== old!.stat!.mzxid) return lost();
-      const isKnown = stat.mzxid === old?.stat?.mzxid && stat.mtime === old.stat.mtime;
-      const text =
-        delta && old!.data!.slice(0, delta.from) + delta.text + old!.data!.slice(delta.to);
-      show(followed, { stat, data: text ?? data ?? (isKnown ? old.data : null) });
-    };
-    followed.stop?.();
-    followed.stop = stop;
-    taken.set(followed, stop);
-    // A GET from a hub of 0.7 has no czxid, and has lost a byte order mark that deltas would count.
-    const known = held?.stat?.czxid && { known: held.stat.mzxid, knownTime: held.stat.mtime };
-    send({ op: "sync" }, ({ error }) => error && lost());
-    send({ op: "subscribe", path, scope: "node", ...(known as object) }, (reply) => {
-      sub = reply.sub;
-      if (!reply.error) bySub.set(sub, apply);
-      if (followed.stop !== stop) unsubscribe();
-      else if (!reply.error) apply(reply);
-      else {
-        stop();
-        taken.set(followed, null);
-      }
-    });
-  };
-  const received = (text: string): void => {
-    if (!socket) return;
-    cancel();
-    cancel = ports.after(silentMsMax, lost);
+export class ReaderLink {
+  /** The receivers of changes, by the hub's number of their subscription. */
+  readonly subscriptions: Map<number | undefined, LinkReceiver> = new Map();
+  readonly #unanswered: Map<number | undefined, LinkReceiver | undefined> = new Map();
+  readonly #events: LinkEvents;
+  readonly #timer: StateTimer;
+  #state: "connecting" | "open" | "probing" | "closed" = "connecting";
+  #socket: Socket | undefined;
+  #lastId = 0;
+  #probeMs = paceMs;
+
+  constructor(url: string, ports: ClientPorts, events: LinkEvents) {
+    this.#events = events;
+    this.#timer = new StateTimer(ports);
+    this.#timer.set(silentMsMax, this.fail);
     try {
-      for (const message of [JSON.parse(text)].flat() as LinkMessage[]) {
-        if (socket) (byId.get(message.id) ?? bySub.get(message.sub))?.(message);
-        byId.delete(message.id);
-        if (socket) heard(message);
-      }
+      this.#socket = ports.transport(url, {
+        opened: () => this.#connect(ports),
+        received: (text) => this.#receive(text),
+        closed: this.fail,
+      });
     } catch {
-      lost();
+      // The host forbids this WebSocket, which is like one that stays silent.
     }
-  };
-  const opened = (): void =>
-    send(
-      { op: "connect", readOnly: true, alive: true, deltas: true, reports: true },
-      ({ error }) => {
-        isConnected = !error;
-        if (error) lost();
-      },
-    );
-  try {
-    socket = ports.transport(url, { opened, received, closed: () => socket && lost() });
-  } catch {
-    // The host forbids this WebSocket, which is like one that stays silent.
   }
-  return {
-    take,
-    send: (message) => isConnected && send(message),
-    close: () => {
-      cancel();
-      socket?.close();
-      socket = undefined;
-      for (const stop of taken.values()) stop?.();
-    },
+
+  send(message: object, onReply?: LinkReceiver): void {
+    this.#unanswered.set(++this.#lastId, onReply);
+    this.#socket?.send(JSON.stringify({ id: this.#lastId, ...message }));
+  }
+
+  /** Demands a sign of life, because a change of the network ends a connection silently. */
+  probe(): void {
+    if (this.#state !== "open") return;
+    this.#state = "probing";
+    this.#timer.set(this.#probeMs, this.fail);
+    this.send({ op: "ping" });
+  }
+
+  readonly fail = (): void => {
+    if (this.#state !== "closed") this.#events.lost(this.#state === "probing");
   };
+
+  close(): void {
+    this.#state = "closed";
+    this.#timer.clear();
+    this.#socket?.close();
+    this.#socket = undefined;
+    for (const onReply of this.#unanswered.values()) onReply?.({ error: { code: "UNAVAILABLE" } });
+  }
+
+  #connect(ports: ClientPorts): void {
+    const sentAt = ports.now();
+    const terms = { readOnly: true, alive: true, deltas: true, reports: true };
+    this.send({ op: "connect", ...terms }, ({ error, stale }) => {
+      // A stale member would not hear of changes, but the next member may.
+      if (error || stale) return this.fail();
+      this.#state = "open";
+      this.#probeMs = Math.max(paceMs, 2 * (ports.now() - sentAt));
+      this.#events.opened();
+    });
+  }
+
+  #receive(text: string): void {
+    if (this.#state === "closed") return;
+    if (this.#state === "probing") this.#state = "open";
+    this.#timer.set(silentMsMax, this.fail);
+    try {
+      for (const message of [JSON.parse(text)].flat()) this.#dispatch(message);
+    } catch {
+      this.fail();
+    }
+  }
+
+  /** Any receiver may close the link, and the rest of the frame is then ignored. */
+  #dispatch(message: LinkMessage): void {
+    const receive = this.#unanswered.get(message.id) ?? this.subscriptions.get(message.sub);
+    this.#unanswered.delete(message.id);
+    if (this.#state !== "closed") receive?.(message);
+    if (this.#state !== "closed") this.#events.heard(message);
+  }
 }
