@@ -23,9 +23,11 @@ const dataOf = (locale: string): string => JSON.stringify({ locale });
 const plainScript = `
   import { connect, defineNode } from "@copse/client";
   import { canaries } from "@copse/client/canary";
+  import { openReader } from "@copse/client/reader";
   import { connectShared } from "@copse/client/tabs";
   const query = new URL(location.href).searchParams;
-  const copse = await (query.has("shared") ? connectShared : connect)(query.get("proxy") ?? query.get("hub"));
+  const open = query.has("shared") ? connectShared : query.has("reader") ? openReader : connect;
+  const copse = await open(query.get("proxy") ?? query.get("hub"));
   window.seen = [];
   window.store = copse.store(defineNode("${path}"), { rollout: canaries() });
   store.subscribe((value) => {
@@ -35,7 +37,7 @@ const plainScript = `
   });
 `;
 const reactScript = `
-  import { CopseProvider } from "@copse/react";
+  import { CopseProvider, ReaderProvider } from "@copse/react";
   import { createElement as h, Profiler, StrictMode, useEffect } from "react";
   import { createRoot } from "react-dom/client";
   import { Shop } from "${join(root, "apps/docs/snippets/boundary.tsx")}";
@@ -44,7 +46,8 @@ const reactScript = `
   function App() {
     useEffect(() => void window.mounts++, []);
     const url = new URL(location.href).searchParams.get("hub");
-    return h(CopseProvider, { url }, h(Profiler, { id: "shop", onRender }, h(Shop)));
+    const Provider = location.search.includes("reader") ? ReaderProvider : CopseProvider;
+    return h(Provider, { url }, h(Profiler, { id: "shop", onRender }, h(Shop)));
   }
   createRoot(document.querySelector("div")).render(h(StrictMode, null, h(App)));
 `;
@@ -110,9 +113,11 @@ const withdrawnForLocale = {
   reasons: [{ reason: expect.stringMatching(/^RangeError: /) }],
 };
 
-describe("a page", () => {
+const clients = ["client", "reader"];
+
+describe.each(clients)("a page with a %s", (client) => {
   it("rejects a canary on which its listener throws, without an uncaught error", async () => {
-    const page = await openTab(plain);
+    const page = await openTab(plain, `&${client}`);
     expect(await tryOut(broken)).toMatchObject(withdrawnForLocale);
     expect(await seenBy(page)).toEqual(["de-DE", broken, "de-DE"]);
     expect(uncaught).toEqual([]);
@@ -122,7 +127,7 @@ describe("a page", () => {
     ["an uncaught error", 'void setTimeout(() => { throw new Error("no cart"); })'],
     ["an unhandled rejection", 'void setTimeout(() => Promise.reject(new Error("no cart")))'],
   ])("counts %s, which still reaches the console", async (_, code) => {
-    const page = await openTab(plain);
+    const page = await openTab(plain, `&${client}`);
     const result = tryOut("en-US");
     await shows(page, english);
     await page.addScriptTag({ content: code });
@@ -134,15 +139,12 @@ describe("a page", () => {
     await shows(page, german);
   });
 
-  long("takes part over HTTP where WebSockets are blocked", async () => {
-    const proxy = Object.assign(new HttpProxy(hub.port), { upgrades: "refuse" });
-    const page = await openTab(plain, `&proxy=ws://127.0.0.1:${await proxy.listen()}`);
-    expect(await subscribers(copse, path)).toMatchObject({ total: 1, current: 1 });
-    expect(await tryOut(broken)).toMatchObject(withdrawnForLocale);
-    expect(await tryOut("en-US", { holdMs: 1_000 })).toMatchObject({ outcome: "promoted" });
-    expect([...new Set((await seenBy(page)).slice(3))]).toEqual(["en-US"]);
-    expect(proxy.passed).toBe(0);
-    proxy.close();
+  long("says goodbye when it is left", async () => {
+    const page = await openTab(plain, `&${client}`);
+    const result = tryOut("en-US", { holdMs: 2_000 });
+    await shows(page, english);
+    await page.goto("about:blank");
+    expect((await result).reason).toMatch(/in the last of 4 holds$/);
   });
 
   for (const [trouble, code] of [
@@ -150,7 +152,7 @@ describe("a page", () => {
     ["reloads on errors", 'onerror = () => location.reload(); setTimeout(() => { throw "no"; });'],
   ])
     long(`that ${trouble} with the canary does not let it pass`, async () => {
-      const page = await openTab(plain);
+      const page = await openTab(plain, `&${client}`);
       await page.addInitScript(`addEventListener("load", function look() {
         if (!window.store) return setTimeout(look);
         store.subscribe(() => { if (store.isCanary) { ${code} } });
@@ -165,7 +167,11 @@ describe("a page", () => {
     });
 
   long("is in the group of the other tabs of its profile", async () => {
-    const tabs = [await openTab(plain), await openTab(plain), await openTab(plain)];
+    const tabs = [
+      await openTab(plain, `&${client}`),
+      await openTab(plain, `&${client}`),
+      await openTab(plain, `&${client}`),
+    ];
     // Of different keys, one would stay in the control group.
     const result = tryOut("en-US");
     for (const tab of tabs) await shows(tab, english);
@@ -173,6 +179,17 @@ describe("a page", () => {
     stop.abort();
     await result;
   });
+});
+
+long("a client takes part over HTTP where WebSockets are blocked", async () => {
+  const proxy = Object.assign(new HttpProxy(hub.port), { upgrades: "refuse" });
+  const page = await openTab(plain, `&proxy=ws://127.0.0.1:${await proxy.listen()}`);
+  expect(await subscribers(copse, path)).toMatchObject({ total: 1, current: 1 });
+  expect(await tryOut(broken)).toMatchObject(withdrawnForLocale);
+  expect(await tryOut("en-US", { holdMs: 1_000 })).toMatchObject({ outcome: "promoted" });
+  expect([...new Set((await seenBy(page)).slice(3))]).toEqual(["en-US"]);
+  expect(proxy.passed).toBe(0);
+  proxy.close();
 });
 
 const holders = isFull ? ["a worker", "a tab"] : ["a worker"];
@@ -228,14 +245,14 @@ describe.each(holders)("tabs that share a connection in %s", (holder) => {
   });
 });
 
-describe("the error boundary of the guide, in React's strict mode", () => {
+describe.each(clients)("the guide's error boundary in strict mode, with a %s", (client) => {
   const failures = async (page: Page): Promise<number> =>
     (await seenBy(page)).filter(
       (text, at, all) => text === "Something went wrong." && text !== all[at - 1],
     ).length;
 
   it("returns from a bad stable value to the last good one, and accepts the next", async () => {
-    const page = await openTab(react);
+    const page = await openTab(react, `&${client}`);
     expect(await page.evaluate(() => mounts)).toBe(2);
     await copse.set(path, dataOf(broken));
     await counts().toMatchObject({ total: 1, rejected: 1, reasons: withdrawnForLocale.reasons });
@@ -246,7 +263,7 @@ describe("the error boundary of the guide, in React's strict mode", () => {
   });
 
   it("rejects a bad canary once, and shows a good one until it is promoted", async () => {
-    const page = await openTab(react);
+    const page = await openTab(react, `&${client}`);
     expect(await tryOut(broken)).toMatchObject(withdrawnForLocale);
     await shows(page, german);
     await counts().toMatchObject({ current: 1, rejected: 0 });
@@ -264,7 +281,7 @@ describe("the error boundary of the guide, in React's strict mode", () => {
 
   long("shows the initial value to a visitor who arrives while the value is bad", async () => {
     await copse.set(path, dataOf(broken));
-    const page = await openTab(react, "", english);
+    const page = await openTab(react, `&${client}`, english);
     await counts().toMatchObject({ total: 1, rejected: 1 });
     await shows(page, english);
     expect([await failures(page), uncaught]).toEqual([1, []]);

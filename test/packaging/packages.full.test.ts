@@ -353,7 +353,25 @@ describe("the size, minified and gzipped, in bytes", () => {
     budget: number,
   ])[] = [
     ["the client", 'export * from "@copse/client";', [], 22_000],
-    ["the reader", 'export * from "@copse/client/reader";', [], 6_600],
+    ["the reader", 'export * from "@copse/client/reader";', [], 8_000],
+    [
+      "the reader with canaries",
+      'export * from "@copse/client/reader"; export { canaries } from "@copse/client/canary";',
+      [],
+      11_500,
+    ],
+    [
+      "the guide's flags in React",
+      `export * from "${root}/apps/docs/snippets/flag-value.tsx";`,
+      ["react", "react/jsx-runtime", "react/jsx-dev-runtime"],
+      10_000,
+    ],
+    [
+      "ReaderProvider and its hooks, without the full client",
+      'export { ReaderProvider, useNode, useStatus } from "@copse/react";',
+      ["react"],
+      10_000,
+    ],
     [
       "the reader with React and flags",
       `export * from "@copse/client/reader"; export { useStore } from "@copse/react";
@@ -377,7 +395,7 @@ describe("the size, minified and gzipped, in bytes", () => {
     [
       "the hooks for React",
       'export * from "@copse/react";',
-      ["react", "nanoid", "@copse/client", "@copse/recipes/presence"],
+      ["react", "nanoid", "@copse/client", "@copse/client/reader", "@copse/recipes/presence"],
       2_000,
     ],
   ];

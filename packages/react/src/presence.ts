@@ -9,7 +9,7 @@ import {
 } from "@copse/recipes/presence";
 import { nanoid } from "nanoid";
 import { useEffect, useRef, useState } from "react";
-import { useCopse } from "./provider.ts";
+import { useClientFor } from "./context.ts";
 import { type StoreState, useStore } from "./store.ts";
 
 const noParticipants = liveStore<readonly Participant<never>[]>([], () => () => {});
@@ -19,7 +19,7 @@ export function usePresence<User>(
   path: string,
   options: PresenceOptions<User>,
 ): StoreState<readonly Participant<User>[]> {
-  const copse = useCopse();
+  const copse = useClientFor("usePresence");
   // Strict mode mounts components twice.
   const [ownId] = useState(() => nanoid(12));
   const id = options.id ?? ownId;

@@ -1,20 +1,9 @@
-/** The client of the hooks. */
+/** The provider of the full client. */
 "use client";
 import { type ConnectOptions, type Copse, type HydratedValue, open } from "@copse/client";
-import {
-  createContext,
-  createElement,
-  type ReactElement,
-  type ReactNode,
-  useContext,
-  useEffect,
-  useState,
-} from "react";
-import { renderedContext, useRendered } from "./rendered.ts";
-import { closeAfterRenewals } from "./renewals.ts";
-
-const context = createContext<Copse | null>(null);
-let hasWarned = false;
+import { createElement, type ReactElement, type ReactNode } from "react";
+import { clientContext, storesContext, useProvided } from "./context.ts";
+import { type FollowRendered, renderedContext, useRendered } from "./rendered.ts";
 
 /** The props of `CopseProvider`. */
 export interface CopseProviderProps {
@@ -34,43 +23,25 @@ export interface CopseProviderProps {
  * Provides a client for all hooks below it.
  * @example const App = () => createElement(CopseProvider, { url: "ws://127.0.0.1:7181" }, "…");
  */
-export function CopseProvider({
-  url,
-  options,
-  value,
-  hydrated,
-  children,
-}: CopseProviderProps): ReactElement {
-  const [own, setOwn] = useState<Copse | null>(null);
-  const urls = JSON.stringify(url);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: options are new in each render
-  useEffect(() => {
-    if (url === undefined) return;
-    const copse = open(url, options);
-    setOwn(copse);
-    return () => {
-      setOwn(null);
-      closeAfterRenewals(copse);
-    };
-  }, [urls]);
-  const hasNoHub = url === undefined && value === undefined;
-  useEffect(() => {
-    if (!hasNoHub || hasWarned) return;
-    hasWarned = true;
-    console.warn(
-      "copse: CopseProvider has no url, so the page shows only defaults. Was a variable such as VITE_COPSE_URL missing in the build?",
-    );
-  }, [hasNoHub]);
-  const client = url === undefined ? (value ?? null) : own;
-  const rendered = useRendered(client, hydrated);
+export function CopseProvider(props: CopseProviderProps): ReactElement {
+  const client = useProvided("CopseProvider", props, (url) => open(url, props.options));
+  const rendered = useRendered(client, props.hydrated, follow);
+  const inner = createElement(renderedContext.Provider, { value: rendered }, props.children);
   return createElement(
-    context.Provider,
+    clientContext.Provider,
     { value: client },
-    createElement(renderedContext.Provider, { value: rendered }, children),
+    createElement(storesContext.Provider, { value: client }, inner),
   );
 }
 
-/** Returns the client; null on the server and at first. */
-export function useCopse(): Copse | null {
-  return useContext(context);
-}
+/** The client keeps the map of a state current. Hooks report failures themselves. */
+const follow: FollowRendered<Copse> = (copse, path, keep) =>
+  copse.observe(
+    path,
+    {},
+    {
+      state: (znodes, _zxid, isHidden) => keep(isHidden ? null : znodes),
+      changes: () => {},
+      failed: () => keep(null),
+    },
+  );

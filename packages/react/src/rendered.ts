@@ -4,42 +4,50 @@
  * A layout outlives its pages, so these values get old. The provider follows their paths, and a
  * component that mounts later begins with the present value.
  */
-import type { Copse, HydratedValue, LiveZnode } from "@copse/client";
+import type { HydratedValue, LiveZnode } from "@copse/client";
 import { type Context, createContext, useEffect, useMemo } from "react";
 
 type HydratedValues = Readonly<Record<string, HydratedValue>> | undefined;
 
-/** A path has a state once the hub has answered, unless the znode is hidden. */
+/** A path's znode, unless it is missing. It is null if the znode is hidden or the client fails. */
+type PathState = ReadonlyMap<
+  string,
+  Pick<LiveZnode, "data" | "stat"> & { readonly isDenied?: boolean }
+> | null;
+
+/** A path has a state once the hub has answered. */
 export type RenderedValues = readonly [
   hydrated?: HydratedValues,
-  states?: ReadonlyMap<string, ReadonlyMap<string, LiveZnode> | null>,
+  states?: ReadonlyMap<string, PathState>,
 ];
+
+/** Follows a path until the returned function is called. */
+export type FollowRendered<Client> = (
+  client: Client,
+  path: string,
+  keep: (state: PathState) => void,
+  hydrated: HydratedValue,
+) => () => void;
 
 export const renderedContext: Context<RenderedValues> = createContext<RenderedValues>([]);
 
-export function useRendered(copse: Copse | null, hydrated: HydratedValues): RenderedValues {
+export function useRendered<Client>(
+  client: Client | null,
+  hydrated: HydratedValues,
+  follow: FollowRendered<Client>,
+): RenderedValues {
   const paths = JSON.stringify(Object.keys({ ...hydrated }));
   // biome-ignore lint/correctness/useExhaustiveDependencies: new subscriptions begin without states
-  const states = useMemo(
-    () => new Map<string, ReadonlyMap<string, LiveZnode> | null>(),
-    [copse, paths],
-  );
+  const states = useMemo(() => new Map<string, PathState>(), [client, paths]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `states` is new for other paths
   useEffect(() => {
-    // The client keeps the map of a state current. Hooks report failures themselves.
-    const stops = (JSON.parse(paths) as string[]).map((path) =>
-      copse?.observe(
-        path,
-        {},
-        {
-          state: (znodes, _zxid, isHidden) => states.set(path, isHidden ? null : znodes),
-          changes: () => {},
-          failed: () => states.set(path, null),
-        },
-      ),
+    if (client === null) return;
+    const stops = Object.entries({ ...hydrated }).map(([path, value]) =>
+      follow(client, path, (state) => states.set(path, state), value),
     );
     return () => {
-      for (const stop of stops) stop?.();
+      for (const stop of stops) stop();
     };
-  }, [copse, paths, states]);
+  }, [client, states]);
   return useMemo(() => [hydrated, states], [hydrated, states]);
 }

@@ -4,20 +4,20 @@
  * If rendering a cached value throws, React removes the provider too, usually before its client has
  * connected. Without the renewal, each later visit would render the same value.
  */
-import type { Copse, Store } from "@copse/client";
+import type { CopseReader, Store } from "@copse/client/reader";
 
 const waitMsMax = 10_000;
 
-const pending: WeakMap<Copse, Set<Promise<unknown>>> = new WeakMap();
+const pending: WeakMap<CopseReader, Set<Promise<unknown>>> = new WeakMap();
 
-export function renew(copse: Copse, store: Store<unknown>): void {
+export function renew(copse: CopseReader, store: Store<unknown>): void {
   const all = pending.get(copse) ?? new Set();
   const forget = (): boolean => all.delete(renewal);
   const renewal = store.ready().then(forget, forget);
   pending.set(copse, all.add(renewal));
 }
 
-export function closeAfterRenewals(copse: Copse): void {
+export function closeAfterRenewals(copse: CopseReader): void {
   const all = [...(pending.get(copse) ?? [])];
   const close = (): void => void copse.close();
   if (all.length === 0) return close();

@@ -2,7 +2,8 @@
 "use client";
 import type { ClientStatus, CopseError, NodeStore, Stat, Store, StoreStatus } from "@copse/client";
 import { useMemo, useSyncExternalStore } from "react";
-import { useCopse } from "./provider.ts";
+import { useStores } from "./context.ts";
+import { hydrationState, useSteadyStore } from "./origin.ts";
 
 /** The state of a store during one render. */
 export interface StoreState<T> {
@@ -21,9 +22,15 @@ export type Shown<T> = StoreState<T>;
 
 /**
  * Subscribes to a store.
- * @param atFirst rendered by the server
+ * @param atFirst what the server has rendered. Default: the store's `hydrated` or `initial` value
  */
 export function useStore<T>(store: Store<T>, atFirst?: StoreState<T>): StoreState<T> {
+  const own = useSteadyStore(store);
+  return useStoreState(own, atFirst ?? hydrationState(own));
+}
+
+/** For hooks that keep their store themselves. */
+export function useStoreState<T>(store: Store<T>, atFirst?: StoreState<T>): StoreState<T> {
   const now = useMemo(
     () =>
       steady((): StoreState<T> => {
@@ -46,9 +53,9 @@ const unconnected: ClientStatus = {
 };
 const never = (): (() => void) => () => {};
 
-/** Returns the client's status. */
+/** Returns the status of the provider's client or reader. */
 export function useStatus(): ClientStatus {
-  const copse = useCopse();
+  const copse = useStores();
   const now = useMemo(() => steady(() => copse?.status.get() ?? unconnected), [copse]);
   return useSyncExternalStore(copse?.status.subscribe ?? never, now, () => unconnected);
 }

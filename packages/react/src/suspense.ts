@@ -1,5 +1,5 @@
 /** Stores for suspended components. React discards their state. */
-import type { Copse, Store } from "@copse/client";
+import type { CopseReader, Store } from "@copse/client/reader";
 
 /** Time for the component to subscribe. */
 const keptMs = 5_000;
@@ -10,10 +10,14 @@ interface PendingStore {
   isReady: boolean;
 }
 
-const awaited: WeakMap<Copse, Map<string, PendingStore>> = new WeakMap();
+const awaited: WeakMap<CopseReader, Map<string, PendingStore>> = new WeakMap();
 
 /** @throws a promise until the store is ready */
-export function whenReady(copse: Copse, key: string, make: () => Store<unknown>): Store<unknown> {
+export function whenReady(
+  copse: CopseReader,
+  key: string,
+  make: () => Store<unknown>,
+): Store<unknown> {
   const all = awaited.get(copse) ?? new Map<string, PendingStore>();
   awaited.set(copse, all);
   let found = all.get(key);

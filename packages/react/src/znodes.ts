@@ -12,10 +12,10 @@ import {
   textNode,
 } from "@copse/client";
 import { useContext, useMemo } from "react";
-import { useCopse } from "./provider.ts";
+import { useClientFor, useStores } from "./context.ts";
 import { renderedContext } from "./rendered.ts";
 import { renew } from "./renewals.ts";
-import { type StoreState, useStore } from "./store.ts";
+import { type StoreState, useStoreState } from "./store.ts";
 import { whenReady } from "./suspense.ts";
 
 /**
@@ -77,9 +77,10 @@ export function useNode(
   node: string | NodeDefinition<unknown>,
   options: NodeOptions<unknown> = {},
 ): NodeState<unknown> {
-  const copse = useCopse();
+  const copse = useStores();
   const definition = typeof node === "string" ? textNode(node) : node;
   const { path } = definition;
+  const { suspense, ...storeOptions } = options;
   const initial = options.initial ?? (typeof node === "string" ? "" : undefined);
   const [rendered, states] = useContext(renderedContext);
   const hydrated = options.hydrated ?? rendered?.[path];
@@ -95,19 +96,19 @@ export function useNode(
           ? !present.isDenied && before(definition, initial, present).stat
           : znodes;
         const store = copse.store(definition, {
-          ...options,
+          ...storeOptions,
           initial,
           hydrated: isUsable ? present : hydrated,
         });
         if (options.cache !== undefined) renew(copse, store);
         return store;
       };
-      return options.suspense === true ? whenReady(copse, `${typeof node} ${path}`, made) : made();
+      return suspense === true ? whenReady(copse, `${typeof node} ${path}`, made) : made();
     },
     copse,
     path,
   );
-  const state = useStore(store, atFirst);
+  const state = useStoreState(store, atFirst);
   const { reject } = store as NodeStore<unknown>;
   // Suspended components share the store of the first, which may have had no `initial`.
   const fallback = useKept(() => initial, path);
@@ -139,8 +140,8 @@ function before(
 
 /** Returns the sorted children of a znode. */
 export function useChildren(path: string): StoreState<readonly LiveZnode[]> {
-  const copse = useCopse();
-  return useStore(useMemo(() => childrenOf(copse, path), [copse, path]));
+  const copse = useClientFor("useChildren");
+  return useStoreState(useMemo(() => childrenOf(copse, path), [copse, path]));
 }
 
 function childrenOf(copse: Copse | null, path: string): Store<readonly LiveZnode[]> {
