@@ -57,12 +57,16 @@ async function photograph(page: Page, name: string): Promise<void> {
   }
 }
 
-async function tryOut(page: Page, text: string): Promise<void> {
+async function edit(page: Page, text: string): Promise<void> {
   await page.getByRole("button", { name: "Edit", exact: true }).click();
   // Chromium would keep the colour of replaced text as an inline style, which the policy reports.
   for (const key of ["ControlOrMeta+a", "Backspace"])
     await page.getByRole("textbox", { name: "Data" }).press(key);
   await page.keyboard.insertText(text);
+}
+
+async function tryOut(page: Page, text: string): Promise<void> {
+  await edit(page, text);
   await page.getByRole("button", { name: "Try on a few first" }).click();
 }
 
@@ -82,6 +86,20 @@ it("counts the subscribers but not itself, and lists a rejected value with its u
   await page.getByText("Nothing needs attention").waitFor();
   expect(stores.map((store) => [store.get(), store.error])).toEqual(Array(5).fill([good, null]));
   expectNoComplaints(opened);
+});
+
+it("says before the click how many subscribers can't try a value", async () => {
+  await copse.create("/config/mixed", good, { parents: true });
+  const stores = shops.map((shop, at) =>
+    shop.store("/config/mixed", at === 0 ? { rollout: canaries({ errors: false }) } : {}),
+  );
+  for (const store of stores) store.subscribe(() => {});
+  await Promise.all(shops.map((shop) => shop.sync()));
+  const { page } = await open("/n/config/mixed");
+  await edit(page, bad);
+  await page.getByText("4 subscribers can't take part in a trial").waitFor();
+  await photograph(page, "outsiders");
+  await page.close();
 });
 
 it("tries a value on a few first, keeps a withdrawn edit, and warns before it is closed", async () => {

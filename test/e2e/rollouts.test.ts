@@ -4,6 +4,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Copse, connect } from "@copse/client";
 import { canaries } from "@copse/client/canary";
+import { openReader } from "@copse/client/reader";
 import { subscribers } from "@copse/client/subscribers";
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
 import { startEdge } from "../support/edge.ts";
@@ -337,7 +338,7 @@ it("a step counts the subscribers that can't take part", async () => {
     store.subscribe(() => {});
     await store.ready();
   }
-  const { out } = await copse(
+  const { out, err } = await copse(
     hub.url,
     "set",
     "/shop",
@@ -348,6 +349,34 @@ it("a step counts the subscribers that can't take part", async () => {
     "--hold",
     "600ms",
   );
+  expect(err).toContain("20 of 21 subscribers of /shop can't take part");
   expect(out).toContain("50 %: 1 of 21 subscribers have it\n");
+  await hub.process.kill9();
+});
+
+it("[Y25] a bad value reaches 2 of 20 readers, and a good value reaches all", async () => {
+  const hub = await serve(temporaryFolder("readers"), await freePort());
+  await copse(hub.url, "create", "/shop", "old");
+  const readers = Array.from({ length: 20 }, () => openReader(hub.url));
+  const stores = readers.map((reader) =>
+    reader.store("/shop", { rollout: canaries({ errors: false }) }),
+  );
+  let harmed = 0;
+  for (const store of stores)
+    store.subscribe((text) => {
+      if (text === "bad") throw new Error(`page ${++harmed} is blank`);
+    });
+  await expect.poll(() => json(hub.url, "subscribers", "/shop")).toMatchObject({ current: 20 });
+  const tryOut = (text: string, hold: string) =>
+    copse(hub.url, "set", "/shop", text, "--rollout", "--steps", "0.001", "--hold", hold);
+  expect(await tryOut("bad", "1m")).toMatchObject({ code: 7, err: "" });
+  expect(harmed).toBe(2);
+  const good = tryOut("good", "2s");
+  // A reader that closes is no crash.
+  await until(async () => stores.some(({ isCanary }) => isCanary));
+  await readers[stores.findIndex(({ isCanary }) => isCanary)]!.close();
+  expect(await good).toMatchObject({ code: 0, out: expect.not.stringContaining("lost") });
+  await expect.poll(() => stores.filter((store) => store.get() === "good").length).toBe(19);
+  await Promise.all(readers.map((reader) => reader.close()));
   await hub.process.kill9();
 });

@@ -1,6 +1,7 @@
 /** Rollouts with real members, clients and the real driver, on simulated time. */
 import { type Copse, defineNode, type NodeStore } from "@copse/client";
 import { bucketOf, type CanaryOptions, canaries } from "@copse/client/canary";
+import type { CopseReader } from "@copse/client/reader";
 import { rollouts, subscribers, withdraw } from "@copse/client/subscribers";
 import {
   type RolloutOptions,
@@ -9,10 +10,10 @@ import {
   rollout,
 } from "@copse/recipes/rollout";
 import { type TestEnsemble, testEnsemble } from "@copse/testing";
-import { afterEach, describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
 
 interface Page {
-  readonly copse: Copse;
+  readonly copse: CopseReader;
   readonly store: NodeStore<string>;
   readonly seen: string[];
 }
@@ -20,6 +21,20 @@ interface Page {
 let ensemble: TestEnsemble;
 let driver: Copse;
 let steps: RolloutStep[];
+let openPage: (options?: Pick<PageOptions, "member">) => CopseReader;
+
+/** Runs a suite with the full client in its pages, and again with readers. */
+function describeBoth(title: string, suite: () => void): void {
+  describe.each<[string, typeof openPage]>([
+    ["clients", (options) => ensemble.client({ readOnly: true, ...options })],
+    ["readers", (options) => ensemble.openReader(options)],
+  ])(`with %s, ${title}`, (_name, open) => {
+    beforeEach(() => {
+      openPage = open;
+    });
+    suite();
+  });
+}
 
 async function start(members = 1, seed = 1): Promise<void> {
   ensemble = await testEnsemble({ members, seed });
@@ -39,7 +54,7 @@ async function pages(
   { path = "/a", member, listener, ...options }: PageOptions = {},
 ): Promise<Page[]> {
   const made = Array.from({ length: count }, () => {
-    const copse = ensemble.client({ readOnly: true, ...(member && { member }) });
+    const copse = openPage(member ? { member } : {});
     const page: Page = {
       copse,
       store: copse.store(path, { rollout: canaries(options) }),
@@ -88,7 +103,7 @@ test("[Y9] the hash has its test vectors, and spreads keys that are alike", asyn
   expect(Math.abs(one.filter((at) => other.has(at)).length - 200)).toBeLessThan(60);
 });
 
-describe("a good value", () => {
+describeBoth("a good value", () => {
   test("[Y8] [Y14] [Y15] [Y20] spreads in steps over three members, and nobody sees the old one again", async () => {
     await start(3);
     await ensemble.until(driver.create("/copse/history/a", "{}", { parents: true }));
@@ -177,7 +192,7 @@ describe("a good value", () => {
   });
 });
 
-describe("a bad value", () => {
+describeBoth("a bad value", () => {
   const throwing = (value: string): void => {
     if (value === "new") throw new RangeError("wrong locale");
   };
@@ -222,7 +237,7 @@ describe("a bad value", () => {
       read: () => null,
       write: (_: string, value: { data: unknown } | null) => void written.push(value?.data),
     };
-    const store = (await ensemble.connect()).store(defineNode("/a"), {
+    const store = openPage().store(defineNode("/a"), {
       cache,
       rollout: canaries(),
     });
@@ -231,7 +246,8 @@ describe("a bad value", () => {
     expect((await run()).reasons[0]!.reason).toContain("the data is not JSON");
     const good = rollout(driver, [{ path: "/a", data: "2" }], { holdMs: 10_000 });
     await ensemble.advance(5_000);
-    expect([store.get(), written]).toEqual([2, ["1"]]);
+    // A reader gets the stable value twice: from its GET, and from its subscription.
+    expect([store.get(), [...new Set(written)]]).toEqual([2, ["1"]]);
     await ensemble.until(good);
   });
 
@@ -266,12 +282,12 @@ describe("a bad value", () => {
   });
 });
 
-describe("the znodes of a rollout", () => {
+describeBoth("the znodes of a rollout", () => {
   const both = ["/a", "/b"];
 
   /** The only client, with a store of each znode. Each listener notes what both show. */
-  async function pair(check: (value: string) => unknown): Promise<[Copse, string[]]> {
-    const copse = await ensemble.connect();
+  async function pair(check: (value: string) => unknown): Promise<[CopseReader, string[]]> {
+    const copse = openPage();
     const a = copse.store("/a", { rollout: canaries() });
     const b = copse.store("/b", { rollout: canaries({ check }) });
     const seen: string[] = [];
@@ -333,14 +349,22 @@ describe("the znodes of a rollout", () => {
   });
 });
 
-describe("the evidence", () => {
+describeBoth("the evidence", () => {
   test("[Y17] [Y19] a goodbye is no trouble, and an empty group is refilled in its hold", async () => {
     await start();
     const all = await pages(5);
-    const plain = await ensemble.connect();
+    const plain = openPage();
     plain.store("/a").subscribe(() => {});
-    const result = begin({ steps: [1] });
+    await ensemble.advance(100);
+    const before = driver.calls.read({ op: "subscribers", path: "/a", shownMs: 0 }, {});
+    expect(await ensemble.until(before)).toMatchObject({ total: 6, outside: 1 });
+    const starts: unknown[] = [];
+    const result = begin({
+      steps: [1],
+      onStart: (znodes) => starts.push({ znodes, saw: saw(all) }),
+    });
     await ensemble.advance(1_000);
+    expect(starts).toEqual([{ znodes: [{ path: "/a", total: 6, outside: 1 }], saw: 0 }]);
     await ensemble.until(showing(all)[0]!.copse.close());
     expect(await ensemble.until(result)).toMatchObject({
       outcome: "promoted",
@@ -384,7 +408,7 @@ describe("the evidence", () => {
   });
 });
 
-describe("a rollout ends", () => {
+describeBoth("a rollout ends", () => {
   test.each([
     ["a direct write", "overwritten", "mine", (other: Copse) => other.set("/a", "mine")],
     ["a withdrawal", "withdrawn", "old", (other: Copse) => withdraw(other, "/a")],

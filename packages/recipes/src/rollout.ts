@@ -8,13 +8,13 @@
 import { type Copse, CopseError, isCopseError, type MultiOp } from "@copse/client";
 import type { ShownReason } from "@copse/client/subscribers";
 import { Canaries, CanaryGone, type RolloutValue } from "./rollouts/canaries.ts";
-import { Driver, type RolloutStep, Withdrawal } from "./rollouts/driver.ts";
+import { Driver, type RolloutAudience, type RolloutStep, Withdrawal } from "./rollouts/driver.ts";
 import { authorInWords, spaced } from "./rollouts/wording.ts";
 import { checkCall } from "./waiting/arguments.ts";
 import { joined } from "./waiting/joined.ts";
 
 export type { RolloutValue } from "./rollouts/canaries.ts";
-export type { RolloutStep } from "./rollouts/driver.ts";
+export type { RolloutAudience, RolloutStep } from "./rollouts/driver.ts";
 
 /** The options of `rollout`. */
 export interface RolloutOptions {
@@ -31,6 +31,8 @@ export interface RolloutOptions {
   readonly why?: string | undefined;
   /** Withdraws the rollout. */
   readonly signal?: AbortSignal | undefined;
+  /** Called once, before any client gets a new value. */
+  readonly onStart?: ((znodes: readonly RolloutAudience[]) => void) | undefined;
   /** Called early in each hold. */
   readonly onStep?: ((step: RolloutStep) => void) | undefined;
   /** Called at the end of each hold, also of one that a withdrawal cuts short. */
@@ -66,7 +68,17 @@ export async function rollout(
   values: readonly RolloutValue[],
   options: RolloutOptions = {},
 ): Promise<RolloutResult> {
-  const known = ["steps", "holdMs", "min", "why", "signal", "onStep", "onHeld", "atPromotion"];
+  const known = [
+    "steps",
+    "holdMs",
+    "min",
+    "why",
+    "signal",
+    "onStart",
+    "onStep",
+    "onHeld",
+    "atPromotion",
+  ];
   checkCall("rollout", copse, "", options, known);
   const { steps = [1, 10, 50], holdMs = 60_000, min, signal, atPromotion = [] } = options;
   checkOptions(steps, holdMs, min);

@@ -1,7 +1,7 @@
 /** Exports for copse's own packages. These names may change in any release. */
 export { mayWrite } from "./access/single-write.ts";
 export { specialNamesAt } from "./access/special-names.ts";
-export { type Canary, canaryOf, triedAt } from "./canaries.ts";
+export { type Canary, canaryOf, canaryPaths, triedAt } from "./canaries.ts";
 export {
   type DeclaredFormat,
   declaredFormat,

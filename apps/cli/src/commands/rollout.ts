@@ -2,7 +2,12 @@
 
 import { type Copse, type Data, isCopseError, type MultiOp } from "@copse/client";
 import type { ShownCause } from "@copse/client/subscribers";
-import type { RolloutResult, RolloutStep, RolloutValue } from "@copse/recipes/rollout";
+import type {
+  RolloutAudience,
+  RolloutResult,
+  RolloutStep,
+  RolloutValue,
+} from "@copse/recipes/rollout";
 import { exitCode, UsageError } from "../exit-code.ts";
 import { interruptSignal, note, print, type SharedFlags } from "../terminal.ts";
 import { counted, printReasons, spaced } from "./subscribers.ts";
@@ -62,7 +67,7 @@ export async function drive(
         for (const line of troubleLines(causes)) say(`    ${line}`);
       }
   };
-  const options = { steps, holdMs, min, why, signal, onStep, onHeld, atPromotion };
+  const options = { steps, holdMs, min, why, signal, onStart, onStep, onHeld, atPromotion };
   const result = await rollout(copse, values, options).catch((error: unknown) => {
     if (isCopseError(error, "NODE_EXISTS") && error.message.includes("another rollout"))
       error.message += "; copse rollouts shows it";
@@ -75,6 +80,14 @@ export async function drive(
   if (outcome === "withdrawn")
     process.exitCode = signal.aborted ? exitCode.interrupted : exitCode.notAccepted;
   return outcome === "promoted";
+}
+
+/** Writes to standard error, because scripts read the steps on standard output. */
+function onStart(znodes: readonly RolloutAudience[]): void {
+  for (const { path, total, outside } of znodes.filter(({ outside }) => outside > 0))
+    note(
+      `${spaced(outside)} of ${counted(total, "subscriber")} of ${path} can't take part: without rollout: canaries(), a store gets the value untried at the end`,
+    );
 }
 
 function lineOf({ percent, because, znodes }: RolloutStep): string {

@@ -11,6 +11,14 @@ export function audienceOf(
   return html`<p class="audience empty">${icon("subscribers")}<span>${wordsOf(shown)}</span></p>`;
 }
 
+/** Says whom a rollout would not protect. */
+export function outsidersOf(shown: ShownSubscribers | null): TemplateResult | null {
+  if (!shown?.outside) return null;
+  const { outside, total } = shown;
+  const who = outside === total ? "No subscriber can" : `${countOf(outside, "subscriber")} can't`;
+  return html`<p class="outsiders empty">${who} take part in a trial. A store needs <code>rollout: canaries()</code> for that.</p>`;
+}
+
 function wordsOf(shown: Pick<ShownSubscribers, "total" | "missing"> | null): string {
   if (shown === null) return "All subscribers will get it at once.";
   const count = countOf(shown.total, "subscriber");

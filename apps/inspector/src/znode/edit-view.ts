@@ -28,7 +28,7 @@ import { notice } from "../parts/notice.ts";
 import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { sentence } from "../parts/sentence.ts";
 import type { TextEditor } from "../parts/text-editor.ts";
-import { audienceOf } from "../values/audience.ts";
+import { audienceOf, outsidersOf } from "../values/audience.ts";
 import "../values/difference-view.ts";
 import type { DraftCheck, DraftViolation } from "../values/draft-check.ts";
 import { editStyles } from "./edit-styles.ts";
@@ -178,6 +178,7 @@ export class EditView extends PageElement {
           placeholder="A note for your team" .value=${edit.why}
           @input=${(event: Event) => (edit.why = (event.target as HTMLInputElement).value.replace(/\p{Cc}/gu, " "))} /></label>
         ${audienceOf(this.model.subscribers)}
+        ${edit.isHex || theirs !== null ? nothing : outsidersOf(this.model.subscribers)}
         ${this.model.subscribers?.canary ? notice("note", "A rollout of this value is running. A save ends it.") : nothing}
         <div class="row buttons">
           ${theirs === null ? this.#buttons(edit) : this.#choices(edit, theirs)}

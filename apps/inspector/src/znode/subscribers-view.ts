@@ -3,7 +3,7 @@
  * and otherwise rarely. The view of a rollout is loaded with the first one.
  */
 import type { LiveZnode } from "@copse/client";
-import { canaryName, type ShownSubscribers, subscribers } from "@copse/client/subscribers";
+import { canaryName, type ShownSubscribers } from "@copse/client/subscribers";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { Poll } from "../model/poll.ts";
 import { icon } from "../parts/icons.ts";
@@ -68,7 +68,9 @@ export class SubscribersView extends PageElement {
     const at = performance.now();
     if (mzxid === this.#asked.mzxid && at - this.#asked.at < pauseMs) return;
     this.#asked = { mzxid, at };
-    const shown = await subscribers(this.model.copse, this.znode.path).catch(() => null);
+    // With `shownMs`, the hub also counts the subscribers that can't take part in a rollout.
+    const question = { op: "subscribers", path: this.znode.path, shownMs: 0 } as const;
+    const shown = await this.model.copse.calls.read(question, {}).catch(() => null);
     if (this.isConnected) this.model.subscribers = shown;
   }
 

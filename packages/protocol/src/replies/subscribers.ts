@@ -74,6 +74,8 @@ export interface ShownSubscribers extends SubscriberCounts {
   };
   /** The znode's latest rollout, if the question had `shownMs` and a member remembers it. */
   readonly story?: RolloutStory;
+  /** With `shownMs`, while no rollout runs: the subscribers that can't take part, if any. */
+  readonly outside?: number;
 }
 
 /** Who has begun or withdrawn a rollout. */

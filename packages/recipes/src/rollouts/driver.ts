@@ -14,6 +14,16 @@ import { buckets, defaultMinMax, shareFor, sum, voting, wholeHoldMs } from "./ve
 import { objectionInWords, spaced } from "./wording.ts";
 import { ZnodeTrial } from "./znode-trial.ts";
 
+/** The subscribers of a znode at the start of its rollout. */
+export interface RolloutAudience {
+  /** The znode's path. */
+  readonly path: string;
+  /** The number of its subscribers. */
+  readonly total: number;
+  /** How many of them can't take part, and so get the value untried at the promotion. */
+  readonly outside: number;
+}
+
 /** The progress of a rollout. */
 export interface RolloutStep {
   /** The share of clients in this step. The groups are larger if `min` needs it. */
@@ -41,6 +51,7 @@ export interface DriverOptions {
   readonly steps: readonly number[];
   readonly holdMs: number;
   readonly min?: number | undefined;
+  readonly onStart?: ((znodes: readonly RolloutAudience[]) => void) | undefined;
   readonly onStep?: ((step: RolloutStep) => void) | undefined;
   readonly onHeld?: ((step: RolloutStep) => void) | undefined;
 }
@@ -98,6 +109,7 @@ export class Driver {
         await sleep(clock, Math.min(settlingMs, this.#options.holdMs), this.#signal);
         await this.#takeCensus();
       }
+      if (salts === 1) this.#options.onStart?.(this.#trials.map(audienceOf));
       const tooFew = this.#tooFew();
       if (tooFew !== null) throw new Withdrawal(tooFew);
       if (this.#isSaltGood() || salts === saltsMax) return;
@@ -238,6 +250,10 @@ export class Driver {
     if (ask) this.#outside = counts.map(({ trial }) => trial.outside ?? 0);
     return counts;
   }
+}
+
+function audienceOf({ counts: { path, total, trial } }: ZnodeTrial): RolloutAudience {
+  return { path, total, outside: trial.outside ?? 0 };
 }
 
 /** The sizes are those of the verdict: a visitor who opens many pages is one participant. */

@@ -12,7 +12,7 @@
 import { type Refusal, type RolloutStory, refuse } from "@copse/protocol";
 import type { ParticipantReport, ValueReport } from "@copse/protocol/internal";
 import type { Tree } from "@copse/tree";
-import { canaryOf } from "@copse/tree/internal";
+import { canaryOf, canaryPaths } from "@copse/tree/internal";
 import type { Connection } from "../connections/connection.ts";
 import type { Subscriptions } from "../following/subscriptions.ts";
 import type { VisibilityCheck } from "../following/visibility.ts";
@@ -192,9 +192,17 @@ export class Reports {
     const { path, round, waiting } = shared;
     shared.result ??= round.result(
       (connection) => reporterOf(connection, this.#state.policy),
-      (connection) => this.#participants.takesPart(connection, path),
+      (connection) => this.#takesPart(connection, path),
     );
     for (const pending of waiting.splice(0)) this.#give(pending, shared.result, round.startedAt);
+  }
+
+  /** Before a rollout, a participant is known only by its subscription to the step (Y10). */
+  #takesPart(connection: Connection, path: string): boolean {
+    const { tree, subscriptions } = this.#state;
+    return canaryOf(tree, path) === null
+      ? subscriptions.followers.followsNode(connection, canaryPaths(path).step)
+      : this.#participants.takesPart(connection, path);
   }
 
   #give(

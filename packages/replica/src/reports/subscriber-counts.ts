@@ -52,7 +52,7 @@ export function* countSubscribers(
   if (wish === null) return shown;
   const [story] = all.flatMap((one) => one.story ?? []).sort((a, b) => b.rollout - a.rollout);
   const told = story === undefined ? shown : { ...shown, story };
-  if (tried === null || share === null) return told;
+  if (tried === null || share === null) return outside === 0 ? told : { ...told, outside };
   const heldMs = Math.max(...all.map((one) => one.heldMs ?? wish.shownMs));
   const evidence = yield* gatherEvidence(sightings, share, heldMs, wish.lowest);
   const ofCanary = tried.reasons.top(shownReasonsMax, isAdmin);
