@@ -3,15 +3,18 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
 import { request } from "node:https";
+import { createConnection, createServer } from "node:net";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { WebSocket } from "ws";
 import { CertificateAuthority } from "../support/certificates.ts";
-import { temporaryFolder } from "../support/hub.ts";
+import { startHub, temporaryFolder } from "../support/hub.ts";
 import { mayUse } from "../support/machine.ts";
 import { command, copse, freePort, killAll, Process, until } from "../support/processes.ts";
 import { RawClient } from "../support/raw-client.ts";
+import { long } from "../support/sizes.ts";
+import { forVisitors } from "../support/visitors.ts";
 
 const isHere = mayUse("the proxies of init", ["nginx", "nginx"], ["caddy", "caddy"]);
 const { cert, key, ca: caFile } = new CertificateAuthority().sign("localhost", "localhost");
@@ -68,6 +71,60 @@ it.runIf(isHere).each(["nginx", "caddy"])("%s serves an ensemble under a path", 
   if (proxy === "nginx")
     expect(readFileSync(join(top, "nginx.conf"), "utf8")).toContain("@any_member");
   killAll();
+});
+
+async function keepsConnections(proxy: string, waitsForIdle: boolean): Promise<void> {
+  const [top, port] = [join(temporaryFolder("proxied"), "hub"), await freePort()];
+  const hub = await startHub(forVisitors);
+  const closers: string[] = [];
+  let opened = 0;
+  const counter = createServer((near) => {
+    opened++;
+    const far = createConnection(hub.port, "127.0.0.1");
+    near.on("end", () => closers.push("proxy")).on("error", () => far.destroy());
+    far.on("end", () => closers.push("hub")).on("error", () => near.destroy());
+    near.pipe(far).pipe(near);
+  });
+  const counterPort = await freePort();
+  counter.listen(counterPort, "127.0.0.1");
+  onTestFinished(async () => {
+    killAll();
+    counter.close();
+    await hub.destroy();
+  });
+  const url = `wss://localhost:${port}`;
+  await copse(
+    url,
+    ...["init", top, "--advertise", url, "--proxy", proxy],
+    ...["--tls-cert", cert, "--tls-key", key],
+  );
+  const file = join(top, proxy === "caddy" ? "Caddyfile" : "nginx.conf");
+  writeFileSync(file, readFileSync(file, "utf8").replace(":7181", `:${counterPort}`));
+  startProxy(proxy, top);
+  const get = (headers = {}): Promise<number | undefined> =>
+    new Promise((resolve) => {
+      request({ host: "localhost", family: 4, port, path: "/v1/znodes/a?after=", ca, headers })
+        .on("response", (answer) => resolve(answer.resume().statusCode))
+        .on("error", () => resolve(undefined))
+        .end();
+    });
+  await until(async () => (await get()) === 200);
+  // An offer that the hub ignores must not spoil the connection for the next visitor.
+  expect(await get({ Upgrade: "h2c", Connection: "upgrade" })).toBe(200);
+  for (let count = 0; count < 50; count++) expect(await get()).toBe(200);
+  expect(opened).toBeLessThan(5);
+  const client = await RawClient.over(new WebSocket(`${url}/v1`, { ca, family: 4 }));
+  expect(await get()).toBe(200);
+  if (waitsForIdle) {
+    await until(async () => closers.length > 0);
+    expect(closers[0], "who closes an idle connection").toBe("proxy");
+  }
+  expect(await client.ask({ op: "connect", readOnly: true })).toHaveProperty("member");
+}
+
+describe.runIf(isHere).each(["nginx", "caddy"])("%s", (proxy) => {
+  it("keeps its connections to the hub, and still upgrades", () => keepsConnections(proxy, false));
+  long("closes an idle connection before the hub does", () => keepsConnections(proxy, true));
 });
 
 describe.runIf(isHere).each(["nginx", "caddy"])("behind %s", (proxy) => {

@@ -1,15 +1,21 @@
 /** The guide's settings for caches, with the real nginx and Varnish. */
+import { once } from "node:events";
+import { readFileSync, writeFileSync } from "node:fs";
+import { createConnection } from "node:net";
+import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { connect } from "@copse/client";
 import { openReader } from "@copse/client/reader";
 import { expect, it, onTestFinished } from "vitest";
 import { HttpProxy } from "../support/http-proxy.ts";
-import { startHub } from "../support/hub.ts";
+import { nativeUws, startHub, temporaryFolder } from "../support/hub.ts";
 import { mayUse } from "../support/machine.ts";
-import { freePort } from "../support/processes.ts";
+import { freePort, killAll, serve } from "../support/processes.ts";
 import { startCache } from "../support/shared-cache.js";
 import { long } from "../support/sizes.ts";
+import { transports } from "../support/transports.ts";
 import { asSuper, forVisitors } from "../support/visitors.ts";
+import { copseOffline } from "../support/written-hub.ts";
 
 async function carriesReaders(kind: "nginx" | "varnish", keptMs: number): Promise<void> {
   const origins = ["https://a.example.com", "https://b.example.com"];
@@ -66,3 +72,104 @@ long("Varnish does the same", async () => {
   mayUse("Varnish", ["varnishd", "varnish"]);
   await carriesReaders("varnish", 14_000);
 });
+
+/** Returns the cache's port. */
+async function cacheFor(kind: "nginx" | "varnish", hubPort: number): Promise<number> {
+  mayUse(kind, kind === "nginx" ? ["nginx", "nginx"] : ["varnishd", "varnish"]);
+  const port = await freePort();
+  onTestFinished(await startCache(kind, port, hubPort));
+  return port;
+}
+
+/** The statuses that ten new visitors get at one time. */
+async function statusesAt(port: number): Promise<number[]> {
+  const visit = async (): Promise<number> => {
+    const signal = AbortSignal.timeout(10_000);
+    const answer = await fetch(`http://127.0.0.1:${port}/v1/znodes/config?after=`, { signal });
+    await answer.text();
+    return answer.status;
+  };
+  return [...new Set(await Promise.all(Array.from({ length: 10 }, visit)))];
+}
+
+async function withdrawsRight(
+  kind: "nginx" | "varnish",
+  statedMs: number,
+  openPages: number,
+): Promise<void> {
+  const hub = await startHub({ ...forVisitors, sharedCacheMs: 1_000 });
+  const writer = await connect(hub.url, asSuper);
+  onTestFinished(() => writer.close().then(hub.destroy));
+  await writer.create("/config", "public");
+  const port = await cacheFor(kind, hub.port);
+  const stores = Array.from({ length: openPages }, () => {
+    const reader = openReader(`http://127.0.0.1:${port}`, { transport: "http" });
+    onTestFinished(reader.close);
+    return reader.store("/config");
+  });
+  for (const store of stores) store.subscribe(() => {});
+  if (openPages > 0) await expect.poll(() => hub.member.figures.watches).toBeGreaterThan(1);
+  expect(await statusesAt(port)).toEqual([200]);
+  await writer.setAcl("/config", [{ scheme: "world", id: "anyone", perms: ["admin"] }]);
+  // The guide promises a time.
+  await pause(statedMs + 100);
+  for (let wave = 0; wave < 5; wave++) expect(await statusesAt(port)).toEqual([401]);
+  const notDenied = (): number => stores.filter(({ status }) => status !== "denied").length;
+  await expect.poll(notDenied, { timeout: 60_000 - statedMs }).toBe(0);
+}
+
+it("behind nginx, new visitors lose a withdrawn right in the stated time", () =>
+  withdrawsRight("nginx", 2_000, 0));
+long("so do open pages", () => withdrawsRight("nginx", 2_000, 100));
+long("so do both behind Varnish", () => withdrawsRight("varnish", 11_000, 100));
+
+long("Varnish serves all visitors while the hub hangs", async () => {
+  onTestFinished(killAll);
+  const [folder, hubPort] = [temporaryFolder("hanging"), await freePort()];
+  await copseOffline("init", folder, "--advertise", "wss://copse.example.com");
+  const config = join(folder, "copse.json");
+  const settings = JSON.parse(readFileSync(config, "utf8"));
+  writeFileSync(config, JSON.stringify({ ...settings, sharedCacheMs: 1_000 }));
+  const hub = await serve(
+    join(folder, "data"),
+    hubPort,
+    "--config",
+    config,
+    "--admin-listen",
+    "127.0.0.1:0",
+  );
+  const port = await cacheFor("varnish", hubPort);
+  await expect.poll(() => statusesAt(port)).toEqual([200]);
+  hub.process.child.kill("SIGSTOP");
+  // Beyond the usual grace of 10 s.
+  for (let second = 0; second < 16; second++) {
+    await pause(1_000);
+    expect(await statusesAt(port), `after ${second} s`).toEqual([200]);
+  }
+});
+
+for (const transport of transports)
+  long(`Varnish closes a pipe that ${transport} has not upgraded`, async () => {
+    const hub = await startHub({
+      ...forVisitors,
+      uws: transport === "uws" ? await nativeUws() : null,
+    });
+    onTestFinished(hub.destroy);
+    const port = await cacheFor("varnish", hub.port);
+    const client = await connect(`ws://127.0.0.1:${port}`, { readOnly: true });
+    expect(hub.member.figures.connections).toBe(1);
+    await client.close();
+    for (const path of ["/v1", "/v1/znodes/web"])
+      for (const connection of ["keep-alive", "upgrade"]) {
+        const socket = createConnection(port, "127.0.0.1").on("error", () => {});
+        const closed = new Promise((resolve) => socket.on("close", resolve));
+        const head = `GET ${path} HTTP/1.1\r\nHost: localhost\r\n`;
+        let received = "";
+        socket.on("data", (chunk) => (received += chunk));
+        socket.write(`${head}Upgrade: websocket\r\nConnection: ${connection}\r\n\r\n`);
+        await once(socket, "data");
+        socket.write(`${head}X-Forwarded-For: 192.0.2.1\r\nConnection: close\r\n\r\n`);
+        await closed;
+        expect(received.match(/HTTP\/1.1 \d+/g), `${path} with ${connection}`).toHaveLength(1);
+      }
+  });

@@ -15,6 +15,14 @@ const connectionsNote = `# Each client needs two of nginx's connections, and Deb
 # these in /etc/nginx/nginx.conf: worker_rlimit_nofile 16384; events { worker_connections 16384; }
 `;
 
+/**
+ * A proxy that opens a connection for each request runs out of ports at a few hundred requests a
+ * second. It must close an idle connection before the hub does, after 5 s, or a request could cross
+ * that close and fail with 502.
+ */
+const idleConnectionsMax = 256;
+const idleTimeout = "4s";
+
 /** Returns null if the block has no list of members. */
 export function withMembers(block: string, change: MembersChange): string | null {
   const lines = block.split(/\r?\n/);
@@ -59,12 +67,19 @@ function changeNginx(lines: string[], change: MembersChange): boolean {
   const added = addresses
     .filter((one) => !before.includes(one))
     .map((one) => `${indent}server ${one};`);
-  const changed = [...inner, ...added].flatMap((line) => {
+  const serversEnd = inner.findLastIndex((line) => addressOf(line).length > 0) + 1 || inner.length;
+  const changed = inner.toSpliced(serversEnd, 0, ...added).flatMap((line) => {
     const [address] = addressOf(line);
     if (address === undefined) return line;
     if (!addresses.includes(address)) return [];
     return line.replace(/\smax_fails=\d+|(?=;)/, " max_fails=0");
   });
+  // nginx wants these lines after the method of balancing.
+  if (!inner.some((line) => codeOf(line).startsWith("keepalive")))
+    changed.push(
+      `${indent}keepalive ${idleConnectionsMax};`,
+      `${indent}keepalive_timeout ${idleTimeout};`,
+    );
   lines.splice(start + 1, inner.length, ...changed);
   if (addresses.length > 1)
     addNginxFailover(lines, /upstream\s+([^\s{]+)/.exec(lines[start]!)![1]!);
@@ -115,10 +130,19 @@ function changeCaddy(lines: string[], change: MembersChange): boolean {
   const words = codeOf(lines[start]!).split(/\s+/).slice(1, -1);
   const matchers = words.filter((word) => /^[/@*]/.test(word));
   const addresses = change(words.slice(matchers.length));
+  const step = indent.slice(outerIndent.length);
+  const transport = inner.some((line) => /^transport\s/.test(codeOf(line)))
+    ? []
+    : [
+        "transport http {",
+        `${step}keepalive ${idleTimeout}`,
+        `${step}keepalive_idle_conns_per_host ${idleConnectionsMax}`,
+        "}",
+      ];
   const blockOf = (first: readonly string[], settings: readonly string[]): string[] => [
     `${outerIndent}${["reverse_proxy", ...first, ...addresses].join(" ")} {`,
     ...inner.filter((line) => !caddyChecks.test(codeOf(line))),
-    ...settings.map((line) => indent + line),
+    ...[...transport, ...settings].map((line) => indent + line),
     `${outerIndent}}`,
   ];
   // `/readyz` is on the operators' port, and every member answers a plain GET of `/v1` with 426.

@@ -167,9 +167,11 @@ export class UwsListener extends ClientSockets implements ClientListener {
     const { entrance, limits, logFailure } = this.#options;
     const address = this.#addressOf(response, request);
     if (!entrance.asks(address)) return void response.close();
-    const isElsewhere =
-      request.getUrl() !== endpoint && request.getHeader("upgrade").toLowerCase() === "websocket";
-    if (isElsewhere) return refuse(response, entrance.refused("path", 404));
+    // A failed upgrade ends its connection, because a proxy may pass all further bytes unread.
+    if (request.getHeader("upgrade").toLowerCase() === "websocket") {
+      if (request.getUrl() !== endpoint) return refuse(response, entrance.refused("path", 404));
+      if (/upgrade/i.test(request.getHeader("connection"))) return refuse(response, 400);
+    }
     const exchange = exchangeOf(response, request, address, limits.frameBytes);
     void answerSafely(exchange, logFailure, async () => {
       if (this.#http.isForAnotherMember(exchange)) return exchange.answer(passedOn);
