@@ -4,7 +4,7 @@
  * It keeps the last good value while the connection is away, and never shows what the server has
  * not committed.
  */
-import { defineNode, open } from "@copse/client";
+import { defineNode, openReader } from "@copse/client/reader";
 
 const hub = new URLSearchParams(location.search).get("hub") ?? `ws://${location.hostname}:7181`;
 const show = (id, text) => {
@@ -16,21 +16,20 @@ if (hub !== "ws://127.0.0.1:7181") {
   command.textContent = command.textContent.replace("copse", `copse --url ${hub}`);
 }
 
-const copse = open(hub, { sessionTimeoutMs: 10_000 });
+const reader = openReader(hub);
 const words = {
   connected: `Live from ${hub}`,
   suspended: "Reconnecting …",
-  expired: "Connecting anew …",
   closed: "Closed",
 };
-copse.status.subscribe(({ state, reason }) => {
+reader.status.subscribe(({ state, reason }) => {
   const waiting = reason ? `Nothing answers at ${hub}. Is npm run demo running?` : "Connecting …";
   show("state", words[state] ?? waiting);
   document.getElementById("more").disabled = state !== "connected";
 });
 
 const Web = defineNode("/config/web");
-copse
+reader
   .store(Web, { initial: { title: "Welcome", theme: "light", limit: 0, banner: "" } })
   .subscribe((config) => {
     document.documentElement.dataset.theme = config.theme;
@@ -46,8 +45,9 @@ copse
     );
   });
 
-document
-  .getElementById("more")
-  .addEventListener("click", () =>
-    copse.update(Web, (config) => ({ ...config, limit: config.limit + 1 })),
-  );
+// A reader can't write, so the first click loads the full client.
+let writer;
+document.getElementById("more").addEventListener("click", async () => {
+  writer ??= import("@copse/client").then(({ open }) => open(hub, { sessionTimeoutMs: 10_000 }));
+  await (await writer).update(Web, (config) => ({ ...config, limit: config.limit + 1 }));
+});

@@ -1,9 +1,10 @@
 /**
- * Twenty shops that take part in rollouts. Each has its own client and key, as if it were the page
+ * Twenty shops that take part in rollouts. Each has its own reader and key, as if it were the page
  * of another visitor.
  */
-import { defineNode, open } from "@copse/client";
+
 import { canaries } from "@copse/client/canary";
+import { defineNode, openReader } from "@copse/client/reader";
 
 const hub = new URLSearchParams(location.search).get("hub") ?? `ws://${location.hostname}:7181`;
 const Settings = defineNode("/config/shop");
@@ -35,7 +36,8 @@ for (const [at, name] of goods.entries()) {
   };
   // The shops share a page, so an uncaught error of one would count for all.
   const rollout = canaries({ key: name, errors: false });
-  const store = open(hub, { name, readOnly: true }).store(Settings, { rollout });
+  // They stay connected while you drive a rollout from another tab.
+  const store = openReader(hub, { whenHidden: "follow" }).store(Settings, { rollout });
   let hasRejected = false;
   store.subscribe((settings) => {
     if (settings === undefined) return;

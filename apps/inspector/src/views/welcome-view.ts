@@ -135,10 +135,10 @@ export class WelcomeView extends PageElement {
       JSON.stringify(text),
     );
     return [
-      'import { open } from "copse/client";',
+      'import { openReader } from "copse/client/reader";',
       "",
-      `const copse = open(${url}, { readOnly: true });`,
-      `const store = copse.store(${path});`,
+      `const reader = openReader(${url});`,
+      `const store = reader.store(${path});`,
       "store.subscribe((value) => console.log(value));",
     ].join("\n");
   }
