@@ -1,7 +1,7 @@
 /** Hooks that read stores. */
 "use client";
 import type { ClientStatus, CopseError, NodeStore, Stat, Store, StoreStatus } from "@copse/client";
-import { useMemo, useSyncExternalStore } from "react";
+import { useCallback, useMemo, useSyncExternalStore } from "react";
 import { useStores } from "./context.ts";
 import { hydrationState, useSteadyStore } from "./origin.ts";
 
@@ -41,7 +41,18 @@ export function useStoreState<T>(store: Store<T>, atFirst?: StoreState<T>): Stor
       }),
     [store],
   );
-  return useSyncExternalStore(store.subscribe, now, () => atFirst ?? now());
+  const { subscribe: plain } = store;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new wrapper may have the same function
+  const subscribe = useCallback(
+    (render: () => void) => {
+      const stop = plain(render);
+      // A store that had no listener for a while calls none if the hub only confirms its value.
+      if (store.status === "waiting" && store.stat) store.ready().then(render, render);
+      return stop;
+    },
+    [plain],
+  );
+  return useSyncExternalStore(subscribe, now, () => atFirst ?? now());
 }
 
 const unconnected: ClientStatus = {
