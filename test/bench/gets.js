@@ -1,16 +1,17 @@
 /** The cost of readers for a hub: its GETs beside a bare `node:http` server, and behind caches. */
-import { spawn, spawnSync } from "node:child_process";
+import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer, get } from "node:http";
 import { createConnection } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { json } from "node:stream/consumers";
 import { setTimeout as pause } from "node:timers/promises";
 import { hostPorts } from "@copse/client";
 import { openReader } from "@copse/client/reader";
 import { catalog } from "../support/catalog.js";
-import { startCache } from "../support/shared-cache.js";
+import { startCache, startNginx } from "../support/shared-cache.js";
 
 const target = "/v1/znodes/shop?after=";
 export const put = (port, body) =>
@@ -21,11 +22,11 @@ export const median = (all) => all.sort((a, b) => a - b)[all.length >> 1];
 const cpuNs = (pid) => Number(readFileSync(`/proc/${pid}/schedstat`, "utf8").split(" ")[0]);
 
 /** Answers with the status 200: a second, and for each second of the server's main thread. */
-async function ratesOf(port, pid, seconds) {
+async function ratesOf(port, pid, seconds, connections = 32) {
   const request = `GET ${target} HTTP/1.1\r\nHost: localhost\r\nOrigin: http://localhost\r\nAccept-Encoding: gzip\r\n\r\n`;
   const before = cpuNs(pid);
   let count = 0;
-  const sockets = Array.from({ length: 32 }, () => {
+  const sockets = Array.from({ length: connections }, () => {
     const socket = createConnection(port, "127.0.0.1", () => socket.write(request));
     let left = 0;
     return socket.on("data", (chunk) => {
@@ -81,6 +82,72 @@ export async function measureGets({ begin, builds, port, seconds, rounds }) {
   return lines;
 }
 
+/** New visitors from another address, in a process of their own. It prints their waits in ms. */
+const visitors = `
+  const visit = () => new Promise((resolve) => {
+    const from = performance.now();
+    http.get({ host: "127.0.0.1", port: process.argv[1], path: "${target}", localAddress: "127.0.0.2", agent: false },
+      (answer) => answer.resume().on("end", () => resolve(Math.round(performance.now() - from))));
+  });
+  const later = (_, at) => timers.promises.setTimeout(500 + 20 * at).then(visit);
+  Promise.all(Array.from({ length: 200 }, later)).then((all) => console.log(JSON.stringify(all)));`;
+
+export async function measureTurns({ begin, builds, port }) {
+  const lines = [
+    ["beside 500 busy connections", "their GETs a second", "median ms of a new visitor", "most ms"],
+  ];
+  for (const build of builds) {
+    const hub = await begin(build, 1, port);
+    await put(hub.ports[0], catalog(1_000));
+    const waits = json(spawn(process.execPath, ["-e", visitors, `${hub.ports[0]}`]).stdout);
+    const [rate] = await ratesOf(hub.ports[0], hub.pids[0], 6, 500);
+    lines.push([build, Math.round(rate), median(await waits), Math.max(...(await waits))]);
+    await hub.end();
+  }
+  return lines;
+}
+
+/** The connections to a port that are open, or whose own port is not free again. Linux only. */
+function connectionsTo(port) {
+  const end = `:${port.toString(16).toUpperCase().padStart(4, "0")} `;
+  return readFileSync("/proc/net/tcp", "utf8")
+    .split("\n")
+    .filter((line) => line.includes(end)).length;
+}
+
+/** Uses the file of `copse init`, but without TLS and forwarded addresses, as the hub is open. */
+export async function measureProxy({ begin, builds, port, seconds }) {
+  const lines = [["GET through nginx", "a second", "share of the direct rate", "sockets used"]];
+  if (spawnSync("nginx", ["-V"]).error) {
+    console.log("nginx is not installed");
+    return lines;
+  }
+  for (const [at, build] of builds.entries()) {
+    const hub = await begin(build, 1, port + 20 + at);
+    await put(hub.ports[0], catalog(1_000));
+    const folder = join(hub.folder, "init");
+    execFileSync(process.execPath, [
+      hub.command,
+      "init",
+      folder,
+      "--advertise",
+      "wss://copse.example.com",
+    ]);
+    const block = readFileSync(join(folder, "nginx.conf"), "utf8")
+      .replace(/^.*(ssl_certificate|X-Forwarded-For).*$/gm, "")
+      .replace(/listen .*/, `listen 127.0.0.1:${port + 11}; keepalive_requests 1000000;`)
+      .replace(":7181", `:${hub.ports[0]}`);
+    const stop = await startNginx(port + 11, block);
+    await ratesOf(hub.ports[0], hub.pids[0], seconds);
+    const [direct] = await ratesOf(hub.ports[0], hub.pids[0], seconds);
+    const before = connectionsTo(hub.ports[0]);
+    const [rate] = await ratesOf(port + 11, hub.pids[0], seconds);
+    lines.push([build, Math.round(rate), rate / direct, connectionsTo(hub.ports[0]) - before]);
+    await Promise.all([stop(), hub.end()]);
+  }
+  return lines;
+}
+
 /** A `fetch` over one socket, for short answers. Node's clients are too slow for a crowd. */
 function pageFetch(port, at) {
   // With one local address, the search for a free port would take most of the time.
@@ -130,7 +197,9 @@ export async function measureCaches({ begin, port, pages }) {
     }
     const hub = await begin("copse", 1, port, ["--config", config]);
     let requests = 0;
-    const counter = createServer(({ url: path }, response) => {
+    const counter = createServer(({ url: path, method }, response) => {
+      // Varnish's probe.
+      if (method === "OPTIONS") return void response.writeHead(204).end();
       requests++;
       get({ host: "127.0.0.1", port: hub.ports[0], path }, (answer) =>
         answer.pipe(response.writeHead(answer.statusCode, answer.headers)),

@@ -19,7 +19,7 @@ import { buildEarlier } from "./earlier-build.js";
 import { compareEqualWork } from "./equal-work.js";
 import { measureFirstValues } from "./first-value.js";
 import { measureFollowers } from "./followers.js";
-import { measureCaches, measureGets } from "./gets.js";
+import { measureCaches, measureGets, measureProxy, measureTurns } from "./gets.js";
 import { measureHandOvers } from "./hand-overs.js";
 import { measureHolders } from "./holders.js";
 import { measureLoneWrites } from "./lone.js";
@@ -255,7 +255,13 @@ if (only?.includes("crowd") ?? !isQuick) {
   });
   printTable(linesOfCrowds(pages, report.crowd));
 }
-const forReaders = { reader: measureFirstValues, gets: measureGets, caches: measureCaches };
+const forReaders = {
+  reader: measureFirstValues,
+  gets: measureGets,
+  turns: measureTurns,
+  proxy: measureProxy,
+  caches: measureCaches,
+};
 for (const [name, measure] of Object.entries(forReaders)) {
   if (!(only?.includes(name) ?? !isQuick)) continue;
   const pages = Number(after("--pages") ?? Math.min(10_000, pagesMax()));

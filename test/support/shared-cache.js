@@ -9,26 +9,31 @@ import { setTimeout as pause } from "node:timers/promises";
 const guide = readFileSync(join(import.meta.dirname, "../../apps/docs/pages.md"), "utf8");
 const blockWith = (word) => guide.split(/```\w*/).find((block) => block.includes(word));
 
+function nginxCommand(folder, block) {
+  const temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"].map(
+    (name) => `${name}_temp_path ${folder}/${name};`,
+  );
+  const settings = `daemon off; pid ${folder}/pid; error_log stderr crit;
+    events { worker_connections 16384; }
+    http { access_log off; ${temporary.join(" ")} ${block} }`;
+  writeFileSync(join(folder, "nginx.conf"), settings);
+  return ["nginx", "-e", "stderr", "-c", join(folder, "nginx.conf")];
+}
+
 const commands = {
   nginx: (folder, port, hubPort) => {
     const [above, inside] = blockWith("proxy_cache_path")
       .replace("/var/lib/nginx", folder)
       .split("# in the server block");
-    const temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"].map(
-      (name) => `${name}_temp_path ${folder}/${name};`,
-    );
-    const settings = `daemon off; pid ${folder}/pid; error_log stderr crit;
-      events { worker_connections 16384; }
-      http { access_log off; ${temporary.join(" ")} ${above}
-        server { listen 127.0.0.1:${port} backlog=4096; ${inside}
-          location / {
-            proxy_pass http://127.0.0.1:${hubPort};
-            proxy_http_version 1.1;
-            proxy_set_header Upgrade $http_upgrade;
-            proxy_set_header Connection "upgrade";
-      } } }`;
-    writeFileSync(join(folder, "nginx.conf"), settings);
-    return ["nginx", "-e", "stderr", "-c", join(folder, "nginx.conf")];
+    const block = `${above}
+      server { listen 127.0.0.1:${port} backlog=4096; ${inside}
+        location / {
+          proxy_pass http://127.0.0.1:${hubPort};
+          proxy_http_version 1.1;
+          proxy_set_header Upgrade $http_upgrade;
+          proxy_set_header Connection "upgrade";
+      } }`;
+    return nginxCommand(folder, block);
   },
   varnish: (folder, port, hubPort) => {
     const backend = `backend hub { .host = "127.0.0.1"; .port = "${hubPort}"; }`;
@@ -39,10 +44,19 @@ const commands = {
 };
 
 /** Returns a function that stops it. */
-export async function startCache(kind, port, hubPort) {
+export function startCache(kind, port, hubPort) {
+  return start(port, (folder) => commands[kind](folder, port, hubPort));
+}
+
+/** The same for nginx with other settings, which must listen on `port`. */
+export function startNginx(port, block) {
+  return start(port, (folder) => nginxCommand(folder, block));
+}
+
+async function start(port, commandIn) {
   const folder = mkdtempSync(join(tmpdir(), "copse-cache-"));
   chmodSync(folder, 0o755);
-  const [program, ...flags] = commands[kind](folder, port, hubPort);
+  const [program, ...flags] = commandIn(folder);
   const child = spawn(program, flags, { stdio: ["ignore", "ignore", "pipe"] });
   const exited = once(child, "exit");
   let log = "";
