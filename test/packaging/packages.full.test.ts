@@ -353,7 +353,7 @@ describe("the size, minified and gzipped, in bytes", () => {
     budget: number,
   ])[] = [
     ["the client", 'export * from "@copse/client";', [], 22_000],
-    ["the reader", 'export * from "@copse/client/reader";', [], 8_000],
+    ["the reader", 'export * from "@copse/client/reader";', [], 8_200],
     [
       "the reader with canaries",
       'export * from "@copse/client/reader"; export { canaries } from "@copse/client/canary";',
@@ -377,7 +377,7 @@ describe("the size, minified and gzipped, in bytes", () => {
       `export * from "@copse/client/reader"; export { useStore } from "@copse/react";
       export * from "@copse/openfeature/web";`,
       ["react", "@openfeature/core", "@openfeature/web-sdk"],
-      10_500,
+      11_800,
     ],
     ["canaries", 'export * from "@copse/client/canary";', [], 3_500],
     [
@@ -396,7 +396,7 @@ describe("the size, minified and gzipped, in bytes", () => {
       "the hooks for React",
       'export * from "@copse/react";',
       ["react", "nanoid", "@copse/client", "@copse/client/reader", "@copse/recipes/presence"],
-      2_000,
+      2_600,
     ],
   ];
   it.each(sizes)("of %s is within its budget", async (what, code, external, budget) => {

@@ -1,6 +1,7 @@
 /** React: an error boundary that rejects the value on which its children have thrown. */
-import { defineNode } from "copse/client";
+
 import { canaries } from "copse/client/canary";
+import { defineNode } from "copse/client/reader";
 import { useNode } from "copse/react";
 import { Component, type ReactElement, type ReactNode } from "react";
 

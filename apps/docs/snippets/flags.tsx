@@ -1,4 +1,4 @@
-/** Feature flags in React: the hooks of OpenFeature, over the flags in a znode. */
+/** Feature flags in React, with OpenFeature. */
 
 import { OpenFeature, OpenFeatureProvider, useBooleanFlagValue } from "@openfeature/react-sdk";
 import type { HydratedValue } from "copse/client";

@@ -1,4 +1,4 @@
-/** React: hooks over one client, which a provider gives to all components. */
+/** React: hooks below a provider. */
 import type { Copse } from "copse/client";
 import { CopseProvider, useNode } from "copse/react";
 import type { ReactElement } from "react";

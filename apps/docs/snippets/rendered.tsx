@@ -1,6 +1,6 @@
-/** React on a page that a server has rendered: it has read `hydrated`, and passes it on. */
+/** React, rendered on a server. */
 import type { HydratedValue } from "copse/client";
-import { CopseProvider, useNode } from "copse/react";
+import { ReaderProvider, useNode } from "copse/react";
 import type { ReactElement } from "react";
 import { Web } from "./web-config.ts";
 
@@ -12,9 +12,9 @@ interface Props {
 
 export function Page({ url, hydrated }: Props): ReactElement {
   return (
-    <CopseProvider url={url} options={{ readOnly: true }}>
+    <ReaderProvider url={url}>
       <Limit hydrated={hydrated} />
-    </CopseProvider>
+    </ReaderProvider>
   );
 }
 

@@ -8,7 +8,7 @@ export interface WebConfig {
 
 export const Web = defineNode<WebConfig>("/config/web");
 
-/** One store for the whole application. With a client, you can add `rollout: canaries()`. */
+/** One store for the whole application. You can add `rollout: canaries()`. */
 export function webConfig(copse: CopseReader): NodeStore<WebConfig> {
   return copse.store(Web, { initial: { theme: "light", limit: 20 } });
 }

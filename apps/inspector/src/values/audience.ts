@@ -16,7 +16,7 @@ export function outsidersOf(shown: ShownSubscribers | null): TemplateResult | nu
   if (!shown?.outside) return null;
   const { outside, total } = shown;
   const who = outside === total ? "No subscriber can" : `${countOf(outside, "subscriber")} can't`;
-  return html`<p class="outsiders empty">${who} take part in a trial. A store needs <code>rollout: canaries()</code> for that.</p>`;
+  return html`<p class="empty">${who} take part in a trial. A store needs <code>rollout: canaries()</code> for that.</p>`;
 }
 
 function wordsOf(shown: Pick<ShownSubscribers, "total" | "missing"> | null): string {
