@@ -42,7 +42,7 @@ export function useStoreState<T>(store: Store<T>, atFirst?: StoreState<T>): Stor
     [store],
   );
   const { subscribe: plain } = store;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new wrapper may have the same function
+  // biome-ignore lint/correctness/useExhaustiveDependencies: wrappers may share this function
   const subscribe = useCallback(
     (render: () => void) => {
       const stop = plain(render);

@@ -15,7 +15,7 @@ import { type FollowedZnode, isAtLeast, tagOf, type ZnodeSource } from "./follow
 import type { RequestPool } from "./request-pool.ts";
 import { paceMs, pauseMs, StateTimer, silentMsMax } from "./timing.ts";
 
-/** Until the headers of an answer, for a request that doesn't wait for news and for one that does. */
+/** Until the headers of an answer. A request that waits for news gets longer. */
 const promptMsMax = 10_000;
 const waitingMsMax = 40_000;
 /** A hub of 0.7 has no cursors. An earlier version counts if it outlasts a member's lag. */
