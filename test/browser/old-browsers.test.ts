@@ -13,7 +13,12 @@ const ts = createRequire(join(root, "apps/docs/package.json"))("typescript");
 const { api, javascript } = createRequire(import.meta.url)("@mdn/browser-compat-data");
 const oldest = { safari: 15.4, chrome: 100, firefox: 100 };
 /** The code works without these. */
-const optional = ["Symbol.asyncDispose", "SharedWorker", "SharedWorker.port"];
+const optional = [
+  "Symbol.asyncDispose",
+  "SharedWorker",
+  "SharedWorker.port",
+  "PerformanceResourceTiming.transferSize",
+];
 const forServers = /recipes\/src\/services\/|file-cache|web-socket-node/;
 
 // biome-ignore lint/suspicious/noExplicitAny: both libraries are loaded without their types

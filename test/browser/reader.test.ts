@@ -1,5 +1,6 @@
 /** Pages in real browsers get their values, whatever the browser or a proxy forbids. */
 import { join } from "node:path";
+import { gzipSync } from "node:zlib";
 import { connect } from "@copse/client";
 import { afterAll, expect, it, onTestFinished } from "vitest";
 import { serveBundledPage } from "../support/bundled-page.ts";
@@ -94,6 +95,49 @@ it("Chromium follows a value behind each proxy", async () =>
 long("so does Firefox", async () => followsBehindProxies(await Firefox.start()));
 long("so does Firefox 100", async () => followsBehindProxies(await Firefox.start(true)));
 long("so does WebKit", async () => followsBehindProxies(await Firefox.startWebKit()));
+
+async function survivesBadLines(browser: DrivenPage | null): Promise<void> {
+  if (browser === null) return;
+  const { hub, writer, relay, page } = await site();
+  onTestFinished(() => browser.close());
+  const large = catalog(600_000);
+  await writer.set("/a", large);
+  relay.downloadBytesPerSecond = gzipSync(large).length / 6;
+  await browser.open(page);
+  await expect.poll(() => browser.evaluate("window.shown?.length")).toBe(large.length);
+  console.log(`a download of 6 s took ${await browser.evaluate("performance.now()")} ms`);
+  const firstGet = 'performance.getEntries().find(({ name }) => name.endsWith("after="))';
+  expect(await browser.evaluate(`${firstGet}?.decodedBodySize`)).toBeGreaterThan(large.length);
+  relay.downloadBytesPerSecond = Number.POSITIVE_INFINITY;
+  for (const [transport, waiting] of [
+    ["auto", { subscriptions: 1 }],
+    ["http", { watches: 2 }],
+  ] as const) {
+    // A browser would drop its idle connections when its network changes.
+    if (transport === "http") {
+      relay.cut();
+      relay.mend();
+      await browser.open(`${page}?http`);
+    }
+    await expect.poll(() => hub.member.figures).toMatchObject(waiting);
+    relay.changeAddress();
+    await writer.set("/a", transport);
+    const from = performance.now();
+    await browser.evaluate('dispatchEvent(new Event("online"))');
+    await shows(browser, transport);
+    const ms = Math.round(performance.now() - from);
+    console.log(`with the transport ${transport}, a change took ${ms} ms after online`);
+    // Far below the timeouts of a silent line. The contract's test has the exact limit.
+    expect(ms).toBeLessThan(8_000);
+  }
+}
+
+long("Chromium finishes a slow download, and notices a lost line", async () =>
+  survivesBadLines(await chromium()),
+);
+long("Firefox finishes a slow download, and notices a lost line", async () =>
+  survivesBadLines(await Firefox.start()),
+);
 
 const preload = (url: string): string =>
   `<link rel="preload" as="fetch" crossorigin href="${url}/v1/znodes/a?after=">`;

@@ -363,7 +363,7 @@ describe("the size, minified and gzipped, in bytes", () => {
     [
       "the guide's flags in React",
       `export * from "${root}/apps/docs/snippets/flag-value.tsx";`,
-      ["react", "react/jsx-runtime", "react/jsx-dev-runtime"],
+      ["react", "react/jsx-runtime"],
       10_000,
     ],
     [
@@ -447,6 +447,7 @@ async function bundledBytes(
       root,
       configFile: false,
       logLevel: "error",
+      oxc: { jsx: { runtime: "automatic", development: false } },
       build: {
         write: false,
         target: "es2022",

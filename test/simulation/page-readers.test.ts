@@ -28,11 +28,14 @@ function startEnsemble(world: World): SimulatedEnsemble {
   return ensemble;
 }
 
-/** Each request of the page reaches any member, as behind a load balancer. */
+/** Each request of the page reaches any member that isn't lost for good, as behind a balancer. */
 function openPage(world: World, ensemble: SimulatedEnsemble, transport: "auto" | "http") {
   const base = ensemble.clientPorts(1);
   const balanced = (url: string): string =>
-    url.replace("hub", `member-${world.random.pick(ensemble.nodes).id}`);
+    url.replace(
+      "hub",
+      `member-${world.random.pick(ensemble.nodes.filter(({ isLost }) => !isLost)).id}`,
+    );
   const reader = openReader("ws://hub", {
     transport,
     ports: {
@@ -89,7 +92,7 @@ it.each(seeds)(
       pages.every(({ store }) => store.get() === "last"),
     );
     for (const { transport, reader, store, versions } of pages) {
-      expect(store.get(), transport).toBe("last");
+      expect(store.get(), `${transport}: ${reader.status.get().reason}`).toBe("last");
       expect(versions, transport).toEqual(versions.toSorted((a, b) => a - b));
       await reader.close();
     }

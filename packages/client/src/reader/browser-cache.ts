@@ -31,7 +31,8 @@ export function isPreloadOutdated(url: string): boolean {
   const timing = timingOf(url);
   // Without `Timing-Allow-Origin`, all sizes are 0. Such answers may not be cached.
   if (!timing?.requestStart) return false;
-  return timing.transferSize === 0 || performance.now() - timing.responseEnd > preloadMsMax;
+  // Safari before 16.4 reports no size, so it asks again.
+  return !timing.transferSize || performance.now() - timing.responseEnd > preloadMsMax;
 }
 
 /** Options of `fetch`. Only browsers need them, and React Native would add the time to the URL. */
