@@ -16,10 +16,12 @@ import { mayUseAsRoot, run } from "../support/machine.ts";
 import { installPacks, packInto } from "../support/packs.ts";
 import { killAll, Process, root, until } from "../support/processes.ts";
 import { type Site, startSite } from "../support/site.ts";
+import { allowSharedCaches, DayReaders } from "./day-readers.ts";
 
 const isHere = mayUseAsRoot(
   "the guide's way to production",
   ["nginx", "nginx"],
+  ["varnishd", "varnish"],
   ["ip", "iproute2"],
   ["curl", "curl"],
   ["rclone", "rclone"],
@@ -38,6 +40,7 @@ describe.runIf(isHere)("from laptop to the second day", () => {
   let env: NodeJS.ProcessEnv;
   let site: Site;
   const running: Process[] = [];
+  let readers: DayReaders;
   let visitor: Page;
   let reports: Process;
   let browser: Browser | undefined;
@@ -154,6 +157,7 @@ describe.runIf(isHere)("from laptop to the second day", () => {
     const printed = await type(next("bash"));
     const serve = next("bash").trim();
     expect(printed).toContain(serve);
+    allowSharedCaches(join(project, "hub/copse.json"));
     start(serve);
     await until(async () => (await start("test -s /run/nginx.pid").exited) === 0);
     await type(next("bash"));
@@ -250,6 +254,7 @@ describe.runIf(isHere)("from laptop to the second day", () => {
       blocks.find(({ language }) => language === "js")!.code,
     );
     await type("copse token create reports --role worker --config $HUB > reports.token");
+    readers = await DayReaders.start({ project, start, type });
     reports = start("node reports.mjs");
     await reports.printed(/holding the lock/);
 
@@ -342,6 +347,11 @@ describe.runIf(isHere)("from laptop to the second day", () => {
       'token hub:deploy changed /config/shop: {"banner":"Spring sale"} → {"banner":"Summer"}',
       'token hub:deploy changed /config/shop: {"banner":"Summer"} → {"banner":"Autumn"}',
     ]);
+  });
+
+  it("readers have never gone back, have the hub's value, and lose a right in time", async () => {
+    await readers.expectCurrent();
+    await readers.expectWithdrawal();
   });
 
   it("neither the worker nor the page was interrupted, and no block is left out", async () => {

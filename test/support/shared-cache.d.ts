@@ -3,3 +3,4 @@ export function startCache(
   port: number,
   hubPort: number,
 ): Promise<() => Promise<void>>;
+export function blockWith(word: string): string;

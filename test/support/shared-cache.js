@@ -7,7 +7,8 @@ import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 
 const guide = readFileSync(join(import.meta.dirname, "../../apps/docs/pages.md"), "utf8");
-const blockWith = (word) => guide.split(/```\w*/).find((block) => block.includes(word));
+/** The code block of the guide that contains a word. */
+export const blockWith = (word) => guide.split(/```\w*/).find((block) => block.includes(word));
 
 function nginxCommand(folder, block) {
   const temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"].map(
