@@ -161,7 +161,10 @@ function waiterWrites(top: string): Message[] {
 }
 
 /** Makes the hub write the txn that skips a waiter whose connection has ended. */
-async function skipWaiter(url: string, done: (request: Message) => Promise<Message>): Promise<void> {
+async function skipWaiter(
+  url: string,
+  done: (request: Message) => Promise<Message>,
+): Promise<void> {
   const request = { op: "acquire", path: "/skips/lock-", requeue: true };
   const gone = await RawClient.connect(url, { timeout: 120_000 });
   const [holder, waiter] = [await done(request), await gone.ask(request)];
