@@ -1,5 +1,6 @@
 /** The next step after a refusal of access. The hub's own message names no reason, on purpose. */
 import type { CopseError } from "@copse/client";
+import { refusalDetails } from "@copse/protocol/layouts";
 import { shellWord } from "./terminal.ts";
 
 /** Returns null for other errors. @param token returns the one that the command has sent */
@@ -7,10 +8,8 @@ export function adviceFor(error: CopseError, token: () => string | undefined): s
   if (error.code === "AUTH_FAILED") return credentialAdvice(error, token());
   if (error.code !== "NO_AUTH") return null;
   const { message, path } = error;
-  const [, permission] =
-    /permissions? to (?:read and to )?(read|write|create|delete|admin)\b/.exec(message) ?? [];
-  const isOfHistory = message.includes("may not see a change");
-  if (path === undefined || (permission === undefined && !isOfHistory))
+  const { kind, permission } = refusalDetails(message);
+  if (path === undefined || (permission === undefined && kind !== "hidden-change"))
     return "to see who you are to the hub: copse whoami";
   return `to see why: copse explain ${permission ?? "write"} ${shellWord(path)}`;
 }
@@ -19,7 +18,7 @@ function credentialAdvice(
   { message, reason }: CopseError,
   token: string | undefined,
 ): string | null {
-  if (message.includes("without a credential"))
+  if (refusalDetails(message).kind === "needs-credential")
     return "the command takes one of copse token create as COPSE_TOKEN";
   if (token === undefined) return null;
   if (reason === "expired") return "copse token create, or the token's issuer, makes a new one";

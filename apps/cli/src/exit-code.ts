@@ -1,5 +1,6 @@
 /** The command's exit codes, for scripts. */
 import { isCopseError } from "@copse/client";
+import { refusalDetails } from "@copse/protocol/layouts";
 
 export const exitCode = {
   done: 0,
@@ -60,9 +61,10 @@ export function explain(error: unknown): { readonly code: number; readonly messa
     case "BAD_ARGUMENTS":
       return {
         code: exitCode.usage,
-        message: /at most \d+ segments/.test(message)
-          ? `${message}; the hub's setting limits.pathDepth raises the limit`
-          : message,
+        message:
+          refusalDetails(message).unit === "segments"
+            ? `${message}; the hub's setting limits.pathDepth raises the limit`
+            : message,
       };
     case "NO_AUTH":
     case "AUTH_FAILED":

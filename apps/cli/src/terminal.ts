@@ -14,6 +14,7 @@ import {
   open,
 } from "@copse/client";
 import { decodeText } from "@copse/client/subtree-text";
+import { refusalDetails } from "@copse/protocol/layouts";
 import { exitCode, UsageError } from "./exit-code.ts";
 
 export interface SharedFlags {
@@ -217,7 +218,7 @@ function unsupported(copse: Copse, waitMs: number): Promise<never> {
   let since: number | undefined;
   return new Promise((_, reject) => {
     copse.status.subscribe(({ reason }) => {
-      if (reason?.includes("does not support this yet") !== true) return;
+      if (refusalDetails(reason).kind !== "older-member") return;
       since ??= performance.now();
       if (performance.now() - since < waitMs) return;
       const advice = "Upgrade it, or remove it if it is down for good: see copse member list";

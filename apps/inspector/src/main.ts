@@ -3,6 +3,7 @@
 import { Copse, isCopseError } from "@copse/client";
 import type { LitElement } from "lit";
 import "./inspector-view.ts";
+import { refusalDetails } from "@copse/protocol/layouts";
 import { forgoSession, keptSession } from "./login/kept-session.ts";
 import { Login } from "./login/login.ts";
 import { Model } from "./model/model.ts";
@@ -62,7 +63,8 @@ function nextMode(mode: PageMode, copse: Copse): PageMode {
   if (mode === "outage") return state === "connected" && isStale !== true ? "session" : mode;
   if (mode === "visitor" || state === "connected") return mode;
   if (isCopseError(copse.refusal, "AUTH_FAILED") && !login.isIn) return "visitor";
-  return state !== "closed" && reason?.includes("no quorum") === true ? "outage" : mode;
+  const { kind } = refusalDetails(reason);
+  return state !== "closed" && (kind === "no-quorum" || kind === "data-lost") ? "outage" : mode;
 }
 
 /** Uses the token of a link once it is certain that nobody is logged in. Else a banner asks. */

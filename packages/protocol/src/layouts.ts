@@ -15,4 +15,5 @@ export * from "./layouts/folders.ts";
 export * from "./layouts/hash.ts";
 export * from "./layouts/jobs.ts";
 export * from "./layouts/owners.ts";
+export * from "./layouts/refusal-details.ts";
 export * from "./layouts/services.ts";

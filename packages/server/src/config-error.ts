@@ -12,3 +12,13 @@ export class InUseError extends ConfigError {
     this.setting = setting;
   }
 }
+
+/** A token was requested with a role that the identity file doesn't list. */
+export class UnknownRoleError extends ConfigError {
+  readonly role: string;
+
+  constructor(role: string, file: string, known: Iterable<string>) {
+    super(`there is no role ${role}; ${file} has ${[...known].join(", ")}`);
+    this.role = role;
+  }
+}

@@ -20,7 +20,7 @@ export {
   verifyDirectory,
 } from "./backup/stopped-directory.ts";
 export { findUws, type UwsModule } from "./clients/uws.ts";
-export { ConfigError, InUseError } from "./config-error.ts";
+export { ConfigError, InUseError, UnknownRoleError } from "./config-error.ts";
 export { checkIdentityFile } from "./credentials/identity-source.ts";
 export { isOwnToken, type OwnKey, ownKeysOf, signToken } from "./credentials/own-tokens.ts";
 export { hashPassword } from "./credentials/passwords.ts";

@@ -1,5 +1,6 @@
 /** Numbers of operations, errors and events. */
 import type { ErrorCode } from "@copse/protocol";
+import { refusalDetails } from "@copse/protocol/layouts";
 
 export const opcode = {
   create: 1,
@@ -125,9 +126,10 @@ export interface ReplyError {
 export function errorOf({ code, message }: ReplyError): number | null {
   if (closing.has(code)) return null;
   if (code === "QUOTA_EXCEEDED") {
-    if (message.startsWith("the quota of ")) return errorNumber.quotaExceeded;
+    const { kind } = refusalDetails(message);
+    if (kind === "quota") return errorNumber.quotaExceeded;
     // Nothing was done, and clients try again.
-    return message.includes("nearly full") ? errorNumber.operationTimeout : errorNumber.systemError;
+    return kind === "nearly-full" ? errorNumber.operationTimeout : errorNumber.systemError;
   }
   return numbers[code as ErrorCode] ?? errorNumber.systemError;
 }

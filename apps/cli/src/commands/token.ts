@@ -1,6 +1,6 @@
 /** token create signs a token with the key in a member's folder, and token list shows those. */
 import { isCopseError } from "@copse/client";
-import { ownKeysOf, signToken } from "@copse/server";
+import { ownKeysOf, signToken, UnknownRoleError } from "@copse/server";
 import { UsageError } from "../exit-code.ts";
 import { loginDaysDefault, ownIssuer, tokenDaysDefault, withImplied } from "../setup/roles.ts";
 import { type RecordedToken, recordedTokens, recordToken } from "../setup/token-record.ts";
@@ -44,7 +44,7 @@ export async function createToken(
     ...(isLink && { loginMs }),
   };
   const token = await signToken(member.identity, terms).catch((error: unknown) => {
-    if (error instanceof Error && error.message.includes("no role deployer"))
+    if (error instanceof UnknownRoleError && error.role === "deployer")
       error.message += `. copse init ${shellWord(member.folder)} --update adds it`;
     throw usageErrorOf(error);
   });

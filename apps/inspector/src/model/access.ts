@@ -5,6 +5,7 @@
  */
 import type { AclItem, Copse } from "@copse/client";
 import { joinPath } from "@copse/client/path";
+import { refusalDetails } from "@copse/protocol/layouts";
 import { permissions } from "../parts/permissions.ts";
 
 const granteesMax = 30;
@@ -31,7 +32,11 @@ export async function effectiveAccess(
       // As in an ACL, these two are about the children.
       const at = permission === "create" || permission === "delete" ? joinPath(path, "new") : path;
       const { allowed, because } = await copse.explain(at, permission, options);
-      return allowed ? "yes" : because.endsWith("only for ephemerals") ? "ephemerals" : "–";
+      return allowed
+        ? "yes"
+        : refusalDetails(because).kind === "only-ephemerals"
+          ? "ephemerals"
+          : "–";
     });
     return { who, verdicts: await Promise.all(verdicts) };
   };

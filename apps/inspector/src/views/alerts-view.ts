@@ -1,5 +1,6 @@
 /** The banners above every view. They are the only place that explains a bad connection. */
 import type { ShownMember } from "@copse/client";
+import { refusalDetails } from "@copse/protocol/layouts";
 import { css, html, nothing, type TemplateResult } from "lit";
 import type { Login } from "../login/login.ts";
 import { payloadOf } from "../login/token-claims.ts";
@@ -80,7 +81,7 @@ export class AlertsView extends PageElement {
 
   #connection(): Markup {
     const { connection, copse, reason, standing } = this.model;
-    const lacksMajority = reason?.includes("no quorum") === true;
+    const lacksMajority = refusalDetails(reason).kind === "no-quorum";
     if (copse.status.get().isStale || lacksMajority || (this.login.isCutOff && this.isAsking))
       return notice(
         "bad",

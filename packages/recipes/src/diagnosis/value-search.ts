@@ -5,6 +5,7 @@
  * Invariant: a member that can't search values causes an error, and never an empty result.
  */
 import { type Copse, CopseError, isCopseError } from "@copse/client";
+import { refusalDetails } from "@copse/protocol/layouts";
 
 export interface ValueMatch {
   readonly path: string;
@@ -23,7 +24,8 @@ export async function* searchValues(
       .read({ op: "search", values: true, path, contains, after }, {})
       .catch((error: unknown) => {
         // An older member searches names instead, and only for admins.
-        if (isCopseError(error, "NO_AUTH") && error.message.includes("administer")) return null;
+        if (isCopseError(error, "NO_AUTH") && refusalDetails(error.message).kind === "needs-admin")
+          return null;
         throw error;
       });
     if (page?.lines === undefined)

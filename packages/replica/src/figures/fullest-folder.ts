@@ -5,6 +5,7 @@
  * Invariant: a step visits a limited number of znodes, and the tree may change between steps.
  */
 import { documentIn, joinPath } from "@copse/protocol";
+import { refusalDetails } from "@copse/protocol/layouts";
 import { quotaPath, type Tree, type Znode } from "@copse/tree";
 import type { Steps } from "../steps.ts";
 
@@ -28,7 +29,7 @@ interface FolderUse {
 
 /** The deepest folder with over half of the use, or else the fullest folder at the top. */
 export function* fullestFolder(tree: Tree, full: FullBudget): Steps<string | null> {
-  const quota = /quota of (\/.*?)(?: is used up)?$/.exec(full.reason)?.[1];
+  const { quota } = refusalDetails(full.reason);
   const top = tree.find(quota ?? "/");
   if (top === undefined) return null;
   const weigh = quota === undefined ? budgetWeight(tree, full) : quotaWeight(tree, quota, top);
@@ -58,12 +59,13 @@ function budgetWeight(
   tree: Tree,
   { reason, session, path = "/", creator }: FullBudget,
 ): (znode: Znode) => number {
-  if (reason.startsWith("a session")) return ({ kind }) => Number(kind.owner === session);
-  const key = reason.startsWith("its creator") ? tree.find(path)?.creator?.key : creator;
-  const [isBytes, isEphemerals] = [reason.includes("bytes"), reason.includes("ephemerals")];
+  const { kind: budget, unit } = refusalDetails(reason);
+  if (budget === "session-budget") return ({ kind }) => Number(kind.owner === session);
+  const key = budget === "creator-budget" ? tree.find(path)?.creator?.key : creator;
   return (znode) => {
-    if (znode.creator?.key !== key || (isEphemerals && znode.kind.owner === null)) return 0;
-    return isBytes ? znode.dataLength : 1;
+    if (znode.creator?.key !== key || (unit === "ephemerals" && znode.kind.owner === null))
+      return 0;
+    return unit === "bytes" ? znode.dataLength : 1;
   };
 }
 

@@ -7,6 +7,7 @@
 
 import { type Body, closeCode, type ErrorCode, MultiReply, nameOf } from "@copse/protocol";
 import { type Acquire, folderName, type TakeJob, withJob } from "@copse/protocol/internal";
+import { refusalDetails } from "@copse/protocol/layouts";
 import type { Tree, TxnResult, WriteTxn } from "@copse/tree";
 import { singleWritesOf } from "@copse/tree/internal";
 import { type Audit, auditOf, type DenialSink, writeDenialOf } from "../answers/audit.ts";
@@ -127,8 +128,8 @@ export class ClientWrite implements PendingTxn {
 
   /** Only the text of a stored reply shows which limit of the creator has refused it. */
   #reportBudget(reply: string): void {
-    const [, unit] = /"message":"\w+ creator has at most \d+ (\w+)/.exec(reply) ?? [];
-    if (unit !== undefined)
+    const { kind, unit } = refusalDetails(fieldIn(reply, "message") ?? null);
+    if (kind === "caller-budget" || kind === "creator-budget")
       this.#host.budgets.refused(`${unit === "bytes" ? "createdBytes" : unit}PerIdentity`);
   }
 

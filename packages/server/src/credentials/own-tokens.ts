@@ -1,7 +1,7 @@
 /** Signs tokens for an issuer of the identity file, with its secret on this machine. */
 
 import { compactVerify, SignJWT } from "jose";
-import { ConfigError } from "../config-error.ts";
+import { ConfigError, UnknownRoleError } from "../config-error.ts";
 import type { IssuerSettings } from "./identity-file.ts";
 import { readIdentityFile } from "./identity-source.ts";
 import { loginClaim } from "./invitations.ts";
@@ -106,8 +106,7 @@ function claimsOf(
   if (claim === undefined) throw new ConfigError(`${file}: the issuer maps no claim role`);
   const { pointer, values } = claim;
   const unknown = roles.find((role) => values?.has(role) === false);
-  if (unknown !== undefined)
-    throw new ConfigError(`there is no role ${unknown}; ${file} has ${[...values!].join(", ")}`);
+  if (unknown !== undefined) throw new UnknownRoleError(unknown, file, values!);
   const nested = pointer.reduceRight<unknown>((inner, segment) => ({ [segment]: inner }), roles);
   return nested as Record<string, unknown>;
 }
