@@ -9,5 +9,6 @@ export * from "./requests/canary.ts";
 export type { AwaitTurn } from "./requests/follow.ts";
 export * from "./requests/queue.ts";
 export * from "./requests/report.ts";
+export { base64Decode } from "./text/base64.ts";
 export { keptUnitsMin, longFrameUnits } from "./text/thresholds.ts";
 export { besideHeap, heapTexts } from "./text/value.ts";

@@ -7,17 +7,11 @@
  * neither reads nor counts what its caller may not read.
  */
 
-import {
-  type Fields,
-  joinPath,
-  type Refusal,
-  type ReplyWriter,
-  refuse,
-  textOf,
-} from "@copse/protocol";
+import { type Fields, joinPath, type Refusal, type ReplyWriter, refuse } from "@copse/protocol";
 import { type Caller, mayDo, type Tree, type Znode } from "@copse/tree";
 import { publicValue } from "../following/shown-config.ts";
 import type { VisibilityCheck } from "../following/visibility.ts";
+import { folded, type MatchingLine, matchIn } from "./value-match.ts";
 
 export interface Search {
   readonly path: string;
@@ -39,8 +33,6 @@ const looksMax = 10_000;
 const unitsMax = 1_000_000;
 /** The rules judge each znode of a search in values, so it checks fewer. */
 const valueLooksMax = 2_000;
-/** UTF-16 units on each side of a match. */
-const contextUnits = 80;
 const pathsMax = 1_000;
 const rankPattern = /^~rank-(\d+)$/;
 
@@ -102,7 +94,7 @@ export function searchValues(
       const value = isAdmin ? znode.value : publicValue(at, znode.value);
       found.looked++;
       bytes += znode.dataLength;
-      const line = value && matchingLine(textOf(value) ?? "", wanted);
+      const line = value && matchIn(value, wanted);
       if (line !== null) {
         found.paths.push(at);
         found.lines.push(line);
@@ -116,36 +108,6 @@ export function searchValues(
     ...found,
     ...(last && { after: cursorOf(tree, path, last, isShown) }),
   });
-}
-
-interface MatchingLine {
-  readonly line: number;
-  readonly text: string;
-}
-
-/** Keeps all positions: only the lower case of İ has another length. */
-function folded(text: string): string {
-  return text.replaceAll("İ", "i").toLowerCase().replaceAll("ς", "σ");
-}
-
-function matchingLine(text: string, wanted: string): MatchingLine | null {
-  const at = folded(text).indexOf(wanted);
-  if (at < 0) return null;
-  let line = 1;
-  let start = 0;
-  for (let end = text.indexOf("\n"); end >= 0 && end < at; end = text.indexOf("\n", start)) {
-    line++;
-    start = end + 1;
-  }
-  const lineBreak = text.indexOf("\n", at + wanted.length);
-  const end = lineBreak < 0 ? text.length : lineBreak;
-  const from = Math.max(start, at - contextUnits);
-  const to = Math.min(end, at + wanted.length + contextUnits);
-  const shown = text
-    .slice(from, to)
-    .replace(/\p{Surrogate}/gu, "")
-    .trim();
-  return { line, text: `${from > start ? "…" : ""}${shown}${to < end ? "…" : ""}` };
 }
 
 /**
