@@ -148,6 +148,7 @@ export class Dispatch {
     const { clock } = this.#options;
     order.tick();
     const now = clock.now();
+    parts.paces.tick(now);
     if (now - this.#lookedAt < lookMs) return;
     this.#lookedAt = now;
     parts.sessions.tick();

@@ -25,6 +25,8 @@ export interface Clock {
   now(): number;
   /** Milliseconds since the epoch, for ctime, mtime and TTLs. */
   wall(): number;
+  /** Milliseconds of CPU time that the process has used. Without it, turns count as such. */
+  cpu?(): number;
 }
 
 export interface Random {

@@ -8,6 +8,10 @@ import { nanoid } from "nanoid";
 export const systemClock: Clock = {
   now: () => performance.now(),
   wall: () => Date.now(),
+  cpu: () => {
+    const { user, system } = process.cpuUsage();
+    return (user + system) / 1_000;
+  },
 };
 
 export const systemRandom: Random = { token: () => nanoid(22) };

@@ -276,6 +276,8 @@ export interface MemberPace {
   readonly linksMs: Readonly<Record<string, number>>;
   /** True if its load may explain these times. */
   readonly isBusy: boolean;
+  /** For how long the system keeps pausing its process, if it does. `linksMs` includes it. */
+  readonly pauseMs?: number;
 }
 
 /** The disk and link times that a member has reported. */

@@ -15,6 +15,8 @@ import { commandOf, countOf, spanOf } from "./wording.ts";
 
 /** As in the alert CopseSlowDisk. */
 const diskSlowMs = 500;
+/** From this delay on, a voter sends its clients elsewhere. */
+const starvedMs = 250;
 
 /** @param wereAsked false if the members' stats were not requested */
 export function memberProblems(members: ShownMembers, wereAsked: boolean): Problem[] {
@@ -125,6 +127,8 @@ function slownessOf({ id, stats }: ShownMember, members: ShownMembers): string |
     const what = stats === undefined ? "it" : seenBy(stats) ? "its process" : "its network";
     return `${what} stalled ${stalls.count} times in the last minute, for up to ${spanOf(stalls.longestMs)}`;
   }
+  const pauseMs = paceOf(id, members)?.pauseMs ?? 0;
+  if (pauseMs >= starvedMs) return `it is starved of CPU time, and keeps pausing for ${pauseMs} ms`;
   const diskMs = paceOf(id, members)?.diskMs ?? 0;
   return diskMs >= diskSlowMs ? `a write to its disk takes ${spanOf(diskMs)}` : stats?.limping;
 }

@@ -1,5 +1,5 @@
 /**
- * A voter limps if it is remote or its disk hangs. Its clients are then better off elsewhere.
+ * A voter limps if it is remote or starved, or its disk hangs. Its clients are better off elsewhere.
  *
  * Invariant: it says so only while a majority of other voters is healthy and quick, so there are
  * always members that serve. Observers never limp, because they are often far away on purpose.
@@ -53,6 +53,8 @@ export class Limping {
     const isRemote = !toleratesSlowMembers && Number.isFinite(ms) && ms >= remoteMs && !mayBeLoad;
     this.#remoteSince = isRemote ? (this.#remoteSince ?? clock.now()) : null;
     if (this.#remoteSince === null || clock.now() - this.#remoteSince < lastingMs) return null;
+    const { pauseMs = 0 } = pace;
+    if (pauseMs > ms / 2) return `it is starved of CPU time, and keeps pausing for ${pauseMs} ms`;
     return `a round trip to the other members takes ${Math.round(ms)} ms (if it is far away on purpose, set tolerateSlowMembers)`;
   }
 

@@ -27,13 +27,14 @@ export function roundedMs(ms: number): number {
 
 /** @throws Error if a field is not valid */
 export function decodePace(given: unknown): MemberPace {
-  const { diskMs, diskStalledMs, linksMs, isBusy } = record(given);
+  const { diskMs, diskStalledMs, linksMs, isBusy, pauseMs } = record(given);
   const links = Object.entries(record(linksMs)).map(([id, ms]) => [id, duration(ms)]);
   return {
     diskMs: diskMs === null ? null : duration(diskMs),
     diskStalledMs: duration(diskStalledMs),
     linksMs: Object.fromEntries(links),
     isBusy: isBusy === true,
+    ...(pauseMs !== undefined && { pauseMs: duration(pauseMs) }),
   };
 }
 

@@ -11,6 +11,7 @@ import type { Peers } from "../ensemble/peers.ts";
 import type { Clock } from "../ports.ts";
 import type { Trace } from "../trace.ts";
 import { diskLateMs, majorityMs, roundedMs, samplesKept } from "./pace.ts";
+import { Starvation } from "./starvation.ts";
 
 /** A pace is outdated after this time. Members send theirs four times a second. */
 const outdatedMs = 2_000;
@@ -24,7 +25,8 @@ const never = Number.POSITIVE_INFINITY;
 export interface PacesState {
   readonly member: string;
   readonly tree: Pick<Tree, "ensemble">;
-  readonly clock: Pick<Clock, "now">;
+  readonly clock: Pick<Clock, "now" | "cpu">;
+  readonly times: { readonly tickMs: number };
   readonly order: Pick<Engine, "members" | "syncTimes" | "unsynced" | "withholdOffers">;
   readonly peers: Pick<Peers, "linked" | "ownPace">;
   /** Totals since the start. */
@@ -35,9 +37,16 @@ export interface PacesState {
 export class Paces {
   readonly #state: PacesState;
   readonly #loads: (ReturnType<PacesState["load"]> & { readonly at: number })[] = [];
+  readonly #starvation: Starvation;
 
   constructor(state: PacesState) {
     this.#state = state;
+    this.#starvation = new Starvation(state.times.tickMs);
+  }
+
+  tick(now: number): void {
+    const { clock, load } = this.#state;
+    this.#starvation.tick(now, clock.cpu?.() ?? load().busyMs);
   }
 
   look(): void {
@@ -46,15 +55,20 @@ export class Paces {
     const diskMs = order.syncTimes.recentMedian(clock.now());
     const diskStalledMs = Math.round(order.unsynced.stalledMs);
     if (diskStalledMs >= diskLateMs) trace?.tell({ kind: "disk-stalled", ms: diskStalledMs });
-    // A pause or a burst only ever adds time, so the shortest round trip is that of the link.
+    const pauseMs = this.#starvation.endPeriod();
+    // A burst only ever adds time, so the shortest round trip is that of the link. A starved member
+    // delays each round trip by its pause, so all members judge it as if its links were slow.
     const linksMs: Record<string, number> = {};
     for (const [id, { recentRttsUs }] of peers.linked)
-      if (recentRttsUs.length > 0) linksMs[id] = roundedMs(Math.min(...recentRttsUs) / 1_000);
+      if (recentRttsUs.length > 0)
+        linksMs[id] = roundedMs(Math.min(...recentRttsUs) / 1_000 + pauseMs);
     peers.ownPace = {
       diskMs: diskMs === null ? null : roundedMs(diskMs),
       diskStalledMs,
       linksMs,
-      isBusy: this.#noteLoad(),
+      // A pause within a turn looks like work.
+      isBusy: this.#noteLoad() && pauseMs === 0,
+      ...(pauseMs > 0 && { pauseMs }),
     };
     // With an offer, a voter waits for its own disk. If that is slow, a notice is sooner.
     const slowMs = 2 * this.commitMs(member) + diskNoiseMs;
