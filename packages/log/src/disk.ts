@@ -24,6 +24,12 @@ export interface Disk {
   crc32(bytes: Uint8Array, texts?: readonly Part[]): number;
   base64(bytes: Uint8Array): string;
 
+  /**
+   * True, for good, once files that a restart needs have vanished. No write completes after that.
+   * Unlike the calls below, a running member may use it.
+   */
+  isLost?(): boolean;
+
   list(): readonly string[];
   size(name: string): number;
   /** Fewer than `length` bytes only at the end of the file. */

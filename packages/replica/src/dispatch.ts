@@ -155,6 +155,7 @@ export class Dispatch {
     parts.notices.tick();
     parts.aliveEvents.tick(now);
     parts.connections.closeUnconnected();
+    this.#host.dataLoss.look();
     parts.paces.look();
     parts.placement.look();
     parts.limping.look();

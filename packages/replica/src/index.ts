@@ -20,6 +20,7 @@ export {
   type RaftOrderState,
   type RaftSizes,
 } from "./consensus/raft-settings.ts";
+export { dataLossText } from "./data-loss.ts";
 export { Feeder } from "./edges/feeder.ts";
 export { EdgeOrder } from "./edges/order-edge.ts";
 export type { EnsembleOptions, FoundingRule } from "./ensemble/ensemble-options.ts";

@@ -12,6 +12,7 @@ import { Agenda } from "./agenda.ts";
 import { Completions } from "./completions.ts";
 import { Deliveries } from "./connections/deliveries.ts";
 import { RaftOrder } from "./consensus/order-raft.ts";
+import { DataLoss } from "./data-loss.ts";
 import { Dispatch } from "./dispatch.ts";
 import { Feeder } from "./edges/feeder.ts";
 import type { Engine } from "./engine.ts";
@@ -65,7 +66,8 @@ export class Member {
       measure: (work) => loop.measure(work),
       tally,
     });
-    const { order, snapshots } = this.#state;
+    const { order, snapshots, live } = this.#state;
+    const dataLoss = new DataLoss(options.disk, trace);
     this.#edges = new KnownEdges(member);
     const deliveries = new Deliveries(gateway, deliveriesMax, agenda, clock);
     const host: PartHost = {
@@ -73,7 +75,12 @@ export class Member {
       edges: this.#edges,
       tally,
       load: () => ({ busyMs: loop.busyMs, logBytes: this.#state.walCounts.bytes }),
-      downloads: new Downloads({ snapshots, clock, defer }),
+      dataLoss,
+      downloads: new Downloads({
+        snapshots: { fresh: (open) => (dataLoss.look() ? live : snapshots).fresh(open) },
+        clock,
+        defer,
+      }),
       completions: this.#completions,
       defer,
       found: (voters) => this.#found(voters),

@@ -9,6 +9,7 @@ import type { Completions } from "./completions.ts";
 import type { BudgetLimits } from "./connections/budgets.ts";
 import type { Deliveries } from "./connections/deliveries.ts";
 import type { ClassBudgets } from "./connections/holders.ts";
+import type { DataLoss } from "./data-loss.ts";
 import type { Engine } from "./engine.ts";
 import type { EnsembleOptions } from "./ensemble/ensemble-options.ts";
 import type { ChangeBuffer } from "./following/change-buffer.ts";
@@ -65,6 +66,7 @@ export interface PartState {
 
 export interface PartHost {
   readonly agenda: Agenda;
+  readonly dataLoss: DataLoss;
   readonly downloads: Downloads;
   /** Runs a function in a turn of the loop. */
   readonly defer: (run: () => void) => void;

@@ -2,7 +2,7 @@
  * Logs a member's events: those of the ensemble at level info, single writes and sessions at debug.
  * A frequent kind is logged once in its `repeatMs`, with a count. Each budget counts as a kind.
  */
-import type { Trace, TraceEvent } from "@copse/replica";
+import { dataLossText, type Trace, type TraceEvent } from "@copse/replica";
 import type { Logger } from "pino";
 
 export interface MemberNames {
@@ -62,6 +62,10 @@ const lines: Readonly<Record<EventKind, readonly [LogLevel, string]>> = {
   "disk-stalled": [
     "warn",
     "the disk does not answer: this member stores nothing, so don't stop another member",
+  ],
+  "data-lost": [
+    "error",
+    `${dataLossText}: unless other members have the tree, run copse snapshot save FILE before you stop it`,
   ],
   "hand-over-for-disk": ["warn", "handing over leadership, because the disk does not answer"],
   "hand-over-for-speed": ["warn", "handing over leadership to a member that commits faster"],

@@ -216,6 +216,8 @@ export interface MemberStats {
   readonly paces?: readonly ShownPace[];
   /** Why this member sends its clients elsewhere, although it is not drained. */
   readonly limping?: string;
+  /** Present if its data directory has vanished, so that only its memory has the tree. */
+  readonly dataLoss?: string;
   /** The members that have stalled lately. */
   readonly stalls?: readonly ShownStalls[];
   /** The clients that it throttles most. */

@@ -26,6 +26,8 @@ export function paceOf(
 }
 
 export function storesNothing(id: string, members: Reporters): boolean {
+  if (members.some(({ stats }) => stats?.member === id && stats.dataLoss !== undefined))
+    return true;
   return (paceOf(id, members)?.diskStalledMs ?? 0) >= diskHangsMs;
 }
 

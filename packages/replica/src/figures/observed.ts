@@ -1,6 +1,7 @@
 /** A member's figures now and in the last hour. */
 
 import type { MemberSample, MemberStats } from "@copse/protocol";
+import { type DataLoss, dataLossText } from "../data-loss.ts";
 import type { Engine } from "../engine.ts";
 import type { Peers } from "../ensemble/peers.ts";
 import type { Coordinator } from "../order/coordinator.ts";
@@ -15,6 +16,7 @@ import { type WorkFigures, workFigures } from "./work.ts";
 
 export interface ObservedState {
   readonly counted: FigureSources;
+  readonly dataLoss: Pick<DataLoss, "hasHappened">;
   readonly clock: Clock;
   readonly order: Pick<Engine, "committed" | "lastIndex" | "syncTimes" | "relayed">;
   readonly member: string;
@@ -83,6 +85,7 @@ export class Observations {
       ...(behindMs > behindMsMax ? { behindMs } : {}),
       ...(paces.length === 0 ? {} : { paces }),
       ...(limping === null ? {} : { limping }),
+      ...(this.#state.dataLoss.hasHappened && { dataLoss: dataLossText }),
       ...(follows === null ? {} : { follows }),
     };
   }

@@ -5,6 +5,7 @@
  * Invariant: a member that passes all checks serves.
  */
 import type { Tree } from "@copse/tree";
+import { type DataLoss, dataLossText } from "../data-loss.ts";
 import type { Engine } from "../engine.ts";
 import type { Ensemble } from "../ensemble/ensemble.ts";
 import type { EngineMove } from "../ensemble/migration.ts";
@@ -21,6 +22,7 @@ export interface Check {
 }
 
 export interface ReadinessState {
+  readonly dataLoss: Pick<DataLoss, "hasHappened">;
   readonly clock: Clock;
   readonly tree: Pick<Tree, "index" | "zxid">;
   readonly order: Pick<Engine, "committed">;
@@ -68,6 +70,7 @@ export class Readiness {
     const isStalled = observed.stalledMs > stalledMsMax;
     const stalled = isStalled ? "no write was confirmed for a while" : null;
     return [
+      ...(this.#state.dataLoss.hasHappened ? [{ name: "data", why: dataLossText }] : []),
       { name: "membership", why: isRemoved ? (waitsFor ?? availability.removed.message) : null },
       { name: "draining", why: availability.draining?.message ?? null },
       { name: "quorum", why: isServing ? null : (waitsFor ?? "no quorum") },

@@ -6,6 +6,7 @@
  */
 import type { MemberPace, ShownPace } from "@copse/protocol";
 import type { Tree } from "@copse/tree";
+import type { DataLoss } from "../data-loss.ts";
 import type { Engine } from "../engine.ts";
 import type { Peers } from "../ensemble/peers.ts";
 import type { Clock } from "../ports.ts";
@@ -25,6 +26,7 @@ const never = Number.POSITIVE_INFINITY;
 export interface PacesState {
   readonly member: string;
   readonly tree: Pick<Tree, "ensemble">;
+  readonly dataLoss: Pick<DataLoss, "hasHappened">;
   readonly clock: Pick<Clock, "now" | "cpu">;
   readonly times: { readonly tickMs: number };
   readonly order: Pick<Engine, "members" | "syncTimes" | "unsynced" | "withholdOffers">;
@@ -54,7 +56,9 @@ export class Paces {
     if (order.unsynced === null) return;
     const diskMs = order.syncTimes.recentMedian(clock.now());
     const diskStalledMs = Math.round(order.unsynced.stalledMs);
-    if (diskStalledMs >= diskLateMs) trace?.tell({ kind: "disk-stalled", ms: diskStalledMs });
+    const hasLostData = this.#state.dataLoss.hasHappened;
+    if (diskStalledMs >= diskLateMs && !hasLostData)
+      trace?.tell({ kind: "disk-stalled", ms: diskStalledMs });
     const pauseMs = this.#starvation.endPeriod();
     // A burst only ever adds time, so the shortest round trip is that of the link. A starved member
     // delays each round trip by its pause, so all members judge it as if its links were slow.
@@ -64,7 +68,8 @@ export class Paces {
         linksMs[id] = roundedMs(Math.min(...recentRttsUs) / 1_000 + pauseMs);
     peers.ownPace = {
       diskMs: diskMs === null ? null : roundedMs(diskMs),
-      diskStalledMs,
+      // A lost disk counts for no majority, even while no write waits for it.
+      diskStalledMs: Math.max(diskStalledMs, hasLostData ? diskLateMs : 0),
       linksMs,
       // A pause within a turn looks like work.
       isBusy: this.#noteLoad() && pauseMs === 0,

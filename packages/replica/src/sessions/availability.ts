@@ -8,6 +8,7 @@
 import { closeCode, type Refusal, refuse } from "@copse/protocol";
 import type { Tree } from "@copse/tree";
 import type { Connection } from "../connections/connection.ts";
+import { type DataLoss, dataLossText } from "../data-loss.ts";
 import type { Ensemble } from "../ensemble/ensemble.ts";
 import type { EngineMove } from "../ensemble/migration.ts";
 import type { Coordinator } from "../order/coordinator.ts";
@@ -25,6 +26,7 @@ export interface Advice {
 export interface AvailabilityState {
   readonly advice: Advice;
   readonly tree: Tree;
+  readonly dataLoss: Pick<DataLoss, "hasHappened">;
   readonly clock: Clock;
   readonly coordinator: Coordinator;
   readonly proposals: Pick<Proposals, "forget">;
@@ -94,6 +96,7 @@ export class Availability {
       return waitsFor === null ? this.removed : refuse("UNAVAILABLE", waitsFor);
     if (ensemble.isDrained) return this.drained;
     if (!this.isStale || isReadOnly) return null;
+    if (this.#state.dataLoss.hasHappened) return refuse("UNAVAILABLE", dataLossText);
     if (!this.#isOrphaned)
       return refuse("UNAVAILABLE", `this member is ${behindText(this.#behind.ms)}`);
     return waitsFor === null ? noCoordinator : refuse("UNAVAILABLE", `no quorum: ${waitsFor}`);
@@ -124,11 +127,11 @@ export class Availability {
   }
 
   /**
-   * True after so long without a quorum, or so far behind it, that the state may be old. Readers
-   * may stay if there is no better member.
+   * True after so long without a quorum, or so far behind it, that the state may be old, and
+   * without a data directory. Readers may stay if there is no better member.
    */
   get isStale(): boolean {
-    return this.#isOrphaned || this.#behind.forMs >= orphanMs;
+    return this.#isOrphaned || this.#state.dataLoss.hasHappened || this.#behind.forMs >= orphanMs;
   }
 
   get #isOrphaned(): boolean {

@@ -12,7 +12,7 @@ import type { Clock } from "../ports.ts";
 import type { Snapshots } from "./snapshots.ts";
 
 export interface DownloadsOptions {
-  readonly snapshots: Snapshots;
+  readonly snapshots: Pick<Snapshots, "fresh">;
   readonly clock: Clock;
   readonly defer: (run: () => void) => void;
 }

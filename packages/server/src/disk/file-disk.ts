@@ -3,6 +3,8 @@
  * writes inside the file need no journal, and two thirds of the time.
  *
  * After `close` no operation begins or calls back; it resolves when all have ended.
+ * The same holds once its files are lost, because an error would end the process, whose memory may
+ * have the only copy of the tree.
  */
 import * as fs from "node:fs";
 import { join } from "node:path";
@@ -12,6 +14,7 @@ import type { Disk, Done } from "@copse/log";
 import type { Piece } from "@copse/protocol";
 import { canSyncDirectories, finishRewrites, rewriteEnd } from "./file-end.ts";
 import { crc32Of } from "./joined-crc32.ts";
+import { NeededFiles } from "./needed-files.ts";
 import { removeFile } from "./removal.ts";
 import { SpareFiles } from "./spare-files.ts";
 
@@ -45,6 +48,8 @@ export class FileDisk implements Disk {
   readonly #directory: string;
   readonly #isCached: boolean;
   readonly #spare: SpareFiles;
+  readonly #needed: NeededFiles;
+  #isLost = false;
   readonly #open: Map<string, OpenFile> = new Map();
   /** The next record reuses it. */
   #memory: Buffer | null = null;
@@ -59,6 +64,12 @@ export class FileDisk implements Disk {
     this.#directory = directory;
     this.#isCached = cachingSystems.has(system);
     this.#spare = new SpareFiles(directory);
+    this.#needed = new NeededFiles(directory, fs.existsSync(directory) ? this.list() : []);
+  }
+
+  isLost(): boolean {
+    this.#isLost ||= this.#closed === null && this.#needed.areLost;
+    return this.#isLost;
   }
 
   encode(texts: readonly Piece[], headBytes = 0): Uint8Array {
@@ -165,6 +176,7 @@ export class FileDisk implements Disk {
     const write = this.#beginWrite(name, committing, onDone);
     if (write === null) return;
     const { file, done } = write;
+    this.#needed.committingTo(name, file.fd);
     const at = file.length;
     file.length += bytes.length;
     const isGrowing = file.length > file.allocated;
@@ -207,9 +219,11 @@ export class FileDisk implements Disk {
     const done = this.#begin(onDone);
     if (done === null) return;
     this.#close(from);
-    fs.rename(this.#path(from), this.#path(to), (error) =>
-      error === null ? syncDirectory(this.#directory, this.#spare, done) : done(error),
-    );
+    fs.rename(this.#path(from), this.#path(to), (error) => {
+      if (error !== null) return done(error);
+      this.#needed.added(to);
+      syncDirectory(this.#directory, this.#spare, done);
+    });
   }
 
   remove(name: string, onDone: Done): void {
@@ -239,16 +253,17 @@ export class FileDisk implements Disk {
     this.#spare.close();
   }
 
-  #begin<Results extends unknown[]>(
+  #begin<Results extends [Error | null, ...unknown[]]>(
     onDone: (...results: Results) => void,
   ): ((...results: Results) => void) | null {
-    if (this.#closed !== null) return null;
+    if (this.#closed !== null || this.#isLost) return null;
     if (this.#underWay++ === 0) this.#movedAt = performance.now();
     return (...results) => {
       this.#underWay--;
       this.#movedAt = performance.now();
-      if (this.#closed === null) return onDone(...results);
-      if (this.#underWay === 0) this.#closed();
+      const isLost = results[0] === null ? this.#isLost : this.isLost();
+      if (this.#closed === null && !isLost) return onDone(...results);
+      if (this.#underWay === 0) this.#closed?.();
     };
   }
 
@@ -289,6 +304,7 @@ export class FileDisk implements Disk {
   }
 
   #close(name: string): void {
+    this.#needed.dropped(name);
     const file = this.#open.get(name);
     if (file === undefined) return;
     this.#open.delete(name);
