@@ -10,7 +10,7 @@ export {
   openClassBudgets,
 } from "./connections/holders.ts";
 export type { SessionKey } from "./connections/opened.ts";
-export type { AuthOutcome } from "./connections/proof.ts";
+export type { AuthOutcome, SignedToken } from "./connections/proof.ts";
 export { RaftOrder } from "./consensus/order-raft.ts";
 export {
   defaultElectionTimes,

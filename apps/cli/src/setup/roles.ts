@@ -1,7 +1,8 @@
 /** The issuer that `copse init` gives a hub, its roles, and the first rules for them. */
+import { ownIssuer } from "@copse/protocol/layouts";
 
 /** Tokens of this issuer prove `token hub:NAME` and `claim hub:role=ROLE`. */
-export const ownIssuer = "hub";
+export { ownIssuer };
 
 export const roles = {
   reader: "reads /config and /services",

@@ -6,6 +6,9 @@ export const applierName = "copse apply";
 /** Its tokens are the logins of people, so the hub doesn't warn before they expire. */
 export const inspectorName = "inspector";
 
+/** The issuer in the identity file with whose key `copse token create` signs. */
+export const ownIssuer = "hub";
+
 interface TimedSession {
   readonly timeout: number;
   readonly endsInMs?: number;

@@ -254,7 +254,7 @@ export interface ShownStalls {
 
 /** A client with 100 or more THROTTLED requests a minute. */
 export interface ShownFlood {
-  /** The client has no proved identity, so it may be a stranger. */
+  /** The client is not proved to be one of the hub's own programs, so it may be an outsider. */
   readonly unproved?: true;
   /** The client's session id; null without a session. */
   readonly session: string | null;
@@ -420,30 +420,38 @@ export interface ShownQuota {
 
 /** The refusals of one identity for one reason, which an operator has to resolve. */
 export interface ShownRefusals {
-  /** `limit`, `quota`, `rights`, `login` or `origin`. Later releases may add causes. */
+  /** `limit`, `quota`, `rights`, `login`, `origin`, `schema` or `request`. More may be added. */
   readonly cause: string;
   /** For people. It may quote the client, so it is untrusted. */
   readonly reason: string;
   /** Such as `token hub:billing`; "" without a token or certificate. */
   readonly identity: string;
-  /** The clients have no proved identity, so they may be strangers. */
+  /** The clients are not proved to be the hub's own programs, so they may be outsiders. */
   readonly unproved?: true;
   /** Up to five of the newest clients, each with its address and its unverified name. */
   readonly clients: readonly string[];
   /** The count since the last pause of two minutes. */
   readonly refusals: number;
+  /** With `schema` and `request`: the error code. `reason` is that of the newest refusal. */
+  readonly code?: string;
+  /** With `rights`: the identities of the newest client, as `explain` accepts them. */
+  readonly identities?: readonly string[];
   /** The path of the newest refused request. */
   readonly path?: string;
   /** The folder that uses most of the full budget or quota, once the member has found it. */
   readonly folder?: string;
 }
 
-/** An alert for Prometheus whose condition the member has evaluated itself. */
+/** An alert for Prometheus that the member has evaluated itself, or a fault in its log. */
 export interface ShownAlert {
   /** The name of the alert and its runbook, such as `CopseAuditLost`. */
   readonly name: string;
   /** `note` if strangers could have caused it. */
   readonly severity: "error" | "warning" | "note";
+  /** A few words that name the problem. */
+  readonly subject?: string;
+  /** The member whose absence this explains. */
+  readonly peer?: string;
   /** What the member has seen, for people. */
   readonly text: string;
   /** What to do about it. */

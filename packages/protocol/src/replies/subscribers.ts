@@ -182,6 +182,15 @@ export interface RejectedValue {
   readonly count: number;
   /** How many of `count` are such addresses; absent if none is. */
   readonly anonymous?: number;
+  /** Connections, on the members that count them. Only for the paths in the request's `shares`. */
+  readonly share?: {
+    /** How many subscribe to the value. */
+    readonly subscribers: number;
+    /** How many of these reject it. */
+    readonly rejecting: number;
+    /** How many of those are the hub's own programs, with a token or a certificate. */
+    readonly programs: number;
+  };
   /** The first that was reported, by others than anonymous visitors if there are any. */
   readonly reason: string;
 }

@@ -62,7 +62,7 @@ export type Read =
     }
   | SubscribersRead
   /** The values that subscribers reject; for admins. */
-  | { readonly op: "rejected" }
+  | { readonly op: "rejected"; readonly shares?: readonly string[] }
   | { readonly op: "quotas"; readonly after: string | null; readonly limit: number | null }
   /**
    * For admins: `compares` adds hashes of the members' trees at one zxid, `stats` their figures.
@@ -202,7 +202,10 @@ export const readDecoders: Readonly<Record<Read["op"], ReadDecoder>> = {
     hasJobs: reader.flag("jobs", true),
   }),
   history: decodeHistory,
-  rejected: () => ({ op: "rejected" }),
+  rejected: (reader) => {
+    const shares = reader.paths("shares");
+    return { op: "rejected", ...(shares.length > 0 && { shares }) };
+  },
   subscribers: (reader) => {
     const shownMs = reader.optionalInteger("shownMs", 0);
     const lowest = reader.integer("lowest", 0, 0, lowestMax);

@@ -8,6 +8,7 @@
 import { type Body, isQuick, type Op, type Refusal, refuse } from "@copse/protocol";
 import type { Tree } from "@copse/tree";
 import type { Connection } from "../connections/connection.ts";
+import type { WrongCredential } from "../connections/proof.ts";
 import {
   type Answer,
   crowded,
@@ -55,13 +56,15 @@ export class Answers {
     return connection.replies.body(this.#state.tree.zxid, "");
   }
 
-  /** @param why the reason for operators, if the client may not learn it */
-  refusal(connection: Connection, refusal: Refusal, why?: string): Body {
+  /** @param wrong the details for operators, which the client may not learn */
+  refusal(connection: Connection, refusal: Refusal, wrong?: WrongCredential): Body {
     const { tally, tree, trace } = this.#state;
     const { code, path } = refusal;
     tally.refused(code);
     connection.refusals++;
-    tally.refusedClients.request(connection, why ? { ...refusal, message: why } : refusal, trace);
+    const message = wrong?.why ?? refusal.message;
+    if (wrong?.signed !== undefined) tally.refusedClients.token(connection, wrong.signed, message);
+    else tally.refusedClients.request(connection, wrong ? { ...refusal, message } : refusal, trace);
     if (trace?.follows === true)
       trace.tell({
         kind: "refused",

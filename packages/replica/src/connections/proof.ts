@@ -11,9 +11,22 @@ import { adminIdentity, type Identities, noIdentities, type Proof } from "@copse
  */
 export type AuthOutcome =
   | { readonly proofs: readonly Proof[] }
-  | { readonly wrong: "expired" | "refused"; readonly why?: string }
+  | WrongCredential
   | "busy"
   | "throttled";
+
+export interface WrongCredential {
+  readonly wrong: "expired" | "refused";
+  readonly why?: string;
+  /** Whose token it is, if its signature is good. It grants nothing. */
+  readonly signed?: SignedToken;
+}
+
+export interface SignedToken extends Proof {
+  readonly subject: string;
+  /** True if it was made for a person's login. */
+  readonly isInvitation: boolean;
+}
 
 /** Splits proofs for a txn: single identities that don't expire use the format of older builds. */
 export function split(proofs: readonly Proof[]): {

@@ -2,17 +2,27 @@
  * The refusals that an operator has to resolve (SPEC I9). Refused clients reconnect and restart, so
  * a count belongs to an identity and a reason, and not to a connection.
  *
- * Invariants: clients without a proved identity have a table of their own, so they never displace
- * known clients. Answers that programs expect are not counted.
+ * Invariants: all but the hub's own programs have a table of their own, so they never displace
+ * those programs. Answers that programs expect are not counted.
  */
-import type { MemberStats, Refusal, ShownFlood, ShownRefusals } from "@copse/protocol";
-import { applierName, inspectorName } from "@copse/protocol/layouts";
+import type {
+  ErrorCode,
+  Identity,
+  MemberStats,
+  Refusal,
+  ShownFlood,
+  ShownRefusals,
+} from "@copse/protocol";
+import { applierName, inspectorName, withoutCounts } from "@copse/protocol/layouts";
 import type { Tree } from "@copse/tree";
 import type { Connection } from "../connections/connection.ts";
 import type { HolderKey } from "../connections/holders.ts";
+import type { SignedToken } from "../connections/proof.ts";
+import type { AccessPolicy } from "../sessions/policy.ts";
 import type { Steps } from "../steps.ts";
 import type { Trace, Who } from "../trace.ts";
 import { fullestFolder } from "./fullest-folder.ts";
+import { causeOf, type RefusalCause } from "./refusal-causes.ts";
 
 /** As in the alert CopseOverBudget. */
 const floodMin = 100;
@@ -22,16 +32,25 @@ const rememberedMs = 120_000;
 const rowsMax = 32;
 const clientsMax = 5;
 const reasonUnitsMax = 300;
-/** They find out what their user may see by asking for it, and show real refusals to that user. */
+/** They find out what their user may do by asking for it, and show real refusals to that user. */
 const probingClients: readonly string[] = [inspectorName, applierName];
+const probedCauses: readonly RefusalCause[] = ["rights", "schema", "request"];
+/** The other schemes have the hashes of passwords in their ids. */
+const shownSchemes: readonly string[] = ["token", "issuer", "claim", "x509"];
 
-type RefusalCause = "rate" | "limit" | "quota" | "rights" | "login" | "origin";
+interface RefusalSources {
+  readonly policy: Pick<AccessPolicy, "isOutsider">;
+  readonly tree: Pick<Tree, "revocations">;
+}
 
 interface NotedRefusal extends Who {
   readonly cause: RefusalCause;
   readonly reason: string;
   readonly identity: string;
+  /** True if the client is proved to be one of the hub's own programs. */
   readonly isProved: boolean;
+  readonly identities?: readonly Identity[];
+  readonly code?: ErrorCode;
   readonly path?: string | undefined;
   /** The key of the client's budget. */
   readonly creator?: string | undefined;
@@ -53,6 +72,11 @@ export class RefusedClients {
   readonly #unproved: Map<string, RefusalRow> = new Map();
   #search: { readonly row: RefusalRow; readonly steps: Steps<string | null> } | null = null;
   #now = 0;
+  #sources: RefusalSources | null = null;
+
+  connect(sources: RefusalSources): void {
+    this.#sources = sources;
+  }
 
   get floods(): readonly ShownFlood[] {
     return this.#current
@@ -71,7 +95,12 @@ export class RefusedClients {
     return this.#current
       .filter(({ newest }) => newest.cause !== "rate")
       .map(
-        ({ newest: { cause, reason, identity, isProved, path }, clients, refusals, folder }) => ({
+        ({
+          newest: { cause, reason, identity, isProved, path, code, identities = [] },
+          clients,
+          refusals,
+          folder,
+        }) => ({
           cause,
           reason: reason.slice(0, reasonUnitsMax),
           identity,
@@ -79,6 +108,13 @@ export class RefusedClients {
           refusals,
           ...(!isProved && { unproved: true }),
           ...(path && { path }),
+          ...(code && { code }),
+          ...(cause === "rights" &&
+            isProved && {
+              identities: identities
+                .filter(({ scheme }) => shownSchemes.includes(scheme))
+                .map(({ scheme, id }) => `${scheme} ${id}`),
+            }),
           ...(folder && { folder }),
         }),
       );
@@ -86,11 +122,23 @@ export class RefusedClients {
 
   request(connection: Connection, refusal: Refusal, trace: Trace | null): void {
     const cause = causeOf(refusal);
-    if (cause === null || (cause === "rights" && probingClients.includes(connection.name))) return;
-    const client = clientOf(connection, connection.holder);
-    // Counts that change would give each refusal a row of its own.
-    const reason = refusal.message.replace(/\d+ unfinished and \d+ failed |; this one would.*/, "");
-    const count = this.#note({ ...client, cause, reason, path: refusal.path });
+    if (
+      cause === null ||
+      (probedCauses.includes(cause) && probingClients.includes(connection.name))
+    )
+      return;
+    const client = this.#clientOf(connection, connection.holder);
+    const { message, path, code } = refusal;
+    // These messages describe the request, so the code tells their rows apart.
+    const isOfRequest = cause === "schema" || cause === "request";
+    if (isOfRequest && !client.isProved) return;
+    const count = this.#note({
+      ...client,
+      cause,
+      reason: withoutCounts(message),
+      path,
+      ...(isOfRequest && { code }),
+    });
     if (cause === "rate" && count % floodMin === 0)
       trace?.tell({ kind: "flooding", ...connection.who, identity: client.identity });
   }
@@ -101,7 +149,15 @@ export class RefusedClients {
     reason: string,
     holder: HolderKey | null = connection.holder,
   ): void {
-    this.#note({ ...clientOf(connection, holder), cause: "limit", reason });
+    this.#note({ ...this.#clientOf(connection, holder), cause: "limit", reason });
+  }
+
+  /** A token that is refused although its signature is good, usually because it has expired. */
+  token({ who, hasOrigin }: Connection, token: SignedToken, reason: string): void {
+    // A person logs in again, but nobody gives a program a new token unless we report it.
+    const isLogin = token.isInvitation || hasOrigin || who.name === inspectorName;
+    const isProved = !isLogin && !this.#isOutsider(token.subject) && !this.#isRevoked(token);
+    this.#note({ ...who, identity: `token ${token.subject}`, isProved, cause: "login", reason });
   }
 
   /** A refusal before any identity is accepted. */
@@ -139,7 +195,7 @@ export class RefusedClients {
     if (cause === "login") this.logins++;
     const client = name === "" ? address : `${name} at ${address}`;
     const rows = isProved ? this.#proved : this.#unproved;
-    const key = `${cause}\n${identity}\n${cause === "rate" ? client : reason}`;
+    const key = `${cause}\n${identity}\n${cause === "rate" ? client : (newest.code ?? reason)}`;
     let row = rows.get(key);
     if (row === undefined) {
       if (rows.size === rowsMax)
@@ -152,43 +208,30 @@ export class RefusedClients {
     if (++row.refusals % floodMin === 0 || cause !== "rate") row.lastAt = this.#now;
     return row.refusals;
   }
-}
 
-/** Messages are stored with replies, so their words are as stable as their codes. */
-export function causeOf({ code, message }: Refusal): RefusalCause | null {
-  switch (code) {
-    case "THROTTLED":
-      return "rate";
-    case "NO_AUTH":
-      return "rights";
-    case "AUTH_FAILED":
-      return "login";
-    case "TOO_LARGE":
-      // The client then asks for pages by itself.
-      return message.endsWith("ask for pages") ? null : "limit";
-    case "BAD_ARGUMENTS":
-      return message.includes("a path has at most") ? "limit" : null;
-    case "QUOTA_EXCEEDED":
-      // The program has set `jobsMax` itself, to be slowed down.
-      if (/^the queue is full: \d+ jobs are waiting/.test(message)) return null;
-      return /creator|quota of|ephemerals/.test(message) ? "quota" : "limit";
-    default:
-      return null;
+  #clientOf(
+    { who, caller: { identities } }: Connection,
+    holder: HolderKey | null,
+  ): Omit<NotedRefusal, "cause" | "reason"> {
+    const proved = identities.find(({ scheme }) => scheme === "token" || scheme === "x509");
+    const subject = holder?.key.startsWith("token ") ? holder.key.slice("token ".length) : null;
+    const isOutsider = subject !== null && this.#isOutsider(subject);
+    return {
+      ...who,
+      identity: proved ? `${proved.scheme} ${proved.id}` : subject ? `token ${subject}` : "",
+      identities,
+      isProved: holder?.kind === "admin" || (holder?.kind === "authenticated" && !isOutsider),
+      creator: holder?.key,
+    };
   }
-}
 
-function clientOf(
-  { who, caller }: Connection,
-  holder: HolderKey | null,
-): Omit<NotedRefusal, "cause" | "reason"> {
-  const proved = caller.identities.find(({ scheme }) => scheme === "token" || scheme === "x509");
-  const subject = holder?.key.startsWith("token ") ? holder.key : "";
-  return {
-    ...who,
-    identity: proved === undefined ? subject : `${proved.scheme} ${proved.id}`,
-    isProved: holder !== null && holder.kind !== "anonymous",
-    creator: holder?.key,
-  };
+  #isOutsider(subject: string): boolean {
+    return this.#sources?.policy.isOutsider(subject) === true;
+  }
+
+  #isRevoked(token: SignedToken): boolean {
+    return this.#sources?.tree.revocations.refuses(token) === true;
+  }
 }
 
 /** Rules may hide names from an admin, too. The reason of a quota contains its path. */

@@ -67,7 +67,8 @@ export function isGathered(read: Read): read is GatheredRead {
 
 export type Question =
   | ({ readonly about: "subscribers" } & SubscribersQuestion)
-  | { readonly about: "rejected" | "stats" }
+  | { readonly about: "stats" }
+  | { readonly about: "rejected"; readonly shares?: readonly string[] }
   /** Closes a connection without a session, wherever it is. */
   | { readonly about: "end"; readonly reader: string }
   | { readonly about: "hash"; readonly index: number }
@@ -165,7 +166,7 @@ export class GatheredReads {
       }
       case "rejected":
         return {
-          question: { about: "rejected" },
+          question: { about: "rejected", shares: read.shares ?? [] },
           resultOf: ({ answers, missing }: SurveyResult<readonly RejectedValue[]>) => {
             const isPresent = ({ path, mzxid }: RejectedValue): boolean =>
               tree.find(path)?.mzxid === mzxid && visibility.isShown(path, connection.caller);
@@ -235,7 +236,7 @@ export class GatheredReads {
           digests: this.#state.policy.digests ?? {},
         });
       case "rejected":
-        return give(reports.rejections.values);
+        return give(reports.rejections.valuesWith(question.shares ?? []));
       case "sessions":
         return give(connectionsOf(tree, question.ids, question.withReaders, this.#state));
       case "watchers":

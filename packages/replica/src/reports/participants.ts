@@ -46,7 +46,7 @@ interface Trial {
 export interface ParticipantsState {
   readonly tree: Tree;
   readonly clock: Clock;
-  readonly policy: Pick<AccessPolicy, "isExposed">;
+  readonly policy: Pick<AccessPolicy, "isExposed" | "isOutsider">;
 }
 
 /** Of all rollouts on this member, and of one address of strangers in one rollout. */

@@ -7,6 +7,8 @@
 import type { RejectedValue } from "@copse/protocol";
 import type { ValueReport } from "@copse/protocol/internal";
 import type { Connection } from "../connections/connection.ts";
+import type { Subscriptions } from "../following/subscriptions.ts";
+import type { AccessPolicy } from "../sessions/policy.ts";
 import type { ParticipantsState } from "./participants.ts";
 import { reporterOf } from "./reasons.ts";
 
@@ -21,7 +23,12 @@ export interface CountedRejection extends RejectedValue {
   readonly reporters?: readonly string[];
 }
 
-type RejectionsState = Pick<ParticipantsState, "tree" | "policy">;
+interface RejectionsState extends Pick<ParticipantsState, "tree"> {
+  readonly policy: Pick<AccessPolicy, "isExposed" | "isOutsider">;
+  readonly subscriptions: Pick<Subscriptions, "followers">;
+}
+
+type RejectingShare = NonNullable<RejectedValue["share"]>;
 
 /** Values in one answer. */
 const rejectedValuesMax = 100;
@@ -60,7 +67,37 @@ export class Rejections {
     return [...this.#byPath.values()].reduce((sum, { connections }) => sum + connections.size, 0);
   }
 
-  get values(): readonly CountedRejection[] {
+  /** Each of `shares` gets a further row without a vote, even if nobody here rejects it. */
+  valuesWith(shares: readonly string[]): readonly CountedRejection[] {
+    const values = this.#values;
+    const counted = [...new Set(shares)].slice(0, rejectedValuesMax).map((path) => {
+      const mzxid = this.#state.tree.find(path)?.mzxid ?? 0;
+      return { path, mzxid, count: 0, reason: "", share: this.#shareOf(path) };
+    });
+    return [...values, ...counted];
+  }
+
+  #shareOf(path: string): RejectingShare {
+    const { subscriptions, policy } = this.#state;
+    const rejecting = [...(this.#byPath.get(path)?.connections.keys() ?? [])];
+    const subscribers = new Set(rejecting);
+    for (const { connection, withData } of subscriptions.followers.at(path))
+      if (withData && connection.reports !== false) subscribers.add(connection);
+    const programs = rejecting.filter(
+      ({ hasOrigin, caller }) =>
+        !hasOrigin &&
+        caller.identities.some(
+          ({ scheme, id }) => scheme === "x509" || (scheme === "token" && !policy.isOutsider(id)),
+        ),
+    );
+    return {
+      subscribers: subscribers.size,
+      rejecting: rejecting.length,
+      programs: programs.length,
+    };
+  }
+
+  get #values(): readonly CountedRejection[] {
     this.prune();
     const values = [...this.#byPath].map(([path, { mzxid, connections }]) => {
       const all = [...connections].map(
@@ -89,7 +126,12 @@ export function summed(values: readonly CountedRejection[]): readonly RejectedVa
     string,
     { value: RejectedValue; others: number; reporters: Set<string> }
   >();
-  for (const { reporters = [], ...value } of values) {
+  const shares = new Map<string, { readonly share: RejectingShare }>();
+  for (const { reporters = [], share, ...value } of values) {
+    if (share !== undefined) {
+      shares.set(value.path, { share: sumOf(share, shares.get(value.path)?.share) });
+      continue;
+    }
     const known = byPath.get(value.path) ?? { value, others: 0, reporters: new Set() };
     byPath.set(value.path, known);
     if (known.others === 0) known.value = value;
@@ -100,8 +142,18 @@ export function summed(values: readonly CountedRejection[]): readonly RejectedVa
     .map(({ value, others, reporters: { size } }) => ({
       ...value,
       count: others + size,
+      ...shares.get(value.path),
       ...(size === 0 ? {} : { anonymous: size }),
     }))
     .sort((a, b) => b.count - a.count)
     .slice(0, rejectedValuesMax);
+}
+
+function sumOf(one: RejectingShare, other: RejectingShare | undefined): RejectingShare {
+  if (other === undefined) return one;
+  return {
+    subscribers: one.subscribers + other.subscribers,
+    rejecting: one.rejecting + other.rejecting,
+    programs: one.programs + other.programs,
+  };
 }

@@ -18,7 +18,7 @@ import { noIdentities, type Proof, proofRefusal, type Tree } from "@copse/tree";
 import type { Answers } from "../answers/answers.ts";
 import { type Audit, authFailure } from "../answers/audit.ts";
 import type { Connection } from "../connections/connection.ts";
-import { type AuthOutcome, authFailed, split } from "../connections/proof.ts";
+import { type AuthOutcome, authFailed, split, type WrongCredential } from "../connections/proof.ts";
 import type { Slot } from "../connections/slot.ts";
 import type { Clock, Gateway } from "../ports.ts";
 import type { IdentityExpiry } from "../sessions/identity-expiry.ts";
@@ -86,7 +86,7 @@ export class Authentication {
         body: this.#state.answers.refusal(connection, throttleRefusal(outcome)),
       });
     else if ("wrong" in outcome)
-      return this.#refuseCredential(connection, slot, authFailed(outcome.wrong), outcome.why);
+      return this.#refuseCredential(connection, slot, authFailed(outcome.wrong), outcome);
     else if (connection.session !== null)
       this.#proposeProofs(connection, slot, request, outcome.proofs);
     else {
@@ -97,8 +97,13 @@ export class Authentication {
     this.#state.intake.handle(connection);
   }
 
-  #refuseCredential(connection: Connection, slot: Slot, refusal: Refusal, why?: string): void {
-    const body = this.#state.answers.refusal(connection, refusal, why);
+  #refuseCredential(
+    connection: Connection,
+    slot: Slot,
+    refusal: Refusal,
+    wrong?: WrongCredential,
+  ): void {
+    const body = this.#state.answers.refusal(connection, refusal, wrong);
     this.#state.audit?.(authFailure(connection, this.#state.tree.zxid));
     const close = { code: closeCode.authenticationFailed, reason: refusal.message };
     if (connection.identities.hasLapsed) {

@@ -15,7 +15,7 @@ import type { Budgets } from "../connections/budgets.ts";
 import type { Connection } from "../connections/connection.ts";
 import { type Slot, unfinished } from "../connections/slot.ts";
 import type { Turn } from "../connections/turn.ts";
-import { causeOf } from "../figures/refused-clients.ts";
+import { expectedCodes } from "../figures/refusal-causes.ts";
 import type { QueueNotices } from "../following/queue-notices.ts";
 import type { PendingTxn } from "../order/proposals.ts";
 import type { Tally } from "../tally.ts";
@@ -113,7 +113,7 @@ export class ClientWrite implements PendingTxn {
     const { tally, trace, tree, denied } = this.#host;
     tally.refused(code);
     this.#connection.refusals++;
-    if (causeOf({ code, message: "" }) !== null) {
+    if (!expectedCodes.has(code)) {
       const refusal = {
         code,
         message: fieldIn(reply, "message") ?? code,

@@ -23,7 +23,13 @@ import { type Audit, authFailure } from "../answers/audit.ts";
 import type { Waits } from "../answers/waits.ts";
 import type { Connection } from "../connections/connection.ts";
 import type { HolderKey } from "../connections/holders.ts";
-import { type AuthOutcome, authFailed, forwarded, isNotLetIn } from "../connections/proof.ts";
+import {
+  type AuthOutcome,
+  authFailed,
+  forwarded,
+  isNotLetIn,
+  type WrongCredential,
+} from "../connections/proof.ts";
 import type { Roster } from "../ensemble/roster.ts";
 import type { Clock, Gateway } from "../ports.ts";
 import type { Tally } from "../tally.ts";
@@ -150,7 +156,8 @@ export class Admission {
     if (connecting === undefined) return;
     const { id, connect } = connecting;
     const { tree, waits, audit, answers, roster } = this.#state;
-    if (outcome === "busy") return this.#turnAway(connection, id, unavailable(busy), null, whyBusy);
+    if (outcome === "busy")
+      return this.#turnAway(connection, id, unavailable(busy), null, { why: whyBusy });
     if (outcome === "throttled")
       return this.#turnAway(connection, id, { refusal: tooManyWrong, closes: closeCode.tooMuch });
     if ("wrong" in outcome) {
@@ -161,7 +168,7 @@ export class Admission {
         id,
         { refusal, closes: closeCode.authenticationFailed },
         null,
-        outcome.why,
+        outcome,
       );
     }
     const { cluster } = roster;
@@ -223,11 +230,12 @@ export class Admission {
     id: number,
     { refusal, closes }: TurnedAway,
     holder: HolderKey | null = null,
-    why: string = refusal.message,
+    { why = refusal.message, signed }: Omit<WrongCredential, "wrong"> = {},
   ): void {
     this.forget(connection);
     const { roster, tree, trace, tally } = this.#state;
     if (refusal.code === "QUOTA_EXCEEDED") tally.refusedClients.overLimit(connection, why, holder);
+    else if (signed !== undefined) tally.refusedClients.token(connection, signed, why);
     else if (refusal.code === "AUTH_FAILED" || refusal === tooManyWrong || refusal === busy) {
       // A revoked token is named, but its bearer is a stranger.
       const token = holder?.key.startsWith("token ") ? `${holder.key}: ` : "";

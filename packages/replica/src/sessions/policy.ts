@@ -3,6 +3,7 @@
  * affects them.
  */
 import { identityText } from "@copse/protocol";
+import { ownIssuer } from "@copse/protocol/layouts";
 import type { Caller, Proof } from "@copse/tree";
 import type { HolderKey } from "../connections/holders.ts";
 
@@ -79,6 +80,14 @@ export class AccessPolicy {
   admits(identities: Caller["identities"], isReadOnly: boolean): boolean {
     if (this.anonymous === "session" || (this.anonymous === "follow" && isReadOnly)) return true;
     return identities.some(({ scheme }) => vouched.has(scheme));
+  }
+
+  /**
+   * True for the subject of a token that an outsider may hold, such as a customer. A hub without an
+   * issuer of its own must get the tokens of its programs elsewhere, so it knows no outsiders.
+   */
+  isOutsider(subject: string): boolean {
+    return this.#settings.keys?.has(ownIssuer) === true && !subject.startsWith(`${ownIssuer}:`);
   }
 
   get digests(): PolicySettings["digests"] {

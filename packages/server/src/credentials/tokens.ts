@@ -6,7 +6,8 @@
 import { createHash, createPublicKey, type JsonWebKey, KeyObject } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { nestingMax, nestsWithin, tokenBytesMax } from "@copse/protocol";
-import type { Proof } from "@copse/replica";
+import { ownIssuer } from "@copse/protocol/layouts";
+import type { Proof, SignedToken } from "@copse/replica";
 import {
   type CompactJWSHeaderParameters,
   type CryptoKey,
@@ -17,12 +18,12 @@ import {
 import { ConfigError } from "../config-error.ts";
 import { decodeText } from "../text-file.ts";
 import type { ClaimMapping, IssuerSettings } from "./identity-file.ts";
-import { type LoginOutcome, loginFor } from "./invitations.ts";
+import { type LoginOutcome, loginClaim, loginFor } from "./invitations.ts";
 import { discover, fileKeySet, type KeyFinder, RemoteKeySet } from "./key-set.ts";
 
 export type TokenOutcome =
   | { readonly proof: Proof }
-  | { readonly wrong: "expired" | "refused"; readonly why: string }
+  | { readonly wrong: "expired" | "refused"; readonly why: string; readonly signed?: SignedToken }
   | { readonly unavailable: string };
 
 /** How far `nbf` and `iat` may be ahead of this machine's clock. */
@@ -101,7 +102,26 @@ export class TokenIssuer {
     const unsigned = `no key of the issuer ${this.settings.name} fits the signature: its key is retired or unknown`;
     if (verified === null)
       return refusal(this.#secrets === null ? unsigned : `${unsigned}. ${secretRule}`);
-    return this.#judge(verified, now);
+    const outcome = this.#judge(verified, now);
+    // Another issuer also signs tokens for other audiences, which say nothing about this hub.
+    const isForThisHub =
+      "wrong" in outcome && (outcome.wrong === "expired" || this.settings.name === ownIssuer);
+    const signed = isForThisHub ? this.#signed(verified.payload ?? {}) : null;
+    return signed === null ? outcome : { ...outcome, signed };
+  }
+
+  #signed(payload: Record<string, unknown>): SignedToken | null {
+    const { sub, iat } = payload;
+    if (typeof sub !== "string") return null;
+    const subject = `${this.settings.name}:${sub}`;
+    const identities = this.#identitiesOf(subject, payload);
+    if (typeof identities === "string") return null;
+    return {
+      identities,
+      subject,
+      issuedAt: millisecondsOf(iat) ?? 0,
+      isInvitation: loginClaim in payload,
+    };
   }
 
   loginFor(proved: string): Promise<LoginOutcome> {
@@ -158,7 +178,7 @@ export class TokenIssuer {
   }
 
   #judge({ payload, key }: VerifiedToken, now: number): TokenOutcome {
-    const { name, issuer, audience, claims, lifetimeMsMax } = this.settings;
+    const { name, issuer, audience, lifetimeMsMax } = this.settings;
     if (payload === null) return refusal("the claims are nested too deep");
     const { iss, aud, sub, exp, iat, nbf } = payload;
     if (iss !== issuer) return refusal("iss: it does not match the issuer");
@@ -180,6 +200,14 @@ export class TokenIssuer {
     const expiresAt = Math.min(expires, issuedAt + lifetimeMsMax);
     if (expiresAt <= now) return { wrong: "expired", why: "exp: the token has expired" };
     const subject = `${name}:${sub}`;
+    const identities = this.#identitiesOf(subject, payload);
+    if (typeof identities === "string") return refusal(identities);
+    return { proof: { identities, subject, issuedAt, expiresAt, key } };
+  }
+
+  /** A string is the reason to refuse the token. */
+  #identitiesOf(subject: string, payload: Record<string, unknown>): Proof["identities"] | string {
+    const { name, claims } = this.settings;
     const identities = [
       { scheme: "token", id: subject },
       { scheme: "issuer", id: name },
@@ -187,19 +215,17 @@ export class TokenIssuer {
     for (const mapping of claims) {
       const values = valuesOf(payload, mapping);
       if (values === null)
-        return refusal(
-          `the claim ${mapping.name}: not text, a number, true, false, or a list of them`,
-        );
+        return `the claim ${mapping.name}: not text, a number, true, false, or a list of them`;
       for (const value of values)
         identities.push({ scheme: "claim", id: `${name}:${mapping.name}=${value}` });
     }
     if (identities.length > identitiesMax)
-      return refusal(`it maps to more than ${identitiesMax} identities`);
+      return `it maps to more than ${identitiesMax} identities`;
     const isUsable = ({ id }: { id: string }): boolean =>
       Buffer.byteLength(id) <= idBytesMax && !loneSurrogate.test(id);
     if (!identities.every(isUsable))
-      return refusal(`an id is over ${idBytesMax} bytes, or has a lone surrogate`);
-    return { proof: { identities, subject, issuedAt, expiresAt, key } };
+      return `an id is over ${idBytesMax} bytes, or has a lone surrogate`;
+    return identities;
   }
 }
 
