@@ -248,7 +248,9 @@ groups:
           description: >-
             The clock of {{ $labels.instance }} and the state's time differ by {{ $value }} s.
       - alert: CopseCertificateEnds
-        expr: copse_certificate_expires_seconds - time() < 14 * 86400
+        expr: >-
+          copse_certificate_expires_seconds - time() < 14 * 86400
+          unless copse_certificate_expires_seconds - time() > copse_certificate_lifetime_seconds / 6
         labels: { severity: warning }
         annotations:
           summary: A certificate expires soon

@@ -1,6 +1,13 @@
 export type { RaftOptions, ReadState, Role, RoleName, StepResult } from "./core.ts";
 export * from "./entry.ts";
-export { isLocal, isReply, type Message, type MessageKind, message } from "./message.ts";
+export {
+  isLocal,
+  isReply,
+  type Message,
+  type MessageKind,
+  message,
+  transferContext,
+} from "./message.ts";
 export * from "./quorum/membership.ts";
 export { Progress, type ProgressState } from "./quorum/progress.ts";
 /** `Acked` is the name of earlier releases. */

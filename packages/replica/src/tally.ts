@@ -39,6 +39,8 @@ export class Tally {
   sessionsOpened = 0;
   sessionsExpired = 0;
   leaderChanges = 0;
+  /** The leader changes that the former leader has asked for. */
+  handOvers = 0;
   elections = 0;
   /** Peers' trees with another hash at the same zxid. */
   hashMismatches = 0;
@@ -46,6 +48,8 @@ export class Tally {
   readonly expiringTokens: ExpiringTokens = new ExpiringTokens();
   readonly refusedClients: RefusedClients = new RefusedClients();
   alerts: readonly ShownAlert[] = [];
+  /** Asks the host for the faults that last at this moment. */
+  faults: () => readonly ShownAlert[] = () => [];
 
   /** Receives the trace context too, or "". */
   listener: ((op: Op, ms: number, traceparent: string) => void) | null = null;

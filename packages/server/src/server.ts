@@ -293,6 +293,7 @@ function watchAlerts(
     const { proposedAgain, unreadable, sessions, stalledMs, quotasOverSoftBound } = figures;
     tally.alerts = watch.look(performance.now(), {
       leaderChanges,
+      handOvers: tally.handOvers,
       hashMismatches,
       sessionsExpired,
       proposedAgain,
@@ -305,7 +306,7 @@ function watchAlerts(
       slowCommits: sum(commits.counts.slice(histogramBoundsMs.indexOf(1_000) + 1)),
       freeBytes: storage.use().freeBytes,
       loginsWaiting: prover.passwords.waiting,
-      certificateDays: (Math.min(...ends.all.values()) - Date.now()) / 86_400_000,
+      certificateDays: ends.daysLeft(Date.now()),
       isRootExposed: !trusts && member.tree.ensemble.version > 0 && member.isRootOpen,
       admitsStrangers: !trusts && identity.anonymous === "session",
     });

@@ -326,6 +326,7 @@ export class RaftOrder implements Engine {
 
   #step(message: Message, touched: readonly string[]): void {
     if (message.to !== this.#options.id) return;
+    this.#leaders.heard(message);
     if (message.kind === "propose") {
       if (!this.#accept(message)) this.#refusals.note(this.lastIndex);
     } else if (message.kind === "read-index" && touched.length > 0) {
@@ -472,7 +473,7 @@ export class RaftOrder implements Engine {
     const last = this.#announced;
     if (last?.term === term && last.member === member && last.isHere === isHere) return;
     this.#announced = { kind: "coordinator", member, isHere, term };
-    this.#leaders.note(this.#raft);
+    this.#leaders.note(this.#raft, this.#raft.members.voters[0].has(this.#options.id));
     this.#handOvers.clear();
     if (member !== null) {
       this.#earlyElection.cancel();

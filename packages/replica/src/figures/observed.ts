@@ -73,7 +73,8 @@ export class Observations {
     const paces = this.#state.paces.shown;
     const { limping } = this.#state.ensemble;
     const stalls = this.#stalls.shown;
-    const { refusedClients, alerts } = counted.tally;
+    const { refusedClients } = counted.tally;
+    const alerts = [...counted.tally.faults(), ...counted.tally.alerts];
     refusedClients.findFolder(counted.tree);
     const behindMs = Math.round(this.#behindMs);
     return {

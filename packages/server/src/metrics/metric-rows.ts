@@ -10,6 +10,7 @@ import type { AuditLog } from "../audit-log.ts";
 import type { ScheduledSnapshots } from "../backup/scheduled-snapshots.ts";
 import type { Carrier } from "../clients/client-socket.ts";
 import { type Entrance, upgradeRefusals } from "../clients/entrance.ts";
+import type { CertificateTerm } from "../credentials/certificate-ends.ts";
 import type { CredentialProver } from "../credentials/prover.ts";
 import type { DiskUse } from "../disk/disk-use.ts";
 
@@ -24,8 +25,8 @@ export interface MetricSources {
   readonly space: SpaceWatch;
   readonly disk: DiskUse;
   readonly diskStalledMs: number;
-  /** Ms since the epoch, by use. */
-  readonly certificates: ReadonlyMap<string, number>;
+  /** By use. */
+  readonly certificates: ReadonlyMap<string, CertificateTerm>;
   readonly transport: "ws" | "uws";
   readonly sockets: Readonly<Record<Carrier, number>>;
   readonly namesHidden: number;
@@ -565,7 +566,15 @@ export const labelledRows: readonly LabelledRow[] = [
     "own",
     "Expiry of a certificate, in seconds since the epoch",
     "use",
-    (from) => [...from.certificates].map(([use, at]) => [use, at / 1_000]),
+    (from) => [...from.certificates].map(([use, { endsAt }]) => [use, endsAt / 1_000]),
+  ],
+  [
+    "gauge",
+    "certificate_lifetime_seconds",
+    "own",
+    "Lifetime of a certificate",
+    "use",
+    (from) => [...from.certificates].map(([use, { lifetimeMs }]) => [use, lifetimeMs / 1_000]),
   ],
   [
     "gauge",
