@@ -14,13 +14,15 @@ import {
   open,
 } from "@copse/client";
 import { decodeText } from "@copse/client/subtree-text";
-import { refusalDetails } from "@copse/protocol/layouts";
+import { refusalDetails, spareParameter } from "@copse/protocol/layouts";
 import { exitCode, UsageError } from "./exit-code.ts";
 
 export interface SharedFlags {
   readonly url: string;
   /** False if `url` is the default. */
   readonly isUrlGiven?: boolean;
+  /** The flags of the command line that chose the hub, for commands in advice. */
+  readonly hubFlags?: readonly string[];
   readonly output: "text" | "json";
   readonly credentials: readonly Credential[];
   /** Reread at each connect. */
@@ -110,22 +112,27 @@ export interface ClientTerms {
   readonly readOnly?: boolean;
   /** Falls back to `readOnly` if the hub gives the caller no session. */
   readonly mayOnlyRead?: boolean;
+  /** Gets in even if the member is full, but then only for some seconds. */
+  readonly mayUseSpare?: boolean;
   readonly sessionTimeoutMs?: number;
   readonly name?: string;
 }
 
 export async function withClient(
   shared: SharedFlags,
-  { mayOnlyRead = false, ...options }: ClientTerms,
+  { mayOnlyRead = false, mayUseSpare = false, ...options }: ClientTerms,
   work: (copse: Copse) => Promise<void>,
 ): Promise<void> {
   const { url, waitMs, why } = shared;
   checkUrls(url);
   const auth = authOf(shared);
   const terms = { name: commandName, ...options, ...auth, why, connectTimeoutMs: waitMs };
-  const copse = await connect(url.split(","), terms).catch(async (error: unknown) => {
+  const urls = url
+    .split(",")
+    .map((one) => (mayUseSpare ? `${one}${one.includes("?") ? "&" : "?"}${spareParameter}` : one));
+  const copse = await connect(urls, terms).catch(async (error: unknown) => {
     if (mayOnlyRead && isCopseError(error, "AUTH_FAILED") && auth === null)
-      return connect(url.split(","), { ...terms, readOnly: true });
+      return connect(urls, { ...terms, readOnly: true });
     if (!isCopseError(error, "TIMEOUT")) throw error;
     const why = error.message.replace(/^TIMEOUT: /, "");
     throw new CopseError("UNAVAILABLE", `${why}. ${await readinessOf(url)}`);
@@ -240,7 +247,10 @@ const adviceByCode: readonly (readonly [RegExp, string])[] = [
     "The server's certificate is not trusted: set NODE_EXTRA_CA_CERTS to the file of its authority",
   ],
   [/WRONG_VERSION_NUMBER|PACKET_LENGTH/, "The server does not speak TLS: use ws:// in --url"],
-  [/UND_ERR_SOCKET/, "The server closes the connection: if it speaks TLS, use wss:// in --url"],
+  [
+    /UND_ERR_SOCKET|ECONNRESET/,
+    "The server closes the connection: it may have no free connections, which its log would say",
+  ],
   [/ENOTFOUND/, "The host name is unknown: check --url"],
 ];
 
@@ -253,11 +263,26 @@ async function readinessOf(urls: string): Promise<string> {
       ? `The hub at ${url} is ${line}`
       : `A server answers at ${url}: is that the client port of a hub?`;
   });
-  return Promise.any(probes).catch(({ errors }: AggregateError) => {
+  return Promise.any(probes).catch(async ({ errors }: AggregateError) => {
     const codes = errors.map((error) => error?.cause?.code).join();
     const found = adviceByCode.find(([pattern]) => pattern.test(codes));
+    if (/UND_ERR_SOCKET/.test(codes) && (await speaksTls(urls)))
+      return "The server closes the connection: if it speaks TLS, use wss:// in --url";
     return found?.[1] ?? `Is a hub running at ${urls}? Start one with: copse serve`;
   });
+}
+
+/** True if a server that was given as ws:// presents a certificate, trusted or not. */
+function speaksTls(urls: string): Promise<boolean> {
+  const probes = urls.split(",").map((url) =>
+    fetch(url.replace(/^(ws|http):/, "https:"), {
+      signal: AbortSignal.timeout(readinessMsMax),
+    }).then(
+      () => true,
+      (error) => /CERT|SELF_SIGNED|UNABLE_TO_/.test(error?.cause?.code),
+    ),
+  );
+  return Promise.all(probes).then((answers) => answers.includes(true));
 }
 
 export function tokenIn(file: string): string {

@@ -20,6 +20,7 @@ import {
   rulesPath,
 } from "@copse/protocol";
 import { adminIdentity, documentOf, type Member } from "@copse/replica";
+import type { MemberFault } from "./alarms/fault.ts";
 import type { ClientSockets } from "./clients/client-sockets.ts";
 import { ConfigError } from "./config-error.ts";
 import { InnerClient } from "./over-http/inner-client.ts";
@@ -55,12 +56,15 @@ export function checkFirstContent(config: FirstSettings): string | null {
   return text;
 }
 
+const notWritten = "the first rules and znodes are not written yet";
+
 export class FirstContent {
   readonly #config: FirstSettings & Pick<ServerConfig, "logger">;
   readonly #rules: string | null;
   #isStopped = false;
   /** True until the hub is known to need nothing. */
   isPending: boolean;
+  #failure: string | null = null;
 
   /** @throws ConfigError */
   constructor(config: FirstSettings & Pick<ServerConfig, "logger" | "of" | "isReadOnly">) {
@@ -82,14 +86,18 @@ export class FirstContent {
         await client.ask("close", {});
         client.close();
         this.isPending = failure !== null;
+        this.#failure = failure;
         if (failure === null || this.#isStopped) return;
-        this.#config.logger.warn(
-          { why: failure },
-          "the first rules and znodes are not written yet",
-        );
+        this.#config.logger.warn({ why: failure }, notWritten);
         await after(retryMs);
       }
     }
+  }
+
+  get faults(): readonly MemberFault[] {
+    if (!this.isPending || this.#failure === null) return [];
+    const remedy = "Correct the first rules in the hub's settings, and restart it.";
+    return [{ subject: "Setup incomplete", text: `${notWritten}: ${this.#failure}`, remedy }];
   }
 
   stop(): void {

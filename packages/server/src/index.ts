@@ -1,6 +1,7 @@
 export { CorruptLogError } from "@copse/log";
 export { defaultLimits } from "@copse/protocol";
 export type { Migrator } from "@copse/replica";
+export { RecurringFault } from "./alarms/fault.ts";
 export { enterDirectory, keepState, leaveDirectory } from "./backup/replaced-state.ts";
 export {
   describeSnapshot,

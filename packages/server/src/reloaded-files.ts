@@ -4,6 +4,7 @@
  */
 import { unwatchFile, watchFile } from "node:fs";
 import type { Logger } from "pino";
+import type { MemberFault } from "./alarms/fault.ts";
 
 const lookMs = 1_000;
 
@@ -14,6 +15,7 @@ export class ReloadedFiles {
   /** A read that waits for a check. The next one follows it, so that the newest files win. */
   #pending: Promise<unknown> | null = null;
   readonly #logger: Logger;
+  faults: readonly MemberFault[] = [];
   readonly #onFileChange = (): void => this.reload();
 
   /**
@@ -57,12 +59,14 @@ export class ReloadedFiles {
     if (this.#files.length === 0) return true;
     try {
       await this.#read();
+      this.faults = [];
       return true;
     } catch (error) {
-      this.#logger.error(
-        { why: (error as Error).message },
-        `the ${this.#what} can't be used; what was read before still holds`,
-      );
+      const why = (error as Error).message;
+      const words = `the ${this.#what} can't be used; what was read before still holds`;
+      this.#logger.error({ why }, words);
+      const remedy = "Repair the file before the next restart, which would fail.";
+      this.faults = [{ subject: `Unusable ${this.#what}`, text: `${words}: ${why}`, remedy }];
       return false;
     }
   }

@@ -1,5 +1,6 @@
 /** Reloads files on SIGHUP and when they change. */
 import type { Logger } from "pino";
+import type { MemberFault } from "./alarms/fault.ts";
 import type { AuditLog } from "./audit-log.ts";
 import type { ClientListener } from "./clients/client-listener.ts";
 import type { CertificateEnds } from "./credentials/certificate-ends.ts";
@@ -24,9 +25,10 @@ interface Readers {
 }
 
 export class Reloads {
-  readonly #files: readonly Pick<ReloadedFiles, "reload" | "stop">[];
+  readonly #files: readonly Pick<ReloadedFiles, "reload" | "stop" | "faults">[];
   readonly #audit: AuditLog | null;
   readonly #logger: Logger;
+  #auditFaults: readonly MemberFault[] = [];
 
   constructor(
     { logger, tlsFiles, peerTlsFiles, peerSecretFiles, superFiles }: ServerConfig,
@@ -67,15 +69,21 @@ export class Reloads {
     this.#files = [identity, ...files];
   }
 
+  get faults(): readonly MemberFault[] {
+    return [...this.#files.flatMap(({ faults }) => faults), ...this.#auditFaults];
+  }
+
   reload(): void {
     for (const files of this.#files) files.reload();
     try {
       this.#audit?.reopen();
+      this.#auditFaults = [];
     } catch (error) {
-      this.#logger.error(
-        { why: (error as Error).message },
-        "the audit log can't be reopened: the file that is open stays in use",
-      );
+      const why = (error as Error).message;
+      const words = "the audit log can't be reopened: the file that is open stays in use";
+      this.#logger.error({ why }, words);
+      const remedy = "Repair its folder, and send SIGHUP again.";
+      this.#auditFaults = [{ subject: "Audit log not rotated", text: `${words}: ${why}`, remedy }];
     }
   }
 

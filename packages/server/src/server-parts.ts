@@ -63,6 +63,7 @@ export interface Listeners {
   readonly options: ListenerOptions;
   readonly listener: ClientListener & ClientSockets;
   readonly admin: AdminListener;
+  readonly logins: PageLogins;
 }
 
 export interface ServerParts extends Access, Alarms, Listeners {
@@ -212,7 +213,7 @@ export function openListeners(
       : null,
     logFailure,
   );
-  return { options, listener, admin: started(startup, admin) };
+  return { options, listener, logins: pages.logins, admin: started(startup, admin) };
 }
 
 function listenerOf(config: ServerConfig, options: ListenerOptions): Listeners["listener"] {

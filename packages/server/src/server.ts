@@ -4,6 +4,7 @@ import { setTimeout as after } from "node:timers/promises";
 import { histogramBoundsMs, Member } from "@copse/replica";
 import { AlertWatch } from "./alarms/alert-watch.ts";
 import { reportRefusals } from "./alarms/entrance-refusals.ts";
+import { faultAlerts } from "./alarms/fault.ts";
 import { LoneSettings } from "./alarms/lone-settings.ts";
 import { OpenRoot } from "./alarms/open-root.ts";
 import { SchemaWatch } from "./alarms/schema-watch.ts";
@@ -123,6 +124,9 @@ async function serve(
   await startMember(config, startup, parts, member);
   const upkeep = startUpkeep(config, startup, parts, member);
   parts.health.first = first;
+  const { entrance, prover, logins } = parts;
+  const sources = [entrance, mesh, prover, logins.failure, first, upkeep.reloads, upkeep.scheduled];
+  member.tally.faults = () => faultAlerts([...sources, config.edges?.failure ?? null]);
   const written = first.write(member, parts.listener).catch(config.onFatal);
   const own = metricsOf(config, parts, upkeep, member);
   const scraped = config.edges === null ? own : summedMetrics(own, config.edges.metrics);

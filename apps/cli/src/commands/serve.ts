@@ -153,7 +153,7 @@ function pageInWords({ advertised, page }: Server, flags: GivenSettings): string
 }
 
 function settingsOf(edges: LocalEdges): ServerConfig["edges"] {
-  return { secret: edges.secret, metrics: () => edges.metrics() };
+  return { secret: edges.secret, metrics: () => edges.metrics(), failure: edges.failure };
 }
 
 function relevel(logger: Logger, { config, logLevel }: ServeFlags): void {

@@ -113,10 +113,18 @@ export function addCommonOptions(program: Command): FlagSource {
       duration,
     );
   let why: string | undefined;
+  let hubFlags: readonly string[] = [];
   let ofConfig: SharedFlags | undefined;
   program.hook("preAction", async (_, command) => {
     why = command.opts<{ why?: string }>().why;
     const { config } = command.optsWithGlobals<{ config?: string }>();
+    const typed = (name: string): string | undefined =>
+      program.getOptionValueSource(name) === "cli" ? program.getOptionValue(name) : undefined;
+    hubFlags = Object.entries({
+      config,
+      url: typed("url"),
+      "token-file": typed("tokenFile"),
+    }).flatMap(([flag, value]) => (value === undefined ? [] : [`--${flag}`, value]));
     if (config === undefined) preferDevHub(program, command);
     if (config === undefined || !takesHubConfig(command)) return;
     // Lazy: it loads the code of a server.
@@ -153,6 +161,7 @@ export function addCommonOptions(program: Command): FlagSource {
     return {
       url,
       isUrlGiven: isGiven("url"),
+      hubFlags,
       output,
       credentials,
       ...(tokenFile === undefined ? {} : { tokenFile }),

@@ -5,7 +5,13 @@
 import cluster, { type Worker } from "node:cluster";
 import { randomBytes } from "node:crypto";
 import { availableParallelism } from "node:os";
-import { ConfigError, type MetricList, type Server, type ServerConfig } from "@copse/server";
+import {
+  ConfigError,
+  type MetricList,
+  RecurringFault,
+  type Server,
+  type ServerConfig,
+} from "@copse/server";
 import type { Logger } from "pino";
 import { settings } from "../settings/settings.ts";
 
@@ -38,6 +44,7 @@ export function edgeCount(setting: string | undefined): number {
 
 export class LocalEdges {
   readonly secret: string = randomBytes(32).toString("base64");
+  readonly failure: RecurringFault = new RecurringFault();
   readonly #logger: Logger;
   readonly #onGivenUp: (error: Error) => void;
   readonly #workers: Map<number, Worker> = new Map();
@@ -182,6 +189,8 @@ export class LocalEdges {
     if (this.#isStopping) return;
     this.#run(at, server, given).catch((error: Error) => {
       this.#logger.error(error.message);
+      const remedy = "Read the member's log, which has the edge's own lines too.";
+      this.failure.note({ subject: "An edge is down", text: error.message, remedy });
       setTimeout(() => this.#again(at, server, given), againMs);
     });
   }

@@ -9,6 +9,9 @@ export const inspectorName = "inspector";
 /** The issuer in the identity file with whose key `copse token create` signs. */
 export const ownIssuer = "hub";
 
+/** In the query of a URL, it asks a full member for one of its brief spare connections. */
+export const spareParameter = "spare";
+
 interface TimedSession {
   readonly timeout: number;
   readonly endsInMs?: number;

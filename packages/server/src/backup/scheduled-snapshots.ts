@@ -9,6 +9,7 @@ import * as fs from "node:fs/promises";
 import { basename, join } from "node:path";
 import type { Member } from "@copse/replica";
 import type { Logger } from "pino";
+import type { MemberFault } from "../alarms/fault.ts";
 import { removeFile } from "../disk/removal.ts";
 
 export interface SnapshotSchedule {
@@ -35,7 +36,7 @@ export class ScheduledSnapshots {
   #isStopped = false;
   #isSaving = false;
   failures = 0;
-  hasFailed = false;
+  faults: readonly MemberFault[] = [];
   /** Ms since the epoch; 0 before the first snapshot. */
   savedAt = 0;
 
@@ -50,6 +51,10 @@ export class ScheduledSnapshots {
     this.#dataDirectory = settings.dataDirectory;
     this.#logger = settings.logger;
     void this.#resume();
+  }
+
+  get hasFailed(): boolean {
+    return this.faults.length > 0;
   }
 
   stop(): void {
@@ -85,11 +90,10 @@ export class ScheduledSnapshots {
       this.#save(file, zxid)
         .catch((error: Error) => {
           this.failures++;
-          this.hasFailed = true;
-          this.#logger.error(
-            { why: error.message, folder: this.#schedule.folder },
-            "the scheduled snapshot can't be saved",
-          );
+          const words = "the scheduled snapshot can't be saved";
+          this.#logger.error({ why: error.message, folder: this.#schedule.folder }, words);
+          const remedy = "Make its folder writable, or free up space there.";
+          this.faults = [{ subject: "Backups fail", text: `${words}: ${error.message}`, remedy }];
         })
         .finally(() => {
           close();
@@ -115,7 +119,7 @@ export class ScheduledSnapshots {
     }
     await fs.rename(`${saved}.part`, saved);
     this.savedAt = now.getTime();
-    this.hasFailed = false;
+    this.faults = [];
     this.#logger.info({ file: saved, zxid }, "saved a snapshot");
     await this.#removeOld();
   }

@@ -62,6 +62,8 @@ export interface Upgrade {
   readonly offered: string | undefined;
   /** Its proxy would try another member. */
   readonly mayFailOver?: boolean;
+  /** The member is full, and the listener will close this connection soon. */
+  readonly isSpare?: boolean;
 }
 
 /** Refused pages that receive a close reason at once. */
@@ -95,7 +97,7 @@ export function refusalOf(
     return refuseUpgrade("cluster", 421);
   if (upgrade.mayFailOver === true && isReady?.() === false)
     return { status: passedOn.status, retry: null };
-  const refusal = entrance.refusal(address);
+  const refusal = entrance.refusal(address, upgrade.isSpare);
   if (refusal === null) return null;
   const { status, retryMs } = refusal;
   return {

@@ -1,5 +1,6 @@
 /** Limits for new connections: in all, for each address, and for each address and second. */
 import { accountKey } from "@copse/replica";
+import type { MemberFault } from "../alarms/fault.ts";
 import { type Rate, TokenBucket, turnOfLoop } from "../rates.ts";
 
 export interface EntranceLimits {
@@ -31,6 +32,9 @@ const requestsPerSocketMax = 20;
 const requestsPerAddressMax = 1_000;
 const reportMs = 60_000;
 const addressesMax = 65_536;
+/** Connections beyond the limit, with which `copse status` can examine a full member. */
+export const spareConnections = 4;
+export const spareMsMax = 15_000;
 
 export class Entrance {
   readonly limits: EntranceLimits;
@@ -51,7 +55,10 @@ export class Entrance {
   }
 
   /** Null accepts. Call `opened` to count the connection. */
-  refusal(address: string): { readonly status: 429 | 503; readonly retryMs: number | null } | null {
+  refusal(
+    address: string,
+    isSpare = false,
+  ): { readonly status: 429 | 503; readonly retryMs: number | null } | null {
     if (this.#isShut) return { status: this.refused("stopping", 503), retryMs: null };
     const key = accountKey(address);
     const { connections, connectionsPerAddress } = this.limits;
@@ -60,11 +67,28 @@ export class Entrance {
     );
     if (!this.#bucket(key).acquire())
       return { status: this.refused("handshakes", 503, address), retryMs: soon! };
-    if (this.#size >= connections)
+    if (this.#size >= connections + (isSpare ? spareConnections : 0))
       return { status: this.refused("connections", 503, address), retryMs: later! };
     if ((this.#open.get(key) ?? 0) >= connectionsPerAddress)
       return { status: this.refused("connectionsPerAddress", 429, address), retryMs: later! };
     return null;
+  }
+
+  get isFull(): boolean {
+    return this.#size >= this.limits.connections;
+  }
+
+  get faults(): readonly MemberFault[] {
+    if (!this.isFull) return [];
+    return [
+      {
+        subject: "No free connections",
+        severity: "error",
+        text: `All ${this.limits.connections} connections are in use, so new clients are refused`,
+        remedy:
+          "Stop the client that leaks connections, or raise budgets.connections and the limit of open files.",
+      },
+    ];
   }
 
   get isShut(): boolean {

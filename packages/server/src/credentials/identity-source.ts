@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import type { Anonymous, PolicySettings } from "@copse/replica";
 import type { Logger } from "pino";
+import type { MemberFault } from "../alarms/fault.ts";
 import { ConfigError } from "../config-error.ts";
 import { ReloadedFiles } from "../reloaded-files.ts";
 import { decodeText } from "../text-file.ts";
@@ -58,6 +59,10 @@ export class IdentitySource {
       this.stop();
       throw error;
     }
+  }
+
+  get faults(): readonly MemberFault[] {
+    return this.#files.faults;
   }
 
   get settings(): IdentitySettings {

@@ -13,6 +13,8 @@ import {
 import { decodeText } from "../text-file.ts";
 
 /** Returns none if the keys are unknown, and null if the issuer does not answer now. */
+const failureShownMs = 60_000;
+
 export type KeyFinder = (header: JWTHeaderParameters) => Promise<readonly CryptoKey[] | null>;
 
 export const cooldownMs = 30_000;
@@ -65,6 +67,11 @@ export class RemoteKeySet {
     await this.#fetchKeys();
     if (this.#fetchedAt !== before) return "fresh";
     return this.#failures > 0 ? "unavailable" : "known";
+  }
+
+  /** Why the newest fetch has failed. Only logins cause a fetch, so an old failure says nothing. */
+  get recentFailure(): string | null {
+    return this.#now() < this.#restsUntil + failureShownMs ? this.#fault : null;
   }
 
   get fault(): string {

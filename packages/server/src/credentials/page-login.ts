@@ -1,5 +1,6 @@
 /** The page never waits for an issuer; its last metadata stay valid while it does not answer. */
 import type { Logger } from "pino";
+import { RecurringFault } from "../alarms/fault.ts";
 import type { IdentitySettings } from "./identity-file.ts";
 import { discover, faultOf, isTrustedUrl } from "./key-set.ts";
 
@@ -18,6 +19,7 @@ const againMs = 5_000;
 const retryMs = 1_000;
 
 export class PageLogins {
+  readonly failure: RecurringFault = new RecurringFault();
   readonly #settings: () => IdentitySettings;
   #known: {
     readonly of: IdentitySettings;
@@ -94,14 +96,18 @@ export class PageLogins {
         },
       };
       this.#fault = null;
+      this.failure.end();
     } catch (error) {
       // The next request tries again.
       const fault = faultOf(error);
-      if (fault !== this.#fault)
-        this.#logger.warn(
-          { issuer: issuer.issuer, why: fault },
-          "the page can't offer login with this issuer",
-        );
+      const words = "the page can't offer login with this issuer";
+      this.failure.note({
+        subject: `Issuer ${issuer.name}: no login`,
+        severity: "note",
+        text: `${words}: ${fault}`,
+        remedy: "Check that this member can reach the issuer.",
+      });
+      if (fault !== this.#fault) this.#logger.warn({ issuer: issuer.issuer, why: fault }, words);
       this.#fault = fault;
     }
   }

@@ -3,6 +3,7 @@
 import type { Credential, Identity } from "@copse/protocol";
 import { type AuthOutcome, adminIdentity, type Proof, type Trace } from "@copse/replica";
 import type { Logger } from "pino";
+import type { MemberFault } from "../alarms/fault.ts";
 import { TokenBucket } from "../rates.ts";
 import { traceLog } from "../trace-log.ts";
 import { Failures } from "./failures.ts";
@@ -51,6 +52,10 @@ export class CredentialProver {
   become(settings: IdentitySettings): void {
     this.#tokens = new TokenProver(settings.issuers, this.#tokens);
     this.#settings = settings;
+  }
+
+  get faults(): readonly MemberFault[] {
+    return this.#tokens.faults;
   }
 
   get fingerprints(): TokenProver["fingerprints"] {

@@ -15,6 +15,7 @@ import {
   decodeJwt,
   decodeProtectedHeader,
 } from "jose";
+import type { MemberFault } from "../alarms/fault.ts";
 import { ConfigError } from "../config-error.ts";
 import { decodeText } from "../text-file.ts";
 import type { ClaimMapping, IssuerSettings } from "./identity-file.ts";
@@ -122,6 +123,16 @@ export class TokenIssuer {
       issuedAt: millisecondsOf(iat) ?? 0,
       isInvitation: loginClaim in payload,
     };
+  }
+
+  get faults(): readonly MemberFault[] {
+    const { name } = this.settings;
+    const why = this.#published?.recentFailure ?? null;
+    if (why === null) return [];
+    const remedy = "Check that this member can reach the issuer, or its tokens will be refused.";
+    return [
+      { subject: `Issuer ${name}: keys unavailable`, text: `the keys of ${name}: ${why}`, remedy },
+    ];
   }
 
   loginFor(proved: string): Promise<LoginOutcome> {
@@ -245,6 +256,10 @@ export class TokenProver {
 
   async loginFor(proved: string): Promise<LoginOutcome> {
     return this.#byIssuer.get(decodeJwt(proved).iss!)?.loginFor(proved) ?? "refused";
+  }
+
+  get faults(): readonly MemberFault[] {
+    return [...this.#byIssuer.values()].flatMap(({ faults }) => faults);
   }
 
   /** By the name of the issuer. */

@@ -7,6 +7,7 @@ import type { AddressInfo, Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import type { TLSSocket } from "node:tls";
 import { closeCode, subprotocol } from "@copse/protocol";
+import { spareParameter } from "@copse/protocol/layouts";
 import type { Proof } from "@copse/replica";
 import { WebSocketServer } from "ws";
 import {
@@ -18,6 +19,7 @@ import {
   type UpgradeRefusal,
 } from "../clients/client-listener.ts";
 import { ClientSockets } from "../clients/client-sockets.ts";
+import { spareConnections, spareMsMax } from "../clients/entrance.ts";
 import { failoverHeader, passedOn } from "../clients/failover.ts";
 import type { CompressedValues } from "../compression/compressed-values.ts";
 import { Inflations } from "../compression/inflations.ts";
@@ -91,7 +93,7 @@ export class WsListener extends ClientSockets implements ClientListener {
         : https.createServer({ ...settings, ...contextOf(tls) });
     this.#sockets = new OpenSockets(this.#web);
     // Sockets without a WebSocket need descriptors, too.
-    this.#web.maxConnections = options.entrance.limits.connections;
+    this.#web.maxConnections = options.entrance.limits.connections + spareConnections;
     this.#web.on("drop", (from) =>
       options.entrance.refused("connections", 503, from?.remoteAddress),
     );
@@ -182,7 +184,8 @@ export class WsListener extends ClientSockets implements ClientListener {
     const { path, query } = partsOfTarget(request.url ?? "");
     const address = this.#addressOf(request);
     const mayFailOver = failoverHeader in request.headers;
-    const upgrade = { path, query, address, origin, isOperators, offered, mayFailOver };
+    const isSpare = this.#options.entrance.isFull && new URLSearchParams(query).has(spareParameter);
+    const upgrade = { path, query, address, origin, isOperators, offered, mayFailOver, isSpare };
     const refusal = refusalOf(upgrade, this.#options);
     if (refusal !== null) return this.#refuse(request, socket, head, refusal);
     const certificate = this.#certificateOf(request);
@@ -191,6 +194,10 @@ export class WsListener extends ClientSockets implements ClientListener {
     const values = offersDeflate(request.headers) ? this.#values : null;
     const upgrades = values === null ? this.#upgrades : this.#compressingUpgrades;
     this.#leave(socket);
+    if (isSpare) {
+      const timer = setTimeout(() => socket.destroy(), spareMsMax);
+      socket.once("close", () => clearTimeout(timer));
+    }
     upgrades.handleUpgrade(request, socket, head, (webSocket) => {
       const from = { address, certificate, isPage: origin !== undefined };
       new WsSocket(this.#host, webSocket, socket, from, values);

@@ -77,6 +77,8 @@ export class Handshake {
   #facts: PeerFacts | null = null;
   #format = formats.peer[1];
   #reads = 0;
+  /** Why this side has refused a peer that knows the secret. */
+  refusal: PeerRefusal | null = null;
   /** The secret that the dialer proved. */
   #secret: string | null;
 
@@ -92,6 +94,11 @@ export class Handshake {
         nonce: this.#nonce,
         formats: this.#announced,
       });
+  }
+
+  /** The id that the other side has or claims; "" before it is known. */
+  get peer(): string {
+    return this.#peer;
   }
 
   /**
@@ -285,6 +292,7 @@ export class Handshake {
     };
     const refusal = this.#options.refusal({ ...facts, reads: this.#reads });
     if (refusal === null) return facts;
+    this.refusal = refusal;
     const removal =
       refusal.kind === "not-a-member"
         ? { removedIn: refusal.version, proof: this.#proof(this.#options.role) }

@@ -29,6 +29,11 @@ export interface PeerLinkEvents {
   readonly onRemoved: (version: number) => void;
   /** A peer that claims this member's id has another secret. */
   readonly onOtherSecret: (member: string) => void;
+  /** Either side has ended the handshake. */
+  readonly onRefused: (
+    error: HandshakeError,
+    handshake: Pick<Handshake, "peer" | "refusal">,
+  ) => void;
   readonly onDown: (link: PeerLink, why: string) => void;
 }
 
@@ -106,6 +111,7 @@ export class PeerLink {
         this.#events.onRemoved(error.removedIn);
       if (error instanceof HandshakeError && error.otherSecretOf !== null)
         this.#events.onOtherSecret(error.otherSecretOf);
+      if (error instanceof HandshakeError) this.#events.onRefused(error, this.#handshake);
       // Sends a last refusal first.
       this.#socket.destroySoon();
     }

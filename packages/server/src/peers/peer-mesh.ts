@@ -1,15 +1,18 @@
 /**
  * The links to the other members, at most one to each, the newest. The member with the higher id
- * dials; one without links dials too, so that it learns if it was removed. The core decides which
- * members are accepted, and receives the end of a link before the beginning of the next.
+ * dials. If the link stays missing, the other member dials too, so that both learn the reason, such
+ * as a removal. The core decides which members are accepted, and receives the end of a link before
+ * the beginning of the next.
  */
 import * as net from "node:net";
 import * as tls from "node:tls";
 import type { Input, Mesh, PeerFacts, PeerMessage, PeerPlace, PeerRefusal } from "@copse/replica";
 import type { Logger } from "pino";
+import type { MemberFault } from "../alarms/fault.ts";
 import { ConfigError } from "../config-error.ts";
 import { isLoopback, type PeerTls } from "../endpoint.ts";
 import { OpenSockets } from "../open-sockets.ts";
+import { LinkFaults } from "./link-faults.ts";
 import { isEdgeId } from "./peer-handshake.ts";
 import { PeerLink } from "./peer-link.ts";
 import type { PeerSecrets } from "./peer-secret.ts";
@@ -34,8 +37,8 @@ const retryMsMin = 50;
 const retryMsMax = 1_000;
 /** Connect timeout, including TLS. The system would wait forever. */
 const dialMsMax = 5_000;
-/** After this time without links, a member dials those with a higher id. */
-const aloneMs = 3_000;
+/** After this time without its link, a member with a higher id is dialled. */
+const missingMs = 3_000;
 const strangersMax = 256;
 const strangersPerAddressMax = 8;
 
@@ -60,6 +63,7 @@ export class PeerMesh implements Mesh {
   readonly #dialling: Map<string, PeerDial> = new Map();
   readonly #strangers: Map<PeerLink, string> = new Map();
   readonly #refused: RefusedPeers;
+  readonly #faults: LinkFaults = new LinkFaults();
   #proved: { readonly secrets: PeerSecrets | null } | null = null;
   #server: net.Server | null = null;
   #sockets: OpenSockets | null = null;
@@ -129,6 +133,10 @@ export class PeerMesh implements Mesh {
     if (why !== null) this.#options.logger.warn(why);
   }
 
+  get faults(): readonly MemberFault[] {
+    return this.#faults.faults;
+  }
+
   isUp(peer: string): boolean {
     return this.#up.has(peer);
   }
@@ -139,7 +147,13 @@ export class PeerMesh implements Mesh {
 
   connect(peers: readonly PeerPlace[], own: string): void {
     if (own !== "" && peers.length > 0 && this.#server === null && !this.#isStopping) {
-      this.listen(own).catch((error: Error) => this.#options.logger.error(error.message));
+      this.listen(own).then(
+        () => this.#faults.listened(null),
+        (error: Error) => {
+          this.#options.logger.error(error.message);
+          this.#faults.listened(error.message);
+        },
+      );
     }
     const wanted = new Map(peers.map(({ id, addresses }) => [id, addresses]));
     for (const [id, dialling] of this.#dialling) {
@@ -155,7 +169,7 @@ export class PeerMesh implements Mesh {
     for (const [id, addresses] of wanted) {
       if (this.#dialling.has(id)) continue;
       const dialling = this.#begin(id, addresses);
-      if (this.#isDialledBy(id)) this.#dialOnceAlone(id, dialling);
+      if (this.#isDialledBy(id)) this.#dialIfMissing(id, dialling);
       else this.#dial(id, dialling);
     }
   }
@@ -193,20 +207,20 @@ export class PeerMesh implements Mesh {
     return Number(id) > Number(this.#options.member);
   }
 
-  #dialOnceAlone(id: string, dialling: PeerDial): void {
+  #dialIfMissing(id: string, dialling: PeerDial): void {
     if (dialling.timer !== null) clearTimeout(dialling.timer);
     const dial = (): void => {
       dialling.timer = null;
-      if (this.#up.size === 0) this.#dial(id, dialling);
+      if (!this.#up.has(id)) this.#dial(id, dialling);
     };
     // A random delay keeps two members from dialling each other at the same moment.
-    dialling.timer = setTimeout(dial, aloneMs * (0.5 + Math.random() / 2));
+    dialling.timer = setTimeout(dial, missingMs * (0.5 + Math.random() / 2));
   }
 
-  #alone(): void {
-    if (this.#isStopping) return;
-    for (const [id, dialling] of this.#dialling)
-      if (this.#isDialledBy(id) && dialling.link === null) this.#dialOnceAlone(id, dialling);
+  #onLinkEnd(id: string): void {
+    const dialling = this.#dialling.get(id);
+    if (!this.#isStopping && this.#isDialledBy(id) && dialling?.link === null)
+      this.#dialIfMissing(id, dialling);
   }
 
   async stop(): Promise<void> {
@@ -232,10 +246,11 @@ export class PeerMesh implements Mesh {
     dialling.at = dialling.addresses[dialling.attempts++ % dialling.addresses.length]!;
     const { host, port } = splitAddress(dialling.at);
     if (this.#secretsFor(host) === "missing") {
-      this.#options.logger.error(
-        needsSecret(id === feeder ? `of: ${dialling.at}` : `member ${id} is at ${dialling.at}`),
+      const why = needsSecret(
+        id === feeder ? `of: ${dialling.at}` : `member ${id} is at ${dialling.at}`,
       );
-      return;
+      this.#options.logger.error(why);
+      return this.#faults.undialled(id, why);
     }
     const socket =
       pair === null
@@ -256,6 +271,9 @@ export class PeerMesh implements Mesh {
     patience.unref();
     const onError = (error: Error): void => {
       clearTimeout(patience);
+      // Only the errors of the network have a system call.
+      if (pair !== null && "code" in error && !("syscall" in error) && id !== feeder)
+        this.#faults.untrusted(id, error.message);
       this.#onDialFailure(id, dialling, error.message);
     };
     socket.once("error", onError);
@@ -273,7 +291,7 @@ export class PeerMesh implements Mesh {
     if (dialling.loggedFault !== why)
       this.#options.logger.warn({ peer: id === feeder ? dialling.at : id, why }, "no link");
     dialling.loggedFault = why;
-    if (this.#isDialledBy(id)) return this.#dialOnceAlone(id, dialling);
+    if (this.#isDialledBy(id)) return this.#dialIfMissing(id, dialling);
     dialling.timer = setTimeout(
       () => this.#dial(id, dialling),
       dialling.retryMs * (0.5 + Math.random() / 2),
@@ -327,6 +345,7 @@ export class PeerMesh implements Mesh {
       {
         onUp: (link, met, isProved) => {
           this.#noteSecret(met.member, isProved);
+          this.#faults.forget(met.member);
           const older = this.#up.get(met.member)?.link;
           this.#up.set(met.member, { link, facts: met });
           this.#strangers.delete(link);
@@ -346,12 +365,22 @@ export class PeerMesh implements Mesh {
         },
         onRemoved: (version) => this.#onRemoval(version),
         onOtherSecret: (id) => this.#noteSecret(id, false),
+        onRefused: (error, { peer, refusal }) => {
+          if (peer === feeder || this.#up.has(peer) || refusal?.kind === "replaying") return;
+          if (this.#dialling.has(peer)) this.#faults.refused(peer, error);
+          else if (
+            this.#dialling.size === 0 &&
+            refusal?.kind === "other-cluster" &&
+            !isEdgeId(peer)
+          )
+            this.#faults.claimed(error);
+        },
         onMessages: (link, messages) => submit({ kind: "peer", member: link.member, messages }),
         onDown: (link, why) => {
           if (this.#up.get(link.member)?.link === link) {
             this.#up.delete(link.member);
             submit({ kind: "peer-down", member: link.member, why });
-            if (this.#up.size === 0) this.#alone();
+            this.#onLinkEnd(link.member);
           } else if (meeting.role === "acceptor" && link.member === "") this.#refused.add(why);
           onEnd(why);
         },
@@ -387,6 +416,7 @@ export class PeerMesh implements Mesh {
   #stopDialling(id: string, dialling: PeerDial): void {
     this.#dialling.delete(id);
     this.#withoutSecret.delete(id);
+    this.#faults.forget(id);
     if (dialling.timer !== null) clearTimeout(dialling.timer);
     dialling.link?.cut("its link is not needed");
   }

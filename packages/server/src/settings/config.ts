@@ -10,6 +10,7 @@ import type {
   PeerAddress,
 } from "@copse/replica";
 import type { Logger } from "pino";
+import type { FaultSource } from "../alarms/fault.ts";
 import type { SnapshotSchedule } from "../backup/scheduled-snapshots.ts";
 import type { UwsModule } from "../clients/uws.ts";
 import { type Address, type ClientTls, isLoopback, type PeerTls } from "../endpoint.ts";
@@ -57,6 +58,7 @@ export interface ServerConfig extends SettingFields {
   readonly edges: {
     readonly secret: string;
     readonly metrics: () => Promise<readonly MetricList[]>;
+    readonly failure?: FaultSource;
   } | null;
   /** Set in a member's own edge, which shows the metrics of all. */
   readonly shared: { readonly metrics: ServerMetrics; readonly hasHealth: boolean } | null;
