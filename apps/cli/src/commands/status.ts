@@ -1,13 +1,19 @@
 /** status: the diagnosis of the inspector's overview, for terminals and scripts. */
 import { countOf, diagnose, gatherFacts, spareOf } from "@copse/recipes/internal";
 import { exitCode } from "../exit-code.ts";
-import { print, printAll, type SharedFlags, withClient } from "../terminal.ts";
+import { findSecondHubs } from "../second-hubs.ts";
+import { print, printAll, type SharedFlags, shellWord, withClient } from "../terminal.ts";
 
 export async function showStatus(shared: SharedFlags): Promise<void> {
   // Without a session, it also works while nothing can be written.
-  await withClient(shared, { readOnly: true }, async (copse) => {
+  await withClient(shared, { readOnly: true, mayUseSpare: true }, async (copse) => {
     const facts = await gatherFacts(copse);
-    const all = diagnose(facts);
+    const secondHubs = await findSecondHubs(facts.members, copse.cluster ?? "");
+    const flags = (shared.hubFlags ?? []).map(shellWord);
+    const all = diagnose({ ...facts, secondHubs }).map(({ commands, ...problem }) => ({
+      ...problem,
+      commands: commands?.map((command) => [command, ...flags].join(" ")),
+    }));
     const problems = all.filter(({ severity }) => severity !== "note");
     const notes = all.filter(({ severity }) => severity === "note");
     if (problems.length > 0) process.exitCode = exitCode.failed;

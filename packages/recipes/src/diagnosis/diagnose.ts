@@ -11,8 +11,11 @@ import { lockProblems, silentHolders } from "./locks.ts";
 import { alertProblems, edgeProblems, memberProblems, warningProblems } from "./members.ts";
 import type { Problem } from "./problem.ts";
 import { refusalProblems } from "./refusals.ts";
-import { countOf } from "./wording.ts";
+import { commandOf, countOf, quoted, told } from "./wording.ts";
 import { workProblems } from "./work.ts";
+
+/** If fewer subscribers reject a value, they are probably tabs with old code. */
+const rejectingShareMin = 1 / 4;
 
 const withoutRights: Problem = {
   kind: "unchecked",
@@ -26,7 +29,7 @@ export function diagnose(facts: HubFacts): readonly Problem[] {
   const { members, isAdmin, time, queues = [], rejected = [], silent, work } = facts;
   if (!isAdmin) return [...memberProblems(members, false), withoutRights];
   const problems = [
-    ...memberProblems(members, true),
+    ...memberProblems(members, true, facts.secondHubs),
     ...edgeProblems(facts),
     ...refusalProblems(facts),
     ...alertProblems(facts),
@@ -46,14 +49,19 @@ export function diagnose(facts: HubFacts): readonly Problem[] {
   return problems.sort((one, other) => rankOf(one) - rankOf(other));
 }
 
-function rejectedValue({ path, mzxid, count, reason }: RejectedValue): Problem {
-  const text = `${path}: ${countOf(count, "subscriber")} can't use its value. ${reason}`;
-  return {
+function rejectedValue({ path, mzxid, count, reason = "", share }: RejectedValue): Problem {
+  // Members of 0.8 don't count a share, so their rejections could be the most.
+  const isCounted = share !== undefined && share.rejecting >= count;
+  const part = isCounted
+    ? `${share.rejecting.toLocaleString("en")} of ${countOf(share.subscribers, "subscriber")}`
+    : countOf(count, "subscriber");
+  const about = {
     kind: "value",
-    severity: "error",
-    text,
-    remedy: "Undo the change, or correct the value.",
+    ...told(`${path}: ${part} can't use its value`, quoted(reason), ". "),
     path,
-    mzxid,
-  };
+  } as const;
+  if (!isCounted || share.programs > 0 || share.rejecting >= share.subscribers * rejectingShareMin)
+    return { ...about, severity: "error", remedy: "Undo the change, or correct the value.", mzxid };
+  const remedy = "The others don't reject it, so check whether these run old code.";
+  return { ...about, severity: "note", remedy, commands: [commandOf("subscribers", path)] };
 }

@@ -20,6 +20,8 @@ export interface HubFacts extends MembersAndEdges {
   readonly queues?: readonly ShownQueue[] | undefined;
   readonly silent?: SilentSessions | undefined;
   readonly rejected?: readonly RejectedValue[] | undefined;
+  /** The members at whose URL another cluster answers. A page can't find that out. */
+  readonly secondHubs?: readonly string[];
   readonly work?: WorkRows | undefined;
 }
 
@@ -41,12 +43,12 @@ export async function gatherFacts(copse: Copse): Promise<HubFacts> {
       unanswered.push(`${what}: ${messageOf(error)}`);
       return undefined;
     });
-  const [{ time }, locks, work, ensemble, values, silent] = await Promise.all([
+  const [{ time }, locks, work, ensemble, rejected, silent] = await Promise.all([
     copse.stats(),
     noted("locks", copse.calls.read({ op: "queues", limit: queuesMax, notable: true }, {})),
     noted("jobs and services", findWork(copse)),
     copse.ensemble({ stats: true }),
-    noted("values", copse.calls.read({ op: "rejected" }, {})),
+    noted("values", findRejected(copse)),
     noted("sessions", findSilent(copse)),
   ]);
   return {
@@ -55,7 +57,7 @@ export async function gatherFacts(copse: Copse): Promise<HubFacts> {
     time,
     unanswered,
     queues: locks?.queues,
-    rejected: values?.values,
+    rejected,
     silent,
     work,
   };
@@ -64,4 +66,12 @@ export async function gatherFacts(copse: Copse): Promise<HubFacts> {
 async function findSilent(copse: Copse): Promise<SilentSessions> {
   const { sessions } = await copse.calls.read({ op: "sessions", notable: true }, {});
   return { sessions, queues: sessions.length === 0 ? [] : (await copse.queues()).queues };
+}
+
+/** Asks twice, because a member whose subscribers all accept a value doesn't know to count them. */
+async function findRejected(copse: Copse): Promise<readonly RejectedValue[]> {
+  const { values } = await copse.calls.read({ op: "rejected" }, {});
+  if (values.length === 0) return values;
+  const shares = values.map(({ path }) => path);
+  return (await copse.calls.read({ op: "rejected", shares }, {})).values;
 }

@@ -9,7 +9,7 @@ import { folderName } from "@copse/protocol/internal";
 import { isSilentSession } from "@copse/protocol/layouts";
 import type { SilentSessions } from "./facts.ts";
 import { longWaitMs, type Problem } from "./problem.ts";
-import { commandOf, countOf, shortId, spanOf } from "./wording.ts";
+import { commandOf, countOf, shortId, spanOf, told } from "./wording.ts";
 
 type ShownPlace = ShownQueue["places"][number];
 
@@ -115,7 +115,7 @@ function deadlockOf(cycle: readonly LongWait[]): Problem {
   return {
     kind: "deadlock",
     severity: "error",
-    text: `Probable deadlock: ${steps.join("; ")}`,
+    ...told("Probable deadlock", steps.join("; ")),
     remedy: "If they hang, restart one of these clients. multiLock takes several locks safely.",
     commands: [commandOf("locks")],
     path: cycle[0]!.lock.path,

@@ -11,7 +11,7 @@ import {
   storesNothing,
 } from "./links.ts";
 import type { Problem } from "./problem.ts";
-import { commandOf, countOf, spanOf } from "./wording.ts";
+import { commandOf, countOf, spanOf, told } from "./wording.ts";
 
 /** As in the alert CopseSlowDisk. */
 const diskSlowMs = 500;
@@ -19,17 +19,24 @@ const diskSlowMs = 500;
 const starvedMs = 250;
 
 /** @param wereAsked false if the members' stats were not requested */
-export function memberProblems(members: ShownMembers, wereAsked: boolean): Problem[] {
+export function memberProblems(
+  members: ShownMembers,
+  wereAsked: boolean,
+  secondHubs: readonly string[] = [],
+): Problem[] {
   const own = members.flatMap((member) =>
     [
-      conditionOf(member, members, wereAsked) ?? [],
+      secondHubs.includes(member.id)
+        ? secondHub(member)
+        : (conditionOf(member, members, wereAsked) ?? []),
       linkProblem(member, members) ?? [],
       ...reportedProblems(member),
     ]
       .flat()
       .map((problem) => ({ ...problem, member: member.id })),
   );
-  if (spareOf(members) >= 0) return own;
+  // "Bring back" must not tempt anyone to restart a member that has the tree only in memory.
+  if (spareOf(members) >= 0 || members.some(({ stats }) => stats?.dataLoss)) return own;
   const text = "No majority of the members can store a write";
   return [
     { kind: "down", severity: "error", text, remedy: "Bring back the members below." },
@@ -44,12 +51,16 @@ function conditionOf(
   wasAsked: boolean,
 ): Problem | null {
   const { id, state, stats } = member;
+  if (stats?.dataLoss !== undefined) return dataLossOf(id, stats.dataLoss, members);
   if (storesNothing(id, members)) {
     const time = spanOf(paceOf(id, members)!.diskStalledMs);
     const risk = spareOf(members) === 0 ? ". No other member may be stopped" : "";
-    const text = `Member ${id} stores nothing: its disk has not answered for ${time}${risk}`;
+    const words = told(
+      `Member ${id} stores nothing`,
+      `its disk has not answered for ${time}${risk}`,
+    );
     const remedy = "Check its kernel log. If the disk doesn't recover, replace the member.";
-    return { kind: "disk", severity: "error", text, remedy };
+    return { kind: "disk", severity: "error", ...words, remedy };
   }
   const why = slownessOf(member, members);
   if (why !== undefined) {
@@ -57,7 +68,7 @@ function conditionOf(
     return {
       kind: "member",
       severity: "error",
-      text: `Member ${id} is slow: ${why}`,
+      ...told(`Member ${id} is slow`, why),
       remedy,
       commands: [commandOf("drain", id)],
     };
@@ -74,12 +85,48 @@ function conditionOf(
     : null;
 }
 
+function dataLossOf(id: string, why: string, members: ShownMembers): Problem {
+  const about = {
+    kind: "disk",
+    severity: "error",
+    ...told(`Member ${id} has lost its data`, why),
+  } as const;
+  if (spareOf(members) >= 0) {
+    const remedy =
+      "The other members have the tree. Stop it, remove it, and add it again with an empty data directory.";
+    return { ...about, remedy, commands: [commandOf("member", "remove", id)] };
+  }
+  const remedy =
+    "Don't stop it, because its memory may have the only copy of the tree. Save a snapshot first, and then restore the hub from that file.";
+  return { ...about, remedy, commands: [commandOf("snapshot", "save", "rescue.snap")] };
+}
+
+function secondHub({ id, url }: ShownMember): Problem {
+  return {
+    kind: "member",
+    severity: "error",
+    ...told(`Member ${id} has become a second hub`, `${url} belongs to another cluster`),
+    remedy:
+      "Stop it, and keep its data if clients wrote to it. Then remove it, and add it again with `peers` and an empty data directory.",
+  };
+}
+
 function absenceOf(member: ShownMember, members: ShownMembers): Problem | null {
   const { id } = member;
   if (isRunning(member, members))
     return cutOffFrom(member, members).length > 0
       ? null
       : unanswering(`Member ${id} has only just been linked`);
+  const refusal = members
+    .flatMap(({ stats }) => stats?.alerts ?? [])
+    .find(({ peer }) => peer === id);
+  if (refusal !== undefined)
+    return {
+      kind: "member",
+      severity: "error",
+      ...told(`Member ${id} has no link`, refusal.text),
+      remedy: refusal.remedy,
+    };
   // A minority can't tell whether it is itself cut off.
   const doubt =
     spareOf(members) < 0
@@ -112,8 +159,8 @@ function namesOf(members: ShownMembers): string {
 }
 
 function lagging(who: string, behindMs: number): Problem {
-  const text = `${who} lags: its values are ${spanOf(behindMs)} old`;
-  return { kind: "member", severity: "error", text, remedy: "Check its load and its network." };
+  const words = told(`${who} lags`, `its values are ${spanOf(behindMs)} old`);
+  return { kind: "member", severity: "error", ...words, remedy: "Check its load and its network." };
 }
 
 function slownessOf({ id, stats }: ShownMember, members: ShownMembers): string | undefined {
@@ -136,20 +183,28 @@ function slownessOf({ id, stats }: ShownMember, members: ShownMembers): string |
 function* reportedProblems({ id, differs, stats }: ShownMember): Generator<Problem> {
   const severity = "error";
   if (stats?.pressures.includes("disk")) {
-    const text = `The disk of member ${id} is nearly full, so it refuses writes that add data`;
+    const words = told(
+      `The disk of member ${id} is nearly full`,
+      "it refuses writes that add data",
+      ", so ",
+    );
     yield {
       kind: "disk",
       severity,
-      text,
+      ...words,
       remedy: "Enlarge the disk, or delete files outside the data directory.",
     };
   }
   if (stats?.pressures.includes("heap")) {
-    const text = `The memory of member ${id} is nearly full, so it refuses requests that need more`;
+    const words = told(
+      `The memory of member ${id} is nearly full`,
+      "it refuses requests that need more",
+      ", so ",
+    );
     yield {
       kind: "memory",
       severity,
-      text,
+      ...words,
       remedy: "Delete znodes, or raise Node's --max-old-space-size.",
     };
   }
@@ -159,6 +214,8 @@ function* reportedProblems({ id, differs, stats }: ShownMember): Generator<Probl
       kind: "member",
       severity,
       text,
+      subject: `Member ${id}: other identity file`,
+      cause: `it differs from the others in ${differs.join(", ")}`,
       remedy: "Copy the newest identity.json and its keys to all members.",
     };
   }
@@ -175,24 +232,32 @@ export function warningProblems(members: ShownMembers): Problem[] {
       kind: "member",
       severity: "warning",
       text,
+      subject: `Warning of member ${ids.join(", ")}`,
+      cause: warning,
       remedy: "The member's log has the details.",
     };
   });
 }
 
-/** An alert that several members raise is one problem. */
+/** An alert that several members raise is one problem. `absenceOf` shows those about a peer. */
 export function alertProblems({ members, edges = [] }: MembersAndEdges): Problem[] {
   const raised = [
     ...members.flatMap(({ id, stats }) =>
       (stats?.alerts ?? []).map((alert) => ({ alert, by: `member ${id}` })),
     ),
     ...edges.flatMap(({ id, alerts = [] }) => alerts.map((alert) => ({ alert, by: `edge ${id}` }))),
-  ];
+  ].filter(({ alert }) => alert.peer === undefined);
   const distinct = new Map(raised.map(({ alert }) => [alert.text, alert]));
   return [...distinct.values()].map(({ name, text, remedy, ...rest }) => {
     const places = raised.filter(({ alert }) => alert.text === text).map(({ by }) => by);
     const where = places.length < members.length + edges.length ? ` (${places.join(", ")})` : "";
-    return { kind: "member", ...rest, text: text + where, remedy: `${remedy} Runbook: ${name}.` };
+    return {
+      kind: "member",
+      ...rest,
+      text: text + where,
+      ...(rest.subject && { cause: text + where }),
+      remedy: `${remedy} Runbook: ${name}.`,
+    };
   });
 }
 

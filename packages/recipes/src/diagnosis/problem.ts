@@ -20,13 +20,20 @@ export interface Problem {
     | "unchecked";
   /** A note leaves the verdict alone, for example because a stranger could have caused it. */
   readonly severity: "error" | "warning" | "note";
+  /** The whole finding in one line, for terminals and scripts. */
   readonly text: string;
+  /** For pages: a few words that name the problem. Absent if `text` is that short. */
+  readonly subject?: string;
+  /** For pages: what `subject` leaves out. */
+  readonly cause?: string;
   readonly remedy: string;
   /** For a shell, in the order in which the remedy mentions them. */
   readonly commands?: readonly string[];
   readonly member?: string;
   readonly session?: string;
   readonly path?: string;
+  /** Of the client that lacks a permission at `path`. */
+  readonly identities?: readonly string[];
   /** Of the change that caused it. */
   readonly mzxid?: number;
 }

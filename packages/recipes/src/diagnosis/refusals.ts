@@ -2,12 +2,13 @@
  * The clients that are refused again and again. A refused client tries the next member, so the
  * counts of all members and edges are added up.
  *
- * Invariant: refusals without a proved identity are only notes, and their texts are quoted.
+ * Invariant: refusals of others than the hub's own programs are only notes, with quoted texts.
  */
 import type { MemberStats } from "@copse/client";
+import { ownIssuer, refusalDetails } from "@copse/protocol/layouts";
 import type { MembersAndEdges } from "./facts.ts";
 import type { Problem } from "./problem.ts";
-import { commandOf, countOf } from "./wording.ts";
+import { commandOf, countOf, quoted, told } from "./wording.ts";
 
 type RefusalCount = NonNullable<MemberStats["refused"]>[number];
 type FloodCount = NonNullable<MemberStats["floods"]>[number];
@@ -16,13 +17,23 @@ type FloodCount = NonNullable<MemberStats["floods"]>[number];
 const refusalsMin = 5;
 const clientsMax = 5;
 
-const remedies: Readonly<Record<string, string>> = {
-  limit: "Fix the client, or raise that limit in the hub's settings.",
-  quota: "Delete znodes that you don't need, or raise that limit.",
-  rights: "If the client needs this access, give it a role or a rule that allows it.",
-  login: "If these clients are yours, check their URL, and give them a valid token.",
-  origin: "If this site is yours, add it to the setting origin.",
+/** By cause: the subject of the problem, and its remedy. */
+const advice: Readonly<Record<string, readonly [string, string]>> = {
+  limit: ["limit reached", "Fix the client, or raise that limit in the hub's settings."],
+  quota: ["quota full", "Delete znodes that you don't need, or raise that limit."],
+  rights: [
+    "access denied",
+    "If the client needs this access, give it a role or a rule that allows it.",
+  ],
+  login: [
+    "login refused",
+    "If these clients are yours, check their URL, and give them a valid token.",
+  ],
+  origin: ["origin not allowed", "If this site is yours, add it to the setting origin."],
+  schema: ["invalid values", "Fix the values that the client writes, or the schema."],
+  request: ["requests fail", "Look up the error code in the guide, and fix the client."],
 };
+const unknownAdvice = ["refused", "The member's log has the details."] as const;
 
 export function refusalProblems({ members, edges = [] }: MembersAndEdges): Problem[] {
   const reports = [...members.flatMap(({ stats }) => stats ?? []), ...edges];
@@ -32,7 +43,7 @@ export function refusalProblems({ members, edges = [] }: MembersAndEdges): Probl
   );
   const refused = addedUp(
     reports.flatMap((one) => one.refused ?? []),
-    ({ reason }) => [reason],
+    ({ code, reason }) => [code ?? reason],
   );
   const problems = [
     ...floods.map(({ sum }) => floodProblem(sum)),
@@ -79,7 +90,10 @@ function floodProblem({
   return {
     kind: "flood",
     severity: unproved ? "note" : "error",
-    text: `${client} (${identity || "no token"}, from ${address}) floods the hub: ${countOf(refusals, "request")} refused`,
+    ...told(
+      `${client} (${identity || "no token"}, from ${address}) floods the hub`,
+      `${countOf(refusals, "request")} refused`,
+    ),
     remedy: unproved
       ? "If it isn't yours, block its address."
       : "Fix or stop that client. Revoking its token shuts out all clients that share the token.",
@@ -87,30 +101,36 @@ function floodProblem({
   };
 }
 
-function refusalProblem({
-  cause,
-  reason,
-  identity,
-  unproved,
-  clients,
-  refusals,
-  path,
-  folder,
-}: RefusalCount): Problem {
-  const shown = (text: string): string => (unproved ? `“${text.replace(/[“”]/g, '"')}”` : text);
+function refusalProblem(count: RefusalCount): Problem {
+  const { cause, code, identity, identities, unproved, clients, refusals, path, folder } = count;
+  const shown = (text: string): string => (unproved ? quoted(text) : text);
+  const reason = code === undefined ? count.reason : `${code}: ${count.reason}`;
   const names = [...new Set(clients)].sort().slice(0, clientsMax).map(shown).join(", ");
-  const who = unproved
-    ? `Unverified clients (${names}) were`
-    : `${identity === "" ? "A client" : `The ${identity}`} (${names}) was`;
-  const why = shown(path === undefined ? reason : `${reason}, at ${path}`);
-  const use = folder === undefined ? "" : `. ${shown(folder)} uses the most`;
+  const anonymous = unproved ? "Unverified clients" : "A client";
+  const who = identity === "" ? anonymous : `The ${shown(identity)}`;
+  const times = countOf(refusals, "time");
+  const why = (at?: string, fullest?: string): string =>
+    shown(at === undefined ? reason : `${reason}, at ${at}`) +
+    (fullest === undefined ? "" : `. ${shown(fullest)} uses the most`);
+  // The page names each path once.
+  const brief =
+    folder === undefined
+      ? why(path)
+      : why(undefined, refusalDetails(reason).quota === folder ? undefined : folder);
+  const [what, remedy] = advice[cause] ?? unknownAdvice;
   const place = unproved ? undefined : (folder ?? path);
   return {
     kind: "refused",
     severity: unproved ? "note" : "error",
-    text: `${who} refused ${countOf(refusals, "time")}: ${why}${use}`,
-    remedy: remedies[cause] ?? "The member's log has the details.",
+    text: `${who} (${names}) ${unproved && identity === "" ? "were" : "was"} refused ${times}: ${why(path, folder)}`,
+    subject: `${identity === "" ? anonymous : shown(identity.replace(`token ${ownIssuer}:`, ""))}: ${what}`,
+    cause: `${brief}. Refused ${times}: ${names}`,
+    remedy:
+      cause === "login" && !unproved
+        ? "Create a new token, and deploy it to these clients."
+        : remedy,
     ...(place && { path: place }),
+    ...(place && cause === "rights" && { identities: identities ?? [identity] }),
     ...(place && folder && { commands: [commandOf("ls", folder)] }),
   };
 }

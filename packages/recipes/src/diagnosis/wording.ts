@@ -19,8 +19,22 @@ export function shortId(id: string): string {
 
 /** A command that is safe to paste, whatever a client has named its znode. */
 export function commandOf(...words: readonly (string | number)[]): string {
-  const quoted = words
+  const safe = words
     .map(String)
     .map((word) => (/[^\w./-]/.test(word) ? `'${word.replace(/['\\]/g, "'\\$&'")}'` : word));
-  return ["copse", ...quoted].join(" ");
+  return ["copse", ...safe].join(" ");
+}
+
+/** Marks text that an outsider may have chosen. */
+export function quoted(text: string): string {
+  return `“${text.replace(/[“”]/g, '"')}”`;
+}
+
+/** The words of a problem whose line is its subject and then its cause. */
+export function told(
+  subject: string,
+  cause: string,
+  joint = ": ",
+): { readonly text: string; readonly subject: string; readonly cause: string } {
+  return { text: subject + joint + cause, subject, cause };
 }

@@ -1,7 +1,7 @@
 /** The problems of services, work queues, owners and cron jobs. */
 import { lastRunOf } from "@copse/protocol/layouts";
 import { longWaitMs, type Problem } from "./problem.ts";
-import { commandOf, countOf, spanOf } from "./wording.ts";
+import { commandOf, countOf, spanOf, told } from "./wording.ts";
 import type { OwnersRow, ScheduleRow, WorkQueueRow, WorkRows } from "./work-rows.ts";
 
 /** As in the alert CopseJobsWaiting. */
@@ -64,8 +64,12 @@ function* ownerProblems(
     yield { ...about, text, remedy: "Start a worker, or read the workers' logs." };
   }
   if (failing !== undefined) {
-    const text = `${path}: ${countOf(failing.count, "failing key")}. ${failing.key}: ${shortened(failing.error)}`;
-    yield { ...about, text, remedy: "Fix the cause, or delete the key." };
+    const words = told(
+      `${path}: ${countOf(failing.count, "failing key")}`,
+      `${failing.key}: ${shortened(failing.error)}`,
+      ". ",
+    );
+    yield { ...about, ...words, remedy: "Fix the cause, or delete the key." };
   }
 }
 
@@ -82,8 +86,8 @@ function* scheduleProblems({ path, state, stat, isOverdue }: ScheduleRow): Gener
   }
   const run = lastRunOf(state);
   if (run?.outcome === "failed") {
-    const text = `${path}: the last run has failed. ${shortened(run.error)}`;
-    yield { ...about, text, remedy: "Fix the cause. A failed run isn't repeated." };
+    const words = told(`${path}: the last run has failed`, shortened(run.error), ". ");
+    yield { ...about, ...words, remedy: "Fix the cause. A failed run isn't repeated." };
   }
 }
 

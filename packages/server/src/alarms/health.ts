@@ -48,9 +48,12 @@ export class Health {
     ];
   }
 
+  /** Without those that the diagnosis gets in other ways. */
   get warnings(): readonly string[] {
     return this.pressures.flatMap(({ name, why }) =>
-      why === null || name === "heap" || name === "space" ? [] : [`${name}: ${why}`],
+      why === null || name === "heap" || name === "space" || name === "snapshots"
+        ? []
+        : [`${name}: ${why}`],
     );
   }
 
