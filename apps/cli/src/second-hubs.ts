@@ -11,10 +11,9 @@ import type { ShownMember } from "@copse/client";
 const probeMsMax = 1_000;
 const misdirected = 421;
 
-export async function findSecondHubs(
-  members: readonly ShownMember[],
-  cluster: string,
-): Promise<readonly string[]> {
+export async function findSecondHubs(members: readonly ShownMember[]): Promise<readonly string[]> {
+  const cluster = members.find(({ stats }) => stats?.cluster)?.stats?.cluster;
+  if (cluster === undefined) return [];
   // Behind a proxy, all members have its URL.
   const absent = members.filter(
     ({ id, state, url }) =>

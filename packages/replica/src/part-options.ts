@@ -31,6 +31,7 @@ export interface PartOptions
   extends AdmissionOptions,
     Omit<EnsembleOptions, "limits" | "migrator"> {
   readonly advice: Advice;
+  readonly times: PacesState["times"];
   /** A new value at each start. */
   readonly boot: string;
   /** Milliseconds between checks of containers. */

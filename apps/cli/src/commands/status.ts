@@ -8,7 +8,7 @@ export async function showStatus(shared: SharedFlags): Promise<void> {
   // Without a session, it also works while nothing can be written.
   await withClient(shared, { readOnly: true, mayUseSpare: true }, async (copse) => {
     const facts = await gatherFacts(copse);
-    const secondHubs = await findSecondHubs(facts.members, copse.cluster ?? "");
+    const secondHubs = await findSecondHubs(facts.members);
     const flags = (shared.hubFlags ?? []).map(shellWord);
     const all = diagnose({ ...facts, secondHubs }).map(({ commands, ...problem }) => ({
       ...problem,

@@ -172,6 +172,8 @@ export interface MemberStats {
   readonly role: string;
   /** The id of the leader; null if it knows of none. */
   readonly leader: string | null;
+  /** The id of its cluster. Absent up to 0.8. */
+  readonly cluster?: string;
   /** The number of the leader's term. */
   readonly term: number;
   /** The newest transaction that it has applied. */

@@ -24,7 +24,7 @@ export interface ObservedState {
   readonly peers: Pick<Peers, "linked">;
   readonly paces: Pick<Paces, "shown">;
   readonly ensemble: { readonly limping: string | null };
-  readonly roster: { readonly role: string };
+  readonly roster: { readonly role: string; readonly cluster: string };
 }
 
 export class Observations {
@@ -79,6 +79,7 @@ export class Observations {
     const behindMs = Math.round(this.#behindMs);
     return {
       ...stats,
+      cluster: roster.cluster,
       ...(stalls.length === 0 ? {} : { stalls }),
       floods: refusedClients.floods,
       refused: refusedClients.shown,
