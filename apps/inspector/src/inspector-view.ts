@@ -11,11 +11,13 @@ import "./parts/find-box.ts";
 import { healthOf, levelOf } from "./parts/health.ts";
 import { hubName } from "./parts/hub-name.ts";
 import { icon } from "./parts/icons.ts";
-import { PageElement, reactive } from "./parts/page-element.ts";
+import { type Markup, PageElement, reactive } from "./parts/page-element.ts";
 import { pageStyles } from "./parts/page-styles.ts";
 import "./views/alerts-view.ts";
 import "./views/tree-view.ts";
 import "./znode/znode-view.ts";
+import type { Diagnosis } from "./model/diagnosis.ts";
+import { countOf } from "./parts/wording.ts";
 
 const views: Readonly<
   Record<ViewName, { readonly title: string; readonly load?: () => Promise<unknown> }>
@@ -43,7 +45,7 @@ const linked = [
 const healthMs = 10_000;
 
 export class InspectorView extends PageElement {
-  static override properties = reactive("route", "isAsking");
+  static override properties = reactive("route", "isAsking", "members", "problems");
   static override styles = pageStyles;
 
   declare login: Login;
@@ -54,7 +56,10 @@ export class InspectorView extends PageElement {
   #refusal: string | null = null;
   /** The first view leaves the focus at the start of the page. */
   #hasMoved = false;
-  readonly #members: Poll<readonly ShownMember[]> = new Poll(this, () => this.#look(), healthMs);
+  members: readonly ShownMember[] = [];
+  /** Without the notes. */
+  problems: Diagnosis["problems"] = [];
+  readonly #health: Poll<void> = new Poll(this, () => this.#look(), healthMs);
   readonly #leaving = new AbortController();
 
   override connectedCallback(): void {
@@ -70,7 +75,7 @@ export class InspectorView extends PageElement {
     // A login may be refused immediately, or expire later.
     copse.status.subscribe(({ state }) => {
       this.#onLoginError(copse.refusal);
-      if (state === "connected") this.#members.hurry();
+      if (state === "connected") this.#health.hurry();
     });
   }
 
@@ -83,9 +88,26 @@ export class InspectorView extends PageElement {
     this.#follow();
   }
 
-  async #look(): Promise<readonly ShownMember[]> {
+  async #look(): Promise<void> {
     const { model } = this;
-    return (await Promise.all([model.copse.ensemble(), model.lookAtStanding()]))[0].members;
+    [{ members: this.members }] = await Promise.all([
+      model.copse.ensemble(),
+      model.lookAtStanding(),
+    ]);
+    // The overview asks more often, and passes on what it shows.
+    if (this.route.view === "overview") return;
+    const { examine } = await import("./model/diagnosis.ts");
+    this.#onDiagnosis({ detail: await examine(model.copse) });
+  }
+
+  #onDiagnosis({ detail: { members, problems } }: { readonly detail: Diagnosis }): void {
+    this.members = members;
+    this.problems = problems.filter(({ severity }) => severity !== "note");
+  }
+
+  #onMembers({ detail: members }: CustomEvent<readonly ShownMember[]>): void {
+    if (upIn(members) !== upIn(this.members)) this.#health.hurry();
+    this.members = members;
   }
 
   override render(): TemplateResult {
@@ -99,8 +121,9 @@ export class InspectorView extends PageElement {
         <h1>${logo}${hubName === null ? "copse" : html`<span class="product">copse</span><span class="hub">${hubName}</span>`}</h1>
         ${isAsking ? nothing : this.#bar()}
       </header>
-      <copse-alerts .login=${this.login} .isAsking=${isAsking} .members=${this.#members.value ?? []} .view=${route.view}></copse-alerts>
-      <main class="${screen} ${isStale ? "stale" : ""}" @choose=${this.#choose} @follow=${this.#turnTo} @ask=${this.#openDialog}>
+      <copse-alerts .login=${this.login} .isAsking=${isAsking} .members=${this.members} .view=${route.view}></copse-alerts>
+      <main class="${screen} ${isStale ? "stale" : ""}" @choose=${this.#choose} @follow=${this.#turnTo} @ask=${this.#openDialog}
+        @diagnosis=${this.#onDiagnosis} @members=${this.#onMembers}>
         ${this.feedbackNotice}${isAsking ? this.#login() : this.#view()}
       </main>
       <copse-dialog @choose=${this.#choose}></copse-dialog>
@@ -115,20 +138,34 @@ export class InspectorView extends PageElement {
     const sought = view === "search" ? text : view === "tree" ? model.selectedPath : "";
     const link = (name: ViewName): TemplateResult =>
       html`<a href=${viewHash(name, model.selectedPath)}
-        aria-current=${name === view ? "page" : nothing}>${icon(name)}${views[name].title}</a>`;
+        aria-current=${name === view ? "page" : nothing}>${icon(name)}${views[name].title}${name === "overview" ? this.#badge() : nothing}</a>`;
     return html`<nav aria-label="Views">${linked.filter((name) => this.#offers(name)).map(link)}</nav>
-      <copse-find .text=${sought}></copse-find>
+      <copse-find .text=${sought} .hasHits=${view === "search"} @hits=${() => this.find("copse-search")?.focus()}></copse-find>
       <div class="own"><span class="state" role="status">${this.#state()}</span>
       <a class="button quiet guide" href=${viewHash("guide")} aria-label="Guide" title="Guide">${icon("guide")}</a>
       <copse-account .login=${this.login}></copse-account></div>`;
+  }
+
+  /** The status beside it tells screen readers. */
+  #badge(): Markup {
+    const { length } = this.problems;
+    return length === 0
+      ? nothing
+      : html`<span class="problem-count ${this.#tone}" aria-hidden="true">${length}</span>`;
+  }
+
+  get #tone(): "good" | "warn" | "bad" {
+    const { members, problems } = this;
+    if (levelOf(members) === "bad" || problems.some(({ severity }) => severity === "error"))
+      return "bad";
+    return problems.length > 0 || upIn(members) < members.length ? "warn" : "good";
   }
 
   #offers(view: ViewName): boolean {
     const { model } = this;
     if (view === "services") return model.childrenOf("/").some(({ path }) => path === "/services");
     if (model.standing?.isAdmin) return true;
-    if (view === "ensemble")
-      return this.#members.value?.some(({ state }) => state === "down") === true;
+    if (view === "ensemble") return upIn(this.members) < this.members.length;
     return view !== "sessions" && view !== "locks";
   }
 
@@ -139,11 +176,13 @@ export class InspectorView extends PageElement {
     if (connection !== "connected") return html`<span class="bad">${icon("bad")}Offline</span>`;
     if (copse.status.get().isStale) return html`<span class="bad">${icon("bad")}Not live</span>`;
     const word = copse.isReadOnly ? "Live · read-only" : "Live";
-    const members = this.#members.value ?? [];
+    const { members, problems } = this;
+    const [up, tone] = [upIn(members), this.#tone];
+    if (problems.length > 0 && up === members.length)
+      return html`<a class=${tone} href=${viewHash("overview")}>${icon(tone)}<span><span
+        class="count">${word} · </span>${countOf(problems.length, "problem")}</span></a>`;
     if (members.length < 2 || !this.#offers("ensemble"))
       return html`<span class="good">${icon("good")}${word}</span>`;
-    const up = members.filter(({ state }) => state === "up").length;
-    const tone = up === members.length ? "good" : levelOf(members) || "warn";
     return html`<a class=${tone} href=${viewHash("ensemble")}
       title=${healthOf(members)}>${icon(tone)}<span>${word}<span
       class="count"> · ${up} of ${members.length} members</span></span></a>`;
@@ -173,7 +212,7 @@ export class InspectorView extends PageElement {
       case "overview":
         return html`<copse-overview></copse-overview>`;
       case "search":
-        return html`<copse-search .text=${text}></copse-search>`;
+        return html`<copse-search .text=${text} @box=${() => this.find("copse-find")?.focus()}></copse-search>`;
       case "changes":
         return html`<copse-changes .showsAll=${showsAll} .pathPrefix=${text}></copse-changes>`;
       case "sessions":
@@ -262,6 +301,10 @@ export class InspectorView extends PageElement {
       this.find(this.route.isListing ? "copse-tree" : "copse-znode")?.focus();
     this.#hasMoved = true;
   }
+}
+
+function upIn(members: readonly ShownMember[]): number {
+  return members.filter(({ state }) => state === "up").length;
 }
 
 const logo = html`<svg viewBox="0 0 32 32" aria-hidden="true"><path

@@ -59,6 +59,10 @@ export function sessionHash(id: string): string {
   return `#/sessions?${new URLSearchParams({ id })}`;
 }
 
+export function accessHash(path: string, identities: readonly string[]): string {
+  return `${znodeHash(path, "who")}&${new URLSearchParams({ text: identities.join(", ") })}`;
+}
+
 export function searchHash(text: string): string {
   return `#/search?${new URLSearchParams({ text })}`;
 }

@@ -1,4 +1,6 @@
-/** The box in the header. A text that begins with a slash is a path, any other a search. */
+/** The box in the header. It opens the path of a znode, and searches for any other text. */
+
+import { isCopseError } from "@copse/client";
 import { joinPath, nameOf, parentOf } from "@copse/client/path";
 import { css, html, type PropertyValues, type TemplateResult } from "lit";
 import { before } from "../model/child-rows.ts";
@@ -7,6 +9,7 @@ import { icon } from "./icons.ts";
 import { PageElement, reactive } from "./page-element.ts";
 
 const offeredMax = 20;
+const existsMsMax = 2_000;
 
 export class FindBox extends PageElement {
   static override properties = reactive("text");
@@ -28,19 +31,22 @@ export class FindBox extends PageElement {
   `;
 
   text = "";
+  /** True while the results for `text` are shown below. */
+  hasHits = false;
   #offered: readonly string[] = [];
 
   override render(): TemplateResult {
-    return html`<form role="search" @submit=${(event: SubmitEvent) => this.#go(event)}>
+    return html`<form role="search" @submit=${(event: SubmitEvent) => void this.#go(event)}>
       ${icon("search")}<input
           name="wanted"
           aria-label="Find or go to"
           title="Press / to type here"
-          placeholder="Find text, or go to a /path"
+          placeholder="Find text or /path"
           autocapitalize="off"
           spellcheck="false"
           autocomplete="off"
           list="offered"
+          @keydown=${this.#key}
           @input=${(event: InputEvent) => void this.#complete((event.target as HTMLInputElement).value)}
       />
       <datalist id="offered">${this.#offered.map((path) => html`<option value=${path}></option>`)}</datalist>
@@ -61,13 +67,29 @@ export class FindBox extends PageElement {
     return this.renderRoot.querySelector("input")!;
   }
 
-  #go(event: SubmitEvent): void {
+  #key(event: KeyboardEvent): void {
+    if (event.key !== "ArrowDown" || !this.hasHits || this.#input.value.trim() !== this.text)
+      return;
+    event.preventDefault();
+    this.emit("hits");
+  }
+
+  async #go(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     const wanted = this.#input.value.trim();
     if (wanted === "") return;
-    location.hash = wanted.startsWith("/")
-      ? znodeHash(wanted.length > 1 ? wanted.replace(/\/+$/, "") : wanted)
-      : searchHash(wanted);
+    const path = wanted.replace(/(?<=.)\/+$/, "");
+    // Whoever enters the path that is open already wants to know where it is used.
+    const isPath =
+      wanted.startsWith("/") && location.hash !== znodeHash(path) && (await this.#mayExist(path));
+    location.hash = isPath ? znodeHash(path) : searchHash(wanted);
+  }
+
+  #mayExist(path: string): Promise<boolean> {
+    return this.model.copse.exists(path, { timeoutMs: existsMsMax }).then(
+      (stat) => stat !== null,
+      (error: unknown) => path === "/" || isCopseError(error, "TIMEOUT"),
+    );
   }
 
   async #complete(typed: string): Promise<void> {

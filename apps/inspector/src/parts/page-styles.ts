@@ -51,6 +51,7 @@ export const pageStyles: CSSResult = css`
     gap: 2px;
   }
   nav a {
+    position: relative;
     display: flex;
     gap: 0.375rem;
     align-items: center;
@@ -70,6 +71,24 @@ export const pageStyles: CSSResult = css`
     background: var(--selected);
     color: var(--accent);
     font-weight: 650;
+  }
+  /* It takes no room, so the links stay in place when a problem appears. */
+  .problem-count {
+    position: absolute;
+    inset-block-start: -0.25rem;
+    inset-inline-end: -0.25rem;
+    min-width: 1.125rem;
+    padding-inline: 0.25rem;
+    border-radius: 1rem;
+    background: var(--bad);
+    color: var(--surface);
+    font-size: 0.6875rem;
+    font-weight: 700;
+    line-height: 1.125rem;
+    text-align: center;
+  }
+  .problem-count.warn {
+    background: var(--warn);
   }
   copse-find {
     flex: 100 1 9rem;
@@ -175,6 +194,10 @@ export const pageStyles: CSSResult = css`
     nav a[aria-current] {
       background: none;
       box-shadow: 0 2px var(--accent) inset;
+    }
+    .problem-count {
+      inset-block-start: 0.25rem;
+      inset-inline: 55% auto;
     }
     nav .icon {
       width: 1.25rem;

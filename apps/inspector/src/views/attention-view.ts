@@ -2,27 +2,24 @@
 
 import { isCopseError } from "@copse/client";
 import { undo } from "@copse/client/history";
-import { diagnose, gatherFacts, type HubFacts, type Problem } from "@copse/recipes/internal";
+import type { Problem } from "@copse/recipes/internal";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
+import { type Diagnosis, examine } from "../model/diagnosis.ts";
 import { Poll } from "../model/poll.ts";
-import { sessionHash, viewHash, znodeHash } from "../model/route.ts";
+import { accessHash, sessionHash, viewHash, znodeHash } from "../model/route.ts";
 import { commandLines } from "../parts/copying.ts";
 import { healthOf, levelOf } from "../parts/health.ts";
 import { icon } from "../parts/icons.ts";
 import { notice } from "../parts/notice.ts";
 import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { sentence } from "../parts/sentence.ts";
-import { countOf, noteHubTime } from "../parts/wording.ts";
+import { countOf } from "../parts/wording.ts";
 import { overviewStyles } from "./overview-styles.ts";
 
 const pauseMs = 2_000;
 /** So that one kind of problem doesn't push the others off the screen. */
 const eachKindMax = 5;
-
-interface Diagnosis extends Pick<HubFacts, "members" | "isAdmin"> {
-  readonly problems: readonly Problem[];
-}
 
 export class AttentionView extends PageElement {
   static override properties = reactive("showsAll");
@@ -35,9 +32,9 @@ export class AttentionView extends PageElement {
   readonly #poll: Poll<Diagnosis> = new Poll(
     this,
     async () => {
-      const facts = await gatherFacts(this.model.copse);
-      noteHubTime(facts.time);
-      return { ...facts, problems: diagnose(facts) };
+      const found = await examine(this.model.copse);
+      this.emit("diagnosis", found);
+      return found;
     },
     pauseMs,
   );
@@ -46,14 +43,16 @@ export class AttentionView extends PageElement {
     return html`${this.#poll.show("Shown as soon as a member responds.", (found) => this.#list(found))}${this.feedbackNotice}`;
   }
 
-  #list({ members, isAdmin, problems: all }: Diagnosis): Markup {
-    // An editor gets no all-clear, but needs no warning about being an editor.
-    const problems = all.filter(({ kind }) => isAdmin || kind !== "unchecked");
+  #list({ members, isAdmin, problems }: Diagnosis): Markup {
     const health = healthOf(members);
     const { state, isStale } = this.model.copse.status.get();
     const isCurrent = state === "connected" && !isStale && this.#poll.problem === null;
     const notes = problems.filter(({ severity }) => severity === "note");
-    if (isCurrent && all.every((one) => notes.includes(one) && one.kind === "unchecked"))
+    if (
+      isCurrent &&
+      isAdmin &&
+      problems.every((one) => notes.includes(one) && one.kind === "unchecked")
+    )
       return html`<p class="calm" role="status">${icon("good")}<span><b>Nothing needs attention.</b> <span class="empty">${health}</span></span></p>${this.#section("Notes", nothing, notes)}`;
     // On a stale member, the banner above every view reports the missing majority.
     const isInBanner = ({ kind, member }: Problem): boolean =>
@@ -73,7 +72,7 @@ export class AttentionView extends PageElement {
     );
     const rest = problems.length - shown.length;
     return html`<section class="stack">
-      <h3>${title}</h3>
+      <h3>${title} <span class="empty">(${problems.length})</span></h3>
       ${lead}
       <ul class="card problems">${repeat(shown, keyOf, (problem) => this.#problem(problem))}</ul>
       ${rest === 0 ? nothing : html`<div class="row"><button @click=${() => (this.showsAll = true)}>Show ${countOf(rest, "more problem")}</button></div>`}
@@ -81,15 +80,20 @@ export class AttentionView extends PageElement {
   }
 
   #problem(problem: Problem): TemplateResult {
-    const { text, remedy, severity, path, mzxid, commands } = problem;
+    const { text, subject = text, cause, remedy, severity } = problem;
     const tone = severity === "error" ? "bad" : severity === "note" ? "note" : "warn";
-    const title =
-      severity === "note" ? html`<bdi>${text}</bdi>` : html`<a href=${hashOf(problem)}>${text}</a>`;
-    return html`<li class=${tone}>${icon(tone)}<div>${title}<p class="empty">${remedy}</p>${commandLines(commands)}</div>${
-      mzxid === undefined
-        ? nothing
-        : html`<button ?disabled=${this.isOff} @click=${() => this.attempt(() => this.#undo(path!, mzxid))}>${icon("undo")}Undo</button>`
-    }</li>`;
+    const words = html`<b><bdi>${subject}</bdi>${cause ? html`<span class="joint">: </span>` : nothing}</b>${cause ? html`<bdi class="cause">${cause}</bdi>` : nothing}`;
+    const title = severity === "note" ? words : html`<a href=${hashOf(problem)}>${words}</a>`;
+    return html`<li class=${tone}>${icon(tone)}<div>${title}<p class="empty">${remedy}</p>${this.#action(problem)}</div></li>`;
+  }
+
+  /** The first step of the remedy. */
+  #action(problem: Problem): TemplateResult | TemplateResult[] {
+    const { path, mzxid, identities, commands = [] } = problem;
+    if (identities !== undefined)
+      return html`<a class="button" href=${hashOf(problem)}>Check access</a>`;
+    if (path === undefined || mzxid === undefined) return commandLines(commands.slice(0, 1));
+    return html`<button ?disabled=${this.isOff} @click=${() => this.attempt(() => this.#undo(path, mzxid))}>${icon("undo")}Undo</button>`;
   }
 
   /** It names the change, so a second click can't bring the value back. */
@@ -110,7 +114,8 @@ function keyOf({ text, path, member, session, mzxid }: Problem): string {
   return [path, member, session, mzxid, text.replace(/[\d,.]/g, "")].join("\n");
 }
 
-function hashOf({ kind, path, session }: Problem): string {
+function hashOf({ kind, path, session, identities }: Problem): string {
+  if (path !== undefined && identities !== undefined) return accessHash(path, identities);
   if (kind === "service") return viewHash("services");
   if (kind === "jobs" || kind === "owners") return viewHash("locks");
   if (path !== undefined) return znodeHash(path);

@@ -113,6 +113,7 @@ export class EnsembleView extends PageElement {
     // Users without admin permission still see the members.
     const stats = await this.#figures.look().catch(() => null);
     const { members } = await this.model.copse.ensemble({ stats: stats !== null });
+    this.emit("members", members);
     return { members, stats };
   }
 

@@ -49,8 +49,33 @@ export const overviewStyles: CSSResult = css`
     flex: 1;
     overflow-wrap: anywhere;
   }
+  .problems li {
+    align-items: flex-start;
+    padding-block: var(--s3);
+  }
+  .problems li > .icon {
+    margin-block-start: 0.1875rem;
+  }
   .problems a {
     color: inherit;
+    text-decoration: none;
+  }
+  .problems b,
+  .cause {
+    display: block;
+  }
+  .problems b {
+    font-size: 1rem;
+  }
+  .problems a:hover b {
+    text-decoration: underline;
+  }
+  /* For screen readers and copied text, which have no line break there. */
+  .joint {
+    font-size: 0;
+  }
+  .problems :is(button, .button) {
+    margin-block-start: var(--s2);
   }
   .problems .warn > .icon {
     color: var(--warn);

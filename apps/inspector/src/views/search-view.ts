@@ -69,18 +69,40 @@ export class SearchView extends PageElement {
   }
 
   override render(): TemplateResult {
-    return html`<div class="view">
+    const hasNames = this.#paths.length > 0;
+    return html`<div class="view" @keydown=${this.#key}>
       <div class="row apart"><h2>Search</h2>${this.#button()}</div>
       ${this.#flags.length === 0 ? nothing : html`<h3>Flags</h3><ul aria-label="Flags">${this.#flags}</ul>`}
-      ${this.text === "" ? nothing : html`<h3>Names</h3>`}
-      ${this.#summary(this.state, this.#paths.length, this.looked, "path")}
-      ${
-        this.#paths.length === 0
-          ? nothing
-          : html`<ul aria-label="Found">${this.#paths.map((path) => html`<li>${this.#link(path)}</li>`)}</ul>`
-      }
+      ${hasNames ? this.#names() : nothing}
       ${this.text === "" ? nothing : this.#matches()}
+      ${hasNames ? nothing : this.#names()}
     </div>`;
+  }
+
+  /** Moves to the first hit. */
+  override focus(): void {
+    this.find("a")?.focus();
+  }
+
+  #key(event: KeyboardEvent): void {
+    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    const hits = [...this.renderRoot.querySelectorAll("a")];
+    const at = hits.indexOf(event.target as HTMLAnchorElement);
+    if (step === undefined || at < 0) return;
+    event.preventDefault();
+    if (at + step < 0) this.emit("box");
+    else hits[at + step]?.focus();
+  }
+
+  #names(): TemplateResult {
+    const { text } = this;
+    // No name contains a slash.
+    if (text.startsWith("/"))
+      return html`<p><a href=${znodeHash(text)}>Open ${text} as a path</a></p>`;
+    const rows = this.#paths.map((path) => html`<li>${this.#link(path)}</li>`);
+    return html`${text === "" ? nothing : html`<h3>Names</h3>`}
+      ${this.#summary(this.state, rows.length, this.looked, "path")}
+      ${rows.length === 0 ? nothing : html`<ul aria-label="Found">${rows}</ul>`}`;
   }
 
   #matches(): TemplateResult {
@@ -119,7 +141,9 @@ export class SearchView extends PageElement {
           `${found}. ${count >= shownMax ? `The first ${numberOf(shownMax)} are shown: type more to narrow the search.` : "Stopped before the end."}`,
         );
       case "done":
-        return html`<p class="empty" role="status">${found}${noun === "value" ? " that you may read" : count === 0 ? ": no name contains that text" : ""}.</p>`;
+        if (noun === "path" && count === 0)
+          return html`<p class="empty" role="status">No name contains that text.</p>`;
+        return html`<p class="empty" role="status">${found}${noun === "value" ? " that you may read" : ""}.</p>`;
       case "failed":
         return notice("bad", state.why);
     }

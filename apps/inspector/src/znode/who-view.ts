@@ -1,14 +1,14 @@
 /** The permissions for a znode. */
 
 import type { Explanation, Permission } from "@copse/client";
-import { css, html, nothing, type TemplateResult } from "lit";
+import { css, html, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { formStyles } from "../parts/form-styles.ts";
 import { PageElement, reactive } from "../parts/page-element.ts";
 import { permissions } from "../parts/permissions.ts";
 import { table, tableStyles } from "../parts/table.ts";
 
 export class WhoView extends PageElement {
-  static override properties = reactive("path", "answers");
+  static override properties = reactive("path", "who", "answers");
   static override styles = [
     tableStyles,
     formStyles,
@@ -30,19 +30,17 @@ export class WhoView extends PageElement {
 
   declare path: string;
   answers: readonly (readonly [Permission, Explanation])[] | null = null;
-  #checkedPath = "";
-  #as: readonly string[] = [];
+  /** Identities, separated by commas; "" for the user. */
+  who = "";
 
-  override willUpdate(): void {
-    if (this.#checkedPath === this.path) return;
-    this.#checkedPath = this.path;
-    void this.#checkAccess();
+  override willUpdate(changed: PropertyValues): void {
+    if (changed.has("path") || changed.has("who")) void this.#checkAccess(this.who);
   }
 
   override render(): TemplateResult {
     // Only admins may ask about others.
     const form = html`<form @submit=${(event: SubmitEvent) => this.#submit(event)}>
-        <label>Who (yourself, if empty)<input name="as" placeholder="token acme:ada" spellcheck="false" autocomplete="off" /></label>
+        <label>Who (yourself, if empty)<input name="as" .value=${this.who} placeholder="token acme:ada" spellcheck="false" autocomplete="off" /></label>
         <button>Check</button>
       </form>`;
     return html`${this.model.standing?.isAdmin ? form : nothing}
@@ -71,17 +69,13 @@ export class WhoView extends PageElement {
 
   #submit(event: SubmitEvent): void {
     event.preventDefault();
-    const as = String(new FormData(event.target as HTMLFormElement).get("as"));
-    this.#as = as
-      .split(",")
-      .map((one) => one.trim())
-      .filter((one) => one !== "");
-    void this.#checkAccess();
+    void this.#checkAccess(String(new FormData(event.target as HTMLFormElement).get("as")));
   }
 
-  async #checkAccess(): Promise<void> {
+  async #checkAccess(who: string): Promise<void> {
     const path = this.path;
-    const options = this.#as.length === 0 ? {} : { as: this.#as };
+    const as = who.split(",").flatMap((one) => one.trim() || []);
+    const options = as.length === 0 ? {} : { as };
     try {
       const requests = permissions.map(
         async (permission) =>

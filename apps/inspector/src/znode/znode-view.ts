@@ -83,6 +83,9 @@ export class ZnodeView extends PageElement {
         return notice("bad", `Your identity may not read this znode${why}.`);
       }
       case "missing": {
+        // A client is often denied a znode that it wants to create.
+        if (this.tab === "who")
+          return html`<h3>Check access</h3><p class="empty">There is no such znode now.</p>${this.#access(path)}`;
         const create = (): unknown =>
           this.attempt(() => copse.create(path, null, { parents: true }));
         return html`${notice("note", "There is no such znode now. It is shown here as soon as it is created.")}
@@ -100,6 +103,11 @@ export class ZnodeView extends PageElement {
       case "present":
         return this.#present(selected.znode);
     }
+  }
+
+  #access(path: string): TemplateResult {
+    this.need(import("./who-view.ts"));
+    return html`<copse-who .path=${path} .who=${this.filter}></copse-who>`;
   }
 
   #hiddenRoot(): TemplateResult {
@@ -237,8 +245,7 @@ export class ZnodeView extends PageElement {
         this.need(import("./acl-view.ts"));
         return html`<copse-acl .path=${path} .stat=${stat}></copse-acl>`;
       case "who":
-        this.need(import("./who-view.ts"));
-        return html`<copse-who .path=${path}></copse-who>`;
+        return this.#access(path);
       case "watches":
         this.need(import("./watchers-view.ts"));
         return html`<copse-watchers .path=${path}></copse-watchers>`;

@@ -1,0 +1,17 @@
+/** The hub's diagnosis, which the header and the overview share so that they always agree. */
+import type { Copse } from "@copse/client";
+import { diagnose, gatherFacts, type HubFacts, type Problem } from "@copse/recipes/internal";
+import { noteHubTime } from "../parts/wording.ts";
+
+export interface Diagnosis extends Pick<HubFacts, "members" | "isAdmin"> {
+  readonly problems: readonly Problem[];
+}
+
+export async function examine(copse: Copse): Promise<Diagnosis> {
+  const facts = await gatherFacts(copse);
+  const { members, isAdmin, time } = facts;
+  noteHubTime(time);
+  // An editor gets no all-clear, but needs no warning about being an editor.
+  const problems = diagnose(facts).filter(({ kind }) => isAdmin || kind !== "unchecked");
+  return { members, isAdmin, problems };
+}
