@@ -80,7 +80,7 @@ it("counts the subscribers but not itself, and lists a rejected value with its u
   await page.getByText("2 × RangeError: Incorrect locale <b>information</b>").waitFor();
   await photograph(page, "subscribers");
   await page.getByRole("link", { name: "Overview" }).click();
-  await page.getByText("/config/shop: 2 subscribers can't use its value").waitFor();
+  await page.getByText("/config/shop: 2 of 5 subscribers can't use its value").waitFor();
   await photograph(page, "rejected");
   await page.getByRole("listitem").filter({ hasText: "can't use" }).getByRole("button").click();
   await page.getByText("Nothing needs attention").waitFor();

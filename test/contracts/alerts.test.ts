@@ -5,9 +5,13 @@ import { diagnose, gatherFacts, type HubFacts } from "@copse/recipes/internal";
 import { TestEnsemble } from "@copse/testing";
 import { beforeAll, expect, it } from "vitest";
 import { type AlertSample, AlertWatch } from "../../packages/server/src/alarms/alert-watch.ts";
+import { CertificateEnds } from "../../packages/server/src/credentials/certificate-ends.ts";
+import { CertificateAuthority } from "../support/certificates.ts";
+import { mayUse } from "../support/machine.ts";
 
 const calm: AlertSample = {
   leaderChanges: 1,
+  handOvers: 0,
   proposedAgain: 0,
   unreadable: 0,
   hashMismatches: 0,
@@ -160,3 +164,33 @@ it("advises commands in which a shell takes any name as one word", () => {
 it.each(Object.entries(derived))("derives Copse%s", (_, [facts, text]) => {
   expect(textOf(facts())).toContain(text);
 });
+
+it.each([
+  ["four hand-overs", { leaderChanges: 5, handOvers: 4 }, "note"],
+  ["four elections", { leaderChanges: 6, handOvers: 1 }, "warning"],
+  ["a deploy", { sessionsExpired: 24, sessions: 24 }, "note"],
+  ["clients that stay away", { sessionsExpired: 24, sessions: 0 }, "warning"],
+  ["a crash loop", { sessionsExpired: 100, sessions: 24 }, "warning"],
+])("tells routines from incidents: %s", (_, sample, severity) => {
+  const watch = new AlertWatch();
+  watch.look(0, { ...calm, sessions: 24 });
+  expect(watch.look(60_000, { ...calm, ...sample })).toMatchObject([{ severity }]);
+});
+
+it.each([
+  { days: 6, left: 6, alerts: 0 },
+  { days: 6, left: 1.9, alerts: 0 },
+  { days: 6, left: 0.9, alerts: 1 },
+  { days: 90, left: 14.1, alerts: 0 },
+  { days: 90, left: 13.9, alerts: 1 },
+])(
+  "raises $alerts alerts for a certificate with $left of $days days left",
+  ({ days, left, alerts }) => {
+    mayUse("certificates", ["openssl", "openssl"]);
+    const cert = readFileSync(new CertificateAuthority().sign("hub", "", days).cert);
+    const certificateDays = new CertificateEnds({ clients: { cert } }).daysLeft(
+      Date.now() + (days - left) * 86_400_000,
+    );
+    expect(new AlertWatch().look(0, { ...calm, certificateDays })).toHaveLength(alerts);
+  },
+);

@@ -97,3 +97,29 @@ it("prints matches like grep, and refuses an empty text", async () => {
   });
   expect((await copse(team.url, "search", "")).code).toBe(2);
 });
+
+it.each([
+  ["https://old.example.com", String.raw`{"api":"https:\/\/old.example.com"}`, 1],
+  ["München", '{"a":"x\\ny\\u000a",\n"city":"M\\u00fcnchen"}', 2],
+  ["C:\\exports", JSON.stringify({ to: "C:\\exports" }), 1],
+  ["C:\\temp\\new", JSON.stringify({ to: "C:\\temp\\new" }), 1],
+  ["C:\\temp", "to=C:\\temp", 1],
+  ["😀", '"\\ud83d\\ude00"', 1],
+  ["München", Buffer.from("# old\ncity=München", "latin1"), 2],
+])("[I6] finds %s as a person reads it", async (text, data, line) => {
+  const { path } = await team.admin.create("/read-", data, { sequential: true });
+  expect(await found(team.admin, text, path)).toEqual([
+    { path, line, text: expect.stringContaining(text) },
+  ]);
+});
+
+it("[I6] skips binary data", async () => {
+  await team.admin.create("/binary", Buffer.from("\0\xffhost", "latin1"));
+  expect(await found(team.admin, "host", "/binary")).toEqual([]);
+});
+
+it("takes no word in a denied path for the answer of an older member", async () => {
+  await expect(found(visitor, "x", "/administered-sites")).rejects.toMatchObject({
+    code: "NO_AUTH",
+  });
+});

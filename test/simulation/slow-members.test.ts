@@ -318,3 +318,28 @@ it.each([0.2, 1, 3, 10, 20, 50, 100, 150])(
     expect(hub.traced("limping")).toEqual([]);
   },
 );
+
+describe("a member that is paused for 400 ms of every 408", () => {
+  async function starve(hub: TimedHub, nodes: readonly SimulatedMember[]): Promise<void> {
+    for (let count = 0; count < 75; count++) {
+      for (const node of nodes) node.pause(400);
+      await hub.advance(408);
+    }
+  }
+
+  it("gives up the lead and its clients, until it runs again", async () => {
+    const hub = await startHub();
+    const { leader } = hub;
+    await starve(hub, [leader]);
+    expect(hub.leader.id).not.toBe(leader.id);
+    expect(faultsOf(leader)).toEqual([expect.stringContaining("starved")]);
+    await hub.advance(5_000);
+    expect(faultsOf(leader)).toEqual([]);
+  });
+
+  it("keeps both if the others are no better", async () => {
+    const hub = await startHub();
+    await starve(hub, hub.ensemble.nodes);
+    expect([...hub.traced("hand-over-for-speed"), ...hub.traced("limping")]).toEqual([]);
+  });
+});

@@ -30,7 +30,7 @@ export class CertificateAuthority {
   }
 
   /** @param host a further host name, because some programs ignore the common name */
-  sign(name: string, host = ""): Certificate {
+  sign(name: string, host = "", days = 2): Certificate {
     const at = join(this.#folder, name);
     writeFileSync(`${at}.ext`, host === "" ? "" : `subjectAltName=DNS:${host}\n`);
     const by = [
@@ -40,7 +40,7 @@ export class CertificateAuthority {
       `${this.#ca}.key`,
       "-CAcreateserial",
       "-days",
-      "2",
+      String(days),
       "-extfile",
       `${at}.ext`,
     ];

@@ -8,6 +8,7 @@
 import { resolve } from "node:path";
 import {
   ConfigError,
+  checkIdentityFile,
   type GivenSettings,
   isOwnToken,
   settingTable,
@@ -44,6 +45,8 @@ export async function accessTo(
     identity === null
       ? null
       : await isOwnToken(identity, ownIssuer, tokenOf(all)).catch(withoutOwnKey);
+  if (identity !== null && isSignedHere === null && !hasCredential(all) && flags.output === "text")
+    noteIfUnusable(identity);
   if (isSignedHere === null) return { ...(isUrlForeign ? flags : all), url };
   if (isSignedHere) return { ...all, url };
   // A password, or a token of another issuer, that was exported together with this hub's URL.
@@ -64,6 +67,15 @@ export async function accessTo(
   // The client would only retry after such an error.
   await newToken().catch((error: unknown) => Promise.reject(usageErrorOf(error)));
   return { ...flags, url, newToken };
+}
+
+/** The hub runs with the former file, so the refusal that follows wouldn't name the cause. */
+function noteIfUnusable(identity: string): void {
+  try {
+    checkIdentityFile(identity);
+  } catch (error) {
+    note(`copse: can't sign a token: ${(error as Error).message}`);
+  }
 }
 
 function withoutOwnKey(error: unknown): null {

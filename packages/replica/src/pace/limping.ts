@@ -1,5 +1,5 @@
 /**
- * A voter limps if it is remote or starved, or its disk hangs. Its clients are better off elsewhere.
+ * A voter limps if it is remote or starved, or its disk hangs. Clients are better off elsewhere.
  *
  * Invariant: it says so only while a majority of other voters is healthy and quick, so there are
  * always members that serve. Observers never limp, because they are often far away on purpose.

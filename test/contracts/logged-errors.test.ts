@@ -1,0 +1,93 @@
+/**
+ * What a member knows, the operator is told. Each place that logs an error or swallows an exception
+ * is listed here, with how the diagnosis shows it, or with the reason why it doesn't.
+ */
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { readSources } from "../tidy.ts";
+
+const sources = readSources(join(import.meta.dirname, "../.."), ["packages", "apps"])
+  .filter(({ path }) => path.includes("/src/"))
+  .map(({ path, text }) => ({ name: path.replace(/^\w+\/|src\/|\.ts$/g, ""), text }));
+
+const fault = "shown: a fault, in the words of the log";
+const down = "shown: the process exits, so the member is down";
+const request = "ends one request; shown if our own programs keep getting INTERNAL";
+const input = "bad input, which its sender is told";
+const retried = "tried again, and nothing depends on it meanwhile";
+const optional = "an optional fact for a message";
+
+/** By file, with one entry for each place. */
+const logged: Record<string, readonly string[]> = {
+  "cli/commands/serve": [
+    "only the log level stays as it was; check-config finds the mistake",
+    down,
+  ],
+  "cli/serving/local-edges": [
+    "the edge is started again at once",
+    "the edge is killed and started again",
+    fault,
+  ],
+  "server/audit-log": ["shown: CopseAuditLost"],
+  "server/backup/scheduled-snapshots": [fault],
+  "server/http/failure": ["ends one HTTP request, which any stranger may have sent"],
+  "server/moving-server": Array(2).fill(
+    "it serves no clients, so the command fails with its readiness",
+  ),
+  "server/peers/peer-mesh": [fault, fault, "a removed member refuses the command with these words"],
+  "server/reloaded-files": [fault],
+  "server/reloads": [fault],
+  "server/server-parts": ["shown: the memory is nearly full", "shown: the disk is nearly full"],
+  "server/server": [down],
+  "server/trace-log": [request, "shown: CopseMembersDiffer", "shown: the member has lost its data"],
+  "server/zookeeper/zookeeper-listener": ["ends one connection, and its client reconnects"],
+};
+
+const swallowed: Record<string, readonly string[]> = {
+  "replica/order/proposals": ["shown: CopseUnreadableProposals"],
+  "replica/snapshots/snapshot-receiving": ["shown: the member lags until a transfer succeeds"],
+  "server/backup/scheduled-snapshots": [
+    "shown: the first save fails too",
+    retried,
+    retried,
+    retried,
+  ],
+  "server/clients/uws": [optional],
+  "server/credentials/certificate-ends": ["shown: loading that certificate fails too"],
+  "server/credentials/invitations": ["the next key may fit"],
+  "server/credentials/tokens": [
+    "the next key may fit",
+    input,
+    "shown: the tokens of an unreadable key are refused logins",
+  ],
+  "server/disk/data-directory": [retried],
+  "server/disk/disk-use": ["shown if the directory is gone: the member has lost its data"],
+  "server/disk/removal": ["the file is removed in another way"],
+  "server/disk/spare-files": [retried],
+  "server/http/failure": ["the client sees its connection end"],
+  "server/http/http": ["Prometheus gets 500, and raises CopseMemberDown"],
+  "server/listeners/ws-listener": ["the client has gone"],
+  "server/moving-server": ["it waits for etcd and serves nobody, so the command fails"],
+  "server/over-http/znode-reads": ["a value need not be JSON"],
+  "server/peers/peer-handshake": [input],
+  "server/settings/config-doubts": [optional],
+  "server/zookeeper/words": [optional, optional, optional],
+};
+
+function placesOf(pattern: RegExp, files: RegExp): Record<string, number> {
+  const counts = sources
+    .filter(({ name }) => files.test(name))
+    .map(({ name, text }) => [name, text.match(pattern)?.length ?? 0] as const);
+  return Object.fromEntries(counts.filter(([, count]) => count > 0));
+}
+
+it.each([
+  ["logs an error", /logger\.(?:error|fatal)\(|: \[\s*"error",/g, logged],
+  ["swallows an exception", /catch \{(?!\s*throw)|\.catch\(\(\) =>/g, swallowed],
+])("[I10] lists each place where a member %s", (_, pattern, listed) => {
+  expect(
+    placesOf(pattern, /^(server|replica|log|etcd|cli\/serving)\/|^cli\/commands\/serve$/),
+  ).toEqual(
+    Object.fromEntries(Object.entries(listed).map(([name, places]) => [name, places.length])),
+  );
+});
