@@ -9,6 +9,7 @@ const drainMs = 3_000;
 const dismissedAtOnce = 200;
 const sliceMs = 100;
 const slicesMax = 25;
+const handOverMsMax = 500;
 
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
@@ -28,10 +29,22 @@ export async function shutDown(
   await Promise.all([parts.listener.stop(drainMs), parts.zookeeper?.stop()]);
   const until = performance.now() + drainMs;
   while (member.pending > 0 && performance.now() < until) await pause(5);
+  if (outside === null) await finishHandOver(member, parts.mesh);
   for (const timer of timers) timer.stop();
   for (const part of [parts.admin, outside, parts.mesh, parts.channel]) await part?.stop();
   await closeFiles(parts.storage, parts.audit);
   logger.info("stopped");
+}
+
+/** An idle leader would close its links before the hand-over has left, which looks like a crash. */
+async function finishHandOver(member: Member, mesh: ServerParts["mesh"]): Promise<void> {
+  const until = performance.now() + handOverMsMax;
+  const hasSuccessor = (): boolean =>
+    member.order.members.voters.some((voter) => mesh.isUp(String(voter)));
+  while (member.order.coordinates && hasSuccessor() && performance.now() < until) {
+    member.handOver();
+    await pause(5);
+  }
 }
 
 export async function closeFiles(storage: Storage, audit: AuditLog | null): Promise<void> {
