@@ -1,4 +1,6 @@
 /** How the inspector words problems, counts them in its header, and finds text. */
+
+import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "@copse/client";
 import type { Page } from "playwright";
@@ -57,8 +59,8 @@ it("leads with a subject, counts in the header, and checks a refused right", asy
     await launch(),
     await tokenFrom(hub.config, "ada", "admin", "--link"),
   ));
-  const quota = await page.getByRole("link", { name: /^billing: quota full/ }).innerText();
-  expect(quota.match(/\/jobs\/reports/g)).toHaveLength(1);
+  const quota = await page.getByRole("link", { name: /^billing: quota full/ }).textContent();
+  expect(quota?.match(/\/jobs\/reports/g)).toHaveLength(1);
   const note = page.getByRole("listitem").filter({ hasText: /1 of 21 subscribers.*“unknown key”/ });
   expect(await note.getByRole("button").allInnerTexts()).toEqual(["Copy"]);
   const state = page.getByRole("link", { name: "Live · 2 problems" });
@@ -78,7 +80,7 @@ it("searches for text that looks like a path, and reaches the hit with one arrow
     await box.fill(text);
     await box.press("Enter");
     await page.locator("mark", { hasText: text }).waitFor();
-    expect(await page.getByRole("heading", { level: 3 }).first().innerText()).toBe("Values");
+    expect(await page.getByRole("heading", { level: 3 }).first().textContent()).toBe("Values");
   }
   await box.press("ArrowDown");
   await photograph("search");
@@ -86,4 +88,14 @@ it("searches for text that looks like a path, and reaches the hit with one arrow
   await page.getByRole("heading", { name: "/config/shop" }).waitFor();
   await box.press("Enter");
   await page.getByRole("link", { name: "Open /config/shop as a path" }).waitFor();
+});
+
+it("advises a snapshot when the data directory is gone, also after a reload", async () => {
+  await page.getByRole("link", { name: "Overview" }).click();
+  rmSync(join(hub.config, "../data"), { recursive: true });
+  const advice = page.getByText("copse snapshot save rescue.snap");
+  await advice.waitFor();
+  await page.reload();
+  await advice.waitFor();
+  await photograph("data-lost");
 });

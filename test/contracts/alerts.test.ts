@@ -194,3 +194,16 @@ it.each([
     expect(new AlertWatch().look(0, { ...calm, certificateDays })).toHaveLength(alerts);
   },
 );
+
+it("lets no member's note hide another member's warning", () => {
+  const members = healthy.members.map((one, at) => {
+    const alert = {
+      name: "",
+      text: "same",
+      remedy: "",
+      severity: at === 0 ? "warning" : "note",
+    } as const;
+    return { ...one, stats: { ...one.stats!, alerts: [alert] } };
+  });
+  expect(diagnose({ ...healthy, members })).toMatchObject([{ severity: "warning" }]);
+});

@@ -15,6 +15,7 @@ const down = "shown: the process exits, so the member is down";
 const request = "ends one request; shown if our own programs keep getting INTERNAL";
 const input = "bad input, which its sender is told";
 const retried = "tried again, and nothing depends on it meanwhile";
+const etcd = "shown if it lasts: without etcd, the member lags or its writes stall";
 const optional = "an optional fact for a message";
 
 /** By file, with one entry for each place. */
@@ -44,6 +45,12 @@ const logged: Record<string, readonly string[]> = {
 };
 
 const swallowed: Record<string, readonly string[]> = {
+  "cli/serving/log-stream": ["the process is exiting", "the log is written in another way"],
+  "etcd/etcd-order": ["a message of a newer build", retried, etcd],
+  "etcd/freshness": [etcd],
+  "etcd/lease": [etcd, "the lease expires by itself"],
+  "etcd/published-status": [retried, "shown: the member did not answer"],
+  "etcd/snapshot-offer": [retried],
   "replica/order/proposals": ["shown: CopseUnreadableProposals"],
   "replica/snapshots/snapshot-receiving": ["shown: the member lags until a transfer succeeds"],
   "server/backup/scheduled-snapshots": [

@@ -22,8 +22,12 @@ async function catchUp(copse: Copse, waitMs: number): Promise<void> {
     try {
       return await copse.sync();
     } catch (error) {
-      if (!isCopseError(error, "UNAVAILABLE") || performance.now() > (deadline ?? Infinity))
-        throw error;
+      if (!isCopseError(error, "UNAVAILABLE")) throw error;
+      if (performance.now() > (deadline ?? Infinity)) {
+        // Without its data directory, a member can't vote, and can't be recovered later either.
+        if ((await copse.stats().catch(() => null))?.dataLoss === undefined) throw error;
+        return note("no majority answers, so this snapshot may lack the newest writes");
+      }
       if (deadline === null) note(`${error.message}; trying again`);
       deadline ??= performance.now() + waitMs;
       await setTimeout(retryMs);

@@ -136,8 +136,16 @@ describe("a deleted data directory", () => {
       await until(async () => (await ensemble.leader()) !== lost);
       rmSync(ensemble.folder, { recursive: true });
       await expectStatus(other.url, 1, /snapshot save/);
+      for (const one of ensemble.members) if (one !== other) await one.process.kill9();
       expect(
-        await copse(other.url, "snapshot", "save", join(temporaryFolder("saved"), "a.snap")),
+        await copse(
+          other.url,
+          "--timeout",
+          "3s",
+          "snapshot",
+          "save",
+          join(temporaryFolder("saved"), "a.snap"),
+        ),
       ).toMatchObject({ code: 0 });
     },
   );
@@ -205,6 +213,7 @@ it("[I9] notes outsiders, revoked tokens and old logins, but fails for our own p
   const customer = await client(url, { token: await customers.token({ sub: "kim" }) });
   await fiveTimes(() => customer.get("/locks"), "NO_AUTH");
   const revoked = [await token("gone"), await expired("gone")];
+  for (let count = 0; count < 6; count++) await client(url, { token: await token("gone") });
   await copseOffline("revoke", "gone", "--config", config);
   for (const options of [
     ...revoked.map((token) => ({ token })),
@@ -232,7 +241,7 @@ it("[I9] notes outsiders, revoked tokens and old logins, but fails for our own p
   await fiveTimes(async () => connect(url, { token: await expired("billing") }), "AUTH_FAILED");
   await admin.create("/owner", "", { ephemeral: true });
   await fiveTimes(() => admin.create("/owner/child"), "NO_CHILDREN_FOR_EPHEMERALS");
-  await admin.create("/copse/history/typed", '{"schema":{"**":{"type":"number"}}}');
+  await admin.create("/copse/history/typed", '{"schema":{"*":{"type":"number"}}}');
   await fiveTimes(() => admin.create("/typed/a", "[]", { parents: true }), "SCHEMA");
   await expectStatus(
     config,
@@ -347,10 +356,8 @@ long("names a starved leader, which gives up the lead and its clients", async ()
     for (let count = 0; count < 5; count++) await writer.set("/", "");
     return (performance.now() - from) / 5;
   };
-  const t0 = performance.now();
-  console.log("FIG before", await writeMs());
+  expect(await writeMs()).toBeGreaterThan(200);
   await expect.poll(writeMs, { timeout: 60_000 }).toBeLessThan(50);
-  console.log("FIG after", performance.now() - t0, await writeMs());
   await expectStatus(other.url, 1, new RegExp(`Member ${starved.id} is slow: it is starved`));
   await until(async () => (await fetch(`http://127.0.0.1:${starved.port}/readyz`)).status === 503);
 });

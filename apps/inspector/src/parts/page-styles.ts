@@ -77,6 +77,7 @@ export const pageStyles: CSSResult = css`
     position: absolute;
     inset-block-start: -0.25rem;
     inset-inline-end: -0.25rem;
+    z-index: 1;
     min-width: 1.125rem;
     padding-inline: 0.25rem;
     border-radius: 1rem;

@@ -94,7 +94,7 @@ function dataLossOf(id: string, why: string, members: ShownMembers): Problem {
   if (spareOf(members) >= 0) {
     const remedy =
       "The other members have the tree. Stop it, remove it, and add it again with an empty data directory.";
-    return { ...about, remedy, commands: [commandOf("member", "remove", id)] };
+    return { ...about, remedy };
   }
   const remedy =
     "Don't stop it, because its memory may have the only copy of the tree. Save a snapshot first, and then restore the hub from that file.";
@@ -247,7 +247,9 @@ export function alertProblems({ members, edges = [] }: MembersAndEdges): Problem
     ),
     ...edges.flatMap(({ id, alerts = [] }) => alerts.map((alert) => ({ alert, by: `edge ${id}` }))),
   ].filter(({ alert }) => alert.peer === undefined);
-  const distinct = new Map(raised.map(({ alert }) => [alert.text, alert]));
+  // The last alert with a text wins, and one member's note must not hide another's warning.
+  const severe = raised.filter(({ alert }) => alert.severity !== "note");
+  const distinct = new Map([...raised, ...severe].map(({ alert }) => [alert.text, alert]));
   return [...distinct.values()].map(({ name, text, remedy, ...rest }) => {
     const places = raised.filter(({ alert }) => alert.text === text).map(({ by }) => by);
     const where = places.length < members.length + edges.length ? ` (${places.join(", ")})` : "";
