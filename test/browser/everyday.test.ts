@@ -64,7 +64,7 @@ it("notes strangers without failing, and links a full quota to its folder", asyn
   );
   expect(await command(url, "--token", token, "status")).toMatchObject({
     code: 1,
-    out: expect.stringContaining("$ copse ls /app/leak\n"),
+    out: expect.stringContaining("$ copse ls /app/leak --url "),
   });
   await photograph("refusals");
 });
