@@ -82,7 +82,11 @@ export class AttentionView extends PageElement {
   #problem(problem: Problem): TemplateResult {
     const { text, subject = text, cause, remedy, severity } = problem;
     const tone = severity === "error" ? "bad" : severity === "note" ? "note" : "warn";
-    const words = html`<b><bdi>${subject}</bdi>${cause ? html`<span class="joint">: </span>` : nothing}</b>${cause ? html`<bdi class="cause">${cause}</bdi>` : nothing}`;
+    const joint =
+      cause && text.startsWith(subject) && text.endsWith(cause)
+        ? text.slice(subject.length, -cause.length)
+        : ": ";
+    const words = html`<b><bdi>${subject}</bdi>${cause ? html`<span class="joint">${joint}</span>` : nothing}</b>${cause ? html`<bdi class="cause">${cause}</bdi>` : nothing}`;
     const title = severity === "note" ? words : html`<a href=${hashOf(problem)}>${words}</a>`;
     return html`<li class=${tone}>${icon(tone)}<div>${title}<p class="empty">${remedy}</p>${this.#action(problem)}</div></li>`;
   }

@@ -18,12 +18,15 @@ const escapes = /(?:\\["\\/t]|\\u(?!000[aA])[\da-fA-F]{4}){1,256}/g;
 export function matchIn(value: Value, wanted: string): MatchingLine | null {
   const text = textOf(value) ?? latin1Of(value);
   const stored = matchingLine(text, wanted);
-  if (stored !== null || !text.includes("\\")) return stored;
+  // Resolving is slow, and a short escape hides only its own character.
+  const mayHide = text.includes(/["\\/\t]/.test(wanted) ? "\\" : "\\u");
+  if (stored !== null || !mayHide) return stored;
   return matchingLine(text.replace(escapes, resolved), wanted);
 }
 
 function resolved(run: string): string {
-  return run.length === 2 && run !== "\\t" ? run.charAt(1) : (JSON.parse(`"${run}"`) as string);
+  if (run === "\\t") return "\t";
+  return run.length === 2 ? run.charAt(1) : (JSON.parse(`"${run}"`) as string);
 }
 
 /** "" for binary data, which has control characters below the tab. */
