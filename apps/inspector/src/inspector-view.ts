@@ -43,6 +43,8 @@ const linked = [
 ] as const;
 
 const healthMs = 10_000;
+/** The diagnosis waits this long, so that it doesn't slow the first view. */
+const settleMs = 2_000;
 
 export class InspectorView extends PageElement {
   static override properties = reactive("route", "isAsking", "members", "problems");
@@ -60,6 +62,7 @@ export class InspectorView extends PageElement {
   /** Without the notes. */
   problems: Diagnosis["problems"] = [];
   readonly #health: Poll<void> = new Poll(this, () => this.#look(), healthMs);
+  #settled: Promise<void> | undefined;
   readonly #leaving = new AbortController();
 
   override connectedCallback(): void {
@@ -96,6 +99,8 @@ export class InspectorView extends PageElement {
     ]);
     // The overview asks more often, and passes on what it shows.
     if (this.route.view === "overview") return;
+    this.#settled ??= new Promise((resolve) => setTimeout(resolve, settleMs));
+    await this.#settled;
     const { examine } = await import("./model/diagnosis.ts");
     this.#onDiagnosis({ detail: await examine(model.copse) });
   }
