@@ -2,6 +2,7 @@
 
 import { type Copse, type Data, isCopseError, type MultiOp } from "@copse/client";
 import type { ShownCause } from "@copse/client/subscribers";
+import { refusalDetails } from "@copse/protocol/layouts";
 import type {
   RolloutAudience,
   RolloutResult,
@@ -69,7 +70,10 @@ export async function drive(
   };
   const options = { steps, holdMs, min, why, signal, onStart, onStep, onHeld, atPromotion };
   const result = await rollout(copse, values, options).catch((error: unknown) => {
-    if (isCopseError(error, "NODE_EXISTS") && error.message.includes("another rollout"))
+    if (
+      isCopseError(error, "NODE_EXISTS") &&
+      refusalDetails(error.message).kind === "other-rollout"
+    )
       error.message += "; copse rollouts shows it";
     throw error;
   });
