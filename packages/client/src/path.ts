@@ -33,6 +33,8 @@ export function joinPath(parent: string, name: string): string {
  * @example encodeName("https://example.com/a"); // "https:%2F%2Fexample.com%2Fa"
  */
 export function encodeName(text: string): string {
+  if (typeof text?.replace !== "function")
+    throw new TypeError(`a key must be a string, not ${typeof text}: encodeName(String(key))`);
   if (/^\.{0,2}$/.test(text)) return "%2E".repeat(text.length) || "%";
   return (
     text

@@ -313,7 +313,7 @@ class Scheduler implements Schedule {
     running.endWith(term.signal);
     const { signal, finish } = heeded(clock, running.signal, stopping);
     const { token, guard } = term;
-    const run = { ...facts, token, guard, signal, extend: () => running.extend() };
+    const run = { ...facts, token, guard, signal, extend: running.extend.bind(running) };
     let isLate = false;
     running.limit(clock, holdMs, this.#path, () => (isLate = true));
     const graceMs = (): number => (term.isHeld ? 0 : stopMs);

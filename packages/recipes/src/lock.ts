@@ -30,6 +30,12 @@ const known = [...waitOptions, "naming"];
 const knownToTry = known.filter((name) => name !== "waitMs");
 const kindOf = exclusive("lock");
 
+/** Waits for the exclusive lock at `path`, and returns it. Release it with `close()`. */
+export function lock<Stub>(
+  copse: Copse,
+  path: string,
+  options: LockOptions & WithHold,
+): Promise<TimedResult<Lock, Stub>>;
 /**
  * Waits for the exclusive lock at `path`, and returns it. Release it with `close()`.
  * @throws CopseError TIMEOUT, SESSION_EXPIRED
@@ -37,12 +43,6 @@ const kindOf = exclusive("lock");
  * await using held = await lock(copse, "/locks/billing", { waitMs: 30_000 });
  * await copse.create("/jobs/billed", "today", { parents: true, guard: held.guard });
  */
-export function lock<Stub>(
-  copse: Copse,
-  path: string,
-  options: LockOptions & WithHold,
-): Promise<TimedResult<Lock, Stub>>;
-/** Waits for the exclusive lock at `path`, and returns it. Release it with `close()`. */
 export function lock<_Stub>(copse: Copse, path: string, options?: LockOptions): Promise<Lock>;
 export async function lock(
   copse: Copse,
@@ -54,6 +54,12 @@ export async function lock(
   return acquire(copse, path, kindOf(copse, options.naming), options);
 }
 
+/** Acquires the lock if it is free, or returns null. It never joins the queue. */
+export function tryLock<Stub>(
+  copse: Copse,
+  path: string,
+  options: TryOptions & WithHold,
+): Promise<TimedResult<Lock, Stub> | null>;
 /**
  * Acquires the lock if it is free, or returns null. It never joins the queue.
  * @throws CopseError TIMEOUT if the hub is unreachable for the session timeout
@@ -61,12 +67,6 @@ export async function lock(
  * const held = await tryLock(copse, "/locks/nightly");
  * await held?.close();
  */
-export function tryLock<Stub>(
-  copse: Copse,
-  path: string,
-  options: TryOptions & WithHold,
-): Promise<TimedResult<Lock, Stub> | null>;
-/** Acquires the lock if it is free, or returns null. It never joins the queue. */
 export function tryLock<_Stub>(
   copse: Copse,
   path: string,
@@ -96,7 +96,7 @@ export function withLock<T, _Hold extends HoldOptions = WithHold>(
   copse: Copse,
   path: string,
   // These types keep wrappers and stubs of the signature with options assignable to both.
-  work: ((lock: Lock) => Promise<T>) & LockOptions,
+  work: ((lock: Lock) => T | Promise<T>) & LockOptions,
   ...none: never[]
 ): Promise<T>;
 /**
@@ -107,7 +107,7 @@ export function withLock<T, Hold extends HoldOptions = WithHold>(
   copse: Copse,
   path: string,
   options: LockOptions,
-  work: (lock: TimedArgument<Lock, Hold>) => Promise<T>,
+  work: (lock: TimedArgument<Lock, Hold>) => T | Promise<T>,
   ...none: never[]
 ): Promise<T>;
 export async function withLock<T>(copse: Copse, path: string, ...rest: unknown[]): Promise<T> {

@@ -28,6 +28,12 @@ export interface SemaphoreOptions extends WaitOptions, HoldOptions {
 
 const kind: PlaceKind = { prefix: "lease-", waitsFor: () => false };
 
+/** Waits for one of a limited number of permits, and returns it. Release it with `close()`. */
+export function semaphore<Stub>(
+  copse: Copse,
+  path: string,
+  options: SemaphoreOptions & { readonly holdMs: number },
+): Promise<TimedResult<HeldPlace, Stub>>;
 /**
  * Waits for one of a limited number of permits, and returns it. Release it with `close()`.
  * @throws CopseError TIMEOUT, SESSION_EXPIRED; RangeError
@@ -35,12 +41,6 @@ const kind: PlaceKind = { prefix: "lease-", waitsFor: () => false };
  * const lease = await semaphore(copse, "/locks/downloads", { permits: 3 });
  * await lease.close();
  */
-export function semaphore<Stub>(
-  copse: Copse,
-  path: string,
-  options: SemaphoreOptions & { readonly holdMs: number },
-): Promise<TimedResult<HeldPlace, Stub>>;
-/** Waits for one of a limited number of permits, and returns it. Release it with `close()`. */
 export function semaphore<_Stub>(
   copse: Copse,
   path: string,

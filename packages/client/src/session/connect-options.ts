@@ -60,6 +60,8 @@ export interface ConnectOptions {
 
 export function sessionOptions(options: ConnectOptions, ports: ClientPorts): SessionOptions {
   const { token } = options;
+  if (options.auth && typeof options.auth !== "function")
+    throw new TypeError("auth must be a function. For a fixed token: connect(url, { token })");
   const auth =
     options.auth ?? (token ? () => [{ scheme: "token", credential: token.trim() }] : undefined);
   return {

@@ -106,7 +106,7 @@ export class JobLease {
       get signal() {
         return tenure.signal;
       },
-      extend: () => tenure.extend(),
+      extend: tenure.extend.bind(tenure),
       done: () => this.#done(),
       close,
       [Symbol.asyncDispose]: close,

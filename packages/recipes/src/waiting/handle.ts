@@ -64,7 +64,7 @@ export function heldBy<Facts extends object>(
       return !tenure.isOver;
     },
     check: () => tenure.check(),
-    extend: () => tenure.extend(),
+    extend: tenure.extend.bind(tenure),
     run: async (work) => {
       tenure.check();
       const result = await work(tenure.signal);

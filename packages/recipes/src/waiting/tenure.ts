@@ -11,6 +11,7 @@
 import { type Clock, CopseError, type CopseErrorCode, lookingSignal } from "@copse/client";
 import { limitIn } from "./arguments.ts";
 import { onAbort } from "./joined.ts";
+import { warnOnce } from "./report.ts";
 
 /** The time limit of a holder. */
 export interface HoldOptions {
@@ -112,7 +113,12 @@ export class Tenure {
   }
 
   /** Starts the limit again. @throws the signal's reason if it is over */
-  extend(): void {
+  extend(ignored?: unknown): void {
+    // Programs pass it as a callback, so an argument can be anything.
+    if (typeof ignored === "number")
+      warnOnce(
+        "extend ignores its number, and starts holdMs or leaseMs again. For a lock with a duration, use copse/recipes/reservations",
+      );
     this.check();
     if (this.#limit !== null) this.#limit.until = this.#limit.clock.now() + this.#limit.ms;
   }
