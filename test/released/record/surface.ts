@@ -73,7 +73,7 @@ export async function serveBuild(
 }
 
 /** One process prints the help of all commands: a process for each would take ten seconds. */
-async function flagsOf(command: string): Promise<string[]> {
+export async function flagsOf(command: string): Promise<string[]> {
   const script = `
     const { main } = await import(${JSON.stringify(pathToFileURL(join(command, "../../dist/main.js")))});
     const write = process.stdout.write.bind(process.stdout);

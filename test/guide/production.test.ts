@@ -2,21 +2,29 @@
  * Follows "From laptop to production" and "The second day" to the letter, from an empty folder:
  * with their names and addresses, the packed files, nginx, TLS and Chromium. A folder stands in for
  * S3.
+ *
+ * It is also the ordinary day: workers and readers run through these steps, further routines and
+ * the runbooks. After each step, they must be unharmed, and `copse status` must exit with 0.
  */
 import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Browser, chromium, type Page } from "playwright";
 import { build } from "vite";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { flagsOf } from "../released/record/surface.ts";
 import { CertificateAuthority } from "../support/certificates.ts";
 import { chromiumFlags } from "../support/chromium.ts";
 import { blocksIn } from "../support/guide-code.ts";
 import { temporaryFolder } from "../support/hub.ts";
-import { mayUseAsRoot, run } from "../support/machine.ts";
+import { mayUse, mayUseAsRoot, run } from "../support/machine.ts";
 import { installPacks, packInto } from "../support/packs.ts";
-import { killAll, Process, root, until } from "../support/processes.ts";
+import { command, killAll, Process, root, until } from "../support/processes.ts";
 import { type Site, startSite } from "../support/site.ts";
+import { long } from "../support/sizes.ts";
 import { allowSharedCaches, DayReaders } from "./day-readers.ts";
+import { followRunbooks, runbookLines } from "./day-runbooks.ts";
+import { routines, withoutStep } from "./day-steps.ts";
+import { DayWorkers } from "./day-workers.ts";
 
 const isHere = mayUseAsRoot(
   "the guide's way to production",
@@ -33,7 +41,24 @@ const blocks = ["production", "second-day"].flatMap((page) =>
 const addresses = ["10.0.0.101", "10.0.0.102", "10.0.0.103"];
 const hubPage = "https://copse.example.com";
 
-describe.runIf(isHere)("from laptop to the second day", () => {
+const restore =
+  "copse snapshot verify last.snap; rm -r hub/data; copse snapshot restore last.snap --data hub/data --id 1";
+const typedAllDay = [...blocks.map(({ code }) => code), ...routines, ...runbookLines, restore].join(
+  "\n",
+);
+
+it("each command is a step of the day, or is listed with a reason", async () => {
+  const names = (await flagsOf(command)).flatMap(
+    (line) => /^copse ((?:\w[\w-]* ?)+)$/.exec(line)?.[1] ?? [],
+  );
+  const isStep = (name: string) =>
+    new RegExp(`copse (?:-\\S+ \\S+ )?${name}(?![\\w-])`).test(typedAllDay);
+  expect(names.filter((name) => !isStep(name)).sort()).toEqual(
+    Object.values(withoutStep).join(", ").split(", ").sort(),
+  );
+});
+
+describe.runIf(isHere)("from laptop to the second day", { timeout: 300_000 }, () => {
   const top = temporaryFolder("production");
   const project = join(top, "shop");
   const members = new Map<string, Process>();
@@ -41,6 +66,8 @@ describe.runIf(isHere)("from laptop to the second day", () => {
   let site: Site;
   const running: Process[] = [];
   let readers: DayReaders;
+  let workers: DayWorkers | undefined;
+  let first: Process;
   let visitor: Page;
   let reports: Process;
   let browser: Browser | undefined;
@@ -118,6 +145,14 @@ describe.runIf(isHere)("from laptop to the second day", () => {
     start("exec nginx -g 'daemon off;'");
   });
 
+  async function expectHealthy(): Promise<void> {
+    if (workers === undefined) return;
+    await workers.expectUnharmed();
+    const status = start("copse status --config $HUB");
+    expect.soft(await status.exited, status.out + status.err).toBe(0);
+  }
+  afterEach(expectHealthy, 120_000);
+
   afterAll(async () => {
     await browser?.close();
     for (const { child } of running)
@@ -158,7 +193,7 @@ describe.runIf(isHere)("from laptop to the second day", () => {
     const serve = next("bash").trim();
     expect(printed).toContain(serve);
     allowSharedCaches(join(project, "hub/copse.json"));
-    start(serve);
+    first = start(serve);
     await until(async () => (await start("test -s /run/nginx.pid").exited) === 0);
     await type(next("bash"));
     expect(await type("nginx -T")).toContain("worker_connections 16384;\n");
@@ -171,51 +206,9 @@ describe.runIf(isHere)("from laptop to the second day", () => {
     writeFileSync(join(project, "worker.mjs"), next("js"));
     expect(await type(next("bash"))).toBe("billing, one at a time\n");
     expect(await type("git add hub; git ls-files hub")).not.toMatch(/secret/);
-  });
-
-  it("each role is refused what the page's table does not give it", async () => {
-    await type("READER=$(copse token create r --role reader --config $HUB)");
-    const script = `import { connect } from "copse/client";
-      const paths = ["/config", "/services", "/locks", "/election", "/cron", "/jobs", "/other"];
-      const may = {};
-      for (const name of ["VISITOR", "READER", "BILLING", "DEPLOY", "ADA"]) {
-        const token = process.env[name];
-        const copse = await connect(process.env.COPSE_URL, { token, readOnly: !token });
-        const allowed = async (all, work) => {
-          const works = (one) => work(one).then(() => one, ({ code }) => {
-            if (code === "NO_AUTH" || code === "READ_ONLY") return [];
-            throw new Error(name + " " + code);
-          });
-          return (await Promise.all(all.map(works))).flat().join(" ");
-        };
-        const tasks = {
-          rules: () => copse.get("/copse/rules"),
-          sessions: () => copse.sessions(),
-          revoke: () => copse.revoke("token hub:nobody"),
-          policy: () => copse.set("/copse/history/config", "{}"),
-          acl: () => copse.setAcl("/config", [{ perms: ["read", "write", "create", "delete", "admin"], scheme: "world", id: "anyone" }]),
-        };
-        may[name] = [
-          await allowed(paths, (path) => copse.exists(path)),
-          await allowed(paths, (path) => copse.create(path + "/x", null, { ephemeral: true, parents: true })),
-          await allowed(Object.keys(tasks), (task) => tasks[task]()),
-        ];
-        await copse.close();
-      }
-      console.log(JSON.stringify(may));`;
-    writeFileSync(join(project, "roles.mjs"), script);
-    const workers = "/services /locks /election /cron /jobs";
-    const all = `/config ${workers} /other`;
-    expect(JSON.parse(await type("node roles.mjs"))).toEqual({
-      VISITOR: ["/config", "", ""],
-      READER: ["/config /services", "", ""],
-      BILLING: [`/config ${workers}`, workers, ""],
-      DEPLOY: ["/config /services", "/config", ""],
-      ADA: [all, all, "rules sessions revoke policy acl"],
-    });
-    expect(await statusOf("/config/shop", "-X PUT -d 1")).toBe(401);
-    expect(await statusOf("/config/shop", "-H Origin:https://other.example.com")).toBe(403);
-    expect(await type(`curl -s -o /dev/null -w %{http_code} ${hubPage}/metrics`)).toBe("404");
+    await type("copse token create reports --role worker --config $HUB > reports.token");
+    workers = new DayWorkers({ project, start, type });
+    await workers.start();
   });
 
   it("a visitor's page follows the value, and an operator logs in", async () => {
@@ -253,7 +246,6 @@ describe.runIf(isHere)("from laptop to the second day", () => {
       join(project, "reports.mjs"),
       blocks.find(({ language }) => language === "js")!.code,
     );
-    await type("copse token create reports --role worker --config $HUB > reports.token");
     readers = await DayReaders.start({ project, start, type });
     reports = start("node reports.mjs");
     await reports.printed(/holding the lock/);
@@ -270,6 +262,13 @@ describe.runIf(isHere)("from laptop to the second day", () => {
       `curl -s -o /dev/null -w %{http_code} http://${addresses[0]}:7181/v1/znodes/config`,
     );
     expect(asked).toBe("200");
+    // As the page says, so that the first member knows its peers.
+    await stop(first);
+    await type("copse verify hub/data");
+    first = start("copse serve --config $HUB");
+    await first.printed(/copse serves/);
+    await statusWhen(threeVoters);
+    await expectHealthy();
 
     process.kill(-members.get(addresses[1]!)!.child.pid!, "SIGKILL");
     members.delete(addresses[1]!);
@@ -290,7 +289,9 @@ describe.runIf(isHere)("from laptop to the second day", () => {
     const old = env["DEPLOY"];
     await copyAsTold(await type(next("bash")));
     await type(next("bash"));
-    await copyAsTold(await type(next("bash")));
+    await workers!.deploy();
+    await expectHealthy();
+    await workers!.duringRetirement(async () => copyAsTold(await type(next("bash"))));
     await until(
       async () => (await statusOf("/config", `-H 'Authorization: Bearer ${old}'`)) === 401,
     );
@@ -349,6 +350,30 @@ describe.runIf(isHere)("from laptop to the second day", () => {
     ]);
   });
 
+  for (const [at, routine] of routines.entries())
+    (at < 3 ? it : long)(routine, async () => {
+      await type(`(COPSE_TOKEN=$(copse token create ops --role admin --config $HUB); ${routine})`);
+    });
+
+  async function stop({ child, exited }: Process): Promise<void> {
+    process.kill(-child.pid!, "SIGTERM");
+    await exited;
+  }
+
+  it("the other members are restarted", async () => {
+    for (const [address, member] of [...members]) {
+      await stop(member);
+      startMember(`copse serve --config hub/${address}/copse.json`, address);
+      await statusWhen(threeVoters);
+      await expectHealthy();
+    }
+  });
+
+  long("every command of the runbooks works", async () => {
+    mayUse("the runbooks", ["fuser", "psmisc"]);
+    await followRunbooks({ project, start, type }, () => workers!.expectUnharmed());
+  });
+
   it("readers have never gone back, have the hub's value, and lose a right in time", async () => {
     await readers.expectCurrent();
     await readers.expectWithdrawal();
@@ -363,5 +388,68 @@ describe.runIf(isHere)("from laptop to the second day", () => {
     ]);
     expect(await type("copse --token-file reports.token ls /locks/reports")).toMatch(/^\S+\n$/);
     expect(blocks).toEqual([]);
+  });
+
+  long("a restore with stopped workers starts at once, and their tokens keep rising", async () => {
+    await workers!.stop();
+    await type("copse snapshot save last.snap --config $HUB");
+    await Promise.all([first, ...members.values()].map(stop));
+    await type(restore);
+    first = start("copse serve --config $HUB --found");
+    await until(async () => (await statusOf("/config")) === 200);
+    await workers!.start();
+  });
+
+  // It comes after the day, because `copse status` rightly fails for these refusals.
+  it("each role is refused what the page's table does not give it", async () => {
+    await workers!.stop();
+    workers = undefined;
+    for (const [name, role] of Object.entries({
+      READER: "reader",
+      BILLING: "worker",
+      ADA: "admin",
+    }))
+      await type(`${name}=$(copse token create ${role} --role ${role} --config $HUB)`);
+    const script = `import { connect } from "copse/client";
+      const paths = ["/config", "/services", "/locks", "/election", "/cron", "/jobs", "/other"];
+      const may = {};
+      for (const name of ["VISITOR", "READER", "BILLING", "DEPLOY", "ADA"]) {
+        const token = process.env[name];
+        const copse = await connect(process.env.COPSE_URL, { token, readOnly: !token });
+        const allowed = async (all, work) => {
+          const works = (one) => work(one).then(() => one, ({ code }) => {
+            if (code === "NO_AUTH" || code === "READ_ONLY") return [];
+            throw new Error(name + " " + code);
+          });
+          return (await Promise.all(all.map(works))).flat().join(" ");
+        };
+        const tasks = {
+          rules: () => copse.get("/copse/rules"),
+          sessions: () => copse.sessions(),
+          revoke: () => copse.revoke("token hub:nobody"),
+          policy: () => copse.set("/copse/history/config", "{}"),
+          acl: () => copse.setAcl("/config", [{ perms: ["read", "write", "create", "delete", "admin"], scheme: "world", id: "anyone" }]),
+        };
+        may[name] = [
+          await allowed(paths, (path) => copse.exists(path)),
+          await allowed(paths, (path) => copse.create(path + "/x", null, { ephemeral: true, parents: true })),
+          await allowed(Object.keys(tasks), (task) => tasks[task]()),
+        ];
+        await copse.close();
+      }
+      console.log(JSON.stringify(may));`;
+    writeFileSync(join(project, "roles.mjs"), script);
+    const ofWorkers = "/services /locks /election /cron /jobs";
+    const all = `/config ${ofWorkers} /other`;
+    expect(JSON.parse(await type("node roles.mjs"))).toEqual({
+      VISITOR: ["/config", "", ""],
+      READER: ["/config /services", "", ""],
+      BILLING: [`/config ${ofWorkers}`, ofWorkers, ""],
+      DEPLOY: ["/config /services", "/config", ""],
+      ADA: [all, all, "rules sessions revoke policy acl"],
+    });
+    expect(await statusOf("/config/shop", "-X PUT -d 1")).toBe(401);
+    expect(await statusOf("/config/shop", "-H Origin:https://other.example.com")).toBe(403);
+    expect(await type(`curl -s -o /dev/null -w %{http_code} ${hubPage}/metrics`)).toBe("404");
   });
 });
