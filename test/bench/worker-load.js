@@ -57,14 +57,23 @@ const kinds = {
   async withLock() {
     const copse = await hub();
     await copse.create("/locks").catch(() => {});
-    return repeated(() => withLock(copse, newKey(), { waitMs: 30_000 }, async () => {}));
-  },
-  async plain() {
-    const copse = await hub();
-    await copse.create("/locks").catch(() => {});
-    return repeated(async () =>
-      copse.delete((await copse.create(newKey(), null, { ephemeral: true })).path),
+    const options = { waitMs: 30_000, holdMs: 10_000 };
+    return repeated(() =>
+      withLock(copse, newKey(), options, async ({ signal }) => signal.throwIfAborted()),
     );
+  },
+  async reservation() {
+    const { reservations } = await ofBuild("@copse/recipes/reservations");
+    const { take, release } = reservations(await hub(), "/reserved");
+    return repeated(async () => {
+      const key = `key-${keys++}`;
+      await take(key, { owner: "bench", ttlMs: 30_000 });
+      await release(key, { owner: "bench" });
+    });
+  },
+  async "two sets"() {
+    const copse = await hub();
+    return repeated(() => copse.set("/", data).then(() => copse.set("/", data)));
   },
   async redlock() {
     const load = peerLibraries();

@@ -89,7 +89,8 @@ export async function measureLocks(options) {
     await withServers(options, members, members, async (hub, redis, earlier) => {
       const loads = [
         ["withLock", hub],
-        ["plain", hub],
+        ["reservation", hub],
+        ["two sets", hub],
         ["withLock", earlier, "earlier"],
         ["redlock", redis],
       ].filter(isStarted);

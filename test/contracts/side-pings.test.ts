@@ -1,8 +1,10 @@
 /** Pings that come beside a session's own connection, on simulated time. */
-import type { ClientPorts, ResumeKey } from "@copse/client";
+import type { ClientPorts } from "@copse/client";
 import { testEnsemble } from "@copse/testing";
 import { expect, it, onTestFinished } from "vitest";
 import type { Message } from "../support/raw-client.ts";
+
+type ResumeKey = { id: string; secret: string };
 
 async function sessionOn(members: number) {
   const hub = await testEnsemble({ members });

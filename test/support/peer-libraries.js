@@ -10,6 +10,7 @@ const packages = [
   "redlock@5.0.0-beta.2",
   "ioredis@5.11.1",
   "bullmq@6.9.0",
+  "@verrou/core@0.5.2",
   "pg@8.23.1",
   "node-zookeeper-client@1.1.3",
 ];
@@ -17,7 +18,7 @@ const folder = join(import.meta.dirname, "../.artifacts/peer-libraries");
 
 /** Returns a `require` that finds them. */
 export function peerLibraries() {
-  const stamp = join(folder, packages.join("+"));
+  const stamp = join(folder, packages.join("+").replaceAll("/", "-"));
   if (!existsSync(stamp)) {
     mkdirSync(folder, { recursive: true });
     writeFileSync(join(folder, "package.json"), '{ "private": true }\n');

@@ -7,7 +7,13 @@
 import type { Copse } from "@copse/client";
 import { acquire, reach, type WaitOptions } from "./waiting/acquire.ts";
 import { checkCall, checkOptions, checkOrder, waitOptions } from "./waiting/arguments.ts";
-import type { Extendable, TimedArgument, TimedResult, WithHold } from "./waiting/handle.ts";
+import type {
+  CallbackResult,
+  Extendable,
+  TimedArgument,
+  TimedResult,
+  WithHold,
+} from "./waiting/handle.ts";
 import { exclusive, type Naming } from "./waiting/naming.ts";
 import type { HeldPlace } from "./waiting/place.ts";
 import type { HoldOptions } from "./waiting/tenure.ts";
@@ -92,11 +98,11 @@ export async function tryLock(
  *   await copse.create(`/jobs/invoice-${token}`, "paid", { parents: true, guard });
  * });
  */
-export function withLock<T, _Hold extends HoldOptions = WithHold>(
+export function withLock<T, Hold extends HoldOptions = WithHold>(
   copse: Copse,
   path: string,
   // These types keep wrappers and stubs of the signature with options assignable to both.
-  work: ((lock: Lock) => T | Promise<T>) & LockOptions,
+  work: ((lock: Lock) => CallbackResult<T, Hold>) & LockOptions,
   ...none: never[]
 ): Promise<T>;
 /**
@@ -107,7 +113,7 @@ export function withLock<T, Hold extends HoldOptions = WithHold>(
   copse: Copse,
   path: string,
   options: LockOptions,
-  work: (lock: TimedArgument<Lock, Hold>) => T | Promise<T>,
+  work: (lock: TimedArgument<Lock, Hold>) => CallbackResult<T, Hold>,
   ...none: never[]
 ): Promise<T>;
 export async function withLock<T>(copse: Copse, path: string, ...rest: unknown[]): Promise<T> {

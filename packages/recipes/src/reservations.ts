@@ -31,7 +31,7 @@ export interface Reservation {
 
 /** The reservations in one folder. */
 export interface Reservations {
-  /** Reserves all keys or none. Returns the token, or null if a key is taken, even by this owner. */
+  /** Takes all keys or none. Returns the token, or null if a key is taken, even by this owner. */
   take(keys: string | readonly string[], terms: ReservationTerms): Promise<number | null>;
   /** Sets a new duration. Returns the token, which may have risen, or null if the key is lost. */
   extend(key: string, terms: ReservationTerms): Promise<number | null>;
@@ -66,7 +66,7 @@ const memories: WeakMap<AbortSignal, Map<string, ReservedZnode>> = new WeakMap()
  * Returns the reservations in `folder`, which must contain nothing else.
  * @example
  * const seats = reservations(copse, "/locks/seats");
- * const token = await seats.take("12A", { owner: "cart 7", ttlMs: 600_000 }); // null if it is taken
+ * const token = await seats.take("12A", { owner: "cart 7", ttlMs: 600_000 });
  * await seats.release("12A", { owner: "cart 7" }); // in any process
  */
 export function reservations(copse: Copse, folder: string): Reservations {

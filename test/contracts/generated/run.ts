@@ -10,6 +10,7 @@ import { cartsModel, cronModel, electionModel, ownersModel } from "./holders.ts"
 import { JobsModel } from "./jobs.ts";
 import { locksModel } from "./locks.ts";
 import type { Fault, Program, Step, Stop } from "./program.ts";
+import { reservationsModel, ttlMs } from "./reservations.ts";
 import { serviceModel } from "./service.ts";
 import { type Model, Stage, type Worker } from "./stage.ts";
 
@@ -49,6 +50,7 @@ export async function run(
     service && serviceModel(stage, service),
     carts && cartsModel(stage, carts),
     locks && locksModel(stage, locks, released),
+    locks && reservationsModel(stage, locks.ms),
   ].filter((model) => model !== null);
   const fleet = new Fleet(stage, models);
   await fleet.act({ do: "scale", stop: "close", to: program.workers });
@@ -248,8 +250,13 @@ class Fleet {
       if (stage.now > finishMsMax) return stage.violate("tidy", "a worker never stops");
       await hub.advance(1_000);
     }
-    const left = pathsIn(hub).filter((path) => !lasting.test(path));
-    if (left.length > 0) stage.violate("tidy", "znodes remain", left);
     if (hub.member().figures.sessions > 1) stage.violate("tidy", "sessions remain");
+    const left = pathsIn(hub).filter((path) => !lasting.test(path));
+    // Only a reservation may outlive its worker, until its time is up.
+    await hub.advance(ttlMs + 1_000);
+    const remaining = left.filter(
+      (path) => !path.startsWith("/app/seats/") || hub.member().tree.find(path),
+    );
+    if (remaining.length > 0) stage.violate("tidy", "znodes remain", remaining);
   }
 }

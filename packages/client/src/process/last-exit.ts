@@ -4,7 +4,7 @@
  * Node has no hook for that, so `process.emit` is wrapped. A library or another runtime may bypass
  * the wrapper, so a listener also moves behind each new handler.
  *
- * Invariant: the function never runs before a handler. If neither way can ensure that, it doesn't run.
+ * Invariant: the function never runs before a handler. In doubt, it doesn't run at all.
  */
 import process from "node:process";
 

@@ -66,7 +66,7 @@ interface KeptSession {
   closesAt: number;
 }
 
-interface HubReply {
+interface ThreadReply {
   readonly id: number;
   readonly zxid?: number;
   readonly error?: { readonly code: string };
@@ -170,7 +170,7 @@ export function runThread(host: typeof globalThis, cell: typeof cells, share: nu
     },
 
     receive(kept: KeptSession, text: string): void {
-      let reply: HubReply | undefined;
+      let reply: ThreadReply | undefined;
       try {
         reply = [JSON.parse(text)].flat().find((one) => one.id !== undefined);
       } catch {

@@ -51,6 +51,11 @@ export type TimedArgument<Held, Hold extends HoldOptions> = {
   timed: TimedResult<Held, Hold>;
 }[Hold extends { readonly holdMs: NonNullable<unknown> } ? "timed" : "plain"];
 
+/** The result of a callback. In a call it may be a plain value, but a stub sees a promise. */
+export type CallbackResult<T, Hold extends HoldOptions> =
+  | Promise<T>
+  | (Hold extends { readonly holdMs: NonNullable<unknown> } ? T : Promise<T>);
+
 export function heldBy<Facts extends object>(
   tenure: Tenure,
   facts: Facts,

@@ -24,7 +24,7 @@ export function formatOfCrash(
 
 /** @param client the worker's name, which by default ends with its version */
 export function formatOfReturn(roster: CrashFormatState["roster"], client: string): TxnFormat {
-  // A worker of 0.8 counts the eleventh stop itself. Only as a crash does that spare its other jobs.
+  // A worker of 0.8 counts the eleventh stop itself. Only a crash spares its other jobs then.
   const forgivesTen = / copse\/0\.8\.\d+$/.test(client);
   if (!forgivesTen && roster.canUse(txnFormat.crashedReturns)) return txnFormat.crashedReturns;
   return roster.canUse(txnFormat.limitedReturns) ? txnFormat.limitedReturns : txnFormat.jobNotes;

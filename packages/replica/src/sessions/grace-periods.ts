@@ -1,5 +1,5 @@
 /**
- * The time that a blocked worker gets to renew credentials which have expired or were retired. Until
+ * The time that a blocked worker gets to renew its expired or retired credentials. Until
  * it ends, side pings keep the session (SPEC.md, S18), although the session can do nothing else.
  *
  * Invariant: a period is kept only while its session lives, and only new credentials restart it.

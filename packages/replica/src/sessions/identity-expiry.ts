@@ -8,8 +8,8 @@
  *   `ping`, for `lapsedMsMax` at most.
  * - A connection without the identities that the policy requires closes at the end of the turn,
  *   after its replies.
- * - So does one that relies on a key which this member has lost. Its session is left to its timeout,
- *   because its client counts on its locks until then.
+ * - So does one that relies on a key which this member has lost. Its session is left to its
+ *   timeout, because its client counts on its locks until then.
  */
 
 import { closeCode, identityText } from "@copse/protocol";
