@@ -16,7 +16,13 @@ import type { Configuration, Entry, HardState } from "@copse/raft";
 import type { Disk } from "./disk.ts";
 import { findRecord, readRecordBytes } from "./record.ts";
 import { decodeGroup, decodeSegmentHead, type EntryPlace, segmentIndex } from "./segment.ts";
-import { isTemporary, loadSnapshot, type SnapshotRecord, snapshotIndex } from "./snapshot-store.ts";
+import {
+  isTemporary,
+  loadSnapshot,
+  type SnapshotRecord,
+  snapshotIndex,
+  unknownFormat,
+} from "./snapshot-store.ts";
 import type { Segment } from "./wal.ts";
 
 export interface RecoveredLog {
@@ -61,6 +67,9 @@ export function recover(
       head = loadSnapshot(disk, name, directory, receivePiece);
       break;
     } catch (error) {
+      // The file is whole, and the newer build needs it.
+      if (error instanceof Error && error.name === unknownFormat)
+        throw new CorruptLogError(`${name}: ${error.message}. Start the release that wrote it.`);
       const isLast = damaged.length === snapshotNames.length - 1;
       if (again === undefined || isLast)
         throw corrupt(damaged[0] ?? name, error instanceof Error ? error.message : String(error));

@@ -325,9 +325,14 @@ function copy(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
   return new Uint8Array(bytes);
 }
 
+/** The name of the error for a snapshot of another release. A receiver of pieces uses it too. */
+export const unknownFormat = "UnknownFormatError";
+
 function checkHead(head: SnapshotRecord, name: string, directory: string | null): SnapshotRecord {
-  if (head.format !== recordFormat)
-    throw new Error(`${name} has format ${head.format}; this build reads format ${recordFormat}`);
+  if (head.format !== recordFormat) {
+    const why = `${name} has format ${head.format}; this build reads format ${recordFormat}`;
+    throw Object.assign(new Error(why), { name: unknownFormat });
+  }
   if (directory !== null && head.directory !== directory)
     throw new Error(`${name} belongs to another data directory`);
   return head;

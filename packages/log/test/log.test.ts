@@ -388,6 +388,17 @@ describe("snapshots", () => {
       snapshot: placeOf(5),
     });
     expect(found.entries.map(({ index }) => index)).toEqual([6, 7, 8, 9, 10, 11, 12]);
+    const ofNewerBuild = await twice();
+    const files = ofNewerBuild.list();
+    const refuseNew = (piece: string): void => {
+      if (piece === "new")
+        throw Object.assign(new Error("format 99"), { name: "UnknownFormatError" });
+    };
+    expect(() => recover(ofNewerBuild, directory, refuseNew, () => {})).toThrow(
+      "format 99. Start the release",
+    );
+    await new Promise((resolve) => setImmediate(resolve));
+    expect(ofNewerBuild.list()).toEqual(files);
     const both = await twice();
     for (const name of [older, newest]) alter(both, name);
     expect(() => recovered(both)).toThrow(/0000000000000009\.snap/);

@@ -314,9 +314,9 @@ export class SnapshotLoader {
   #readHead(head: StateHead): void {
     const [oldest, newest] = snapshotFormats;
     if (head.format < oldest || head.format > newest) {
-      throw new Error(
-        `a snapshot has format ${head.format}; this build reads formats ${oldest} to ${newest}`,
-      );
+      const why = `a snapshot has format ${head.format}; this build reads formats ${oldest} to ${newest}`;
+      // By this name, the log's recovery tells it from damage, and keeps the file.
+      throw Object.assign(new Error(why), { name: "UnknownFormatError" });
     }
     this.#isHeadRead = true;
     this.#tree.zxid = head.zxid;

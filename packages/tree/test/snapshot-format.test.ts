@@ -38,3 +38,10 @@ it("[F1] a snapshot has format 10 while it contains a job note", () => {
 it("[F1] a member of 0.7 can load the snapshots of the others", () => {
   expect(snapshotFormatOf(treeWithNote(17))).toBeLessThan(10);
 });
+
+it("[F1] a newer format has an error of its own, so that recovery keeps the file", () => {
+  const text = new SnapshotWriter(treeWithNote(18)).piece(1_000_000)!;
+  expect(() => new SnapshotLoader().add(text.replace('"format":10', '"format":99'))).toThrow(
+    expect.objectContaining({ name: "UnknownFormatError" }),
+  );
+});
