@@ -143,7 +143,7 @@ describe.runIf(isHere)("from laptop to the second day", { timeout: 300_000 }, ()
       ),
     };
     start("exec nginx -g 'daemon off;'");
-  });
+  }, 300_000);
 
   async function expectHealthy(): Promise<void> {
     if (workers === undefined) return;
