@@ -7,6 +7,22 @@ import { expectListeners } from "#web-socket";
 import { completeAbortSignals } from "./abort-reasons.ts";
 
 const { prototype } = AbortSignal;
+const checkKey = Symbol("check");
+
+type CheckedSignal = AbortSignal & { readonly [checkKey]: () => unknown };
+
+/** All signals share these. With getters of its own, each would get a hidden class of its own. */
+const aborted = checked("aborted");
+const reason = checked("reason");
+
+function checked(name: "aborted" | "reason"): PropertyDescriptor {
+  return {
+    get(this: CheckedSignal): unknown {
+      this[checkKey]();
+      return Reflect.get(prototype, name, this);
+    },
+  };
+}
 
 /**
  * Returns a signal that calls `check` before each read.
@@ -19,17 +35,12 @@ const { prototype } = AbortSignal;
  * );
  */
 export function lookingSignal({ signal }: AbortController, check: () => unknown): AbortSignal {
-  const truth = (name: "aborted" | "reason"): PropertyDescriptor => ({
-    get: () => {
-      check();
-      return Reflect.get(prototype, name, signal);
-    },
-  });
   completeAbortSignals();
   expectListeners(signal);
   return Object.defineProperties(signal, {
-    aborted: truth("aborted"),
-    reason: truth("reason"),
+    [checkKey]: { value: check },
+    aborted,
+    reason,
     throwIfAborted: {
       value: () => {
         check();

@@ -56,18 +56,35 @@ export type CallbackResult<T, Hold extends HoldOptions> =
   | Promise<T>
   | (Hold extends { readonly holdMs: NonNullable<unknown> } ? T : Promise<T>);
 
+const tenureKey = Symbol("tenure");
+
+type TenureHandle = { readonly [tenureKey]: Tenure };
+
+/**
+ * All handles share these getters, or each would get a hidden class that keeps it from being
+ * collected young. They are own properties, because programs spread a handle into options.
+ */
+const getters: PropertyDescriptorMap = {
+  signal: getterOf((tenure) => tenure.signal),
+  isHeld: getterOf((tenure) => !tenure.isOver),
+};
+
+function getterOf(read: (tenure: Tenure) => unknown): PropertyDescriptor {
+  return {
+    enumerable: true,
+    configurable: true,
+    get(this: TenureHandle): unknown {
+      return read(this[tenureKey]);
+    },
+  };
+}
+
 export function heldBy<Facts extends object>(
   tenure: Tenure,
   facts: Facts,
   close: () => Promise<void>,
 ): Facts & Handle & Extendable {
-  const handle: Handle & Extendable = {
-    get signal() {
-      return tenure.signal;
-    },
-    get isHeld() {
-      return !tenure.isOver;
-    },
+  const handle: Omit<Handle, "signal" | "isHeld"> & Extendable = {
     check: () => tenure.check(),
     extend: tenure.extend.bind(tenure),
     run: async (work) => {
@@ -79,5 +96,6 @@ export function heldBy<Facts extends object>(
     close,
     [Symbol.asyncDispose]: close,
   };
-  return Object.assign(handle, facts);
+  Object.defineProperty(handle, tenureKey, { value: tenure });
+  return Object.assign(Object.defineProperties(handle, getters) as Handle & Extendable, facts);
 }
