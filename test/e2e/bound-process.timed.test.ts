@@ -156,18 +156,21 @@ describe.concurrent.each([
     expect(await (await holder(options)).does(`stopping, block ${ms}, write`)).toBe("held");
   });
 
-  it.each(["exit", "throw", "unwrap, exit"])(
-    "X10: a handler saves before the next holder: %s",
-    async (how) => {
-      const worker = await holder({ binding });
-      const next = lock(other, worker.path).then(Date.now);
-      await worker.begin(`saveAtExit 500, ${how}`);
-      const waitedMs = (await next) - Number((await worker.printed(/saved at (\d+)/))[1]);
-      expect(waitedMs).toBeGreaterThanOrEqual(0);
-      if (binding !== null) expect(waitedMs).toBeLessThan(timeoutMs / 2);
-      expect(await other.exists(`${worker.path}-saved`)).not.toBeNull();
-    },
-  );
+  it.each([
+    "saveAtExit 500, exit",
+    "saveAtExit 500, throw",
+    "saveAtExit 500, unwrap, exit",
+    "saveAtExit 500, exitAtExit, exit",
+    "saveInLibrary 500, throw",
+  ])("X10: a handler saves before the next holder: %s", async (how) => {
+    const worker = await holder({ binding });
+    const next = lock(other, worker.path).then(Date.now);
+    await worker.begin(how);
+    const waitedMs = (await next) - Number((await worker.printed(/saved at (\d+)/))[1]);
+    expect(waitedMs).toBeGreaterThanOrEqual(0);
+    if (binding !== null) expect(waitedMs).toBeLessThan(timeoutMs / 2);
+    expect(await other.exists(`${worker.path}-saved`)).not.toBeNull();
+  });
 });
 
 it("X8: a block costs no lock while both followers' disks stall, bound or not", async () => {

@@ -54,6 +54,11 @@ it.concurrent.each([
     'const [job] = await begin(); await survive("uncaughtException", thrown); worker.close(); await job.close()',
     1,
   ],
+  // As `signal-exit` does when a job runs execa.
+  [
+    'const { emit } = process; await begin(); process.on("SIGHUP", () => {}).emit = emit; await survive("unhandledRejection", rejected)',
+    1,
+  ],
   ['watchForCrash(); await survive("uncaughtException", thrown); await begin()', 0],
   ["await begin()", 0],
 ])("%s, and then a close: %i crashes", async (program, crashes) => {

@@ -22,6 +22,12 @@ function block(ms) {
   while (performance.now() < end && !held.signal.aborted) sleep(20);
 }
 
+function save(ms) {
+  sleep(ms);
+  if (held.isHeld) say(`saved at ${Date.now()}`);
+  void copse.create(`${path}-saved`, "", { guard: held.guard });
+}
+
 const actions = {
   lock: async () => {
     held = await lock(copse, path);
@@ -48,16 +54,21 @@ const actions = {
   },
   /** As the guide's worker does after SIGTERM. */
   stopping: () => copse.onState((state) => state === "suspended" && void copse.close()),
-  saveAtExit: (ms) =>
-    process.on("exit", () => {
-      sleep(ms);
-      if (held.isHeld) say(`saved at ${Date.now()}`);
-      void copse.create(`${path}-saved`, "", { guard: held.guard });
-    }),
+  saveAtExit: (ms) => process.on("exit", () => save(ms)),
   /** As a library that has kept `process.emit` from before the binding. */
   unwrap: () => {
     process.emit = emit;
   },
+  /** As `signal-exit`, whose handlers run after the listeners. */
+  saveInLibrary: (ms) => {
+    process.on("SIGHUP", () => {});
+    process.emit = (...event) => {
+      const isHeard = emit.apply(process, event);
+      if (event[0] === "exit") save(ms);
+      return isHeard;
+    };
+  },
+  exitAtExit: () => process.on("exit", () => process.exit(4)),
   exec: (ms) => execSync(`sleep ${ms / 1_000}`),
   write: () => copse.multi([], { guard: held.guard }),
   exit: () => process.exit(3),

@@ -4,23 +4,34 @@
  * Node has no hook for that, so `process.emit` is wrapped. A library or another runtime may bypass
  * the wrapper, so a listener also moves behind each new handler.
  *
- * Invariant: the function never runs before a handler. In doubt, it doesn't run at all.
+ * Invariant: the function never runs before a listener. In doubt, it doesn't run at all.
  */
 import process from "node:process";
+import { hookEmit } from "./emit-hooks.ts";
 
-/** It can't be undone, because a library may have wrapped `process.emit` in turn. */
+/** The last step of `process.exit`. Not every runtime has it. */
+const exiting = process as { reallyExit?: (code: number) => void };
+
+/** It can't be undone. `run` may be called twice. */
 export function afterExitHandlers(run: () => void): void {
-  const { emit } = process;
   let isWrapped = false;
-  process.emit = function (this: unknown, ...event: unknown[]): boolean {
-    if (event[0] !== "exit") return Reflect.apply(emit, this, event);
+  hookEmit("exit", (emit) => {
+    if (isWrapped) return emit();
     isWrapped = true;
+    // A handler that calls `process.exit` never returns.
+    const { reallyExit } = exiting;
+    if (reallyExit !== undefined)
+      exiting.reallyExit = (code) => {
+        run();
+        reallyExit.call(process, code);
+      };
     try {
-      return Reflect.apply(emit, this, event);
+      return emit();
     } finally {
+      isWrapped = false;
       run();
     }
-  } as typeof emit;
+  });
 
   const listener = (): void => {
     if (!isWrapped && process.listeners("exit").at(-1) === listener) run();

@@ -6,19 +6,19 @@
  * default crash, so that event is seen by wrapping `process.emit`.
  */
 import process from "node:process";
+import { hookEmit } from "./emit-hooks.ts";
 
 let count: number | undefined;
 
-/** The errors since the first call. */
+/** A number that rises with each error after the first call. */
 export function countUncaughtErrors(): number {
   if (count !== undefined) return count;
   const note = (): void => void count!++;
-  const { emit } = process;
   process.on("uncaughtExceptionMonitor", note);
-  process.emit = function (this: unknown, ...event: unknown[]): boolean {
-    if (event[0] === "unhandledRejection") note();
-    return Reflect.apply(emit, this, event);
-  } as typeof emit;
+  hookEmit("unhandledRejection", (emit) => {
+    note();
+    return emit();
+  });
   count = 0;
   return count;
 }
