@@ -143,6 +143,40 @@ it("a store that each render creates is kept, and one that is replaced on purpos
   expect(await page.evaluate("renders")).toBeLessThan(30);
 });
 
+it("useStore hydrates with an awaited value, also beside a listener or a cache", async () => {
+  const { shows } = await visit(
+    `const reader = openReader(url);
+    const stores = [reader.store("/a"), reader.store("/a", { cache: localCache() })];
+    stores[0].subscribe(() => {});
+    for (const store of stores) await store.ready();
+    const Value = ({ store }) => h("p", null, useStore(store).value);
+    const Hydrated = () => h("p", null, useStore(stores[0], { value: "not yet" }).value);
+    hydrateRoot(main, h("div", null, ...stores.map((store) => h(Value, { store })), h(Hydrated)));`,
+    "<div><p>first</p><p>first</p><p>not yet</p></div>",
+  );
+  await shows("first", "first", "first");
+});
+
+it("useStore follows a wrapper, and a store that depends on adjusted state", async () => {
+  const { page, shows } = await visit(
+    `const reader = openReader(url);
+    const [plain, trying] = [reader.store("/a"), reader.store("/a", { rollout: canaries() })];
+    function Values({ end }) {
+      const [seen, setSeen] = useState(end);
+      if (seen !== end) setSeen(end);
+      const own = useMemo(() => reader.store({ path: "/a", parse: (data) => data + end + seen }), [end, seen]);
+      const wrappers = [plain, trying].map((store) => ({ ...store, get: () => store.get() + end }));
+      return [own, ...wrappers].map((store, key) => h("p", { key }, useStore(store).value));
+    }
+    const root = createRoot(main);
+    window.show = (end) => root.render(h(Values, { end }));
+    show(1);`,
+  );
+  await shows("first11", "first1", "first1");
+  await page.evaluate("show(2)");
+  await shows("first22", "first2", "first2");
+});
+
 it("the guide's flag follows its znode", async () => {
   const { writer, shows } = await visit(
     `import { Search } from "./snippets/flag-value.tsx";

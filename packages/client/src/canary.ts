@@ -13,6 +13,7 @@ import {
   type LiveStore,
   type NodeStore,
   type StoreStatus,
+  setOrigin,
 } from "./following/live-store.ts";
 import type { NodeDefinition } from "./following/node-schema.ts";
 import type { Rollout } from "./following/store.ts";
@@ -79,8 +80,7 @@ function canaryStore<T>(
     },
     hide: () => become(null),
   };
-  const store: NodeStore<T> & Pick<LiveStore<T>, "origin"> = {
-    origin: (stable as LiveStore<T>).origin,
+  const store: NodeStore<T> = {
     get,
     subscribe: (listener) => {
       const call = (): void => {
@@ -125,5 +125,6 @@ function canaryStore<T>(
       return stable.version;
     },
   };
+  setOrigin(store, (stable as LiveStore<T>).origin);
   return store;
 }

@@ -9,7 +9,7 @@ import { useState } from "react";
 interface KnownOrigin<T> {
   readonly place: object;
   readonly path: string;
-  readonly hasCache: boolean;
+  readonly isAwaited: boolean;
   readonly value: T;
   readonly stat: Stat | null;
 }
@@ -18,6 +18,9 @@ type RenderedState<T> = Pick<Store<T>, "status" | "error" | "stat"> & { readonly
 
 /** All parts of a page must hydrate with the same state, however late they load. */
 const hydrationStates: WeakMap<object, RenderedState<unknown>> = new WeakMap();
+
+/** A component that adjusts its own state during a render may replace its store more than once. */
+const repeatsMax = 3;
 
 function originOf<T>(store: Store<T>): KnownOrigin<T> | undefined {
   return (store as { readonly origin?: KnownOrigin<T> }).origin;
@@ -34,7 +37,7 @@ export function hydrationState<T>(store: Store<T>): RenderedState<T> | undefined
 function renderedState<T>(store: Store<T>, origin: KnownOrigin<T>): RenderedState<T> {
   const { status, error, stat } = store;
   // An app that awaits `ready()` before it hydrates does so because its server does.
-  const wasAwaited = status === "waiting" && !origin.hasCache && origin.stat === null;
+  const wasAwaited = origin.isAwaited && status !== "cached" && origin.stat === null;
   if (wasAwaited) return { value: store.get(), status, error, stat };
   return {
     value: origin.value,
@@ -52,17 +55,18 @@ function renderedState<T>(store: Store<T>, origin: KnownOrigin<T>): RenderedStat
  * then was replaced on purpose.
  */
 export function useSteadyStore<T>(given: Store<T>): Store<T> {
-  const [{ kept, candidate }, setStores] = useState<{
+  const [{ kept, candidate, repeats = 0 }, setStores] = useState<{
     readonly kept: Store<T>;
     readonly candidate?: Store<T>;
+    readonly repeats?: number;
   }>({ kept: given });
   const [origin, before] = [originOf(given), originOf(kept)];
-  if (given === kept || origin === undefined) return given;
+  if ((given === kept && repeats === 0) || origin === undefined) return given;
   const isSameZnode = origin.place === before?.place && origin.path === before.path;
-  if (!isSameZnode || given === candidate) {
+  if (!isSameZnode || given === kept || given === candidate) {
     setStores({ kept: given });
     return given;
   }
-  if (candidate === undefined) setStores({ kept, candidate: given });
+  if (repeats < repeatsMax) setStores({ kept, candidate: given, repeats: repeats + 1 });
   return kept;
 }

@@ -21,7 +21,8 @@ export interface StoreState<T> {
 export type Shown<T> = StoreState<T>;
 
 /**
- * Subscribes to a store.
+ * Subscribes to a store. If each render creates one for the same path, the first stays, so use
+ * `useMemo` for options that change.
  * @param atFirst what the server has rendered. Default: the store's `hydrated` or `initial` value
  */
 export function useStore<T>(store: Store<T>, atFirst?: StoreState<T>): StoreState<T> {

@@ -69,10 +69,16 @@ export interface StoreOrigin<T> {
   /** The same object for all stores of one client. */
   readonly place: object;
   readonly path: string;
-  readonly hasCache: boolean;
+  /** The app has called `ready()`. */
+  isAwaited: boolean;
   /** What it shows without a hub or a cache, and so in a server's HTML. */
   readonly value: T;
   readonly stat: Stat | null;
+}
+
+/** It is not enumerable, because a wrapper such as `{ ...store, get }` shows other values. */
+export function setOrigin<T>(store: Store<T>, origin: StoreOrigin<T> | undefined): void {
+  Object.defineProperty(store, "origin", { value: origin, writable: true });
 }
 
 const reasonUnitsMax = 200;
@@ -113,7 +119,7 @@ export class LiveStore<T> implements NodeStore<T> {
   error: CopseError | null = null;
   stat: Stat | null = null;
   reason: string | undefined;
-  origin: StoreOrigin<T> | undefined;
+  declare readonly origin?: StoreOrigin<T>;
   readonly isCanary = false;
 
   constructor(initial: T, follow: (sink: StoreSink<T>) => () => void, judge?: StoreJudge) {
@@ -179,6 +185,12 @@ export class LiveStore<T> implements NodeStore<T> {
   }
 
   ready(): Promise<void> {
+    if (this.origin) this.origin.isAwaited = true;
+    return this.load();
+  }
+
+  /** The library's own `ready()`. */
+  load(): Promise<void> {
     if (this.status === "live" || this.status === "missing") return Promise.resolve();
     if (this.status === "denied") return Promise.reject(this.error);
     return new Promise((resolve, reject) => {

@@ -6,7 +6,13 @@
  */
 import type { Stat } from "@copse/protocol";
 import { CopseError } from "../errors.ts";
-import { LiveStore, type NodeStore, type StoreJudge, type StoreSink } from "./live-store.ts";
+import {
+  LiveStore,
+  type NodeStore,
+  type StoreJudge,
+  type StoreSink,
+  setOrigin,
+} from "./live-store.ts";
 import { mend, type NodeDefinition } from "./node-schema.ts";
 import type { Reporter, StoreReports } from "./reports.ts";
 import type { CachedValue, LiveZnode, Observer } from "./subscriptions.ts";
@@ -210,7 +216,7 @@ export function createStore<T>(
       store.remember(definition.parse(cached.data), cached.stat);
       know(cached);
       // If rendering this value throws, nobody subscribes, and each visit would show it again.
-      if (cached !== hydrated) store.ready().catch(() => {});
+      if (cached !== hydrated) store.load().catch(() => {});
     } catch {
       cache?.write(null);
     }
@@ -220,13 +226,7 @@ export function createStore<T>(
     know({ data: null, stat: { ...hydrated.stat, mtime: 0 } });
     store.remember((hydrated as { value: T }).value, hydrated.stat);
   } else if (hydrated?.stat) show(hydrated as CachedValue);
-  store.origin = {
-    place,
-    path,
-    hasCache: cache !== undefined,
-    value: store.get(),
-    stat: store.stat,
-  };
+  setOrigin(store, { place, path, isAwaited: false, value: store.get(), stat: store.stat });
   const cached = hydrated?.stat ? null : (cache?.read() ?? null);
   if (cached instanceof Promise) void cached.then(show, () => {});
   else show(cached);
