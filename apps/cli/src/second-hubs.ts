@@ -10,6 +10,8 @@ import type { ShownMember } from "@copse/client";
 
 const probeMsMax = 1_000;
 const misdirected = 421;
+/** Without a key, uWebSockets.js does not treat a request as an upgrade. */
+const anyKey = Buffer.alloc(16).toString("base64");
 
 export async function findSecondHubs(members: readonly ShownMember[]): Promise<readonly string[]> {
   const cluster = members.find(({ stats }) => stats?.cluster)?.stats?.cluster;
@@ -26,13 +28,13 @@ export async function findSecondHubs(members: readonly ShownMember[]): Promise<r
   return absent.filter((_, at) => statuses[at] === misdirected).map(({ id }) => id);
 }
 
-/** The upgrade has no key, so every hub refuses it. A hub checks the cluster first. */
+/** The upgrade has no version, so every hub refuses it. A hub checks the cluster first. */
 function upgradeStatus(member: string, cluster: string): Promise<number | undefined> {
   const url = new URL(member.replace(/^ws/, "http"));
   url.pathname = url.pathname.replace(/(\/v1)?\/?$/, "/v1");
   url.searchParams.set("cluster", cluster);
   const options = {
-    headers: { connection: "upgrade", upgrade: "websocket" },
+    headers: { connection: "upgrade", upgrade: "websocket", "sec-websocket-key": anyKey },
     signal: AbortSignal.timeout(probeMsMax),
   };
   return new Promise((resolve) => {

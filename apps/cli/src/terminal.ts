@@ -118,6 +118,9 @@ export interface ClientTerms {
   readonly name?: string;
 }
 
+/** Messages show a URL as the user gave it. */
+const spareInUrls = new RegExp(`[?&]${spareParameter}\\b`, "g");
+
 export async function withClient(
   shared: SharedFlags,
   { mayOnlyRead = false, mayUseSpare = false, ...options }: ClientTerms,
@@ -134,7 +137,7 @@ export async function withClient(
     if (mayOnlyRead && isCopseError(error, "AUTH_FAILED") && auth === null)
       return connect(urls, { ...terms, readOnly: true });
     if (!isCopseError(error, "TIMEOUT")) throw error;
-    const why = error.message.replace(/^TIMEOUT: /, "");
+    const why = error.message.replace(/^TIMEOUT: /, "").replace(spareInUrls, "");
     throw new CopseError("UNAVAILABLE", `${why}. ${await readinessOf(url)}`);
   });
   let failure: CopseError | undefined;

@@ -1,4 +1,5 @@
 /** `copse status` fails for incidents and names their cause, and passes for ordinary routines. */
+import { once } from "node:events";
 import { cpSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { connect as dial } from "node:net";
 import { join } from "node:path";
@@ -12,6 +13,7 @@ import { Issuer } from "../../support/issuer.ts";
 import { copse, freePort, killAll, oneProcess, serve, until } from "../../support/processes.ts";
 import { RawClient } from "../../support/raw-client.ts";
 import { long } from "../../support/sizes.ts";
+import { transports } from "../../support/transports.ts";
 import { copseOffline, serveFolder } from "../../support/written-hub.ts";
 
 const clients: Copse[] = [];
@@ -174,9 +176,11 @@ for (const at of [0, 2])
       await odd.process.kill9();
       const alone = (...flags: string[]) =>
         serve(temporaryFolder("second"), odd.port, "--id", odd.id, ...secret("a"), ...flags);
-      const deaf = await alone();
-      await expectStatus(url, 1, new RegExp(`^error: Member ${odd.id} has become a second hub`));
-      await deaf.process.kill9();
+      for (const transport of transports) {
+        const deaf = await alone("--transport", transport);
+        await expectStatus(url, 1, new RegExp(`^error: Member ${odd.id} has become a second hub`));
+        await deaf.process.kill9();
+      }
       const listening = await alone("--peer-listen", ensemble.peerAddress(odd.id));
       await expectStatus(odd.url, 1, /has become a second hub: .*another cluster/);
       await listening.process.kill9();
@@ -202,10 +206,30 @@ it("reaches a member without free connections, which refuses other clients", asy
   const { err } = await copseOffline("status", "--url", url, "--timeout", "500");
   expect(err).toContain("no free connections");
   expect(err).not.toContain("wss://");
+  expect(err).toContain(`${url}/v1: `);
   for (const socket of idle) socket.destroy();
   await Promise.all(leaked.map((one) => one.close()));
   await expectStatus(url, 0, /1 member/);
 });
+
+if (transports.includes("uws"))
+  it("reaches a full member of uws, which closes an upgrade without a key with 426", async () => {
+    const flags = [
+      ...EnsembleProcesses.config({ budgets: { connections: 1 } }),
+      ...oneProcess,
+      "--transport",
+      "uws",
+    ];
+    const { url, port } = await serve(temporaryFolder("full"), await freePort(), ...flags);
+    const socket = dial(port, "127.0.0.1");
+    socket.write(
+      "GET /v1 HTTP/1.1\r\nHost: localhost\r\nUpgrade: websocket\r\nConnection: upgrade\r\n\r\n",
+    );
+    expect(`${await once(socket, "data")}`).toMatch(/^HTTP\/1.1 426.*connection: close/is);
+    await client(url);
+    await expect(RawClient.open(`${url}/v1`)).rejects.toThrow("503");
+    await expectStatus(url, 1, /^error: All 1 connections/);
+  });
 
 it("[I9] notes outsiders, revoked tokens and old logins, but fails for our own programs", async () => {
   const { config, identity, url, customers, token, admin } = await startShop();

@@ -1,4 +1,5 @@
 /** Limits for new connections: in all, for each address, and for each address and second. */
+import { spareParameter } from "@copse/protocol/layouts";
 import { accountKey } from "@copse/replica";
 import type { MemberFault } from "../alarms/fault.ts";
 import { type Rate, TokenBucket, turnOfLoop } from "../rates.ts";
@@ -76,6 +77,11 @@ export class Entrance {
 
   get isFull(): boolean {
     return this.#size >= this.limits.connections;
+  }
+
+  /** True if an upgrade asks for a spare connection, and needs one. */
+  isSpare(query: string): boolean {
+    return this.isFull && new URLSearchParams(query).has(spareParameter);
   }
 
   get faults(): readonly MemberFault[] {

@@ -16,6 +16,7 @@ import {
 } from "../clients/client-listener.ts";
 import type { ClientSocket, FrameSocket } from "../clients/client-socket.ts";
 import { ClientSockets } from "../clients/client-sockets.ts";
+import { spareMsMax } from "../clients/entrance.ts";
 import { failoverHeader, passedOn } from "../clients/failover.ts";
 import type { UwsApp, UwsModule, UwsRequest, UwsResponse, UwsSocket } from "../clients/uws.ts";
 import type { CompressedValues } from "../compression/compressed-values.ts";
@@ -32,6 +33,7 @@ import { closeMsMax } from "./ws-socket.ts";
 interface SocketData {
   readonly address: string;
   readonly hasOrigin: boolean;
+  readonly isSpare: boolean;
   /** The reason for a page that is accepted only to be closed; else null. */
   readonly retry: string | null;
   client: ClientSocket | null;
@@ -126,9 +128,12 @@ export class UwsListener extends ClientSockets implements ClientListener {
     const isWellFormed =
       header("sec-websocket-version") === "13" && /^[A-Za-z0-9+/]{22}==$/.test(key);
     const address = this.#addressOf(response, request);
+    const query = request.getQuery() ?? "";
+    const isSpare = this.#options.entrance.isSpare(query);
     const upgrade = {
       path: request.getUrl(),
-      query: request.getQuery() ?? "",
+      query,
+      isSpare,
       address,
       origin: header("origin"),
       offered,
@@ -142,7 +147,14 @@ export class UwsListener extends ClientSockets implements ClientListener {
     if (refusal !== null && retry === null) return refuse(response, refusal.status);
     if (!isWellFormed) return refuse(response, 400);
     const hasOrigin = upgrade.origin !== undefined;
-    const upgraded: SocketData = { address, hasOrigin, retry, client: null, closed: () => {} };
+    const upgraded: SocketData = {
+      address,
+      hasOrigin,
+      isSpare,
+      retry,
+      client: null,
+      closed: () => {},
+    };
     response.upgrade(upgraded, key, offered === undefined ? "" : subprotocol, "", context);
   }
 
@@ -160,7 +172,11 @@ export class UwsListener extends ClientSockets implements ClientListener {
     const { address, hasOrigin } = upgraded;
     const client = this.add(new OpenUwsSocket(socket), address, null, { hasOrigin });
     upgraded.client = client;
-    upgraded.closed = () => client.closed();
+    const timer = upgraded.isSpare ? setTimeout(() => socket.close(), spareMsMax) : undefined;
+    upgraded.closed = () => {
+      clearTimeout(timer);
+      client.closed();
+    };
   }
 
   #answer(response: UwsResponse, request: UwsRequest): void {
@@ -170,7 +186,7 @@ export class UwsListener extends ClientSockets implements ClientListener {
     // A failed upgrade ends its connection, because a proxy may pass all further bytes unread.
     if (request.getHeader("upgrade").toLowerCase() === "websocket") {
       if (request.getUrl() !== endpoint) return refuse(response, entrance.refused("path", 404));
-      if (/upgrade/i.test(request.getHeader("connection"))) return refuse(response, 400);
+      if (/upgrade/i.test(request.getHeader("connection"))) return refuse(response, 426);
     }
     const exchange = exchangeOf(response, request, address, limits.frameBytes);
     void answerSafely(exchange, logFailure, async () => {

@@ -7,7 +7,6 @@ import type { AddressInfo, Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import type { TLSSocket } from "node:tls";
 import { closeCode, subprotocol } from "@copse/protocol";
-import { spareParameter } from "@copse/protocol/layouts";
 import type { Proof } from "@copse/replica";
 import { WebSocketServer } from "ws";
 import {
@@ -184,7 +183,7 @@ export class WsListener extends ClientSockets implements ClientListener {
     const { path, query } = partsOfTarget(request.url ?? "");
     const address = this.#addressOf(request);
     const mayFailOver = failoverHeader in request.headers;
-    const isSpare = this.#options.entrance.isFull && new URLSearchParams(query).has(spareParameter);
+    const isSpare = this.#options.entrance.isSpare(query);
     const upgrade = { path, query, address, origin, isOperators, offered, mayFailOver, isSpare };
     const refusal = refusalOf(upgrade, this.#options);
     if (refusal !== null) return this.#refuse(request, socket, head, refusal);
