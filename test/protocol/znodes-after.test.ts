@@ -36,6 +36,13 @@ it("[N11] addresses take turns, and each request gets one", async () => {
   expect(order.filter((address) => busy.includes(address))).toEqual(busy);
 });
 
+it("[N11] addresses still take turns after a full queue has emptied", async () => {
+  const turns = new AddressTurns(systemRequestClock);
+  const burst = (length: number) => Array.from({ length }, () => turns.enter("192.0.2.1"));
+  await Promise.all(burst(20_000));
+  expect(burst(20).at(-1)).toBeInstanceOf(Promise);
+});
+
 describe.each(transports)("by %s", (transport) => {
   async function start(settings: Partial<ServerConfig> = {}) {
     const uws = transport === "uws" ? await nativeUws() : null;

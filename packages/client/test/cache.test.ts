@@ -44,3 +44,16 @@ it("an entry that is damaged, or that another program wrote, is ignored and dele
     expect(kept.get("deleted")).toBe(entry);
   }
 });
+
+it("a full IndexedDB keeps no older value", async () => {
+  const removed: unknown[] = [];
+  const cache = idbCache({
+    get: async () => undefined,
+    set: () => Promise.reject(new Error("full")),
+    del: async (key) => void removed.push(key),
+    keys: async () => [],
+    delMany: async () => {},
+  });
+  cache.write("/a", { data: "new", stat: {} as never });
+  await expect.poll(() => removed, { timeout: 2_000 }).toEqual([expect.stringMatching(/\/a$/)]);
+});
