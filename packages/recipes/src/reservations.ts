@@ -77,10 +77,15 @@ export function reservations(copse: Copse, folder: string): Reservations {
       const [owner, ttl] = [ownerIn("take", terms, termOptions), ttlIn(terms)];
       const paths = Array.isArray(keys) ? [...new Set(keys)].map(pathOf) : [pathOf(keys as string)];
       if (paths.length === 0) throw new RangeError("take needs at least one key");
-      const creates = paths.map(
-        (path) => ({ op: "create", path, data: owner, parents: true, ...ttl }) as const,
-      );
-      const created = await copse.multi(creates, callIn(terms)).catch(nullFor("NODE_EXISTS"));
+      const kind = { parents: true, ...ttl };
+      const creating =
+        paths.length === 1
+          ? copse.create(paths[0]!, owner, { ...kind, ...callIn(terms) }).then((one) => [one])
+          : copse.multi(
+              paths.map((path) => ({ op: "create", path, data: owner, ...kind }) as const),
+              callIn(terms),
+            );
+      const created = await creating.catch(nullFor("NODE_EXISTS"));
       for (const { path, stat } of created ?? []) remember(copse, path, { owner, stat });
       return created?.[0]?.stat.czxid ?? null;
     },
