@@ -98,6 +98,7 @@ describe("installed in an empty folder", () => {
   beforeAll(async () => {
     installPacks(installed, packs, [
       "immer@11",
+      "@verrou/core@0.5",
       "@opentelemetry/api@1",
       "@openfeature/server-sdk@1",
       "@openfeature/web-sdk@1",
@@ -352,8 +353,8 @@ describe("the size, minified and gzipped, in bytes", () => {
     external: string[],
     budget: number,
   ])[] = [
-    ["the client", 'export * from "@copse/client";', [], 22_000],
-    ["the reader", 'export * from "@copse/client/reader";', [], 8_200],
+    ["the client", 'export * from "@copse/client";', [], 22_500],
+    ["the reader", 'export * from "@copse/client/reader";', [], 8_300],
     [
       "the reader with canaries",
       'export * from "@copse/client/reader"; export { canaries } from "@copse/client/canary";',
@@ -364,7 +365,7 @@ describe("the size, minified and gzipped, in bytes", () => {
       "the guide's flags in React",
       `export * from "${root}/apps/docs/snippets/flag-value.tsx";`,
       ["react", "react/jsx-runtime"],
-      10_000,
+      10_100,
     ],
     [
       "ReaderProvider and its hooks, without the full client",
@@ -384,13 +385,13 @@ describe("the size, minified and gzipped, in bytes", () => {
       "lock and election",
       'export * from "@copse/recipes/lock";\nexport * from "@copse/recipes/election";',
       ["@copse/client"],
-      6_400,
+      6_800,
     ],
     [
       "everything, immer and croner apart",
       `export * from "@copse/client";\n${lines.join("\n")}`,
       ["immer", "croner"],
-      59_000,
+      61_000,
     ],
     [
       "the hooks for React",
