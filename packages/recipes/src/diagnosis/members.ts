@@ -214,8 +214,8 @@ function* reportedProblems({ id, differs, stats }: ShownMember): Generator<Probl
       kind: "member",
       severity,
       text,
-      subject: `Member ${id}: other identity file`,
-      cause: `it differs from the others in ${differs.join(", ")}`,
+      subject: `Member ${id} differs from the others`,
+      cause: `in its identity file: ${differs.join(", ")}`,
       remedy: "Copy the newest identity.json and its keys to all members.",
     };
   }
