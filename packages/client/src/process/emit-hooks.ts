@@ -2,19 +2,19 @@
  * Wraps `process.emit`, for what a listener can't do: to run last, or to see an event without
  * handling it.
  *
- * `signal-exit`, which execa and many others use, replaces `process.emit` whenever it adds or removes
- * its listener of SIGHUP. So the wrapper is renewed after that.
+ * `signal-exit`, which execa and many others use, replaces `process.emit` whenever it adds or
+ * removes its listener of SIGHUP. So the wrapper is renewed after that.
  */
 import process from "node:process";
 
-/** It must call `emit`. If an older wrapper is still in the chain, it is called again within that. */
+/** It must call `emit`. If an older wrapper is still in the chain, that calls it again. */
 export type EmitHook = (emit: () => boolean) => boolean;
 
 const hooks: Map<unknown, EmitHook> = new Map();
 /** Shared, because two copies of this package would otherwise wrap each other without end. */
 const wrapperMark = Symbol.for("copse.emitWrapper");
 
-/** Sets the one hook of an event. It can't be undone, because a library may have kept the wrapper. */
+/** Sets the one hook of an event. It can't be undone, because a library may keep the wrapper. */
 export function hookEmit(event: string, hook: EmitHook): void {
   if (hooks.size === 0) {
     wrap();
