@@ -13,7 +13,7 @@ import {
   removeMember,
   showMembers,
 } from "../commands/members.ts";
-import { measure, type PerfFlags } from "../commands/perf.ts";
+import type { PerfFlags } from "../commands/perf.ts";
 import { killSession, listSessions } from "../commands/sessions.ts";
 import { showTime, stepTime } from "../commands/time.ts";
 import { integer } from "../settings/flags.ts";
@@ -147,5 +147,7 @@ export function addEnsembleCommands(program: Command, shared: FlagSource): void 
     .option("--outstanding <n>", "concurrent requests", integer, 100)
     .option("--bytes <n>", "data size of each znode", integer, 100)
     .addOption(whyOption())
-    .action((flags: PerfFlags) => measure(flags, shared()));
+    .action(async (flags: PerfFlags) =>
+      (await import("../commands/perf.ts")).measure(flags, shared()),
+    );
 }
