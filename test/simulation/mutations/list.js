@@ -405,7 +405,7 @@ export const mutations = [
     patches: [
       {
         file: `${client}/session/looking-signal.ts`,
-        from: "      check();\n      return Reflect",
+        from: "      this[checkKey]();\n      return Reflect",
         to: "      return Reflect",
       },
     ],
