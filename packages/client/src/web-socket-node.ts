@@ -3,7 +3,7 @@ import { setMaxListeners } from "node:events";
 import { hostname } from "node:os";
 import { performance } from "node:perf_hooks";
 import process from "node:process";
-import { WebSocket as PlainWebSocket } from "ws";
+import * as ws from "ws";
 
 export { countUncaughtErrors } from "./process/uncaught-errors.ts";
 
@@ -15,9 +15,28 @@ export function hostName(): string {
 /** Accepts compressed values, and compresses nothing: a compressor would keep 300 kB. */
 const perMessageDeflate = { serverNoContextTakeover: true, threshold: Number.POSITIVE_INFINITY };
 
-export class WebSocket extends PlainWebSocket {
+/** An export of `ws` that its types lack. */
+interface FrameSender {
+  readonly Sender?: { frame(data: string, options: object): unknown };
+}
+
+/**
+ * The options that `ws` needs to mask long frames. Next's webpack replaces its optional
+ * `bufferutil` with an empty module, which `ws` then calls, unless the mask is zero. A mask keeps
+ * a proxy from taking a frame for an HTTP request, and our JSON lacks the line breaks for that.
+ */
+function maskOptions(): ws.ClientOptions {
+  try {
+    (ws as FrameSender).Sender?.frame(" ".repeat(128), { opcode: 1, mask: true });
+    return {};
+  } catch {
+    return { generateMask: (mask) => void mask.fill(0) };
+  }
+}
+
+export class WebSocket extends ws.WebSocket {
   constructor(url: string, protocol: string) {
-    super(url, protocol, { perMessageDeflate });
+    super(url, protocol, { perMessageDeflate, ...maskOptions() });
     if (!process.listeners("exit").includes(runDue)) process.prependListener("exit", runDue);
   }
 }
