@@ -1,5 +1,6 @@
 /** `copse dev` runs a command beside its own hub, and applies the files that are saved. */
-import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { connect } from "@copse/client";
 import { afterEach, beforeEach, expect, it, onTestFinished } from "vitest";
@@ -123,6 +124,30 @@ it("is the hub of the commands in its project, unless they name another", async 
   save("shop.yaml", "n: 2");
   await dev([]).printed(/serves/);
   await get().printed(/\{"n":2\}/);
+});
+
+it("is not the hub of a copy of its project, but follows a move", async () => {
+  const valueIn = async (cwd: string): Promise<string> => {
+    const env = { ...process.env, COPSE_URL: undefined };
+    const get = new Process(process.execPath, [command, "get", "/config/shop"], { cwd, env });
+    return (await get.printed(/.+/))[0]!;
+  };
+  const [first, others] = [app, temporaryFolder("others")];
+  save("shop.yaml", "n: 1");
+  await dev([]).printed(/serves/);
+  [app, port] = [join(others, "copy"), String(await freePort())];
+  execFileSync("cp", ["-a", first, app]);
+  save("shop.yaml", "n: 2");
+  await dev([]).printed(/serves/);
+  expect(await valueIn(app)).toBe('{"n":2}');
+  expect(await valueIn(first)).toBe('{"n":1}');
+
+  const file = join(first, ".copse/dev-address/hub.json");
+  const { inode: _, ...released } = JSON.parse(readFileSync(file, "utf8"));
+  writeFileSync(file, JSON.stringify(released));
+  expect(await valueIn(first), "with the file of 0.8").toBe('{"n":1}');
+  renameSync(app, join(others, "moved"));
+  expect(await valueIn(join(others, "moved"))).toBe('{"n":2}');
 });
 
 it("ends the session of a dead process soon, but not that of a paused one", async () => {

@@ -3,10 +3,11 @@
  *
  * Invariants:
  * - The file counts only while its writer runs, because another project may get the port later.
+ * - It counts only where it was written: in a project that was moved, but not in a copy.
  * - It can't lead a command and its credentials elsewhere: it names only a port on loopback, and
  *   the file of another user is ignored.
  */
-import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join, sep } from "node:path";
 import { processOf } from "./process-tree.ts";
 import { note } from "./terminal.ts";
@@ -27,7 +28,9 @@ export function announceDevHub(url: string): void {
   try {
     mkdirSync(dirname(addressFile), { recursive: true });
     writeFileSync(join(dirname(addressFile), ".gitignore"), "*\n");
-    writeFileSync(addressFile, JSON.stringify(address));
+    // A copy with hard links shares the file with its original.
+    rmSync(addressFile, { force: true });
+    writeFileSync(addressFile, JSON.stringify({ ...address, inode: inodeIn(".") }));
   } catch (error) {
     note(`copse: other commands need --url ${url}: ${(error as Error).message}`);
   }
@@ -58,12 +61,20 @@ function addressIn(folder: string): DevAddress | null {
   const file = join(folder, addressFile);
   try {
     if (process.getuid !== undefined && statSync(file).uid !== process.getuid()) return null;
-    const { port, pid, begun } = JSON.parse(readFileSync(file, "utf8"));
+    const { port, pid, begun, inode } = JSON.parse(readFileSync(file, "utf8"));
     if (!Number.isInteger(port) || !Number.isInteger(pid)) return null;
-    return { url: `ws://127.0.0.1:${port}`, isRunning: isRunning(pid, begun) };
+    // Releases up to 0.8 write no inode.
+    const isCopy = inode !== undefined && inode !== inodeIn(folder);
+    return { url: `ws://127.0.0.1:${port}`, isRunning: !isCopy && isRunning(pid, begun) };
   } catch {
     return null; // Most folders have no such file.
   }
+}
+
+/** Identifies a project's `.copse` folder, by whichever path or link it is reached. */
+function inodeIn(folder: string): string {
+  const { dev, ino } = statSync(join(folder, ".copse"), { bigint: true });
+  return `${dev}:${ino}`;
 }
 
 function isRunning(pid: number, begun: unknown): boolean {
