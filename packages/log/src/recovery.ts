@@ -8,7 +8,7 @@
  * - Entries follow each other and the snapshot without a gap. An entry replaces all from its index
  *   on. Entries that do not continue the snapshot were never committed, and are dropped.
  * - If the newest snapshot is damaged, the one before it and the log since then give the same
- *   state.
+ *   state. One of an unknown format is not damaged: it is refused before any file is removed.
  *
  * Zeros at the end of a segment are room for further records.
  */
@@ -54,7 +54,6 @@ export function recover(
 ): RecoveredLog {
   disk.finishRewrites();
   const names = disk.list();
-  for (const name of names) if (isTemporary(name)) disk.remove(name, ignoreLeftover);
   const snapshotNames = names.filter((name) => snapshotIndex(name) !== null);
   const segments = names.flatMap((name) => {
     const firstIndex = segmentIndex(name);
@@ -77,6 +76,7 @@ export function recover(
       again();
     }
   }
+  for (const name of names) if (isTemporary(name)) disk.remove(name, ignoreLeftover);
   const snapshot =
     head === null
       ? noSnapshot
