@@ -403,3 +403,11 @@ describe.concurrent("a folder", () => {
     });
   });
 });
+
+it("stores null for an empty YAML file, with a warning", async () => {
+  const folder = folderOf({ "a.yaml": "", "b.yaml": "---\n", "c.yaml": "null\n" });
+  const { code, err } = await run("apply", folder, "--to", "/blank");
+  expect(code).toBe(0);
+  expect(err.match(/\w\.yaml is empty/g)).toEqual(["a.yaml is empty", "b.yaml is empty"]);
+  for (const name of "abc") expect((await client.get(`/blank/${name}`)).data).toBe("null");
+});

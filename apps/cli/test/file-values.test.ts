@@ -105,6 +105,24 @@ it.each(["mode: 0644", "zip: 08989", "most: 1_000", "country: NO", "# nothing"])
   },
 );
 
+it.each(["", "\r\n", "\ufeff", "---", "---\n# later\n", "%YAML 1.2\n---\n...\n", "---\n---\n"])(
+  "warns that the YAML %j is empty",
+  (text) => {
+    const remarks = ["a.yaml is empty: its value is null"];
+    expect(valueIn(Buffer.from(text), yaml)).toEqual({ data: "null", remarks });
+  },
+);
+
+it.each([
+  ["null", "null"],
+  ["--- ~", "null"],
+  ["''", '""'],
+  ["--- !!str", '""'],
+  ["{}", "{}"],
+])("takes the YAML %j as intended", (text, data) => {
+  expect(valueIn(Buffer.from(text), yaml)).toEqual({ data, remarks: [] });
+});
+
 it("reads and rewrites a .env file from Windows with a key of several lines", () => {
   const env = { file: "a.env", ending: ".env" } as const;
   const former = Buffer.from("\ufeffexport A=1\r\nKEY='-----BEGIN\r\nab==\r\n-----END'\r\n");

@@ -61,7 +61,7 @@ export function readYaml(
   if (documents.length > 1 && isEmpty(documents.at(-1)!.contents)) documents.pop();
   const values = documents.map((document) => reader.read(document));
   const remarks = reader.doubt === null ? [] : [reader.doubt];
-  if (values.length === 0)
+  if (values.length <= 1 && isEmpty(documents[0]?.contents ?? null))
     return { data: "null", remarks: [`${file} is empty: its value is null`] };
   if (values.length === 1) return { data: values[0]!, remarks };
   const several = `${file} has ${values.length} documents: its value is a list of them`;
