@@ -45,6 +45,20 @@ it("lists changes with their reasons, shows them, and restores old data", async 
   expect(await run("restore", "/config", "--at", "soon")).toMatchObject({ code: 2 });
 });
 
+it("says why there is nothing to restore where no history is kept", async () => {
+  await run("create", "/plain", "1");
+  await run("set", "/plain", "2");
+  const err = expect.stringContaining(
+    "no history is kept here; to keep one: copse history on /plain",
+  );
+  expect(await run("restore", "/plain", "--at", "v0")).toMatchObject({ code: 2, err });
+  expect(await run("restore", "/plain", "--at", "10m")).toMatchObject({ code: 3, err });
+  expect(await run("diff", "/plain")).toMatchObject({ code: 3, err });
+  await run("history", "on", "/plain");
+  expect((await run("restore", "/plain", "--at", "v0")).err).toContain("lists what is kept");
+  expect((await run("restore", "/plain", "--at", "10m")).err).toMatch(/are not kept\n$/);
+});
+
 it("writes the reason of an operator's command to the audit log", async () => {
   const file = join(temporaryFolder("reasons"), "audit");
   const { url } = await serve(temporaryFolder("reasons"), await freePort(), "--audit-file", file);

@@ -63,6 +63,16 @@ export async function isHistoryOff(copse: Copse, path: string): Promise<boolean>
   return policy?.settings?.versions === 0;
 }
 
+/** Returns the remedy if a path keeps no history, or else null. `history` reports its `policy`. */
+export async function missingHistoryOf(
+  copse: Copse,
+  path: string,
+  policy: string | null,
+): Promise<string | null> {
+  const isOff = policy === null || (await isHistoryOff(copse, policy));
+  return isOff ? `no history is kept here; to keep one: copse history on ${path}` : null;
+}
+
 /** Returns the zxid at which the policy was created, or 0 if it may not be read. */
 export async function historyStartOf(copse: Copse, path: string): Promise<number> {
   return (await copse.exists(policyPathOf(path)).catch(() => null))?.czxid ?? 0;

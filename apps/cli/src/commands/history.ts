@@ -15,7 +15,12 @@ import { mayDo } from "../dry-run.ts";
 import { UsageError } from "../exit-code.ts";
 import { pathOf } from "../settings/flags.ts";
 import { note, print, type SharedFlags, withClient } from "../terminal.ts";
-import { historyStartOf, isHistoryOff, turnHistoryOff, turnHistoryOn } from "./history-policy.ts";
+import {
+  historyStartOf,
+  missingHistoryOf,
+  turnHistoryOff,
+  turnHistoryOn,
+} from "./history-policy.ts";
 import { momentOf, pastMomentOf, shownTimes, zxidIn } from "./when.ts";
 
 export interface PolicyFlags {
@@ -63,13 +68,13 @@ async function list(
       const shownTime = shownTimes(changes.map(({ time }) => time));
       for (const change of found.changes) print(lineOf(change, shownTime(change.time)));
     }
-    const isOff = found.policy === null || (await isHistoryOff(copse, found.policy));
-    if (!isOff && (await hasLostChanges(copse, path, found)))
+    const missing = await missingHistoryOf(copse, path, found.policy);
+    if (missing === null && (await hasLostChanges(copse, path, found)))
       return note(
         `the history is incomplete: changes up to zxid ${found.complete} may be missing. To keep more: copse history on ${found.policy} --bytes N --versions N`,
       );
     if (found.changes.length > 0 || shared.output === "json") return;
-    if (isOff) note(`no history is kept here; to keep one: copse history on ${path}`);
+    if (missing !== null) note(missing);
     else if (contains !== undefined) note("no change contains this text");
     else if (tree === true && !(await mayDo(copse, "write", path)))
       note("you see only the changes of znodes that you may write, and there are none");
@@ -109,8 +114,10 @@ export async function diff(path: string, flags: DiffFlags, shared: SharedFlags):
   await withClient(shared, { readOnly: true }, async (copse) => {
     const scope = flags.tree === true ? "tree" : "node";
     const [last] = (await history(copse, path, { scope, limit: 1, data: false })).changes;
-    if (last === undefined)
-      throw new CopseError("NO_HISTORY", `the history has no change of ${path}`);
+    if (last === undefined) {
+      const why = (await causeOfNoHistory(copse, path)) ?? "";
+      throw new CopseError("NO_HISTORY", `the history has no change of ${path}${why}`);
+    }
     const from =
       flags.from === undefined ? last.zxid - 1 : await pastMomentOf(copse, path, flags.from);
     const to = flags.to === undefined ? copse.zxid : await momentOf(copse, path, flags.to);
@@ -178,13 +185,23 @@ export async function restoreZnodes(
   await withClient(shared, {}, async (copse) => {
     const scope = tree === true ? "tree" : "node";
     const when = await pastMomentOf(copse, path, at);
-    const restored = await restore(copse, path, when, { scope, ...flags }).catch((error) => {
-      if (/^\d+$/.test(at) && isCopseError(error, "NO_HISTORY"))
-        error.message += `. A plain number is a zxid; for version ${at}, use --at v${at}`;
+    const restored = await restore(copse, path, when, { scope, ...flags }).catch(async (error) => {
+      const hint = /^\d+$/.test(at)
+        ? `. A plain number is a zxid; for version ${at}, use --at v${at}`
+        : "";
+      if (isCopseError(error, "NO_HISTORY"))
+        error.message += (await causeOfNoHistory(copse, path)) ?? hint;
       throw error;
     });
     printReverted(restored, flags, shared);
   });
+}
+
+/** The end of an error's message, or null if the path does keep a history. */
+async function causeOfNoHistory(copse: Copse, path: string): Promise<string | null> {
+  const { policy } = await history(copse, path, { limit: 1, data: false });
+  const missing = await missingHistoryOf(copse, path, policy);
+  return missing === null ? null : `, because ${missing}`;
 }
 
 export async function forgetData(

@@ -6,6 +6,7 @@ import type { Copse } from "@copse/client";
 import { history, type When } from "@copse/client/history";
 import { durationMs } from "@copse/server/duration";
 import { UsageError } from "../exit-code.ts";
+import { missingHistoryOf } from "./history-policy.ts";
 
 const secondMs = 1_000;
 
@@ -69,10 +70,14 @@ export function shownTimes(all: readonly number[]): (time: number) => string {
 }
 
 async function zxidOfVersion(copse: Copse, path: string, version: number): Promise<number> {
-  const { changes } = await history(copse, path, { data: false, limit: Number.MAX_SAFE_INTEGER });
+  const all = { data: false, limit: Number.MAX_SAFE_INTEGER };
+  const { changes, policy } = await history(copse, path, all);
   const made = changes.find(({ is }) => is?.version === version);
   if (made !== undefined) return made.zxid;
   const replaced = changes.findLast(({ was }) => was?.version === version);
   if (replaced !== undefined) return replaced.zxid - 1;
-  throw new UsageError(`${path} has no version ${version} in its history`);
+  const missing = await missingHistoryOf(copse, path, policy);
+  const why =
+    missing === null ? `; copse history ${path} lists what is kept` : `, because ${missing}`;
+  throw new UsageError(`${path} has no version ${version} in its history${why}`);
 }
