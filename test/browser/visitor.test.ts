@@ -29,3 +29,19 @@ it("a visitor without access to the root sees why the tree is empty, and the rea
   await admin.close();
   await hub.destroy();
 });
+
+it("the log-in form has the focus in its first field", async () => {
+  const { readPage } = await import("../../apps/cli/src/package-files.ts");
+  const hub = await startHub({ files: readPage(join(root, "apps/cli/dist/inspector")) });
+  const browser = await launch();
+  const page = await browser.newPage();
+  const focused = (): Promise<string | null> =>
+    page.locator("form :focus").getAttribute("name", { timeout: 20_000 });
+  await page.goto(`http://127.0.0.1:${hub.port}/`);
+  await page.getByRole("button", { name: "Log in" }).click();
+  expect(await focused()).toBe("token");
+  await page.getByText("With a user and a password").click();
+  expect(await focused()).toBe("user");
+  await browser.close();
+  await hub.destroy();
+});

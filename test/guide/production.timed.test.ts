@@ -16,7 +16,7 @@ import { CertificateAuthority } from "../support/certificates.ts";
 import { chromiumFlags } from "../support/chromium.ts";
 import { blocksIn } from "../support/guide-code.ts";
 import { temporaryFolder } from "../support/hub.ts";
-import { mayUse, mayUseAsRoot, run } from "../support/machine.ts";
+import { mayUse, mayUseAsRoot } from "../support/machine.ts";
 import { installPacks, packInto } from "../support/packs.ts";
 import { command, killAll, Process, root, until } from "../support/processes.ts";
 import { type Site, startSite } from "../support/site.ts";
@@ -106,7 +106,6 @@ describe.runIf(isHere)("from laptop to the second day", { timeout: 300_000 }, ()
     writeFileSync(join(shims, "sudo"), '#!/bin/sh\nexec "$@"\n', { mode: 0o755 });
     packInto(join(project, "packs"));
     installPacks(project, join(project, "packs"), []);
-    run("git", "init", "-q", project);
     return shims;
   }
 
@@ -228,14 +227,15 @@ describe.runIf(isHere)("from laptop to the second day", { timeout: 300_000 }, ()
 
     await operator.goto(`${hubPage}/#/n/config/shop?tab=history`);
     await operator.getByRole("button", { name: "Log in" }).first().click();
-    await operator.getByText("With a token").click();
-    await operator.getByLabel("Token", { exact: true }).fill(env["ADA"]!);
+    await operator.locator("textarea:focus").waitFor();
+    await operator.keyboard.insertText(env["ADA"]!);
     await operator.getByRole("button", { name: "Log in" }).last().click();
     await operator.getByText("Announce the sale").first().waitFor();
     await operator.close();
   });
 
   it("a revoked worker is refused", async () => {
+    await type(next("bash"));
     expect(await type(next("bash"))).toBe("token hub:billing is revoked\n");
     const worker = start("COPSE_TOKEN=$BILLING node worker.mjs");
     expect([await worker.exited, worker.err]).toEqual([1, expect.stringContaining("AUTH_FAILED")]);

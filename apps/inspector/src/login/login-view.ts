@@ -1,5 +1,5 @@
 /** The log-in form. */
-import { css, html, nothing, type TemplateResult } from "lit";
+import { css, html, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { formStyles } from "../parts/form-styles.ts";
 import { notice } from "../parts/notice.ts";
 import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
@@ -74,6 +74,11 @@ export class LoginView extends PageElement {
       ${way === null ? nothing : html`<form @submit=${this.#submit}>${fields[way]}<button class="primary">Log in</button></form>`}
       ${this.#leave()}
     </div>`;
+  }
+
+  /** Puts the focus into the first field, when the form opens and when the user picks another. */
+  protected override updated(changed: PropertyValues): void {
+    if (changed.has("way")) this.find("textarea, input")?.focus();
   }
 
   #leave(): Markup {
