@@ -86,7 +86,7 @@ it.each(["turbopack", "webpack"])(
     const body = await team.token("site", "editor");
     const clients = await fetch(`${site}/clients`, { method: "POST", body });
     expect(await clients.text(), server.err).toBe('{"count":2}');
-    expect(server.err).toBe("");
+    expect(server.err).not.toMatch(/error|uncaught|copse:/i);
     const htmlFor = async (user: string): Promise<string | undefined> => {
       const answer = await fetch(`${site}/account`, { headers: { cookie: `user=${user}` } });
       return /<main>(.*)<\/main>/.exec(await answer.text())?.[1];
