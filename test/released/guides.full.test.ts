@@ -1,7 +1,7 @@
 /** The guide of each release compiles and runs with this build: its code, and its commands. */
 import { spawnSync } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { delimiter, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterEach, describe, expect, it } from "vitest";
 import { blocksIn, identityFile, moduleIn } from "../support/guide-code.ts";
@@ -69,7 +69,8 @@ describe.each(releases())("the guide of %s", (commit) => {
       const hub = await serve(temporaryFolder("guide"), await freePort(), "--log-level", "error");
       for (const line of commandsIn(text)) {
         const own = line.replace(/npx (--no -- )?copse/g, `${process.execPath} ${command}`);
-        const env = { ...process.env, COPSE_URL: hub.url };
+        const path = [join(root, "node_modules/.bin"), process.env["PATH"]].join(delimiter);
+        const env = { ...process.env, PATH: path, COPSE_URL: hub.url };
         const typed = new Process("sh", ["-c", own], { cwd: source, env });
         expect([line, await typed.exited, typed.err]).toEqual([line, 0, ""]);
       }
