@@ -1,4 +1,4 @@
-/** The client works in a server's bundle where `bufferutil` is empty, as Next's webpack makes it. */
+/** The client works in a bundle where `bufferutil` is empty, as Next's webpack makes it. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { build } from "esbuild";
