@@ -207,30 +207,12 @@ importers:
         specifier: 8.23.0
         version: 8.23.0(bufferutil@4.0.7)(utf-8-validate@6.0.3)
     devDependencies:
-      '@biomejs/biome':
-        specifier: 2.6.8
-        version: 2.6.8
-      '@changesets/cli':
-        specifier: 2.29.8
-        version: 2.29.8(@types/node@20.19.43)
       '@types/node':
         specifier: ^20.19.0
         version: 20.19.43
-      '@vitest/coverage-v8':
-        specifier: 4.1.12
-        version: 4.1.12(vitest@4.1.12)
-      fast-check:
-        specifier: 4.10.2
-        version: 4.10.2
       typescript:
         specifier: 7.0.2
         version: 7.0.2
-      uWebSockets.js:
-        specifier: npm:@trufflesuite/uws-js-unofficial@20.30.0-unofficial.0
-        version: '@trufflesuite/uws-js-unofficial@20.30.0-unofficial.0'
-      vitest:
-        specifier: 4.1.12
-        version: 4.1.12(@opentelemetry/api@1.9.0)(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(yaml@2.9.1))
 
   apps/cli:
     devDependencies:
@@ -785,6 +767,12 @@ importers:
       '@arethetypeswrong/core':
         specifier: 'catalog:'
         version: 0.18.5
+      '@biomejs/biome':
+        specifier: 2.6.8
+        version: 2.6.8
+      '@changesets/cli':
+        specifier: 2.29.8
+        version: 2.29.8(@types/node@20.19.43)
       '@mdn/browser-compat-data':
         specifier: 8.1.9
         version: 8.1.9
@@ -815,6 +803,9 @@ importers:
       '@types/react-dom':
         specifier: 'catalog:'
         version: 19.3.0(@types/react@19.3.0)
+      '@vitest/coverage-v8':
+        specifier: 4.1.12
+        version: 4.1.12(vitest@4.1.12)
       abort-controller:
         specifier: 3.0.0
         version: 3.0.0
@@ -827,6 +818,9 @@ importers:
       esbuild:
         specifier: 0.21.5
         version: 0.21.5
+      fast-check:
+        specifier: 4.10.2
+        version: 4.10.2
       idb-keyval:
         specifier: 6.3.0
         version: 6.3.0
@@ -863,9 +857,15 @@ importers:
       svelte:
         specifier: 'catalog:'
         version: 5.57.3
+      uWebSockets.js:
+        specifier: npm:@trufflesuite/uws-js-unofficial@20.30.0-unofficial.0
+        version: '@trufflesuite/uws-js-unofficial@20.30.0-unofficial.0'
       valibot:
         specifier: 'catalog:'
         version: 1.5.0(typescript@7.0.2)
+      vitest:
+        specifier: 4.1.12
+        version: 4.1.12(@opentelemetry/api@1.9.0)(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(esbuild@0.21.5)(yaml@2.9.1))
       yaml:
         specifier: 'catalog:'
         version: 2.9.1
@@ -4913,7 +4913,7 @@ snapshots:
       obug: 2.2.1
       std-env: 4.3.0
       tinyrainbow: 3.2.0
-      vitest: 4.1.12(@opentelemetry/api@1.9.0)(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(yaml@2.9.1))
+      vitest: 4.1.12(@opentelemetry/api@1.9.0)(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(esbuild@0.21.5)(yaml@2.9.1))
 
   '@vitest/expect@4.1.12':
     dependencies:
@@ -4924,7 +4924,7 @@ snapshots:
       chai: 6.3.0
       tinyrainbow: 3.2.0
 
-  '@vitest/mocker@4.1.12(vite@8.3.8(@types/node@20.19.43)(yaml@2.9.1))':
+  '@vitest/mocker@4.1.12(vite@8.3.8(@types/node@20.19.43)(esbuild@0.21.5)(yaml@2.9.1))':
     dependencies:
       '@vitest/spy': 4.1.12
       estree-walker: 3.0.3
@@ -6402,10 +6402,10 @@ snapshots:
       - typescript
       - universal-cookie
 
-  vitest@4.1.12(@opentelemetry/api@1.9.0)(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(yaml@2.9.1)):
+  vitest@4.1.12(@opentelemetry/api@1.9.0)(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(esbuild@0.21.5)(yaml@2.9.1)):
     dependencies:
       '@vitest/expect': 4.1.12
-      '@vitest/mocker': 4.1.12(vite@8.3.8(@types/node@20.19.43)(yaml@2.9.1))
+      '@vitest/mocker': 4.1.12(vite@8.3.8(@types/node@20.19.43)(esbuild@0.21.5)(yaml@2.9.1))
       '@vitest/pretty-format': 4.1.12
       '@vitest/runner': 4.1.12
       '@vitest/snapshot': 4.1.12

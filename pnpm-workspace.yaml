@@ -66,6 +66,19 @@ catalog:
 overrides:
   "@opentelemetry/api": "catalog:"
 
+# The whole workspace uses these tools. They are dependencies of `test`, because `npm start` and an
+# installation from git fetch every dependency of the root.
+publicHoistPattern:
+  - "@biomejs/biome"
+  - "@changesets/cli"
+  - "@vitest/coverage-v8"
+  - fast-check
+  - uWebSockets.js
+  - vitest
+
+# After a change of that list, pnpm recreates node_modules. Our scripts can't answer its question.
+confirmModulesPurge: false
+
 # Any pnpm 10 will do: it need not fetch the pinned one, which a registry without signatures makes it refuse.
 managePackageManagerVersions: false
 

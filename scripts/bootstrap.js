@@ -92,13 +92,21 @@ export function checkNode() {
   process.exit(1);
 }
 
-export function install() {
-  const wanted = fingerprint([join(root, "pnpm-lock.yaml"), join(root, "package.json")]);
-  done("installed", wanted, "node_modules", () => {
-    showProgress("installing dependencies");
+/** @typedef {"build" | "all"} Dependencies `build` omits the tools for the tests and the guide. */
+
+/**
+ * A clone that has all dependencies keeps them, whichever are needed.
+ * @param {Dependencies} needed
+ */
+export function install(needed = "all") {
+  const isAll = needed === "all" || existsSync(join(root, "node_modules/vitest"));
+  const filters = isAll ? [] : ["--filter=!@copse/test", "--filter=!@copse/docs"];
+  const versions = fingerprint([join(root, "pnpm-lock.yaml"), join(root, "package.json")]);
+  done("installed", [versions, ...filters].join(" "), "node_modules", () => {
+    showProgress(isAll ? "installing dependencies and tools" : "installing dependencies");
     // Tools are development dependencies; and the root's own `prepare` calls this file.
     const flags = ["--frozen-lockfile", "--prod=false", "--ignore-scripts"];
-    pnpm(["install", ...flags], { quiet: true });
+    pnpm(["install", ...flags, ...filters], { quiet: true });
     linkCommand();
     linkPackages();
   });
@@ -185,9 +193,10 @@ export function build() {
     );
 }
 
-export function prepare() {
+/** @param {Dependencies} needed */
+export function prepare(needed = "all") {
   checkNode();
-  install();
+  install(needed);
   build();
 }
 

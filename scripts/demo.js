@@ -14,7 +14,7 @@ import { freePort } from "./free-port.js";
 /** @typedef {import("node:child_process").ChildProcessByStdio<null, Readable, null>} Child */
 /** @typedef {import("node:stream").Readable} Readable */
 
-prepare();
+prepare("build");
 const folder = mkdtempSync(join(tmpdir(), "copse-demo-"));
 
 const hubPort = await freePort(Number(process.env.COPSE_DEMO_PORT ?? 7181));

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { pathLine, prepare, root } from "./bootstrap.js";
 import { freePort } from "./free-port.js";
 
-prepare();
+prepare("build");
 const ids = [1, 2, 3];
 const folder = mkdtempSync(join(tmpdir(), "copse-ensemble-"));
 const first = Number(process.env.COPSE_ENSEMBLE_PORT ?? 7181);

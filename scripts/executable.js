@@ -20,7 +20,7 @@ if (String(Reflect.get(process.config.variables, "node_shared")) === "true") {
   console.error("copse: this Node needs a library beside it; use a build from nodejs.org");
   process.exit(1);
 }
-prepare();
+prepare("build");
 const cli = join(root, "apps/cli");
 /** @param {string} name */
 const tool = (name) => join(cli, "node_modules/.bin", name);

@@ -15,11 +15,11 @@ const bundling = ["etcd", "schemas", "server"];
 const [destination, ...names] = process.argv.slice(2);
 if (destination === undefined || destination.startsWith("-")) {
   console.error(
-    "Usage: pnpm release:pack DIR [PACKAGE …]\n\nThen, in any project: npm install DIR/*.tgz",
+    "Usage: pnpm release:pack DIR [PACKAGE …]\n\nThen, in any project: npm install --offline DIR/*.tgz",
   );
   process.exit(2);
 }
-prepare();
+prepare("build");
 const folder = resolve(process.env.INIT_CWD ?? ".", destination);
 mkdirSync(folder, { recursive: true });
 const packages = names.length === 0 ? readdirSync(join(root, "packages")) : names;
@@ -36,7 +36,7 @@ for (const name of packages) {
   }
 }
 packShortNames();
-console.log(`In any project: npm install ${join(folder, "*.tgz")}`);
+console.log(`In any project: npm install --offline ${join(folder, "*.tgz")}`);
 
 function packShortNames() {
   const staged = mkdtempSync(join(tmpdir(), "copse-pack-"));

@@ -19,7 +19,7 @@ const { npm_lifecycle_event: script, npm_package_resolved: resolved } = process.
 const isPacked = script !== "prepare" || isAbsolute(resolved ?? "") || root.endsWith(".prepare");
 if (isPacked || resolved !== undefined) {
   showProgressOnTerminal();
-  prepare();
+  prepare("build");
 }
 if (isPacked) {
   rmSync(join(root, "dist"), { recursive: true, force: true });

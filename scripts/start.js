@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { pathLine, prepare, root } from "./bootstrap.js";
 
-prepare();
+prepare("build");
 const { main } = await import(new URL("../apps/cli/dist/main.js", import.meta.url).href);
 const given = process.argv.slice(2);
 const data = given.includes("--data") ? [] : ["--data", join(root, ".copse")];
