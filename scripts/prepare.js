@@ -6,10 +6,21 @@
  * sets `npm_package_resolved`: to the clone's path if it packs it. If it only links the clone, as
  * the first `npx` does, `dist` must stay, because the clone's own `copse/client` is there.
  * Yarn 1 runs only `prepare`, in a folder whose name ends with that word, and then packs it.
+ * Bun packs nothing: it runs `prepare` in the installed package.
  */
-import { mkdirSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { dirname, isAbsolute, join, relative, sep } from "node:path";
-import { prepare, root, showProgressOn } from "./bootstrap.js";
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, dirname, isAbsolute, join, relative, sep } from "node:path";
+import { prepare, root, run, showProgressOn } from "./bootstrap.js";
 import { exported, writeModules } from "./short-names.js";
 
 /** The packages that the exported ones import. */
@@ -20,13 +31,24 @@ const isPacked = script !== "prepare" || isAbsolute(resolved ?? "") || root.ends
 if (isPacked || resolved !== undefined) {
   showProgressOnTerminal();
   prepare("build");
-}
+} else if (basename(dirname(root)) === "node_modules") buildInCopy();
 if (isPacked) {
   rmSync(join(root, "dist"), { recursive: true, force: true });
   for (const name of [...exported, ...imported]) copyPackage(name);
   writeModules(join(root, "dist/modules"), ({ name, file, at }) =>
     importOf(dirname(at), join(root, "dist", name, relative("dist", file))),
   );
+}
+
+/** A build in place would leave its tools in the user's project, and a second copy of React. */
+function buildInCopy() {
+  const copy = mkdtempSync(join(tmpdir(), "copse-build-"));
+  process.once("exit", () => rmSync(copy, { recursive: true, force: true }));
+  cpSync(root, copy, { recursive: true, filter: (path) => basename(path) !== "node_modules" });
+  const env = { npm_lifecycle_event: "prepack" };
+  run(process.execPath, [join(copy, "scripts/prepare.js")], { env });
+  for (const built of ["dist", "apps/cli/dist"])
+    cpSync(join(copy, built), join(root, built), { recursive: true });
 }
 
 /** npm hides the output of this script, and the build takes a minute. */
