@@ -1,6 +1,6 @@
 /**
  * `copse` can be installed from git: its command, all its modules, and a React page work.
- * `pnpm test:full` also uses pnpm and Yarn 1.
+ * Each package manager prepares a git dependency in its own way.
  */
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { expectNoComplaints, launch, openPage } from "../support/chromium.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { serveFolder } from "../support/module-page.ts";
-import { checksInSuite } from "../support/packs.ts";
+import { checksInSuite, documentedLine, useNpm12 } from "../support/packs.ts";
 import { freePort, killAll, Process, root } from "../support/processes.ts";
 import { userEnv as env, runIn, gitUrl as url } from "../support/user-project.ts";
 
@@ -22,15 +22,21 @@ const others = [
   ...["@openfeature/core@1", "@openfeature/server-sdk@1", "@openfeature/web-sdk@1"],
 ];
 
-const pnpm = ["pnpm@10", "add", `--allow-build=copse@${url}`];
-const installers: readonly (readonly [name: string, program: string, args: readonly string[]])[] = [
-  ["npm", "npm", ["install", "--no-audit", "--no-fund"]],
-  ["pnpm", "npx", ["-y", ...pnpm]],
+const wanted = [url, ...others].join(" ");
+const typed = (page: string, pattern: RegExp) =>
+  documentedLine(page, pattern).replace("git+URL", wanted);
+const readme = typed("README.md", /(?<=```text\n)[^`]*git\+URL/);
+const bun = typed("apps/docs/start.md", /bun add .*?git\+URL/);
+const npm12 = useNpm12();
+const installers = Object.entries({
+  ...(npm12 === null ? {} : { npm: `${npm12}\n${readme}\nnpm ci` }),
+  pnpm: `npx -y pnpm@10 add --allow-build=copse@${url} ${wanted}`,
   // Yarn keeps its clone between runs, and can't update it if the repository's branch has changed.
-  ["yarn", "npx", ["-y", "yarn@1", "add", "--cache-folder", temporaryFolder("yarn-cache")]],
-];
+  yarn: `npx -y yarn@1 add --cache-folder ${temporaryFolder("yarn-cache")} ${wanted}`,
+  bun: `npx -y --allow-scripts=bun --package bun@1 ${bun}`,
+});
 
-describe.each(installers)("installed from git by %s", (name, program, args) => {
+describe.each(installers)("installed from git by %s", (name, script) => {
   const app = temporaryFolder(`git-${name}`);
   let hub: Process;
   let hubUrl: string;
@@ -39,7 +45,7 @@ describe.each(installers)("installed from git by %s", (name, program, args) => {
 
   beforeAll(async () => {
     writeFileSync(join(app, "package.json"), '{ "private": true, "type": "module" }\n');
-    await run(program, ...args, url, ...others);
+    await run("sh", "-ec", script);
     const flags = ["--listen", `127.0.0.1:${await freePort()}`, "--data", "data"];
     // A process group, because npx leaves the server running when it is killed alone.
     hub = new Process("npx", ["copse", "serve", ...flags], { cwd: app, env, detached: true });

@@ -1,10 +1,31 @@
 import { execFileSync, spawnSync } from "node:child_process";
-import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { otherNode } from "./conda.ts";
+import { temporaryFolder } from "./hub.ts";
 import { root } from "./processes.ts";
 
 /** The number of checks in `packaging/suite.js`, to notice an incomplete run. */
 export const checksInSuite = 16;
+
+/** Returns the text in a document that matches, so that a test types what a reader would. */
+export function documentedLine(page: string, pattern: RegExp): string {
+  const found = pattern.exec(readFileSync(join(root, page), "utf8"));
+  if (found === null) throw new Error(`${page} has nothing like ${pattern}`);
+  return found[0];
+}
+
+/**
+ * Returns a shell command that puts Node 26 and npm 12 on the PATH. npm 12 doesn't support Node 20.
+ * @returns null without micromamba, which skips like `missing`
+ */
+export function useNpm12(): string | null {
+  const node = otherNode(26);
+  if (node === null) return null;
+  const folder = temporaryFolder("npm");
+  install(folder, ["--prefix", folder, "npm@12"]);
+  return `export PATH="${folder}/node_modules/.bin:${node}/bin:$PATH"`;
+}
 
 export function packInto(destination: string, ...names: readonly string[]): void {
   execFileSync(process.execPath, [join(root, "scripts/pack.js"), destination, ...names], {
