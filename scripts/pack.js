@@ -15,7 +15,7 @@ const bundling = ["etcd", "schemas", "server"];
 const [destination, ...names] = process.argv.slice(2);
 if (destination === undefined || destination.startsWith("-")) {
   console.error(
-    "Usage: pnpm release:pack DIR [PACKAGE …]\n\nThen, in any project: npm install --offline DIR/*.tgz",
+    "Usage: pnpm release:pack DIR [PACKAGE …]\n\nThen, in any project: npm install --offline ./DIR/*.tgz",
   );
   process.exit(2);
 }

@@ -46,15 +46,15 @@ it("npm start installs only what the build needs", async () => {
 });
 
 describe.runIf(npm12 !== null && canUnshare)("with an empty cache and no network", () => {
-  beforeAll(() => shell(documentedLine("apps/docs/start.md", /^.* release:pack DIR/m)));
+  beforeAll(() => shell(documentedLine("apps/docs/start.md", /^.* release:pack packs/m)));
 
   it.each([
-    ["start.md", "DIR", "node_modules/.bin"],
-    ["production.md", "packs", "global/bin"],
-  ])("the line in %s installs the packed files", async (page, packs, bin) => {
+    ["start.md", "node_modules/.bin"],
+    ["production.md", "global/bin"],
+  ])("the line in %s installs the packed files", async (page, bin) => {
     const app = temporaryFolder("offline");
     writeFileSync(join(app, "package.json"), "{}");
-    symlinkSync(join(clone, "DIR"), join(app, packs));
+    symlinkSync(join(clone, "packs"), join(app, "packs"));
     const line = documentedLine(`apps/docs/${page}`, /npm install .*\*\.tgz/);
     const empty = "npm_config_cache=cache npm_config_prefix=global";
     // npm retries for minutes if it wants the network.
