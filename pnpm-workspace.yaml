@@ -81,8 +81,6 @@ confirmModulesPurge: false
 
 # Any pnpm 10 will do: it need not fetch the pinned one, which a registry without signatures makes it refuse.
 managePackageManagerVersions: false
-# The same for pnpm 11 and newer, which run here when they install copse from git.
-pmOnFail: ignore
 
 # No package may run a script at installation.
 onlyBuiltDependencies: []

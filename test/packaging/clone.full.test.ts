@@ -58,7 +58,7 @@ describe.runIf(npm12 !== null && canUnshare)("with an empty cache and no network
     const line = documentedLine(`apps/docs/${page}`, /npm install .*\*\.tgz/);
     const empty = "npm_config_cache=cache npm_config_prefix=global";
     // npm retries for minutes if it wants the network.
-    await shell(`${npm12}; ${empty} timeout -s KILL 120 unshare -n ${line}`, app);
+    await shell(`${npm12}; ${empty} timeout -s KILL 300 unshare -n ${line}`, app);
     expect(await shell(`${bin}/copse --version`, app)).toMatch(/^\d+\.\d+\.\d+$/);
   });
 });

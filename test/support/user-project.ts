@@ -10,7 +10,9 @@ export const gitUrl = `git+file://${root}#${commit}`;
 /** The environment of a user, without the clone's commands and the settings of `npm test`. */
 export const userEnv = {
   ...Object.fromEntries(
-    Object.entries(process.env).filter(([name]) => !/^(npm_|NODE_|VITEST|COPSE_)/.test(name)),
+    Object.entries(process.env).filter(
+      ([name]) => !/^(npm_|NODE_(?!EXTRA)|VITEST|COPSE_)/.test(name),
+    ),
   ),
   NEXT_TELEMETRY_DISABLED: "1",
   PATH: process.env["PATH"]!.split(delimiter)
