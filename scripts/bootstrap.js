@@ -71,7 +71,8 @@ export function run(command, args, { quiet = false, env = {} } = {}) {
 
 /** @type {(args: readonly string[], options?: RunOptions) => void} */
 export function pnpm(args, options) {
-  run("npx", ["-y", manifest.packageManager, ...args], options);
+  // Without the flag, npx would inherit the `--package` of an outer npx.
+  run("npx", ["-y", "--package", manifest.packageManager, "pnpm", ...args], options);
 }
 
 /**
