@@ -27,6 +27,8 @@ const typed = (page: string, pattern: RegExp) =>
   documentedLine(page, pattern).replace("git+URL", wanted);
 const readme = typed("README.md", /(?<=```text\n)[^`]*git\+URL/);
 const bun = typed("apps/docs/start.md", /bun add .*?git\+URL/);
+/** `npm ci` builds a second time. */
+const installMsMax = 1_200_000;
 const npm12 = useNpm12();
 const installers = Object.entries({
   ...(npm12 === null ? {} : { npm: `${npm12}\n${readme}\nnpm ci` }),
@@ -50,7 +52,7 @@ describe.each(installers)("installed from git by %s", (name, script) => {
     // A process group, because npx leaves the server running when it is killed alone.
     hub = new Process("npx", ["copse", "serve", ...flags], { cwd: app, env, detached: true });
     [hubUrl] = await hub.printed(/ws:\/\/[\d.:]+/);
-  });
+  }, installMsMax);
   afterAll(() => {
     if (hub !== undefined) process.kill(-hub.child.pid!, "SIGKILL");
     killAll();
