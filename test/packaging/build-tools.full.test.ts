@@ -35,7 +35,9 @@ beforeAll(async () => {
   const scripts = { show: "printenv COPSE_URL VITE_COPSE_URL" };
   save("package.json", JSON.stringify({ name: "app", packageManager: "npm@10.9.0", scripts }));
   const tools = "jest@30 @babel/preset-env@7 turbo@2 esbuild@0.25 next@16 react@19 react-dom@19";
-  await shell(`npm install --no-audit --no-fund "./$(npm pack '${gitUrl}' | tail -1)" ${tools}`);
+  await shell(
+    `npm install --no-audit --no-fund "./$(npm pack --allow-git=all '${gitUrl}' | tail -1)" ${tools}`,
+  );
 });
 afterEach(killAll);
 

@@ -26,7 +26,10 @@ let app = "";
 // npm installs from git by packing the clone. All apps share that build, which takes a minute.
 beforeAll(async () => {
   const folder = temporaryFolder("from-git");
-  tarball = join(folder, (await runIn(folder, "npm", "pack", gitUrl)).split("\n").at(-1)!);
+  tarball = join(
+    folder,
+    (await runIn(folder, "npm", "pack", "--allow-git=all", gitUrl)).split("\n").at(-1)!,
+  );
 });
 afterEach(stopAll);
 

@@ -105,7 +105,7 @@ export class WelcomeView extends PageElement {
         ${step(
           "Follow it from a page or from Node",
           count > 0,
-          html`<p class="empty">In your project, run <code>npm install git+URL</code> with the address of copse's repository. In a clone of that repository, there is nothing to install.</p>
+          html`<p class="empty">In your project, add <code>allow-git=root</code> to <code>.npmrc</code>, and run <code>npm install git+URL</code> with the address of copse's repository. In a clone of that repository, there is nothing to install.</p>
             <copse-copy .label=${"Code that follows the value"} .text=${this.#code}></copse-copy>`,
         )}
         ${step(
