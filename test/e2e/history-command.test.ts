@@ -59,6 +59,16 @@ it("says why there is nothing to restore where no history is kept", async () => 
   expect((await run("restore", "/plain", "--at", "10m")).err).toMatch(/are not kept\n$/);
 });
 
+it("reports NO_HISTORY also to a client that may not ask for the cause", async () => {
+  const client = await connect(hub.url);
+  await client.create("/readable", "1", {
+    acl: [{ scheme: "world", id: "anyone", perms: ["read"] }],
+  });
+  await client.close();
+  const err = expect.stringContaining("NO_HISTORY");
+  expect(await run("diff", "/readable", "--tree")).toMatchObject({ code: 3, err });
+});
+
 it("writes the reason of an operator's command to the audit log", async () => {
   const file = join(temporaryFolder("reasons"), "audit");
   const { url } = await serve(temporaryFolder("reasons"), await freePort(), "--audit-file", file);

@@ -197,10 +197,10 @@ export async function restoreZnodes(
   });
 }
 
-/** The end of an error's message, or null if the path does keep a history. */
+/** The end of an error's message, or null if the path keeps a history or the hub won't say. */
 async function causeOfNoHistory(copse: Copse, path: string): Promise<string | null> {
-  const { policy } = await history(copse, path, { limit: 1, data: false });
-  const missing = await missingHistoryOf(copse, path, policy);
+  const found = await history(copse, path, { limit: 1, data: false }).catch(() => null);
+  const missing = found === null ? null : await missingHistoryOf(copse, path, found.policy);
   return missing === null ? null : `, because ${missing}`;
 }
 
