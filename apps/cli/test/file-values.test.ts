@@ -133,3 +133,7 @@ it("reads and rewrites a .env file from Windows with a key of several lines", ()
     expect(valueIn(contentFor(json, env, former)!, env).data).toBe(json);
   }
 });
+
+it("keeps the YAML documents that follow an empty one", () => {
+  expect(valueIn(Buffer.from("---\n---\na: 1\n"), yaml).data).toBe('[null,{"a":1}]');
+});
