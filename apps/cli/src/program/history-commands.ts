@@ -1,8 +1,10 @@
 /** Commands for the history. */
 import type { Command } from "commander";
-import { diff, forgetData, restoreZnodes, showHistory, undoTxn } from "../commands/history.ts";
 import { integer } from "../settings/flags.ts";
 import { type FlagSource, whyOption } from "./common-options.ts";
+
+const commands = (): Promise<typeof import("../commands/history.ts")> =>
+  import("../commands/history.ts");
 
 export function addHistoryCommands(program: Command, shared: FlagSource): void {
   program.commandsGroup("History:");
@@ -23,21 +25,23 @@ export function addHistoryCommands(program: Command, shared: FlagSource): void {
       integer,
     )
     .addOption(whyOption())
-    .action((words: string[], flags) => showHistory(words, flags, shared()));
+    .action(async (words: string[], flags) =>
+      (await commands()).showHistory(words, flags, shared()),
+    );
   program
     .command("diff <path>")
     .description("print what a change did, by default the last one")
     .option("--tree", "include all descendants")
     .option("--from <when>", "a zxid, a time, 10m (ago), or v3")
     .option("--to <when>", "same forms as --from (default: now)")
-    .action((path: string, flags) => diff(path, flags, shared()));
+    .action(async (path: string, flags) => (await commands()).diff(path, flags, shared()));
   program
     .command("undo <zxid> [path]")
     .description("revert a txn, or only its changes at and below a path")
     .option("--dry-run", "print the changes, write nothing, and exit as the real run would")
     .addOption(whyOption())
-    .action((zxid: string, path: string | undefined, flags) =>
-      undoTxn(zxid, path, flags, shared()),
+    .action(async (zxid: string, path: string | undefined, flags) =>
+      (await commands()).undoTxn(zxid, path, flags, shared()),
     );
   program
     .command("restore <path>")
@@ -46,7 +50,7 @@ export function addHistoryCommands(program: Command, shared: FlagSource): void {
     .option("--tree", "include all descendants")
     .option("--dry-run", "print the changes, write nothing, and exit as the real run would")
     .addOption(whyOption())
-    .action((path: string, flags) => restoreZnodes(path, flags, shared()));
+    .action(async (path: string, flags) => (await commands()).restoreZnodes(path, flags, shared()));
   program
     .command("forget <path>")
     .description(
@@ -54,5 +58,5 @@ export function addHistoryCommands(program: Command, shared: FlagSource): void {
     )
     .option("--until <zxid>", "only data up to this zxid, as copse history lists them", integer)
     .addOption(whyOption())
-    .action((path: string, flags) => forgetData(path, flags, shared()));
+    .action(async (path: string, flags) => (await commands()).forgetData(path, flags, shared()));
 }
