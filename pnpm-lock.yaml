@@ -213,6 +213,9 @@ importers:
       typescript:
         specifier: 7.0.2
         version: 7.0.2
+      uWebSockets.js:
+        specifier: npm:@trufflesuite/uws-js-unofficial@20.30.0-unofficial.0
+        version: '@trufflesuite/uws-js-unofficial@20.30.0-unofficial.0'
 
   apps/cli:
     devDependencies:
@@ -857,9 +860,6 @@ importers:
       svelte:
         specifier: 'catalog:'
         version: 5.57.3
-      uWebSockets.js:
-        specifier: npm:@trufflesuite/uws-js-unofficial@20.30.0-unofficial.0
-        version: '@trufflesuite/uws-js-unofficial@20.30.0-unofficial.0'
       valibot:
         specifier: 'catalog:'
         version: 1.5.0(typescript@7.0.2)

@@ -73,7 +73,6 @@ publicHoistPattern:
   - "@changesets/cli"
   - "@vitest/coverage-v8"
   - fast-check
-  - uWebSockets.js
   - vitest
 
 # After a change of that list, pnpm recreates node_modules. Our scripts can't answer its question.
