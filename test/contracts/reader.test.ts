@@ -35,6 +35,7 @@ async function start(options: ReaderOptions = {}) {
     isHidden: false,
     isMute: false,
     wake: (): void => {},
+    receive: (_text: string): void => {},
     leave: (_mayReturn: boolean): void => {},
   };
   const ports: ClientPorts = {
@@ -52,6 +53,7 @@ async function start(options: ReaderOptions = {}) {
     },
     transport: (url, events) => {
       let isMute = false;
+      page.receive = events.received;
       const received = (text: string): void => {
         page.units += text.length;
         isMute ||= page.isMute;
@@ -212,6 +214,39 @@ it("after a wipe, a cache can't replay what followed an equal tag", async () => 
   hub.restart({ wiped: true });
   await hub.advance(30_000);
   expect(shown).toEqual(["", "old", ""]);
+});
+
+it("[N17] nor can it after a wipe that leaves a deleted znode missing", async () => {
+  const { hub, write, origin, page, follow } = await start({ transport: "http" });
+  const kept = new Map<string, Response>();
+  page.proxy = async (url) => {
+    if (!kept.has(url)) kept.set(url, await origin(url));
+    return kept.get(url)!;
+  };
+  const shown = follow();
+  for (const data of [null, "deleted", null]) {
+    await write(data);
+    await hub.advance(1_100);
+  }
+  hub.restart({ wiped: true });
+  await hub.advance(60_000);
+  await write("new");
+  await hub.advance(1_100);
+  expect(shown).toEqual(["", "deleted", "", "new"]);
+});
+
+it("[N18] a message that was on its way before a loss of the line is no answer to the ping", async () => {
+  const { hub, write, page, follow } = await start();
+  const shown = follow();
+  await hub.advance(500);
+  page.isMute = true;
+  await write("new");
+  await hub.advance(100);
+  page.isMute = false;
+  page.wake();
+  page.receive('{"event":"alive"}');
+  await hub.advance(2_000);
+  expect(shown.at(-1)).toBe("new");
 });
 
 it("[N9] a cursor from a clock that is ahead is not given again", async () => {

@@ -52,7 +52,7 @@ export class ReaderLink {
   constructor(url: string, ports: ClientPorts, events: LinkEvents) {
     this.#events = events;
     this.#timer = new StateTimer(ports);
-    this.#timer.set(silentMsMax, this.fail);
+    this.#expectMessage();
     try {
       this.#socket = ports.transport(url, {
         opened: () => this.#connect(ports),
@@ -69,12 +69,19 @@ export class ReaderLink {
     this.#socket?.send(JSON.stringify({ id: this.#lastId, ...message }));
   }
 
-  /** Demands a sign of life, because a change of the network ends a connection silently. */
+  /**
+   * Demands a reply, because a change of the network ends a connection silently. Other messages
+   * only extend the wait, because they may have arrived before that change.
+   */
   probe(): void {
     if (this.#state !== "open") return;
     this.#state = "probing";
-    this.#timer.set(this.#probeMs, this.fail);
-    this.send({ op: "ping" });
+    this.#expectMessage();
+    this.send({ op: "ping" }, () => {
+      if (this.#state === "closed") return;
+      this.#state = "open";
+      this.#expectMessage();
+    });
   }
 
   readonly fail = (): void => {
@@ -101,10 +108,13 @@ export class ReaderLink {
     });
   }
 
+  #expectMessage(): void {
+    this.#timer.set(this.#state === "probing" ? this.#probeMs : silentMsMax, this.fail);
+  }
+
   #receive(text: string): void {
     if (this.#state === "closed") return;
-    if (this.#state === "probing") this.#state = "open";
-    this.#timer.set(silentMsMax, this.fail);
+    this.#expectMessage();
     try {
       for (const message of [JSON.parse(text)].flat()) this.#dispatch(message);
     } catch {

@@ -153,8 +153,9 @@ export class ZnodePoll implements ZnodeSource {
     if (isConfirmed || isForward) {
       this.#doubts = 0;
       this.#cursor = answer.cursor;
-      if (isNews || znode.access !== "granted")
-        znode.show(held && answer.unchanged ? held : answer);
+      // A restore must be counted even if the znode is missing before and after it.
+      if (isNews || !isForward || znode.access !== "granted")
+        znode.show(held?.stat && answer.unchanged ? held : answer);
     }
     if (isNews && isConfirmed && isForward) return 0;
     return this.#msUntil(answer.cursor ? paceMs : oldHubPaceMs);
