@@ -286,6 +286,15 @@ describe("members", () => {
     ]);
   });
 
+  it("names starvation, also if some of its pauses count as stalls", async () => {
+    const pace = { diskMs: 1, diskStalledMs: 0, linksMs: {}, isBusy: false, commitMs: 1, ageMs: 0 };
+    const paces = [{ ...pace, member: "3", pauseMs: 400 }];
+    const stalls = [{ member: "3", count: 17, longestMs: 1_600 }];
+    expect(await problemsWith({ 1: { paces }, 2: { paces }, 3: { paces, stalls } })).toEqual([
+      "Member 3 is slow: it is starved of CPU time, and keeps pausing for 400 ms",
+    ]);
+  });
+
   it("blames a stalling network only on the member that all others miss", async () => {
     const missing = (...ids: string[]): Partial<MemberStats> => ({
       stalls: ids.map((member) => ({ member, count: 3, longestMs: 2_000 })),
