@@ -153,6 +153,9 @@ function repairAll(tests: string, commit: string): void {
   });`;
   if (["632986d", "df677e91"].includes(commit))
     repair(tests, "protocol/limits", /for \(let turn = 0; turn < 50;.*/, answered);
+  // A4 expects that three connections take less time than the hub needs to allow a fourth.
+  if (["2fcb366", "632986d", "df677e91"].includes(commit))
+    repair(tests, "protocol/security", /perSecond: 5(?=, burst: 3)/, "perSecond: 1");
   // Numeric text is a valid limit, so a take that expects an error would wait for a job.
   if (commit === "1b29ff18")
     repair(tests, "contracts/arguments", /(?<=(?:hold|lease)Ms: )"\d+"/g, '"soon"');
