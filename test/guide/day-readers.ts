@@ -77,11 +77,21 @@ export class DayReaders {
   static async start(terminal: ReadersTerminal): Promise<DayReaders> {
     await setRule(terminal, true);
     await terminal.type(`${asAdmin} create /price; ${putPrice("0")}`);
-    await startCaches(terminal);
+    await configureCaches(terminal);
+    startVarnish(terminal);
     writeFileSync(join(terminal.project, "readers.mjs"), readersProgram);
     const readers = new DayReaders(terminal);
     await readers.#allReach({ status: "live" }, noticeMs);
     return readers;
+  }
+
+  /** Each reader gets a version that none has had so far. */
+  async expectNews(): Promise<void> {
+    const versionOf = (way: string): number => this.#linesOf(way).at(-1)?.version ?? -1;
+    const newest = Math.max(...ways.map(({ way }) => versionOf(way)));
+    await expect
+      .poll(() => ways.filter(({ way }) => versionOf(way) <= newest), { timeout: noticeMs })
+      .toEqual([]);
   }
 
   /** Ends the changes. No reader has gone back, and all have the hub's value. */
@@ -143,19 +153,25 @@ async function setRule({ project, type }: ReadersTerminal, isPublic: boolean): P
   await type(`${asAdmin} set /copse/rules '${JSON.stringify(document)}'`);
 }
 
-/** Both caches reach the members through the `upstream` of `init`, which the day changes. */
-async function startCaches({ project, start, type }: ReadersTerminal): Promise<void> {
-  const [location] = /location \/ \{[^}]+\}/.exec(
-    readFileSync(join(project, "hub/nginx.conf"), "utf8"),
-  )!;
+/**
+ * Both caches have copies of the locations of `init`. Call it again when members were added,
+ * because only then do those locations avoid a member that is not ready.
+ */
+export async function configureCaches({ project, type }: ReadersTerminal): Promise<void> {
+  const locations = readFileSync(join(project, "hub/nginx.conf"), "utf8")
+    .match(/location (\/|@any_member) \{[^}]+\}/g)!
+    .join("\n");
   const [above, inside] = blockWith("proxy_cache_path")
     .replace("/var/lib/nginx", "/run")
     .split("# in the server block");
   const servers = `${above}
-    server { listen 127.0.0.1:8181; ${inside} ${location} }
-    server { listen 127.0.0.1:8182; ${location} }`;
+    server { listen 127.0.0.1:8181; ${inside} ${locations} }
+    server { listen 127.0.0.1:8182; ${locations} }`;
   writeFileSync(join(project, "caches.conf"), servers);
   await type("cp caches.conf /etc/nginx/conf.d/readers.conf; nginx -s reload");
+}
+
+function startVarnish({ project, start }: ReadersTerminal): void {
   const backend = 'backend hub { .host = "127.0.0.1"; .port = "8182"; }';
   writeFileSync(join(project, "hub.vcl"), `vcl 4.1;\n${backend}\n${blockWith("vcl_recv")}`);
   start("exec varnishd -F -j none -T none -a 127.0.0.1:8183 -n $PWD/varnish -f $PWD/hub.vcl");

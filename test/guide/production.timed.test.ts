@@ -21,7 +21,7 @@ import { installPacks, packInto } from "../support/packs.ts";
 import { command, killAll, Process, root, until } from "../support/processes.ts";
 import { type Site, startSite } from "../support/site.ts";
 import { long } from "../support/sizes.ts";
-import { allowSharedCaches, DayReaders } from "./day-readers.ts";
+import { allowSharedCaches, configureCaches, DayReaders } from "./day-readers.ts";
 import { followRunbooks, runbookLines } from "./day-runbooks.ts";
 import { routines, withoutStep } from "./day-steps.ts";
 import { DayWorkers } from "./day-workers.ts";
@@ -257,6 +257,7 @@ describe.runIf(isHere)("from laptop to the second day", { timeout: 300_000 }, ()
     for (const address of addresses.slice(0, 2)) startMember(serve, address);
     const reload = next("bash");
     await type(reload);
+    await configureCaches({ project, start, type });
     await statusWhen(threeVoters);
     const asked = await type(
       `curl -s -o /dev/null -w %{http_code} http://${addresses[0]}:7181/v1/znodes/config`,
@@ -371,7 +372,10 @@ describe.runIf(isHere)("from laptop to the second day", { timeout: 300_000 }, ()
 
   long("every command of the runbooks works", async () => {
     mayUse("the runbooks", ["fuser", "psmisc"]);
-    await followRunbooks({ project, start, type }, () => workers!.expectUnharmed());
+    await followRunbooks({ project, start, type }, async () => {
+      await workers!.expectUnharmed();
+      await readers.expectNews();
+    });
   });
 
   it("readers have never gone back, have the hub's value, and lose a right in time", async () => {
