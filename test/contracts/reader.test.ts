@@ -249,6 +249,21 @@ it("[N18] a message that was on its way before a loss of the line is no answer t
   expect(shown.at(-1)).toBe("new");
 });
 
+it("[N18] a quiet WebSocket that answers the ping stays, and a close ends the wait for it", async () => {
+  const { hub, page, reader, follow } = await start();
+  follow();
+  await hub.advance(500);
+  const requests = page.urls.length;
+  page.wake();
+  await hub.advance(30_000);
+  expect(page.urls).toHaveLength(requests);
+  page.wake();
+  await reader.close();
+  page.timers = 0;
+  await hub.advance(30_000);
+  expect(page.timers).toBe(0);
+});
+
 it("[N9] a cursor from a clock that is ahead is not given again", async () => {
   const { hub, write, origin } = await start();
   await write("same");
