@@ -90,10 +90,14 @@ it.runIf(isHere)("both replicas have each row once, and new tables can be create
   const hub = await serve(data, await freePort(), ...flags);
   wanted = inserted + 100;
   await inserting;
-  for (const query of replicas)
+  // If ZooKeeper stopped during an insert, ClickHouse keeps the uncommitted part for five minutes.
+  for (const [at, query] of replicas.entries()) {
+    const path = `/clickhouse/tables/rows/replicas/r${at}/parts`;
+    const committed = `SELECT name FROM system.zookeeper WHERE path = '${path}'`;
     await expect
-      .poll(() => query("SELECT count(), uniqExact(n) FROM rows"))
+      .poll(() => query(`SELECT count(), uniqExact(n) FROM rows WHERE _part IN (${committed})`))
       .toBe(`${wanted}\t${wanted}`);
+  }
   await createTable("later", "/clickhouse/tables/later");
 
   // A new hub has a closed root.
