@@ -291,7 +291,7 @@ describe("members", () => {
     const paces = [{ ...pace, member: "3", pauseMs: 400 }];
     const stalls = [{ member: "3", count: 17, longestMs: 1_600 }];
     expect(await problemsWith({ 1: { paces }, 2: { paces }, 3: { paces, stalls } })).toEqual([
-      "Member 3 is slow: it is starved of CPU time, and keeps pausing for 400 ms",
+      "Member 3 is slow: its process stalled 17 times in the last minute, for up to 1.6 s; it is starved of CPU time, and keeps pausing for 400 ms",
     ]);
   });
 

@@ -382,6 +382,6 @@ long("names a starved leader, which gives up the lead and its clients", async ()
   };
   expect(await writeMs()).toBeGreaterThan(200);
   await expect.poll(writeMs, { timeout: 60_000 }).toBeLessThan(50);
-  await expectStatus(other.url, 1, new RegExp(`Member ${starved.id} is slow: it is starved`));
+  await expectStatus(other.url, 1, new RegExp(`Member ${starved.id} is slow: .*it is starved`));
   await until(async () => (await fetch(`http://127.0.0.1:${starved.port}/readyz`)).status === 503);
 });

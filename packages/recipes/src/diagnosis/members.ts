@@ -164,9 +164,9 @@ function lagging(who: string, behindMs: number): Problem {
 }
 
 function slownessOf({ id, stats }: ShownMember, members: ShownMembers): string | undefined {
-  // Starvation comes first, because it also causes stalls.
   const pauseMs = paceOf(id, members)?.pauseMs ?? 0;
-  if (pauseMs >= starvedMs) return `it is starved of CPU time, and keeps pausing for ${pauseMs} ms`;
+  const starvation =
+    pauseMs >= starvedMs ? `it is starved of CPU time, and keeps pausing for ${pauseMs} ms` : null;
   const seenBy = (reporter?: MemberStats) => reporter?.stalls?.find(({ member }) => member === id);
   // Both ends of a bad link see silence, so only a member that all others miss is to blame.
   const seen = members.flatMap((other) =>
@@ -175,8 +175,10 @@ function slownessOf({ id, stats }: ShownMember, members: ShownMembers): string |
   const stalls = seenBy(stats) ?? (seen.includes(undefined) ? undefined : seen[0]);
   if (stalls !== undefined) {
     const what = stats === undefined ? "it" : seenBy(stats) ? "its process" : "its network";
-    return `${what} stalled ${stalls.count} times in the last minute, for up to ${spanOf(stalls.longestMs)}`;
+    const stalled = `${what} stalled ${stalls.count} times in the last minute, for up to ${spanOf(stalls.longestMs)}`;
+    return starvation === null ? stalled : `${stalled}; ${starvation}`;
   }
+  if (starvation !== null) return starvation;
   const diskMs = paceOf(id, members)?.diskMs ?? 0;
   return diskMs >= diskSlowMs ? `a write to its disk takes ${spanOf(diskMs)}` : stats?.limping;
 }
