@@ -32,6 +32,7 @@ it("all releases have a record", () => {
       "6755fa89",
       "1175efa0",
       "1b29ff18",
+      "ccf28274",
     ]),
   );
 });

@@ -24,7 +24,6 @@ import {
 import { releases } from "./record/records.ts";
 
 const credential = "a hub that `origins` exposes refuses clients without a credential";
-const moreStops = "100 orderly stops are forgiven, because ten failed good jobs in a deploy";
 /** Tests of releases that fail on purpose, with the reason. */
 const differences: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   "2fcb366": {
@@ -53,13 +52,6 @@ const differences: Readonly<Record<string, Readonly<Record<string, string>>>> = 
 };
 /** The same for the previous release's tests of programs. Empty it with each new record. */
 const programDifferences: Readonly<Record<string, string>> = {
-  "E7: a run that keeps making its process close the client is forgiven ten times": moreStops,
-  "[L19] is forgiven ten times, so a job that causes it fails alone (concurrency 1)": moreStops,
-  "[L19] is forgiven ten times, so a job that causes it fails alone (concurrency 4)": moreStops,
-  "a script that exits with 143 keeps its daemon":
-    "npm reports a killed program so, whose child would run beside the next holder",
-  "the guide has the block of init, and apps/operations its unit":
-    "it reads the guide of 0.8, whose block keeps no connections to the hub",
   "no document and no output has a command that could download the npm package copse":
     "it reads the repository's own documents, which are not copied",
 };
@@ -90,6 +82,7 @@ const ofPrograms = [
     "persistent-ephemeral",
     "presence",
     "read-write-lock",
+    "reservations",
     "semaphore",
     "service-fetch",
     "services",
@@ -156,9 +149,6 @@ function repairAll(tests: string, commit: string): void {
   // A4 expects that three connections take less time than the hub needs to allow a fourth.
   if (["2fcb366", "632986d", "df677e91"].includes(commit))
     repair(tests, "protocol/security", /perSecond: 5(?=, burst: 3)/, "perSecond: 1");
-  // Numeric text is a valid limit, so a take that expects an error would wait for a job.
-  if (commit === "1b29ff18")
-    repair(tests, "contracts/arguments", /(?<=(?:hold|lease)Ms: )"\d+"/g, '"soon"');
   // Replies may have more members than in the release, but none less and no other values.
   repair(tests, "protocol/inspection", /\.toEqual\((?=[[{])/g, ".toMatchObject(");
 }
