@@ -121,3 +121,12 @@ it("a stub of withLock still sees a promise", async () => {
   const stub: typeof withLock = (_copse, _path, _options, work) => work(held).finally(held.close);
   expect(await stub(copse, "/l", {}, async () => 1)).toBe(1);
 });
+
+it("E8: releases those keys of a list that the owner has", async () => {
+  const { copse, here, there } = await twoProcesses();
+  await here.take(["12A", "12B", "12C"], { ...ann, ttlMs });
+  await there.take("12D", { ...bob, ttlMs });
+  expect(await here.release(["12A", "12B", "12A"], ann)).toBe(true);
+  expect(await there.release(["12D", "12A", "12C"], ann)).toBe(false);
+  expect([await copse.count("/r"), await here.get("12D")]).toMatchObject([1, bob]);
+});

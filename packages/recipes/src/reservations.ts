@@ -43,6 +43,12 @@ export interface Reservations {
   break(key: string, options?: CallOptions): Promise<boolean>;
 }
 
+/** The result of `reservations`. A stub of the type `Reservations` needs to release only one key. */
+export interface ReservationFolder extends Reservations {
+  /** Frees those of the keys that this owner has. Returns false unless it had them all. */
+  release(keys: string | readonly string[], options: ReservationOwner): Promise<boolean>;
+}
+
 interface ReservedZnode {
   readonly owner: string;
   readonly stat: Stat;
@@ -69,13 +75,15 @@ const memories: WeakMap<AbortSignal, Map<string, ReservedZnode>> = new WeakMap()
  * const token = await seats.take("12A", { owner: "cart 7", ttlMs: 600_000 });
  * await seats.release("12A", { owner: "cart 7" }); // in any process
  */
-export function reservations(copse: Copse, folder: string): Reservations {
+export function reservations(copse: Copse, folder: string): ReservationFolder {
   checkCall("reservations", copse, folder);
   const pathOf = (key: string): string => joinPath(folder, encodeName(key));
+  const pathsOf = (keys: string | readonly string[]): string[] =>
+    Array.isArray(keys) ? [...new Set(keys)].map(pathOf) : [pathOf(keys as string)];
   return {
     take: async (keys, terms) => {
       const [owner, ttl] = [ownerIn("take", terms, termOptions), ttlIn(terms)];
-      const paths = Array.isArray(keys) ? [...new Set(keys)].map(pathOf) : [pathOf(keys as string)];
+      const paths = pathsOf(keys);
       if (paths.length === 0) throw new RangeError("take needs at least one key");
       const kind = { parents: true, ...ttl };
       const creating =
@@ -100,12 +108,14 @@ export function reservations(copse: Copse, folder: string): Reservations {
       if (stat !== null) remember(copse, path, { owner, stat });
       return stat?.czxid ?? null;
     },
-    release: async (key, terms) => {
+    release: async (keys, terms) => {
       ownerIn("release", terms, ownerOptions);
-      const path = pathOf(key);
-      const remove: OwnersWrite<number> = ({ version }, options) =>
-        copse.delete(path, { ...options, version });
-      return (await asOwner(copse, path, terms, remove)) !== null;
+      const releases = pathsOf(keys).map((path) =>
+        asOwner(copse, path, terms, ({ version }, options) =>
+          copse.delete(path, { ...options, version }),
+        ),
+      );
+      return !(await Promise.all(releases)).includes(null);
     },
     get: async (key, options = {}) => {
       const found = await read(copse, pathOf(key), options);
