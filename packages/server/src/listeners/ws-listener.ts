@@ -52,14 +52,23 @@ export const backlogMax = { plain: 4_096, tls: 256 } as const;
  * A socket that requests pages and reads nothing this long is cut; headers may not take as long.
  */
 const stillMsMax = 15_000;
+/** For an idle connection. A proxy must close its own first, or a request could cross our close. */
+const keepAliveMs = 15_000;
 
 const settings: http.ServerOptions = {
   IncomingMessage: WebRequest,
   maxHeaderSize: headerBytesMax,
   headersTimeout: headersMsMax,
+  keepAliveTimeout: keepAliveMs,
   requestTimeout: requestMsMax,
   connectionsCheckingInterval: 1_000,
 };
+
+/** After a pause of the process, timers run before the requests that have arrived in time. */
+function cutUnlessHeard(socket: Socket): void {
+  const { bytesRead } = socket;
+  setImmediate(() => socket.bytesRead === bytesRead && socket.destroy());
+}
 
 export class WsListener extends ClientSockets implements ClientListener {
   readonly #options: ListenerOptions;
@@ -97,6 +106,7 @@ export class WsListener extends ClientSockets implements ClientListener {
       options.entrance.refused("connections", 503, from?.remoteAddress),
     );
     this.#web.timeout = stillMsMax;
+    this.#web.on("timeout", cutUnlessHeard);
     this.#web.on(tls === null ? "connection" : "secureConnection", (socket: Socket) =>
       this.#enter(socket),
     );
