@@ -8,6 +8,7 @@ import { transformWithOxc } from "vite";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
 import {
+  copse,
   freePort,
   killAll,
   Process,
@@ -29,9 +30,12 @@ beforeEach(async () => {
 });
 afterEach(killAll);
 
-async function startWorker(url = hub.url): Promise<Process> {
+async function startWorker(url = hub.url, step = "$&"): Promise<Process> {
   const file = join(docs, "snippets/worker.ts");
-  const { code } = await transformWithOxc(readFileSync(file, "utf8"), file);
+  const { code } = await transformWithOxc(
+    readFileSync(file, "utf8").replace("await pause(100);", step),
+    file,
+  );
   // Only the folder of the tests has the packages.
   const options = { cwd: join(root, "test"), env: { ...process.env, COPSE_URL: url } };
   return new Process(process.execPath, ["--input-type=module", "--eval", code], options);
@@ -77,6 +81,14 @@ long("leads again after the hub was away for longer than its session", async () 
   await serve(data, hub.port, "--log-level", "error");
   await until(async () => leading.test(worker.out.slice(before)));
   expect(worker.child.exitCode).toBeNull();
+});
+
+long("records a step of 30 s during which it got SIGTERM", async () => {
+  const step = `await pause(500); process.kill(process.pid, "SIGTERM");
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 30_000);`;
+  const worker = await startWorker(hub.url, step);
+  expect(await worker.exited).toBe(0);
+  expect((await copse(hub.url, "ls", "/jobs")).out).toContain("sent-");
 });
 
 it("is the file that the guide shows", () => {

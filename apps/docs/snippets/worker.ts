@@ -13,9 +13,8 @@ const copse = open(process.env["COPSE_URL"] ?? "ws://127.0.0.1:7181", {
 const stopping = new AbortController();
 process.once("SIGTERM", () => {
   stopping.abort();
-  // Without a connection no step can finish, so don't wait for it.
-  if (copse.state !== "connected") void copse.close();
-  copse.onState((state) => state === "suspended" && void copse.close());
+  // No step can finish without the hub, but after a long step the client must reconnect first.
+  copse.status.subscribe(() => copse.connected(undefined, 3_000).catch(() => copse.close()));
 });
 const report = schedule(copse, "/cron/report", "0 3 * * *", () => console.log("reporting"), {
   onError: console.error,
