@@ -27,10 +27,10 @@ export function bundleCommit(commit: string): Promise<string> {
   );
 }
 
-/** Returns the path of a module with a commit's client, its `canaries` and its `rollout`. */
-export async function bundleClient(commit: string): Promise<string> {
+/** Returns the path of a module with a commit's client, `canaries`, `rollout` and `more`. */
+export async function bundleClient(commit: string, ...more: string[]): Promise<string> {
   const folder = sourcesOf(commit);
-  const names = ["client", "client/canary", "recipes/rollout"];
+  const names = ["client", "client/canary", "recipes/rollout", ...more];
   const lines = names.map((name) => `export * from "@copse/${name}";`);
   writeFileSync(join(folder, "apps/cli/src/main.ts"), lines.join("\n"));
   await bundleMain(folder);

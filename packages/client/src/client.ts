@@ -3,6 +3,7 @@
 
 import type { Identity, Reply, ReplyOf, Scope, WatchEvent } from "@copse/protocol";
 import { expectListeners } from "#web-socket";
+import { acrossCopies } from "./across-copies.ts";
 import { checkLoop } from "./calls/arguments.ts";
 import { bounded } from "./calls/bounded.ts";
 import type { CallOptions, UpdateResult } from "./calls/call.ts";
@@ -49,7 +50,10 @@ import type { ClientPorts, Clock } from "./transport/transport.ts";
 const configWatch = { op: "get", path: "/copse/config", watch: true } as const;
 
 /** For `bindToProcess`. */
-export const sessionOf: WeakMap<object, ClientSession> = new WeakMap();
+export const sessionOf: WeakMap<object, ClientSession> = /* @__PURE__ */ acrossCopies(
+  "sessions",
+  new WeakMap(),
+);
 
 /** A client of a hub, from `connect` or `open`. It reconnects by itself until it is closed. */
 export class Copse extends Operations {

@@ -4,11 +4,14 @@
  *
  * Invariants:
  * - All clients share one thread, which ends with the last of them and keeps no process alive.
+ * - All copies of this version bind through the first copy, so a client is bound only once.
  * - No signal handler is installed, because a blocked event loop could then not be stopped.
  */
+
 import { once } from "node:events";
 import process from "node:process";
 import { Worker } from "node:worker_threads";
+import { acrossCopies } from "./across-copies.ts";
 import { checkOptions } from "./calls/arguments.ts";
 import { type Copse, sessionOf } from "./client.ts";
 import { closedError } from "./errors.ts";
@@ -47,6 +50,10 @@ let isHooked = false;
  * @example await bindToProcess(copse, { blockedMsMax: 60_000 });
  */
 export async function bindToProcess(copse: Copse, options: BindOptions = {}): Promise<void> {
+  return acrossCopies("bind", bind)(copse, options);
+}
+
+async function bind(copse: Copse, options: BindOptions): Promise<void> {
   const session = sessionOf.get(copse);
   if (session === undefined)
     throw new TypeError("the first argument must be a client: bindToProcess(await connect(url))");

@@ -1,6 +1,7 @@
 /**
  * Restores a subtree in one txn, which fails if another client writes meanwhile. Ephemerals stay.
  */
+import { acrossCopies } from "./across-copies.ts";
 import type { AclItem } from "./calls/acl.ts";
 import type { MultiOp } from "./calls/call.ts";
 import type { Copse } from "./client.ts";
@@ -22,7 +23,10 @@ export interface RestorePlan {
 }
 
 /** The znode that each planned op has seen. A new znode at its path could have the same version. */
-const plannedFor: WeakMap<MultiOp, LiveZnode> = new WeakMap();
+const plannedFor: WeakMap<MultiOp, LiveZnode> = /* @__PURE__ */ acrossCopies(
+  "plans",
+  new WeakMap(),
+);
 /** Every hub accepts this many guards. */
 const guardsMax = 16;
 

@@ -1,4 +1,5 @@
 /** Typed znodes, stored as JSON. */
+import { acrossCopies } from "../across-copies.ts";
 import { CopseError } from "../errors.ts";
 import { isSame, revised } from "./revised.ts";
 
@@ -50,6 +51,32 @@ export interface Mending<T> {
   mend(value: T, last: T | undefined): { readonly value: T; readonly error: CopseError } | null;
 }
 
+/** A definition's `parse` may have this, if it demands more of a canary than of a stable value. */
+export interface Vetting<T> {
+  /**
+   * Throws to reject the canary before it is shown.
+   * @param reject rejects it later
+   */
+  vet(canary: T, stable: T | undefined, reject: (error: unknown) => void): void;
+}
+
+const parsedValues: WeakMap<object, WeakMap<object, unknown>> = new WeakMap();
+
+/**
+ * Gives all stores of a definition the same object for one version of a znode.
+ * @param version an object that exists once for this data in a client
+ */
+export function parseOnce<T>(
+  definition: NodeDefinition<T>,
+  version: object,
+  data: string | null,
+): T {
+  const values = parsedValues.get(version) ?? new WeakMap();
+  if (!values.has(definition))
+    parsedValues.set(version, values.set(definition, definition.parse(data)));
+  return values.get(definition) as T;
+}
+
 export function mend<T>(
   { parse }: NodeDefinition<T>,
   value: T,
@@ -72,7 +99,7 @@ const revisions: WeakMap<
     read: (data: string, prepare: (json: string) => string) => unknown,
     checkRoundTrip: (text: string, value: unknown) => string,
   ]
-> = new WeakMap();
+> = /* @__PURE__ */ acrossCopies("revisions", new WeakMap());
 
 /** Apart from `defineNode`, so that a page that only reads doesn't load it. */
 export function revisionOf<T>(definition: NodeDefinition<T>): Revise<T> | undefined {

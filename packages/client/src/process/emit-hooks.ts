@@ -11,7 +11,10 @@ import process from "node:process";
 export type EmitHook = (emit: () => boolean) => boolean;
 
 const hooks: Map<unknown, EmitHook> = new Map();
-/** Shared, because two copies of this package would otherwise wrap each other without end. */
+/**
+ * A wrapper lists the `hooks` of all copies of this package that it calls, or the copies would wrap
+ * each other without end. A wrapper of 0.9 has `true` there, and 0.9 takes any wrapper for its own.
+ */
 const wrapperMark = Symbol.for("copse.emitWrapper");
 
 /** Sets the one hook of an event. It can't be undone, because a library may keep the wrapper. */
@@ -24,7 +27,13 @@ export function hookEmit(event: string, hook: EmitHook): void {
 }
 
 function renewSoon(event: unknown): void {
-  if (event === "SIGHUP") queueMicrotask(() => wrapperMark in process.emit || wrap());
+  const renew = (): unknown => calledHooks().includes(hooks) || wrap();
+  // The second microtask lets a copy of 0.9 renew its wrapper first.
+  if (event === "SIGHUP") queueMicrotask(() => queueMicrotask(renew));
+}
+
+function calledHooks(): readonly unknown[] {
+  return [Reflect.get(process.emit, wrapperMark)].flat();
 }
 
 function wrap(): void {
@@ -34,5 +43,7 @@ function wrap(): void {
     const hook = hooks.get(event[0]);
     return hook === undefined ? emit() : hook(emit);
   }
-  process.emit = Object.assign(wrapper as typeof inner, { [wrapperMark]: true });
+  process.emit = Object.assign(wrapper as typeof inner, {
+    [wrapperMark]: [...calledHooks(), hooks],
+  });
 }

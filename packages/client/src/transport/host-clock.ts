@@ -1,4 +1,5 @@
 /** The host's time and the life of its page: all ports that need no network. */
+import { acrossCopies } from "../across-copies.ts";
 import type { ClientPorts } from "./transport.ts";
 
 /** Timers may be suspended in hidden tabs, these events are not. */
@@ -32,7 +33,8 @@ function onWake(look: () => void, leave: (mayReturn: boolean) => void): () => vo
 const timerMsMax = 2 ** 31 - 1;
 
 export const hostClock: Omit<ClientPorts, "transport"> = {
-  now: () => performance.now(),
+  // `bindToProcess` tells the real clock by this function.
+  now: /* @__PURE__ */ acrossCopies("now", () => performance.now()),
   wallNow: () => Date.now(),
   after: (ms, run) => {
     const timer = setTimeout(run, Math.min(ms, timerMsMax));

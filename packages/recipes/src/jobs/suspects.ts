@@ -46,8 +46,15 @@ interface SuspectTurn {
   readonly share: () => void;
 }
 
-/** Aborts when another worker of the client may have a turn. */
-const clientTurns: WeakMap<Copse, AbortSignal> = new WeakMap();
+/**
+ * Names a signal that aborts when another worker of the client may have a turn. It is kept on the
+ * client, because its workers may come from two copies of this package.
+ */
+const turnKey = Symbol.for("copse turn of suspects");
+
+function turnOf(copse: Copse): AbortSignal | undefined {
+  return Reflect.get(copse, turnKey);
+}
 
 export class Suspects {
   readonly #copse: Copse;
@@ -70,7 +77,7 @@ export class Suspects {
     const [over, shared] = [new AbortController(), new AbortController()];
     const share = (): void => shared.abort();
     this.#turn = { lease, over, share };
-    clientTurns.set(this.#copse, shared.signal);
+    Reflect.set(this.#copse, turnKey, shared.signal);
     onAbort(shared.signal, this.#copse.clock.after(apartMs, share));
     onAbort(over.signal, share);
     lease.tenure.atEnd(() => this.#endTurn(lease));
@@ -86,7 +93,7 @@ export class Suspects {
   /** Undefined unless the hub has skipped a job. It aborts when a take can get that job. */
   get nextTurn(): AbortSignal | undefined {
     if (!this.#areWaiting) return undefined;
-    return this.#turn?.over.signal ?? clientTurns.get(this.#copse) ?? AbortSignal.abort();
+    return this.#turn?.over.signal ?? turnOf(this.#copse) ?? AbortSignal.abort();
   }
 
   /** Returns the series of a suspect. Any other job gives up the turn. */

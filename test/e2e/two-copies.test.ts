@@ -1,0 +1,77 @@
+/** Two copies of the client in one process, as a bundler makes them. */
+import { cpSync, symlinkSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterEach, describe, expect, it, onTestFinished } from "vitest";
+import { startHub, temporaryFolder } from "../support/hub.ts";
+import { hasCommit } from "../support/missing.ts";
+import { bundleClient } from "../support/older-build.ts";
+import { killAll, Process, root } from "../support/processes.ts";
+
+afterEach(killAll);
+
+function copy(version?: string): string {
+  const [from, to] = [join(root, "packages/client"), temporaryFolder("copy")];
+  for (const part of ["dist", "package.json"])
+    cpSync(join(from, part), join(to, part), { recursive: true });
+  symlinkSync(join(from, "node_modules"), join(to, "node_modules"));
+  if (version)
+    writeFileSync(join(to, "dist/session/version.js"), `export const version = "${version}";`);
+  const lines = ["index", "process"].map((name) => `export * from "./dist/${name}.js";`);
+  writeFileSync(join(to, "all.js"), lines.join(""));
+  return join(to, "all.js");
+}
+
+let released: Promise<string> | undefined;
+function copyOf09(): Promise<string> {
+  hasCommit("0.9", "ccf28274");
+  released ??= bundleClient("ccf28274", "client/process");
+  return released;
+}
+
+async function run(files: readonly string[], code: string) {
+  const hub = await startHub();
+  onTestFinished(hub.destroy);
+  const head = `import * as a from "${files[0]}"; import * as b from "${files[1]}"; const url = "${hub.url}";`;
+  const program = new Process(process.execPath, ["--input-type=module", "--eval", head + code]);
+  expect([await program.exited, program.err]).toEqual([0, ""]);
+  return { out: program.out.trim(), sessions: hub.member.figures.sessions };
+}
+
+describe.each([
+  ["of one version", async () => [copy(), copy()]],
+  ["of two versions", async () => [copy(), copy("9.0.0")]],
+  ["with 0.9 first", async () => [await copyOf09(), copy()]],
+  ["with 0.9 last", async () => [copy(), await copyOf09()]],
+])("copies %s", (title, files) => {
+  const libraries = ["", 'process.on("SIGHUP", () => {}); process.emit = emit;'];
+  // Without any wrapper, only the last listener runs, and 0.9 insists on that place.
+  if (!title.includes("0.9")) libraries.push("process.emit = emit;");
+
+  it.each(libraries)(
+    "X10: end their sessions after the program's handlers: %s",
+    async (library) => {
+      const code = `const { emit } = process;
+      const clients = [await a.connect(url), await b.connect(url)];
+      await a.bindToProcess(clients[0]);
+      await b.bindToProcess(clients[1]);
+      process.on("exit", () => console.log(clients.some((one) => one.sessionSignal.aborted)));
+      ${library}
+      setTimeout(() => process.exit());`;
+      expect(await run(await files(), code)).toEqual({ out: "false", sessions: 0 });
+    },
+  );
+});
+
+it("a copy takes the client and the definitions of another", async () => {
+  const code = `const copse = await a.connect(url);
+    await b.bindToProcess(copse);
+    await copse.create("/n", '{"count":1,"unknown":2}');
+    const schema = { "~standard": { validate: ({ count }) => ({ value: { count } }) } };
+    await copse.update(b.defineNode("/n", schema), () => ({ count: 5 }));
+    console.log((await copse.get("/n")).data);
+    process.exit();`;
+  expect(await run([copy(), copy()], code)).toEqual({
+    out: '{"count":5,"unknown":2}',
+    sessions: 0,
+  });
+});
