@@ -4,8 +4,10 @@
  *
  * Invariant: no error that a listener throws on a canary reaches the host. It rejects the canary.
  */
+
 import type { Stat } from "@copse/protocol";
-import { participantOf, type TrialSeat } from "./canaries/participant.ts";
+import { acrossCopies } from "./across-copies.ts";
+import { type CanaryData, participantOf, type TrialSeat } from "./canaries/participant.ts";
 import type { CopseError } from "./errors.ts";
 import { callListener } from "./following/listener.ts";
 import {
@@ -15,7 +17,7 @@ import {
   type StoreStatus,
   setOrigin,
 } from "./following/live-store.ts";
-import type { NodeDefinition } from "./following/node-schema.ts";
+import { type NodeDefinition, parseOnce, type Vetting } from "./following/node-schema.ts";
 import type { Rollout } from "./following/store.ts";
 
 export { bucketOf } from "./canaries/bucket.ts";
@@ -32,7 +34,10 @@ export interface CanaryOptions<T> {
    * it.
    */
   readonly check?: ((value: T) => unknown) | undefined;
-  /** Whether uncaught errors of the page or process count against a canary. Default: true. */
+  /**
+   * Whether uncaught errors of the page or process count against a canary, and in a page the loss of
+   * all listeners as soon as it is shown. Default: true.
+   */
   readonly errors?: boolean | undefined;
 }
 
@@ -48,15 +53,28 @@ export function canaries<T = unknown>(options: CanaryOptions<T> = {}): Rollout<T
   return { wrap: (stable, node, client) => canaryStore(stable, node, client, options) };
 }
 
+interface TriedCanary<T> {
+  readonly of: CanaryData;
+  readonly value: T;
+  /** Rejects if an asynchronous `check` refuses the value. */
+  readonly checked: Promise<void>;
+}
+
+function demandPassed(result: unknown): void {
+  if (result === false) throw "the check has returned false";
+}
+
 function canaryStore<T>(
   stable: NodeStore<T>,
   node: NodeDefinition<T>,
   client: object,
   { key, check, errors = true }: CanaryOptions<T>,
 ): NodeStore<T> {
-  const participant = participantOf(client, node.path, key);
+  const participant = acrossCopies("participants", participantOf)(client, node.path, key);
   const listeners = new Set<() => void>();
-  let canary: { readonly value: T; readonly czxid: number } | null = null;
+  let canary: TriedCanary<T> | null = null;
+  /** What `catchUp` has tried, so that `check` sees it only once. */
+  let early: TriedCanary<T> | undefined;
   const get = (): T => (canary === null ? stable.get() : canary.value);
   const become = (next: typeof canary): (() => void) => {
     const isSame = next === canary;
@@ -68,23 +86,34 @@ function canaryStore<T>(
     };
   };
   /** A write to the znode has ended the rollout, or the right to read is gone. */
-  const isOutdated = (czxid: number): boolean =>
+  const isOutdated = ({ czxid }: CanaryData): boolean =>
     stable.status !== "live" || (stable.stat?.mzxid ?? 0) > czxid;
+  /** @throws if the definition or a synchronous `check` refuses it */
+  const tryOut = (of: CanaryData): TriedCanary<T> => {
+    if (early?.of === of) return early;
+    const value = deepFreeze(parseOnce(node, of, of.data));
+    const reject = (error: unknown): void => participant.rejectInRender(of, error);
+    (node.parse as Partial<Vetting<T>>).vet?.(value, stable.get(), reject);
+    const result = check?.(value);
+    demandPassed(result);
+    return { of, value, checked: Promise.resolve(result).then(demandPassed) };
+  };
   const seat: TrialSeat = {
     countsErrors: errors,
     stable: stable as LiveStore<T>,
-    prepare: async (data, czxid) => {
-      const value = deepFreeze(node.parse(data));
-      if ((await check?.(value)) === false) throw "the check has returned false";
-      return () => become(isOutdated(czxid) || listeners.size === 0 ? canary : { value, czxid });
+    prepare: async (of) => {
+      const tried = tryOut(of);
+      await tried.checked;
+      return () => become(isOutdated(of) || listeners.size === 0 ? canary : tried);
     },
+    shown: () => canary?.of,
     hide: () => become(null),
   };
   const store: NodeStore<T> = {
     get,
     subscribe: (listener) => {
       const call = (): void => {
-        if (canary !== null && isOutdated(canary.czxid)) canary = null;
+        if (canary !== null && isOutdated(canary.of)) canary = null;
         if (canary === null) return listener(get());
         try {
           listener(canary.value);
@@ -92,6 +121,8 @@ function canaryStore<T>(
           participant.reject(error);
         }
       };
+      // The canary of `catchUp` may have ended since.
+      if (listeners.size === 0 && canary?.of !== participant.shown) canary = null;
       listeners.add(call);
       const stop = stable.subscribe(call);
       participant.join(seat);
@@ -125,6 +156,21 @@ function canaryStore<T>(
       return stable.version;
     },
   };
-  setOrigin(store, (stable as LiveStore<T>).origin);
+  const { origin } = stable as LiveStore<T>;
+  if (origin !== undefined) {
+    const { catchUp } = origin;
+    origin.catchUp = () => {
+      catchUp();
+      const { shown } = participant;
+      if (shown === undefined || isOutdated(shown)) return;
+      try {
+        canary = early = tryOut(shown);
+        early.checked.catch((error) => participant.rejectInRender(shown, error));
+      } catch (error) {
+        participant.rejectInRender(shown, error);
+      }
+    };
+  }
+  setOrigin(store, origin);
   return store;
 }

@@ -1,13 +1,29 @@
 /** Flags as a value, for pages that are rendered on a server. It needs no SDK and no provider. */
 import type { NodeDefinition } from "@copse/client";
 import type { EvaluationContext, JsonValue } from "@openfeature/core";
-import { evaluate, type FlagSet, flagSet } from "./flag-set.ts";
+import { evaluate, type FlagSet, flagSet, unbroken } from "./flag-set.ts";
 
 export type { FlagSet } from "./flag-set.ts";
 
+interface FlagTrial {
+  readonly stable: FlagSet;
+  readonly reject: (error: unknown) => void;
+}
+
+/** By the value of a canary. */
+const trials: WeakMap<FlagSet, FlagTrial> = new WeakMap();
+
+/** Stores call it with each canary (`Vetting` of the client). */
+function vet(canary: FlagSet, given: FlagSet | undefined, reject: FlagTrial["reject"]): void {
+  const stable = given ?? {};
+  if (!trials.has(canary)) trials.set(unbroken(canary, stable), { stable, reject });
+}
+
 /** Defines the znode of the flags, for `read`, `useNode` and stores. */
 export function defineFlags(path: string): NodeDefinition<FlagSet> {
-  return flagSet(path);
+  const definition = flagSet(path);
+  Object.assign(definition.parse, { vet });
+  return definition;
 }
 
 /** Returns what the providers would: the flag's value for this context, or else `otherwise`. */
@@ -45,8 +61,21 @@ export function flagValue(
   context: EvaluationContext = {},
 ): JsonValue {
   try {
-    return evaluate(flags ?? {}, name, otherwise, context).value;
+    return valueOrStable(flags ?? {}, (set) => evaluate(set, name, otherwise, context).value);
   } catch {
     return otherwise; // As in OpenFeature, a flag never breaks its caller.
+  }
+}
+
+/** A canary is rejected if it fails where the stable flags don't, because no caller would notice. */
+function valueOrStable(flags: FlagSet, read: (flags: FlagSet) => JsonValue): JsonValue {
+  try {
+    return read(flags);
+  } catch (error) {
+    const trial = trials.get(flags);
+    if (trial === undefined) throw error;
+    const value = read(trial.stable);
+    trial.reject(error);
+    return value;
   }
 }

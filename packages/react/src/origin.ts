@@ -12,6 +12,9 @@ interface KnownOrigin<T> {
   readonly isAwaited: boolean;
   readonly value: T;
   readonly stat: Stat | null;
+  /** Clients before 0.10 lack these two. */
+  catchUp?(): void;
+  readonly stable?: Store<T>;
 }
 
 type RenderedState<T> = Pick<Store<T>, "status" | "error" | "stat"> & { readonly value: T };
@@ -22,7 +25,7 @@ const hydrationStates: WeakMap<object, RenderedState<unknown>> = new WeakMap();
 /** A component that adjusts its own state during a render may replace its store more than once. */
 const repeatsMax = 3;
 
-function originOf<T>(store: Store<T>): KnownOrigin<T> | undefined {
+export function originOf<T>(store: Store<T>): KnownOrigin<T> | undefined {
   return (store as { readonly origin?: KnownOrigin<T> }).origin;
 }
 

@@ -49,7 +49,9 @@ export function useStoreState<T>(store: Store<T>, atFirst?: StoreState<T>): Stor
       const stop = plain(render);
       // A store that had no listener for a while calls none if the hub only confirms its value.
       if (store.status === "waiting" && store.stat) store.ready().then(render, render);
-      return stop;
+      // React unsubscribes before it subscribes, in a change of routes and in strict mode. A canary
+      // must outlast that gap.
+      return () => ((store as Partial<NodeStore<T>>).isCanary ? queueMicrotask(stop) : stop());
     },
     [plain],
   );

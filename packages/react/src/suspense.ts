@@ -1,5 +1,7 @@
 /** Stores for suspended components. React discards their state. */
+
 import type { CopseReader, Store } from "@copse/client/reader";
+import { originOf } from "./origin.ts";
 
 /** Time for the component to subscribe. */
 const keptMs = 5_000;
@@ -13,17 +15,13 @@ interface PendingStore {
 const awaited: WeakMap<CopseReader, Map<string, PendingStore>> = new WeakMap();
 
 /** @throws a promise until the store is ready */
-export function whenReady(
-  copse: CopseReader,
-  key: string,
-  make: () => Store<unknown>,
-): Store<unknown> {
+export function whenReady(copse: CopseReader, key: string, store: Store<unknown>): Store<unknown> {
   const all = awaited.get(copse) ?? new Map<string, PendingStore>();
   awaited.set(copse, all);
   let found = all.get(key);
   if (found === undefined) {
-    const store = make();
-    const stop = store.subscribe(() => {});
+    // A canary that only this listener has would count as healthy.
+    const stop = (originOf(store)?.stable ?? store).subscribe(() => {});
     const ready = (): void => {
       entry.isReady = true;
       setTimeout(() => {

@@ -1,4 +1,7 @@
-/** Hooks that read znodes. */
+/**
+ * Hooks that read znodes. Each `useNode` has a store with its own options, which begins with the
+ * state of the client's other stores, so that a definition has one value at a time (SPEC.md, Y23).
+ */
 "use client";
 import {
   type Copse,
@@ -11,8 +14,10 @@ import {
   type StoreOptions,
   textNode,
 } from "@copse/client";
-import { useContext, useMemo } from "react";
+import { useContext, useEffect, useMemo } from "react";
 import { useClientFor, useStores } from "./context.ts";
+import { followLonger } from "./lingering.ts";
+import { originOf } from "./origin.ts";
 import { renderedContext } from "./rendered.ts";
 import { renew } from "./renewals.ts";
 import { type StoreState, useStoreState } from "./store.ts";
@@ -88,27 +93,32 @@ export function useNode(
   const store = useKept(
     () => {
       if (copse === null) return liveStore(atFirst.value, () => () => {});
-      const made = (): Store<unknown> => {
-        const znodes = states?.get(path);
-        const present = znodes?.get(path);
-        // A deleted znode counts too, but an unreadable or invalid value does not.
-        const isUsable = present
-          ? !present.isDenied && before(definition, initial, present).stat
-          : znodes;
-        const store = copse.store(definition, {
-          ...storeOptions,
-          initial,
-          hydrated: isUsable ? present : hydrated,
-        });
-        if (options.cache !== undefined) renew(copse, store);
-        return store;
-      };
-      return suspense === true ? whenReady(copse, `${typeof node} ${path}`, made) : made();
+      const znodes = states?.get(path);
+      const present = znodes?.get(path);
+      // A deleted znode counts too, but an unreadable or invalid value does not.
+      const isUsable = present
+        ? !present.isDenied && before(definition, initial, present).stat
+        : znodes;
+      const store = copse.store(definition, {
+        ...storeOptions,
+        initial,
+        hydrated: isUsable ? present : hydrated,
+      });
+      originOf(store)?.catchUp?.();
+      if (options.cache !== undefined) renew(copse, store);
+      const isAnswered = store.status === "live" || store.status === "missing";
+      return suspense === true && !isAnswered
+        ? whenReady(copse, `${typeof node} ${path}`, store)
+        : store;
     },
     copse,
     path,
   );
   const state = useStoreState(store, atFirst);
+  useEffect(() => {
+    const stable = originOf(store)?.stable;
+    return stable && followLonger(copse!, path, stable);
+  }, [copse, path, store]);
   const { reject } = store as NodeStore<unknown>;
   // Suspended components share the store of the first, which may have had no `initial`.
   const fallback = useKept(() => initial, path);

@@ -33,6 +33,12 @@ export function profileKey(fresh: string): string {
   }
 }
 
+/** Calls `listener` when a visitor begins to leave the page. That can still be cancelled. */
+export function watchUnload(listener: () => void): () => void {
+  if (host.document !== undefined) host.addEventListener?.("beforeunload", listener);
+  return () => host.removeEventListener?.("beforeunload", listener);
+}
+
 const watchers: Set<(error: unknown) => void> = new Set();
 let stopListening = (): void => {};
 

@@ -6,11 +6,12 @@
  * - A canary is shown only after the hub has acknowledged this participant, so a crash is counted.
  * - The participants of one client and rollout, its *siblings*, show all their canaries or none,
  *   and never again after one was rejected. A store that is opened later joins when it is ready.
+ * - The canary is downloaded once, however many stores join.
  * - Each report has the whole state and the latest error, so repeating one does no harm.
  */
 import type { LiveZnode } from "../following/subscriptions.ts";
 import { bucketOf } from "./bucket.ts";
-import { isPage, profileKey, watchErrors } from "./host.ts";
+import { isPage, profileKey, watchErrors, watchUnload } from "./host.ts";
 import { canaryName, rolloutRoot } from "./names.ts";
 import { type RolloutClient, rolloutClientOf } from "./rollout-client.ts";
 
@@ -20,6 +21,12 @@ import { type RolloutClient, rolloutClientOf } from "./rollout-client.ts";
  */
 type Switch = () => () => void;
 
+export interface CanaryData {
+  readonly data: string | null;
+  /** Identifies the rollout. */
+  readonly czxid: number;
+}
+
 export interface TrialSeat {
   readonly countsErrors: boolean;
   readonly stable: {
@@ -28,7 +35,8 @@ export interface TrialSeat {
     ready(): Promise<void>;
   };
   /** Rejects if the store can't use the canary. */
-  prepare(data: string | null, czxid: number): Promise<Switch>;
+  prepare(canary: CanaryData): Promise<Switch>;
+  shown(): CanaryData | undefined;
   readonly hide: Switch;
 }
 
@@ -58,6 +66,10 @@ interface OwnTrial {
 const aloneMs = 30_000;
 /** Different errors that are reported in one hold. */
 const causesMax = 16;
+/** A page that still runs this long after `beforeunload` has stayed. */
+const unloadMs = 2_000;
+const leftAtOnce =
+  "the page stopped reading the value as soon as it had it: a render has thrown, or the value removes its own reader";
 
 const owners: WeakMap<
   object,
@@ -70,8 +82,10 @@ const tokenOf = ({ clock }: RolloutClient): string =>
   clock.random().toString(36).slice(2, 14) || "0";
 const preparing = (): TrialPhase => ({ kind: "preparing", seats: new Map() });
 
-function switchAll(switches: readonly Switch[]): void {
-  for (const notify of switches.map((one) => one())) notify();
+type Schedule = (notify: () => void) => void;
+
+function switchAll(switches: readonly Switch[], schedule: Schedule = (notify) => notify()): void {
+  for (const notify of switches.map((one) => one())) schedule(notify);
 }
 
 /** @param owner the client or reader of a store */
@@ -99,7 +113,13 @@ export class RolloutParticipant {
   /** Stays while no store listens, so that a component that is mounted again does not retry. */
   #trial: OwnTrial | null = null;
   #stopFollowing = ignore;
-  #stopErrors: (() => void) | null = null;
+  /** Set while a rollout runs. A lasting listener of `beforeunload` can cost the back/forward cache. */
+  #stopWatching: (() => void) | null = null;
+  /** Set while the visitor seems to be leaving, and all reports are goodbyes. */
+  #cancelReturn: (() => void) | null = null;
+  /** True in a page, during the task that has shown the canary. */
+  #hasJustShown = false;
+  readonly #downloads: WeakMap<PreparedSeats, Promise<CanaryData>> = new WeakMap();
 
   constructor(
     client: RolloutClient,
@@ -114,16 +134,25 @@ export class RolloutParticipant {
     this.#others = others;
   }
 
+  /** The canary that its stores show. At a promotion, that outlasts the rollout by a moment. */
+  get shown(): CanaryData | undefined {
+    for (const seat of this.#seats) if (seat.shown()) return seat.shown();
+    return undefined;
+  }
+
   join(seat: TrialSeat): void {
     if (this.#seats.has(seat)) return;
     if (this.#seats.add(seat).size === 1) this.#stopFollowing = this.#follow();
-    else if (this.#prepared !== null) void this.#advance();
+    else void this.#prepare();
   }
 
   leave(seat: TrialSeat): void {
     this.#seats.delete(seat);
     this.#prepared?.delete(seat);
     if (this.#seats.size === 0) {
+      // An error page unmounts all readers. After a mere goodbye, the driver would try the next page.
+      if (this.#hasJustShown && seat.countsErrors && this.#prepared !== null)
+        this.reject(leftAtOnce);
       this.#stopFollowing();
       this.#sayGoodbye();
       this.#restart();
@@ -132,7 +161,12 @@ export class RolloutParticipant {
     this.#showIfReady();
   }
 
-  reject(error: unknown): void {
+  /** Rejects from within a render, where listeners must not be called, unless the rollout is over. */
+  rejectInRender({ czxid }: CanaryData, error: unknown): void {
+    if (this.#trial?.czxid === czxid) this.reject(error, queueMicrotask);
+  }
+
+  reject(error: unknown, schedule?: Schedule): void {
     const siblings = this.#siblings();
     for (const one of [this, ...siblings]) one.hasJustRejected = true;
     queueMicrotask(() => {
@@ -141,8 +175,11 @@ export class RolloutParticipant {
     if (this.#trial !== null && this.#trial.phase.kind !== "rejected")
       this.#trial.phase = { kind: "rejected", reason: reasonOf(error) };
     for (const one of siblings) one.#stop();
-    switchAll([this, ...siblings].flatMap((one) => one.#hides()));
-    for (const one of siblings) void one.#advance();
+    switchAll(
+      [this, ...siblings].flatMap((one) => one.#hides()),
+      schedule,
+    );
+    for (const one of siblings) one.#advance();
   }
 
   get #prepared(): PreparedSeats | null {
@@ -174,7 +211,7 @@ export class RolloutParticipant {
   #follow(): () => void {
     const client = this.#client;
     const stepPath = `${rolloutRoot}/${canaryName(this.#path)}`;
-    const advance = (): void => void this.#advance();
+    const advance = (): void => this.#advance();
     const hideAll = (): void => {
       const all = [this, ...this.#siblings()];
       for (const one of all) one.#restart();
@@ -205,7 +242,7 @@ export class RolloutParticipant {
     ];
     return () => {
       for (const one of [...stops, cancel]) one?.();
-      this.#ignoreErrors();
+      this.#stopWatching?.();
     };
   }
 
@@ -228,42 +265,58 @@ export class RolloutParticipant {
       trial.failed = undefined;
       switchAll(this.#hides());
     }
-    this.#stopErrors ??= watchErrors((error) => this.#onError(error));
-    void this.#advance();
+    this.#stopWatching ??= this.#watchHost();
+    this.#advance();
   }
 
   /** Reports, and prepares the canary for the stores that lack it. */
-  async #advance(): Promise<void> {
+  #advance(): void {
     const trial = this.#trial;
     if (trial === null || this.#seats.size === 0) return;
     if (this.#siblings().some((one) => /^(rejected|stopped)/.test(one.#trial!.phase.kind)))
       this.#stop();
+    const reported = this.#report(trial);
+    reported.catch(ignore);
+    void this.#prepare(reported);
+  }
+
+  /** @param reported the reply to a report that was just sent */
+  async #prepare(reported?: Promise<unknown>): Promise<void> {
     const prepared = this.#prepared;
-    const fresh = prepared === null ? [] : [...this.#seats].filter((seat) => !prepared.has(seat));
-    for (const seat of fresh) prepared!.set(seat, null);
+    if (prepared === null) return;
+    const fresh = [...this.#seats].filter((seat) => !prepared.has(seat));
+    if (fresh.length === 0) return;
+    for (const seat of fresh) prepared.set(seat, null);
     const isWanted = (): boolean => this.#prepared === prepared;
-    let data: string | null;
+    const download = this.#downloads.get(prepared) ?? this.#download(this.#trial!, reported);
+    this.#downloads.set(prepared, download);
+    let canary: CanaryData;
     try {
-      await this.#report(trial);
-      if (fresh.length === 0) return;
+      canary = await download;
       for (const { stable } of fresh) await stable.ready();
-      const path = `/copse/canary/${canaryName(this.#path)}`;
-      const canary = await this.#client.read({ op: "get", path });
-      if (canary.stat?.czxid !== trial.czxid || !isWanted()) return;
-      data = canary.data ?? null;
     } catch {
       // The next step, question or connection tries again.
-      for (const seat of fresh) prepared!.delete(seat);
+      this.#downloads.delete(prepared);
+      for (const seat of fresh) prepared.delete(seat);
       return;
     }
+    if (!isWanted()) return;
     try {
-      const shows = await Promise.all(fresh.map((seat) => seat.prepare(data, trial.czxid)));
+      const shows = await Promise.all(fresh.map((seat) => seat.prepare(canary)));
       for (const [at, seat] of fresh.entries())
-        if (prepared!.has(seat)) prepared!.set(seat, shows[at]!);
+        if (prepared.has(seat)) prepared.set(seat, shows[at]!);
     } catch (error) {
       if (isWanted()) this.reject(error);
     }
     if (isWanted()) this.#showIfReady();
+  }
+
+  async #download(trial: OwnTrial, reported = this.#report(trial)): Promise<CanaryData> {
+    await reported;
+    const path = `/copse/canary/${canaryName(this.#path)}`;
+    const { data = null, stat } = await this.#client.read({ op: "get", path });
+    if (stat?.czxid !== trial.czxid) throw new Error("another rollout has begun");
+    return { data, czxid: trial.czxid };
   }
 
   #showIfReady(): void {
@@ -285,6 +338,10 @@ export class RolloutParticipant {
         seats: one.#prepared!,
         since: this.#client.clock.now(),
       };
+    for (const one of isPage() ? changed : []) {
+      one.#hasJustShown = true;
+      this.#client.clock.after(0, () => (one.#hasJustShown = false));
+    }
     switchAll(switches);
     for (const one of changed) if (one.#prepared !== null) one.#report(one.#trial!).catch(ignore);
   }
@@ -298,7 +355,7 @@ export class RolloutParticipant {
     const shown = siblings.filter((one) => one.#trial!.phase.kind === "showing");
     for (const one of siblings) one.#stop();
     this.#trial = null;
-    this.#ignoreErrors();
+    this.#stopWatching?.();
     const replies = await Promise.all(
       shown.map((one) => this.#client.read({ op: "exists", path: one.#path }).catch(ignore)),
     );
@@ -321,16 +378,33 @@ export class RolloutParticipant {
     this.#report(trial).catch(ignore);
   }
 
-  #ignoreErrors(): void {
-    this.#stopErrors?.();
-    this.#stopErrors = null;
+  #watchHost(): () => void {
+    const stay = (): void => {
+      this.#cancelReturn?.();
+      this.#cancelReturn = null;
+    };
+    const stopErrors = watchErrors((error) => this.#onError(error));
+    // Firefox closes a page's WebSockets before `pagehide`.
+    const stopUnload = watchUnload(() => {
+      stay();
+      this.#cancelReturn = this.#client.clock.after(unloadMs, () => {
+        stay();
+        this.#advance();
+      });
+      this.#sayGoodbye();
+    });
+    return () => {
+      for (const stop of [stopErrors, stopUnload, stay]) stop();
+      this.#stopWatching = null;
+    };
   }
 
   #sayGoodbye(): void {
     if (this.#trial !== null) this.#report(this.#trial, true).catch(ignore);
   }
 
-  #report({ czxid, bucket, phase, failed }: OwnTrial, gone?: true): Promise<unknown> {
+  #report({ czxid, bucket, phase, failed }: OwnTrial, isGone = false): Promise<unknown> {
+    const gone = isGone || this.#cancelReturn !== null || undefined;
     const { clock } = this.#client;
     const ofStable = [...this.#seats].find(({ stable }) => stable.reason)?.stable.reason;
     const rejected =

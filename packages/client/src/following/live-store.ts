@@ -64,7 +64,7 @@ export interface StoreSink<T> {
   failed(error: CopseError, isRetrying?: boolean): void;
 }
 
-/** What `useStore` of `@copse/react` needs to know about the store of a znode. */
+/** What the hooks of `@copse/react` need to know about the store of a znode. */
 export interface StoreOrigin<T> {
   /** The same object for all stores of one client. */
   readonly place: object;
@@ -74,6 +74,10 @@ export interface StoreOrigin<T> {
   /** What it shows without a hub or a cache, and so in a server's HTML. */
   readonly value: T;
   readonly stat: Stat | null;
+  /** Gives a new store, at once, the state that the client's other stores of its path show. */
+  catchUp(): void;
+  /** The store below any canary. */
+  readonly stable: Store<T>;
 }
 
 /** It is not enumerable, because a wrapper such as `{ ...store, get }` shows other values. */
@@ -140,6 +144,25 @@ export class LiveStore<T> implements NodeStore<T> {
     this.#become("cached", deepFreeze(value), null, stat);
   }
 
+  /**
+   * Takes the state of another store, with the value to which a rejection returns.
+   * @param convert returns a value of that store as a value of this store, or throws
+   */
+  adopt(other: LiveStore<unknown>, convert: (value: unknown, stat: Stat | null) => T): void {
+    const own = (value: unknown, stat: Stat | null): readonly [T, Stat | null] => [
+      !stat && value === other.#initial ? this.#initial : deepFreeze(convert(value, stat)),
+      stat,
+    ];
+    [this.#value, this.stat] = own(other.#value, other.stat);
+    this.status = this.#reported = other.status;
+    this.error = other.error;
+    try {
+      this.#good = own(...other.#good);
+    } catch {
+      // A rejection then returns to `initial`.
+    }
+  }
+
   showMended(value: T, error: CopseError, stat: Stat): void {
     this.#become("live", deepFreeze(value), error, stat);
   }
@@ -184,10 +207,11 @@ export class LiveStore<T> implements NodeStore<T> {
     this.#judge?.faulted();
   }
 
-  ready(): Promise<void> {
+  /** Bound like the other methods, because a proxy such as Vue's has no private fields. */
+  ready = (): Promise<void> => {
     if (this.origin) this.origin.isAwaited = true;
     return this.load();
-  }
+  };
 
   /** The library's own `ready()`. */
   load(): Promise<void> {

@@ -2,7 +2,10 @@
  * Tells the hub which value the stores of a path have, and whether they can use it (SPEC.md, part
  * Y). A report is sent when the hub asks, and when a value is rejected.
  */
+import type { Stat } from "@copse/protocol";
+import { acrossCopies } from "../across-copies.ts";
 import type { CopseError } from "../errors.ts";
+import type { LiveStore } from "./live-store.ts";
 
 export interface Reporter {
   /** Of the newest value that it has received. */
@@ -10,6 +13,15 @@ export interface Reporter {
   /** Why it can't use that value. */
   readonly reason: () => string | undefined;
   readonly revert: (rejection: Rejection) => void;
+  /** For a later store of the path, which may begin with this store's state. */
+  readonly shown?: ShownState;
+}
+
+export interface ShownState {
+  readonly store: LiveStore<unknown>;
+  readonly definition: object;
+  /** The data behind each value that the store has shown. */
+  readonly dataOf: WeakMap<Stat, string | null>;
 }
 
 export interface Rejection {
@@ -18,7 +30,10 @@ export interface Rejection {
 }
 
 /** By client, for reporters that are no stores. */
-export const reportsOf: WeakMap<object, StoreReports> = new WeakMap();
+export const reportsOf: WeakMap<object, StoreReports> = /* @__PURE__ */ acrossCopies(
+  "reports",
+  new WeakMap(),
+);
 
 export class StoreReports {
   /** The stores that follow their znode now. */

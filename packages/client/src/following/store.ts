@@ -5,7 +5,7 @@
  * Invariant: the cache never keeps a value that was rejected, or on which a listener has thrown.
  */
 import type { Stat } from "@copse/protocol";
-import { CopseError } from "../errors.ts";
+import { CopseError, isCopseError } from "../errors.ts";
 import {
   LiveStore,
   type NodeStore,
@@ -13,8 +13,8 @@ import {
   type StoreSink,
   setOrigin,
 } from "./live-store.ts";
-import { mend, type NodeDefinition } from "./node-schema.ts";
-import type { Reporter, StoreReports } from "./reports.ts";
+import { mend, type NodeDefinition, parseOnce } from "./node-schema.ts";
+import type { Reporter, ShownState, StoreReports } from "./reports.ts";
 import type { CachedValue, LiveZnode, Observer } from "./subscriptions.ts";
 
 export type { CachedValue } from "./subscriptions.ts";
@@ -114,6 +114,15 @@ export function mendedValue<T>(definition: NodeDefinition<T>, value: T, stat: St
   return { data: definition.format(value), stat: { ...stat, mtime: 0 } };
 }
 
+/** @throws unless the data is known, and all its parts are valid */
+function parseWhole<T>(definition: NodeDefinition<T>, data?: string | null): T {
+  if (data === undefined) throw new Error("no data");
+  const value = definition.parse(data);
+  const mended = mend(definition, value, undefined);
+  if (mended) throw mended.error;
+  return value;
+}
+
 export function createStore<T>(
   definition: NodeDefinition<T>,
   options: StoreOptions<T> & { readonly initial: T },
@@ -130,7 +139,11 @@ export function createStore<T>(
   /** The same data must return the same value. */
   let parsed: { readonly data: string | null; readonly value: T } | null = null;
   let mzxid = 0;
+  const dataOf: ShownState["dataOf"] = new WeakMap();
   const reporter: Reporter = {
+    get shown(): ShownState {
+      return { store: store as LiveStore<unknown>, definition, dataOf };
+    },
     mzxid: () => mzxid,
     reason: () => store.reason,
     revert: (rejection) => {
@@ -170,17 +183,20 @@ export function createStore<T>(
       try {
         // For binary values, `data` is always null.
         if (parsed?.data !== znode.data || znode.bytes !== null)
-          parsed = { data: znode.data, value: definition.parse(znode.data) };
+          parsed = { data: znode.data, value: parseOnce(definition, znode.stat, znode.data) };
         const mended = mend(definition, parsed.value, store.get());
         if (mended) {
-          cache?.write(mendedValue(definition, mended.value, znode.stat));
+          const kept = mendedValue(definition, mended.value, znode.stat);
+          dataOf.set(znode.stat, kept.data);
+          cache?.write(kept);
           return store.showMended(mended.value, mended.error, znode.stat);
         }
+        dataOf.set(znode.stat, znode.data);
         cache?.write(znode.bytes === null ? { data: znode.data, stat: znode.stat } : null);
         sink.live(parsed.value, znode.stat);
       } catch (error) {
         sink.invalid(
-          error instanceof CopseError ? error : new CopseError("SCHEMA", String(error), { path }),
+          isCopseError(error) ? error : new CopseError("SCHEMA", String(error), { path }),
         );
       }
     };
@@ -214,6 +230,7 @@ export function createStore<T>(
     if (cached === null || !isFirst) return;
     try {
       store.remember(definition.parse(cached.data), cached.stat);
+      dataOf.set(cached.stat, cached.data);
       know(cached);
       // If rendering this value throws, nobody subscribes, and each visit would show it again.
       if (cached !== hydrated) store.load().catch(() => {});
@@ -226,7 +243,32 @@ export function createStore<T>(
     know({ data: null, stat: { ...hydrated.stat, mtime: 0 } });
     store.remember((hydrated as { value: T }).value, hydrated.stat);
   } else if (hydrated?.stat) show(hydrated as CachedValue);
-  setOrigin(store, { place, path, isAwaited: false, value: store.get(), stat: store.stat });
+  const adopt = (other: ShownState): boolean => {
+    const { status, stat } = other.store;
+    const isDropped = status === "denied" && whenDenied === "drop";
+    // A server may have rendered a newer value than the client has received.
+    const isBehind = (stat?.mtime ?? 0) < (store.stat?.mtime ?? 0) && status !== "missing";
+    if (status === "waiting" || status === "failed" || isDropped || isBehind) return false;
+    try {
+      store.adopt(other.store, (value, at) => {
+        const data = other.dataOf.get(at!);
+        if (data !== undefined) dataOf.set(at!, data);
+        return other.definition === definition ? (value as T) : parseWhole(definition, data);
+      });
+    } catch {
+      return false;
+    }
+    if (dataOf.has(stat!)) parsed = { data: dataOf.get(stat!)!, value: store.get() };
+    isFirst = status === "cached";
+    return true;
+  };
+  const catchUp = (): void => {
+    const others = reports.of(path).flatMap(({ shown }) => shown ?? []);
+    // A component may create its definition in each render, so other definitions count, too.
+    [...others.filter((other) => other.definition === definition), ...others].some(adopt);
+  };
+  const rendered = { value: store.get(), stat: store.stat };
+  setOrigin(store, { place, path, isAwaited: false, ...rendered, catchUp, stable: store });
   const cached = hydrated?.stat ? null : (cache?.read() ?? null);
   if (cached instanceof Promise) void cached.then(show, () => {});
   else show(cached);

@@ -1,0 +1,152 @@
+/** Components that mount late have the page's value, and those that unmount at once reject it. */
+import { join } from "node:path";
+import { connect } from "@copse/client";
+import { subscribers } from "@copse/client/subscribers";
+import { rollout } from "@copse/recipes/rollout";
+import { beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { type BundledPage, serveBundledPage } from "../support/bundled-page.ts";
+import { launch, openPage } from "../support/chromium.ts";
+import { startHub } from "../support/hub.ts";
+import { root } from "../support/processes.ts";
+
+const script = `
+  import { canaries } from "@copse/client/canary";
+  import { defineNode } from "@copse/client/reader";
+  import * as copse from "@copse/react";
+  import { Component, createElement as h, StrictMode } from "react";
+  import { flushSync } from "react-dom";
+  import { createRoot } from "react-dom/client";
+  const { url, provider } = Object.fromEntries(new URL(location.href).searchParams);
+  const { send } = WebSocket.prototype;
+  WebSocket.prototype.send = function (text) { sent += text; send.call(this, text); };
+  const A = defineNode("/a");
+  function Value({ node = A, rows, ...options }) {
+    const { value, reject } = copse.useNode(node, options);
+    window.reject = reject;
+    seen.add(value);
+    if (value === "bad") throw new Error("bad");
+    if (rows && value === 200) return Array.from({ length: 200 }, (_, key) => h(Value, { key, ...rows }));
+    return h("p", null, String(value));
+  }
+  class ErrorPage extends Component {
+    state = {};
+    static getDerivedStateFromError = (error) => ({ error });
+    render = () => (this.state.error ? h("p", null, "sorry") : this.props.children);
+  }
+  const app = createRoot(document.querySelector("main"));
+  function show(...all) {
+    seen.clear();
+    const values = all.map((props, key) => h(Value, { key, ...props }));
+    flushSync(() => app.render(h(StrictMode, null, h(ErrorPage, null, h(copse[provider], { url }, values)))));
+    return [...seen];
+  }
+  Object.assign(window, { show, canaries, defineNode, seen: new Set(), sent: "", rollout: canaries() });`;
+
+let served: BundledPage;
+beforeAll(async () => {
+  served = await serveBundledPage(join(root, "test"), script, {
+    body: "<main></main>",
+    mode: "development",
+  });
+  return async () => {
+    await (await launch()).close();
+    await served.close();
+  };
+});
+
+describe.each(["CopseProvider", "ReaderProvider"])("[Y23] below a %s", (provider) => {
+  async function visit(first: string) {
+    const hub = await startHub();
+    const copse = await connect(hub.url);
+    await copse.create("/a", "1");
+    const { page } = await openPage(
+      await launch(),
+      `${served.url}?url=${hub.url}&provider=${provider}`,
+    );
+    const stop = new AbortController();
+    onTestFinished(async () => {
+      stop.abort();
+      await page.close();
+      await copse.close().then(hub.destroy);
+    });
+    const show = (props: string) => page.evaluate(`show(${props})`);
+    const shows = (...texts: string[]) =>
+      expect.poll(() => page.locator("p").allTextContents()).toEqual(texts);
+    const counts = () => expect.poll(() => subscribers(copse, "/a"));
+    const tryOut = async (data: string) => {
+      await counts().toMatchObject({ current: 1 });
+      return rollout(copse, [{ path: "/a", data }], {
+        steps: [1],
+        holdMs: 600_000,
+        signal: stop.signal,
+      });
+    };
+    await show(first);
+    await shows("1");
+    return { copse, page, show, shows, counts, tryOut };
+  }
+
+  it("a late hook begins with the value, the last good value, or its own initial", async () => {
+    const { copse, page, show, shows, counts } = await visit("{ initial: 0 }");
+    expect(await show("{}, { node: defineNode('/a') }, { suspense: true }")).toEqual([1]);
+    await copse.set("/a", "[2]");
+    await shows("2", "2", "2");
+    expect(await show("{}, { key: 'same object' }")).toEqual([[2]]);
+    await page.evaluate("reject('no')");
+    await shows("1", "1");
+    expect(await show("{}, { key: 'after the rejection' }")).toEqual([1]);
+    await copse.delete("/a");
+    await shows("0", "undefined");
+    expect(await show("{}, { key: 'own', initial: 7 }")).toEqual([0, 7]);
+    await copse.create("/a", "3");
+    await shows("3", "3");
+    expect(
+      await page.evaluate("show(), new Promise((next) => setTimeout(next)).then(() => show({}))"),
+    ).toEqual([3]);
+    await show("");
+    await counts().toMatchObject({ total: 0 });
+  });
+
+  it("new rows and routes have the canary from one download, and a form does not", async () => {
+    const { page, show, shows, counts, tryOut } = await visit("{ rollout, rows: { rollout } }");
+    await page.evaluate("seen.clear()");
+    tryOut("200").catch(() => {});
+    await shows(...Array(200).fill("200"));
+    expect(await page.evaluate("[...seen]")).toEqual([200]);
+    expect(await show("{ key: 'route', rollout }, {}")).toEqual([200, 1]);
+    await counts().toMatchObject({ canary: { showing: 1 } });
+    expect(await page.evaluate("sent.match(/copse.canary/g).length")).toBe(1);
+    // A navigation that is cancelled, and then one to a route without the value.
+    await page.evaluate("sent = '', dispatchEvent(new Event('beforeunload'))");
+    await expect.poll(() => page.evaluate("sent")).toMatch(/"gone":true.*"shownMs":\d+}/);
+    await shows("200", "1");
+    await page.evaluate("sent = '', show()");
+    await expect.poll(() => page.evaluate("sent")).toContain('"gone":true');
+    expect(await page.evaluate("sent")).not.toContain("rejected");
+  });
+
+  it.each(["", "async"])("a row's stricter %s check rejects the canary", async (kind) => {
+    const { shows, tryOut } = await visit(
+      `{ rollout, rows: { rollout: canaries({ check: ${kind} () => false }) } }`,
+    );
+    expect(await tryOut("200")).toMatchObject({
+      reasons: [{ reason: "the check has returned false" }],
+    });
+    await shows("1");
+  });
+
+  it("an error page that removes even the provider is a rejection", async () => {
+    const { tryOut } = await visit("{ rollout }");
+    expect(await tryOut('"bad"')).toMatchObject({
+      outcome: "withdrawn",
+      reasons: [{ reason: expect.stringContaining("stopped reading the value") }],
+    });
+  });
+
+  it("and only a goodbye with errors: false", async () => {
+    const { page, tryOut } = await visit("{ rollout: canaries({ errors: false }) }");
+    tryOut('"bad"').catch(() => {});
+    await expect.poll(() => page.evaluate("sent")).toContain('"gone":true');
+    expect(await page.evaluate("sent")).not.toContain("rejected");
+  });
+});
