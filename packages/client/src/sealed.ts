@@ -35,6 +35,8 @@ export function sealed(copse: Copse, keys: SealingKeys): Sealed {
 
 /** Reads and writes values that are encrypted in the client. */
 export class Sealed {
+  /** Keeps Vue from wrapping it in a proxy, which has no private fields. */
+  protected readonly __v_skip = true;
   readonly #copse: Copse;
   readonly #keys: SealingKeys;
 

@@ -171,6 +171,8 @@ interface Timetable {
 }
 
 class Scheduler implements Schedule {
+  /** Keeps Vue from wrapping it in a proxy, which has no private fields. */
+  protected readonly __v_skip = true;
   readonly #copse: Copse;
   readonly #path: string;
   readonly #timetable: Timetable;

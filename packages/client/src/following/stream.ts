@@ -7,6 +7,8 @@ import type { CopseError } from "../errors.ts";
 const itemsMaxDefault = 10_000;
 
 export class Stream<T> implements AsyncIterableIterator<T, undefined> {
+  /** Keeps Vue from wrapping it in a proxy, which has no private fields. */
+  protected readonly __v_skip = true;
   #items: T[] = [];
   readonly #waiting: {
     readonly resolve: (result: IteratorResult<T, undefined>) => void;

@@ -48,6 +48,8 @@ export interface QueueWorker {
 const blockedMs = 10;
 
 export class WorkLoops implements QueueWorker {
+  /** Keeps Vue from wrapping it in a proxy, which has no private fields. */
+  protected readonly __v_skip = true;
   readonly #queue: QueueContext;
   readonly #outages: Outages;
   readonly #taker: Taker;

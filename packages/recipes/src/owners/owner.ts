@@ -69,6 +69,8 @@ const gatherMs = 20;
 const keysPerGatherMs = 100;
 
 export class KeyWorker implements Owner {
+  /** Keeps Vue from wrapping it in a proxy, which has no private fields. */
+  protected readonly __v_skip = true;
   readonly keys: Store<readonly string[]>;
   readonly #copse: Copse;
   readonly #path: string;

@@ -53,6 +53,8 @@ const [drainMsMax, closeMsMax] = [1_500, 300];
 const settledMs = 30_000;
 
 export class Registrar {
+  /** Keeps Vue from wrapping it in a proxy, which has no private fields. */
+  protected readonly __v_skip = true;
   readonly #copse: Copse;
   readonly #folder: string;
   readonly #id: string;

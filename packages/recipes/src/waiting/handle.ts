@@ -58,7 +58,8 @@ export type CallbackResult<T, Hold extends HoldOptions> =
 
 const tenureKey = Symbol("tenure");
 
-type TenureHandle = { readonly [tenureKey]: Tenure };
+/** A function, because a deep proxy such as Vue's would wrap an object, and lose its private fields. */
+type TenureHandle = { readonly [tenureKey]: () => Tenure };
 
 /**
  * All handles share these getters, or each would get a hidden class that keeps it from being
@@ -74,7 +75,7 @@ function getterOf(read: (tenure: Tenure) => unknown): PropertyDescriptor {
     enumerable: true,
     configurable: true,
     get(this: TenureHandle): unknown {
-      return read(this[tenureKey]);
+      return read(this[tenureKey]());
     },
   };
 }
@@ -96,6 +97,6 @@ export function heldBy<Facts extends object>(
     close,
     [Symbol.asyncDispose]: close,
   };
-  Object.defineProperty(handle, tenureKey, { value: tenure });
+  Object.defineProperty(handle, tenureKey, { value: () => tenure });
   return Object.assign(Object.defineProperties(handle, getters) as Handle & Extendable, facts);
 }
