@@ -85,7 +85,7 @@ it("Vite follows a saved file, keeps its hub in a restart, and runs Vitest and P
     "vitest@4",
     "@playwright/test@1",
   );
-  paste("vite");
+  for (const file of ["src/App.tsx", "vite.config.ts"]) paste("vite", file);
   const opened = await develop("vite");
   await opened.page.getByText("new checkout").waitFor();
   save("config/flags.yaml", "new-checkout: false");

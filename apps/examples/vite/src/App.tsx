@@ -1,5 +1,6 @@
 import { defineFlags, flagValue } from "copse/openfeature/values";
 import { CopseProvider, useNode } from "copse/react";
+import type { ReactNode } from "react";
 
 const Flags = defineFlags("/config/flags");
 
@@ -8,10 +9,11 @@ function Checkout() {
   return <h1>{isNew ? "new" : "old"} checkout</h1>;
 }
 
-export default function App() {
+export default function App({ children }: { children?: ReactNode }) {
   return (
     <CopseProvider url={import.meta.env.VITE_COPSE_URL} options={{ readOnly: true }}>
       <Checkout />
+      {children}
     </CopseProvider>
   );
 }

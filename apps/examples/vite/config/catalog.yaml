@@ -1,0 +1,4 @@
+locale: en-US
+prices:
+  fern: 12.5
+  moss: 4
