@@ -17,8 +17,8 @@ const connectionsNote = `# Each client needs two of nginx's connections, and Deb
 
 /**
  * A proxy that opens a connection for each request runs out of ports at a few hundred requests a
- * second. It must close an idle connection before the hub does, after 5 s, or a request could cross
- * that close and fail with 502.
+ * second. It must close an idle connection before the hub does, after 15 s (5 s before 0.10), or a
+ * request could cross that close and fail with 502.
  */
 const idleConnectionsMax = 256;
 const idleTimeout = "4s";
