@@ -35,8 +35,8 @@ export interface CanaryOptions<T> {
    */
   readonly check?: ((value: T) => unknown) | undefined;
   /**
-   * Whether uncaught errors of the page or process count against a canary, and in a page the loss of
-   * all listeners as soon as it is shown. Default: true.
+   * Whether uncaught errors of the page or process count against a canary, and in a page the loss
+   * of all listeners as soon as it is shown. Default: true.
    */
   readonly errors?: boolean | undefined;
 }

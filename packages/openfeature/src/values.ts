@@ -67,7 +67,9 @@ export function flagValue(
   }
 }
 
-/** A canary is rejected if it fails where the stable flags don't, because no caller would notice. */
+/**
+ * A canary is rejected if it fails where the stable flags don't, because no caller would notice.
+ */
 function valueOrStable(flags: FlagSet, read: (flags: FlagSet) => JsonValue): JsonValue {
   try {
     return read(flags);

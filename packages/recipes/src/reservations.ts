@@ -43,7 +43,9 @@ export interface Reservations {
   break(key: string, options?: CallOptions): Promise<boolean>;
 }
 
-/** The result of `reservations`. A stub of the type `Reservations` needs to release only one key. */
+/**
+ * The result of `reservations`. A stub of the type `Reservations` needs to release only one key.
+ */
 export interface ReservationFolder extends Reservations {
   /** Frees those of the keys that this owner has. Returns false unless it had them all. */
   release(keys: string | readonly string[], options: ReservationOwner): Promise<boolean>;

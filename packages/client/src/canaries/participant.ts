@@ -82,9 +82,12 @@ const tokenOf = ({ clock }: RolloutClient): string =>
   clock.random().toString(36).slice(2, 14) || "0";
 const preparing = (): TrialPhase => ({ kind: "preparing", seats: new Map() });
 
-type Schedule = (notify: () => void) => void;
+type NotifyTiming = (notify: () => void) => void;
 
-function switchAll(switches: readonly Switch[], schedule: Schedule = (notify) => notify()): void {
+function switchAll(
+  switches: readonly Switch[],
+  schedule: NotifyTiming = (notify) => notify(),
+): void {
   for (const notify of switches.map((one) => one())) schedule(notify);
 }
 
@@ -113,7 +116,9 @@ export class RolloutParticipant {
   /** Stays while no store listens, so that a component that is mounted again does not retry. */
   #trial: OwnTrial | null = null;
   #stopFollowing = ignore;
-  /** Set while a rollout runs. A lasting listener of `beforeunload` can cost the back/forward cache. */
+  /**
+   * Set while a rollout runs. A lasting listener of `beforeunload` can cost the back/forward cache.
+   */
   #stopWatching: (() => void) | null = null;
   /** Set while the visitor seems to be leaving, and all reports are goodbyes. */
   #cancelReturn: (() => void) | null = null;
@@ -150,7 +155,8 @@ export class RolloutParticipant {
     this.#seats.delete(seat);
     this.#prepared?.delete(seat);
     if (this.#seats.size === 0) {
-      // An error page unmounts all readers. After a mere goodbye, the driver would try the next page.
+      // An error page unmounts all readers. After a mere goodbye, the driver would try the next
+      // page.
       if (this.#hasJustShown && seat.countsErrors && this.#prepared !== null)
         this.reject(leftAtOnce);
       this.#stopFollowing();
@@ -161,12 +167,14 @@ export class RolloutParticipant {
     this.#showIfReady();
   }
 
-  /** Rejects from within a render, where listeners must not be called, unless the rollout is over. */
+  /**
+   * Rejects from within a render, where listeners must not be called, unless the rollout is over.
+   */
   rejectInRender({ czxid }: CanaryData, error: unknown): void {
     if (this.#trial?.czxid === czxid) this.reject(error, queueMicrotask);
   }
 
-  reject(error: unknown, schedule?: Schedule): void {
+  reject(error: unknown, schedule?: NotifyTiming): void {
     const siblings = this.#siblings();
     for (const one of [this, ...siblings]) one.hasJustRejected = true;
     queueMicrotask(() => {

@@ -58,7 +58,9 @@ export type CallbackResult<T, Hold extends HoldOptions> =
 
 const tenureKey = Symbol("tenure");
 
-/** A function, because a deep proxy such as Vue's would wrap an object, and lose its private fields. */
+/**
+ * A function, because a deep proxy such as Vue's would wrap an object, and lose its private fields.
+ */
 type TenureHandle = { readonly [tenureKey]: () => Tenure };
 
 /**
