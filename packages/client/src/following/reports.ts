@@ -36,8 +36,8 @@ export const reportsOf: WeakMap<object, StoreReports> = /* @__PURE__ */ acrossCo
 );
 
 export class StoreReports {
-  /** The stores that follow their znode now. */
-  readonly #stores: Map<Reporter, string> = new Map();
+  /** The stores that follow their znode now, by path. */
+  readonly #stores: Map<string, Set<Reporter>> = new Map();
   /** By path, until the next change. A store that is made later must not show the value either. */
   readonly rejected: Map<string, Rejection> = new Map();
   readonly #send: (message: Record<string, unknown>) => void;
@@ -47,12 +47,13 @@ export class StoreReports {
   }
 
   add(path: string, store: Reporter): () => void {
-    this.#stores.set(store, path);
-    return () => this.#stores.delete(store);
+    const stores = this.#stores.get(path) ?? new Set();
+    this.#stores.set(path, stores.add(store));
+    return () => stores.delete(store) && stores.size === 0 && this.#stores.delete(path);
   }
 
   of(path: string): Reporter[] {
-    return [...this.#stores.keys()].filter((store) => this.#stores.get(store) === path);
+    return [...(this.#stores.get(path) ?? [])];
   }
 
   send(path: string): void {
@@ -63,6 +64,7 @@ export class StoreReports {
 
   /** A new connection knows of no rejection. */
   restore(): void {
-    for (const [store, path] of this.#stores) if (store.reason()) this.send(path);
+    for (const [path] of this.#stores)
+      if (this.of(path).some((store) => store.reason())) this.send(path);
   }
 }
