@@ -5,8 +5,8 @@
  * Invariants:
  * - Nothing connects before the first read, so a build needs no hub.
  * - Callers with different identities never share a client.
- * - A read never fails and never hangs because of the hub. It waits only for the first value of its
- *   path. After one such wait in vain, no read waits until the hub is back.
+ * - A read never fails and never hangs because of the hub. It waits only if its path is not yet
+ *   followed. After one such wait in vain, no read waits until the hub is back.
  */
 
 import type { Identity, Stat } from "@copse/protocol";
@@ -18,6 +18,7 @@ import { deepFreeze } from "./following/live-store.ts";
 import { mend, type NodeDefinition, textNode } from "./following/node-schema.ts";
 import { type EarlierValues, sharedValues } from "./following/shared-values.ts";
 import { mendedValue, type ValueCache } from "./following/store.ts";
+import { type SlotClaim, SubscriptionSlots } from "./following/subscription-slots.ts";
 import type { CachedValue, LiveZnode } from "./following/subscriptions.ts";
 import { type OutageOptions, type Outages, reportOutages } from "./outages.ts";
 import type { ConnectOptions } from "./session/connect-options.ts";
@@ -52,12 +53,16 @@ interface FollowedPath {
   first: Promise<void> | null;
   /** Null while the path is not being followed. */
   stop: (() => void) | null;
+  /** Tells the slots that the path was read. */
+  use?: () => void;
+  /** True if it has lost its subscription to another path. Its next read then waits. */
+  isDisplaced: boolean;
   /** Why the value is not current, apart from the connection. */
   problem?: unknown;
   failedAt?: number;
 }
 
-/** Beyond it, the path that was read longest ago is dropped. */
+/** Beyond it, the path that was read longest ago is forgotten, with its last value. */
 const pathsMax = 1_000;
 /** After a refusal by the hub. */
 const retryMs = 5_000;
@@ -108,6 +113,7 @@ class ServerValues implements LiveValues {
     new WeakMap();
   #client: Copse | null = null;
   #openedAt = 0;
+  #slots: SubscriptionSlots | null = null;
   /** True from a missed deadline to the next sign of the hub. */
   #isSilent = false;
 
@@ -193,8 +199,15 @@ class ServerValues implements LiveValues {
     const client = open(this.#urls, { readOnly: true, ...options });
     this.#client = client;
     this.#isSilent = false;
+    const slots = new SubscriptionSlots(() => client.state === "connected");
+    this.#slots = slots;
     client.onState((state) => {
-      if (state === "connected") this.#isSilent = false;
+      // A path that waits for a slot has no subscription that would fail.
+      if (state === "closed" && this.#client === client)
+        for (const { stop } of this.#paths.values()) stop?.();
+      if (state !== "connected") return;
+      this.#isSilent = false;
+      slots.assign();
     });
     this.#openedAt = client.clock.now();
     this.#outages?.close();
@@ -268,18 +281,19 @@ class ServerValues implements LiveValues {
   }
 
   #followed(node: NodeDefinition<unknown>): FollowedPath {
-    const known = this.#paths.get(node.path);
-    const followed: FollowedPath = known ?? {
+    const followed: FollowedPath = this.#paths.get(node.path) ?? {
       node,
       newest: null,
       good: null,
       first: null,
       stop: null,
+      isDisplaced: false,
     };
     followed.node = node;
     const { failedAt } = followed;
     const isPaused = failedAt !== undefined && this.#opened.clock.now() < failedAt + retryMs;
-    if (followed.stop === null && !isPaused) this.#follow(followed, known === undefined);
+    if (followed.stop !== null) followed.use?.();
+    else if (!isPaused) this.#follow(followed);
     this.#paths.delete(node.path);
     this.#paths.set(node.path, followed);
     for (const [path, { stop }] of this.#paths) {
@@ -290,8 +304,12 @@ class ServerValues implements LiveValues {
     return followed;
   }
 
-  #follow(followed: FollowedPath, waits: boolean): void {
+  #follow(followed: FollowedPath): void {
     const client = this.#opened;
+    const slots = this.#slots!;
+    const isNew = followed.use === undefined;
+    const waits = isNew || (followed.isDisplaced && client.state === "connected");
+    followed.isDisplaced = false;
     const { path } = followed.node;
     let answered = (): void => {};
     if (waits)
@@ -307,7 +325,7 @@ class ServerValues implements LiveValues {
         });
       });
     const { cache } = this.#options;
-    let isUnconfirmed = waits;
+    let isUnconfirmed = isNew;
     void Promise.resolve(client.cacheSlot(cache, path)?.read()).then((cached) => {
       if (isUnconfirmed && cached) followed.good = cached;
       if (this.#isSilent) answered();
@@ -346,32 +364,46 @@ class ServerValues implements LiveValues {
       }),
       format: (value) => followed.node.format(value),
     };
-    const stops = [
+    const subscribe = (): readonly (() => void)[] => [
       client.store(reporting, cache ? { cache } : {}).subscribe(() => {}),
       client.observe(
         path,
         {},
         {
-          state: (znodes, _zxid, isHidden) => take(znodes.get(path), isHidden),
+          state: (znodes, _zxid, isHidden) => {
+            take(znodes.get(path), isHidden);
+            slots.answered(claim);
+          },
           changes: (changes) => {
             const own = changes.filter(({ kind }) => kind !== "acl" && kind !== "children").pop();
             if (own !== undefined) take(own.znode);
           },
           failed: (error) => {
             this.#isSilent = false;
+            if (slots.refused(claim, error)) return;
             followed.stop?.();
             if (client.state === "closed") return;
+            slots.assign();
             followed.failedAt = client.clock.now();
             this.#note(followed, error);
           },
         },
       ),
     ];
+    const claim: SlotClaim = {
+      subscribe,
+      displaced: () => {
+        followed.isDisplaced = true;
+        followed.stop?.();
+      },
+    };
     followed.stop = () => {
       followed.stop = null;
       answered();
-      for (const stop of stops) stop();
+      slots.release(claim);
     };
+    followed.use = () => slots.use(claim);
+    followed.use();
   }
 }
 
