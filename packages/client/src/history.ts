@@ -88,28 +88,107 @@ export async function asOf(
   const found = new Map<string, PastZnode>();
   const paths = [path];
   for (let at = paths.pop(); at !== undefined; at = paths.pop()) {
-    try {
-      const { data, bytes, stat } = await copse.get(at, options);
-      if (stat.ephemeralOwner === null && stat.ttl === undefined && stat.container === undefined) {
-        const { acl } = await copse.getAcl(at, options);
-        const text = data === null ? {} : { data };
-        const value = bytes === null ? text : { data64: encodeBase64(bytes) };
-        found.set(at, { version: stat.version, ...value, acl });
-      }
-      if (scope === "tree" && stat.numChildren > 0 && at !== "/copse")
-        for (const name of (await copse.children(at, options)).children)
-          paths.push(joinPath(at, name));
-    } catch (error) {
-      if (!isCopseError(error, "NO_NODE")) throw error;
-    }
+    const { znode, hasChildren } = await presentState(copse, at, options);
+    if (znode !== null) found.set(at, znode);
+    if (scope !== "tree" || !hasChildren || at === "/copse") continue;
+    const listed = await copse.children(at, options).catch(nullIfMissing);
+    for (const name of listed?.children ?? []) paths.push(joinPath(at, name));
   }
-  // Read last, so that they include all changes that came meanwhile. The oldest one decides.
+  // Read last, so that they include all changes that came meanwhile.
   const { changes } = await changesSince(copse, path, when, { ...options, scope });
-  for (const { path: at, was } of changes) {
-    if (was === null) found.delete(at);
-    else found.set(at, was);
+  return stateBefore(changes, found);
+}
+
+/** A znode at two points of the history. */
+export interface ChangedZnode {
+  /** The znode's path. */
+  readonly path: string;
+  /** Its state at `from`; null if it did not exist. */
+  readonly was: PastZnode | null;
+  /** Its state at `to`; null if it did not exist. */
+  readonly is: PastZnode | null;
+}
+
+/** Reads in flight at once. Each may return a megabyte. */
+const readsMax = 32;
+
+/**
+ * Returns the znodes that were changed between two points, sorted by path. Unlike `asOf`, it reads
+ * no other znodes.
+ * @throws CopseError NO_HISTORY
+ * @example
+ * const { changedBetween } = await import("@copse/client/history");
+ * const { mzxid } = await copse.set("/config", "new");
+ * console.log(await changedBetween(copse, "/config", mzxid - 1, mzxid, { scope: "tree" }));
+ */
+export async function changedBetween(
+  copse: Copse,
+  path: string,
+  from: When,
+  to: When,
+  { scope = "node", ...options }: CallOptions & { readonly scope?: HistoryScope } = {},
+): Promise<readonly ChangedZnode[]> {
+  const since = (when: When, data: boolean) =>
+    changesSince(copse, path, when, { ...options, scope, data });
+  const [first, last] = await Promise.all([since(from, false), since(to, false)]);
+  const [older, newer] = first.since <= last.since ? [first, last] : [last, first];
+  const between = older.changes.filter(({ zxid }) => zxid <= newer.since);
+  const paths = [...new Set(between.map((change) => change.path))].sort();
+  // A set with the same data raises the version, but is not in the history.
+  const present = new Map<string, PastZnode>();
+  for (let done = 0; done < paths.length; done += readsMax)
+    await Promise.all(
+      paths.slice(done, done + readsMax).map(async (at) => {
+        const { znode } = await presentState(copse, at, options);
+        if (znode !== null) present.set(at, znode);
+      }),
+    );
+  const { changes } = await since(older.since, true);
+  const stateAt = (moment: number) =>
+    stateBefore(
+      changes.filter(({ zxid }) => zxid > moment),
+      present,
+    );
+  const [was, is] = [stateAt(first.since), stateAt(last.since)];
+  return paths.map((at) => ({ path: at, was: was.get(at) ?? null, is: is.get(at) ?? null }));
+}
+
+/** `znode` is null if it is missing, or of a kind that has no history. */
+async function presentState(
+  copse: Copse,
+  path: string,
+  options: CallOptions,
+): Promise<{ readonly znode: PastZnode | null; readonly hasChildren: boolean }> {
+  try {
+    const { data, bytes, stat } = await copse.get(path, options);
+    const hasChildren = stat.numChildren > 0;
+    if (stat.ephemeralOwner !== null || stat.ttl !== undefined || stat.container !== undefined)
+      return { znode: null, hasChildren };
+    const { acl } = await copse.getAcl(path, options);
+    const text = data === null ? {} : { data };
+    const value = bytes === null ? text : { data64: encodeBase64(bytes) };
+    return { znode: { version: stat.version, ...value, acl }, hasChildren };
+  } catch (error) {
+    return { znode: nullIfMissing(error), hasChildren: false };
   }
-  return found;
+}
+
+function nullIfMissing(error: unknown): null {
+  if (isCopseError(error, "NO_NODE")) return null;
+  throw error;
+}
+
+/** @param changes newest first, so the oldest change of each znode decides */
+function stateBefore(
+  changes: readonly HistoryChange[],
+  present: ReadonlyMap<string, PastZnode>,
+): ReadonlyMap<string, PastZnode> {
+  const state = new Map(present);
+  for (const { path, was } of changes) {
+    if (was === null) state.delete(path);
+    else state.set(path, was);
+  }
+  return state;
 }
 
 /** The options of `undo` and `restore`. */

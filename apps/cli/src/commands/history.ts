@@ -1,7 +1,7 @@
 /** history, diff, undo, restore, forget. */
 import { type Copse, CopseError, isCopseError } from "@copse/client";
 import {
-  asOf,
+  changedBetween,
   forget,
   type HistoryChange,
   history,
@@ -121,12 +121,8 @@ export async function diff(path: string, flags: DiffFlags, shared: SharedFlags):
     const from =
       flags.from === undefined ? last.zxid - 1 : await pastMomentOf(copse, path, flags.from);
     const to = flags.to === undefined ? copse.zxid : await momentOf(copse, path, flags.to);
-    const [before, after] = [
-      await asOf(copse, path, from, { scope }),
-      await asOf(copse, path, to, { scope }),
-    ];
-    for (const at of [...new Set([...before.keys(), ...after.keys()])].sort())
-      printDiff(at, before.get(at) ?? null, after.get(at) ?? null, shared);
+    for (const { path: at, was, is } of await changedBetween(copse, path, from, to, { scope }))
+      printDiff(at, was, is, shared);
   });
 }
 
