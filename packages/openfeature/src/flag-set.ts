@@ -124,15 +124,21 @@ function resolveFlag(
   return { value: flag[variant], reason: "SPLIT", variant };
 }
 
+/** The names in each frozen list. Stores freeze their values, and any other list may change. */
+const namesByList: WeakMap<readonly JsonValue[], ReadonlySet<unknown>> = new WeakMap();
+
 function isNamed({ for: lists = {} }: Share, context: EvaluationContext): boolean {
   return Object.entries(lists).some(([key, values]) => {
-    // A form writes strings and YAML guesses types, so 42 and "42" are the same.
-    const given = context[key];
-    return values.some(
-      (value) =>
-        value === given || (isScalar(value) && isScalar(given) && `${value}` === `${given}`),
-    );
+    const given = comparable(context[key]);
+    if (!namesByList.has(values) && Object.isFrozen(values))
+      namesByList.set(values, new Set(values.map(comparable)));
+    return namesByList.get(values)?.has(given) ?? values.some((one) => comparable(one) === given);
   });
+}
+
+/** A form writes strings and YAML guesses types, so 42 and "42" are the same. */
+function comparable(value: unknown): unknown {
+  return isScalar(value) ? `${value}` : value;
 }
 
 /** From 0 to below 100. */

@@ -69,8 +69,7 @@ export function treeCache(
           if (isHidden || znodes.get(path)?.isDenied === true) return sink.denied(path, !isKept);
           show(built(znodes, path, known, isKept));
         },
-        changes: (changes) =>
-          show(changes.reduce((root, change) => applyChange(root, change, path), known)),
+        changes: (changes) => show(withChanges(known, changes, path)),
         failed: (error) => sink.failed(error),
       },
     );
@@ -123,32 +122,34 @@ function built(
   return root;
 }
 
-function applyChange(
+/** One draft takes the whole txn, because each draft copies the children of the changed folders. */
+function withChanges(
   root: CachedZnode | null,
-  { path: at, kind, znode }: Change,
-  path: string,
+  changes: readonly Change[],
+  top: string,
 ): CachedZnode | null {
-  if (at === path) {
-    if (kind === "deleted" || znode === null) return null;
-    return freeze(
-      { ...toCachedZnode(znode, root ?? undefined), children: root?.children ?? new Map() },
-      true,
-    );
-  }
-  if (root === null) return null;
-  return produce(root, (draft) => {
-    const names = at.slice(path === "/" ? 1 : path.length + 1).split("/");
-    const name = names.pop()!;
-    let parent: Draft<CachedZnode> | undefined = draft;
-    for (const above of names) parent = parent?.children.get(above);
-    if (parent === undefined) return;
-    const present = parent.children.get(name);
-    if (kind === "deleted") parent.children.delete(name);
-    else if (znode === null) return;
-    else if (present === undefined)
-      parent.children.set(name, { ...toCachedZnode(znode), children: new Map() });
-    else Object.assign(present, toCachedZnode(znode, present as CachedZnode));
+  // The root is the only child of this map, so it is created and deleted like any other znode.
+  const roots = new Map<string, CachedZnode>(root === null ? [] : [["", root]]);
+  const changed = produce(roots, (draft) => {
+    for (const change of changes) applyChange(draft, change, top);
   });
+  return changed.get("") ?? null;
+}
+
+function applyChange(
+  roots: Draft<CachedZnode["children"]>,
+  { path, kind, znode }: Change,
+  top: string,
+): void {
+  const names = path === top ? [""] : path.slice(top === "/" ? 0 : top.length).split("/");
+  const name = names.pop()!;
+  let siblings: typeof roots | undefined = roots;
+  for (const above of names) siblings = siblings?.get(above)?.children;
+  if (siblings === undefined) return;
+  if (kind === "deleted" || znode === null) return void siblings.delete(name);
+  const present = siblings.get(name);
+  if (present === undefined) siblings.set(name, { ...toCachedZnode(znode), children: new Map() });
+  else Object.assign(present, toCachedZnode(znode, present as CachedZnode));
 }
 
 function toCachedZnode(znode: LiveZnode, known?: CachedZnode): Omit<CachedZnode, "children"> {

@@ -1,6 +1,16 @@
-/** A store of the parsed children of a znode. An unchanged child stays the same object. */
+/**
+ * A store of the parsed children of a znode. An unchanged child stays the same object.
+ *
+ * Invariant: each txn that creates or deletes a child gives a list of its own. A run of changed
+ * data in one frame gives two, so a room in which all members change costs no quadratic time.
+ */
 import { type Copse, type LiveZnode, liveStore, type Store } from "@copse/client";
 import { keepObserving } from "./observing.ts";
+
+interface ParsedChild<T> {
+  readonly znode: LiveZnode;
+  readonly item: T | undefined;
+}
 
 /** @param parse a child is omitted if this returns undefined or throws */
 export function liveChildren<T>(
@@ -9,19 +19,19 @@ export function liveChildren<T>(
   parse: (znode: LiveZnode) => T | undefined,
 ): Store<readonly T[]> {
   return liveStore<readonly T[]>([], (sink) => {
-    let known = new Map<string, { readonly znode: LiveZnode; readonly item: T | undefined }>();
-    const show = (znodes: ReadonlyMap<string, LiveZnode>): void => {
-      const next: typeof known = new Map();
-      for (const [child, znode] of znodes) {
-        if (child === path) continue;
-        const before = known.get(child);
-        next.set(child, before?.znode === znode ? before : { znode, item: tryParse(parse, znode) });
-      }
-      known = next;
-      const paths = [...next.keys()].sort();
-      sink.live(paths.map((child) => next.get(child)!.item).filter((item) => item !== undefined));
+    /** Sorted by path. */
+    let children: ParsedChild<T>[] = [];
+    /** Null, or whether a change has been held back since the list of this frame. */
+    let frame: { isBehind: boolean } | null = null;
+    const show = (): void => {
+      sink.live(children.map(({ item }) => item).filter((item) => item !== undefined));
     };
-    let mirror: ReadonlyMap<string, LiveZnode> = new Map();
+    const endFrame = (): void => {
+      const isBehind = frame?.isBehind;
+      frame = null;
+      if (isBehind) show();
+    };
+    const parsed = (znode: LiveZnode): ParsedChild<T> => ({ znode, item: tryParse(parse, znode) });
     let hasState = false;
     const stop = keepObserving(
       copse,
@@ -29,15 +39,38 @@ export function liveChildren<T>(
       { scope: "children" },
       {
         state: (znodes, _zxid, isHidden) => {
-          mirror = znodes;
+          frame = null;
           hasState = true;
+          const known = new Map(children.map((child) => [child.znode, child]));
+          children = [...znodes.values()]
+            .filter((znode) => znode.path !== path)
+            .sort((one, other) => (one.path < other.path ? -1 : 1))
+            .map((znode) => known.get(znode) ?? parsed(znode));
           if (isHidden || znodes.get(path)?.isDenied === true) sink.denied(path);
-          else show(mirror);
+          else show();
         },
-        changes: (changes) => {
-          if (changes.some((change) => change.path !== path)) show(mirror);
+        changes: (all) => {
+          const changes = all.filter((change) => change.path !== path);
+          if (changes.length === 0) return;
+          const isDataOnly = changes.every(({ kind }) => kind === "changed");
+          // A child that leaves is last seen with its newest data.
+          if (!isDataOnly) endFrame();
+          for (const { path: child, znode } of changes) {
+            const at = positionOf(children, child);
+            const replaced = children[at]?.znode.path === child ? 1 : 0;
+            children.splice(at, replaced, ...(znode === null ? [] : [parsed(znode)]));
+          }
+          if (frame !== null) {
+            frame.isBehind = true;
+            return;
+          }
+          frame = { isBehind: false };
+          // It runs before the code that awaits a later reply of the frame.
+          queueMicrotask(endFrame);
+          show();
         },
         failed: (error) => {
+          endFrame();
           // The last list serves until the hub accepts the subscription again.
           if (hasState && copse.state !== "closed") return sink.invalid(error);
           stop();
@@ -45,8 +78,22 @@ export function liveChildren<T>(
         },
       },
     );
-    return stop;
+    return () => {
+      frame = null;
+      stop();
+    };
   });
+}
+
+/** The index of the child with this path, or else where it belongs. */
+function positionOf(children: readonly ParsedChild<unknown>[], path: string): number {
+  let [low, high] = [0, children.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (children[middle]!.znode.path < path) low = middle + 1;
+    else high = middle;
+  }
+  return low;
 }
 
 function tryParse<T>(parse: (znode: LiveZnode) => T | undefined, znode: LiveZnode): T | undefined {
