@@ -144,6 +144,8 @@ export interface QueueResults {
     readonly skipped?: true;
     /** Without a job: when the next delay ends. */
     readonly dueInMs?: number;
+    /** Other workers wait for that delay, so this one needs no timer. */
+    readonly standby?: true;
   };
   failJob: { readonly path: string };
   putDelayedJob: { readonly path: string };

@@ -158,7 +158,7 @@ export class Taker {
         await lease.release();
         return await this.#ask(wait, guards);
       }
-      this.#wakeIn(taken.dueInMs);
+      this.#wakeIn(taken.standby ? undefined : taken.dueInMs);
       await lease.release();
       return null;
     } catch (error) {

@@ -29,6 +29,8 @@ export interface QueueNoticesState extends WaitersState {
 
 /** Each idle worker that is told sends a txn, and only one gets the job. */
 const firstWave = 8;
+/** A worker's timer is exact, and a tick is not. But each timer costs a txn, too. */
+const timersMax = 4;
 /** Further queues have their turn in the next tick. */
 const queuesPerTick = 2_000;
 /** The client of a place that is forgotten takes it for skipped, and joins the queue again. */
@@ -39,8 +41,11 @@ export class QueueNotices {
   readonly #waiters: Waiters;
   /** The places that another session has deleted, by owner and czxid. Their wait ends. */
   readonly #broken: RecentSet<string> = new RecentSet(brokenPlacesMin, () => 1);
-  /** Queues whose idle workers have yet to hear of a job that is free or delayed. */
-  readonly #untold: Set<string> = new Set();
+  /** For each queue with a free or delayed job: how many idle workers the next tick tells. */
+  readonly #untold: Map<string, number> = new Map();
+  /** By a queue's index: the connections whose own timers wait for the end of its next delay. */
+  readonly #timers: WeakMap<object, { readonly dueAt: number; readonly of: Set<number> }> =
+    new WeakMap();
 
   constructor(state: QueueNoticesState) {
     this.#state = state;
@@ -91,8 +96,21 @@ export class QueueNotices {
     const { watches, tree } = this.#state;
     const refusal = watches.refusal(connection, [[idleKey(queue), "data"]]);
     if (refusal === null && !connection.isClosed) watches.add(connection, idleKey(queue), "data");
-    if (tree.jobs.of(tree.find(queue))?.hasDelays === true) this.#untold.add(queue);
+    if (tree.jobs.of(tree.find(queue))?.hasDelays === true && !this.#untold.has(queue))
+      this.#untold.set(queue, firstWave);
     return refusal;
+  }
+
+  /** Returns true if enough other idle workers have a timer for the queue's next delay. */
+  standsBy({ number }: Connection, queue: string): boolean {
+    const { tree } = this.#state;
+    const jobs = tree.jobs.of(tree.find(queue));
+    const dueAt = jobs?.nextDueAt(tree.time);
+    if (jobs === undefined || dueAt === undefined) return false;
+    if (this.#timers.get(jobs)?.dueAt !== dueAt) this.#timers.set(jobs, { dueAt, of: new Set() });
+    const timed = this.#timers.get(jobs)!.of;
+    if (timed.size < timersMax) timed.add(number);
+    return !timed.has(number);
   }
 
   applied({ left, changes, author, hasEvicted }: TxnResult): void {
@@ -108,8 +126,7 @@ export class QueueNotices {
 
   tick(): void {
     this.#waiters.tick();
-    for (const queue of [...this.#untold].slice(0, queuesPerTick))
-      this.#wake(queue, Number.POSITIVE_INFINITY);
+    for (const [queue, most] of [...this.#untold].slice(0, queuesPerTick)) this.#wake(queue, most);
   }
 
   #placesLeft(left: readonly QueuedZnode[], author: string | undefined): void {
@@ -162,14 +179,14 @@ export class QueueNotices {
     this.#untold.delete(queue);
     const jobs = watches.at(key) === undefined ? undefined : tree.jobs.of(tree.find(queue));
     if (jobs?.next(Math.max(tree.time, time.peek())) === undefined) {
-      if (jobs?.hasDelays === true) this.#untold.add(queue);
+      if (jobs?.hasDelays === true) this.#untold.set(queue, firstWave);
       return;
     }
     for (const [connection] of watches.watchersOf(key, most)) {
       watches.remove(connection, key, null);
       send(connection, "job", `${queue}/${folderName.jobs}`);
     }
-    if (watches.at(key) !== undefined) this.#untold.add(queue);
+    if (watches.at(key) !== undefined) this.#untold.set(queue, Number.POSITIVE_INFINITY);
   }
 }
 

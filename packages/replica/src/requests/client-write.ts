@@ -33,7 +33,7 @@ export interface WriteHost {
   readonly turn: Pick<Turn, "isOver" | "nextTime">;
   readonly budgets: Pick<Budgets, "countReplies" | "refused">;
   readonly schemaChecks: Pick<SchemaChecks, "begin">;
-  readonly notices: Pick<QueueNotices, "addIdle" | "joined">;
+  readonly notices: Pick<QueueNotices, "addIdle" | "standsBy" | "joined">;
 }
 
 /** A worker reads longer data itself, so that its connection can push back. */
@@ -99,10 +99,13 @@ export class ClientWrite implements PendingTxn {
   #taken({ path, waits }: TakeJob, { reply, changes, zxid }: TxnResult): Body {
     const lease = changes.findLast(({ kind }) => kind === "created");
     if (lease === undefined) {
-      const refusal = waits ? this.#host.notices.addIdle(this.#connection, path) : null;
-      if (refusal !== null)
-        this.#host.tally.refusedClients.request(this.#connection, refusal, null);
-      return refusal === null ? reply!.text : this.#connection.replies.refused(zxid, refusal);
+      if (!waits) return reply!.text;
+      const { notices, tally } = this.#host;
+      const refusal = notices.addIdle(this.#connection, path);
+      if (refusal === null)
+        return reply!.text + (notices.standsBy(this.#connection, path) ? ',"standby":true' : "");
+      tally.refusedClients.request(this.#connection, refusal, null);
+      return this.#connection.replies.refused(zxid, refusal);
     }
     const job = this.#host.tree.find(`${path}/${folderName.jobs}/${nameOf(lease.path)}`)!;
     if ((job.value?.bytes ?? 0) > jobBytesMax) return reply!.text;
