@@ -7,11 +7,12 @@
  */
 /// <reference lib="esnext.disposable" preserve="true" />
 import { type Copse, liveStore, type Store } from "@copse/client";
-import { type KeepOptions, persistentEphemeral } from "./persistent-ephemeral.ts";
 import { checkCall } from "./waiting/arguments.ts";
 import { newId } from "./waiting/ids.ts";
+import { type KeepOptions, keepEphemeral } from "./waiting/keeper.ts";
 import { liveChildren } from "./waiting/live-children.ts";
 import { nameOf } from "./waiting/paths.ts";
+import { createInRoom } from "./waiting/room.ts";
 
 /** Whether a participant is looking at the page, or has just left. */
 export type PresenceState = "online" | "hidden" | "suspended" | "gone";
@@ -83,7 +84,7 @@ export async function presence<User>(
   let state = attention.state();
   const encode = (): string => JSON.stringify({ id, user, state });
   // Scripts and older clients expect the participant's id as a name.
-  const kept = await persistentEphemeral(
+  const kept = await keepEphemeral(
     copse,
     `${path}/${id.includes("/") ? tab : id}`,
     encode(),
@@ -93,6 +94,7 @@ export async function presence<User>(
       onError,
       otherPath: `${path}/${tab}`,
     },
+    createInRoom,
   );
   const publishState = (): void => {
     const now = attention.state();

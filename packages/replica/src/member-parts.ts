@@ -259,7 +259,7 @@ export function connectedParts(
       comparison,
       answers,
     }),
-    reads: { tree, watches, inspected, policy, visibility, ensemble },
+    reads: { tree, watches, inspected, policy, visibility, ensemble, roster },
     turn,
     waits,
     answers,

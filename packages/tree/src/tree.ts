@@ -34,6 +34,7 @@ import { QuotaTable } from "./operations/quota.ts";
 import { Queues } from "./queues.ts";
 import { AsideBudget, copier, MomentView, TreeReader } from "./reader.ts";
 import type { RecentSet } from "./recent-set.ts";
+import { roomTtlMs } from "./rooms.ts";
 import { type Session, type SessionTable, sessionTable } from "./session-table.ts";
 import { BrokenLocks } from "./transient.ts";
 import { TtlIndex } from "./ttl-index.ts";
@@ -100,7 +101,7 @@ export class Tree {
   sessions: SessionTable = sessionTable();
   /** The number of znodes that not all callers may read. */
   restricted = 0;
-  /** The containers. */
+  /** The containers and rooms. */
   reapable: Set<Znode> = new Set();
   ttls: TtlIndex = new TtlIndex();
   transientFolders = 0;
@@ -446,7 +447,7 @@ export class Tree {
       this.creators.count(creator, delta, znode.dataLength, kind.owner !== null);
     this.ttls.update(znode);
     if (znode.parent !== null) this.ttls.update(znode.parent);
-    if (!kind.isContainer) return;
+    if (!kind.isContainer && kind.ttl !== roomTtlMs) return;
     if (kind === transient) this.transientFolders += delta;
     else if (delta > 0) this.reapable.add(znode);
     else this.reapable.delete(znode);

@@ -46,7 +46,7 @@ export type Read =
       readonly limit: number | null;
     }
   | { readonly op: "count"; readonly path: string }
-  | { readonly op: "whoami" }
+  | { readonly op: "whoami"; readonly rooms?: true }
   | Explain
   | HistoryRead
   /** The counts of a work queue, and a page of the jobs in one state. */
@@ -173,7 +173,7 @@ export const readDecoders: Readonly<Record<Read["op"], ReadDecoder>> = {
     prefix: reader.optional("prefix") === null ? "/" : reader.text("prefix"),
     ...page(reader),
   }),
-  whoami: () => ({ op: "whoami" }),
+  whoami: (reader) => ({ op: "whoami", ...(reader.flag("rooms") && { rooms: true }) }),
   explain: decodeExplain,
   revoked: () => ({ op: "revoked" }),
   quotas: (reader) => ({ op: "quotas", ...page(reader) }),

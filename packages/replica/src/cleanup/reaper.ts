@@ -1,11 +1,13 @@
 /**
  * The coordinator finds containers and TTL znodes that are due, and proposes their removal, a
- * limited number at a time. TTL znodes come from an index at each tick, and containers from a scan
- * every `reapMs`.
+ * limited number at a time. TTL znodes come from an index at each tick, and containers and rooms
+ * from a scan every `reapMs`.
  *
  * Invariant: it only proposes. The tree checks the znode again, by the entry's time.
  */
+
 import { isReapable, pathOf, type Tree, type TxnResult, type Znode } from "@copse/tree";
+import { isKeptRoom } from "@copse/tree/internal";
 import type { Proposals } from "../order/proposals.ts";
 import type { StateTime } from "../order/state-time.ts";
 import type { Clock } from "../ports.ts";
@@ -66,7 +68,7 @@ export class Reaper {
     const { proposals } = this.#state;
     let proposed = 0;
     for (const znode of znodes) {
-      if (!isReapable(znode, stateTime)) continue;
+      if (!isReapable(znode, stateTime) || isKeptRoom(znode)) continue;
       proposals.add({ kind: "reap", path: pathOf(znode), czxid: znode.czxid }, onApplied);
       if (++proposed === proposalsMax) break;
     }

@@ -1,6 +1,8 @@
 /** A connection's access to data outside of the tree. */
+
 import type { Refusal, ReplyWriter, Results } from "@copse/protocol";
 import { type Caller, isRootOpen, type Tree } from "@copse/tree";
+import { txnFormat } from "@copse/tree/internal";
 import type { Connection } from "../connections/connection.ts";
 import type { Ensemble } from "../ensemble/ensemble.ts";
 import type { VisibilityCheck } from "../following/visibility.ts";
@@ -16,6 +18,7 @@ export interface ReadsState {
   readonly inspected: InspectionSources;
   readonly policy: AccessPolicy;
   readonly visibility: VisibilityCheck;
+  readonly roster: { canUse(format: number): boolean };
   readonly ensemble: Pick<Ensemble, "shown" | "edgeUrls">;
 }
 
@@ -49,6 +52,11 @@ export class ConnectionReader implements Reader {
 
   get isRootExposed(): boolean {
     return !this.#state.policy.isWorldAdmin && isRootOpen(this.#state.tree);
+  }
+
+  /** Members tell each other only their formats, and rooms came in the release of this one. */
+  get knowsRooms(): boolean {
+    return this.#state.roster.canUse(txnFormat.jobNotes);
   }
 
   get isAdmin(): boolean {

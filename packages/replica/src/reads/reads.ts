@@ -34,6 +34,7 @@ import {
   type Tree,
   type Znode,
 } from "@copse/tree";
+import { roomTtlMs } from "@copse/tree/internal";
 import { publicValue, statBeside } from "../following/shown-config.ts";
 import { ChildrenList, ListBudget, listedMax } from "./children-list.ts";
 import { explain } from "./explain.ts";
@@ -139,6 +140,7 @@ function answer(
         ...exposed,
         ...(reader.inspected.sessions.isForDevelopment && { development: true as const }),
         ...ends,
+        ...(read.rooms && reader.knowsRooms && { roomTtl: roomTtlMs }),
       });
     }
     case "quotas":

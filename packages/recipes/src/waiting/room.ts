@@ -1,0 +1,24 @@
+/**
+ * Creates a member of a room, and a missing room as a znode that the hub deletes when it is empty
+ * (SPEC.md of the protocol, O6).
+ *
+ * Invariant: no room loses data or an ACL. A container would, so where the hub knows no rooms, the
+ * room is persistent.
+ */
+import { isCopseError } from "@copse/client";
+import { createOwned } from "./owned.ts";
+import { parentOf } from "./paths.ts";
+
+export const createInRoom: typeof createOwned = async (copse, path, data, options) => {
+  if ((options.acl ?? copse.acl) !== undefined) return createOwned(copse, path, data, options);
+  try {
+    return await copse.create(path, data, options);
+  } catch (error) {
+    if (!isCopseError(error, "NO_NODE")) throw error;
+  }
+  const { roomTtl: ttl } = await copse.calls.read({ op: "whoami", rooms: true }, {});
+  // Both leave together, so the TTL can't end between them. If the room is refused, another
+  // visitor has created it, or the member is refused for the same reason.
+  if (ttl !== undefined) copse.create(parentOf(path), null, { ttl, parents: true }).catch(() => {});
+  return createOwned(copse, path, data, options);
+};
