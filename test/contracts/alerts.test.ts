@@ -100,6 +100,10 @@ const derived: Record<string, readonly [() => object, string]> = {
   TokenExpires: [stats({ warnings: ["a token expires"] }), "token expires"],
   ClockOff: [stats({ warnings: ["clock: ahead"] }), "clock"],
   SnapshotFailed: [stats({ warnings: ["snapshots: not saved"] }), "snapshots"],
+  BudgetNearlyUsed: [
+    stats({ nearlyFull: [{ budget: "quota.count", of: path, used: 8, limit: 10 }] }),
+    "80 % full",
+  ],
   OverBudget: [refused("a budget"), "15 times: a budget"],
   ConnectionsRefused: [refused("connections"), "15 times: connections"],
 };

@@ -36,16 +36,17 @@ describe("refusals", () => {
       await a.create(`/app/cache/leak/${count}`, "", { parents: true });
     await a.create("/app/large/one", "x".repeat(500), { parents: true });
     await a.create("/copse/quota/app", '{"count":20,"bytes":10000}', { parents: true });
+    const full = "The quota of /app is 125 % full: 25 of 20 znodes. /app/cache/leak uses the most";
     for (let tries = 0; tries < 5; tries++) {
-      expect(await problems()).toEqual([]);
+      expect(await problems()).toEqual([full]);
       await hub.until(lock(a, "/app/lock").catch(ignore));
       await hub.advance(20_000);
     }
-    expect((await problems()).join()).toMatch(
+    expect((await problems())[0]).toMatch(
       /\(a at .*5 times: the quota of \/app .* \/app\/cache\/leak uses the most$/,
     );
     await hub.advance(41_000);
-    expect(await problems()).toEqual([]);
+    expect(await problems()).toEqual([full]);
   });
 
   it("[I9] ignores answers that programs expect", async () => {

@@ -1,17 +1,25 @@
-/** The next step after a refusal of access. The hub's own message names no reason, on purpose. */
+/** The next step after a refusal of access or by a limit, which the hub's own message lacks. */
 import type { CopseError } from "@copse/client";
-import { refusalDetails } from "@copse/protocol/layouts";
+import { refusalDetails, settingOfLimit } from "@copse/protocol/layouts";
 import { shellWord } from "./terminal.ts";
 
 /** Returns null for other errors. @param token returns the one that the command has sent */
 export function adviceFor(error: CopseError, token: () => string | undefined): string | null {
   if (error.code === "AUTH_FAILED") return credentialAdvice(error, token());
-  if (error.code !== "NO_AUTH") return null;
+  if (error.code !== "NO_AUTH") return limitAdvice(error, token);
   const { message, path } = error;
   const { kind, permission } = refusalDetails(message);
   if (path === undefined || (permission === undefined && kind !== "hidden-change"))
     return "to see who you are to the hub: copse whoami";
   return `to see why: copse explain ${permission ?? "write"} ${shellWord(path)}`;
+}
+
+function limitAdvice({ message }: CopseError, token: () => string | undefined): string | null {
+  const { quota } = refusalDetails(message);
+  if (quota !== undefined) return "copse quota set raises it";
+  if (settingOfLimit(message, "anonymous") === undefined) return null;
+  const setting = settingOfLimit(message, token() === undefined ? "anonymous" : "authenticated");
+  return `the hub's setting ${setting} raises this limit`;
 }
 
 function credentialAdvice(

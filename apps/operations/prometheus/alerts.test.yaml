@@ -206,6 +206,18 @@ tests:
       - expr: 'count(ALERTS{alertname="CopseQuotaNearlyUsed",alertstate="firing"})'
         eval_time: 200m
         exp_samples: []
+  - name: CopseBudgetNearlyUsed
+    interval: 1m
+    input_series:
+      - series: 'copse_budget_used_ratio{job="copse",instance="a:1",budget="quota.count"}'
+        values: "0.8x45 0.79x200"
+    promql_expr_test:
+      - expr: 'count(ALERTS{alertname="CopseBudgetNearlyUsed",alertstate="firing"})'
+        eval_time: 40m
+        exp_samples: [{ value: 1 }]
+      - expr: 'count(ALERTS{alertname="CopseBudgetNearlyUsed",alertstate="firing"})'
+        eval_time: 200m
+        exp_samples: []
   - name: CopseLockWaitIsLong
     interval: 1m
     input_series:

@@ -144,6 +144,15 @@ groups:
           summary: A quota is nearly used up
           description: >-
             {{ $value }} quotas are over a soft limit: copse quota list shows them.
+      # `liveValues` without a token uses all of its subscriptions on purpose.
+      - alert: CopseBudgetNearlyUsed
+        expr: max by (job, budget) (copse_budget_used_ratio{budget!="budgets.subscriptionsAnonymous"}) >= 0.8
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: A budget is nearly used up
+          description: >-
+            {{ $value | humanizePercentage }} of {{ $labels.budget }} is used: copse status names the token and the folder.
       - alert: CopseValueRejected
         expr: sum by (job) (copse_rejected_values) > 0
         for: 1m

@@ -14,6 +14,7 @@ export * from "./layouts/flags.ts";
 export * from "./layouts/folders.ts";
 export * from "./layouts/hash.ts";
 export * from "./layouts/jobs.ts";
+export * from "./layouts/limit-settings.ts";
 export * from "./layouts/owners.ts";
 export * from "./layouts/refusal-details.ts";
 export * from "./layouts/services.ts";

@@ -5,7 +5,7 @@ export { gatherFacts, type HubFacts } from "./diagnosis/facts.ts";
 export { isRunning, paceOf, spareOf, storesNothing } from "./diagnosis/links.ts";
 export { clientOf, holdingsOf, leasesAwaitedBy } from "./diagnosis/locks.ts";
 export { memberProblems, warningProblems } from "./diagnosis/members.ts";
-export { longWaitMs, type Problem } from "./diagnosis/problem.ts";
+export { longWaitMs, type Problem, problemKinds } from "./diagnosis/problem.ts";
 export { searchValues, type ValueMatch } from "./diagnosis/value-search.ts";
 export { countOf, shortId, spanOf } from "./diagnosis/wording.ts";
 export {

@@ -4,11 +4,13 @@
  * If a worker crashes, another gets the job when its session expires: pass `token` to the resources
  * that the job changes, or make the job safe to repeat.
  */
+
 import { type CallOptions, type Copse, CopseError, type Data, isCopseError } from "@copse/client";
 import { delayMsMax } from "./jobs/attempt.ts";
 import type { ExtendableJob, Job } from "./jobs/lease.ts";
 import { Taker } from "./jobs/taker.ts";
 import { type QueueWorker, WorkLoops, type WorkOptions } from "./jobs/worker.ts";
+import { refusalDetails } from "./layouts.ts";
 import { triesOnce, type WaitOptions, withinTime } from "./waiting/acquire.ts";
 import { checkCall, checkOptions, limitIn } from "./waiting/arguments.ts";
 import { unlessAborted } from "./waiting/joined.ts";
@@ -114,32 +116,33 @@ export function workQueue(
   };
   // The wire has only integers, and no bound means any number of jobs.
   const bound = jobsMax > Number.MAX_SAFE_INTEGER ? undefined : Math.max(0, Math.ceil(jobsMax));
+  const put: WorkQueue["put"] = async (data, { delayMs = 0, key, ...options } = {}) => {
+    checkOptions("put", options, putOptions);
+    if (typeof delayMs !== "number" || !(delayMs <= delayMsMax))
+      throw new RangeError(`delayMs must be a number of at most ${delayMsMax}`);
+    const request = {
+      op: "putJob",
+      path,
+      ...copse.calls.encodeData(data ?? null),
+      acl,
+      jobsMax: bound,
+    } as const;
+    // A time that has passed, as in `at - Date.now()`, means no delay.
+    const delay = { delayMs: Math.max(0, Math.ceil(delayMs)) };
+    if (key !== undefined) {
+      const unique = { ...request, op: "putUniqueJob", ...delay, key } as const;
+      return (await copse.calls.write(unique, options).catch(needing("key", "0.7"))).path;
+    }
+    if (delayMs > 0) {
+      const delayed = { ...request, op: "putDelayedJob", ...delay } as const;
+      return (await copse.calls.write(delayed, options).catch(needing("delayMs", "0.6"))).path;
+    }
+    const created = await ifSupported(copse, () => copse.calls.write(request, options));
+    return (created ?? (await putByCreate(data, options))).path;
+  };
   return {
     size,
-    put: async (data, { delayMs = 0, key, ...options } = {}) => {
-      checkOptions("put", options, putOptions);
-      if (typeof delayMs !== "number" || !(delayMs <= delayMsMax))
-        throw new RangeError(`delayMs must be a number of at most ${delayMsMax}`);
-      const request = {
-        op: "putJob",
-        path,
-        ...copse.calls.encodeData(data ?? null),
-        acl,
-        jobsMax: bound,
-      } as const;
-      // A time that has passed, as in `at - Date.now()`, means no delay.
-      const delay = { delayMs: Math.max(0, Math.ceil(delayMs)) };
-      if (key !== undefined) {
-        const unique = { ...request, op: "putUniqueJob", ...delay, key } as const;
-        return (await copse.calls.write(unique, options).catch(needing("key", "0.7"))).path;
-      }
-      if (delayMs > 0) {
-        const delayed = { ...request, op: "putDelayedJob", ...delay } as const;
-        return (await copse.calls.write(delayed, options).catch(needing("delayMs", "0.6"))).path;
-      }
-      const put = await ifSupported(copse, () => copse.calls.write(request, options));
-      return (put ?? (await putByCreate(data, options))).path;
-    },
+    put: (data, options) => put(data, options).catch(namingJobsMax),
     take: (options = {}) =>
       withinTime(copse, path, options, async (signal) => {
         checkOptions("take", options, ["waitMs", "signal"]);
@@ -167,4 +170,11 @@ function needing(option: string, release: string): (error: unknown) => never {
     const why = `${option} needs a hub whose members all run ${release} or newer`;
     throw new CopseError("UNIMPLEMENTED", why);
   };
+}
+
+/** The hub's words are stored with its reply, so they can't name the option. */
+function namingJobsMax(error: unknown): never {
+  if (isCopseError(error) && refusalDetails(error.message).kind === "jobs-max")
+    error.message += "; the option jobsMax of workQueue raises this limit";
+  throw error;
 }

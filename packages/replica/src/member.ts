@@ -288,6 +288,11 @@ export class Member {
     return this.#parts.observed.work;
   }
 
+  /** By budget: the largest share that one of its users has. */
+  budgetShares(): ReadonlyMap<string, number> {
+    return this.#parts.observed.budgets.shares();
+  }
+
   get figures(): Figures & OrderFigures & { readonly wal: Readonly<Wal["counts"]> } {
     const { coordinates, unreadable, term, committed } = this.#order;
     return {

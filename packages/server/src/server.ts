@@ -182,7 +182,7 @@ function createMember(
   return new Member({
     ...memberSettings(config, parts.storage),
     founding,
-    budgets: parts.budgets,
+    budgets: { ...parts.budgets, connections: parts.connections },
     classes: parts.classes,
     policy: parts.identity.policy,
     ...(zookeeper === null ? {} : { reservedRoot: "/zookeeper" }),

@@ -41,6 +41,10 @@ export class Creators {
     return this.#byKey.size;
   }
 
+  values(): Iterable<Creator> {
+    return this.#byKey.values();
+  }
+
   get(key: string): Creator | undefined {
     return this.#byKey.get(key);
   }

@@ -2,8 +2,8 @@
  * Turns the wording of a hub's refusals into fields. Released hubs send only a code and a message,
  * and the tree stores its messages with the replies, so these words are as stable as the codes.
  *
- * Invariants: no other module decides by these words. Each pattern is anchored at the start of the
- * message, because a path or a name later in it can contain anything.
+ * Invariants: only this module and `limit-settings.ts` decide by these words. Each pattern is
+ * anchored at the start of the message, because a path later in it can contain anything.
  */
 
 type RefusalKind =

@@ -42,6 +42,8 @@ export interface ShownEdge {
   readonly floods?: readonly ShownFlood[];
   /** With `stats`: the clients that it has refused in the last minute. */
   readonly refused?: readonly ShownRefusals[];
+  /** With `stats`: the budgets of which 80 % or more are used there. */
+  readonly nearlyFull?: readonly ShownUsage[];
   /** With `stats`: the alerts whose conditions hold there. */
   readonly alerts?: readonly ShownAlert[];
   /** With `stats`: the age of its values in ms, if that is over five seconds. */
@@ -238,10 +240,26 @@ export interface MemberStats {
   readonly follows?: MemberStats;
   /** The clients that it has refused in the last minute. Absent up to 0.7. */
   readonly refused?: readonly ShownRefusals[];
+  /** The budgets and quotas of which 80 % or more are used. Absent if there are none. */
+  readonly nearlyFull?: readonly ShownUsage[];
   /** The alerts whose conditions hold on this member. Absent if there are none. */
   readonly alerts?: readonly ShownAlert[];
   /** The age of its values in ms, if that is over five seconds. */
   readonly behindMs?: number;
+}
+
+/** How much of a budget or quota is used. */
+export interface ShownUsage {
+  /** The setting, such as `classes.authenticated.znodes`; or `quota.count` or `quota.bytes`. */
+  readonly budget: string;
+  /** Whose it is, such as `token hub:billing`. For a quota, its path. */
+  readonly of: string;
+  /** The present count. */
+  readonly used: number;
+  /** The count beyond which requests are refused. */
+  readonly limit: number;
+  /** The folder that uses the most, if the budget counts znodes or their data. */
+  readonly folder?: string;
 }
 
 /** A member that has stalled repeatedly in the last minute: the one that reports, or its peer. */

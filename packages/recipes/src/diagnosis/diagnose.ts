@@ -5,6 +5,7 @@
  */
 
 import type { RejectedValue } from "@copse/client/subscribers";
+import { budgetProblems } from "./budgets.ts";
 import type { HubFacts } from "./facts.ts";
 import { spareOf } from "./links.ts";
 import { lockProblems, silentHolders } from "./locks.ts";
@@ -32,6 +33,7 @@ export function diagnose(facts: HubFacts): readonly Problem[] {
     ...memberProblems(members, true, facts.secondHubs),
     ...edgeProblems(facts),
     ...refusalProblems(facts),
+    ...budgetProblems(facts),
     ...alertProblems(facts),
     ...rejected.map(rejectedValue),
     ...lockProblems(queues, time),

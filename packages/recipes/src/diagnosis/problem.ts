@@ -1,23 +1,27 @@
 /** What a diagnosis finds. Texts contain the names and errors of clients, so they are untrusted. */
 
+/** `unchecked` is a part of the hub that could not be examined. */
+export const problemKinds = [
+  "down",
+  "member",
+  "disk",
+  "memory",
+  "flood",
+  "refused",
+  "budget",
+  "deadlock",
+  "lock",
+  "session",
+  "value",
+  "service",
+  "jobs",
+  "cron",
+  "owners",
+  "unchecked",
+] as const;
+
 export interface Problem {
-  /** `unchecked` is a part of the hub that could not be examined. */
-  readonly kind:
-    | "down"
-    | "member"
-    | "disk"
-    | "memory"
-    | "flood"
-    | "refused"
-    | "deadlock"
-    | "lock"
-    | "session"
-    | "value"
-    | "service"
-    | "jobs"
-    | "cron"
-    | "owners"
-    | "unchecked";
+  readonly kind: (typeof problemKinds)[number];
   /** A note leaves the verdict alone, for example because a stranger could have caused it. */
   readonly severity: "error" | "warning" | "note";
   /** The whole finding in one line, for terminals and scripts. */

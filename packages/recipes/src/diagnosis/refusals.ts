@@ -5,7 +5,7 @@
  * Invariant: refusals of others than the hub's own programs are only notes, with quoted texts.
  */
 import type { MemberStats } from "@copse/client";
-import { ownIssuer, refusalDetails } from "@copse/protocol/layouts";
+import { ownIssuer, refusalDetails, settingOfLimit } from "@copse/protocol/layouts";
 import type { MembersAndEdges } from "./facts.ts";
 import type { Problem } from "./problem.ts";
 import { commandOf, countOf, quoted, told } from "./wording.ts";
@@ -101,6 +101,13 @@ function floodProblem({
   };
 }
 
+function howToRaise({ reason, identity, unproved }: RefusalCount): string {
+  if (refusalDetails(reason).quota !== undefined) return " The command is copse quota set.";
+  const withoutToken = unproved ? "anonymous" : "admin";
+  const setting = settingOfLimit(reason, identity === "" ? withoutToken : "authenticated");
+  return setting === undefined ? "" : ` The setting is ${setting}.`;
+}
+
 function refusalProblem(count: RefusalCount): Problem {
   const { cause, code, identity, identities, unproved, clients, refusals, path, folder } = count;
   const shown = (text: string): string => (unproved ? quoted(text) : text);
@@ -128,7 +135,7 @@ function refusalProblem(count: RefusalCount): Problem {
     remedy:
       cause === "login" && !unproved
         ? "Create a new token, and deploy it to these clients."
-        : remedy,
+        : remedy + howToRaise(count),
     ...(place && { path: place }),
     ...(place && cause === "rights" && { identities: identities ?? [identity] }),
     ...(place && folder && { commands: [commandOf("ls", folder)] }),

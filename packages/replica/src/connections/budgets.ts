@@ -23,6 +23,9 @@ export interface BudgetLimits {
   /** Unacknowledged replies. */
   readonly replyBytesPerAddress: number;
   readonly sessionsPerAddress: number;
+  /** The host enforces these two. The member only warns of them. */
+  readonly connections?: number;
+  readonly connectionsPerAddress?: number;
   /** Subscriptions without a credential other than a password. */
   readonly subscriptionsAnonymous: number;
   /** Limits of one connection. */
@@ -81,6 +84,10 @@ export class Budgets {
   constructor(limits: BudgetLimits, trace: Trace | null = null) {
     this.limits = limits;
     this.#trace = trace;
+  }
+
+  get addresses(): Iterable<AddressAccount> {
+    return this.#accounts.values();
   }
 
   open(address: string): AddressAccount {

@@ -179,6 +179,23 @@ export class Holders {
     return counts;
   }
 
+  values(): Iterable<Holder> {
+    return this.#byKey.values();
+  }
+
+  /**
+   * The class and limits of a creator of znodes. The state doesn't have its class, so without a
+   * connection here, a token counts as authenticated and an address as anonymous.
+   */
+  classOf(key: string): Pick<Holder, "kind" | "limits"> {
+    for (const kind of ["anonymous", "authenticated", "admin"] as const) {
+      const holder = this.#byKey.get(placeOf({ key, kind }));
+      if (holder?.created) return holder;
+    }
+    const kind = /^(?:notes of )?token /.test(key) ? "authenticated" : "anonymous";
+    return { kind, limits: this.#budgets[kind] };
+  }
+
   of(key: HolderKey): Holder {
     return (
       this.#byKey.get(placeOf(key)) ?? new Holder(key, this.#budgets[key.kind], this.#clock.now())

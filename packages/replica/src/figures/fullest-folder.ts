@@ -27,12 +27,23 @@ interface FolderUse {
   fullest: FolderUse | null;
 }
 
+/** What a budget or quota counts. */
+export interface CountedZnodes {
+  readonly top: string;
+  /** `bytes`, `ephemerals`, or else znodes. */
+  readonly unit: string | undefined;
+  readonly isCounted: (znode: Znode) => boolean;
+}
+
 /** The deepest folder with over half of the use, or else the fullest folder at the top. */
-export function* fullestFolder(tree: Tree, full: FullBudget): Steps<string | null> {
-  const { quota } = refusalDetails(full.reason);
-  const top = tree.find(quota ?? "/");
+export function* fullestFolder(tree: Tree, counted: CountedZnodes): Steps<string | null> {
+  const { unit, isCounted } = counted;
+  const top = tree.find(counted.top);
   if (top === undefined) return null;
-  const weigh = quota === undefined ? budgetWeight(tree, full) : quotaWeight(tree, quota, top);
+  const weigh = (znode: Znode): number => {
+    if (!isCounted(znode) || (unit === "ephemerals" && znode.kind.owner === null)) return 0;
+    return unit === "bytes" ? znode.dataLength : 1;
+  };
   let visits = 0;
   function* measure(folder: Znode, depth: number): Steps<FolderUse> {
     const use: FolderUse = { name: folder.name, used: weigh(folder), fullest: null };
@@ -49,29 +60,30 @@ export function* fullestFolder(tree: Tree, full: FullBudget): Steps<string | nul
     return use;
   }
   const all = yield* measure(top, 0);
-  let path = quota ?? "/";
+  let path = counted.top;
   for (let at = all.fullest; at && (at.used > all.used / 2 || path === "/"); at = at.fullest)
     path = joinPath(path, at.name);
   return all.used === 0 ? null : path;
 }
 
-function budgetWeight(
+/** What the budget or quota of a refusal counts. */
+export function countedBy(
   tree: Tree,
   { reason, session, path = "/", creator }: FullBudget,
-): (znode: Znode) => number {
-  const { kind: budget, unit } = refusalDetails(reason);
-  if (budget === "session-budget") return ({ kind }) => Number(kind.owner === session);
-  const key = budget === "creator-budget" ? tree.find(path)?.creator?.key : creator;
-  return (znode) => {
-    if (znode.creator?.key !== key || (unit === "ephemerals" && znode.kind.owner === null))
-      return 0;
-    return unit === "bytes" ? znode.dataLength : 1;
-  };
+): CountedZnodes {
+  const { kind, unit, quota } = refusalDetails(reason);
+  if (quota !== undefined)
+    return { top: quota, unit: fullerUnit(tree, quota), isCounted: () => true };
+  if (kind === "session-budget")
+    return { top: "/", unit, isCounted: (znode) => znode.kind.owner === session };
+  const key = kind === "creator-budget" ? tree.find(path)?.creator?.key : creator;
+  return { top: "/", unit, isCounted: (znode) => znode.creator?.key === key };
 }
 
-function quotaWeight(tree: Tree, path: string, top: Znode): (znode: Znode) => number {
+function fullerUnit(tree: Tree, path: string): "bytes" | "znodes" {
   const value = tree.find(quotaPath(path))?.value;
   const none = Number.POSITIVE_INFINITY;
   const { count = none, bytes = none }: Record<string, number> = Object(value && documentIn(value));
-  return top.subtreeBytes / bytes > top.descendants / count ? (znode) => znode.dataLength : () => 1;
+  const { subtreeBytes = 0, descendants = 0 } = tree.find(path) ?? {};
+  return subtreeBytes / bytes > descendants / count ? "bytes" : "znodes";
 }

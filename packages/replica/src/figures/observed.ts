@@ -8,6 +8,8 @@ import type { Coordinator } from "../order/coordinator.ts";
 import { behindMsMax } from "../order/lag.ts";
 import type { Paces } from "../pace/paces.ts";
 import type { Clock } from "../ports.ts";
+import { BudgetCensus } from "./budget-census.ts";
+import type { BudgetSources } from "./budget-uses.ts";
 import { FigureHistory, sampleEveryMs } from "./figure-history.ts";
 import { type FigureSources, type Figures, figuresOf, statsOf } from "./figures.ts";
 import { OwnerCensus } from "./owner-census.ts";
@@ -15,7 +17,7 @@ import { Stalls } from "./stalls.ts";
 import { type WorkFigures, workFigures } from "./work.ts";
 
 export interface ObservedState {
-  readonly counted: FigureSources;
+  readonly counted: FigureSources & BudgetSources;
   readonly dataLoss: Pick<DataLoss, "hasHappened">;
   readonly clock: Clock;
   readonly order: Pick<Engine, "committed" | "lastIndex" | "syncTimes" | "relayed">;
@@ -28,6 +30,7 @@ export interface ObservedState {
 }
 
 export class Observations {
+  readonly budgets: BudgetCensus;
   readonly #state: ObservedState;
   readonly #history: FigureHistory;
   readonly #census: OwnerCensus;
@@ -38,6 +41,7 @@ export class Observations {
 
   constructor(state: ObservedState) {
     this.#state = state;
+    this.budgets = new BudgetCensus(state.counted);
     this.#stalls = new Stalls(state.member);
     this.#history = new FigureHistory(state.counted.tally);
     this.#census = new OwnerCensus(state.counted.tree);
@@ -76,6 +80,7 @@ export class Observations {
     const { refusedClients } = counted.tally;
     const alerts = [...counted.tally.faults(), ...counted.tally.alerts];
     refusedClients.findFolder(counted.tree);
+    const nearlyFull = this.budgets.nearlyFull();
     const behindMs = Math.round(this.#behindMs);
     return {
       ...stats,
@@ -83,6 +88,7 @@ export class Observations {
       ...(stalls.length === 0 ? {} : { stalls }),
       floods: refusedClients.floods,
       refused: refusedClients.shown,
+      ...(nearlyFull.length === 0 ? {} : { nearlyFull }),
       ...(alerts.length === 0 ? {} : { alerts }),
       ...(behindMs > behindMsMax ? { behindMs } : {}),
       ...(paces.length === 0 ? {} : { paces }),
@@ -125,6 +131,7 @@ export class Observations {
     this.#stalls.tick(clock.now(), this.#state.peers.linked);
     counted.tally.refusedClients.tick(clock.now());
     counted.tally.refusedClients.findFolder(counted.tree);
+    this.budgets.tick(clock.now());
     this.#census.tick(this.#state.counted.time.peek());
     if (this.#history.isDue(clock.now()))
       this.#history.note(this.figures, clock.now(), clock.wall());

@@ -21,7 +21,7 @@ import type { SignedToken } from "../connections/proof.ts";
 import type { AccessPolicy } from "../sessions/policy.ts";
 import type { Steps } from "../steps.ts";
 import type { Trace, Who } from "../trace.ts";
-import { fullestFolder } from "./fullest-folder.ts";
+import { countedBy, fullestFolder } from "./fullest-folder.ts";
 import { causeOf, type RefusalCause } from "./refusal-causes.ts";
 
 /** As in the alert CopseOverBudget. */
@@ -177,7 +177,7 @@ export class RefusedClients {
     if (this.#search === null) {
       const row = this.#current.find((one) => one.newest.cause === "quota" && !("folder" in one));
       if (row === undefined) return;
-      this.#search = { row, steps: fullestFolder(tree, row.newest) };
+      this.#search = { row, steps: fullestFolder(tree, countedBy(tree, row.newest)) };
     }
     const step = this.#search.steps.next();
     if (step.done !== true) return;
@@ -244,6 +244,16 @@ export function withoutHiddenPaths(
     if ([path, folder].every((one) => one === undefined || isShown(one))) return row;
     return { ...rest, reason: `${row.cause} at a path that you may not see` };
   });
+  const nearlyFull = stats.nearlyFull?.map(({ folder, ...row }) => ({
+    ...row,
+    ...(row.of.startsWith("/") && !isShown(row.of) && { of: "a path that you may not see" }),
+    ...(folder !== undefined && isShown(folder) && { folder }),
+  }));
   const follows = stats.follows && withoutHiddenPaths(stats.follows, isShown);
-  return { ...stats, ...(refused && { refused }), ...(follows && { follows }) };
+  return {
+    ...stats,
+    ...(refused && { refused }),
+    ...(nearlyFull && { nearlyFull }),
+    ...(follows && { follows }),
+  };
 }

@@ -82,11 +82,12 @@ export class LongReads {
         const edges = shown.edges?.map((edge) => {
           const stats = answers.get(edge.id)?.stats;
           if (stats === undefined) return edge;
-          const { floods = [], refused, alerts, behindMs } = stats;
+          const { floods = [], refused, nearlyFull, alerts, behindMs } = stats;
           return {
             ...edge,
             floods,
             ...(refused && { refused }),
+            ...(nearlyFull && { nearlyFull }),
             ...(alerts && { alerts }),
             ...(behindMs && { behindMs }),
           };

@@ -594,6 +594,14 @@ export const labelledRows: readonly LabelledRow[] = [
   ],
   [
     "gauge",
+    "budget_used_ratio",
+    "own",
+    "The largest share of a budget or quota that one of its users has",
+    "budget",
+    ({ member }) => member.budgetShares(),
+  ],
+  [
+    "gauge",
     "transport",
     "own",
     "The WebSocket library for clients",
