@@ -5,6 +5,7 @@
  * Machines differ, so compare only within one run. Every load has its own process, which reports
  * its share of a core.
  */
+
 import { spawn, spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -20,6 +21,7 @@ import { compareEqualWork } from "./equal-work.js";
 import { measureFirstValues } from "./first-value.js";
 import { measureFollowers } from "./followers.js";
 import { measureCaches, measureGets, measureProxy, measureTurns } from "./gets.js";
+import { measureGrowth } from "./growth.js";
 import { measureHandOvers } from "./hand-overs.js";
 import { measureHolders } from "./holders.js";
 import { measureLoneWrites } from "./lone.js";
@@ -236,6 +238,10 @@ if (only?.includes("cold") ?? !isQuick) {
   const systems = [...Object.keys(builds), ...peers];
   report.lone = await measureLoneWrites(systems, { begin, port: port + 1_300, rounds });
   printTable(report.lone);
+}
+if (only?.includes("growth") ?? !isQuick) {
+  report.growth = await measureGrowth({ begin, port: port + 1_300 });
+  printTable(report.growth);
 }
 if (only?.includes("owners") ?? !isQuick) {
   report.owners = await measureOwners({ begin, port: port + 1_300 });
