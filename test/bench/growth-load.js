@@ -7,7 +7,7 @@ const { url, token, name, count } = JSON.parse(process.argv[2]);
 const [, setUp] = growthCases[name];
 const copse = await connect(url, { token });
 const path = `/jobs/growth-${process.pid}`;
-await copse.create(path);
+await copse.create(path, null, { parents: true });
 
 async function look() {
   // Recipes set their watches after they have resolved.

@@ -1,6 +1,6 @@
 /** Each recipe at N and 10 N, on a hub of `copse init`. A ratio of 1 means that size is free. */
 import { execFile } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
@@ -12,8 +12,11 @@ const shown = (number) => String(Number(number.toPrecision(2)));
 /** Returns the lines of a table. */
 export async function measureGrowth({ begin, port }) {
   const folder = mkdtempSync(join(tmpdir(), "copse-bench-init-"));
-  const { flags, tokenOf } = initHub(join(folder, "hub"), port + 1);
-  const hub = await begin("copse", 1, port, flags);
+  const { config, tokenOf } = initHub(join(folder, "hub"), port + 1);
+  // The bench looks for /readyz on the clients' port.
+  const { adminListen, ...settings } = JSON.parse(readFileSync(config, "utf8"));
+  writeFileSync(config, JSON.stringify(settings));
+  const hub = await begin("copse", 1, port, ["--config", config]);
   const terms = { url: `ws://127.0.0.1:${hub.ports[0]}`, token: tokenOf("admin") };
   const measure = async (name, count) => {
     const words = [
@@ -21,7 +24,9 @@ export async function measureGrowth({ begin, port }) {
       join(import.meta.dirname, "growth-load.js"),
       JSON.stringify({ ...terms, name, count }),
     ];
-    return JSON.parse((await promisify(execFile)(process.execPath, words)).stdout);
+    return JSON.parse(
+      (await promisify(execFile)(process.execPath, words, { timeout: 120_000 })).stdout,
+    );
   };
   const lines = [
     [

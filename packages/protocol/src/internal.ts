@@ -5,6 +5,7 @@ export * from "./replies/alive.ts";
 export * from "./replies/chunk-kind.ts";
 export * from "./replies/queue.ts";
 export type * from "./replies/shown-work.ts";
+export type { ExactRequest, WireRequest } from "./requests/bodies.ts";
 export * from "./requests/canary.ts";
 export type { AwaitTurn } from "./requests/follow.ts";
 export * from "./requests/queue.ts";

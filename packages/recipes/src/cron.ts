@@ -433,8 +433,15 @@ function notAhead(progress: CronState, nowMs: number): CronState {
   return { ...progress, ended: past(ended), begun: past(begun), from: past(from) };
 }
 
+/** A parsed expression takes 80 kB, and the schedules of all tenants usually have the same one. */
+const parsedTimes: Map<string, Cron> = new Map();
+const parsedTimesMax = 64;
+
 function timesOf({ expression, timeZone }: Timetable): Cron {
-  return new Cron(expression, { timezone: timeZone });
+  const key = JSON.stringify([expression, timeZone]);
+  const times = parsedTimes.get(key) ?? new Cron(expression, { timezone: timeZone });
+  if (parsedTimes.set(key, times).size > parsedTimesMax) parsedTimes.clear();
+  return times;
 }
 
 /** Returns the last time at or before `ms`. */

@@ -5,6 +5,7 @@
  * An observer receives the state, then each complete change in zxid order, and the state again
  * after a gap.
  */
+
 import type {
   ChangeKind,
   Reply,
@@ -15,6 +16,7 @@ import type {
   SubscriptionChange,
   SubscriptionPiece,
 } from "@copse/protocol";
+import type { WireRequest } from "@copse/protocol/internal";
 import { decodeBase64 } from "../calls/base64.ts";
 import { CopseError, errorOf } from "../errors.ts";
 import { isCount } from "../session/received.ts";
@@ -86,18 +88,12 @@ export interface CachedValue {
   readonly stat: Stat;
 }
 
-type SubscriptionSender = (
-  message: Record<string, unknown>,
-  onReply: (reply: Reply) => void,
-) => void;
+type SubscriptionSender = (message: WireRequest, onReply: (reply: Reply) => void) => void;
 
 export interface SubscriptionPorts {
   /** Sent again after a reconnect. */
-  readonly request: (
-    message: Record<string, unknown>,
-    onReply: (reply: Reply | CopseError) => void,
-  ) => void;
-  readonly requestHere: (message: Record<string, unknown>) => void;
+  readonly request: (message: WireRequest, onReply: (reply: Reply | CopseError) => void) => void;
+  readonly requestHere: (message: WireRequest) => void;
   readonly later: (run: () => void, msMax?: number) => void;
 }
 
@@ -126,7 +122,7 @@ class ServerSubscription {
   }
 
   /** Names the newest data that it has, so that the hub does not send it again. */
-  request(): Record<string, unknown> {
+  request(): WireRequest {
     const top = this.znodes.get(this.wanted.path);
     if (top?.data && !this.wanted.brief) this.known = top;
     const has = this.known && { known: this.known.stat.mzxid, knownTime: this.known.stat.mtime };
@@ -146,7 +142,7 @@ export class ClientSubscriptions {
 
   /** A known state is reported in a microtask, never within this call. */
   observe(wanted: SubscriptionRequest, observer: Observer, known?: CachedValue): () => void {
-    const key = `${wanted.scope} ${wanted.data} ${wanted.brief} ${wanted.path}`;
+    const key = keyOf(wanted);
     let feed = this.#feeds.get(key);
     if (feed === undefined) {
       // `known` comes from storage. The server refuses a subscription with other numbers.
@@ -245,8 +241,8 @@ export class ClientSubscriptions {
     const stays = (observer: Observer) => mayRetry && observer.retrying;
     feed.isWhole = false;
     for (const observer of observers) if (!stays(observer)) feed.observers.delete(observer);
-    if (feed.observers.size === 0)
-      for (const [key, known] of this.#feeds) if (known === feed) this.#feeds.delete(key);
+    const key = keyOf(feed.wanted);
+    if (feed.observers.size === 0 && this.#feeds.get(key) === feed) this.#feeds.delete(key);
     for (const observer of observers)
       callListener(() => (stays(observer) || observer.failed).call(observer, error));
   }
@@ -301,6 +297,10 @@ export class ClientSubscriptions {
     feed.since = Math.max(feed.since, zxid);
     for (const observer of [...feed.observers]) callListener(() => observer.changes(changes, zxid));
   }
+}
+
+function keyOf(wanted: SubscriptionRequest): string {
+  return `${wanted.scope} ${wanted.data} ${wanted.brief} ${wanted.path}`;
 }
 
 function applyChange(znodes: Map<string, LiveZnode>, message: SubscriptionChange): Change {
