@@ -100,7 +100,8 @@ export async function planRestore(
 }
 
 /**
- * Executes a plan completely or not at all.
+ * Executes a plan completely or not at all. Pass the plan itself: a deep copy, such as from JSON,
+ * checks only versions, and so misses a znode that was deleted and created again.
  * @throws CopseError
  * @example
  * const { carrySubtree } = await import("@copse/client/subtree");

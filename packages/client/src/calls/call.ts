@@ -1,5 +1,7 @@
 /** Types of calls. Times are in milliseconds. */
+
 import type { Op, ReplyOf, Stat } from "@copse/protocol";
+import type { ExactRequest } from "@copse/protocol/internal";
 import { type CopseError, isCopseError } from "../errors.ts";
 import { QueueListeners } from "../following/queue-notices.ts";
 import type { AclItem } from "./acl.ts";
@@ -195,10 +197,16 @@ export interface UpdateResult<T> {
   readonly stat: Stat;
 }
 
-export type RequestBody<O extends Op> = { readonly op: O } & Readonly<Record<string, unknown>>;
+type OpenRequest<O extends Op> = { readonly op: O } & Readonly<Record<string, unknown>>;
+
+/** A request of the protocol. Its fields are checked only in copse's own source. */
+export type RequestBody<
+  O extends Op,
+  Given = unknown,
+> = "copseChecksRequests" extends keyof typeof globalThis ? ExactRequest<O, Given> : OpenRequest<O>;
 
 export type Call = <O extends Op>(
-  message: RequestBody<O>,
+  message: OpenRequest<O>,
   options: CallOptions,
   isWrite: boolean,
 ) => Promise<ReplyOf<O>>;
@@ -212,9 +220,15 @@ export interface Calls {
   /** Converts the fields of a reply to data. */
   readonly decodeData: typeof decodeData;
   /** Sends a request that changes no znode. */
-  read<O extends Op>(message: RequestBody<O>, options: ReadOptions): Promise<ReplyOf<O>>;
+  read<O extends Op, const Given = unknown>(
+    message: RequestBody<O, Given>,
+    options: ReadOptions,
+  ): Promise<ReplyOf<O>>;
   /** Sends a write, which is applied at most once. */
-  write<O extends Op>(message: RequestBody<O>, options: WriteOptions): Promise<ReplyOf<O>>;
+  write<O extends Op, const Given = unknown>(
+    message: RequestBody<O, Given>,
+    options: WriteOptions,
+  ): Promise<ReplyOf<O>>;
 }
 
 const pathOps: ReadonlySet<Op> = new Set(["create", "set", "delete", "get", "exists", "children"]);

@@ -2,7 +2,9 @@
  * Tells the hub which value the stores of a path have, and whether they can use it (SPEC.md, part
  * Y). A report is sent when the hub asks, and when a value is rejected.
  */
+
 import type { Stat } from "@copse/protocol";
+import type { WireRequest } from "@copse/protocol/internal";
 import { acrossCopies } from "../across-copies.ts";
 import type { CopseError } from "../errors.ts";
 import type { LiveStore } from "./live-store.ts";
@@ -40,9 +42,9 @@ export class StoreReports {
   readonly #stores: Map<string, Set<Reporter>> = new Map();
   /** By path, until the next change. A store that is made later must not show the value either. */
   readonly rejected: Map<string, Rejection> = new Map();
-  readonly #send: (message: Record<string, unknown>) => void;
+  readonly #send: (message: WireRequest) => void;
 
-  constructor(send: (message: Record<string, unknown>) => void) {
+  constructor(send: (message: WireRequest) => void) {
     this.#send = send;
   }
 

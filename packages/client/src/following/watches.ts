@@ -4,7 +4,9 @@
  * After a reconnect the server repeats events, and delivered ones are skipped. If the connection
  * breaks again meanwhile, some may be delivered twice.
  */
+
 import type { Reply, WatchEvent } from "@copse/protocol";
+import type { WireRequest } from "@copse/protocol/internal";
 import { type CopseError, errorOf } from "../errors.ts";
 import { parentOf } from "../path.ts";
 import { callListener } from "./listener.ts";
@@ -17,8 +19,8 @@ export interface WatchListener {
   failed(error: CopseError): void;
 }
 
-type WatchSender = (message: Record<string, unknown>, onReply: (reply: Reply) => void) => void;
-type WatchCall = (message: Record<string, unknown>) => Promise<Reply>;
+type WatchSender = (message: WireRequest, onReply: (reply: Reply) => void) => void;
+type WatchCall = (message: WireRequest) => Promise<Reply>;
 
 /** Well below the frame limit. */
 const pathsPerRestore = 200;
