@@ -29,10 +29,22 @@ import { addZnodeCommands } from "./program/znode-commands.ts";
 import { pathOf, writtenPathOf } from "./settings/flags.ts";
 import { note, noteLines, print, tokenIn } from "./terminal.ts";
 
+const firstSteps = `First commands:
+  $ copse dev         a hub for development, with its inspector
+  $ copse init hub    the folder of a hub for production
+  $ copse status      what needs attention
+
+Example, while a hub runs:
+  $ copse create /config/site '{"theme":"dark"}' --parents
+  $ copse get /config/site
+  $ copse lock /locks/report -- echo "one at a time"
+`;
+
 /** The guide's page of commands is generated from this. */
 export function defineProgram(): { readonly program: Command; readonly shared: FlagSource } {
   const program = new Command("copse")
     .description("Coordination for the web: a small, strongly consistent tree of znodes.")
+    .addHelpText("before", firstSteps)
     .addHelpText("after", `\ncopse --version prints ${version}.\n${exitCodeHelp}`)
     .showHelpAfterError("(copse --help lists the commands, copse COMMAND --help its flags)")
     .exitOverride();

@@ -6,6 +6,11 @@ export { isRunning, paceOf, spareOf, storesNothing } from "./diagnosis/links.ts"
 export { clientOf, holdingsOf, leasesAwaitedBy } from "./diagnosis/locks.ts";
 export { memberProblems, warningProblems } from "./diagnosis/members.ts";
 export { longWaitMs, type Problem, problemKinds } from "./diagnosis/problem.ts";
+export {
+  type ReservationRow,
+  reservationPages,
+  reservationsAt,
+} from "./diagnosis/reservation-rows.ts";
 export { searchValues, type ValueMatch } from "./diagnosis/value-search.ts";
 export { countOf, shortId, spanOf } from "./diagnosis/wording.ts";
 export {

@@ -385,3 +385,28 @@ long("names a starved leader, which gives up the lead and its clients", async ()
   await expectStatus(other.url, 1, new RegExp(`Member ${starved.id} is slow: .*it is starved`));
   await until(async () => (await fetch(`http://127.0.0.1:${starved.port}/readyz`)).status === 503);
 });
+
+it("asks the folder's other members if its own is down, unless a URL is given", async () => {
+  const top = join(temporaryFolder("status"), "hub");
+  await copseOffline("init", top, "--advertise", "wss://copse.example.com", "--members", "a,b,c");
+  const address = async () => `127.0.0.1:${await freePort()}`;
+  const peers = [await address(), await address(), await address()];
+  const configs = ["a", "b", "c"].map((name) => join(top, name, "copse.json"));
+  const advertise = `ws://${await address()}`;
+  for (const [at, config] of configs.entries()) {
+    const own = { advertise, listen: await address(), peerListen: peers[at] };
+    const all = peers.map((peer, id) => `${id + 1}=${peer}`).join();
+    writeFileSync(
+      config,
+      JSON.stringify({ ...JSON.parse(readFileSync(config, "utf8")), ...own, peers: all }),
+    );
+  }
+  const [first] = await Promise.all(configs.map((config) => serveFolder(config)));
+  first!.child.kill("SIGKILL");
+  const status = (...flags: string[]) =>
+    copseOffline("status", "--timeout", "3s", "--config", configs[0]!, ...flags);
+  expect(await Promise.all([status(), status("--url", advertise)])).toMatchObject([
+    { code: 1, out: expect.stringMatching(/Member 1 is down[\s\S]*does not answer/) },
+    { out: "", err: expect.stringContaining("UNAVAILABLE") },
+  ]);
+});

@@ -1,9 +1,11 @@
 /** locks and unlock: who holds and who waits, and breaking a lock. */
+
 import { type Copse, CopseError, type ShownQueue } from "@copse/client";
 import { joinPath, standingOf } from "@copse/client/path";
 import { leasesAwaitedBy } from "@copse/recipes/internal";
 import { inBatches } from "../in-batches.ts";
 import { print, printTable, type SharedFlags, withClient } from "../terminal.ts";
+import { breakReservation } from "./reservations.ts";
 
 const dataCharactersMax = 60;
 
@@ -60,7 +62,7 @@ async function withData(copse: Copse, queues: readonly ShownQueue[]): Promise<De
   }));
 }
 
-/** @param path of a lock, or of the work queue or semaphore that has the lease */
+/** @param path of a lock or reservation, or of the work queue or semaphore that has the lease */
 export async function unlock(path: string, token: number, shared: SharedFlags): Promise<void> {
   await withClient(shared, {}, async (copse) => {
     const queues = (await queuesOf(copse)).filter((one) =>
@@ -69,6 +71,13 @@ export async function unlock(path: string, token: number, shared: SharedFlags): 
     const places = queues.flatMap((queue) =>
       queue.places.map((one) => ({ ...one, at: joinPath(queue.path, one.name) })),
     );
+    const reserved = places.length === 0 ? await breakReservation(copse, path, token) : null;
+    if (reserved !== null)
+      return print(
+        shared.output === "json"
+          ? JSON.stringify({ path, token })
+          : `freed the reservation ${path}: its owner is not told`,
+      );
     const place = places.find(({ czxid }) => czxid === token);
     if (place === undefined) {
       const [first] = places;

@@ -1,19 +1,71 @@
 /** status: the diagnosis of the inspector's overview, for terminals and scripts. */
-import { countOf, diagnose, gatherFacts, spareOf } from "@copse/recipes/internal";
-import { exitCode } from "../exit-code.ts";
+import { isCopseError } from "@copse/client";
+import {
+  countOf,
+  diagnose,
+  gatherFacts,
+  type Problem,
+  problemKinds,
+  spareOf,
+} from "@copse/recipes/internal";
+import { exitCode, UsageError } from "../exit-code.ts";
 import { findSecondHubs } from "../second-hubs.ts";
 import { print, printAll, type SharedFlags, shellWord, withClient } from "../terminal.ts";
 
-export async function showStatus(shared: SharedFlags): Promise<void> {
+export async function showStatus(
+  shared: SharedFlags,
+  ignored: readonly string[],
+  config: string | undefined,
+): Promise<void> {
+  const unknown = ignored.find((kind) => !problemKinds.some((known) => known === kind));
+  if (unknown !== undefined)
+    throw new UsageError(
+      `--ignore: ${JSON.stringify(unknown)} is none of ${problemKinds.join(", ")}`,
+    );
+  // Lazy: it loads the code of a server.
+  const others =
+    config === undefined || shared.isUrlGiven
+      ? []
+      : (await import("../setup/other-members.ts"))
+          .otherMemberUrls(config)
+          .filter((url) => url !== shared.url);
+  try {
+    await examine(shared, ignored);
+  } catch (error) {
+    if (others.length === 0 || !isCopseError(error, "UNAVAILABLE")) throw error;
+    const unreachable: Problem = {
+      kind: "down",
+      severity: "error",
+      text: `${shared.url} does not answer, so another member of the folder was asked`,
+      remedy: "Check that member, and the proxy if there is one.",
+    };
+    await examine({ ...shared, url: others.join() }, ignored, [unreachable]).catch(
+      (next: unknown) => {
+        throw isCopseError(next, "UNAVAILABLE") ? error : next;
+      },
+    );
+  }
+}
+
+/** @param known problems that the hub can't see itself */
+async function examine(
+  shared: SharedFlags,
+  ignored: readonly string[],
+  known: readonly Problem[] = [],
+): Promise<void> {
   // Without a session, it also works while nothing can be written.
   await withClient(shared, { readOnly: true, mayUseSpare: true }, async (copse) => {
     const facts = await gatherFacts(copse);
     const secondHubs = await findSecondHubs(facts.members);
     const flags = (shared.hubFlags ?? []).map(shellWord);
-    const all = diagnose({ ...facts, secondHubs }).map(({ commands, ...problem }) => ({
-      ...problem,
-      commands: commands?.map((command) => [command, ...flags].join(" ")),
-    }));
+    const all = [...diagnose({ ...facts, secondHubs }), ...known].map(
+      ({ commands, ...problem }) => ({
+        ...problem,
+        ...(ignored.includes(problem.kind) &&
+          problem.severity !== "note" && { severity: "note", ignored: true }),
+        commands: commands?.map((command) => [command, ...flags].join(" ")),
+      }),
+    );
     const problems = all.filter(({ severity }) => severity !== "note");
     const notes = all.filter(({ severity }) => severity === "note");
     if (problems.length > 0) process.exitCode = exitCode.failed;
@@ -30,9 +82,11 @@ export async function showStatus(shared: SharedFlags): Promise<void> {
     );
     if (problems.length > 0) return;
     // The clients in a note may be the operator's own.
-    const verdict = notes.every(({ kind }) => kind === "unchecked")
-      ? "Nothing needs attention"
-      : "No problem is confirmed, but read the notes";
+    const verdict = notes.some((one) => one.ignored)
+      ? "All problems are of kinds that you ignore"
+      : notes.every(({ kind }) => kind === "unchecked")
+        ? "Nothing needs attention"
+        : "No problem is confirmed, but read the notes";
     const tolerated = countOf(spareOf(facts.members), "failure");
     print(
       `${verdict}. The hub has ${countOf(facts.members.length, "member")}, and tolerates ${tolerated}.`,

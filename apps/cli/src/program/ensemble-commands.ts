@@ -26,7 +26,21 @@ export function addEnsembleCommands(program: Command, shared: FlagSource): void 
   program
     .command("status")
     .description("list the hub's problems with their causes; exit code 1 if there are any (admins)")
-    .action(async () => (await import("../commands/status.ts")).showStatus(shared()));
+    .option(
+      "--ignore <kinds>",
+      "show these kinds of problems only as notes, such as jobs,cron; -o json has each problem's kind",
+      (kinds: string, earlier: string[] = []) => [
+        ...earlier,
+        ...kinds.split(",").map((kind) => kind.trim()),
+      ],
+    )
+    .action(async ({ ignore = [] }: { ignore?: string[] }, command: Command) =>
+      (await import("../commands/status.ts")).showStatus(
+        shared(),
+        ignore,
+        command.optsWithGlobals<{ config?: string }>().config,
+      ),
+    );
   const member = program
     .command("member")
     .description("see and change the members of the ensemble");

@@ -57,20 +57,36 @@ export function addLockCommands(program: Command, shared: FlagSource): void {
       "--prune",
       "list the empty folders that locks of older clients have left below the path",
     )
+    .addOption(
+      new Option("--reservations", "list reservations instead, with owner and time left").conflicts(
+        "prune",
+      ),
+    )
     .option("--yes", "with --prune: remove them")
     .addOption(whyOption())
-    .action(async (path: string | undefined, { prune, yes }: { prune?: true; yes?: true }) => {
-      if (prune === undefined && yes !== undefined) throw new UsageError("--yes needs --prune");
-      if (prune === undefined)
-        return (await import("../commands/locks.ts")).listLocks(path ?? "/", shared());
-      if (path === undefined || path === "/")
-        throw new UsageError("--prune needs the path below which your locks are, such as /locks");
-      return pruneLocks(path, yes === true, shared());
-    });
+    .action(
+      async (
+        path: string | undefined,
+        flags: { prune?: true; yes?: true; reservations?: true },
+      ) => {
+        const { prune, yes, reservations } = flags;
+        if (prune === undefined && yes !== undefined) throw new UsageError("--yes needs --prune");
+        if (reservations)
+          return (await import("../commands/reservations.ts")).listReservations(
+            path ?? "/",
+            shared(),
+          );
+        if (prune === undefined)
+          return (await import("../commands/locks.ts")).listLocks(path ?? "/", shared());
+        if (path === undefined || path === "/")
+          throw new UsageError("--prune needs the path below which your locks are, such as /locks");
+        return pruneLocks(path, yes === true, shared());
+      },
+    );
   program
     .command("unlock <path>")
     .description(
-      "break a lock, or free a job of a work queue: delete the holder's znode; the holder is informed, and the next in line gets the lock",
+      "break a lock, or free a reservation or a job: delete the holder's znode; the holder is informed, and the next in line gets the lock",
     )
     .usage("<path> --token <n>")
     .addOption(new Option(`${heldToken} <n>`).argParser(integer).hideHelp())

@@ -14,7 +14,7 @@ export function welcome(server: Server, config: ServerConfig): void {
 
   ${suggestionFor(server, config, page.replace(/^http/, "ws"))}
 
-  npm run demo shows a live page and three workers under one lock. Ctrl-C stops; the data stays.
+  npm run demo shows live pages, locks, elections and services. Ctrl-C stops; the data stays.
 `);
 }
 

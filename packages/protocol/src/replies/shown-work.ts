@@ -9,6 +9,16 @@ export interface ShownWork {
   readonly overdue?: readonly string[];
   /** The paths of services without a healthy instance, if there are any. */
   readonly downServices?: readonly string[];
+  /** If they were requested. Absent up to 0.9. */
+  readonly totals?: {
+    readonly locks: number;
+    readonly waiters: number;
+    readonly elections: number;
+    readonly instances: number;
+    readonly healthyInstances: number;
+    /** There was too much to count it all. */
+    readonly more?: true;
+  };
   /** A list is incomplete. */
   readonly more?: true;
 }

@@ -121,13 +121,15 @@ export type InspectionOp =
       readonly limit: number | null;
       readonly isNotable?: boolean;
     }
-  | { readonly op: "work" }
+  | { readonly op: "work"; readonly totals?: true }
   | { readonly op: "watchers"; readonly path: string; readonly limit: number | null }
   /** Finds names below `path`. `after` is the last path that was checked. */
   | {
       readonly op: "search";
       /** Searches values instead of names. */
       readonly isInValues?: boolean;
+      /** Finds only the names of reservations. */
+      readonly reservations?: true;
       readonly path: string;
       readonly contains: string;
       readonly after: string | null;
@@ -186,7 +188,7 @@ export const readDecoders: Readonly<Record<Read["op"], ReadDecoder>> = {
   snapshot: (reader) => ({ op: "snapshot", offset: reader.integer("offset", 0, 0) }),
   sessions: (reader) => ({ op: "sessions", ...page(reader), isNotable: reader.flag("notable") }),
   queues: (reader) => ({ op: "queues", ...page(reader), isNotable: reader.flag("notable") }),
-  work: () => ({ op: "work" }),
+  work: (reader) => ({ op: "work", ...(reader.flag("totals") && { totals: true }) }),
   jobs: decodeJobs,
   watchers: (reader) => ({
     op: "watchers",
@@ -244,7 +246,15 @@ function decodeSearch(reader: FieldReader): Read {
       after.startsWith(path === "/" ? path : `${path}/`));
   if (!isWithin) reader.blame("after", "must be a path below path");
   const contains = reader.text("contains");
-  if (!reader.flag("values")) return { op: "search", path, contains, after, limit };
+  if (!reader.flag("values"))
+    return {
+      op: "search",
+      path,
+      contains,
+      after,
+      limit,
+      ...(reader.flag("reservations") && { reservations: true }),
+    };
   if (contains === "" || contains.length > soughtUnitsMax)
     reader.blame("contains", `must have 1 to ${soughtUnitsMax} characters`);
   return { op: "search", path, contains, after, limit, isInValues: true };

@@ -46,7 +46,7 @@ export async function gatherFacts(copse: Copse): Promise<HubFacts> {
   const [{ time }, locks, work, ensemble, rejected, silent] = await Promise.all([
     copse.stats(),
     noted("locks", copse.calls.read({ op: "queues", limit: queuesMax, notable: true }, {})),
-    noted("jobs and services", findWork(copse)),
+    noted("jobs and services", findWork(copse, true)),
     copse.ensemble({ stats: true }),
     noted("values", findRejected(copse)),
     noted("sessions", findSilent(copse)),

@@ -1,6 +1,6 @@
 /** Work queues, cron jobs and owners, as an admin sees them. */
 import type { Copse, Stat } from "@copse/client";
-import type { ShownOwners, ShownWorkQueue } from "@copse/protocol/internal";
+import type { ShownOwners, ShownWork, ShownWorkQueue } from "@copse/protocol/internal";
 import { type CronState, cronStateIn } from "@copse/protocol/layouts";
 
 export type WorkQueueRow = ShownWorkQueue;
@@ -18,12 +18,17 @@ export interface WorkRows {
   readonly schedules: readonly ScheduleRow[];
   readonly owners: readonly OwnersRow[];
   readonly downServices?: readonly string[];
+  readonly totals?: ShownWork["totals"];
   readonly more?: boolean;
 }
 
 /** @throws CopseError NO_AUTH without admin on `/` */
-export async function findWork(copse: Copse): Promise<WorkRows> {
-  const { schedules: paths, overdue = [], ...work } = await copse.calls.read({ op: "work" }, {});
+export async function findWork(copse: Copse, totals = false): Promise<WorkRows> {
+  const {
+    schedules: paths,
+    overdue = [],
+    ...work
+  } = await copse.calls.read({ op: "work", totals }, {});
   const ops = paths.map((path) => ({ op: "get", path }) as const);
   const schedules = (ops.length === 0 ? [] : await copse.read(ops)).flatMap((znode, at) => {
     if (znode instanceof Error) return [];

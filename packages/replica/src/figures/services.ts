@@ -1,5 +1,5 @@
 /**
- * The services below `/services` that have no healthy instance.
+ * The health of the services below `/services`.
  *
  * Invariant: in doubt a service counts as healthy. Other programs keep their own formats there,
  * and one look reads only a limited amount.
@@ -22,26 +22,38 @@ const [visitsMax, bytesMax] = [10_000, 2_097_152];
 /** One service must not use up the look. */
 const shareMax = 0.25;
 
+interface ServiceHealth {
+  readonly path: string;
+  readonly instances: number;
+  readonly healthy: number;
+}
+
 export function downServicesOf(tree: Tree): string[] {
+  return servicesOf(tree).flatMap((one) => (one?.healthy === 0 ? one.path : []));
+}
+
+/** Null stands for a service that is too large for this look. */
+export function servicesOf(tree: Tree): (ServiceHealth | null)[] {
   let [visits, bytes] = [0, 0];
   return firstOf(tree.find(servicesRoot)?.children?.after(null) ?? [], visitsMax).flatMap(
     (folder) => {
-      const { numChildren, subtreeBytes, creations, name } = folder;
+      const { numChildren, subtreeBytes, creations } = folder;
       const isLarge = numChildren > visitsMax * shareMax || subtreeBytes > bytesMax * shareMax;
-      if (creations === 0 || isLarge || visits > visitsMax || bytes > bytesMax) return [];
+      if (creations === 0) return [];
+      if (isLarge || visits > visitsMax || bytes > bytesMax) return [null];
       visits += numChildren;
       bytes += subtreeBytes;
-      return isDown(folder) ? [`${servicesRoot}/${name}`] : [];
+      return healthOf(folder);
     },
   );
 }
 
-function isDown(folder: Znode): boolean {
+function healthOf(folder: Znode): (ServiceHealth | null)[] {
   const drained = new Set<string>();
   const found: RegisteredInstance[] = [];
   let [own, foreign] = [0, 0];
   for (const child of firstOf(folder.children?.after(null) ?? [])) {
-    if (child.dataLength > instanceBytesMax) return false;
+    if (child.dataLength > instanceBytesMax) return [null];
     const fields = fieldsIn(child, instanceBytesMax);
     const instance = serviceInstanceIn(fields, child.name);
     const marked = markedAddress(child.name);
@@ -50,6 +62,8 @@ function isDown(folder: Znode): boolean {
     else if (marked !== null) drained.add(marked);
     else foreign++;
   }
-  if (own === 0 && foreign > 0) return false;
-  return withStates(found, drained).every(({ state }) => state !== "healthy");
+  if (own === 0 && foreign > 0) return [];
+  const all = withStates(found, drained);
+  const healthy = all.filter(({ state }) => state === "healthy").length;
+  return [{ path: `${servicesRoot}/${folder.name}`, instances: all.length, healthy }];
 }

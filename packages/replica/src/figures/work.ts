@@ -126,17 +126,19 @@ function worstOf<Item>(items: readonly Item[], troubleOf: (item: Item) => number
   return items.filter((item) => worst.has(item));
 }
 
+/** True for a queue that a work queue or an owner uses inside. */
+export function isOfWork(queue: Queue): boolean {
+  const { name, parent } = queue.folder;
+  if (queue.count("job") > 0 || name === folderName.takers) return true;
+  return (
+    queue.size === 1 &&
+    parent?.name === folderName.owners &&
+    !!parent.parent?.child(folderName.workers)
+  );
+}
+
 /** Queues with waiters first, and without those that `work` describes. */
 export function* notableQueues({ queues }: Tree, now: number): Generator<Queue, undefined> {
-  const isOfWork = (queue: Queue): boolean => {
-    const { name, parent } = queue.folder;
-    if (queue.count("job") > 0 || name === folderName.takers) return true;
-    return (
-      queue.size === 1 &&
-      parent?.name === folderName.owners &&
-      !!parent.parent?.child(folderName.workers)
-    );
-  };
   // The holders of a semaphore are in another queue than its waiters.
   const permitsOf = ({ folder }: Queue): Queue[] => {
     const leases = folder.name === folderName.turns && folder.parent?.child(folderName.leases);

@@ -26,6 +26,7 @@ import type { Caller, Session, Tree } from "@copse/tree";
 import type { Connection } from "../connections/connection.ts";
 import type { Observations } from "../figures/observed.ts";
 import { withoutHiddenPaths } from "../figures/refused-clients.ts";
+import { totalsOf } from "../figures/totals.ts";
 import { notableQueues, shownWork } from "../figures/work.ts";
 import type { RecentChanges } from "../following/recent-changes.ts";
 import type { VisibilityCheck } from "../following/visibility.ts";
@@ -77,7 +78,8 @@ export function answerInspection(
       const nameOf = (session: string): string => inspected.sessions.nameOf(session);
       const { observed } = inspected;
       const work = shownWork(tree, observed.owners(), isShown, nameOf, observed.time);
-      return replies.result("work", work);
+      const totals = op.totals && totalsOf(tree, isShown, observed.time);
+      return replies.result("work", totals ? { ...work, totals } : work);
     }
     case "search": {
       if (!isShown(op.path)) return refuse("NO_AUTH", "needs the permission to read", op.path);

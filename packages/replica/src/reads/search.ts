@@ -8,7 +8,8 @@
  */
 
 import { type Fields, joinPath, type Refusal, type ReplyWriter, refuse } from "@copse/protocol";
-import { type Caller, mayDo, type Tree, type Znode } from "@copse/tree";
+import { isReservation } from "@copse/protocol/layouts";
+import { type Caller, mayDo, statOf, type Tree, type Znode } from "@copse/tree";
 import { publicValue } from "../following/shown-config.ts";
 import type { VisibilityCheck } from "../following/visibility.ts";
 import { folded, type MatchingLine, matchIn } from "./value-match.ts";
@@ -18,6 +19,7 @@ export interface Search {
   readonly contains: string;
   readonly after: string | null;
   readonly limit: number | null;
+  readonly reservations?: true;
 }
 
 export interface SearchResult {
@@ -51,7 +53,7 @@ interface SearchLevel {
 /** @param isShown false for a path that must not be revealed */
 export function search(
   tree: Tree,
-  { path, contains, after, limit }: Search,
+  { path, contains, after, limit, reservations }: Search,
   isShown: (path: string) => boolean,
 ): SearchResult {
   const wanted = contains.toLowerCase();
@@ -61,7 +63,8 @@ export function search(
   let units = 0;
   const last = walk(levelsBehind(tree, path, after), (znode, at) => {
     units += znode.name.length;
-    if (znode.name.toLowerCase().includes(wanted) && isShown(at)) paths.push(at);
+    const isOfKind = !reservations || isReservation(at, statOf(znode));
+    if (isOfKind && znode.name.toLowerCase().includes(wanted) && isShown(at)) paths.push(at);
     return ++looked < looksMax && units < unitsMax && paths.length < size;
   });
   return { paths, looked, after: last && cursorOf(tree, path, last, isShown) };
