@@ -93,7 +93,7 @@ it("searches for text that looks like a path, and reaches the hit with one arrow
 it("advises a snapshot when the data directory is gone, also after a reload", async () => {
   await page.getByRole("link", { name: "Overview" }).click();
   rmSync(join(hub.config, "../data"), { recursive: true });
-  const advice = page.getByText("copse snapshot save rescue.snap");
+  const advice = page.getByText(`copse snapshot save rescue.snap --url ${hub.url}`);
   await advice.waitFor();
   await page.reload();
   await advice.waitFor();

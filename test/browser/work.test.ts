@@ -1,11 +1,14 @@
 /** The inspector's view of locks, work queues, cron jobs and owners, on a desktop and a phone. */
+
 import { join } from "node:path";
 import { type Copse, connect } from "@copse/client";
 import { schedule } from "@copse/recipes/cron";
 import { election } from "@copse/recipes/election";
 import { type Lock, lock } from "@copse/recipes/lock";
 import { own } from "@copse/recipes/own";
+import { reservations } from "@copse/recipes/reservations";
 import { semaphore } from "@copse/recipes/semaphore";
+import { services } from "@copse/recipes/service";
 import { type Job, workQueue } from "@copse/recipes/work-queue";
 import type { Browser, Locator } from "playwright";
 import { afterAll, beforeAll, expect, it } from "vitest";
@@ -13,7 +16,15 @@ import { complaintsOf } from "../support/axe.ts";
 import { expectNoComplaints, launch, openPage } from "../support/chromium.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { nonsense } from "../support/nonsense.ts";
-import { freePort, killAll, root, type ServedHub, serve, until } from "../support/processes.ts";
+import {
+  copse as command,
+  freePort,
+  killAll,
+  root,
+  type ServedHub,
+  serve,
+  until,
+} from "../support/processes.ts";
 import { aborted } from "../support/worker-clients.ts";
 
 let browser: Browser;
@@ -33,6 +44,7 @@ beforeAll(async () => {
   const [a, b] = workers as [Copse, Copse];
   held = await lock(a, "/locks/order/42", { data: "invoice <b>42</b>" });
   lock(b, "/locks/order/42", { data: "refund" }).catch(onError);
+  await reservations(a, "/locks/seats").take("12A", { owner: "cart <7>", ttlMs: 3_000_000 });
   await election(b, "/election/mail").next();
   const mail = workQueue(a, "/jobs/mail");
   await mail.put("bad");
@@ -95,6 +107,94 @@ it("shows all work, and the problems on the first page", async () => {
   await page.getByLabel("Filter this page").fill("SHOP-2");
   await expect.poll(() => page.locator("tbody button").allTextContents()).toEqual(["shop-2"]);
   expectNoComplaints(opened);
+});
+
+it("[L12] opens with figures, hides the recipes' znodes, and links to a failed job", async () => {
+  await reservations(workers[0]!, "/seats").take("1", { owner: "a", ttlMs: 1 });
+  await until(async () => (await workers[0]!.exists("/seats/1")) === null);
+  await workers[0]!.create("/config/site", "{}", { parents: true });
+  const { page } = await openPage(browser, hub.page);
+  await expect
+    .poll(() => textOf(page.getByRole("navigation", { name: "Figures" })))
+    .toMatch(
+      /^Members 1 of 1 member 1 leads Clients \d connected Locks 1 held 1 waiting Elections 1 /,
+    );
+  for (const name of ["Values", "Last changes"]) {
+    const list = page.getByRole("list", { name });
+    await list.getByText("/config/site").waitFor();
+    expect(await list.getByText(/bots|seats/).count()).toBe(0);
+  }
+  await page.setViewportSize({ width: 390, height: 900 });
+  await page.screenshot(picture("overview-390"));
+  await page.getByRole("link", { name: "Open the queue" }).click();
+  await page.getByRole("button", { name: /^Retry job-/ }).waitFor();
+  await expect
+    .poll(() => textOf(page.getByRole("list", { name: "Reservations" })))
+    .toMatch(/12A Owner cart <7> Time left \d+ min/);
+  await page.close();
+});
+
+it("the command lists and frees reservations, and ignores kinds of problems", async () => {
+  const [a] = workers as [Copse];
+  const token = await reservations(a, "/locks/names").take("ada", {
+    owner: "user 1",
+    ttlMs: Number.POSITIVE_INFINITY,
+  });
+  await a.create("/other/crashes/7", "1", { ttl: 60_000, parents: true });
+  const run = (...words: string[]) => command(hub.url, ...words);
+  const [listed, wrong, folder, some, all, typo] = await Promise.all([
+    run("locks", "--reservations"),
+    run("unlock", "/locks/names/ada", "--token", "1"),
+    run("unlock", "/locks/names", "--token", `${token}`),
+    run("status", "--ignore", "cron"),
+    run("status", "--ignore", "jobs,cron", "--ignore", "lock,member"),
+    run("status", "--ignore", "job"),
+  ]);
+  expect(listed.out).toMatch(
+    /^path.*\n.*ada +\d+ +no limit +user 1\n.*12A +\d+ +\d+ min +cart <7>\n$/,
+  );
+  expect(wrong.err).toContain(`reserved for user 1 with token ${token}`);
+  expect(folder.err).toContain("a folder of reservations");
+  expect([some.code, all.code, typo.code]).toEqual([1, 0, 2]);
+  expect(all.out).toContain("note: /jobs/mail: 1 failed job");
+  expect((await run("unlock", "/locks/names/ada", "--token", `${token}`)).code).toBe(0);
+  expect(await a.exists("/locks/names/ada")).toBeNull();
+});
+
+it("a second click never reaches the button of another row", async () => {
+  const [a] = workers as [Copse];
+  const register = (name: string, port: number) =>
+    services(a).register(name, { url: `http://127.0.0.1:${port}` });
+  for (const port of [1, 2, 3]) await register("payments", port);
+  await a.create(
+    "/services/search/4",
+    '{"url":"http://127.0.0.1:4","isDraining":true,"drainedBy":"check"}',
+    {
+      ephemeral: true,
+      parents: true,
+    },
+  );
+  for (const port of [5, 6]) await register("search", port);
+  const { page } = await openPage(browser, `${hub.page}/#/services`);
+  await page.setViewportSize({ width: 1_440, height: 800 });
+  const button = (verb: string, port: number) =>
+    page.getByRole("button", { name: `${verb} http://127.0.0.1:${port}`, exact: true });
+  await page.getByText("1 failing check").waitFor();
+  const box = (await button("Drain", 4).boundingBox())!;
+  const click = () => page.mouse.click(box.x + 20, box.y + 10);
+  await page.screenshot(picture("services"));
+  await click();
+  expect(await button("Undrain", 4).boundingBox()).toEqual(box);
+  await click();
+  await button("Drain", 4).waitFor();
+  await a.delete("/services/search/4");
+  await button("Drain", 4).waitFor({ state: "detached" });
+  await click();
+  // The page's writes are in order, so this one shows that the click before it has done nothing.
+  await button("Drain", 1).click();
+  await button("Undrain", 1).waitFor();
+  expect(await page.getByRole("button", { name: /^Undrain/ }).count()).toBe(1);
+  await page.close();
 });
 
 it("breaks a lock, frees a job and puts a failed one back on a phone", async () => {

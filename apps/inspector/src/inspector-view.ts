@@ -223,7 +223,7 @@ export class InspectorView extends PageElement {
       case "sessions":
         return html`<copse-sessions .wanted=${session}></copse-sessions>`;
       case "locks":
-        return html`<copse-locks></copse-locks>`;
+        return html`<copse-locks .wanted=${text}></copse-locks>`;
       case "services":
         return html`<copse-services></copse-services>`;
       case "ensemble":

@@ -3,14 +3,15 @@
  * znodes without one.
  *
  * The hub does not know what is configuration. This leaves out what programs write as they work:
- * znodes that end by themselves, jobs, folders, and the state of cron jobs. Except for jobs, a
+ * znodes that end by themselves, jobs, folders, and the state of recipes. Except for jobs, a
  * change that has a reason or was made in this page is always shown.
  */
 
 import { isCopseError, type Stat } from "@copse/client";
 import { type HistoryChange, history } from "@copse/client/history";
+import { locksRoot } from "@copse/protocol/layouts";
 import type { Model } from "../model/model.ts";
-import { isCronState, isJobPath, parsed } from "../parts/kinds.ts";
+import { isCronState, isJobPath, isOfRecipe, parsed } from "../parts/kinds.ts";
 import { noteHubTime } from "../parts/wording.ts";
 import { burstsLast } from "./bursts.ts";
 import {
@@ -176,13 +177,19 @@ export class ChangeFeed {
         .filter(({ by }) => by.person !== "")
         .flatMap(({ parts }) => parts.map(({ path }) => path)),
     );
+    // The hub itself deletes only what ends by itself, such as a reservation or a room.
+    for (const { by, parts: own } of open)
+      for (const { path } of own)
+        if (by.person === "the ensemble" || path.startsWith(`${locksRoot}/`))
+          persistent.delete(path);
     const written = new Set(parts.filter(({ kind }) => kind === "changed").map(({ path }) => path));
     for (const [at, path] of paths.entries()) {
       const stat = stats[at] ?? null;
+      const value = parsed(values.get(path) ?? null);
       const isRoutine =
         stat === null
           ? !persistent.has(path)
-          : endsByItself(stat) || isCronState(parsed(values.get(path) ?? null));
+          : endsByItself(stat) || isCronState(value) || isOfRecipe(path, stat, value);
       const isFolder = stat?.dataLength === 0 && !written.has(path);
       this.#kinds.set(path, isRoutine ? "routine" : isFolder ? "folder" : "value");
     }

@@ -1,7 +1,14 @@
 /** The values and cron jobs near the root, for the overview. A large tree is not walked. */
 import type { Stat } from "@copse/client";
 import { joinPath } from "@copse/client/path";
-import { type CronState, hasFlags, isCronState, isJobPath, parsed } from "../parts/kinds.ts";
+import {
+  type CronState,
+  hasFlags,
+  isCronState,
+  isJobPath,
+  isOfRecipe,
+  parsed,
+} from "../parts/kinds.ts";
 import type { Model } from "./model.ts";
 
 const foldersMax = 30;
@@ -56,6 +63,7 @@ export async function findLandmarks(
     const znode = await copse.get(path).catch(() => null);
     if (znode === null) return [];
     const value = parsed(znode.data);
+    if (isOfRecipe(path, stat, value)) return [];
     const kind = hasFlags(path, value) ? "flag" : "value";
     return [
       {

@@ -63,6 +63,11 @@ export function accessHash(path: string, identities: readonly string[]): string 
   return `${znodeHash(path, "who")}&${new URLSearchParams({ text: identities.join(", ") })}`;
 }
 
+/** With the jobs of one work queue shown. */
+export function jobsHash(path: string): string {
+  return `#/locks?${new URLSearchParams({ text: path })}`;
+}
+
 export function searchHash(text: string): string {
   return `#/search?${new URLSearchParams({ text })}`;
 }

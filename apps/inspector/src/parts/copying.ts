@@ -48,6 +48,10 @@ export class CopiedText extends PageElement {
 
 customElements.define("copse-copy", CopiedText);
 
-export function commandLines(commands: readonly string[] = []): TemplateResult[] {
-  return commands.map((text) => html`<copse-copy .text=${text} .label=${"Command"}></copse-copy>`);
+/** Each names its hub, because the shell's default may be another one. */
+export function commandLines(hubUrl: string, commands: readonly string[] = []): TemplateResult[] {
+  const url = /[^\w.:/-]/.test(hubUrl) ? `'${hubUrl.replaceAll("'", "%27")}'` : hubUrl;
+  return commands.map(
+    (text) => html`<copse-copy .text=${`${text} --url ${url}`} .label=${"Command"}></copse-copy>`,
+  );
 }

@@ -15,6 +15,7 @@ const strokes = {
   warn: "M12 4l10 16H2zM12 10v4M12 17v0",
   bad: `${ring}M9 9l6 6M15 9l-6 6`,
   note: `${ring}M12 11v5M12 8v0`,
+  paused: `${ring}M10 9v6M14 9v6`,
   folder: "M3 6h6l2 2h10v11H3z",
   value: "M6 3h8l4 4v14H6zM9 12h6M9 16h6",
   flag: "M5 21V4h14l-3 4.5 3 4.5H5",

@@ -105,7 +105,7 @@ export class AlertsView extends PageElement {
     return notice(
       "warn",
       html`Everyone who connects may change what is below the root. To lock it:
-        <code>copse --super PASSWORD setacl / world:anyone:read</code>`,
+        <code>copse --super PASSWORD setacl / world:anyone:read --url ${this.model.hubUrl}</code>`,
     );
   }
 

@@ -1,4 +1,4 @@
-/** The hub's diagnosis. Each problem links to the view that has its remedy. */
+/** The hub's figures and diagnosis. Each problem links to the view that has its remedy. */
 
 import { isCopseError } from "@copse/client";
 import { undo } from "@copse/client/history";
@@ -7,7 +7,7 @@ import { css, html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import { type Diagnosis, examine } from "../model/diagnosis.ts";
 import { Poll } from "../model/poll.ts";
-import { accessHash, sessionHash, viewHash, znodeHash } from "../model/route.ts";
+import { accessHash, jobsHash, sessionHash, viewHash, znodeHash } from "../model/route.ts";
 import { commandLines } from "../parts/copying.ts";
 import { healthOf, levelOf } from "../parts/health.ts";
 import { icon } from "../parts/icons.ts";
@@ -15,17 +15,25 @@ import { notice } from "../parts/notice.ts";
 import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { sentence } from "../parts/sentence.ts";
 import { countOf } from "../parts/wording.ts";
+import "./figures-view.ts";
 import { overviewStyles } from "./overview-styles.ts";
 
 const pauseMs = 2_000;
 /** So that one kind of problem doesn't push the others off the screen. */
 const eachKindMax = 5;
 
+/** The problems whose remedy this page has itself. */
+const actionLabels: Partial<Record<Problem["kind"], string>> = {
+  jobs: "Open the queue",
+  lock: "Open the lock",
+  service: "Open the instances",
+};
+
 export class AttentionView extends PageElement {
   static override properties = reactive("showsAll");
   static override styles = [
     overviewStyles,
-    css`:host { display: contents; } section, .calm, .notice { flex: none; } copse-copy { display: block; max-width: 44rem; margin-block-start: var(--s2); }`,
+    css`:host { display: contents; } section, ::slotted(*), copse-figures, .calm, .notice { flex: none; } copse-copy { display: block; max-width: 44rem; margin-block-start: var(--s2); }`,
   ];
 
   showsAll = false;
@@ -40,7 +48,8 @@ export class AttentionView extends PageElement {
   );
 
   override render(): TemplateResult {
-    return html`${this.#poll.show("Shown as soon as a member responds.", (found) => this.#list(found))}${this.feedbackNotice}`;
+    const { value } = this.#poll;
+    return html`${value?.isAdmin ? html`<copse-figures .found=${value}></copse-figures>` : nothing}<slot></slot>${this.#poll.show("Shown as soon as a member responds.", (found) => this.#list(found))}${this.feedbackNotice}`;
   }
 
   #list({ members, isAdmin, problems }: Diagnosis): Markup {
@@ -96,7 +105,11 @@ export class AttentionView extends PageElement {
     const { path, mzxid, identities, commands = [] } = problem;
     if (identities !== undefined)
       return html`<a class="button" href=${hashOf(problem)}>Check access</a>`;
-    if (path === undefined || mzxid === undefined) return commandLines(commands.slice(0, 1));
+    const label = actionLabels[problem.kind];
+    if (label !== undefined && path !== undefined)
+      return html`<a class="button" href=${problem.kind === "jobs" ? jobsHash(path) : hashOf(problem)}>${label}</a>`;
+    if (path === undefined || mzxid === undefined)
+      return commandLines(this.model.hubUrl, commands.slice(0, 1));
     return html`<button ?disabled=${this.isOff} @click=${() => this.attempt(() => this.#undo(path, mzxid))}>${icon("undo")}Undo</button>`;
   }
 

@@ -141,7 +141,7 @@ export class EnsembleView extends PageElement {
     const address = hasAddresses ? [isShared ? "Address for peers" : "Address"] : [];
     const health = healthOf(members);
     return html`${health === "" ? nothing : notice(levelOf(members) || (explained.length > 0 ? "note" : "good"), health)}
-      ${explained.map(({ severity, text, remedy, commands }) => notice(severity === "error" ? "bad" : "warn", html`${text}. ${remedy}${commandLines(commands)}`))}
+      ${explained.map(({ severity, text, remedy, commands }) => notice(severity === "error" ? "bad" : "warn", html`${text}. ${remedy}${commandLines(this.model.hubUrl, commands)}`))}
       ${table("Members", ["Member", "State", "Role", ...address, "zxid #", "Behind #"], members.map(row))}
       ${ensembleMap(members, problems)}
       ${isShared ? html`<p class="empty">Clients reach all members at <code>${members[0]!.url}</code>.</p>` : nothing}`;

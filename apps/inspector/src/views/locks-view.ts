@@ -1,8 +1,8 @@
-/** All work in one view: locks, elections, work queues, cron jobs and owners. */
+/** All work in one view: locks, elections, reservations, work queues, cron jobs and owners. */
 
-import { joinPath } from "@copse/client/path";
+import { encodeName, joinPath } from "@copse/client/path";
 import { clientOf, findWork, longWaitMs, type WorkRows } from "@copse/recipes/internal";
-import { css, html, nothing, type TemplateResult } from "lit";
+import { html, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import { Poll } from "../model/poll.ts";
 import {
@@ -12,16 +12,25 @@ import {
   type QueueRow,
   type QueueRows,
 } from "../model/queues.ts";
+import { type FoundReservations, findReservations } from "../model/reservations.ts";
 import { znodeLink } from "../parts/names.ts";
-import { PageElement } from "../parts/page-element.ts";
+import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { Pager } from "../parts/pager.ts";
 import { table, tableStyles } from "../parts/table.ts";
 import { hubTime, numberOf, spanOf } from "../parts/wording.ts";
 import "./queue-view.ts";
-import { cards, ownersCard, queueCard, scheduleCard } from "./work-cards.ts";
+import {
+  cardList,
+  cards,
+  ownersCard,
+  queueCard,
+  reservationCard,
+  scheduleCard,
+} from "./work-cards.ts";
 import { workStyles } from "./work-styles.ts";
 
 const unfilteredMax = 10;
+const reservationsMs = 3_000;
 
 interface LockPage extends QueueRows {
   readonly described: ReadonlyMap<string, string>;
@@ -30,64 +39,20 @@ interface LockPage extends QueueRows {
 }
 
 export class LocksView extends PageElement {
-  static override styles = [
-    tableStyles,
-    workStyles,
-    css`
-      .long {
-        color: var(--warn);
-        font-weight: 600;
-      }
-      td.queue {
-        padding: var(--s3);
-        background: var(--ground);
-      }
-      @media (max-width: 44rem) {
-        .queues thead {
-          display: none;
-        }
-        .queues :is(table, tbody, tr:not(.lock)),
-        td.queue {
-          display: block;
-        }
-        .lock {
-          display: grid;
-          grid-template-columns: 4.5rem minmax(0, 1fr) auto;
-          border-block-end: 1px solid var(--line);
-        }
-        .election {
-          grid-template-columns: minmax(0, 1fr) 2rem auto;
-        }
-        .lock td {
-          border: 0;
-          align-content: center;
-          padding-block: var(--s1);
-          white-space: normal;
-          overflow-wrap: anywhere;
-        }
-        .lock td:first-child:empty {
-          display: none;
-          & + td {
-            grid-column: 1 / 3;
-          }
-        }
-        .lock td .path {
-          max-width: 100%;
-        }
-        .lock .holder {
-          grid-area: 2 / 1 / 3 / 3;
-        }
-        .lock .action {
-          width: auto;
-          grid-column: 3;
-        }
-        .waiting::after {
-          content: " waiting";
-        }
-      }
-    `,
-  ];
+  static override properties = reactive("wanted");
+  static override styles = [tableStyles, workStyles];
 
+  /** The work queue whose jobs a link has asked for. */
+  wanted = "";
+  readonly #keys: Pager<never> = new Pager(() => this.#reserved.hurry());
+  readonly #reserved: Poll<FoundReservations> = new Poll(
+    this,
+    () => {
+      const { filter } = this.#keys;
+      return findReservations(this.model.copse, filter && encodeName(filter));
+    },
+    reservationsMs,
+  );
   readonly #opened: Set<string> = new Set();
   readonly #pager: Pager<string> = new Pager(() => this.#poll.hurry());
   readonly #poll: Poll<LockPage> = new Poll(this, async () => {
@@ -102,6 +67,10 @@ export class LocksView extends PageElement {
     const next = !found.more ? undefined : isFirst ? "" : found.queues.at(-1)?.path;
     return { ...found, next, work, described: await describedHolders(copse, found.queues) };
   });
+
+  override willUpdate(changed: PropertyValues): void {
+    if (changed.has("wanted") && this.wanted !== "") this.#opened.add(`${this.wanted}/`);
+  }
 
   override render(): TemplateResult {
     return this.#poll.frame("Jobs and locks", "You need admin on / to see them.", (shown) =>
@@ -118,25 +87,39 @@ export class LocksView extends PageElement {
       ({ isElection, path }) => isElection && !schedules.some((one) => one.path === path),
     );
     const isEmpty =
-      total === 0 && [workQueues, schedules, owners].every(({ length }) => length === 0);
+      total === 0 &&
+      [workQueues, schedules, owners, this.#reserved.value?.rows ?? []].every(
+        ({ length }) => length === 0,
+      );
+    const hasFilter = total > unfilteredMax || this.#pager.filter !== "";
     const workCard = (queue: (typeof workQueues)[number]): TemplateResult => {
       const key = `${queue.path}/`;
       return queueCard(queue, this.#opened.has(key), () => this.#open(key));
     };
     return html`${
       isEmpty
-        ? html`<p class="empty">There are no locks, waiters or candidates. Try <code>copse lock /locks/demo -- sleep 60</code></p>`
+        ? html`<p class="empty">There are no locks, waiters or candidates. Try <code>copse --url ${this.model.hubUrl} lock /locks/demo -- sleep 60</code></p>`
         : nothing
     }
       ${cards("Work queues", workQueues, workCard)}
-      ${total > unfilteredMax || this.#pager.filter !== "" ? html`<div class="row">${this.#pager.field("Lock path begins with")}</div>` : nothing}
+      ${hasFilter || locks.length > 0 ? html`<div class="row apart"><h3>Locks</h3>${hasFilter ? this.#pager.field("Lock path begins with") : nothing}</div>` : nothing}
       ${locks.length > 0 && locks.every(({ waitMs }) => waitMs === 0) ? html`<p class="empty">Nobody waits for a lock.</p>` : nothing}
-      ${locks.length === 0 ? nothing : this.#table("Locks", ["Longest wait", "Lock", "Held by", "Waiting"], locks, shown)}
-      ${elections.length === 0 ? nothing : this.#table("Elections", ["Election", "Leader", "Candidates"], elections, shown)}
+      ${locks.length === 0 ? nothing : this.#table("Locks", ["Lock", "Held by", "Waiting", "Longest wait"], locks, shown)}
+      ${elections.length === 0 ? nothing : html`<h3>Elections</h3>${this.#table("Elections", ["Election", "Leader", "Candidates"], elections, shown)}`}
       ${this.#pager.buttons(next)}
+      ${this.#reservations()}
       ${cards("Cron jobs", schedules, scheduleCard)}
       ${cards("Owners", owners, ownersCard)}
       ${work.more ? html`<p class="empty">Only 100 of each kind are shown.</p>` : nothing}`;
+  }
+
+  #reservations(): Markup {
+    const { rows = [], isWhole = true } = this.#reserved.value ?? {};
+    const hasFilter = !isWhole || this.#keys.filter !== "";
+    if (rows.length === 0 && this.#keys.filter === "") return nothing;
+    return html`<div class="row apart"><h3>Reservations</h3>${hasFilter ? this.#keys.field("Key contains") : nothing}</div>
+      ${rows.length === 0 ? html`<p class="empty">No key was found.</p>` : cardList("Reservations", rows, reservationCard)}
+      ${isWhole ? nothing : html`<p class="empty">There may be more: <code>copse locks --reservations --url ${this.model.hubUrl}</code></p>`}`;
   }
 
   #table(
@@ -145,32 +128,31 @@ export class LocksView extends PageElement {
     queues: readonly QueueRow[],
     { described }: LockPage,
   ): TemplateResult {
-    return html`<h3>${title}</h3>
-      <div class="queues">${table(
-        title,
-        [...heads, ""],
-        repeat(
-          queues,
-          ({ path }) => path,
-          (queue) =>
-            this.#row(
-              queue,
-              described.get(joinPath(queue.path, queue.places[0]!.name)) ?? "",
-              heads.length + 1,
-            ),
-        ),
-      )}</div>`;
+    return html`<div class="queues">${table(
+      title,
+      [...heads, ""],
+      repeat(
+        queues,
+        ({ path }) => path,
+        (queue) =>
+          this.#row(
+            queue,
+            described.get(joinPath(queue.path, queue.places[0]!.name)) ?? "",
+            heads.length + 1,
+          ),
+      ),
+    )}</div>`;
   }
 
   #row(queue: QueueRow, data: string, columns: number): TemplateResult {
     const { path, size, holders, waitMs, isElection } = queue;
     const isOpen = this.#opened.has(path);
     const isLong = waitMs >= longWaitMs;
-    return html`<tr class="lock ${isElection ? "election" : ""}">
-        ${isElection ? nothing : html`<td class=${isLong ? "long" : ""}>${waitMs === 0 ? "" : spanOf(waitMs)}</td>`}
+    return html`<tr class="lock">
         <td>${znodeLink(path)}</td>
-        <td class="holder">${holderOf(queue, data)}</td>
-        <td class=${isElection ? "" : "waiting"}>${numberOf(isElection ? size : size - holders)}</td>
+        <td class="holder" data-label=${isElection ? "Leader" : "Held by"}>${holderOf(queue, data)}</td>
+        <td class="waiting" data-label=${isElection ? "Candidates" : "Waiting"}>${numberOf(isElection ? size : size - holders)}</td>
+        ${isElection ? nothing : html`<td class=${isLong ? "long" : ""} data-label="Longest wait">${waitMs === 0 ? "–" : spanOf(waitMs)}</td>`}
         <td class="action"><button aria-expanded=${isOpen} @click=${() => this.#open(path)}>Queue</button></td>
       </tr>
       ${isOpen ? html`<tr><td class="queue" colspan=${columns}><copse-queue .queue=${queue}></copse-queue></td></tr>` : nothing}`;

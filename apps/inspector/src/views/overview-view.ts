@@ -110,8 +110,7 @@ export class OverviewView extends PageElement {
             : html`<button ?disabled=${this.isOff} @click=${() => this.emit("ask", "value")}>${icon("plus")}Create a value</button>`
         }
       </div>
-      ${this.#section("Running rollouts", this.#rollouts.value ?? [])}
-      <copse-attention></copse-attention>
+      <copse-attention>${this.#section("Running rollouts", this.#rollouts.value ?? [])}</copse-attention>
       ${
         this.#wasEmpty
           ? html`<copse-welcome .path=${this.#landmarks.value?.find(({ cron }) => cron === null)?.path ?? null}></copse-welcome>`

@@ -2,7 +2,8 @@
  * Each service with its instances, the failing services first. Whoever may change a service can
  * drain its addresses.
  *
- * Invariant: a row belongs to one registration, so a focused button never gets another address.
+ * Invariants: a row belongs to one registration, so a focused button never gets another address.
+ * The services keep their order while the pointer is over them.
  */
 
 import type { LiveZnode } from "@copse/client";
@@ -14,14 +15,15 @@ import {
   type ServiceListing,
   setDrained,
 } from "@copse/recipes/service";
-import { html, nothing } from "lit";
+import { css, html, nothing } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import { includesText } from "../model/finding.ts";
 import { observePaced } from "../model/paced.ts";
 import { Poll } from "../model/poll.ts";
+import { icon } from "../parts/icons.ts";
 import { textIn } from "../parts/kinds.ts";
 import { sessionLink, znodeLink } from "../parts/names.ts";
-import { notice, waiting } from "../parts/notice.ts";
+import { waiting } from "../parts/notice.ts";
 import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { Pager } from "../parts/pager.ts";
 import { stackedRows, table, tableStyles } from "../parts/table.ts";
@@ -40,12 +42,32 @@ interface ServiceRows extends ServiceListing {
 
 export class ServicesView extends PageElement {
   static override properties = reactive("asked");
-  static override styles = [tableStyles, stackedRows];
+  static override styles = [
+    tableStyles,
+    stackedRows,
+    css`
+      .state { display: flex; gap: var(--s2); align-items: center; }
+      .healthy .icon { color: var(--accent); }
+      .down { color: var(--warn); font-size: var(--small); line-height: 1; }
+      /* Fixed widths align the tables of all services, and no change of state moves a button. */
+      @media (min-width: 44.01rem) {
+        table { table-layout: fixed; min-width: 56rem; }
+        td { white-space: normal; overflow-wrap: anywhere; }
+        th:nth-child(1) { width: 21%; }
+        th:nth-child(2) { width: 31%; }
+        th:nth-child(3) { width: 9%; }
+        .action { width: 7.5rem; }
+        .action button { width: 100%; white-space: normal; }
+      }
+    `,
+  ];
 
   /** The service and address whose drain waits for a confirmation. */
   asked: string | null = null;
   #znodes: ReadonlyMap<string, LiveZnode> | null = null;
   #services: readonly ServiceRows[] | null = null;
+  /** The place of each service at the last render. */
+  #order: ReadonlyMap<string, number> = new Map();
   #shown: readonly string[] = [];
   #unsubscribe = (): void => {};
   readonly #pager: Pager<number> = new Pager(() => this.requestUpdate());
@@ -90,7 +112,17 @@ export class ServicesView extends PageElement {
 
   override render(): Markup {
     this.#services ??= this.#znodes && servicesIn(this.#znodes);
-    return html`<div class="view" tabindex="-1"><h2>Services</h2>${this.feedbackNotice}${this.#services === null ? waiting : this.#list(this.#services)}</div>`;
+    return html`<div class="view" tabindex="-1" @pointerleave=${() => this.requestUpdate()}><h2>Services</h2>${this.feedbackNotice}${this.#services === null ? waiting : this.#list(this.#inOrder(this.#services))}</div>`;
+  }
+
+  #inOrder(ranked: readonly ServiceRows[]): readonly ServiceRows[] {
+    const placeOf = ({ path }: ServiceRows): number => this.#order.get(path) ?? this.#order.size;
+    const isHeld = this.find(".view:hover") !== null;
+    const ordered = isHeld
+      ? ranked.toSorted((one, other) => placeOf(one) - placeOf(other))
+      : ranked;
+    this.#order = new Map(ordered.map(({ path }, at) => [path, at]));
+    return ordered;
   }
 
   #list(all: readonly ServiceRows[]): Markup {
@@ -130,8 +162,8 @@ export class ServicesView extends PageElement {
       ({ address, entry }) => `${entry?.instance.id}/${address}`,
       ({ address, entry }) => this.#row(service, address, entry),
     );
-    return html`<h3>${znodeLink(path)} · ${healthy} of ${entries.length} healthy</h3>
-      ${healthy > 0 ? nothing : notice("warn", "No instance is healthy.")}
+    return html`<div class="row apart"><h3>${znodeLink(path)} · ${healthy} of ${entries.length} healthy</h3>
+      ${healthy > 0 ? nothing : html`<span class="state down" role="status">${icon("warn")}No instance is healthy.</span>`}</div>
       ${rows.length === 0 ? nothing : table(`Instances of ${path}`, ["Address", "State", "Zone", "Meta", "Process", ""], body)}
       ${invalid.length === 0 ? nothing : html`<p class="empty">Ignored: ${countOf(invalid.length, "invalid registration")}.</p>`}`;
   }
@@ -143,7 +175,7 @@ export class ServicesView extends PageElement {
       instance?.meta &&
       fieldTextsOf(this.#znodes?.get(`${service.path}/${instance.id}`)?.data ?? "")?.get("meta");
     return html`<tr><td class="words mono">${address}</td>
-      <td class=${state === "unhealthy" ? "words bad" : ""}>${state}${reason && `: ${reason}`}</td>
+      <td class=${state === "unhealthy" ? "words bad" : ""}><span class="state ${state === "healthy" ? state : ""}">${icon(state === "healthy" ? "good" : state === "unhealthy" ? "bad" : "paused")}${state}${reason && `: ${reason}`}</span></td>
       <td>${instance?.zone ?? nothing}</td><td class="words mono">${meta ? meta.slice(0, cellUnitsMax) : nothing}</td>
       <td>${stat?.ephemeralOwner ? sessionLink(this.model, stat.ephemeralOwner) : nothing}</td>
       <td class="action">${this.#drainable.value?.get(service.path) ? this.#buttons(service, address) : nothing}</td></tr>`;
@@ -162,8 +194,8 @@ export class ServicesView extends PageElement {
     const isAsked = isLast && this.asked === key;
     // A second click or Enter on the same button cancels.
     const press = isLast ? (): unknown => (this.asked = isAsked ? null : key) : turn;
-    return html`${isAsked ? html`<button class="danger" ?disabled=${this.isOff} @click=${({ detail }: MouseEvent) => detail < 2 && turn()}>Drain the last healthy instance</button>` : nothing}
-      <button aria-label=${isAsked ? nothing : `${verb} ${address}`} ?disabled=${this.isOff} @click=${press}>${isAsked ? "Cancel" : verb}</button>`;
+    return html`<button aria-label=${isAsked ? nothing : `${verb} ${address}`} ?disabled=${this.isOff} @click=${press}>${isAsked ? "Cancel" : verb}</button>
+      ${isAsked ? html`<button class="danger" ?disabled=${this.isOff} @click=${({ detail }: MouseEvent) => detail < 2 && turn()}>Drain the last healthy instance</button>` : nothing}`;
   }
 }
 

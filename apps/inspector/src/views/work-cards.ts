@@ -1,14 +1,15 @@
-/** One card for each work queue, cron job and group of owners. */
+/** One row for each work queue, reservation, cron job and group of owners. */
 
-import type { OwnersRow, ScheduleRow, WorkQueueRow } from "@copse/recipes/internal";
+import type { OwnersRow, ReservationRow, ScheduleRow, WorkQueueRow } from "@copse/recipes/internal";
 import { html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import { znodeLink } from "../parts/names.ts";
 import type { Markup } from "../parts/page-element.ts";
-import { table } from "../parts/table.ts";
-import { ageOf, countOf, numberOf, shortId } from "../parts/wording.ts";
+import { ageOf, countOf, hubTime, numberOf, shortId, spanOf } from "../parts/wording.ts";
 import { runsOf } from "../values/runs.ts";
 import { jobStates } from "./jobs-view.ts";
+
+const ownerUnitsMax = 120;
 
 export function cards<Item extends { readonly path: string }>(
   title: string,
@@ -16,7 +17,15 @@ export function cards<Item extends { readonly path: string }>(
   card: (item: Item) => TemplateResult,
 ): Markup {
   if (items.length === 0) return nothing;
-  return html`<h3>${title}</h3><ul class="cards" aria-label=${title}>${repeat(items, ({ path }) => path, card)}</ul>`;
+  return html`<h3>${title}</h3>${cardList(title, items, card)}`;
+}
+
+export function cardList<Item extends { readonly path: string }>(
+  title: string,
+  items: readonly Item[],
+  card: (item: Item) => TemplateResult,
+): TemplateResult {
+  return html`<ul class="card cards" aria-label=${title}>${repeat(items, ({ path }) => path, card)}</ul>`;
 }
 
 function figure(name: string, value: string, isBad = false): TemplateResult {
@@ -29,11 +38,9 @@ export function queueCard(
   toggle: () => void,
 ): TemplateResult {
   const { path, waiting, running, retrying, failed, waitingSince } = queue;
-  return html`<li class="card stack ${isOpen ? "wide" : ""}">
-    <div class="row apart">
-      <div>${znodeLink(path)}</div>
-      <button aria-expanded=${isOpen} @click=${toggle}>Jobs</button>
-    </div>
+  return html`<li>
+    <div>${znodeLink(path)}</div>
+    <button aria-expanded=${isOpen} @click=${toggle}>Jobs</button>
     <dl>
       ${figure("Waiting", numberOf(waiting))} ${figure("Running", numberOf(running))}
       ${queue.delayed ? figure("Delayed", numberOf(queue.delayed)) : nothing}
@@ -42,15 +49,26 @@ export function queueCard(
     </dl>
     ${
       isOpen
-        ? jobStates.map((state) => html`<copse-jobs .path=${path} .state=${state}></copse-jobs>`)
+        ? html`<div class="stack details">${jobStates.map((state) => html`<copse-jobs .path=${path} .state=${state}></copse-jobs>`)}</div>`
         : nothing
     }
   </li>`;
 }
 
+export function reservationCard({ path, owner, token, expiresAt }: ReservationRow): TemplateResult {
+  return html`<li>
+    <div>${znodeLink(path)}</div>
+    <dl class="reserved">
+      ${figure("Owner", owner.slice(0, ownerUnitsMax))}
+      ${figure("Time left", expiresAt === null ? "no limit" : spanOf(expiresAt - hubTime()))}
+      ${figure("Token", String(token))}
+    </dl>
+  </li>`;
+}
+
 export function scheduleCard({ path, state, stat, isOverdue }: ScheduleRow): TemplateResult {
   const { last, next, error } = runsOf(state, stat);
-  return html`<li class="card stack">
+  return html`<li>
     <div>${znodeLink(path)}<p class="empty">${state.expression} · ${countOf(stat.numChildren, "worker")}</p></div>
     <dl class="runs">${figure("Last run", last, error !== null)} ${figure("Next run", next)}</dl>
     ${isOverdue ? html`<p class="bad">A run is overdue.</p>` : nothing}
@@ -66,20 +84,18 @@ export function ownersCard({
   failing,
   workers,
 }: OwnersRow): TemplateResult {
-  const rows = workers.map(
-    ({ client, session, keys: count }) => html`<tr>
-      <td class="words" title=${session}>${client ?? shortId(session)}</td>
-      <td class="number">${numberOf(count)}</td>
-    </tr>`,
+  const shares = workers.map(
+    (one) =>
+      html`<span><bdi>${one.client ?? shortId(one.session)}</bdi> <b>${countOf(one.keys, "key")}</b> </span>`,
   );
-  return html`<li class="card stack">
+  return html`<li>
     <div>${znodeLink(path)}</div>
-    <dl>
+    <dl class="owners">
       ${figure("Keys", numberOf(keys))} ${figure("Workers", numberOf(workers.length))}
       ${figure("Without an owner", numberOf(unowned), unowned > 0)}
     </dl>
     ${longest === undefined ? nothing : html`<p class="bad">${longest.key} has had no owner for ${ageOf(longest.since)}.</p>`}
     ${failing === undefined ? nothing : html`<p class="bad">${countOf(failing.count, "failing key")}. ${failing.key}: ${failing.error}</p>`}
-    ${workers.length === 0 ? nothing : table(`Workers of ${path}`, ["Worker", "Keys #"], rows)}
+    ${workers.length === 0 ? nothing : html`<p class="row empty">${shares}</p>`}
   </li>`;
 }
