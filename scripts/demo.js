@@ -1,155 +1,73 @@
 /**
- * `npm run demo`: a hub, a wall of shops with two rollouts, a page that follows its config, and
- * three workers that share one lock and some bots, each a process. Ctrl-C ends them all.
+ * `npm run demo`: three members and three workers, each a process, and a page that shows their
+ * lock, election and service, beside twenty shops with two rollouts. Ctrl-C ends them all.
  */
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as after } from "node:timers/promises";
-import { pathLine, prepare, root, toolOf } from "./bootstrap.js";
+import { pathLine, prepare, root } from "./bootstrap.js";
+import { killAll, Program } from "./demo/processes.js";
+import { serveSite } from "./demo/site.js";
 import { freePort } from "./free-port.js";
 
-/** @typedef {import("node:child_process").ChildProcessByStdio<null, Readable, null>} Child */
-/** @typedef {import("node:stream").Readable} Readable */
-
 prepare("build");
-const folder = mkdtempSync(join(tmpdir(), "copse-demo-"));
+// These need the build.
+const { open } = await import("../packages/client/dist/index.js");
+const { subscribers } = await import("../packages/client/dist/subscribers.js");
+const { failuresOf } = await import("./demo/failures.js");
 
-const hubPort = await freePort(Number(process.env.COPSE_DEMO_PORT ?? 7181));
+const folder = mkdtempSync(join(tmpdir(), "copse-demo-"));
+process.once("exit", () => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
+for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"])
+  process.on(signal, () => killAll().then(() => process.exit(0)));
+
+const firstPort = Number(process.env.COPSE_DEMO_PORT ?? 7181);
 const pagePort = await freePort(Number(process.env.COPSE_DEMO_PAGE_PORT ?? 7182));
-const url = `ws://127.0.0.1:${hubPort}`;
-const flags = hubPort === 7181 ? "" : ` --url ${url}`;
-const query = flags === "" ? "" : `?hub=${url}`;
+/** @param {number[]} offsets */
+const addresses = (...offsets) =>
+  Promise.all(offsets.map(async (offset) => `127.0.0.1:${await freePort(firstPort + offset)}`));
+const [listens, peers] = [await addresses(0, 10, 11), await addresses(12, 13, 14)];
+const urls = listens.map((address) => `ws://${address}`);
+const flags = listens[0] === "127.0.0.1:7181" ? "" : ` --url ${urls[0]}`;
+const command = join(root, "apps/cli/bin/copse.js");
+const examples = join(root, "apps/examples");
 const holdText = process.env.COPSE_DEMO_HOLD ?? "6s";
 const shop = "/config/shop";
 const shops = 20;
 const dollars = '{"locale":"en-US","currency":"USD"}';
-/** @type {Child[]} */
-const children = [];
 
-/** @type {(program: string, args: readonly string[]) => Child} */
-function start(program, args) {
-  const child = spawn(program, args, {
-    cwd: root,
-    stdio: ["ignore", "pipe", "inherit"],
-  });
-  children.push(child);
-  return child;
-}
-
-/** @param {string[]} args */
-function copse(...args) {
-  return start(process.execPath, [join(root, "apps/cli/bin/copse.js"), "--url", url, ...args]);
-}
-
-/** @param {number} code */
-function stop(code) {
-  for (const child of children) child.kill();
-  rmSync(folder, { recursive: true, force: true });
-  process.exit(code);
-}
-
-/** @param {Child} child */
-function firstLine(child) {
-  return new Promise((resolve, reject) => {
-    child.stdout.once("data", resolve);
-    child.once("exit", (code) => reject(new Error(`a process of the demo exited with ${code}`)));
-  });
-}
-
-for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => stop(0));
-try {
-  await firstLine(
-    copse(
-      "serve",
-      "--listen",
-      `127.0.0.1:${hubPort}`,
-      "--data",
-      join(folder, "data"),
-      "--log-level",
-      "silent",
-    ),
-  );
-  await firstLine(
-    copse("set", "/config/web", "--file", join(root, "apps/examples/config.json"), "--create"),
-  );
-  await firstLine(copse("set", shop, dollars, "--create"));
-  const vite = toolOf("vite", "apps/examples");
-  await firstLine(
-    start(process.execPath, [
-      vite,
-      "preview",
-      "--config",
-      "apps/examples/vite.config.ts",
-      "--host",
-      "127.0.0.1",
-      "--port",
-      String(pagePort),
-      "--strictPort",
+const members = listens.map(
+  (listen, at) =>
+    new Program(`member ${at + 1}`, [
+      ...[command, "serve", "--id", `${at + 1}`, "--listen", listen, "--log-level", "silent"],
+      ...["--peer-listen", `${peers[at]}`, "--data", join(folder, `${at + 1}`)],
+      ...["--peers", peers.map((peer, other) => `${other + 1}=${peer}`).join()],
     ]),
-  );
-} catch (error) {
-  console.error(`copse: ${error instanceof Error ? error.message : error}`);
-  stop(1);
-}
+);
+const workers = ["ash", "birch", "cedar"].map(
+  (name) => new Program(name, [join(examples, "dist/demo/worker.js"), name, ...urls], showWork),
+);
+const turns = { done: 0, lost: 0 };
 
 const links = `
-  Open     http://127.0.0.1:${pagePort}/wall.html${query}     twenty shops: two rollouts begin when you open it
-  Open     http://127.0.0.1:${pagePort}/${query}     a page that follows /config/web
-  Open     http://127.0.0.1:${hubPort}/     the tree, live
+  Open     http://127.0.0.1:${pagePort}/wall.html     the demo: kill a worker or a member, and watch
+  Open     http://127.0.0.1:${pagePort}/     a page that follows /config/web
+  Open     http://${listens[0]}/     the inspector of member 1
 `;
-console.log(`${links}  and change the config in a second terminal:
-
-    ${pathLine()}
-    copse${flags} set /config/web '{"title":"Hello","theme":"dark","limit":7,"banner":"from the command line"}'
-
-  Three workers count in one file, under the lock /locks/counter, and share nine bots.
-  Kill one with kill -9: the others go on counting, and take over its bots.
-  Ctrl-C ends the demo.
-`);
 let isWallOpen = false;
 /** The links come again before they scroll off a small terminal. */
 const linesBetweenLinks = 15;
 let linesSinceLinks = 8;
 
-/** @param {Buffer} lines */
-function showWork(lines) {
-  process.stdout.write(lines);
-  linesSinceLinks += String(lines).split("\n").length - 1;
-  if (linesSinceLinks < linesBetweenLinks) return;
-  linesSinceLinks = 0;
-  console.log(links);
-}
-
-for (const name of ["ash", "birch", "cedar"]) {
-  const file = join(folder, "counter.json");
-  const worker = start(process.execPath, [
-    join(root, "apps/examples/dist/lock-worker.js"),
-    "--url",
-    url,
-    "--name",
-    name,
-    "--file",
-    file,
-    "--turns",
-    "1000000",
-    "--pause-ms",
-    "1500",
-    "--bots",
-    "9",
-  ]);
-  // Their lines would push the rollouts off the screen.
-  worker.stdout.on("data", (lines) => isWallOpen || showWork(lines));
-  worker.once(
-    "exit",
-    (_code, signal) =>
-      signal !== null &&
-      console.log(
-        `${name} was ended by ${signal}; its lock and its bots move when its session expires`,
-      ),
-  );
+/** @param {string} line */
+function showWork(line) {
+  if (line.includes(": turn ")) turns.done++;
+  if (line.includes(" lost its turn")) turns.lost++;
+  // The workers' lines would push the rollouts off the screen.
+  if (isWallOpen) return;
+  console.log(line);
+  if (++linesSinceLinks % linesBetweenLinks === 0) console.log(links);
 }
 
 /** @param {string} data */
@@ -165,9 +83,10 @@ function typed(args) {
 /** @type {(title: string, args: readonly string[]) => Promise<void>} */
 async function show(title, args) {
   console.log(`\n# ${title}\n$ ${typed(args)}`);
-  const command = copse(...args);
-  command.stdout.pipe(process.stdout);
-  await once(command, "close");
+  const run = new Program("copse", [command, "--url", urls.join(), ...args], console.log);
+  // A command that fails, as it does without a majority, prints its own error.
+  await run.start().catch(() => {});
+  await run.ended;
 }
 
 async function showRollouts() {
@@ -183,12 +102,33 @@ async function showRollouts() {
 ${links}`);
 }
 
-// These exist only after the build.
-const { connect } = await import("../packages/client/dist/index.js");
-const { subscribers } = await import("../packages/client/dist/subscribers.js");
-const client = await connect(url, { name: "demo", readOnly: true });
+await Promise.all(members.map((member) => member.start()));
+const copse = open(urls, { name: "demo" });
+const web = readFileSync(join(examples, "config.json"), "utf8");
+const znodes = {
+  "/copse/history/config": "{}",
+  "/config/web": web,
+  [shop]: dollars,
+  "/counter": "0",
+};
+for (const [path, data] of Object.entries(znodes))
+  await copse.create(path, data, { parents: true, timeoutMs: 30_000 });
+const failures = failuresOf({ copse, urls, members, workers, turns });
+await serveSite(join(examples, "dist/page"), pagePort, urls, failures);
+const started = Promise.all(workers.map((worker) => worker.start()));
+console.log(`${links}  and change the config in a second terminal:
+
+    ${pathLine()}
+    copse${flags} set /config/web '{"title":"Hello","theme":"dark","limit":7,"banner":"from the command line"}'
+
+  Three workers share a lock, elect a leader and serve prices: apps/examples/src/demo has their code.
+  Ctrl-C ends the demo.
+`);
+await started;
+
 for (let hasShown = false; ; await after(1_000)) {
-  const { total, current } = await subscribers(client, shop);
+  // It fails while the page's buttons keep two members down.
+  const { total, current } = await subscribers(copse, shop).catch(() => ({ total: 1, current: 0 }));
   isWallOpen = total > 0;
   if (hasShown || current < shops) continue;
   hasShown = true;

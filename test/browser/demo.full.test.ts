@@ -1,6 +1,9 @@
+import { execFileSync } from "node:child_process";
+import { request } from "node:http";
 import { join } from "node:path";
-import type { Browser } from "playwright";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import type { Browser, Page } from "playwright";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
+import { complaintsOf } from "../support/axe.ts";
 import { expectNoComplaints, launch, openPage } from "../support/chromium.ts";
 import { copse, freePort, killAll, Process, root } from "../support/processes.ts";
 
@@ -17,7 +20,7 @@ afterAll(async () => {
 /** The goal is a second, but a test's machine may be busy. The bench reports the real value. */
 const shownMsMax = 5_000;
 
-it("npm run demo shows a value, workers that count without a gap, and two rollouts", async () => {
+async function startDemo() {
   const [port, pagePort] = [await freePort(), await freePort()];
   const env = {
     ...process.env,
@@ -29,6 +32,15 @@ it("npm run demo shows a value, workers that count without a gap, and two rollou
     cwd: root,
     env,
   });
+  onTestFinished(async () => {
+    demo.child.kill("SIGTERM");
+    await demo.exited;
+  });
+  return { demo, port, pagePort };
+}
+
+it("npm run demo shows a value, workers that count without a gap, and two rollouts", async () => {
+  const { demo, port, pagePort } = await startDemo();
   const [, address] = await demo.printed(/Open\s+(http:\S+)\s+a page/);
   const opened = await openPage(browser, address!);
   const { page } = opened;
@@ -75,3 +87,107 @@ it("npm run demo shows a value, workers that count without a gap, and two rollou
   demo.child.kill("SIGTERM");
   expect(await demo.exited).toBe(0);
 });
+
+it("each button kills or starts real processes, and only the demo's page can press it", async () => {
+  const { demo, pagePort } = await startDemo();
+  const [address] = await demo.printed(/http:\S+wall\S+/);
+  const { page } = await openPage(browser, address);
+  const children = () =>
+    execFileSync("pgrep", ["-P", `${demo.child.pid}`], { encoding: "utf8" })
+      .trim()
+      .split("\n");
+  const rows = (id: string, hasText = "") => page.locator(`#${id} li`, { hasText });
+  const shows = (id: string, text: string, count: number) =>
+    expect.poll(() => rows(id, text).count(), { timeout: 30_000 }).toBe(count);
+  const press = async (name: string, outcome: RegExp): Promise<string[]> => {
+    await page.getByRole("button", { name }).click();
+    const text = await page
+      .locator("#outcome", { hasNotText: "…" })
+      .textContent({ timeout: 60_000 });
+    console.log(text);
+    expect(text).toMatch(outcome);
+    return outcome.exec(text!)!.slice(1);
+  };
+  await demo.printed(/Close the wall/);
+  await Promise.all([shows("lock", "waits", 2), shows("service", "127.0.0.1", 3)]);
+
+  const statusOf = (method: string, headers: Record<string, string>) =>
+    new Promise((resolve) =>
+      request(
+        { host: "127.0.0.1", port: pagePort, path: "/actions/kill-member", method, headers },
+        (reply) => resolve(reply.resume().statusCode),
+      ).end(),
+    );
+  const rebound = `shop.example:${pagePort}`;
+  expect([
+    await statusOf("POST", {}),
+    await statusOf("POST", { origin: "http://127.0.0.1:5173" }),
+    await statusOf("POST", { host: rebound, origin: `http://${rebound}` }),
+    await statusOf("GET", { origin: new URL(address).origin }),
+    (await fetch(address)).headers.get("x-frame-options"),
+    children().length,
+  ]).toEqual([403, 403, 403, 403, "DENY", 6]);
+
+  const [holder] = await press(
+    "lock's holder",
+    /^Killed (\w+)\..* holds the lock after [\d.]+ m?s/,
+  );
+  await shows("service", holder!, 0);
+  const [elected] = await press("elected worker", /(\w+) leads after [\d.]+ m?s/);
+  await shows("election", `${elected} leads`, 1);
+  expect(children()).toHaveLength(4);
+  await press("Start them again", /^Started \w+ and \w+ in/);
+  await shows("lock", "waits", 2);
+  const [member] = await press(
+    "leading member",
+    /(Member \d leads) after [\d.]+ m?s; no lock was lost/,
+  );
+  await Promise.all([shows("members", member!, 1), shows("members", "down", 1)]);
+  expect(await complaintsOf(page)).toEqual([]);
+  for (const width of [390, 1_440]) {
+    await page.setViewportSize({ width, height: 900 });
+    await page.screenshot({ path: join(root, `test/.artifacts/demo-${width}.png`) });
+    expect(await page.evaluate("document.documentElement.scrollWidth")).toBeLessThanOrEqual(width);
+  }
+  await photograph(page, "demo", 1_120, 640);
+  const survivor = (await page.locator("html").getAttribute("data-members"))!.split(",")[
+    Number(member![7]) - 1
+  ]!;
+
+  await press("leading member", /Two members are down: writes wait/);
+  await shows("members", "down", 2);
+  await press("lock's holder", /^Without a majority/);
+  expect(await page.locator(".price", { hasText: "€" }).count()).toBe(20);
+  const count = async () => Number(await page.locator("#count").textContent());
+  const stuckAt = await count();
+  await press("Start them again", /Writes continue after/);
+  await expect.poll(count, { timeout: 30_000 }).toBeGreaterThan(stuckAt);
+
+  await shows("members", "down", 0);
+  await page.close();
+  const inspector = (await openPage(browser, survivor.replace("ws:", "http:"))).page;
+  for (const name of [
+    /^Members 3 of 3/,
+    /^Locks 1 held 2 waiting/,
+    /^Elections 1/,
+    /^Instances 3 of 3/,
+  ])
+    await inspector.getByRole("link", { name }).waitFor();
+  await inspector.getByRole("list", { name: "Last changes" }).waitFor();
+  await photograph(inspector, "overview", 1_240, 580);
+
+  const pids = children();
+  demo.child.kill("SIGINT");
+  expect(await demo.exited).toBe(0);
+  for (const pid of pids) expect(() => process.kill(Number(pid), 0)).toThrow("ESRCH");
+});
+
+/** Only COPSE_PICTURES=1 replaces the README's pictures. */
+async function photograph(page: Page, name: string, width: number, height: number): Promise<void> {
+  const folder = process.env["COPSE_PICTURES"] === "1" ? "apps/docs/public" : "test/.artifacts";
+  await page.setViewportSize({ width, height });
+  for (const colorScheme of ["dark", "light"] as const) {
+    await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
+    await page.screenshot({ path: join(root, folder, `${name}-${colorScheme}.png`) });
+  }
+}

@@ -5,8 +5,9 @@
  * not committed.
  */
 import { defineNode, openReader } from "@copse/client/reader";
+import { members } from "./hub.js";
 
-const hub = new URLSearchParams(location.search).get("hub") ?? `ws://${location.hostname}:7181`;
+const [hub] = members;
 const show = (id, text) => {
   document.getElementById(id).textContent = text;
 };
@@ -16,7 +17,7 @@ if (hub !== "ws://127.0.0.1:7181") {
   command.textContent = command.textContent.replace("copse", `copse --url ${hub}`);
 }
 
-const reader = openReader(hub);
+const reader = openReader(members);
 const words = {
   connected: `Live from ${hub}`,
   suspended: "Reconnecting …",

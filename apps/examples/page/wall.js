@@ -5,8 +5,8 @@
 
 import { canaries } from "@copse/client/canary";
 import { defineNode, openReader } from "@copse/client/reader";
+import { members } from "./hub.js";
 
-const hub = new URLSearchParams(location.search).get("hub") ?? `ws://${location.hostname}:7181`;
 const Settings = defineNode("/config/shop");
 const goods = [
   ...["Apples", "Bread", "Candles", "Dates", "Eggs", "Figs", "Grapes", "Honey", "Ink", "Jam"],
@@ -27,7 +27,7 @@ function summarize() {
 
 for (const [at, name] of goods.entries()) {
   const shop = document.getElementById("shop").content.firstElementChild.cloneNode(true);
-  shop.querySelector("h2").textContent = name;
+  shop.querySelector("h3").textContent = name;
   wall.append(shop);
   const mark = (state, note) => {
     shop.dataset.state = state;
@@ -37,7 +37,7 @@ for (const [at, name] of goods.entries()) {
   // The shops share a page, so an uncaught error of one would count for all.
   const rollout = canaries({ key: name, errors: false });
   // They stay connected while you drive a rollout from another tab.
-  const store = openReader(hub, { whenHidden: "follow" }).store(Settings, { rollout });
+  const store = openReader(members, { whenHidden: "follow" }).store(Settings, { rollout });
   let hasRejected = false;
   store.subscribe((settings) => {
     if (settings === undefined) return;
