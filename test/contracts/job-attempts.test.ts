@@ -107,6 +107,7 @@ describe("J4: an orderly stop", () => {
 
   it.each([
     ["host copse/0.9.0", { returns: 11 }],
+    ["host copse/0.10.0", { returns: 11 }],
     ["host copse/0.8.0", { returns: 10, interruptions: 1 }],
   ])("[L19] the hub counts the eleventh stop as the client %s does", async (name, counts) => {
     const hub = new TestEnsemble();
