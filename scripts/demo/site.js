@@ -32,7 +32,10 @@ export async function serveSite(folder, port, urls, actions) {
   );
   let isActing = false;
 
-  /** @type {(request: import("node:http").IncomingMessage) => Promise<[number, string, (string | undefined)?]>} */
+  /**
+   * @param {import("node:http").IncomingMessage} request
+   * @returns {Promise<[status: number, body: string, type?: string | undefined]>}
+   */
   async function answer({ method, url = "", headers: { host, origin } }) {
     if (host !== `127.0.0.1:${port}` && host !== `localhost:${port}`) return [403, "Unknown host."];
     const path = url.replace(/\?.*/, "").replace(/^\/$/, "/index.html");

@@ -1,4 +1,4 @@
-/** The cases of `growth.js`: N, and a function that sets up `count` things and returns one change. */
+/** Each case has its N, and a function that sets up `count` things and returns one change. */
 import { once } from "node:events";
 import { connect } from "@copse/client";
 import { changedBetween } from "@copse/client/history";

@@ -21,7 +21,7 @@ it("only our own calls have the protocol's types", () => {
     const flags = ["--noEmit", "--strict", "--skipLibCheck", "--module", "nodenext", "calls.mts"];
     const tsc = join(root, "node_modules/typescript/bin/tsc");
     const { stdout } = spawnSync(process.execPath, [tsc, ...flags, ...files], { cwd });
-    return [...`${stdout}`.matchAll(/^calls.mts\((\d+)/gm)].map(([, line]) => line!);
+    return [...new Set(`${stdout}`.match(/(?<=^calls.mts\()\d+/gm))];
   };
   expect(refusedLines()).toEqual([]);
   expect(refusedLines(join(root, "packages/client/own-source.d.ts"))).toEqual(["3", "4", "5", "6"]);

@@ -35,8 +35,8 @@ const firstSteps = `First commands:
   $ copse status      what needs attention
 
 Example, while a hub runs:
-  $ copse create /config/site '{"theme":"dark"}' --parents
-  $ copse get /config/site
+  $ copse create /config/theme dark --parents
+  $ copse get /config/theme
   $ copse lock /locks/report -- echo "one at a time"
 `;
 
