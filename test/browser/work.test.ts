@@ -167,7 +167,7 @@ it("a second click never reaches the button of another row", async () => {
     services(a).register(name, { url: `http://127.0.0.1:${port}` });
   for (const port of [1, 2, 3]) await register("payments", port);
   await a.create(
-    "/services/search/4",
+    "/services/search/!first",
     '{"url":"http://127.0.0.1:4","isDraining":true,"drainedBy":"check"}',
     {
       ephemeral: true,
@@ -180,6 +180,8 @@ it("a second click never reaches the button of another row", async () => {
   const button = (verb: string, port: number) =>
     page.getByRole("button", { name: `${verb} http://127.0.0.1:${port}`, exact: true });
   await page.getByText("1 failing check").waitFor();
+  await page.getByText(`pid ${process.pid}`).nth(5).waitFor();
+  await page.evaluate("document.fonts.ready");
   const box = (await button("Drain", 4).boundingBox())!;
   const click = () => page.mouse.click(box.x + 20, box.y + 10);
   await page.screenshot(picture("services"));
@@ -187,7 +189,7 @@ it("a second click never reaches the button of another row", async () => {
   expect(await button("Undrain", 4).boundingBox()).toEqual(box);
   await click();
   await button("Drain", 4).waitFor();
-  await a.delete("/services/search/4");
+  await a.delete("/services/search/!first");
   await button("Drain", 4).waitFor({ state: "detached" });
   await click();
   // The page's writes are in order, so this one shows that the click before it has done nothing.

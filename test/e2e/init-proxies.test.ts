@@ -6,6 +6,7 @@ import { request } from "node:https";
 import { createConnection, createServer } from "node:net";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
+import { setTimeout as pause } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { WebSocket } from "ws";
 import { CertificateAuthority } from "../support/certificates.ts";
@@ -214,6 +215,23 @@ describe.runIf(isHere).each(["nginx", "caddy"])("behind %s", (proxy) => {
     await until(async () => (await get(1)) === 200);
   });
   afterAll(killAll);
+
+  long("a write gets no 502 if the hub pauses for 3.5 s", async () => {
+    // A proxy would repeat a PUT, and so hide the closed connection.
+    const post = (): Promise<number | undefined> => {
+      const { sent, status } = ask(1, "POST");
+      sent.end("1");
+      return status;
+    };
+    const usual = [await post(), await post(), await post()];
+    await pause(3_000);
+    for (const { child } of members.values()) child.kill("SIGSTOP");
+    const statuses = Promise.all([post(), post(), post()]);
+    await pause(3_500);
+    for (const { child } of members.values()) child.kill("SIGCONT");
+    expect([await statuses, usual.includes(502)]).toEqual([usual, false]);
+    await until(async () => (await get(1)) === 200);
+  });
 
   it("no request of a visitor makes the proxy consider a member dead", async () => {
     const follower = await open(2);
