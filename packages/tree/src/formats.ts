@@ -47,6 +47,8 @@ export const txnFormat = {
   limitedReturns: 18,
   /** A return says whether it is a crash, and `forgivenStopsMax` others are forgiven. */
   crashedReturns: 19,
+  /** The scheme `sasl`; `auth` in an ACL also means the caller's SASL login and certificate. */
+  logins: 20,
 } as const;
 
 export const fewGuardsMax = 16;

@@ -1,4 +1,7 @@
 /** Exports for copse's own packages. These names may change in any release. */
+
+export { isSasl, namesSasl, ownIdentities } from "./access/acl.ts";
+export { hasSaslRules } from "./access/rules-document.ts";
 export { mayWrite } from "./access/single-write.ts";
 export { specialNamesAt } from "./access/special-names.ts";
 export { type Canary, canaryOf, canaryPaths, triedAt } from "./canaries.ts";

@@ -17,12 +17,14 @@ import {
   nameOf,
   type Piece,
   quotaRoot,
+  rulesPath,
   type TextKeeper,
 } from "@copse/protocol";
 import { besideHeap, heapTexts } from "@copse/protocol/internal";
 import { type Acl, open } from "./access/acl.ts";
 import { Identities, type Proof } from "./access/identities.ts";
 import type { KeptRevocation } from "./access/revocations.ts";
+import { hasSaslRules } from "./access/rules-document.ts";
 import type { Creator } from "./creators.ts";
 import { type EnsembleTable, noEnsemble } from "./ensemble.ts";
 import { txnFormat } from "./formats.ts";
@@ -53,12 +55,15 @@ const snapshotFormat = {
   recentSets: 9,
   /** Notes are ordinary lines, which a build without them would load and then never delete. */
   jobNotes: 10,
+  /** A build without the scheme `sasl` can't compile rules that name it. */
+  saslRules: 11,
 } as const;
 
 const snapshotFormats = [snapshotFormat.first, Math.max(...Object.values(snapshotFormat))] as const;
 
 export function snapshotFormatOf(tree: Tree): number {
   const { history, ensemble, acls } = tree;
+  if (hasSaslRules(tree.find(rulesPath)?.value ?? null)) return snapshotFormat.saslRules;
   if (declaresJobNotes(tree)) return snapshotFormat.jobNotes;
   if (tree.sweptFolders !== null || tree.appliedTxns !== null) return snapshotFormat.recentSets;
   if (tree.transientFolders + tree.brokenLocks.size > 0) return snapshotFormat.transientFolders;

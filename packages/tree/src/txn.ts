@@ -63,7 +63,10 @@ export interface OpenTxn {
   readonly wall?: number;
   /** Of one token subject. */
   readonly sessionsMax?: number;
-  readonly format?: typeof txnFormat.stricterChecks | typeof txnFormat.identities;
+  readonly format?:
+    | typeof txnFormat.stricterChecks
+    | typeof txnFormat.identities
+    | typeof txnFormat.logins;
 }
 
 export interface EndTxn {

@@ -1,6 +1,8 @@
 /** A build that would misread a snapshot refuses it. 0.6 and 0.7 read the formats up to 9. */
+import { rulesPath, textValue, type Value } from "@copse/protocol";
 import { expect, it } from "vitest";
 import { open } from "../src/access/acl.ts";
+import { documentOf } from "../src/access/rules-document.ts";
 import { amendNote } from "../src/operations/job-notes.ts";
 import { Work } from "../src/operations/work.ts";
 import { SnapshotLoader, SnapshotWriter, snapshotFormatOf } from "../src/snapshot.ts";
@@ -44,4 +46,19 @@ it("[F1] a newer format has an error of its own, so that recovery keeps the file
   expect(() => new SnapshotLoader().add(text.replace('"format":10', '"format":99'))).toThrow(
     expect.objectContaining({ name: "UnknownFormatError" }),
   );
+});
+
+it("[F1] rules that name sasl need txns of format 20, and give a snapshot format 11", () => {
+  const rules = [{ path: "/a", allow: [{ scheme: "sasl", id: "ann", perms: ["read"] }] }];
+  const value = textValue(JSON.stringify({ version: 1, otherwise: "deny", rules }), 1_000) as Value;
+  expect(documentOf(value, 19)).toBe("rules[0].allow[0].id: not one that its scheme takes");
+  const tree = treeWithNote(20);
+  const work = new Work(tree);
+  work.create(rulesPath, tree.find("/copse")!, { value, acl: open, kind: persistent });
+  work.finish();
+  tree.zxid = work.zxid;
+  expect(snapshotFormatOf(tree)).toBe(11);
+  const loader = new SnapshotLoader();
+  loader.add(new SnapshotWriter(tree).piece(1_000_000)!);
+  expect(loader.finish().rules).not.toBeNull();
 });

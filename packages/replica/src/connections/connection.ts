@@ -62,7 +62,7 @@ export class Connection {
   readonly addressAccount: AddressAccount;
   readonly newSession: SessionKey | null;
   readonly wire: Wire;
-  readonly isTrusted: boolean;
+  readonly #isNetworkTrusted: boolean;
   readonly hasOrigin: boolean;
   #phase: ConnectionPhase;
   #terms: Terms = {
@@ -117,7 +117,7 @@ export class Connection {
     this.address = from.address;
     this.newSession = from.newSession ?? null;
     this.wire = from.wire ?? jsonWire;
-    this.isTrusted = from.isTrusted === true;
+    this.#isNetworkTrusted = from.isTrusted === true;
     this.hasOrigin = from.hasOrigin === true;
     this.addressAccount = host.budgets.open(from.address);
     this.account = new Account(this.addressAccount);
@@ -134,6 +134,15 @@ export class Connection {
   /** Bytes, estimated as UTF-16 units. */
   get unsentBytes(): number {
     return this.#backlog.bytes;
+  }
+
+  get isZookeeper(): boolean {
+    return this.wire !== jsonWire;
+  }
+
+  /** True for a ZooKeeper client from a trusted network, or with a SASL login (Z30). */
+  get isTrusted(): boolean {
+    return this.#isNetworkTrusted || this.identities.hasSaslLogin;
   }
 
   get replies(): ReplyWriter {
@@ -205,7 +214,7 @@ export class Connection {
   }
 
   get allowance(): Rates | null {
-    return this.#allowance;
+    return this.isTrusted ? null : this.#allowance;
   }
 
   get isAdmitted(): boolean {

@@ -45,7 +45,8 @@ export function needsIdentitiesFormat({ subject, expiresAt, identities }: Proof)
   return (
     subject !== undefined ||
     expiresAt !== undefined ||
-    identities.some(({ scheme }) => scheme === adminIdentity.scheme)
+    // A revocation refuses only whole proofs, so a SASL login must be one.
+    identities.some(({ scheme }) => scheme === adminIdentity.scheme || scheme === "sasl")
   );
 }
 

@@ -3,6 +3,7 @@
  * that of its certificate, which does not belong to the session.
  */
 import { type Caller, type Identities, noIdentities, type Proof } from "@copse/tree";
+import { isSasl } from "@copse/tree/internal";
 
 export class ProvedIdentities {
   #certificate: Proof | null;
@@ -10,6 +11,7 @@ export class ProvedIdentities {
   #held: Identities = noIdentities;
   #caller: Caller;
   #hasLapsed = false;
+  #hasSaslLogin = false;
 
   constructor({
     address,
@@ -44,6 +46,10 @@ export class ProvedIdentities {
     return this.#held;
   }
 
+  get hasSaslLogin(): boolean {
+    return this.#hasSaslLogin;
+  }
+
   get caller(): Caller {
     return this.#caller;
   }
@@ -57,6 +63,7 @@ export class ProvedIdentities {
     this.#hasLapsed = false;
     if (held === this.#held) return;
     this.#held = held;
+    this.#hasSaslLogin = held.all.some(isSasl);
     this.#caller = this.#callerWith(held);
   }
 

@@ -42,6 +42,7 @@ import type { Roster } from "../ensemble/roster.ts";
 import type { Clock, Hash } from "../ports.ts";
 import { formatOfCrash, formatOfReturn } from "../sessions/crash-format.ts";
 import type { AccessPolicy } from "../sessions/policy.ts";
+import { grantsToSasl, hasNewOwners, isOfLogin } from "./login-format.ts";
 import { olderPrints } from "./older-prints.ts";
 import { storesOnlySchemas } from "./schema-writers.ts";
 import { asAdmin, needsOpenRoot } from "./trusted-root.ts";
@@ -95,11 +96,13 @@ export class WriteTxns {
   ): WrittenTxn | Refusal {
     const write = this.#readByAll(given);
     const own = opOf(write).formatNeeded(write);
-    const needed = request.guards.length > fewGuardsMax ? txnFormat.manyGuards : own;
+    const guarded = request.guards.length > fewGuardsMax ? txnFormat.manyGuards : own;
+    const needed = this.#usesLogins(write, connection) ? txnFormat.logins : guarded;
     if (needed >= txnFormat.queues) {
       // If the first copy was applied, all members read its format.
       const isApplied = this.#keptPrint(connection, request.id) !== undefined;
-      if (!isApplied && !this.#state.roster.canUse(needed)) return unknownToSome;
+      if (!isApplied && !this.#state.roster.canUse(needed))
+        return isOfLogin(write, connection) ? unread : unknownToSome;
       connection.hearsQueues ||= own >= txnFormat.queues;
     } else if (needed > txnFormat.first && !this.#state.roster.canUse(needed)) return unread;
     const plain = this.#plain(write);
@@ -138,6 +141,15 @@ export class WriteTxns {
     const kept = this.#keptPrint(connection, id);
     if (kept === undefined || !olderSchemes.has(credential.scheme)) return false;
     return kept !== printOf(credentialPrint(request, connection, this.#state.hash), guards);
+  }
+
+  #usesLogins(write: Write | Authenticate, connection: Connection): boolean {
+    const { tree, roster } = this.#state;
+    return (
+      isOfLogin(write, connection) ||
+      grantsToSasl(write, connection, tree) ||
+      (hasNewOwners(write, connection) && roster.canUse(txnFormat.logins))
+    );
   }
 
   /** Drops the fields that are only hints, so that an older member does not block the write. */

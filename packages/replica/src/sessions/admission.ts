@@ -234,14 +234,18 @@ export class Admission {
   ): void {
     this.forget(connection);
     const { roster, tree, trace, tally } = this.#state;
+    // A ZooKeeper client logs in after its connect, so its listener reports it if it doesn't.
+    const isEarly = connection.isZookeeper && isNotLetIn(refusal);
+    const isOfLogin =
+      refusal.code === "AUTH_FAILED" || refusal === tooManyWrong || refusal === busy;
     if (refusal.code === "QUOTA_EXCEEDED") tally.refusedClients.overLimit(connection, why, holder);
     else if (signed !== undefined) tally.refusedClients.token(connection, signed, why);
-    else if (refusal.code === "AUTH_FAILED" || refusal === tooManyWrong || refusal === busy) {
+    else if (isOfLogin && !isEarly) {
       // A revoked token is named, but its bearer is a stranger.
       const token = holder?.key.startsWith("token ") ? `${holder.key}: ` : "";
       tally.refusedClients.stranger(connection.who, "login", token + why);
     }
-    if (isNotLetIn(refusal)) trace?.tell({ kind: "not-let-in", ...connection.who });
+    if (isNotLetIn(refusal) && !isEarly) trace?.tell({ kind: "not-let-in", ...connection.who });
     if (refusal === forwarded) trace?.tell({ kind: "forwarded", ...connection.who });
     // Another id would mean another cluster to the client.
     if (roster.cluster !== "")

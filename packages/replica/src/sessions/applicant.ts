@@ -12,7 +12,7 @@ import {
   proofRefusal,
   type Tree,
 } from "@copse/tree";
-import { txnFormat } from "@copse/tree/internal";
+import { isSasl, txnFormat } from "@copse/tree/internal";
 import type { Connection } from "../connections/connection.ts";
 import type { Holder, Holders } from "../connections/holders.ts";
 import {
@@ -128,13 +128,14 @@ export class Applicant {
         caller,
         proved.subject,
         addressAccount.address,
-        isTrusted || visibility.isAdmin(caller),
+        isTrusted || proved.all.some(isSasl) || visibility.isAdmin(caller),
       ),
     );
   }
 
   /** True if older members would not understand its credentials. */
   get isUnread(): boolean {
+    if (this.#logsIn) return !this.#state.roster.canUse(txnFormat.logins);
     return (
       this.#proofs.some(needsIdentitiesFormat) && !this.#state.roster.canUse(txnFormat.identities)
     );
@@ -161,12 +162,16 @@ export class Applicant {
             proofs: more,
             wall: this.#wall,
             ...(isBounded ? { sessionsMax: sessions } : {}),
-            format: txnFormat.identities,
+            format: this.#logsIn ? txnFormat.logins : txnFormat.identities,
           }
         : plain.length > 0 && roster.canUse(txnFormat.stricterChecks)
           ? { format: txnFormat.stricterChecks }
           : {}),
     };
+  }
+
+  get #logsIn(): boolean {
+    return this.#proofs.some(({ identities }) => identities.some(isSasl));
   }
 
   /** All identities, with those of the session and the certificate. */

@@ -44,7 +44,7 @@ export const expired: TurnedAway = {
 };
 const unread = refuse(
   "UNAVAILABLE",
-  "a member of the ensemble runs a build that does not support tokens yet",
+  "a member of the ensemble runs a build that does not support tokens or SASL logins yet",
 );
 const noMemory = refuse(
   "UNAVAILABLE",

@@ -43,7 +43,7 @@ export const openPolicy: PolicySettings = {
 };
 
 /** Schemes with verified identities; any client can choose a password. */
-const vouched: ReadonlySet<string> = new Set(["token", "x509", "super", "admin"]);
+const vouched: ReadonlySet<string> = new Set(["token", "x509", "sasl", "super", "admin"]);
 
 export class AccessPolicy {
   #settings: PolicySettings;

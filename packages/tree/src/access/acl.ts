@@ -119,7 +119,7 @@ const everything = 31;
 function namedGrants(acl: Acl, caller: Caller): number {
   let held = known.get(caller);
   if (held === undefined) {
-    held = { names: new Set(caller.identities.map(identityText)), bits: new Map() };
+    held = { names: namesOf(caller), bits: new Map() };
     known.set(caller, held);
   }
   const before = held.bits.get(acl);
@@ -130,11 +130,26 @@ function namedGrants(acl: Acl, caller: Caller): number {
   return bits;
 }
 
+export function isSasl({ scheme }: Identity): boolean {
+  return scheme === "sasl";
+}
+
+export function namesSasl(item: AclItem): boolean {
+  return demanded(item).some(isSasl);
+}
+
+function namesOf({ identities }: Caller): ReadonlySet<string> {
+  const names = new Set(identities.map(identityText));
+  return identities.some(isSasl) ? names.add("sasl anyone") : names;
+}
+
 function grantedBits(grants: readonly Grant[], names: ReadonlySet<string>, from: string): number {
   let bits = 0;
   let address: number[] | null | undefined;
+  // As in ZooKeeper, this user has the grants of all SASL users, but not those of other schemes.
+  const isSaslSuper = names.has("sasl super");
   const isOne = (who: string | Network): boolean => {
-    if (typeof who === "string") return names.has(who);
+    if (typeof who === "string") return names.has(who) || (isSaslSuper && who.startsWith("sasl "));
     if (address === undefined) address = parseAddress(from);
     return address !== null && isInNetwork(address, who);
   };
@@ -166,9 +181,18 @@ export function grantee(acl: Acl, permission: Permission, caller: Caller): Ident
 }
 
 /** What `auth` in an ACL means. */
-function ownIdentities({ identities }: Caller): readonly Identity[] {
+export function ownIdentities({ identities }: Caller, format: number): readonly Identity[] {
   const tokens = identities.filter(({ scheme }) => scheme === "token");
-  return tokens.length > 0 ? tokens : identities.filter(({ scheme }) => scheme === "digest");
+  if (tokens.length > 0) return tokens;
+  const digests = identities.filter(({ scheme }) => scheme === "digest");
+  if (format < txnFormat.logins) return digests;
+  // A digest without a user only keeps stored grants working, if the same hash has a user too.
+  const isAlias = ({ id }: Identity): boolean =>
+    id.startsWith(":") && digests.some((other) => other.id !== id && other.id.endsWith(id));
+  return [
+    ...identities.filter(({ scheme }) => scheme === "sasl" || scheme === "x509"),
+    ...digests.filter((digest) => !isAlias(digest)),
+  ];
 }
 
 /**
@@ -190,7 +214,7 @@ export function expandAcl(
       return refuse("INVALID_ACL", "acl: an item has unknown permissions or none", path);
     }
     if (all === undefined && item.scheme === "auth") {
-      const own = ownIdentities(caller);
+      const own = ownIdentities(caller, format);
       if (own.length === 0)
         return refuse(
           "INVALID_ACL",
@@ -233,7 +257,7 @@ export function expandedFault(write: Write, caller: Caller): Refusal | null {
     write.op !== "setAcl"
   )
     return null;
-  const own = ownIdentities(caller);
+  const own = ownIdentities(caller, txnFormat.logins);
   const auth = own.reduce((sum, { scheme, id }) => sum + scheme.length + id.length, 0);
   let left = writeAclUnitsMax;
   const isTooLarge = (items: readonly AclItem[]): boolean => {
@@ -285,12 +309,17 @@ function knownId(scheme: string, id: string, caller: Caller, format: number): st
           (identity) => identity.scheme === "scrypt" && identity.id.startsWith(`${id}:`),
         )?.id ?? null
       );
+    case "sasl":
+      return format >= txnFormat.logins && saslName.test(id) ? id : null;
     case "ip":
       return parseNetwork(id) === null ? null : id;
     default:
       return null;
   }
 }
+
+/** As in ZooKeeper, a name with a realm must be NAME@REALM or NAME/HOST@REALM. */
+const saslName = /^(?:[^@]+|[^/@]*(?:\/[^/@]*)?@[^/@]*)$/;
 
 const idPatterns = {
   token: /^[a-z0-9_-]{1,32}:.+$/s,
@@ -303,8 +332,8 @@ function isTokenScheme(scheme: string): scheme is keyof typeof idPatterns {
   return Object.hasOwn(idPatterns, scheme);
 }
 
-export function isIdOf({ scheme, id }: Identity): boolean {
-  return knownId(scheme, id, nobody, txnFormat.identities) === id;
+export function isIdOf({ scheme, id }: Identity, format: number): boolean {
+  return knownId(scheme, id, nobody, format) === id;
 }
 
 export function needsIdentitiesFormat(item: AclItem): boolean {

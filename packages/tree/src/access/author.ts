@@ -54,7 +54,14 @@ export function personOf({ identities }: Pick<Caller, "identities">): Person {
 }
 
 /** Each identity belongs to one person or program. */
-const personal: ReadonlySet<string> = new Set(["token", "x509", "digest", "scrypt", "super"]);
+const personal: ReadonlySet<string> = new Set([
+  "token",
+  "x509",
+  "sasl",
+  "digest",
+  "scrypt",
+  "super",
+]);
 
 /** Without secrets. */
 function namesOf(identities: readonly Identity[]): readonly string[] {
@@ -67,7 +74,9 @@ function namesOf(identities: readonly Identity[]): readonly string[] {
 }
 
 function newestUser(identities: readonly Identity[]): readonly Identity[] {
-  const vouched = identities.filter(({ scheme }) => scheme === "token" || scheme === "x509");
+  const vouched = identities.filter(
+    ({ scheme }) => scheme === "token" || scheme === "x509" || scheme === "sasl",
+  );
   if (vouched.length > 0) return vouched;
   const newest = identities[identities.length - 1];
   return newest === undefined

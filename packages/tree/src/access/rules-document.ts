@@ -14,7 +14,8 @@ import {
   permissions,
   type Value,
 } from "@copse/protocol";
-import { isIdOf } from "./acl.ts";
+import { txnFormat } from "../formats.ts";
+import { isIdOf, namesSasl } from "./acl.ts";
 
 export type PatternSegment =
   | { readonly kind: "literal"; readonly name: string }
@@ -47,8 +48,21 @@ export interface RulesDocument {
 export const rulesBytesMax = 262_144;
 export const rulesMax = 1_000;
 
-/** Returns null if there is none, or the error. */
-export function documentOf(value: Value | null): RulesDocument | null | string {
+/** True for a valid document that builds without the format `logins` can't read. */
+export function hasSaslRules(value: Value | null): boolean {
+  const document = documentOf(value);
+  if (document === null || typeof document === "string") return false;
+  return document.rules.some(({ grants }) => grants.some(({ item }) => namesSasl(item)));
+}
+
+/**
+ * Returns null if there is none, or the error.
+ * @param format of the txn that stores it
+ */
+export function documentOf(
+  value: Value | null,
+  format: number = txnFormat.logins,
+): RulesDocument | null | string {
   if (value === null || value.bytes === 0) return null;
   if (value.bytes > rulesBytesMax) return `rules: at most ${rulesBytesMax} bytes`;
   const given = documentIn(value);
@@ -65,14 +79,14 @@ export function documentOf(value: Value | null): RulesDocument | null | string {
   if (list.length > rulesMax) return `rules: at most ${rulesMax} rules`;
   const rules: Rule[] = [];
   for (const [index, one] of (list as unknown[]).entries()) {
-    const rule = ruleOf(one, index);
+    const rule = ruleOf(one, index, format);
     if (typeof rule === "string") return `rules[${index}].${rule}`;
     rules.push(rule);
   }
   return { rules, otherwise };
 }
 
-function ruleOf(given: unknown, index: number): Rule | string {
+function ruleOf(given: unknown, index: number, format: number): Rule | string {
   if (!isObject(given)) return "path: must be an object with path and allow";
   const fault = unknownField(given, ["path", "allow", "ephemeral", "dataBytes"]);
   if (fault !== null) return fault;
@@ -87,7 +101,7 @@ function ruleOf(given: unknown, index: number): Rule | string {
   if (!Array.isArray(items)) return `allow: ${items.message.replace(/^allow:? ?/, "")}`;
   const grants: RuleGrant[] = [];
   for (const [at, item] of items.entries()) {
-    const grant = grantOf(item, pattern.segments);
+    const grant = grantOf(item, pattern.segments, format);
     if (typeof grant === "string") return `allow[${at}].${grant}`;
     grants.push(grant);
   }
@@ -128,7 +142,11 @@ function patternOf(given: unknown): Pick<Rule, "segments" | "isDeep"> | string {
   return { segments, isDeep };
 }
 
-function grantOf(item: AclItem, segments: readonly PatternSegment[]): RuleGrant | string {
+function grantOf(
+  item: AclItem,
+  segments: readonly PatternSegment[],
+  format: number,
+): RuleGrant | string {
   if (
     item.perms.length === 0 ||
     !item.perms.every((perm) => (permissions as readonly string[]).includes(perm))
@@ -138,7 +156,7 @@ function grantOf(item: AclItem, segments: readonly PatternSegment[]): RuleGrant 
   for (const identity of demanded(item)) {
     const variable = variableOf(identity, segments);
     if (typeof variable === "string") return variable;
-    if (variable === null && (isMasked(identity) || !isIdOf(identity)))
+    if (variable === null && (isMasked(identity) || !isIdOf(identity, format)))
       return "id: not one that its scheme takes";
     variables.push(variable);
   }

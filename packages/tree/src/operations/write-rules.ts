@@ -61,7 +61,7 @@ export function writeRules(
     work.remove(rulesPath, znode!);
     return {};
   }
-  const document = documentOf(write.value);
+  const document = documentOf(write.value, work.format);
   if (typeof document === "string") return refuse("BAD_ARGUMENTS", document, rulesPath);
   const rules = document === null ? null : new Rules(document);
   if (!isAdmin({ rules, root: tree.root }, caller, isWorldAdmin))
