@@ -106,7 +106,7 @@ export function connectedParts(
 
   // Access, budgets and the order of writes.
   const policy = new AccessPolicy(options.policy);
-  host.tally.refusedClients.connect({ policy, tree });
+  host.tally.refusedClients.connect({ trace, policy, tree });
   const visibility = new VisibilityCheck(tree, policy);
   const turn = new Turn(clock);
   const budgets = new Budgets(options.budgets, trace);

@@ -41,6 +41,11 @@ export type TraceEvent =
   | { readonly kind: "snapshot-taken" | "snapshot-installed"; readonly index: number }
   | { readonly kind: "snapshot-sent" | "snapshot-lost"; readonly peer: string }
   | { readonly kind: "format-raised"; readonly format: number; readonly zxid: number }
+  | ({
+      readonly kind: "over-limit";
+      readonly setting: string | null;
+      readonly reason: string;
+    } & Who)
   | { readonly kind: "over-budget"; readonly budget: string }
   /** A peer's tree has another hash at this zxid. */
   | { readonly kind: "members-differ"; readonly peer: string; readonly zxid: number }

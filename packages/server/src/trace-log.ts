@@ -1,6 +1,6 @@
 /**
  * Logs a member's events: those of the ensemble at level info, single writes and sessions at debug.
- * A frequent kind is logged once in its `repeatMs`, with a count. Each budget counts as a kind.
+ * A frequent kind is logged once in its `repeatMs`, with a count. Each limit counts as a kind.
  */
 import { dataLossText, type Trace, type TraceEvent } from "@copse/replica";
 import type { Logger } from "pino";
@@ -52,6 +52,7 @@ const lines: Readonly<Record<EventKind, readonly [LogLevel, string]>> = {
   "snapshot-sent": ["info", "sent a snapshot to a member that was far behind"],
   "snapshot-lost": ["warn", "could not send a snapshot to a member that was far behind"],
   "over-budget": ["warn", "clients exceed a budget: they were refused or disconnected"],
+  "over-limit": ["warn", "a limit has refused a ZooKeeper client, which may not report that"],
   "members-differ": [
     "error",
     "another member's tree differs from this one at the same zxid: keep all data directories; runbook CopseMembersDiffer",
@@ -82,6 +83,7 @@ const repeatMs: Partial<Record<EventKind, number>> = {
   "slow-turn": 10_000,
   "quorum-lost": 10_000,
   "over-budget": 10_000,
+  "over-limit": 10_000,
   flooding: 10_000,
   congested: 10_000,
   "request-failed": 1_000,
@@ -99,7 +101,9 @@ export function traceLog(logger: Logger): Trace {
     },
     tell: ({ kind, ...fields }) => {
       const [level, words] = lines[kind];
-      const key = "budget" in fields ? `${kind} ${fields.budget}` : kind;
+      const limit =
+        "budget" in fields ? fields.budget : "setting" in fields ? fields.setting : null;
+      const key = limit === null ? kind : `${kind} ${limit}`;
       const quietMs = repeatMs[kind];
       if (quietMs !== undefined) {
         const now = performance.now();

@@ -108,9 +108,10 @@ export class Budgets {
     this.#drop(account);
   }
 
-  refusalToFollow(account: AddressAccount, bytes: number): Refusal | null {
+  /** @param account null if only the limit of the member applies */
+  refusalToFollow(account: AddressAccount | null, bytes: number): Refusal | null {
     const { followedBytes, followedBytesPerAddress } = this.limits;
-    const isAddress = account.followedBytes + bytes > followedBytesPerAddress;
+    const isAddress = account !== null && account.followedBytes + bytes > followedBytesPerAddress;
     if (!isAddress && this.total.followedBytes + bytes <= followedBytes) return null;
     this.refused(isAddress ? "followedBytesPerAddress" : "followedBytes");
     const [who, most] = isAddress

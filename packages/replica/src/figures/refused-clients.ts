@@ -13,7 +13,7 @@ import type {
   ShownFlood,
   ShownRefusals,
 } from "@copse/protocol";
-import { applierName, inspectorName, withoutCounts } from "@copse/protocol/layouts";
+import { applierName, inspectorName, settingOfLimit, withoutCounts } from "@copse/protocol/layouts";
 import type { Tree } from "@copse/tree";
 import type { Connection } from "../connections/connection.ts";
 import type { HolderKey } from "../connections/holders.ts";
@@ -36,9 +36,10 @@ const reasonUnitsMax = 300;
 const probingClients: readonly string[] = [inspectorName, applierName];
 const probedCauses: readonly RefusalCause[] = ["rights", "schema", "request"];
 /** The other schemes have the hashes of passwords in their ids. */
-const shownSchemes: readonly string[] = ["token", "issuer", "claim", "x509"];
+const shownSchemes: readonly string[] = ["token", "issuer", "claim", "x509", "sasl"];
 
 interface RefusalSources {
+  readonly trace?: Trace | null;
   readonly policy: Pick<AccessPolicy, "isOutsider">;
   readonly tree: Pick<Tree, "revocations">;
 }
@@ -121,7 +122,11 @@ export class RefusedClients {
   }
 
   request(connection: Connection, refusal: Refusal, trace: Trace | null): void {
-    const cause = causeOf(refusal);
+    // A ZooKeeper client can't ask for a long list in pages.
+    const cause =
+      connection.isZookeeper && refusal.code === "TOO_LARGE" ? "limit" : causeOf(refusal);
+    if (cause === "limit" || cause === "quota")
+      this.#log(connection, refusal.message, connection.holder);
     if (
       cause === null ||
       (probedCauses.includes(cause) && probingClients.includes(connection.name))
@@ -150,6 +155,14 @@ export class RefusedClients {
     holder: HolderKey | null = connection.holder,
   ): void {
     this.#note({ ...this.#clientOf(connection, holder), cause: "limit", reason });
+    this.#log(connection, reason, holder);
+  }
+
+  /** A ZooKeeper client gets only the number of an error, so the log must have the rest. */
+  #log({ isZookeeper, who }: Connection, reason: string, holder: HolderKey | null): void {
+    if (!isZookeeper) return;
+    const setting = settingOfLimit(reason, holder?.kind ?? "anonymous") ?? null;
+    this.#sources?.trace?.tell({ kind: "over-limit", setting, reason, ...who });
   }
 
   /** A token that is refused although its signature is good, usually because it has expired. */
@@ -213,7 +226,9 @@ export class RefusedClients {
     { who, caller: { identities } }: Connection,
     holder: HolderKey | null,
   ): Omit<NotedRefusal, "cause" | "reason"> {
-    const proved = identities.find(({ scheme }) => scheme === "token" || scheme === "x509");
+    const proved = identities.find(
+      ({ scheme }) => scheme === "token" || scheme === "x509" || scheme === "sasl",
+    );
     const subject = holder?.key.startsWith("token ") ? holder.key.slice("token ".length) : null;
     const isOutsider = subject !== null && this.#isOutsider(subject);
     return {

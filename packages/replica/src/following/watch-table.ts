@@ -6,6 +6,7 @@
  */
 
 import {
+  defaultLimits,
   type Refusal,
   refuse,
   type WatchEventKind,
@@ -37,6 +38,16 @@ export const watchBit: Record<WatchKind, number> = {
 const watchBytes = 300;
 const subtreeBytes = 500;
 const goneMax = 4_096;
+
+/** ZooKeeper has no limit, and Curator's caches ignore a refusal. `followedBytes` bounds them. */
+function isExempt({ isZookeeper, holder }: Connection): boolean {
+  return isZookeeper && holder?.kind === "admin";
+}
+
+/** A limit that the operator has lowered applies to everyone. */
+export function watchesMaxOf(connection: Connection, limit: number): number {
+  return isExempt(connection) && limit >= defaultLimits.watches ? Number.POSITIVE_INFINITY : limit;
+}
 
 export interface WatchTableState {
   readonly agenda: Agenda;
@@ -97,7 +108,7 @@ export class WatchTable {
       bytes += bytesOf(path, kinds | watchBit[kind]) - bytesOf(path, kinds);
     }
     if (count === 0) return null;
-    if (connection.watches + count > this.#watchesMax) {
+    if (connection.watches + count > watchesMaxOf(connection, this.#watchesMax)) {
       return refuse("QUOTA_EXCEEDED", `a connection may have at most ${this.#watchesMax} watches`);
     }
     const beyond = connection.holder?.refusal("watches", count) ?? null;
@@ -105,7 +116,10 @@ export class WatchTable {
       this.#budgets.refused("watchesPerIdentity");
       return beyond;
     }
-    return this.#budgets.refusalToFollow(connection.addressAccount, bytes);
+    return this.#budgets.refusalToFollow(
+      isExempt(connection) ? null : connection.addressAccount,
+      bytes,
+    );
   }
 
   /** Needs `refusal` to return null first. Returns false if the watch exists. */
