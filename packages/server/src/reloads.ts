@@ -31,7 +31,14 @@ export class Reloads {
   #auditFaults: readonly MemberFault[] = [];
 
   constructor(
-    { logger, tlsFiles, peerTlsFiles, peerSecretFiles, superFiles }: ServerConfig,
+    {
+      logger,
+      tlsFiles,
+      peerTlsFiles,
+      peerSecretFiles,
+      superFiles,
+      zookeeper: settings,
+    }: ServerConfig,
     { identity, listener, zookeeper, mesh, ends, prover, audit }: Readers,
   ) {
     this.#audit = audit;
@@ -53,6 +60,9 @@ export class Reloads {
     const renewSuper = (): void => {
       prover.passwords.superHash = checkSuperHash(superFiles!.read());
     };
+    const renewUsers = (): void => {
+      zookeeper!.logins.passwords = settings!.jaas!.read();
+    };
     const files = [
       new ReloadedFiles("certificate for clients", tlsFiles?.files ?? [], renewClients, logger),
       new ReloadedFiles("certificate for peers", peerTlsFiles?.files ?? [], renewPeers, logger),
@@ -63,6 +73,7 @@ export class Reloads {
         logger,
       ),
       new ReloadedFiles("password of super", superFiles?.files ?? [], renewSuper, logger),
+      new ReloadedFiles("JAAS file", settings?.jaas?.files ?? [], renewUsers, logger),
     ];
     // A member that moves to another engine starts again with its old configuration.
     for (const each of files) void each.refresh();

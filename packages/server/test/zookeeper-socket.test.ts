@@ -27,6 +27,8 @@ it.each(["request", "reply"])("a fault in a %s is reported, and others are serve
   const server = createServer((socket) => {
     new ZookeeperSocket(socket, {
       packetBytesMax: 1_000,
+      login: { sasl: () => expect.unreachable(), postponed: () => {}, missed: () => {} },
+      timeoutOf: (ms) => ms,
       zxid: () => 0,
       ensemble: () => expect.unreachable(),
       all: new Traffic(),

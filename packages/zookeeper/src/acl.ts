@@ -6,7 +6,14 @@ import type { AclItem } from "@copse/protocol";
 import type { JuteReader, JuteWriter } from "./jute.ts";
 
 const permissions = ["read", "write", "create", "delete", "admin"] as const;
-const common: ReadonlySet<string | undefined> = new Set(["world", "auth", "digest", "ip", "x509"]);
+const common: ReadonlySet<string | undefined> = new Set([
+  "world",
+  "auth",
+  "digest",
+  "ip",
+  "x509",
+  "sasl",
+]);
 const own = "copse";
 
 export function readAcl(input: JuteReader): AclItem[] {

@@ -86,6 +86,7 @@ export const errorNumber = {
   noAuth: -102,
   badVersion: -103,
   authFailed: -115,
+  noWatcher: -121,
   quotaExceeded: -125,
 } as const;
 
@@ -99,7 +100,7 @@ const numbers: Partial<Record<ErrorCode, number>> = {
   INVALID_ACL: -114,
   AUTH_FAILED: errorNumber.authFailed,
   READ_ONLY: -119,
-  NO_WATCHER: -121,
+  NO_WATCHER: errorNumber.noWatcher,
   BAD_ARGUMENTS: errorNumber.badArguments,
   TOO_LARGE: errorNumber.badArguments,
   UNIMPLEMENTED: errorNumber.unimplemented,

@@ -5,6 +5,7 @@
 
 import type { ReadFrame } from "@copse/protocol";
 import { errorNumber, errorOf, eventType, opcode, type ReplyError, reservedXid } from "./codes.ts";
+import { ConfigWatch } from "./config-watch.ts";
 import { type ConnectRequest, connectReply, readConnect } from "./handshake.ts";
 import { JuteReader, JuteWriter } from "./jute.ts";
 import type { HubRequest, Result, TranslatedMessage } from "./messages.ts";
@@ -16,7 +17,24 @@ import { translate } from "./requests/requests.ts";
 import { newSession, type SessionKey } from "./sessions.ts";
 import type { HubMessage } from "./wire.ts";
 
+/** After `verified`, the host knows the outcome of the credential `sasl`, right or wrong. */
+export type SaslStep =
+  | { readonly kind: "unsupported" }
+  | { readonly kind: "challenge"; readonly token: Buffer }
+  | { readonly kind: "verified"; readonly token: Buffer | null };
+
+export interface LoginHost {
+  sasl(token: Buffer): SaslStep;
+  /** The hub can't accept a right password now. */
+  postponed(why: string): void;
+  /** A request was refused because the client has not logged in. */
+  missed(): void;
+}
+
 export interface ConversationHost {
+  readonly login: LoginHost;
+  /** The timeout that the hub will give a session. */
+  timeoutOf(wantedMs: number): number;
   /** The hub's earlier connection is forgotten. */
   open(session: SessionKey): void;
   submit(frame: ReadFrame): void;
@@ -52,6 +70,7 @@ type Phase =
 interface Provisional {
   readonly request: ConnectRequest;
   readonly session: SessionKey;
+  readonly isReadOnly: boolean;
   readonly credentials: readonly AuthPacket[];
 }
 
@@ -88,7 +107,11 @@ export class Conversation {
   #zxid = 0;
   #touchedAt = Number.NEGATIVE_INFINITY;
   #session: { readonly id: string; readonly timeoutMs: number } | null = null;
-  #seesConfig = false;
+  readonly #configWatch: ConfigWatch;
+  /** The id of the request that renews the hub's side of that watch. */
+  #renewal = 0;
+  /** The SASL login that waits for the hub. Its token is null if the password is wrong. */
+  #login: { readonly token: Buffer | null } | null = null;
   /** Unanswered setWatches. */
   #restoring = 0;
   /** For each message of the current packet. */
@@ -99,10 +122,13 @@ export class Conversation {
 
   constructor(host: ConversationHost) {
     this.#host = host;
+    this.#configWatch = new ConfigWatch(host.ensemble);
   }
 
   get isBusy(): boolean {
-    return this.#phase.kind === "connecting" || this.#slots.length >= slotsMax;
+    return (
+      this.#phase.kind === "connecting" || this.#login !== null || this.#slots.length >= slotsMax
+    );
   }
 
   get waiting(): number {
@@ -135,13 +161,17 @@ export class Conversation {
     this.#touch();
     this.#packetBytes = packet.length;
     if (operation === opcode.auth) return this.#authenticate(xid, input);
-    if (operation === opcode.sasl) return this.#refuse(xid, errorNumber.authFailed, true);
+    if (operation === opcode.sasl) return this.#sasl(xid, input.buffer() ?? Buffer.of());
     if (this.#phase.kind === "provisional") {
       if (operation === opcode.closeSession) return this.#leave(xid);
+      this.#host.login.missed();
       return this.#refuse(xid, errorNumber.noAuth);
     }
     try {
-      this.#sendToHub(xid, translate(operation, input, this.#host.ensemble));
+      this.#sendToHub(
+        xid,
+        this.#configWatch.note(translate(operation, input, this.#host.ensemble)),
+      );
     } catch (error) {
       if (!(error instanceof RefusedError)) throw error;
       this.#refuse(xid, error.number);
@@ -161,6 +191,7 @@ export class Conversation {
   #end(): void {
     if (this.#phase.kind === "closed") return;
     this.#phase = { kind: "closed" };
+    this.#login = null;
     this.#host.end();
   }
 
@@ -191,7 +222,9 @@ export class Conversation {
     const { request, isReadOnly, provisional } = phase;
     const { error } = reply.result;
     if (error !== undefined) return this.#onConnectRefusal(error, phase);
-    const { session, lastId } = reply.result as unknown as ConnectReply;
+    const { session, lastId, stale, readOnly } = reply.result as unknown as ConnectReply;
+    // The quorum is back already, so no event `fresh` would end this connection.
+    if (isReadOnly && stale !== true && readOnly !== true) return this.#end();
     this.#phase = { kind: "ready" };
     this.#id = Math.max(this.#id, lastId + 1);
     this.#touchedAt = this.#host.now();
@@ -202,18 +235,25 @@ export class Conversation {
     this.#host.write(connectReply(request, key, timeoutMs, isReadOnly));
   }
 
-  #onConnectRefusal({ code }: ReplyError, phase: Extract<Phase, { kind: "connecting" }>): void {
+  #onConnectRefusal(error: ReplyError, phase: Extract<Phase, { kind: "connecting" }>): void {
     const { request, isReadOnly, provisional } = phase;
+    const { code } = error;
+    if (this.#login !== null) return this.#answerLogin(this.#slots[0]!, error);
     if (code === "SESSION_EXPIRED") return this.#replyExpired(request);
     if (code === "AUTH_FAILED" && request.session === null) {
-      const waiting = provisional ?? { request, session: newSession(), credentials: [] };
+      const waiting = provisional ?? {
+        request,
+        session: newSession(),
+        isReadOnly,
+        credentials: [],
+      };
       this.#phase = { kind: "provisional", provisional: waiting };
       if (provisional !== null) return this.#acknowledgeAuth();
-      const { timeoutMs } = request;
-      return this.#host.write(connectReply(request, waiting.session, timeoutMs, false));
+      const timeoutMs = this.#host.timeoutOf(request.timeoutMs);
+      return this.#host.write(connectReply(request, waiting.session, timeoutMs, isReadOnly));
     }
     if (code === "UNAVAILABLE" && request.acceptsReadOnly === true && request.session === null)
-      if (!isReadOnly) return this.#connect(request, true, null);
+      if (!isReadOnly && provisional === null) return this.#connect(request, true, null);
     this.#end();
   }
 
@@ -225,6 +265,7 @@ export class Conversation {
   /** Answers the auth for which a provisional client connected again. */
   #acknowledgeAuth(): void {
     const slot = this.#slots[0]!;
+    if (this.#login !== null) return this.#answerLogin(slot, undefined);
     slot.packet = this.#packet(reservedXid.auth, errorNumber.ok);
     this.#flush();
   }
@@ -232,6 +273,38 @@ export class Conversation {
   #authenticate(xid: number, input: JuteReader): void {
     input.int(); // The type has always been 0.
     const [scheme, credential] = [input.text() ?? "", input.text() ?? ""];
+    // SASL has its own operation, so here it is an unknown scheme.
+    this.#prove(xid, { scheme: scheme === "sasl" ? "" : scheme, credential });
+  }
+
+  #sasl(xid: number, token: Buffer): void {
+    const step = this.#host.login.sasl(token);
+    if (step.kind === "verified") {
+      this.#login = step;
+      return this.#prove(xid, { scheme: "sasl", credential: "" });
+    }
+    this.#push(xid, this.#saslReply(xid, step.kind === "challenge" ? step.token : null));
+    this.#flush();
+  }
+
+  /** Clients never retry a failed login, so a temporary fault only closes the connection. */
+  #answerLogin(slot: ReplySlot, error: ReplyError | undefined): void {
+    const { token } = this.#login!;
+    this.#login = null;
+    if (error === undefined || error.code === "AUTH_FAILED") {
+      slot.packet = this.#saslReply(slot.xid!, error === undefined ? token : null);
+      this.#flush();
+    } else if (token !== null) this.#host.login.postponed(error.message);
+    if (error !== undefined) this.#end();
+  }
+
+  /** @param token null for a refusal */
+  #saslReply(xid: number, token: Buffer | null): Buffer {
+    const error = token === null ? errorNumber.authFailed : errorNumber.ok;
+    return this.#packet(xid, error, (output) => output.buffer(token));
+  }
+
+  #prove(xid: number, { scheme, credential }: AuthPacket): void {
     const phase = this.#phase;
     if (phase.kind !== "provisional")
       return this.#sendToHub(xid, {
@@ -241,7 +314,7 @@ export class Conversation {
     const { provisional } = phase;
     const credentials = [...provisional.credentials, { scheme, credential }].slice(-credentialsMax);
     this.#slots.push({ id: 0, xid, translated: null, packet: null, at: this.#host.now() });
-    this.#connect(provisional.request, false, { ...provisional, credentials });
+    this.#connect(provisional.request, provisional.isReadOnly, { ...provisional, credentials });
   }
 
   #leave(xid: number): void {
@@ -277,7 +350,6 @@ export class Conversation {
   #await(xid: number | null, translated: TranslatedMessage, at: number): void {
     const { message } = translated;
     this.#slots.push({ id: this.#id, xid, translated, packet: null, at });
-    if (translated.seesConfig === true) this.#seesConfig = true;
     if (message.op !== "restoreWatches") return this.#submit(message);
     this.#restoring++;
     this.#submit({ since: this.#host.zxid(), ...message });
@@ -307,10 +379,8 @@ export class Conversation {
     this.#slots.push({ id: 0, xid, translated: null, packet, at: this.#host.now() });
   }
 
-  /** @param hasToken for sasl: a null token follows */
-  #refuse(xid: number, error: number, hasToken = false): void {
-    const write = hasToken ? (output: JuteWriter): void => output.buffer(null) : undefined;
-    this.#push(xid, this.#packet(xid, error, write));
+  #refuse(xid: number, error: number): void {
+    this.#push(xid, this.#packet(xid, error));
     this.#flush();
   }
 
@@ -320,9 +390,13 @@ export class Conversation {
     if (phase.kind === "connecting") return this.#onConnectReply(reply, phase);
     if (this.#pings.delete(reply.id))
       return this.#host.write(this.#packet(reservedXid.ping, errorNumber.ok));
+    // The list may have changed while the hub had no watch.
+    if (reply.id === this.#renewal) return void this.#fireConfig(reply.zxid);
     const slot = this.#slots.find(({ id }) => id === reply.id);
     if (slot === undefined) return;
     const { message } = slot.translated!;
+    if (this.#login !== null && message["scheme"] === "sasl")
+      return this.#answerLogin(slot, reply.result.error);
     if (message.op === "restoreWatches") this.#restoring--;
     slot.packet = this.#replyOf(slot, reply);
     if (slot.packet === null) return this.#end();
@@ -374,10 +448,24 @@ export class Conversation {
   #event({ event, path, zxid }: Extract<HubMessage, { readonly event: string }>): void {
     // Some events are missing: the client must read again.
     if (event === "resync") return this.#end();
+    // The quorum is back, so a read-only client gets a session if it connects again.
+    if (event === "fresh") return this.#end();
     const type = eventType[event];
     if (type === undefined || !isPossible(path)) return;
-    if (this.#seesConfig && path === copseConfigPath) this.#sendEvent(type, configPath, zxid);
+    if (path === copseConfigPath && !this.#fireConfig(zxid)) {
+      if (this.#configWatch.isSet) {
+        this.#renewal = this.#id;
+        this.#submit({ op: "exists", path, watch: true });
+      }
+      if (!this.#configWatch.isShared) return;
+    }
     this.#sendEvent(type, path, zxid);
+  }
+
+  #fireConfig(zxid: number): boolean {
+    const isDue = this.#configWatch.fire();
+    if (isDue) this.#sendEvent(eventType["changed"]!, configPath, zxid);
+    return isDue;
   }
 
   #sendEvent(type: number, path: string, zxid: number): void {
@@ -398,4 +486,6 @@ interface ConnectReply {
     readonly timeout: number;
   } | null;
   readonly lastId: number;
+  readonly stale?: true;
+  readonly readOnly?: true;
 }

@@ -1,14 +1,22 @@
 export { reservedXid, shortNameOf } from "./codes.ts";
-export { Conversation, type ConversationHost } from "./conversation.ts";
+export {
+  Conversation,
+  type ConversationHost,
+  type LoginHost,
+  type SaslStep,
+} from "./conversation.ts";
 export { JuteError, JuteReader, JuteWriter } from "./jute.ts";
-export { Packets } from "./packets.ts";
+export { LongPacketError, Packets } from "./packets.ts";
 export {
   configText,
   type ListedEnsemble,
   type ListedMember,
+  listingOf,
   portsOf,
 } from "./requests/ensemble.ts";
 export { quotaIn } from "./requests/quota-znodes.ts";
+export { DigestChallenge, type DigestVerdict } from "./sasl/digest-md5.ts";
+export { JaasError, jaasUsers } from "./sasl/jaas.ts";
 export { newSession, ownerOf, type SessionKey } from "./sessions.ts";
 export { readDataFiles } from "./source/data-files.ts";
 export { ZookeeperSource } from "./source/server-source.ts";

@@ -26,8 +26,12 @@ export interface TranslatedMessage {
   readonly message: HubRequest;
   /** Sent before `message`, without a reply to the client. */
   readonly before?: readonly HubRequest[];
-  /** Reads `/copse/config` in place of `/zookeeper/config`: its events have that path, too. */
-  readonly seesConfig?: true;
+  /** Names `/copse/config` in place of `/zookeeper/config`. */
+  readonly isOfConfig?: true;
+  /** Restores a watch on `/zookeeper/config` for a client that has seen this zxid. */
+  readonly configSince?: number;
+  /** Restores a watch that gets the events of `/copse/config`. */
+  readonly coversCopseConfig?: boolean;
   /** Clients ignore the error, so the connection closes. */
   readonly isVital?: true;
   /** Set if the hub need not be asked. */

@@ -3,6 +3,8 @@ import { JuteError } from "./jute.ts";
 
 const lengthBytes = 4;
 
+export class LongPacketError extends JuteError {}
+
 export class Packets {
   readonly #bytesMax: number;
   #chunks: Buffer[] = [];
@@ -32,12 +34,12 @@ export class Packets {
 
   /**
    * Returns null until the packet is complete.
-   * @throws JuteError if it is too long
+   * @throws LongPacketError if it is too long
    */
   next(bytesMax: number = this.#bytesMax): Buffer | null {
     if (this.#bytes < lengthBytes) return null;
     const length = this.#first(lengthBytes).readInt32BE(this.#from);
-    if (length < 0 || length > bytesMax) throw new JuteError("the packet is too long");
+    if (length < 0 || length > bytesMax) throw new LongPacketError("the packet is too long");
     const size = lengthBytes + length;
     if (this.#bytes < size) return null;
     const first = this.#first(size);

@@ -172,7 +172,7 @@ export const zookeeperWire: Wire = {
     watch: (event, path, zxid) =>
       chunk(new MessageText({ event, path, zxid }, eventBytes + path.length)),
     ping: () => null,
-    fresh: () => null,
+    fresh: () => chunk(new MessageText({ event: "fresh", path: "/", zxid: 0 }, eventBytes)),
     stalled: () => null,
     expired: () => null,
     identityEnds: () => null,

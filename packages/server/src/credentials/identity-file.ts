@@ -108,7 +108,7 @@ export function parseIdentityFile(text: string): IdentitySettings {
 function identitiesOf(input: unknown, where: string): readonly string[] {
   const identities = textsOf(input, where);
   const other = identities.find(
-    (one) => !/^(token|issuer|claim|x509|digest|scrypt) .+$/s.test(one),
+    (one) => !/^(token|issuer|claim|x509|sasl|digest|scrypt) .+$/s.test(one),
   );
   if (other !== undefined)
     throw new ConfigError(

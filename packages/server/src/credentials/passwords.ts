@@ -67,6 +67,8 @@ export class PasswordProver {
   readonly #remembered: Map<string, Buffer> = new Map();
   readonly #key: Buffer = randomBytes(32);
   readonly #failures: Failures;
+  /** Apart, so that a program with a wrong password does not lock out the operator. */
+  readonly #saslFailures: Failures;
   readonly #trace: Trace | null;
   derived = 0;
   readonly refusals: Map<string, number> = new Map();
@@ -75,11 +77,20 @@ export class PasswordProver {
     this.#trace = trace;
     this.superHash = superHash;
     this.#limits = limits;
+    this.#saslFailures = new Failures(limits.superFailuresPerMinute);
     this.#failures = new Failures(limits.superFailuresPerMinute);
   }
 
   get waiting(): number {
     return this.#resuming.size + this.#waiting.size;
+  }
+
+  /** Returns null, and counts a refusal, if the address has sent too many wrong SASL passwords. */
+  saslFailuresOf(address: string): ReturnType<Failures["of"]> | null {
+    const failures = this.#saslFailures.of(address);
+    if (!failures.isEmpty) return failures;
+    this.#count("superFailuresPerMinute");
+    return null;
   }
 
   proveOne(

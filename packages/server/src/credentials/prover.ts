@@ -21,7 +21,7 @@ export interface ProofRequest {
   readonly done: (outcome: AuthOutcome) => void;
 }
 
-/** Strangers can send any number of wrong tokens. */
+/** Strangers can send any number of wrong credentials. */
 const refusalLines = { perSecond: 1, burst: 60 };
 
 export class CredentialProver {
@@ -112,13 +112,13 @@ export class CredentialProver {
     void this.#tokens.prove(credential, Date.now()).then((outcome) => {
       if ("proof" in outcome) return done({ proofs: [outcome.proof] });
       const why = "why" in outcome ? outcome.why : outcome.unavailable;
-      this.#log(address, why);
+      this.logRefusal("a token was refused", address, why);
       if ("wrong" in outcome && outcome.wrong === "refused") failures.acquire();
       done("wrong" in outcome ? outcome : "busy");
     });
   }
 
-  #log(address: string, why: string): void {
+  logRefusal(words: string, address: string, why: string): void {
     if (this.#lines.isEmpty) {
       this.#unlogged++;
       return;
@@ -126,7 +126,7 @@ export class CredentialProver {
     this.#lines.acquire();
     this.#logger.warn(
       { address, why, ...(this.#unlogged === 0 ? {} : { others: this.#unlogged }) },
-      "a token was refused",
+      words,
     );
     this.#unlogged = 0;
   }

@@ -34,10 +34,20 @@ export interface ZookeeperSettings {
   /** HOST:PORT in `/zookeeper/config`, which is empty for null. */
   readonly advertise: string | null;
   readonly words: readonly string[];
-  /** `super:base64(sha1(super:PASSWORD))`; null without a super user. */
+  /** `NAME:base64(sha1(NAME:PASSWORD))`; null without a super user. */
   readonly superDigest: string | null;
   /** Networks whose clients need no credential, such as 10.0.0.0/8. */
   readonly trust?: readonly string[];
+  /** The passwords of SASL users by name: those at the start, and the way to reload them. */
+  readonly jaas?: ReloadSource<ReadonlyMap<string, string>> & {
+    readonly users: ReadonlyMap<string, string>;
+  };
+  /** `sasl:NAME` or `x509:SUBJECT`. */
+  readonly superUsers?: readonly string[];
+  /** The hash of the scheme `digest`; `sha1` by default. */
+  readonly digestAlgorithm?: string;
+  /** True if the port with TLS refuses clients without a certificate. */
+  readonly requiresCertificate?: boolean;
 }
 
 /** The table of settings explains the fields of `SettingFields`. */

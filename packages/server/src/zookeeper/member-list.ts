@@ -3,7 +3,7 @@
  * linked, and this one remembers it. Before that, the address from a `reconfig` counts.
  */
 import { isStaying, type Member } from "@copse/replica";
-import type { ListedEnsemble } from "@copse/zookeeper";
+import { type ListedEnsemble, listingOf } from "@copse/zookeeper";
 
 const lookMs = 500;
 
@@ -13,6 +13,7 @@ export class MemberList {
   /** By id. An address is forgotten if its member gets another peer address. */
   readonly #known: Map<string, { readonly peer: string; readonly client: string }> = new Map();
   readonly #looking: NodeJS.Timeout;
+  #change = { listing: "", zxid: 0 };
   #term = { number: 0, since: performance.now() };
 
   constructor(member: () => Member, isShown: boolean) {
@@ -23,12 +24,17 @@ export class MemberList {
 
   get listed(): ListedEnsemble {
     this.#look();
+    return this.#ensemble;
+  }
+
+  get #ensemble(): ListedEnsemble {
     const { members, version } = this.#member().tree.ensemble;
     return {
       members: members.filter(isStaying).map(({ id, peer, isVoting, zookeeper = "" }) => {
         return { id, peer, isVoting, client: this.#known.get(id)?.client ?? zookeeper };
       }),
       version,
+      zxid: this.#change.zxid,
       isShown: this.#isShown,
     };
   }
@@ -56,5 +62,11 @@ export class MemberList {
       const client = member.factsOf(id)?.zookeeper;
       if (client !== undefined) this.#known.set(id, { peer, client });
     }
+    const listing = listingOf(this.#ensemble);
+    if (listing !== this.#change.listing)
+      this.#change = {
+        listing,
+        zxid: member.tree.find("/copse/config")?.mzxid ?? member.tree.zxid,
+      };
   }
 }

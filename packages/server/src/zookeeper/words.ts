@@ -82,7 +82,8 @@ export function answerWord(
 ): string | null {
   const answer = Object.hasOwn(answers, word) ? answers[word] : undefined;
   if (answer === undefined) return null;
-  if (!allowed.includes(word) && !allowed.includes("*"))
+  // Read-only clients ask `isro` to find a member with a quorum.
+  if (word !== "isro" && !allowed.includes(word) && !allowed.includes("*"))
     return `${word} is not executed because it is not in the whitelist.\n`;
   const from = sources();
   return alwaysAnswered.has(word) || isServing(from) ? answer(from) : notServing;

@@ -1,18 +1,17 @@
 /** A port for ZooKeeper clients, with the usual limits and budgets. */
-import { createHash } from "node:crypto";
 import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
 import { createServer as createTlsServer, TLSSocket, Server as TlsServer } from "node:tls";
-import type { Gateway, Member, Proof } from "@copse/replica";
+import type { Gateway, Member } from "@copse/replica";
 import { Traffic, zookeeperWire } from "@copse/zookeeper";
 import type { ListenerOptions } from "../clients/client-listener.ts";
 import { ClientSockets, type SocketsOptions } from "../clients/client-sockets.ts";
 import { ConfigError } from "../config-error.ts";
-import { certificateProof } from "../credentials/certificate.ts";
-import { superIdentity } from "../credentials/passwords.ts";
 import type { Address, ClientTls } from "../endpoint.ts";
 import { addressRefused, contextOf } from "../listeners/ws-listener.ts";
 import { OpenSockets } from "../open-sockets.ts";
 import type { ServerConfig, ZookeeperSettings } from "../settings/config.ts";
+import { ConnectionLogin } from "./connection-login.ts";
+import { ZookeeperLogins } from "./logins.ts";
 import { MemberList } from "./member-list.ts";
 import { trustedNetworks } from "./trusted-networks.ts";
 import { answerWord, type WordSources } from "./words.ts";
@@ -42,6 +41,9 @@ export class ZookeeperListener extends ClientSockets {
   readonly #open: Map<Socket, ZookeeperSocket> = new Map();
   readonly #isTrusted: (address: string) => boolean;
   readonly #members: MemberList;
+  /** By the number under which the member knows the connection. */
+  readonly #proved: Map<number, ConnectionLogin> = new Map();
+  readonly logins: ZookeeperLogins;
   readonly all: Traffic = new Traffic();
 
   constructor(options: Options, config: ServerConfig, member: () => Member) {
@@ -50,6 +52,7 @@ export class ZookeeperListener extends ClientSockets {
     this.#config = config;
     this.#settings = config.zookeeper!;
     this.#member = member;
+    this.logins = new ZookeeperLogins(config, options.prover, member);
     this.#isTrusted = trustedNetworks(this.#settings.trust ?? []);
     this.#members = new MemberList(member, this.#settings.advertise !== null);
     const { listen, tlsListen } = this.#settings;
@@ -114,34 +117,35 @@ export class ZookeeperListener extends ClientSockets {
     await Promise.all(closed);
   }
 
-  /** Proves a digest by its SHA-1 alone, as ZooKeeper does: that costs nothing under load. */
   override authenticate(
     ...[connection, ticket, credentials, proved]: Parameters<Gateway["authenticate"]>
   ): void {
-    if (!credentials.every(({ scheme }) => scheme === "digest"))
-      return super.authenticate(connection, ticket, credentials, proved);
-    const proofs = credentials.map(({ credential }) => {
-      const user = credential.slice(0, Math.max(0, credential.indexOf(":")));
-      const id = `${user}:${createHash("sha1").update(credential).digest("base64")}`;
-      const isSuper = id === this.#settings.superDigest;
-      return { identities: [isSuper ? superIdentity : { scheme: "digest", id }] };
-    });
-    this.#options.submit({ kind: "authenticated", connection, ticket, outcome: { proofs } });
+    const outcome = this.#proved.get(connection)?.prove(credentials) ?? null;
+    if (outcome === null) return super.authenticate(connection, ticket, credentials, proved);
+    this.#options.submit({ kind: "authenticated", connection, ticket, outcome });
   }
 
   #enter(socket: Socket): void {
     const address = (socket.remoteAddress ?? "").replace(/^::ffff:/, "");
     socket.on("error", () => {}); // The client has gone.
     const { entrance } = this.#options;
-    const certificate = this.#certificateOf(socket);
+    const certificate =
+      socket instanceof TLSSocket ? this.logins.certificate(socket, address) : null;
     if (certificate === "wrong" || entrance.refusal(address) !== null || !entrance.entered(address))
       return void socket.destroy();
+    const login = new ConnectionLogin(this.logins, address, certificate !== null);
+    let connection = 0;
     socket.once("close", () => {
+      this.#proved.delete(connection);
       this.#open.delete(socket);
       entrance.left(address);
     });
     const { words } = this.#settings;
+    const { timeoutMsMin, timeoutMsMax, timeoutMsDefault } = this.#config;
     const client = new ZookeeperSocket(socket, {
+      login,
+      timeoutOf: (ms) =>
+        Math.min(timeoutMsMax, Math.max(timeoutMsMin, ms > 0 ? ms : timeoutMsDefault)),
       packetBytesMax: this.#options.limits.frameBytes,
       zxid: () => this.#member().tree.zxid,
       ensemble: () => this.#members.listed,
@@ -152,12 +156,17 @@ export class ZookeeperListener extends ClientSockets {
           "a ZooKeeper client's connection is closed after an internal error",
         ),
       word: (word) => answerWord(word, words, () => this.#sources),
-      add: (messages, newSession) =>
-        this.add(messages, address, certificate, {
+      add: (messages, newSession) => {
+        const added = this.add(messages, address, certificate, {
           newSession,
           wire: zookeeperWire,
           isTrusted: this.#isTrusted(address),
-        }),
+        });
+        this.#proved.delete(connection);
+        connection = added.number;
+        if (!socket.destroyed) this.#proved.set(connection, login);
+        return added;
+      },
     });
     this.#open.set(socket, client);
   }
@@ -173,13 +182,5 @@ export class ZookeeperListener extends ClientSockets {
       unacceptedMax,
       connectionsPerAddress: this.#options.entrance.limits.connectionsPerAddress,
     };
-  }
-
-  /** Null without a certificate, "wrong" for an unusable one. */
-  #certificateOf(socket: Socket): Proof | "wrong" | null {
-    const { tls, prover } = this.#options;
-    if (!(socket instanceof TLSSocket) || tls?.clientCa === undefined) return null;
-    const proof = certificateProof(socket);
-    return proof === null || proof === "wrong" ? proof : prover.withAdmin(proof);
   }
 }

@@ -8,8 +8,10 @@ import type { Socket } from "node:net";
 import type { Chunk } from "@copse/protocol";
 import {
   Conversation,
+  type ConversationHost,
   JuteError,
   type ListedEnsemble,
+  LongPacketError,
   messagesOf,
   Packets,
   type SessionKey,
@@ -17,7 +19,7 @@ import {
 } from "@copse/zookeeper";
 import type { ClientSocket, MessageSocket } from "../clients/client-socket.ts";
 
-export interface ZookeeperSocketHost {
+export interface ZookeeperSocketHost extends Pick<ConversationHost, "login" | "timeoutOf"> {
   readonly packetBytesMax: number;
   readonly zxid: () => number;
   readonly ensemble: () => ListedEnsemble;
@@ -66,6 +68,8 @@ export class ZookeeperSocket {
       write: (packet) => this.#write(packet),
       end: () => this.#end(),
       now: () => performance.now(),
+      login: host.login,
+      timeoutOf: host.timeoutOf,
       zxid: host.zxid,
       ensemble: host.ensemble,
       hid: (names) => {
@@ -195,6 +199,8 @@ export class ZookeeperSocket {
       work();
     } catch (error) {
       this.#hasFailed = true;
+      if (error instanceof LongPacketError && !this.#conversation.isStranger)
+        this.#member!.overLimit = `the request is over ${this.#host.packetBytesMax} bytes`;
       if (!(error instanceof JuteError)) this.#host.failed(error);
       this.#socket.destroy();
     }

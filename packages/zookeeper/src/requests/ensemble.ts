@@ -15,8 +15,15 @@ export interface ListedMember {
 export interface ListedEnsemble {
   readonly members: readonly ListedMember[];
   readonly version: number;
+  /** The list has not changed after this zxid. */
+  readonly zxid: number;
   /** False if `/zookeeper/config` is empty. */
   readonly isShown: boolean;
+}
+
+/** Differs whenever a watch on the list must fire. */
+export function listingOf(ensemble: ListedEnsemble): string {
+  return `${ensemble.version} ${configText(ensemble)}`;
 }
 
 export function configText({ members, version, isShown }: ListedEnsemble): string {

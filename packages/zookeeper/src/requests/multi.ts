@@ -85,8 +85,7 @@ function writeResult({ type, message }: MultiPart, result: Result, output: JuteW
     if (type === opcode.setData) writeStat(result.stat!, output);
     return;
   }
-  // The kind of the znode decides, not the type of the request.
-  const hasStat = "container" in message || "ttl" in message;
+  const hasStat = type === opcode.create2 || "container" in message || "ttl" in message;
   writeHead(hasStat ? opcode.create2 : opcode.create, false, errorNumber.ok, output);
   output.text(result.path!);
   if (hasStat) writeStat(result.stat!, output);

@@ -25,6 +25,10 @@ export function withOwnZnodes(
   if (path === "/" && reads.has(message.op))
     return { ...translated, write: (result, output) => write(withTop(result), output) };
   if (typeof path !== "string" || !isOwn(path)) return translated;
+  if (message.op === "removeWatch")
+    return path === configPath && (message["mode"] ?? "data") === "data"
+      ? { message: { ...message, path: copseConfigPath }, isOfConfig: true, write }
+      : { ...translated, known: {} };
   if (isQuotaPath(path)) return withQuotas(translated, path);
   if (path === configPath && (message.op === "get" || message.op === "exists"))
     return withConfig(translated, ensemble);
@@ -39,7 +43,7 @@ function withConfig(
   const { message, write } = translated;
   return {
     message: { ...message, path: copseConfigPath },
-    seesConfig: true,
+    isOfConfig: true,
     write: ({ stat }, output) => {
       const data = configText(ensemble());
       return write({ data, stat: { ...stat!, dataLength: Buffer.byteLength(data) } }, output);

@@ -2,6 +2,7 @@
  * Translates ZooKeeper's operations. Only invalid jute ends the connection; other faults refuse one
  * request.
  */
+import { isWithin } from "@copse/protocol";
 import { readAcl, writeAcl } from "../acl.ts";
 import { errorNumber, opcode } from "../codes.ts";
 import type { JuteReader, JuteWriter } from "../jute.ts";
@@ -50,10 +51,14 @@ function restoring(input: JuteReader, kinds: readonly string[]): TranslatedMessa
   const since = Math.max(0, Number(input.long()));
   const messages: HubRequest[] = [{ op: "restoreWatches", since }];
   let seesConfig = false;
+  let coversCopseConfig = false;
   for (const kind of kinds) {
     const missed = oneShot.includes(kind) ? { since } : {};
     const given = input.list(() => readPath(input));
-    const isSeen = given.includes(configPath);
+    const isSeen = kind !== "child" && given.includes(configPath);
+    coversCopseConfig ||= given.some((path) =>
+      kind === "recursive" ? isWithin(copseConfigPath, path) : path === copseConfigPath,
+    );
     seesConfig ||= isSeen;
     const paths = given.filter((path) => !isOwn(path)).concat(isSeen ? copseConfigPath : []);
     for (let at = 0; at < paths.length; at += pathsMax)
@@ -64,7 +69,8 @@ function restoring(input: JuteReader, kinds: readonly string[]): TranslatedMessa
     before: messages,
     write: nothing,
     isVital: true,
-    ...(seesConfig ? { seesConfig } : {}),
+    coversCopseConfig,
+    ...(seesConfig ? { configSince: since } : {}),
   };
 }
 

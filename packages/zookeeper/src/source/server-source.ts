@@ -170,7 +170,9 @@ export class ZookeeperSource {
     const { error, body } = await this.#send(request);
     if (error === errorNumber.noNode) return null;
     if (error === errorNumber.noAuth)
-      throw new Error(`${path} may not be read: set ZOOKEEPER_AUTH=USER:PASSWORD`);
+      throw new Error(
+        `${path} may not be read: set ZOOKEEPER_AUTH=USER:PASSWORD for a digest, or import the data directory, which needs no login`,
+      );
     if (error !== errorNumber.ok) throw new Error(`${path}: ZooKeeper's error ${error}`);
     return body;
   }
