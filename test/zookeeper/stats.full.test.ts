@@ -148,7 +148,7 @@ describe.runIf(hasZooKeeper())("a snapshot of ZooKeeper", () => {
     for (const words of [
       "copse setacl /old world:anyone:read,admin",
       "copse quota set /old/kafka --soft-count 7",
-      "schemes that copse does not have: sasl",
+      "grants to sasl users need --zookeeper-jaas-file",
       "copse import --from SOURCE --data DIR",
       "pass --super",
     ])

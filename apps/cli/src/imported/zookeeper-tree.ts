@@ -8,6 +8,7 @@ import { quotaIn, readDataFiles, type SourceZnode, ZookeeperSource } from "@cops
 import { textOfAclItem } from "../commands/acls.ts";
 import { UsageError } from "../exit-code.ts";
 import { note, progress } from "../terminal.ts";
+import { noteNeededSettings } from "./needed-settings.ts";
 
 export interface SourceFlags {
   /** zookeeper://HOST:PORT,HOST:PORT/PATH, or a data directory */
@@ -30,7 +31,7 @@ export interface ZookeeperTree {
 const quotaRoot = "/zookeeper/quota";
 const defaultPort = 2_181;
 /** Schemes that copse has, too. */
-const schemes: ReadonlySet<string | undefined> = new Set(["world", "digest", "ip", "x509"]);
+const schemes: ReadonlySet<string | undefined> = new Set(["world", "digest", "ip", "x509", "sasl"]);
 
 /** If nothing is left of an ACL, it must not become open. No password has this digest. */
 const noGrant: AclItem = { perms: ["read"], scheme: "digest", id: `nobody:${"A".repeat(27)}=` };
@@ -93,6 +94,7 @@ function treeOf(
     note(
       `left out grants of schemes that copse does not have: ${refused.join(", ")}. Only admins reach a znode without other grants`,
     );
+  noteNeededSettings(znodes);
   const quotas = new Map<string, string>();
   for (const { path, data } of all) {
     const [, limited] = /^\/zookeeper\/quota(.+)\/zookeeper_limits$/.exec(path) ?? [];

@@ -1,10 +1,12 @@
 /** The settings of a ZooKeeper server as settings of copse, which `check-config` accepts. */
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
+import { defaultLimits } from "@copse/protocol";
 import { getProperties } from "properties-file";
 import { UsageError } from "../exit-code.ts";
 import { note, printLines } from "../terminal.ts";
 import { textOf } from "../text-files.ts";
+import { accessOf, noteAccess } from "./zoo-access.ts";
 
 type Settings = Record<string, unknown>;
 
@@ -68,15 +70,18 @@ export function printSettings(file: string): void {
   const [data, logs] = [lines.take("dataDir"), lines.take("dataLogDir")];
   const servers = serversOf(lines);
   const own = ownServer(servers, data === undefined ? null : resolve(dirname(file), data));
+  const ports = portsOf(lines, own ?? withCommonClient(servers));
   const settings = {
-    ...portsOf(lines, own ?? withCommonClient(servers)),
+    ...ports,
+    ...accessOf(lines, ports),
+    ...dataLimitOf(lines),
     ...limitsOf(lines),
     ...ensembleOf(servers, own),
   };
   printLines(JSON.stringify(settings, null, 2));
   for (const [name, value] of lines.unused)
-    note(`no equivalent: ${name}=${/password/i.test(name) ? "…" : value}`);
-  note("clients from other machines need zookeeperTrust, with their networks");
+    note(`no equivalent: ${name}=${/password|superDigest/i.test(name) ? "…" : value}`);
+  noteAccess(lines.unused);
   if (data === undefined) return;
   const logFlag = logs === undefined ? "" : ` --log-dir ${logs}`;
   note(`to copy its data: copse snapshot save FILE --from ${data}${logFlag}`);
@@ -157,6 +162,20 @@ function limitsOf(lines: ZooLines): Settings {
     timeoutMsMax: isSet ? (most ?? Math.max(least!, ticksMax * tickMsDefault)) : undefined,
     budgets: connections === undefined ? undefined : { connectionsPerAddress: connections },
   };
+}
+
+function dataLimitOf(lines: ZooLines): Settings {
+  const text = lines.take("jute.maxbuffer") ?? lines.take("zookeeper.jute.maxbuffer");
+  if (text === undefined) return {};
+  if (!/^(\d{1,10}|0x[\da-f]{1,8})$/i.test(text) || Number(text) === 0) {
+    note(`warning: jute.maxbuffer=${text} is not a number of bytes: set limits.dataBytes yourself`);
+    return {};
+  }
+  note("jute.maxbuffer becomes limits.dataBytes");
+  const dataBytes = Number(text);
+  // A connection must have room for a frame, which is twice as large.
+  const room = { receivedBytes: 2 * dataBytes, unsentBytes: 4 * dataBytes };
+  return { limits: { dataBytes, ...(room.receivedBytes > defaultLimits.receivedBytes && room) } };
 }
 
 function ensembleOf(servers: readonly ZooServer[], own: ZooServer | undefined): Settings {
