@@ -6,6 +6,12 @@ import { temporaryFolder } from "../support/hub.ts";
 import { mayInstall, mayUse } from "../support/machine.ts";
 import { freePort, Process, until } from "../support/processes.ts";
 
+/** For TLS. */
+export const nettyJars: readonly string[] = [
+  ...["buffer", "codec", "common", "handler", "resolver", "transport"],
+  ...["transport-native-epoll", "transport-native-unix-common"],
+].map((part) => `netty-${part}`);
+
 const jars = [
   "zookeeper",
   "zookeeper-jute",
@@ -13,6 +19,7 @@ const jars = [
   "slf4j-api",
   "snappy-java",
   "metrics-core",
+  ...nettyJars,
 ].map((name) => `/usr/share/java/${name}.jar`);
 
 /** Installs ZooKeeper if possible. Returns false and reports it if not. */
@@ -30,17 +37,18 @@ export interface ZooKeeperServer {
 /**
  * @param more lines of zoo.cfg
  * @param id in an ensemble, whose other servers must start, too
+ * @param options of Java
  */
 export async function startZooKeeper(
   reapMs: number,
   more: object = {},
   id = 1,
+  options: readonly string[] = [],
 ): Promise<ZooKeeperServer> {
   const folder = temporaryFolder("zookeeper");
-  const port = await freePort();
   const settings = {
     dataDir: join(folder, "data"),
-    clientPort: port,
+    clientPort: await freePort(),
     clientPortAddress: "127.0.0.1",
     tickTime: 100,
     minSessionTimeout: 300,
@@ -50,6 +58,7 @@ export async function startZooKeeper(
     extendedTypesEnabled: true,
     ...more,
   };
+  const port = settings.clientPort;
   const text = Object.entries(settings).map(([name, value]) => `${name}=${value}`);
   writeFileSync(join(folder, "zoo.cfg"), text.join("\n"));
   mkdirSync(settings.dataDir, { recursive: true });
@@ -61,6 +70,7 @@ export async function startZooKeeper(
     "-Djava.library.path=/usr/lib/x86_64-linux-gnu/jni:/usr/lib/aarch64-linux-gnu/jni",
     `-Dznode.container.checkIntervalMs=${reapMs}`,
     ...["-Xmx512m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"],
+    ...options,
     "-cp",
     jars.join(":"),
     "org.apache.zookeeper.server.quorum.QuorumPeerMain",

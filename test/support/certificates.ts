@@ -30,7 +30,7 @@ export class CertificateAuthority {
   }
 
   /** @param host a further host name, because some programs ignore the common name */
-  sign(name: string, host = "", days = 2): Certificate {
+  sign(name: string, host = "", days = 2, subject = `/CN=${name}`): Certificate {
     const at = join(this.#folder, name);
     writeFileSync(`${at}.ext`, host === "" ? "" : `subjectAltName=DNS:${host}\n`);
     const by = [
@@ -44,7 +44,7 @@ export class CertificateAuthority {
       "-extfile",
       `${at}.ext`,
     ];
-    run("openssl", "req", ...newKey(at), "-out", `${at}.csr`, "-subj", `/CN=${name}`);
+    run("openssl", "req", ...newKey(at), "-out", `${at}.csr`, "-subj", subject);
     run("openssl", "x509", "-req", "-in", `${at}.csr`, ...by, "-out", `${at}.pem`);
     return { key: `${at}.key`, cert: `${at}.pem`, ca: `${this.#ca}.pem` };
   }

@@ -1,4 +1,5 @@
 /** Programs with ZooKeeper's Java client and Curator, from Debian's packages. */
+import { nettyJars } from "../conformance/zookeeper-server.ts";
 import { mayInstall, mayUse } from "../support/machine.ts";
 import { Process } from "../support/processes.ts";
 
@@ -6,6 +7,7 @@ const jars = [
   ...["zookeeper", "zookeeper-jute", "slf4j-api", "slf4j-nop", "guava", "netty-all"],
   ...["curator-client", "curator-framework", "curator-recipes", "commons-cli"],
   ...["jackson-core", "jackson-databind", "jackson-annotations"],
+  ...nettyJars,
 ].map((name) => `/usr/share/java/${name}.jar`);
 
 export const hasCurator = (): boolean =>

@@ -129,6 +129,40 @@ describe("a request", () => {
     expect((await raw.ask(op.exists, reading("/"))).error).toBe(0);
   });
 
+  it("[Z11] create2 in a multi gets a stat, and create gets none", async () => {
+    const raw = await client();
+    const { body } = await raw.ask(14, (output) => {
+      for (const type of [1, 15, -1]) {
+        output.int(type);
+        output.boolean(type === -1);
+        output.int(-1);
+        if (type !== -1) creating(`/${type}`, null)(output);
+      }
+    });
+    for (const type of [1, 15])
+      expect([body.int(), body.boolean(), body.int(), body.text()]).toEqual([
+        type,
+        false,
+        0,
+        `/${type}`,
+      ]);
+    expect(body.long()).toBeGreaterThan(0n);
+  });
+
+  it("[Z21] checks and removes a watch on /zookeeper/config", async () => {
+    const raw = await client();
+    await raw.ask(op.getData, reading("/zookeeper/config", true));
+    const errors: number[] = [];
+    for (const operation of [17, 18, 18]) {
+      const { error } = await raw.ask(operation, (output) => {
+        output.text("/zookeeper/config");
+        output.int(3);
+      });
+      errors.push(error);
+    }
+    expect(errors).toEqual([0, 0, -121]);
+  });
+
   it("[Z12] keeps any number, and an event has -1 and the zxid of its txn", async () => {
     const raw = await client();
     await raw.ask(op.create, creating("/a", null));

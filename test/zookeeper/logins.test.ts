@@ -1,0 +1,229 @@
+/** SASL logins, and the other ways in which ZooKeeper clients prove an identity. */
+import { createHash } from "node:crypto";
+import { readFileSync, writeFileSync } from "node:fs";
+import { connect as connectTls } from "node:tls";
+import { connect } from "@copse/client";
+import { afterEach, expect, it } from "vitest";
+import { CertificateAuthority } from "../support/certificates.ts";
+import { EnsembleProcesses } from "../support/ensemble.ts";
+import { hasCommit } from "../support/missing.ts";
+import { bundleCommit } from "../support/older-build.ts";
+import { command, copse, freePort, killAll, until } from "../support/processes.ts";
+import { long } from "../support/sizes.ts";
+import { creating, patientSession, RawZookeeper, reading, setting, type Write } from "./raw.ts";
+import {
+  accesses,
+  creations,
+  exposing,
+  fileWith,
+  hasKazooSasl,
+  hubWith,
+  jaasFile,
+  SteppedClient,
+  securing,
+  trusting,
+} from "./secured.ts";
+
+afterEach(killAll);
+
+const op = { create: 1, getData: 4, setData: 5, auth: 100, sasl: 102 };
+
+const grant =
+  (scheme: string, id = ""): Write =>
+  (output) =>
+    output.list([31], (bits) => {
+      output.int(bits);
+      output.text(scheme);
+      output.text(id);
+    });
+
+async function responseFor(raw: RawZookeeper, user: string, password: string): Promise<string> {
+  const { body } = await raw.ask(op.sasl, (output) => output.text(""));
+  const nonce = /nonce="(.*?)"/.exec(body.text()!)![1];
+  const md5 = (text: string): Buffer => createHash("md5").update(text, "latin1").digest();
+  const hex = (text: string): string => md5(text).toString("hex");
+  const key = hex(`${md5(`${user}:zk-sasl-md5:${password}`).toString("latin1")}:${nonce}:c`);
+  const hash = hex(`${key}:${nonce}:00000001:c:auth:${hex("AUTHENTICATE:zookeeper/zk-sasl-md5")}`);
+  return `username="${user}",realm="zk-sasl-md5",nonce="${nonce}",nc=00000001,cnonce="c",digest-uri="zookeeper/zk-sasl-md5",response=${hash}`;
+}
+
+async function answer(raw: RawZookeeper, response: string): Promise<number | "closed"> {
+  raw.send(op.sasl, (output) => output.text(response));
+  return (await raw.next())?.error ?? "closed";
+}
+
+async function logIn(
+  to: number | RawZookeeper,
+  user: string,
+  password: string,
+): Promise<number | "closed"> {
+  const raw = typeof to === "number" ? await patientSession(to) : to;
+  return answer(raw, await responseFor(raw, user, password));
+}
+
+it.runIf(hasKazooSasl())("[Z18] [Z33] kazoo reaches what its logins are granted", async () => {
+  const [, port] = await hubWith(...securing());
+  await new SteppedClient("kazoo").expect([port], creations + accesses);
+});
+
+it("[Z32] a login needs no trust, follows the file, and can't be replayed or guessed", async () => {
+  const jaas = jaasFile();
+  const budgets = { superFailuresPerMinute: 4, requestsPerSecond: 1, requestsBurst: 5 };
+  const [hub, port] = await hubWith(
+    ...securing(jaas),
+    ...exposing,
+    ...EnsembleProcesses.config({ budgets, timeoutMsMax: 50_000 }),
+  );
+  const ann = new RawZookeeper(port);
+  expect((await ann.connect({ timeoutMs: 90_000 }))?.timeoutMs).toBe(50_000);
+  const response = await responseFor(ann, "ann", "a");
+  expect(await answer(ann, response)).toBe(0);
+  for (let at = 0; at < 20; at++)
+    expect((await ann.ask(op.create, creating(`/${at}`, null))).error).toBe(0);
+
+  writeFileSync(jaas, 'Server { M required user_ann="second" user_new="n"; };');
+  hub.process.child.kill("SIGHUP");
+  await hub.process.printed(/read the JAAS file/);
+  expect(hub.process.err + hub.process.out).not.toContain("not-let-in");
+  writeFileSync(jaas, 'Server { M required user_ann="third');
+  hub.process.child.kill("SIGHUP");
+  await hub.process.printed(/line 1: .*JAAS file can't be used/);
+  const fresh = await patientSession(port);
+  const overheard = await responseFor(fresh, "ann", "second");
+  expect(await answer(fresh, overheard)).toBe(0);
+
+  const [replayer, claimer] = [await patientSession(port), await patientSession(port)];
+  await responseFor(replayer, "", "");
+  expect([await answer(replayer, overheard), await replayer.next()]).toEqual([-115, null]);
+  expect(await answer(fresh, overheard)).toBe(-115);
+  await claimer.ask(
+    op.auth,
+    (output) => {
+      output.int(0);
+      output.text("sasl");
+      output.text("ann");
+    },
+    -4,
+  );
+  expect((await claimer.ask(op.getData, reading("/0"))).error).toBe(-102);
+  await hub.process.printed(/not-let-in/);
+  await expect(
+    connect(hub.url, { auth: () => [{ scheme: "sasl", credential: "ann:second" }] }),
+  ).rejects.toMatchObject({ code: "AUTH_FAILED" });
+  expect([
+    await logIn(port, "ann", "a"),
+    await logIn(port, "nobody", ""),
+    await logIn(port, "new", "n"),
+  ]).toEqual([-115, -115, "closed"]);
+  await hub.process.printed(/SASL user ann: the password is wrong/);
+  await hub.process.printed(/"budget":"superFailuresPerMinute"/);
+  expect(hub.process.err + hub.process.out).not.toMatch(/\b(second|third)\b/);
+});
+
+it("[Z33] nothing of SASL is stored while a member is held at format 19", async () => {
+  const [hub, port] = await hubWith(...securing(), "--hold-format", "19");
+  expect(await logIn(port, "ann", "a")).toBe("closed");
+  await hub.process.printed(/SASL: the password is right, but a member/);
+  const raw = await patientSession(port);
+  expect((await raw.ask(op.create, creating("/a", null, 0, grant("sasl", "ann")))).error).toBe(-6);
+  const client = await connect(hub.url);
+  await expect(client.create("/copse/rules", rules)).rejects.toMatchObject({
+    code: "UNIMPLEMENTED",
+  });
+  await client.close();
+});
+
+long(
+  "logins begin when the last member of 0.9 is upgraded, and its grants keep working",
+  async () => {
+    const release = "ccf28274";
+    if (!hasCommit("an upgrade from 0.9", release) || !hasKazooSasl()) return;
+    const port = await freePort();
+    const listen = ["--zookeeper-listen", `127.0.0.1:${port}`];
+    const ensemble = await EnsembleProcesses.start(3, {
+      command: await bundleCommit(release),
+      flagsOf: (id) => (id === "1" ? listen : []),
+    });
+    const kazoo = new SteppedClient("kazoo");
+    await kazoo.expect([port], "connect; auth|digest|word; create|/old|auth; connect");
+    ensemble.command = command;
+    ensemble.flagsOf = (id) => (id === "1" ? [...listen, ...securing()] : []);
+    for (const member of ensemble.members) {
+      if (member.id !== "1") expect(await logIn(port, "ann", "a")).toBe("closed");
+      await member.process.kill9();
+      await ensemble.restart(member);
+      await kazoo.expect([port], `connect; auth|digest|word; set|/old; create|/${member.id}|auth`);
+    }
+    await until(async () => (await logIn(port, "ann", "a")) === 0);
+  },
+);
+
+const rules = JSON.stringify({
+  version: 1,
+  otherwise: "allow",
+  rules: [{ path: "/ruled/**", allow: [{ scheme: "sasl", id: "ann", perms: ["write"] }] }],
+});
+
+long("rules, an undo and a revocation know SASL users", async () => {
+  const [hub, port] = await hubWith(...securing());
+  const client = await connect(hub.url);
+  await client.create("/ruled");
+  const acl = [
+    { scheme: "sasl", id: "ann", perms: ["write"] },
+    { scheme: "world", id: "anyone", perms: ["read", "write", "admin"] },
+  ];
+  await client.create("/copse/history/kept", "{}", { parents: true });
+  await client.create("/kept", "", { acl });
+  await client.delete("/kept");
+  expect(
+    await copse(hub.url, "undo", `${(await client.exists("/"))!.pzxid}`, "/kept"),
+  ).toMatchObject({
+    code: 0,
+  });
+  expect((await client.getAcl("/kept")).acl).toEqual(acl);
+  await client.create("/copse/rules", rules);
+  const raw = await patientSession(port);
+  expect((await raw.ask(op.setData, setting("/ruled", "x"))).error).toBe(-102);
+  await logIn(raw, "ann", "a");
+  expect((await raw.ask(op.setData, setting("/ruled", "x"))).error).toBe(0);
+  expect(await copse(hub.url, "revoke", "sasl ann")).toMatchObject({ code: 0 });
+  expect(await raw.next()).toBeNull();
+  expect(await logIn(port, "ann", "a")).toBe(-115);
+  await client.close();
+});
+
+it("[Z23] the advised settings refuse a client without a certificate, and a certificate owns znodes", async () => {
+  const [authority, port] = [new CertificateAuthority(), await freePort()];
+  const own = authority.sign("hub", "localhost");
+  const zooCfg = `secureClientPort=${port}\nsecureClientPortAddress=127.0.0.1\nssl.clientAuth=need`;
+  const { out } = await copse("ws://127.0.0.1:1", "config", "--from", fileWith(zooCfg));
+  const tls = ["--tls-cert", own.cert, "--tls-key", own.key, "--tls-client-ca", own.ca];
+  const [hub] = await hubWith("--config", fileWith(out, "copse.json"), ...tls, ...trusting);
+  const open = (name?: string): RawZookeeper => {
+    const files = name === undefined ? null : authority.sign(name);
+    const pair = files && { cert: readFileSync(files.cert), key: readFileSync(files.key) };
+    return new RawZookeeper(
+      port,
+      connectTls({
+        port,
+        host: "127.0.0.1",
+        servername: "localhost",
+        ca: readFileSync(own.ca),
+        ...pair,
+      }),
+    );
+  };
+  expect(
+    await open()
+      .connect()
+      .catch(() => null),
+  ).toBeNull();
+  await hub.process.printed(/no certificate, which zookeeperRequireCertificate demands/);
+  const [ada, other] = [open("ada"), open("other")];
+  await Promise.all([ada.connect(), other.connect()]);
+  expect((await ada.ask(op.create, creating("/ada", null, 0, grant("auth")))).error).toBe(0);
+  expect((await ada.ask(op.getData, reading("/ada"))).error).toBe(0);
+  expect((await other.ask(op.getData, reading("/ada"))).error).toBe(-102);
+  expect(await answer(other, "")).toBe(-115);
+  await hub.process.printed(/SASL, which needs --zookeeper-jaas-file/);
+});
