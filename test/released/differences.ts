@@ -13,6 +13,11 @@ interface Difference {
 const differences: Readonly<Record<"types" | "surface" | "guide", readonly Difference[]>> = {
   types: [
     {
+      of: ["1b29ff18", "ccf28274"],
+      why: "only the command and the inspector import it, and the diagnosis has notes about budgets",
+      lines: ["recipes/internal Problem.kind"],
+    },
+    {
       of: ["1175efa0"],
       why: "only the command and the inspector import it, and the diagnosis has refusals and notes",
       lines: ["recipes/internal Problem.kind", "recipes/internal Problem.severity"],

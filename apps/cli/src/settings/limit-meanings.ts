@@ -48,7 +48,7 @@ export const budgetMeanings: MeaningsOf<typeof defaultBudgets> = {
   connections: "connections per member; fewer if the limit of open files is lower",
   connectionsPerAddress: "connections per address",
   derivationsPerAddress: "passwords per address that wait to be hashed",
-  superFailuresPerMinute: "wrong super passwords per address",
+  superFailuresPerMinute: "wrong super or SASL passwords per address",
   tokenFailuresPerMinute: "invalid tokens per address; expired tokens don't count",
 };
 

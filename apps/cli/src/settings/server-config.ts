@@ -22,6 +22,7 @@ import { inspectorFiles } from "../package-files.ts";
 import { edgeCount } from "../serving/local-edges.ts";
 import { withName } from "./hub-name.ts";
 import { withPrefix } from "./hub-prefix.ts";
+import { loginsOf } from "./zookeeper-logins.ts";
 
 export type ServeFlags = GivenSettings & { readonly config?: string; readonly welcome?: boolean };
 
@@ -152,14 +153,6 @@ export function clientTls({ tlsCert, tlsKey, tlsClientCa }: GivenSettings): Serv
     : { ...pair, clientCa: readCa("tls-client-ca", tlsClientCa) };
 }
 
-function superDigestIn(file: string): string {
-  const digest = readText("zookeeper-super-file", file).trim();
-  if (/^super:[A-Za-z0-9+/]{27}=$/.test(digest)) return digest;
-  throw new ConfigError(
-    `zookeeper-super-file: ${file} does not contain super:base64(sha1(super:PASSWORD))`,
-  );
-}
-
 function addressIn(text: string | undefined, flag: string): ReturnType<typeof parseAddress> | null {
   return text === undefined ? null : parseAddress(text, flag);
 }
@@ -170,15 +163,10 @@ function networksIn(list: string): readonly string[] {
   return networks;
 }
 
-function zookeeperOf({
-  zookeeperListen,
-  zookeeperTlsListen,
-  zookeeperAdvertise,
-  zookeeperWords = settingTable.zookeeperWords.default,
-  zookeeperSuperFile,
-  zookeeperTrust,
-}: GivenSettings): ServerConfig["zookeeper"] {
-  const superDigest = zookeeperSuperFile === undefined ? null : superDigestIn(zookeeperSuperFile);
+function zookeeperOf(flags: GivenSettings): ServerConfig["zookeeper"] {
+  const { zookeeperListen, zookeeperTlsListen, zookeeperAdvertise, zookeeperTrust } = flags;
+  const { zookeeperWords = settingTable.zookeeperWords.default } = flags;
+  const logins = loginsOf(flags, readText);
   if (zookeeperListen === undefined && zookeeperTlsListen === undefined) return null;
   const [listen, tlsListen, advertise] = [
     addressIn(zookeeperListen, "zookeeper-listen"),
@@ -190,7 +178,7 @@ function zookeeperOf({
     tlsListen,
     advertise: advertise === null ? null : `${advertise.host}:${advertise.port}`,
     words: zookeeperWords.split(",").map((word) => word.trim()),
-    superDigest,
+    ...logins,
     trust: zookeeperTrust === undefined ? [] : networksIn(zookeeperTrust),
   };
 }

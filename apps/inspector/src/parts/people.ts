@@ -22,7 +22,7 @@ export function personOf(identities: readonly Pick<Identity, "scheme" | "id">[])
   return (
     idOf("token")?.replace(/^[^:]*:/, "") ??
     idOf("x509")?.replace(/^(?:.*?,)??CN=((?:\\.|[^,])*).*/, "$1") ??
-    (idOf("digest") ?? idOf("scrypt") ?? idOf("super"))?.split(":", 1)[0] ??
+    (idOf("sasl") ?? idOf("digest") ?? idOf("scrypt") ?? idOf("super"))?.split(":", 1)[0] ??
     null
   );
 }

@@ -9,6 +9,7 @@ import type { Tree, Znode } from "@copse/tree";
 import type { Budgets } from "../connections/budgets.ts";
 import type { Connection } from "../connections/connection.ts";
 import type { Holders, IdentityClass } from "../connections/holders.ts";
+import { watchesMaxOf } from "../following/watch-table.ts";
 import type { Steps } from "../steps.ts";
 import type { CountedZnodes } from "./fullest-folder.ts";
 
@@ -96,11 +97,12 @@ function* visitConnections(
   { tree, limits, budgets, connections }: BudgetSources,
   note: UseListener,
 ): Steps<void> {
-  for (const { holder, session, watches, subscriptions } of connections) {
+  for (const connection of connections) {
+    const { holder, session, watches, subscriptions } = connection;
     yield;
     if (holder === null) continue;
     const { key, kind } = holder;
-    note("limits.watches", key, watches, limits.watches);
+    note("limits.watches", key, watches, watchesMaxOf(connection, limits.watches));
     note("limits.subscriptions", key, subscriptions, limits.subscriptions);
     if (kind === "anonymous")
       note(

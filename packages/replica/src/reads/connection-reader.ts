@@ -56,7 +56,7 @@ export class ConnectionReader implements Reader {
 
   /** Members tell each other only their formats, and rooms came in the release of this one. */
   get knowsRooms(): boolean {
-    return this.#state.roster.canUse(txnFormat.jobNotes);
+    return this.#state.roster.canUse(txnFormat.logins);
   }
 
   get isAdmin(): boolean {
