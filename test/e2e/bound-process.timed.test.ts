@@ -98,6 +98,20 @@ describe.concurrent("a blocked holder", () => {
     relay.close();
   });
 
+  it("X8: reconnects between its steps, and so releases its lock during a batch", async () => {
+    const relay = Object.assign(new Relay(), { to: await freePort() });
+    const urls = `ws://127.0.0.1:${await relay.listen()}`;
+    const own = await serve(temporaryFolder("reset"), relay.to, "--advertise", urls);
+    const [worker, next] = [await holder({ urls }), await connect(own.url)];
+    await worker.begin(`batch ${timeoutMs / 4}`);
+    relay.cut();
+    relay.mend();
+    await lock(next, worker.path, { waitMs: 4 * timeoutMs });
+    expect(worker.err).not.toContain("the session is lost");
+    await Promise.all([worker.kill9(), next.close()]);
+    relay.close();
+  });
+
   it("X9: finds its signal aborted at its first look after a freeze", async () => {
     const worker = await holder();
     await worker.does(`block ${timeoutMs / 2}`);

@@ -37,7 +37,7 @@ function startThread(beatAt = 0) {
   } satisfies ThreadTerms);
   const answer = (reply: object) =>
     socket.emit("message", { data: JSON.stringify({ id: 1, ...reply }) });
-  return { socket, sent, proof, answer };
+  return { socket, sent, proof, answer, memory };
 }
 
 it("X9: a slow answer proves only the time of its request", () => {
@@ -70,4 +70,21 @@ it("X8: follows the event loop's clock if its own has started later, as on Bun a
   socket.emit("open");
   answer({ zxid: 7 });
   expect(proof()).toEqual([91_250, 6_250]);
+});
+
+it.each([
+  ["ends after blockedMsMax if the client can't connect", 0, false],
+  ["goes on while the client is connected", 1, true],
+])("X8: its help for a batch of short steps %s", (_, isConnected, isHelping) => {
+  const { socket, proof, answer, memory } = startThread();
+  socket.setMaxListeners(0);
+  memory[cells.isConnected] = BigInt(isConnected);
+  while (Date.now() < 90_000) {
+    if (Date.now() % 2_500 === 0) memory[cells.beatAt] = BigInt(Date.now());
+    vi.advanceTimersByTime(250);
+    socket.emit("open");
+    answer({ zxid: 7 });
+  }
+  expect(proof()[0]).toBeGreaterThan(55_000);
+  expect(proof()[0]! > 66_000).toBe(isHelping);
 });

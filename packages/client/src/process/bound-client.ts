@@ -56,6 +56,7 @@ export class BoundClient implements SessionStandIn {
     const { blockedMsMax } = this;
     this.#terms = { id, memory, cluster, timeoutMs, blockedMsMax, ...this.#session.resumption };
     this.#beatOf ??= id;
+    this.#seenProofAt = 0;
     this.#write(cells.beatAt, this.#beatAt);
     this.#write(cells.isConnected, Number(isConnected));
     this.#thread.postMessage(this.#terms);
@@ -65,7 +66,8 @@ export class BoundClient implements SessionStandIn {
     if (this.#read(cells.isOver) > 0) return this.#session.expire("the session has expired");
     const provedAt = this.#read(cells.provedAt);
     if (provedAt > this.#seenProofAt) {
-      this.#seenProofAt = provedAt;
+      // A connect sets the deadline by its own request, which may be older than this proof.
+      if (this.#read(cells.isConnected) > 0) this.#seenProofAt = provedAt;
       // The client's clock is read first, so a pause between the two only makes the proof older.
       const steady = performance.now() - (steadyMs() - provedAt);
       this.#session.prove({ steady, wall: this.#read(cells.provedWall) });
@@ -74,6 +76,19 @@ export class BoundClient implements SessionStandIn {
     if (resumes === this.#seenResumes) return;
     this.#seenResumes = resumes;
     this.#session.reconnect("the thread of bindToProcess has resumed the session");
+  }
+
+  /** A connect needs several turns of the event loop, so each turn counts for two beats at most. */
+  after(ms: number, run: () => void): () => void {
+    let timer: NodeJS.Timeout;
+    const wait = (leftMs: number): void => {
+      if (leftMs <= 0) return run();
+      const from = steadyMs();
+      const count = (): void => wait(leftMs - Math.min(steadyMs() - from, 2 * beatMs));
+      timer = setTimeout(count, Math.min(leftMs, beatMs));
+    };
+    wait(ms);
+    return () => clearTimeout(timer);
   }
 
   /** Aborts the signals, and then has the session closed. The result waits for the hub's answer. */

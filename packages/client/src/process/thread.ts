@@ -51,6 +51,8 @@ interface KeptSession {
   since: number | null;
   /** When the event loop was last seen blocked. */
   blockedAt: number;
+  /** When the client was first seen without a connection; Infinity while it has one. */
+  cutAt: number;
   way: "pinging" | "resuming" | "resumed";
   socket: WebSocket | null;
   /** The request that has no answer yet. */
@@ -115,6 +117,8 @@ export function runThread(host: typeof globalThis, cell: typeof cells, share: nu
       }
       const beatAt = steps.read(kept, cell.beatAt);
       behindMs += Math.max(0, beatAt - steps.now());
+      if (steps.read(kept, cell.isConnected)) kept.cutAt = Number.POSITIVE_INFINITY;
+      else kept.cutAt = Math.min(kept.cutAt, steps.now());
       const isNeeded = steps.isNeeded(kept);
       if (kept.since === null) {
         if (!isNeeded) return;
@@ -122,7 +126,9 @@ export function runThread(host: typeof globalThis, cell: typeof cells, share: nu
         kept.way = "pinging";
         kept.member = kept.failures = kept.dueAt = 0;
       }
-      const isTooLong = !terms.close && steps.now() - kept.since > terms.blockedMsMax;
+      // A client that can't connect between its blocks can't release its locks either.
+      const helpedMs = steps.now() - Math.min(kept.since, kept.cutAt);
+      const isTooLong = !terms.close && helpedMs > terms.blockedMsMax;
       if (isTooLong || (kept.socket === null && !isNeeded)) {
         kept.since = null;
         return steps.hangUp(kept);
@@ -235,6 +241,7 @@ export function runThread(host: typeof globalThis, cell: typeof cells, share: nu
       timer: setInterval(() => steps.tick(kept), Math.min(tickMsMax, terms.timeoutMs / 32)),
       since: null,
       blockedAt: -1,
+      cutAt: Number.POSITIVE_INFINITY,
       way: "pinging",
       socket: null,
       sent: null,

@@ -55,6 +55,8 @@ export interface SessionStandIn {
   update(isConnected: boolean): void;
   /** Tells the session what has happened since the last look. */
   look(): void;
+  /** A timer that doesn't count the time in which the event loop is blocked. */
+  after(ms: number, run: () => void): () => void;
 }
 
 export type SessionPhase =

@@ -228,7 +228,7 @@ export class ClientSession {
   #limit(late: (why: string) => void): void {
     const { connectMs } = this.facts;
     this.#cancelConnect();
-    this.#cancelConnect = this.#ports.after(connectMs, () =>
+    this.#cancelConnect = (this.standIn ?? this.#ports).after(connectMs, () =>
       late(`${awaited[this.#phase.kind]} in ${Math.round(connectMs)} ms`),
     );
   }
