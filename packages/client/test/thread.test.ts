@@ -4,10 +4,11 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { blockedShare, cells, runThread, type ThreadTerms } from "../src/process/thread.ts";
 
 /** Starts it at 5 000 by the wall clock and by its own clock. */
-function startThread(beatAt = 0) {
+function startThread(beatAt = 0, isSilent = (_dial: number) => false) {
   vi.useFakeTimers({ now: 5_000 });
   onTestFinished(() => void vi.useRealTimers());
   const sent: string[] = [];
+  const dials = { begun: 0, closed: 0 };
   const socket = new EventEmitter();
   const parentPort = Object.assign(new EventEmitter(), { postMessage: () => {} });
   const host = {
@@ -16,9 +17,9 @@ function startThread(beatAt = 0) {
       hrtime: { bigint: () => BigInt(Date.now() * 1e6) },
     },
     WebSocket: class {
-      addEventListener = socket.on.bind(socket);
+      addEventListener = isSilent(++dials.begun) ? () => {} : socket.on.bind(socket);
       send = (text: string) => sent.push(text);
-      close(): void {}
+      close = () => dials.closed++;
     },
   };
   runThread(host as unknown as typeof globalThis, cells, blockedShare);
@@ -37,7 +38,7 @@ function startThread(beatAt = 0) {
   } satisfies ThreadTerms);
   const answer = (reply: object) =>
     socket.emit("message", { data: JSON.stringify({ id: 1, ...reply }) });
-  return { socket, sent, proof, answer, memory };
+  return { socket, sent, proof, answer, memory, dials };
 }
 
 it("X9: a slow answer proves only the time of its request", () => {
@@ -87,4 +88,13 @@ it.each([
   }
   expect(proof()[0]).toBeGreaterThan(55_000);
   expect(proof()[0]! > 66_000).toBe(isHelping);
+});
+
+it.each([1, 4])("X8: dials again beside a dial that hangs, and uses dial %i if it opens", (at) => {
+  const { socket, sent, proof, answer, dials } = startThread(0, (dial) => dial !== at);
+  vi.advanceTimersByTime(750);
+  socket.emit("open");
+  vi.advanceTimersByTime(500);
+  answer({ zxid: 7 });
+  expect([sent, proof()[0], dials]).toEqual([["ping"], 5_750, { begun: 4, closed: 4 }]);
 });

@@ -55,6 +55,9 @@ interface KeptSession {
   cutAt: number;
   way: "pinging" | "resuming" | "resumed";
   socket: WebSocket | null;
+  /** While `socket` opens: it and the dials beside it, of which the first to open replaces it. */
+  opening: WebSocket[];
+  redialAt: number;
   /** The request that has no answer yet. */
   sent: { readonly at: number; readonly wall: number } | null;
   /** For the next dial or ping, or for giving up on an answer. */
@@ -84,6 +87,8 @@ export function runThread(host: typeof globalThis, cell: typeof cells, share: nu
   const ownCloseMsMax = 250;
   /** With etcd, only one member confirms a side ping, and a proxy may choose others first. */
   const searchDialsMax = 12;
+  /** A URL may lead to a random member, so a dial that hangs gets others beside it. */
+  const openingMax = 8;
   const closeCode = { lacksSidePings: 4400, isElsewhere: 4409 };
   /** On Bun and Deno, each thread's clock starts at 0. Too low a value only makes proofs older. */
   let behindMs = 0;
@@ -133,21 +138,32 @@ export function runThread(host: typeof globalThis, cell: typeof cells, share: nu
         kept.since = null;
         return steps.hangUp(kept);
       }
-      if (steps.now() < kept.dueAt) return;
+      if (steps.now() < kept.dueAt) {
+        if (kept.opening.length > 0 && steps.now() >= kept.redialAt) steps.open(kept);
+        return;
+      }
       if (kept.socket === null) steps.dial(kept);
       else if (kept.way === "resumed" && !kept.sent) steps.send(kept, '{"id":1,"op":"ping"}');
       else steps.lost(kept);
     },
 
     dial(kept: KeptSession): void {
-      const { urls, timeoutMs } = kept.terms;
-      const socket = new Socket(urls[kept.member % urls.length]!, "copse.v1");
-      kept.socket = socket;
-      kept.dueAt = steps.now() + timeoutMs * share;
+      kept.dueAt = steps.now() + kept.terms.timeoutMs * share;
       if (kept.failures === 0) kept.firstDialAt = steps.now();
       if (steps.now() >= kept.closesAt) kept.way = "resuming";
+      kept.socket = steps.open(kept);
+    },
+
+    open(kept: KeptSession): WebSocket {
+      const { urls, timeoutMs } = kept.terms;
+      const socket = new Socket(urls[kept.member % urls.length]!, "copse.v1");
+      kept.opening.push(socket);
+      kept.redialAt = steps.now() + (timeoutMs * share) / openingMax;
       socket.addEventListener("open", () => {
-        if (kept.socket === socket) steps.greet(kept);
+        if (!kept.opening.includes(socket)) return;
+        kept.socket = socket;
+        steps.closeBeside(kept);
+        steps.greet(kept);
       });
       socket.addEventListener("message", (event) => {
         if (kept.socket === socket) steps.receive(kept, event.data);
@@ -157,6 +173,11 @@ export function runThread(host: typeof globalThis, cell: typeof cells, share: nu
         socket.addEventListener(name, (event) => {
           if (kept.socket === socket) steps.lost(kept, (event as CloseEvent).code);
         });
+      return socket;
+    },
+
+    closeBeside(kept: KeptSession): void {
+      for (const socket of kept.opening.splice(0)) if (socket !== kept.socket) socket.close();
     },
 
     greet(kept: KeptSession): void {
@@ -228,6 +249,7 @@ export function runThread(host: typeof globalThis, cell: typeof cells, share: nu
     },
 
     hangUp(kept: KeptSession): void {
+      steps.closeBeside(kept);
       const socket = kept.socket;
       kept.socket = kept.sent = null;
       if (kept.way === "resumed") kept.way = "resuming";
@@ -244,6 +266,8 @@ export function runThread(host: typeof globalThis, cell: typeof cells, share: nu
       cutAt: Number.POSITIVE_INFINITY,
       way: "pinging",
       socket: null,
+      opening: [],
+      redialAt: 0,
       sent: null,
       dueAt: 0,
       member: 0,

@@ -6,6 +6,9 @@
  *
  * Learned URLs may be useless here, behind a port forward or an edge. So they never delay a proven
  * URL, one that was given and has worked: it is tried between them, and beside those that hang.
+ *
+ * One URL may lead to a random member, as a Service of Kubernetes does, and a lost member is silent.
+ * So while a session is at stake, a given URL that hangs is dialled again beside itself.
  */
 import type { ClientPorts, Socket, SocketEvents } from "../transport/transport.ts";
 import { endpointUrl, givenUrls, withQuery } from "../transport/urls.ts";
@@ -21,6 +24,8 @@ const awayMsMax = 60_000;
 /** Delay until another connection is tried in parallel. */
 const besideMs = 500;
 const besideMax = 4;
+/** If one of three members is silent, all dials of an attempt hang once in 59 000 times. */
+const redialsMax = 9;
 /** The mean time until a client returns to its first URL. */
 const returnMs = 600_000;
 /** Each failed return doubles that time. */
@@ -111,8 +116,9 @@ export class Endpoints {
     return this.present;
   }
 
-  dial(ports: ClientPorts, events: SocketEvents): Socket {
-    const opening = new Set<Socket>();
+  /** @param leftMs until the session is lost; undefined without a session */
+  dial(ports: ClientPorts, events: SocketEvents, leftMs?: () => number | undefined): Socket {
+    const opening = new Map<Socket, Endpoint>();
     let winner: Socket | null = null;
     let cancel = (): void => {};
     let cancelProven = (): void => {};
@@ -122,7 +128,7 @@ export class Endpoints {
           if (!opening.delete(socket)) return;
           if (winner !== null) {
             // Closed only now, so that it does not count as dead.
-            this.#tried.delete(endpoint.url);
+            if (endpoint !== this.present) this.#tried.delete(endpoint.url);
             return socket.close();
           }
           winner = socket;
@@ -148,18 +154,26 @@ export class Endpoints {
           events.closed(code, reason);
         },
       });
-      opening.add(socket);
+      opening.set(socket, endpoint);
     };
     const planProven = (): void => {
       const proven = this.#proven;
       if (proven)
         cancelProven = ports.after(provenMs * 2 ** this.#overtakes, () => open(proven, true));
     };
+    const redial = (count: number): void => {
+      const ms = leftMs?.();
+      const hanging = [...opening.values()].find(({ isGiven }) => isGiven);
+      if (!ms || !hanging || count > redialsMax) return;
+      open(hanging);
+      // The hub may only be slow, so the pauses grow unless the session's end is near.
+      cancel = ports.after(Math.min(besideMs * (count + 1), ms / 8), () => redial(count + 1));
+    };
     const begin = (endpoint: Endpoint): void => {
       open(endpoint);
       cancel = ports.after(besideMs, () => {
         const isLeft = this.#all.some(({ url }) => !this.#round.has(url));
-        if (!isLeft || opening.size >= besideMax) return;
+        if (!isLeft || opening.size >= besideMax) return redial(1);
         this.#failures++;
         begin(this.#advance());
       });
@@ -171,7 +185,7 @@ export class Endpoints {
       close: () => {
         cancel();
         cancelProven();
-        for (const socket of opening) socket.close();
+        for (const socket of opening.keys()) socket.close();
         opening.clear();
         winner?.close();
       },

@@ -214,13 +214,17 @@ export class ClientSession {
   #dial(auth: readonly Credential[]): void {
     if (this.facts.credentials !== null && this.renewal.isOtherUser(auth))
       return this.#changeUser();
-    const socket: Socket = this.#endpoints.dial(this.#ports, {
-      opened: () => this.#isPresent(socket) && this.#greet(socket, auth),
-      received: (text) => this.#receive(socket, text),
-      closed: (code, reason) =>
-        this.#isPresent(socket) &&
-        this.#lost(reason || `the connection was closed (${code})`, code),
-    });
+    const socket: Socket = this.#endpoints.dial(
+      this.#ports,
+      {
+        opened: () => this.#isPresent(socket) && this.#greet(socket, auth),
+        received: (text) => this.#receive(socket, text),
+        closed: (code, reason) =>
+          this.#isPresent(socket) &&
+          this.#lost(reason || `the connection was closed (${code})`, code),
+      },
+      () => this.#leftMs,
+    );
     this.#phase = { kind: "opening", socket };
     this.#limit((why) => this.#isPresent(socket) && this.#lost(why));
   }
@@ -231,6 +235,10 @@ export class ClientSession {
     this.#cancelConnect = (this.standIn ?? this.#ports).after(connectMs, () =>
       late(`${awaited[this.#phase.kind]} in ${Math.round(connectMs)} ms`),
     );
+  }
+
+  get #leftMs(): number | undefined {
+    return this.facts.credentials === null ? undefined : this.#liveness.leftMs;
   }
 
   #isPresent(socket: Socket): boolean {
@@ -442,8 +450,7 @@ export class ClientSession {
     this.#cancelConnect();
     this.#liveness.disconnect();
     this.#ghosts.disconnected();
-    const leftMs = this.facts.credentials === null ? undefined : this.#liveness.leftMs;
-    const pauseMs = this.#endpoints.failed(reason, leftMs);
+    const pauseMs = this.#endpoints.failed(reason, this.#leftMs);
     const nextTryMs = Math.round(Math.max(pauseMs, this.renewal.pauseMs, this.#hiddenPauseMs));
     this.#attempts.failed(reason, nextTryMs);
     const cancel = this.#ports.after(nextTryMs, () => this.#open());

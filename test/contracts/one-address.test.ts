@@ -1,0 +1,76 @@
+/** One URL that leads to a random member, like a Service of Kubernetes, on simulated time. */
+import { type ClientPorts, type ConnectOptions, Copse, type Transport } from "@copse/client";
+import { lock } from "@copse/recipes/lock";
+import { testEnsemble } from "@copse/testing";
+import { expect, it, onTestFinished } from "vitest";
+
+async function service() {
+  const hub = await testEnsemble({ members: 3 });
+  onTestFinished(() => hub.close());
+  const ports = (await hub.connect({ readOnly: true })).clock as ClientPorts;
+  const net = { silent: new Set<string>(), handshakeMs: 0, dials: 0 };
+  const transport: Transport = (_, events) => {
+    net.dials++;
+    const member = hub.members[Math.floor(ports.random() * 3)]!;
+    const isHeard = () => !net.silent.has(member);
+    return ports.transport(`ws://member-${member}/v1`, {
+      opened: () => isHeard() && ports.after(net.handshakeMs, events.opened),
+      received: (text) => isHeard() && events.received(text),
+      closed: (code, reason) => isHeard() && events.closed(code, reason),
+    });
+  };
+  const connect = async (options: ConnectOptions = {}) => {
+    // With another scheme than the members', it learns none of their URLs.
+    const copse = new Copse(["wss://copse"], { ...options, ports: { ...ports, transport } });
+    await copse.connected();
+    return copse;
+  };
+  return { hub, net, connect };
+}
+
+it.each([
+  [30_000, "leader"],
+  [10_000, "leader"],
+  [10_000, "follower"],
+])("90 holders with a timeout of %i ms survive a silent %s", async (sessionTimeoutMs, role) => {
+  const { hub, net, connect } = await service();
+  const hold = async (at: number) => lock(await connect({ sessionTimeoutMs }), `/locks/${at}`);
+  const locks = await hub.until(Promise.all(Array.from({ length: 90 }, (_, at) => hold(at))));
+  const lost = hub.members.find((id) => (id === hub.leader) === (role === "leader"))!;
+  net.silent.add(lost);
+  hub.kill(lost);
+  await hub.advance(50_000);
+  expect(locks.filter(({ isHeld }) => !isHeld).length).toBe(0);
+});
+
+it("a slow handshake finishes", async () => {
+  const { hub, net, connect } = await service();
+  const copse = await hub.until(connect());
+  const { sessionId } = copse;
+  Object.assign(net, { handshakeMs: 4_000, dials: 0 });
+  hub.dropConnections();
+  await hub.advance(4_200);
+  expect([copse.state, copse.sessionId]).toEqual(["connected", sessionId]);
+  await hub.advance(60_000);
+  expect([net.dials, copse.sessionId]).toEqual([4, sessionId]);
+});
+
+it("a client without a session dials once for each attempt", async () => {
+  const { hub, net, connect } = await service();
+  await hub.until(connect({ readOnly: true }));
+  Object.assign(net, { handshakeMs: 4_000, dials: 0 });
+  hub.dropConnections();
+  await hub.until(connect());
+  expect(net.dials).toBe(2);
+});
+
+it("a hub that refuses gets one dial for each attempt", async () => {
+  const { hub, net, connect } = await service();
+  const copse = await hub.until(connect());
+  let attempts = 0;
+  copse.status.subscribe(({ attempt }) => (attempts = attempt));
+  net.dials = 0;
+  for (const id of hub.members) hub.kill(id);
+  await hub.advance(15_000);
+  expect([attempts > 5, net.dials]).toEqual([true, attempts]);
+});
