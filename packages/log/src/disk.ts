@@ -25,7 +25,7 @@ export interface Disk {
   base64(bytes: Uint8Array): string;
 
   /**
-   * True, for good, once files that a restart needs have vanished. No write completes after that.
+   * True while files that a restart needs are missing. No write completes until they are back.
    * Unlike the calls below, a running member may use it.
    */
   isLost?(): boolean;

@@ -2,7 +2,7 @@
  * Notices that this member's data directory has vanished. The member then keeps running, because
  * its memory may have the only copy of the tree.
  *
- * Invariant: from then on it serves only readers, and takes its snapshots from memory.
+ * Invariant: until the files are back, it serves only readers, and takes its snapshots from memory.
  */
 import type { Disk } from "@copse/log";
 import type { Trace } from "./trace.ts";
@@ -23,9 +23,10 @@ export class DataLoss {
   }
 
   look(): boolean {
-    if (!this.hasHappened && this.#disk.isLost?.() === true) {
-      this.hasHappened = true;
-      this.#trace?.tell({ kind: "data-lost" });
+    const isLost = this.#disk.isLost?.() === true;
+    if (isLost !== this.hasHappened) {
+      this.hasHappened = isLost;
+      this.#trace?.tell({ kind: isLost ? "data-lost" : "data-back" });
     }
     return this.hasHappened;
   }

@@ -55,7 +55,7 @@ export type TraceEvent =
       readonly expectedMs: number;
     }
   | { readonly kind: "limping"; readonly why: string }
-  | { readonly kind: "limping-ended" | "data-lost" }
+  | { readonly kind: "limping-ended" | "data-lost" | "data-back" }
   /** Traced only if `follows`. */
   | {
       readonly kind: "proposed";

@@ -26,6 +26,7 @@ export { checkIdentityFile } from "./credentials/identity-source.ts";
 export { isOwnToken, type OwnKey, ownKeysOf, signToken } from "./credentials/own-tokens.ts";
 export { hashPassword } from "./credentials/passwords.ts";
 export { FileDisk } from "./disk/file-disk.ts";
+export { ownershipAdvice } from "./disk/ownership.ts";
 export { engineOf } from "./disk/replacement.ts";
 export { isLoopback } from "./endpoint.ts";
 export { checkFirstContent } from "./first-content.ts";

@@ -67,6 +67,7 @@ const lines: Readonly<Record<EventKind, readonly [LogLevel, string]>> = {
     "error",
     `${dataLossText}: unless other members have the tree, run copse snapshot save FILE before you stop it`,
   ],
+  "data-back": ["info", "the data directory is back, so this member accepts writes again"],
   "hand-over-for-disk": ["warn", "handing over leadership, because the disk does not answer"],
   "hand-over-for-speed": ["warn", "handing over leadership to a member that commits faster"],
   limping: ["warn", "this member is slow, and sends its clients to the other members"],

@@ -1,8 +1,8 @@
 /** The file of `--config`. An ignored setting would do harm, so all faults are errors. */
-import { existsSync, readFileSync, statSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { decodeText } from "@copse/client/subtree-text";
-import { type GivenSettings, settingTable } from "@copse/server";
+import { type GivenSettings, ownershipAdvice, settingTable } from "@copse/server";
 import {
   findNodeAtLocation,
   getNodeValue,
@@ -73,10 +73,7 @@ interface ConfigText {
 }
 
 function parseConfigFile(file: string): ConfigText {
-  if (!existsSync(file)) throw new UsageError(`there is no ${file}`);
-  if (statSync(file).isDirectory())
-    throw new UsageError(`${file} is a folder: pass a file, such as ${join(file, "copse.json")}`);
-  const { text, isDecoded } = decodeConfig(readFileSync(file));
+  const { text, isDecoded } = decodeConfig(bytesOf(file));
   const errors: ParseError[] = [];
   const tree = parseTree(text, errors, { disallowComments: true });
   const [first] = errors;
@@ -89,6 +86,21 @@ function parseConfigFile(file: string): ConfigText {
   }
   if (tree?.type !== "object") throw new UsageError(`${file}: must be an object`);
   return { text, tree, isDecoded };
+}
+
+function bytesOf(file: string): Buffer {
+  try {
+    return readFileSync(file);
+  } catch (thrown) {
+    const error = thrown as NodeJS.ErrnoException;
+    if (error.code === "EISDIR")
+      throw new UsageError(`${file} is a folder: pass a file, such as ${join(file, "copse.json")}`);
+    const isVisible = existsSync(file);
+    if (error.code !== "EACCES") throw isVisible ? error : new UsageError(`there is no ${file}`);
+    const advice = ownershipAdvice(isVisible ? file : dirname(file));
+    if (advice !== null) error.message += `. ${advice}`;
+    throw isVisible ? error : new UsageError(error.message);
+  }
 }
 
 function decodeConfig(bytes: Buffer): Pick<ConfigText, "text" | "isDecoded"> {

@@ -9,6 +9,7 @@ import * as net from "node:net";
 import { join, relative } from "node:path";
 import { ConfigError, InUseError } from "../config-error.ts";
 import { type DirectoryIdentity, identityFile, readIdentity, writeIdentity } from "./identity.ts";
+import { ownershipAdvice } from "./ownership.ts";
 import { finishReplacement, identityFolder } from "./replacement.ts";
 
 const lockFile = "lock.sock";
@@ -43,8 +44,16 @@ export async function openDataDirectory(
     return { identity, release: () => release(lock) };
   } catch (error) {
     await release(lock);
-    throw error;
+    throw withOwner(error, path);
   }
+}
+
+/** Programs rely on the error's fields and on its exit code, so only its text grows. */
+function withOwner(thrown: unknown, path: string): unknown {
+  const error = thrown as NodeJS.ErrnoException;
+  const advice = /\bEACCES\b/.test(error.message) ? ownershipAdvice(path) : null;
+  if (advice !== null) error.message += `. ${advice}`;
+  return error;
 }
 
 function newIdentity(
@@ -95,9 +104,16 @@ function closeToOthers(path: string): void {
 }
 
 async function acquireLock(path: string, token: () => string): Promise<net.Server> {
-  const lock = await (process.platform === "win32" ? lockPipe(path) : lockSocket(path, token));
+  const locking = process.platform === "win32" ? lockPipe(path) : lockSocket(path, token);
+  const lock = await locking.catch((error: unknown) => Promise.reject(withOwner(error, path)));
   if (lock !== null) return lock;
-  throw new InUseError("data", path, "Is copse running already?");
+  // Another user's socket can't be asked, so it may be stale.
+  const advice = ownershipAdvice(path);
+  throw new InUseError(
+    "data",
+    path,
+    `Is copse running already?${advice ? ` If not: ${advice}` : ""}`,
+  );
 }
 
 async function lockPipe(path: string): Promise<net.Server | null> {
@@ -177,6 +193,6 @@ function makeDirectory(path: string): void {
     // Programs rely on this error's fields and on its exit code, so only its text grows.
     if (error.code === "EEXIST" || error.code === "ENOTDIR")
       error.message += `. data: ${path} must be a directory, but a file is in the way`;
-    throw error;
+    throw withOwner(error, path);
   }
 }

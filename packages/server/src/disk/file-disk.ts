@@ -3,8 +3,8 @@
  * writes inside the file need no journal, and two thirds of the time.
  *
  * After `close` no operation begins or calls back; it resolves when all have ended.
- * The same holds once its files are lost, because an error would end the process, whose memory may
- * have the only copy of the tree.
+ * While its files are lost, operations and their results wait, because an error would end the
+ * process, whose memory may have the only copy of the tree. They go on if the same files come back.
  */
 import * as fs from "node:fs";
 import { join } from "node:path";
@@ -37,6 +37,8 @@ interface FileWrite {
 const smallBytesMax = 8_192;
 const room: Uint8Array = new Uint8Array(65_536);
 const memoryBytesMax = 8_388_608;
+/** With so many waiting operations, the files stay lost until a restart. */
+const waitingMax = 4_096;
 /** Each start removes files with this suffix. */
 const temporary = ".tmp";
 const committing: number =
@@ -49,7 +51,8 @@ export class FileDisk implements Disk {
   readonly #isCached: boolean;
   readonly #spare: SpareFiles;
   readonly #needed: NeededFiles;
-  #isLost = false;
+  /** Null unless the files are lost. */
+  #waiting: (() => void)[] | null = null;
   readonly #open: Map<string, OpenFile> = new Map();
   /** The next record reuses it. */
   #memory: Buffer | null = null;
@@ -68,8 +71,22 @@ export class FileDisk implements Disk {
   }
 
   isLost(): boolean {
-    this.#isLost ||= this.#closed === null && this.#needed.areLost;
-    return this.#isLost;
+    // Not at once, because the caller may be in the middle of a turn.
+    if (this.#waiting !== null) queueMicrotask(() => this.#resumeIfBack());
+    else if (this.#closed === null && this.#needed.areLost) this.#waiting = [];
+    return this.#waiting !== null;
+  }
+
+  #resumeIfBack(): void {
+    const waiting = this.#waiting;
+    if (waiting === null || waiting.length >= waitingMax || !this.#needed.areBack) return;
+    this.#waiting = null;
+    for (const resume of waiting) resume();
+  }
+
+  #wait(resume: () => void): null {
+    if (this.#waiting!.length < waitingMax) this.#waiting!.push(resume);
+    return null;
   }
 
   encode(texts: readonly Piece[], headBytes = 0): Uint8Array {
@@ -162,18 +179,20 @@ export class FileDisk implements Disk {
   }
 
   append(name: string, bytes: Uint8Array, isSynced: boolean, onDone: Done): void {
-    const write = this.#beginWrite(name, "a", onDone);
+    const again = (): void => this.append(name, bytes, isSynced, onDone);
+    const write = this.#beginWrite(name, "a", isSynced, onDone, again);
     if (write === null) return;
     const { file, done } = write;
     writeAll(file.fd, bytes, null, (error) => {
       this.#giveBack(bytes);
       if (error !== null || !isSynced) done(error);
-      else fs.fdatasync(file.fd, (failure) => this.#afterSync(file, failure, done));
+      else fs.fdatasync(file.fd, done);
     });
   }
 
   commit(name: string, bytes: Uint8Array, onDone: Done): void {
-    const write = this.#beginWrite(name, committing, onDone);
+    const again = (): void => this.commit(name, bytes, onDone);
+    const write = this.#beginWrite(name, committing, true, onDone, again);
     if (write === null) return;
     const { file, done } = write;
     this.#needed.committingTo(name, file.fd);
@@ -185,8 +204,8 @@ export class FileDisk implements Disk {
     file.allocated = Math.max(file.allocated, at + padded.length);
     writeAll(file.fd, padded, at, (error) => {
       this.#giveBack(bytes);
-      if (error !== null || !this.#isCached) this.#afterSync(file, error, done);
-      else fs.fdatasync(file.fd, (failure) => this.#afterSync(file, failure, done));
+      if (error !== null || !this.#isCached) done(error);
+      else fs.fdatasync(file.fd, done);
     });
   }
 
@@ -196,7 +215,7 @@ export class FileDisk implements Disk {
     length: number,
     onDone: (error: Error | null, bytes: Uint8Array) => void,
   ): void {
-    const done = this.#begin(onDone);
+    const done = this.#begin(onDone, () => this.readLater(name, offset, length, onDone));
     if (done === null) return;
     const nothing = Buffer.alloc(0);
     let fd: number;
@@ -216,25 +235,25 @@ export class FileDisk implements Disk {
   }
 
   rename(from: string, to: string, onDone: Done): void {
-    const done = this.#begin(onDone);
+    const renamed: Done = (error) => (error === null ? this.#syncNames(onDone) : onDone(error));
+    const done = this.#begin(renamed, () => this.rename(from, to, onDone));
     if (done === null) return;
     this.#close(from);
     fs.rename(this.#path(from), this.#path(to), (error) => {
-      if (error !== null) return done(error);
-      this.#needed.added(to);
-      syncDirectory(this.#directory, this.#spare, done);
+      if (error === null) this.#needed.added(to);
+      done(error);
     });
   }
 
   remove(name: string, onDone: Done): void {
-    const done = this.#begin(onDone);
+    const done = this.#begin(onDone, () => this.remove(name, onDone));
     if (done === null) return;
     this.#close(name);
     const removed = this.#path(`removed-${++this.#removals}${temporary}`);
     try {
       fs.renameSync(this.#path(name), removed);
     } catch (error) {
-      const isGone = (error as NodeJS.ErrnoException).code === "ENOENT";
+      const isGone = (error as NodeJS.ErrnoException).code === "ENOENT" && !this.isLost();
       return queueMicrotask(() => done(isGone ? null : (error as Error)));
     }
     removeFile(removed, () => this.#closed !== null).then(() => done(null), done);
@@ -253,24 +272,46 @@ export class FileDisk implements Disk {
     this.#spare.close();
   }
 
+  /**
+   * @param again repeats an operation that has not begun, or has not found its file
+   * @param isOpen it uses no name, so it can't reach a directory that has replaced ours
+   */
   #begin<Results extends [Error | null, ...unknown[]]>(
     onDone: (...results: Results) => void,
+    again: () => void,
+    isOpen = false,
   ): ((...results: Results) => void) | null {
-    if (this.#closed !== null || this.#isLost) return null;
+    if (this.#closed !== null) return null;
+    if (this.#waiting !== null || (!isOpen && this.isLost())) return this.#wait(again);
     if (this.#underWay++ === 0) this.#movedAt = performance.now();
     return (...results) => {
       this.#underWay--;
       this.#movedAt = performance.now();
-      const isLost = results[0] === null ? this.#isLost : this.isLost();
-      if (this.#closed === null && !isLost) return onDone(...results);
-      if (this.#underWay === 0) this.#closed?.();
+      const error: NodeJS.ErrnoException | null = results[0];
+      if (this.#closed !== null) {
+        if (this.#underWay === 0) this.#closed();
+      } else if (error === null ? this.#waiting === null : !this.isLost()) onDone(...results);
+      else if (error?.code === "ENOENT" || error?.code === "ENOTDIR") this.#wait(again);
+      // The operations that have waited begin before any that this result leads to.
+      else this.#wait(() => queueMicrotask(() => this.#closed ?? onDone(...results)));
     };
   }
 
-  #beginWrite(name: string, flags: string | number, onDone: Done): FileWrite | null {
-    const ended = this.#begin(onDone);
-    if (ended === null) return null;
+  #beginWrite(
+    name: string,
+    flags: string | number,
+    isSynced: boolean,
+    onDone: Done,
+    again: () => void,
+  ): FileWrite | null {
     let file: OpenFile;
+    const written: Done = (error) => {
+      if (error !== null || !isSynced || file.isNameDurable) return onDone(error);
+      file.isNameDurable = true;
+      this.#syncNames(onDone);
+    };
+    const ended = this.#begin(written, again, this.#open.has(name));
+    if (ended === null) return null;
     try {
       file = this.#open.get(name) ?? this.#openFile(name, flags);
     } catch (error) {
@@ -293,10 +334,10 @@ export class FileDisk implements Disk {
     return file;
   }
 
-  #afterSync(file: OpenFile, error: Error | null, done: Done): void {
-    if (error !== null || file.isNameDurable) return done(error);
-    file.isNameDurable = true;
-    syncDirectory(this.#directory, this.#spare, done);
+  /** An operation of its own, so that repeating it doesn't repeat the write before it. */
+  #syncNames(onDone: Done): void {
+    const done = this.#begin(onDone, () => this.#syncNames(onDone));
+    if (done !== null) syncDirectory(this.#directory, this.#spare, done);
   }
 
   #path(name: string): string {

@@ -10,6 +10,7 @@ import { identityFile } from "./identity.ts";
 
 export class NeededFiles {
   readonly #directory: string;
+  readonly #inode: number | undefined;
   readonly #hasIdentity: boolean;
   /** Any of them leads to the present state, together with the log. */
   readonly #snapshots: Set<string> = new Set();
@@ -17,6 +18,7 @@ export class NeededFiles {
 
   constructor(directory: string, names: readonly string[]) {
     this.#directory = directory;
+    this.#inode = statSync(directory, { throwIfNoEntry: false })?.ino;
     this.#hasIdentity = names.includes(identityFile);
     for (const name of names) this.added(name);
   }
@@ -41,6 +43,16 @@ export class NeededFiles {
       (this.#segment !== null && this.#isGone(this.#segment.name, this.#segment.inode)) ||
       (this.#snapshots.size > 0 && [...this.#snapshots].every((name) => this.#isGone(name)))
     );
+  }
+
+  /** A copy doesn't count, because it may lack the last writes. */
+  get areBack(): boolean {
+    const { name, inode } = this.#segment ?? { name: ".", inode: this.#inode };
+    try {
+      return statSync(join(this.#directory, name)).ino === inode && !this.areLost;
+    } catch {
+      return false;
+    }
   }
 
   #isGone(name: string, inode?: number): boolean {

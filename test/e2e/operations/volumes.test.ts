@@ -1,0 +1,80 @@
+/** Data directories and folders that another user owns, or that are away for a while. */
+import { chmodSync, cpSync, mkdirSync, renameSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { connect } from "@copse/client";
+import { lock } from "@copse/recipes/lock";
+import { FileDisk } from "@copse/server";
+import { afterEach, expect, it } from "vitest";
+import { temporaryFolder } from "../../support/hub.ts";
+import { mayUseAsRoot } from "../../support/machine.ts";
+import { command, freePort, killAll, Process, serve, until } from "../../support/processes.ts";
+
+afterEach(killAll);
+
+it("a member serves again once its directory is back, and has lost nothing", async () => {
+  const top = temporaryFolder("moved");
+  const [data, away] = [join(top, "data"), join(top, "away")];
+  const hub = await serve(data, await freePort());
+  const copse = await connect(hub.url);
+  const held = await lock(copse, "/lock");
+  renameSync(data, away);
+  await hub.process.printed(/data directory was deleted/);
+  const written = copse.create("/meanwhile", "1", { timeoutMs: 10_000 });
+  renameSync(away, data);
+  await written;
+  expect(held.isHeld).toBe(true);
+  await hub.process.printed(/data directory is back/);
+  await until(async () => (await fetch(`${hub.page}/readyz`)).ok);
+  await hub.process.kill9();
+  await serve(data, hub.port);
+  expect((await copse.get("/meanwhile")).data).toBe("1");
+  await copse.close();
+});
+
+it("each operation of the disk waits for the same files, and a copy won't do", async () => {
+  const top = temporaryFolder("moved");
+  const [data, away] = [join(top, "data"), join(top, "away")];
+  mkdirSync(data);
+  const disk = new FileDisk(data);
+  const bytes = Buffer.from("ab");
+  await new Promise((done) => disk.commit("1.wal", bytes, done));
+  for (const name of ["old", "new.tmp"])
+    await new Promise((done) => disk.append(name, bytes, true, done));
+  const underWay = new Promise((done) => disk.append("first", bytes, true, done));
+  renameSync(data, away);
+  const all = Promise.all([
+    underWay,
+    new Promise((done) => disk.remove("old", done)),
+    new Promise((done) => disk.rename("new.tmp", "new.snap", done)),
+    new Promise((done) => disk.commit("2.wal", bytes, done)),
+    new Promise((done) => disk.readLater("1.wal", 0, 2, done)),
+  ]);
+  cpSync(away, data, { recursive: true });
+  await until(async () => disk.isLost() && disk.stalledMs === 0);
+  expect(disk.isLost()).toBe(true);
+  renameSync(data, join(top, "copy"));
+  renameSync(away, data);
+  await expect.poll(() => disk.isLost()).toBe(false);
+  expect(await all).toEqual([null, null, null, null, null]);
+  expect([disk.list(), disk.size("first")]).toEqual([["1.wal", "2.wal", "first", "new.snap"], 2]);
+  await disk.close();
+});
+
+it.each([
+  ["--data", "", 0o755, 1],
+  ["--data", "/below", 0o755, 1],
+  ["--config", "/copse.json", 0o700, 2],
+])("%s DIR%s of root: names the owner, our user and the remedy", async (flag, name, mode, code) => {
+  if (!mayUseAsRoot("another user", ["setpriv", "util-linux"])) return;
+  const top = temporaryFolder("owned");
+  for (const part of ["bin", "dist", "package.json"])
+    cpSync(join(command, "../..", part), join(top, part), { recursive: true });
+  mkdirSync(join(top, "volume"), { mode });
+  for (const folder of [top, join(top, "..")]) chmodSync(folder, statSync(folder).mode | 0o055);
+  const user = ["--reuid=1000", "--regid=1000", "--clear-groups", process.execPath];
+  const hub = new Process("setpriv", [...user, "bin/copse.js", "serve", flag, `volume${name}`], {
+    cwd: top,
+  });
+  await hub.printed(/volume belongs to root, and copse runs as user 1000.*chown -R 1000:1000 /);
+  expect(await hub.exited).toBe(code);
+});
