@@ -27,6 +27,7 @@ import { addSetupCommands } from "./program/setup-commands.ts";
 import { adviseOnSynonyms } from "./program/synonyms.ts";
 import { addZnodeCommands } from "./program/znode-commands.ts";
 import { pathOf, writtenPathOf } from "./settings/flags.ts";
+import { hideHubSecret } from "./settings/hub-variables.ts";
 import { note, noteLines, print, tokenIn } from "./terminal.ts";
 
 /** The guide's page of commands is generated from this. */
@@ -67,6 +68,7 @@ export function defineProgram(): { readonly program: Command; readonly shared: F
 
 export async function main(argv: readonly string[]): Promise<void> {
   restoreCredential(process.env);
+  hideHubSecret();
   // Removes secrets from the list of processes.
   if (argv.some((word) => /^--(auth|super|token)(=|$)/.test(word))) process.title = "copse";
   const { program, shared } = defineProgram();

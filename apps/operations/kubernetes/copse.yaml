@@ -1,7 +1,10 @@
-# Three members in Kubernetes, behind an ingress that has the certificate for clients. Before it is applied:
-#   1. kubectl create secret generic copse --from-literal=peer-secret="$(openssl rand -base64 32)" \
-#        --from-literal=super-hash="$(printf %s PASSWORD | copse hash-password)"
-#   2. write the image, the URL of --advertise and the networks of --trust-proxy below
+# Three members in Kubernetes, behind an Ingress that has the certificate for clients. Before it is applied:
+#   1. kubectl create secret generic copse --from-literal=hub-secret="$(openssl rand -base64 32)" \
+#        --from-literal=peer-secret="$(openssl rand -base64 32)" \
+#        --from-literal=super-hash="$(printf %s PASSWORD | docker run --rm -i copse hash-password)"
+#      If that Secret exists without hub-secret, add only this key:
+#      kubectl patch secret copse -p "{\"stringData\":{\"hub-secret\":\"$(openssl rand -base64 32)\"}}"
+#   2. write the image, your names in place of example.com, and the networks of your ingress controller below
 apiVersion: v1
 kind: Service
 metadata:
@@ -21,9 +24,34 @@ metadata:
   name: copse
   labels: { app: copse }
 spec:
+  # No sessionAffinity: it would lead each new dial of a worker to the same lost member.
   selector: { app: copse }
   ports:
     - { name: clients, port: 7181, targetPort: clients }
+---
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata:
+  name: copse
+  labels: { app: copse }
+  # Without WebSockets, a connection is several requests that must reach one member. They carry no
+  # cookie, so with another controller, balance by the client's address too.
+  annotations:
+    nginx.ingress.kubernetes.io/upstream-hash-by: $remote_addr
+    nginx.ingress.kubernetes.io/proxy-body-size: 4m
+    nginx.ingress.kubernetes.io/proxy-connect-timeout: "2"
+    haproxy.org/load-balance: source
+spec:
+  tls:
+    - { hosts: [copse.example.com], secretName: copse-tls }
+  rules:
+    - host: copse.example.com
+      http:
+        paths:
+          - path: /
+            pathType: Prefix
+            backend:
+              service: { name: copse, port: { name: clients } }
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -45,6 +73,8 @@ spec:
   replicas: 3
   # All at once: an ensemble is founded once all members are there.
   podManagementPolicy: Parallel
+  # DNS may keep a pod's old address for 30 s. Until then, the others can't do without the next pod.
+  minReadySeconds: 35
   updateStrategy:
     type: RollingUpdate
   selector:
@@ -57,8 +87,8 @@ spec:
         prometheus.io/port: "9181"
     spec:
       automountServiceAccountToken: false
-      # The hub ends within 10 s of its signal.
-      terminationGracePeriodSeconds: 30
+      # The wait of preStop, and the 10 s in which the hub ends after its signal.
+      terminationGracePeriodSeconds: 60
       securityContext:
         runAsNonRoot: true
         runAsUser: 1000
@@ -82,10 +112,15 @@ spec:
             - --admin-listen=0.0.0.0:9181
             - --peer-listen=0.0.0.0:7281
             - --peers=1=copse-0.copse-peers:7281,2=copse-1.copse-peers:7281,3=copse-2.copse-peers:7281
+            # Not derived from hub-secret, so that a running hub can get that secret pod by pod.
             - --peer-secret-file=/etc/copse/peer-secret
             - --super-file=/etc/copse/super-hash
-            - --advertise=wss://copse.example.com
-            - --trust-proxy=10.0.0.0/8
+          lifecycle:
+            # The Service must forget the pod before its clients reconnect, which takes seconds. The
+            # rest is for DNS: a drain ignores minReadySeconds, and with Parallel, so do the updates
+            # of older Kubernetes (kubernetes/kubernetes#119234).
+            preStop:
+              exec: { command: [sleep, "30"] }
           ports:
             - { name: clients, containerPort: 7181 }
             - { name: peers, containerPort: 7281 }
@@ -110,6 +145,19 @@ spec:
             requests: { cpu: 500m, memory: 1Gi }
             limits: { memory: 2Gi }
           env:
+            # Without this key, only the super user can connect.
+            - name: COPSE_HUB_SECRET
+              valueFrom:
+                secretKeyRef: { name: copse, key: hub-secret, optional: true }
+            - { name: COPSE_HUB_ADVERTISE, value: "wss://copse.example.com" }
+            - { name: COPSE_HUB_TRUST_PROXY, value: 10.0.0.0/8 }
+            - name: POD_NAMESPACE
+              valueFrom:
+                fieldRef: { fieldPath: metadata.namespace }
+            # Your sites, and the Service's names for HTTP without a token. copse.NAMESPACE is not
+            # among them, because it may be a stranger's domain, such as copse.dev.
+            - name: COPSE_HUB_ORIGIN
+              value: https://app.example.com,http://copse:7181,http://copse.$(POD_NAMESPACE).svc:7181,http://copse.$(POD_NAMESPACE).svc.cluster.local:7181
             # Half of the memory limit: some values and buffers live outside the heap.
             - { name: NODE_OPTIONS, value: --max-old-space-size=1024 }
           securityContext:

@@ -8,6 +8,7 @@
  * - The rules are written first and all else in one txn, so no root is ever without its rules. A
  *   member that stops in between goes on at its next start, and several may try at once.
  */
+
 import { readFileSync } from "node:fs";
 import { setTimeout as after } from "node:timers/promises";
 import {
@@ -23,16 +24,18 @@ import { adminIdentity, documentOf, type Member } from "@copse/replica";
 import type { MemberFault } from "./alarms/fault.ts";
 import type { ClientSockets } from "./clients/client-sockets.ts";
 import { ConfigError } from "./config-error.ts";
+import { hasRoleRules } from "./credentials/role-rules.ts";
 import { InnerClient } from "./over-http/inner-client.ts";
 import { ruleRoots } from "./rule-roots.ts";
 import type { ServerConfig } from "./settings/config.ts";
+import type { FilelessConfig } from "./settings/fileless.ts";
 import { decodeText } from "./text-file.ts";
 
 const lookMs = 20;
 const retryMs = 1_000;
 const why = "the first start";
 
-type FirstSettings = Pick<ServerConfig, "firstRules" | "firstHistory" | "limits">;
+type FirstSettings = Pick<ServerConfig, "firstRules" | "firstHistory" | "limits"> & FilelessConfig;
 
 /**
  * Returns the text of the first rules, or null without any.
@@ -43,7 +46,7 @@ export function checkFirstContent(config: FirstSettings): string | null {
   for (const path of firstHistory)
     if (pathFault(path, limits.pathBytes) !== null || isReserved(path))
       throw new ConfigError(`first-history: ${path} is not a path such as /config`);
-  if (file === null) return null;
+  if (file === null) return config.givenRules ?? null;
   let text: string;
   try {
     text = decodeText(readFileSync(file));
@@ -76,6 +79,21 @@ export class FirstContent {
 
   /** Resolves when nothing is pending, or after `stop`. */
   async write(member: Member, sockets: Pick<ClientSockets, "add">): Promise<void> {
+    await this.#writeIfNew(member, sockets);
+    if (this.#config.givenIdentity !== undefined && this.#rules !== null)
+      void this.#adviseOnRules(member);
+  }
+
+  async #adviseOnRules(member: Member): Promise<void> {
+    while (!this.#isStopped && member.checks.some(({ why }) => why !== null)) await after(lookMs);
+    if (this.#isStopped || hasRoleRules(member.tree)) return;
+    this.#config.logger.warn(
+      { command: "copse rules first | copse rules set - --create-roots" },
+      "this hub has no rules for the roles of its tokens, so it refuses anonymous readers; the command replaces its rules with the first rules",
+    );
+  }
+
+  async #writeIfNew(member: Member, sockets: Pick<ClientSockets, "add">): Promise<void> {
     while (this.isPending && !this.#isStopped) {
       if (isUsed(member)) this.isPending = false;
       else if (!member.isServing || member.tree.ensemble.version === 0) await after(lookMs);

@@ -42,6 +42,7 @@ export {
   type ServerConfig,
 } from "./settings/config.ts";
 export { doubtsOf } from "./settings/config-doubts.ts";
+export type { FilelessConfig, GivenIdentity } from "./settings/fileless.ts";
 export { faultOfCa, faultOfPair, proveCertificates } from "./settings/pem.ts";
 export {
   type GivenSettings,

@@ -16,6 +16,7 @@ import { CompressedValues } from "./compression/compressed-values.ts";
 import { IdentitySource } from "./credentials/identity-source.ts";
 import { PageLogins } from "./credentials/page-login.ts";
 import { CredentialProver } from "./credentials/prover.ts";
+import { hasRoleRules } from "./credentials/role-rules.ts";
 import type { Storage } from "./disk/storage.ts";
 import { connectionsWithin, openFilesMax } from "./file-limit.ts";
 import { AdminListener } from "./http/admin-listener.ts";
@@ -30,6 +31,7 @@ import { PeerMesh } from "./peers/peer-mesh.ts";
 import { ownSecret, type PeerSecrets, secretsOf } from "./peers/peer-secret.ts";
 import { budgetsOf, classBudgetsOf } from "./settings/budgets.ts";
 import { anonymousOf, isTrusting, type ServerConfig, trustsLoopback } from "./settings/config.ts";
+import type { FilelessConfig } from "./settings/fileless.ts";
 import type { ZookeeperListener } from "./zookeeper/zookeeper-listener.ts";
 
 /** Filled in during the start. */
@@ -87,7 +89,7 @@ export function started<Part extends { stop(): unknown }>(startup: Startup, part
   return part;
 }
 
-export function openAccess(config: ServerConfig, startup: Startup): Access {
+export function openAccess(config: ServerConfig & FilelessConfig, startup: Startup): Access {
   const { logger, handshakes } = config;
   const trusts = isTrusting(config);
   const anonymous = anonymousOf(config);
@@ -98,7 +100,8 @@ export function openAccess(config: ServerConfig, startup: Startup): Access {
   const { connectionsPerAddress } = budgets;
   const entrance = new Entrance({ connections, connectionsPerAddress, handshakes });
   const prover = new CredentialProver(config.superHash, budgets, logger);
-  const identity = new IdentitySource(config.identityFile, {
+  const identity = new IdentitySource(config.identityFile ?? config.givenIdentity ?? null, {
+    ...(config.givenIdentity && { mayFollow: () => hasRoleRules(startup.member?.tree) }),
     anonymous,
     isTrusting: trusts,
     trustsLoopback: trustsLoopback(config),
@@ -157,7 +160,7 @@ export function watchSpace(config: ServerConfig, startup: Startup, storage: Stor
 }
 
 export function openListeners(
-  config: ServerConfig,
+  config: ServerConfig & FilelessConfig,
   startup: Startup,
   { budgets, entrance, prover, identity }: Access,
   health: Health,
@@ -180,6 +183,7 @@ export function openListeners(
       () => startup.advertised,
       () => startup.member?.urls ?? noUrls,
       config.origins,
+      config.localPages,
     ),
     submit: startup.submit,
     prover,

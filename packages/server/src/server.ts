@@ -272,6 +272,7 @@ function startTicks(
     loop.look(performance.now());
     clock.look(member.time.wallOffsetMs);
     lone.look(member);
+    identity.look();
     member.tally.warnings = health.warnings;
     const refused = entrance.report(performance.now());
     if (refused !== null) logger.warn({ refused }, "refused new connections, by reason");

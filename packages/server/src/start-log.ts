@@ -1,16 +1,18 @@
 /** The log's lines at a start. */
+
 import type { Member } from "@copse/replica";
 import type { IdentitySource } from "./credentials/identity-source.ts";
 import { backlogMax } from "./listeners/ws-listener.ts";
 import { exposureOf, type ServerConfig } from "./settings/config.ts";
+import type { FilelessConfig } from "./settings/fileless.ts";
 
 export function logAccess(
-  config: ServerConfig,
+  config: ServerConfig & FilelessConfig,
   advertised: string,
   identity: IdentitySource,
 ): void {
   const { logger } = config;
-  if (advertised === "" && config.origins.length === 0)
+  if (advertised === "" && config.origins.length === 0 && config.localPages !== "all")
     logger.warn(
       "this member advertises no address, and no page may connect: set `advertise`, or `origin` for pages",
     );

@@ -1,4 +1,5 @@
 /** serve, edge. */
+
 import {
   ConfigError,
   CorruptLogError,
@@ -31,24 +32,32 @@ import { ServiceManager } from "../serving/service-manager.ts";
 import { Signals } from "../serving/signals.ts";
 import { welcome } from "../serving/welcome.ts";
 import { readConfigFile, withPositions } from "../settings/config-file.ts";
+import { type HubEnvironment, withEnvironment } from "../settings/environment.ts";
 import { etcdOf } from "../settings/etcd-settings.ts";
 import { type ServeFlags, toConfig } from "../settings/server-config.ts";
 import { withFlags } from "../settings/settings.ts";
+import { variablesIn, withVariables } from "../settings/variable-settings.ts";
 import { noteLines, print } from "../terminal.ts";
 
-export async function serveEdge(given: ServeFlags): Promise<void> {
+export async function serveMember(flags: ServeFlags): Promise<void> {
+  return serve(await withEnvironment(flags, "member"));
+}
+
+export async function serveEdge(flags: ServeFlags): Promise<void> {
   const local = localEdge();
   if (local !== null) return serve(local.flags, local.config);
+  const given = await withEnvironment(flags, "edge");
   if ((given.of ?? "") === "" && given.config === undefined)
     throw new UsageError("edge: needs --of HOST:PORT, the member or edge to follow");
   return serve(given);
 }
 
-export async function serve(given: ServeFlags, rest: Partial<ServerConfig> = {}): Promise<void> {
+async function serve(given: ServeFlags, rest: Partial<ServerConfig> = {}): Promise<void> {
   const { server, complete, flags, logger, signals, stop } = await startServing(given, rest).catch(
     (error: unknown) => {
       if (!(error instanceof ConfigError) && !(error instanceof CorruptLogError)) throw error;
-      noteLines(`copse: ${withFlags(error.message)}`);
+      const message = withVariables(error.message, given.environment?.variables ?? {});
+      noteLines(`copse: ${withFlags(message)}`);
       process.exit(error instanceof ConfigError ? exitCode.usage : exitCode.failed);
     },
   );
@@ -123,6 +132,7 @@ export async function startServing(
   };
   member = config.member;
   for (const doubt of emptyOf(flags)) logger.warn(withFlags(doubt));
+  if (flags.environment !== undefined) checkEnvironment(flags.environment, config);
   process.on("uncaughtException", (error) => end(error));
   process.on("unhandledRejection", (error) => end(error));
   const uws = await transportOf(flags, logger, isTrusting(config));
@@ -145,11 +155,22 @@ export async function startServing(
   return { server, complete, flags, logger, signals, stop };
 }
 
-function pageInWords({ advertised, page }: Server, flags: GivenSettings): string {
+/** A wrong address in a flag is only a doubt, because released builds started with it. */
+function checkEnvironment({ variables, warnings }: HubEnvironment, config: ServerConfig): void {
+  for (const warning of warnings) config.logger.warn(warning);
+  const wrong = [...doubtsOf({ ...config, identityFile: null, tls: null, peerTls: null })]
+    .filter((doubt) => variablesIn(doubt, variables).length > 0)
+    .map((doubt) => doubt.replace(", so a start takes it as", ": write"));
+  if (wrong.length > 0) throw new ConfigError(wrong.join("\n"));
+}
+
+function pageInWords({ advertised, page }: Server, flags: ServeFlags): string {
   const { inspector = settingTable.inspector.default, adminListen, origin = [] } = flags;
   if (inspector === "admin") return `, the page is at http://${adminListen}/`;
   if (advertised !== "") return inspector === "off" ? "" : `, the page is at ${page}/`;
-  return origin.length > 0 ? "" : ". Pages cannot connect until you set their URL with --advertise";
+  return origin.length > 0 || flags.environment?.fileless.localPages === "all"
+    ? ""
+    : ". Pages cannot connect until you set their URL with --advertise";
 }
 
 function settingsOf(edges: LocalEdges): ServerConfig["edges"] {

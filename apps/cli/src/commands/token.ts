@@ -1,14 +1,16 @@
-/** token create signs a token with the key in a member's folder, and token list shows those. */
+/** token create signs with a folder's key or the hub's secret. token list shows a folder's tokens. */
+
 import { isCopseError } from "@copse/client";
-import { ownKeysOf, signToken, UnknownRoleError } from "@copse/server";
+import { type GivenSettings, ownKeysOf, signToken, UnknownRoleError } from "@copse/server";
 import { UsageError } from "../exit-code.ts";
 import { loginDaysDefault, ownIssuer, tokenDaysDefault, withImplied } from "../setup/roles.ts";
 import { type RecordedToken, recordedTokens, recordToken } from "../setup/token-record.ts";
-import { memberOf, usageErrorOf, WrittenHub, type WrittenMember } from "../setup/written-hub.ts";
+import { variableSigner } from "../setup/variable-access.ts";
+import { memberOf, usageErrorOf, WrittenHub } from "../setup/written-hub.ts";
 import { note, print, printTable, type SharedFlags, shellWord, withClient } from "../terminal.ts";
 
 export interface TokenFlags {
-  readonly config: string;
+  readonly config?: string;
   readonly role: readonly string[];
   /** Milliseconds. */
   readonly expires?: number;
@@ -27,8 +29,9 @@ export async function createToken(
   // For `copse revoke`, text with a space is an identity.
   if (/[\s\p{Cc}]/u.test(name)) throw new UsageError("the name must have no spaces");
   if (loginExpires !== undefined && !isLink) throw new UsageError("--login-expires needs --link");
-  const member = memberOf(config);
-  const page = isLink ? pageOf(member) : null;
+  const member = config === undefined ? null : memberOf(config);
+  const { settings, identity } = member ?? variableSigner();
+  const page = isLink ? pageOf(settings, config ?? "the environment") : null;
   // Whoever passes only --expires means that all access ends then.
   const loginMs = loginExpires ?? expires ?? loginDaysDefault * dayMs;
   // A link stays in chats, mailboxes and the browser's history.
@@ -43,8 +46,8 @@ export async function createToken(
     lifetimeMs,
     ...(isLink && { loginMs }),
   };
-  const token = await signToken(member.identity, terms).catch((error: unknown) => {
-    if (error instanceof UnknownRoleError && error.role === "deployer")
+  const token = await signToken(identity, terms).catch((error: unknown) => {
+    if (member !== null && error instanceof UnknownRoleError && error.role === "deployer")
       error.message += `. copse init ${shellWord(member.folder)} --update adds it`;
     throw usageErrorOf(error);
   });
@@ -55,14 +58,14 @@ export async function createToken(
   } = JSON.parse(Buffer.from(token.split(".")[1]!, "base64url").toString());
   const [issuedAt, expiresAt] = [timeOf(iat), timeOf(exp)];
   const loginExpiresAt = isLink ? timeOf(loginExp) : undefined;
-  const key = ownKeysOf(member.identity, ownIssuer)[0]!.fingerprint;
-  recordToken(member.folder, {
-    name,
-    roles,
-    issuedAt,
-    expiresAt: loginExpiresAt ?? expiresAt,
-    key,
-  });
+  if (member !== null)
+    recordToken(member.folder, {
+      name,
+      roles,
+      issuedAt,
+      expiresAt: loginExpiresAt ?? expiresAt,
+      key: ownKeysOf(member.identity, ownIssuer)[0]!.fingerprint,
+    });
   const link = page === null ? undefined : `${page}#login=${token}`;
   if (output === "json")
     return print(JSON.stringify({ token, name, roles, expiresAt, link, loginExpiresAt }));
@@ -80,10 +83,7 @@ function timeOf(seconds: number): string {
 }
 
 /** @throws UsageError */
-function pageOf({
-  config,
-  settings: { advertise, inspector, adminListen },
-}: WrittenMember): string {
+function pageOf({ advertise, inspector, adminListen }: GivenSettings, config: string): string {
   if (inspector === "admin") return `http://${adminListen}/`;
   if (inspector !== "off" && advertise !== undefined && URL.canParse(advertise))
     return advertise.replace(/^ws/i, "http").replace(/(\/v1)?\/?$/, "/");

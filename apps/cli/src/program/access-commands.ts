@@ -1,4 +1,5 @@
 /** Commands for permissions. */
+
 import type { Command } from "commander";
 import {
   checkRules,
@@ -12,6 +13,8 @@ import {
 import { getAcl, type SetAclFlags, setAcl } from "../commands/acls.ts";
 import { listRevoked, type RevokeFlags, revoke } from "../commands/revocations.ts";
 import { collect, integer } from "../settings/flags.ts";
+import { rulesOf } from "../setup/roles.ts";
+import { printLines } from "../terminal.ts";
 import { type FlagSource, whyOption } from "./common-options.ts";
 
 export function addAccessCommands(program: Command, shared: FlagSource): void {
@@ -73,6 +76,13 @@ export function addAccessCommands(program: Command, shared: FlagSource): void {
     .command("get")
     .description("print the rules")
     .action(() => getRules(shared()));
+  rules
+    .command("first")
+    .description("print the first rules of a new hub")
+    .action(async () => {
+      const { isPrivateHub } = await import("../setup/hub-secret.ts");
+      printLines(rulesOf(isPrivateHub()).trimEnd());
+    });
   rules
     .command("set <file>")
     .description("replace the rules; - reads standard input")

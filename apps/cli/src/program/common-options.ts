@@ -1,8 +1,10 @@
 /** The options that all commands share. */
+
 import { type Command, Option } from "commander";
 import { findDevHub } from "../dev-address.ts";
 import { UsageError } from "../exit-code.ts";
 import { duration } from "../settings/flags.ts";
+import { hasHubSecret, hubVariables, isInImage } from "../settings/hub-variables.ts";
 import { note, type SharedFlags } from "../terminal.ts";
 
 /** @throws UsageError if a value is empty */
@@ -30,22 +32,13 @@ export function isWriting(command: Command): boolean {
   return command.options.some(({ long }) => long === "--why");
 }
 
-/**
- * Commands that connect to no hub. Also those that wrap a program, which would still act on the hub
- * of the environment.
- */
+/** They take no `--config`, because their program would still act on the hub of the environment. */
+const wrappers: readonly string[] = ["lock", "elect", "register"];
+
+/** Those, and the commands that connect to no hub. */
 const withoutHubConfig: ReadonlySet<string> = new Set([
-  ...[
-    "init",
-    "token create",
-    "key rotate",
-    "key retire",
-    "check",
-    "lock",
-    "elect",
-    "register",
-    "completion",
-  ],
+  ...["init", "token create", "key rotate", "key retire", "check", "rules first", "completion"],
+  ...wrappers,
   ...["dev", "serve-parent"],
   ...["serve", "edge", "check-config", "config", "config-schema", "hash-password"],
   ...["snapshot status", "snapshot verify", "snapshot restore", "recover", "verify", "log"],
@@ -62,13 +55,20 @@ export function addConfigOption(command: Command): void {
     command.option("--config <file>", "the hub's settings, in place of --url and --token");
 }
 
-function preferDevHub(program: Command, command: Command): void {
-  if (program.getOptionValueSource("url") !== "default") return;
+/** Returns true if the command goes to that hub. */
+function preferDevHub(program: Command, command: Command): boolean {
+  if (program.getOptionValueSource("url") !== "default") return false;
   const dev = findDevHub();
-  if (dev === null) return;
+  if (dev === null) return false;
   if (dev.isRunning) program.setOptionValueWithSource("url", dev.url, "default");
   else if (isWriting(command) && program.opts<Opts>().output === "text")
     note(`copse: this project's copse dev is not running, so this goes to ${urlDefault}`);
+  return dev.isRunning;
+}
+
+function usesHubVariables(command: Command): boolean {
+  const isClient = takesHubConfig(command) || wrappers.includes(command.name());
+  return isClient && (hasHubSecret || (isInImage && hubVariables.size > 0));
 }
 
 export function addCommonOptions(program: Command): FlagSource {
@@ -125,7 +125,10 @@ export function addCommonOptions(program: Command): FlagSource {
       url: typed("url"),
       "token-file": typed("tokenFile"),
     }).flatMap(([flag, value]) => (value === undefined ? [] : [`--${flag}`, value]));
-    if (config === undefined) preferDevHub(program, command);
+    if (config === undefined && !preferDevHub(program, command) && usesHubVariables(command)) {
+      const { accessByVariables } = await import("../setup/variable-access.ts");
+      ofConfig = await accessByVariables(flagsFrom(["cli", "env"]));
+    }
     if (config === undefined || !takesHubConfig(command)) return;
     // Lazy: it loads the code of a server.
     const { accessTo } = await import("../setup/hub-access.ts");

@@ -36,8 +36,9 @@ export function addServerCommands(program: Command): () => Promise<void> {
   const member = program
     .command("serve")
     .description("run one member")
+    .option("--container", "use the image's defaults")
     .addOption(new Option("--welcome").hideHelp())
-    .action(async (flags: ServeFlags) => (await serving()).serve(flags));
+    .action(async (flags: ServeFlags) => (await serving()).serveMember(flags));
   const edge = program
     .command("edge")
     .description(

@@ -1,9 +1,11 @@
 /** Commands that set a hub up. Most need no running one. */
+
 import { durationMs } from "@copse/server/duration";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { TokenFlags } from "../commands/token.ts";
 import { UsageError } from "../exit-code.ts";
 import { collect } from "../settings/flags.ts";
+import { hasHubSecret, secretVariable } from "../settings/hub-variables.ts";
 import type { InitAnswers } from "../setup/hub-plan.ts";
 import { loginDaysDefault, roles, tokenDaysDefault } from "../setup/roles.ts";
 import type { FlagSource } from "./common-options.ts";
@@ -75,16 +77,19 @@ export function addSetupCommands(program: Command, shared: FlagSource): void {
     .command("list")
     .description("list the tokens that were created from this folder, and which are revoked")
     .addOption(configOption())
-    .action(async ({ config }: { config: string }) =>
-      (await import("../commands/token.ts")).listTokens(config, shared()),
+    .action(async ({ config }: { config?: string }) =>
+      (await import("../commands/token.ts")).listTokens(
+        config ?? needsFolder(`The tokens of ${secretVariable} are not recorded`),
+        shared(),
+      ),
     );
   const key = program.command("key").description("manage the key that signs the hub's tokens");
   key
     .command("rotate")
     .description("add a new key for new tokens; the old tokens still work")
     .addOption(configOption())
-    .action(async ({ config }: { config: string }) =>
-      (await import("../commands/keys.ts")).rotateKey(config, shared()),
+    .action(async ({ config }: { config?: string }) =>
+      (await import("../commands/keys.ts")).rotateKey(config ?? needsFolder(rotation), shared()),
     );
   key
     .command("retire")
@@ -92,8 +97,8 @@ export function addSetupCommands(program: Command, shared: FlagSource): void {
       "remove all keys but the newest, which invalidates their tokens and closes those sessions",
     )
     .addOption(configOption())
-    .action(async ({ config }: { config: string }) =>
-      (await import("../commands/keys.ts")).retireKeys(config, shared()),
+    .action(async ({ config }: { config?: string }) =>
+      (await import("../commands/keys.ts")).retireKeys(config ?? needsFolder(rotation), shared()),
     );
 }
 
@@ -101,7 +106,13 @@ function configOption(): Option {
   return new Option(
     "--config <file>",
     "the settings that copse init wrote, of any member",
-  ).makeOptionMandatory();
+  ).makeOptionMandatory(!hasHubSecret);
+}
+
+const rotation = `To rotate ${secretVariable}, restart all members with OLD,NEW, then with NEW,OLD, then with NEW`;
+
+function needsFolder(instead: string): never {
+  throw new UsageError(`this command needs --config with a folder of copse init. ${instead}`);
 }
 
 function lifetime(text: string): number {

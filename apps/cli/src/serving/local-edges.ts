@@ -2,6 +2,7 @@
  * Edges that a member starts on its own machine, so that clients use every core. An edge that ends
  * is restarted, and none outlives the member.
  */
+
 import cluster, { type Worker } from "node:cluster";
 import { randomBytes } from "node:crypto";
 import { availableParallelism } from "node:os";
@@ -13,6 +14,7 @@ import {
   type ServerConfig,
 } from "@copse/server";
 import type { Logger } from "pino";
+import type { ServeFlags } from "../settings/server-config.ts";
 import { settings } from "../settings/settings.ts";
 
 interface EdgeSettings {
@@ -63,7 +65,7 @@ export class LocalEdges {
   async start(
     count: number,
     server: Server,
-    flags: Readonly<Record<string, unknown>>,
+    flags: ServeFlags & Readonly<Record<string, unknown>>,
     host: string,
   ): Promise<void> {
     const kept = settings.filter(
@@ -71,11 +73,16 @@ export class LocalEdges {
         isOf !== "member" && isNotInherited !== true && flags[name] !== undefined,
     );
     const common = Object.fromEntries(kept.map(({ name }) => [name, flags[name]]));
+    const environment = {
+      variables: {},
+      warnings: [],
+      fileless: flags.environment?.fileless ?? {},
+    };
     const listen = `${host.includes(":") ? `[${host}]` : host}:${server.port}`;
     cluster.setupPrimary({ exec: process.argv[1]!, args: ["edge"] });
     const starting = Array.from({ length: count }, (_, at) => {
       const id = `m${String(flags["id"])}-${at + 1}`;
-      const own = { ...common, id, listen, of: server.channel };
+      const own = { ...common, id, listen, of: server.channel, environment };
       const given: EdgeSettings = {
         flags: own,
         secret: this.secret,

@@ -22,7 +22,7 @@ function suggestionFor({ member }: Server, config: ServerConfig, url: string): s
   // Only `npm start` knows where the clone is.
   const pathLine = process.env["WELCOME_PATH_LINE"];
   const setUp = pathLine === undefined ? "" : `\n    ${pathLine}`;
-  if (!isTrusting(config) || config.identityFile !== null)
+  if (!isTrusting(config) || config.identityFile !== null || config.anonymous === "deny")
     return `Clients of this hub need a credential. copse init writes a set-up with tokens.${setUp}`;
   const copse = `copse${url === `ws://${settingTable.listen.default}` ? "" : ` --url ${url}`}`;
   const canTry =

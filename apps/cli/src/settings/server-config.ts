@@ -1,4 +1,5 @@
 /** A server's configuration. */
+
 import { randomBytes } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { hostname } from "node:os";
@@ -20,14 +21,21 @@ import { durationMs } from "@copse/server/duration";
 import type { Logger } from "pino";
 import { inspectorFiles } from "../package-files.ts";
 import { edgeCount } from "../serving/local-edges.ts";
+import type { HubEnvironment } from "./environment.ts";
 import { withName } from "./hub-name.ts";
 import { withPrefix } from "./hub-prefix.ts";
 
-export type ServeFlags = GivenSettings & { readonly config?: string; readonly welcome?: boolean };
+export type ServeFlags = GivenSettings & {
+  readonly config?: string;
+  readonly welcome?: boolean;
+  readonly container?: boolean;
+  /** Absent for `copse dev` and `startHub`. */
+  readonly environment?: HubEnvironment;
+};
 
 /** @throws ConfigError */
 export function toConfig(
-  flags: GivenSettings,
+  flags: ServeFlags,
   logger: Logger,
   onFatal: ServerConfig["onFatal"],
 ): ServerConfig {
@@ -47,6 +55,9 @@ export function toConfig(
     checkJson("first-rules", flags.firstRules);
   const config = completeConfig({
     ...settingFields(flags),
+    ...flags.environment?.fileless,
+    // As with an identity file, which then says what anonymous clients may do.
+    ...(flags.environment?.fileless.givenIdentity && { anonymous: "deny" }),
     of,
     member:
       of.length > 0
@@ -56,7 +67,7 @@ export function toConfig(
     port,
     dataDirectory: resolve(flags.data ?? settingTable.data.default),
     peers: parsePeers(flags.peers ?? ""),
-    peerSecret: peerSecretFiles?.read() ?? null,
+    peerSecret: peerSecretFiles?.read() ?? flags.environment?.peerSecret ?? null,
     peerSecretFiles,
     peerTls: peerTls(flags),
     superHash: superFiles?.read() ?? null,

@@ -9,6 +9,7 @@ import { resolve } from "node:path";
 import {
   ConfigError,
   checkIdentityFile,
+  type GivenIdentity,
   type GivenSettings,
   isOwnToken,
   settingTable,
@@ -55,18 +56,25 @@ export async function accessTo(
     flags.isUrlGiven !== true &&
     hostOf(all.url) === hostOf(urlOf(settings));
   if (isForThisHub && hasCredential(all)) return { ...all, url };
-  // Whoever reads the folder can sign an admin's token anyway.
+  return { ...flags, url, newToken: await adminTokens(identity!, folderUser) };
+}
+
+/** Whoever has the key can sign an admin's token anyway. @throws UsageError */
+export async function adminTokens(
+  identity: string | GivenIdentity,
+  subject: string,
+): Promise<() => Promise<string>> {
   const terms = {
     issuer: ownIssuer,
-    subject: folderUser,
+    subject,
     roles: ["admin"],
     withOldestKey: true,
     lifetimeMs: folderTokenMs,
   };
-  const newToken = (): Promise<string> => signToken(identity!, terms);
+  const newToken = (): Promise<string> => signToken(identity, terms);
   // The client would only retry after such an error.
   await newToken().catch((error: unknown) => Promise.reject(usageErrorOf(error)));
-  return { ...flags, url, newToken };
+  return newToken;
 }
 
 /** The hub runs with the former file, so the refusal that follows wouldn't name the cause. */
@@ -83,7 +91,7 @@ function withoutOwnKey(error: unknown): null {
   throw error;
 }
 
-function hasCredential({ credentials, tokenFile }: SharedFlags): boolean {
+export function hasCredential({ credentials, tokenFile }: SharedFlags): boolean {
   return credentials.length > 0 || tokenFile !== undefined;
 }
 
@@ -92,7 +100,7 @@ function tokenOf({ credentials, tokenFile }: SharedFlags): string {
   return credentials.find(({ scheme }) => scheme === "token")?.credential ?? "";
 }
 
-function urlOf({
+export function urlOf({
   advertise,
   tlsCert,
   listen = settingTable.listen.default,

@@ -58,6 +58,7 @@ export interface Upgrade {
   readonly query: string;
   readonly address: string;
   readonly origin: string | undefined;
+  readonly host?: string | undefined;
   readonly isOperators?: boolean;
   readonly offered: string | undefined;
   /** Its proxy would try another member. */
@@ -89,7 +90,7 @@ export function refusalOf(
     retry: null,
   });
   if (path !== endpoint) return refuseUpgrade("path", 404);
-  if (!origins.allows(origin, isOperators)) return refuseUpgrade("origin", 403);
+  if (!origins.allows(origin, isOperators, upgrade.host)) return refuseUpgrade("origin", 403);
   if (offered !== undefined && !offered.split(",").some((name) => name.trim() === subprotocol))
     return refuseUpgrade("subprotocol", 400);
   const wanted = query === "" ? null : new URLSearchParams(query).get("cluster");

@@ -2,30 +2,43 @@
  * The origins that may connect (SPEC.md, C2). If all advertised URLs are wss, a page over plain
  * http is not accepted for its host name, because it may have been altered on its way.
  */
+import type { LocalPages } from "../settings/fileless.ts";
 import { memoized } from "./memoized.ts";
 
 export class OriginList {
   readonly #own: () => string;
   readonly #urls: () => readonly string[];
   readonly #origins: ReadonlySet<string>;
+  readonly #localPages: LocalPages | undefined;
   #hosts: ReadonlyMap<string, string | null> = new Map();
   #names: ReadonlySet<string | null> = new Set();
   #hasPlain = false;
   #read: readonly string[] = [];
 
   /** @param urls the same array until it changes */
-  constructor(own: () => string, urls: () => readonly string[], origins: readonly string[]) {
+  constructor(
+    own: () => string,
+    urls: () => readonly string[],
+    origins: readonly string[],
+    localPages?: LocalPages,
+  ) {
+    this.#localPages = localPages;
     this.#own = own;
     this.#urls = urls;
     this.#origins = new Set(origins.filter((one) => !hasStrayWildcard(one)).map(normalOrigin));
   }
 
-  /** @param isOperators true on the operators' port, which has no TLS */
-  allows(origin: string | undefined, isOperators = false): boolean {
+  /**
+   * @param isOperators true on the operators' port, which has no TLS
+   * @param asked the request's header Host
+   */
+  allows(origin: string | undefined, isOperators = false, asked?: string): boolean {
     if (origin === undefined) return true;
     if (this.#origins.has(origin)) return !origin.includes("*");
     const host = webOrigin.test(origin) ? hostOf(origin) : null;
     if (host === null) return false;
+    if (host === "localhost" && this.#localPages !== undefined)
+      if (this.#localPages === "all" || origin.split("/")[2] === asked) return true;
     if (this.#origins.has(origin.replace(/\/\/[\w-]+\./, "//*."))) return true;
     const [own, advertised] = [this.#own(), this.#advertised];
     if (host !== hostOf(own) && !advertised.has(host)) return false;

@@ -8,7 +8,9 @@ export type KeySource =
   | { readonly jwksUri: string }
   | { readonly jwksFile: string }
   | { readonly discover: true }
-  | { readonly secretFiles: readonly string[] };
+  | { readonly secretFiles: readonly string[] }
+  /** Never from a file. */
+  | { readonly secrets: readonly Uint8Array[] };
 
 export interface ClaimMapping {
   readonly name: string;

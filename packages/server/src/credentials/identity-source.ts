@@ -1,4 +1,5 @@
 /** Loads the identity file, and reloads it after a change of it or of a file with keys. */
+
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
@@ -7,6 +8,7 @@ import type { Logger } from "pino";
 import type { MemberFault } from "../alarms/fault.ts";
 import { ConfigError } from "../config-error.ts";
 import { ReloadedFiles } from "../reloaded-files.ts";
+import type { GivenIdentity } from "../settings/fileless.ts";
 import { decodeText } from "../text-file.ts";
 import { type IdentitySettings, noIdentitySettings, parseIdentityFile } from "./identity-file.ts";
 import type { CredentialProver } from "./prover.ts";
@@ -20,24 +22,30 @@ export class IdentitySource {
   readonly #prover: CredentialProver;
   readonly #files: ReloadedFiles;
   readonly #changed: (settings: PolicySettings) => void;
+  readonly #mayFollow: () => boolean;
+  #couldFollow = false;
   #settings: IdentitySettings = noIdentitySettings;
 
   /**
    * @param options.anonymous applies if the file does not set it
+   * @param options.mayFollow while it returns false, anonymous readers are refused
    * @throws ConfigError if the file can't be used
    */
   constructor(
-    file: string | null,
+    source: string | GivenIdentity | null,
     options: {
       readonly anonymous: Anonymous;
       readonly isTrusting: boolean;
       readonly trustsLoopback?: boolean;
+      readonly mayFollow?: () => boolean;
       readonly prover: CredentialProver;
       readonly logger: Logger;
       readonly changed: (settings: PolicySettings) => void;
     },
   ) {
+    const file = typeof source === "string" ? source : null;
     this.#file = file;
+    this.#mayFollow = options.mayFollow ?? (() => true);
     this.#default = options.anonymous;
     this.#isTrusting = options.isTrusting;
     this.#trustsLoopback = options.trustsLoopback === true;
@@ -55,6 +63,7 @@ export class IdentitySource {
     );
     try {
       if (file !== null) this.#read();
+      else if (source !== null) this.#become(readIdentityFile(source));
     } catch (error) {
       this.stop();
       throw error;
@@ -75,8 +84,11 @@ export class IdentitySource {
 
   get policy(): PolicySettings {
     const { issuers, admins, schemas } = this.#settings;
+    const [anonymous, mayFollow] = [this.anonymous, this.#mayFollow];
     return {
-      anonymous: this.anonymous,
+      get anonymous() {
+        return anonymous === "follow" && !mayFollow() ? "deny" : anonymous;
+      },
       isTrusting: this.#isTrusting,
       trustsLoopback: this.#trustsLoopback,
       // A revocation also refuses tokens that claim to be issued up to `leewayMs` after it.
@@ -109,6 +121,13 @@ export class IdentitySource {
     return Object.fromEntries(Object.entries(parts).map(([name, list]) => [name, digestOf(list)]));
   }
 
+  /** Ends the connections of anonymous readers once they are refused. */
+  look(): void {
+    const mayFollow = this.#mayFollow();
+    if (this.#couldFollow && !mayFollow) this.#changed(this.policy);
+    this.#couldFollow = mayFollow;
+  }
+
   /** Connections stay open, unless the new settings exclude them. */
   reload(): void {
     this.#files.reload();
@@ -122,6 +141,10 @@ export class IdentitySource {
     );
     const places = (name: string): string[] => [resolve(name), resolve(dirname(this.#file!), name)];
     this.#files.watch([this.#file!, ...keyFiles.flatMap(places)]);
+    this.#become(settings);
+  }
+
+  #become(settings: IdentitySettings): void {
     this.#prover.become(settings);
     this.#settings = settings;
   }
@@ -131,7 +154,12 @@ export class IdentitySource {
   }
 }
 
-export function readIdentityFile(file: string): IdentitySettings {
+export function readIdentityFile(file: string | GivenIdentity): IdentitySettings {
+  if (typeof file !== "string") {
+    const given = parseIdentityFile(file.text);
+    const keys = { secrets: file.secrets.map((secret) => Buffer.from(secret)) };
+    return { ...given, issuers: given.issuers.map((issuer) => ({ ...issuer, keys })) };
+  }
   let text: string;
   try {
     text = decodeText(readFileSync(file));

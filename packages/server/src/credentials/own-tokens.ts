@@ -2,6 +2,7 @@
 
 import { compactVerify, SignJWT } from "jose";
 import { ConfigError, UnknownRoleError } from "../config-error.ts";
+import type { GivenIdentity } from "../settings/fileless.ts";
 import type { IssuerSettings } from "./identity-file.ts";
 import { readIdentityFile } from "./identity-source.ts";
 import { loginClaim } from "./invitations.ts";
@@ -52,9 +53,13 @@ function ownIssuerOf(
  * Signs with the first of the issuer's secrets.
  * @throws ConfigError if the hub would refuse the token, or ignore a part of it
  */
-export async function signToken(identityFile: string, terms: TokenTerms): Promise<string> {
+export async function signToken(
+  identity: string | GivenIdentity,
+  terms: TokenTerms,
+): Promise<string> {
   const { subject, roles, lifetimeMs } = terms;
-  const { issuer, secretFiles } = ownIssuerOf(identityFile, terms.issuer);
+  const identityFile = typeof identity === "string" ? identity : identity.name;
+  const { issuer, secret } = signerOf(identity, terms);
   if (subject === "" || Buffer.byteLength(`${issuer.name}:${subject}`) > idBytesMax)
     throw new ConfigError(`the name must have 1 to ${idBytesMax - issuer.name.length - 1} bytes`);
   if (lifetimeMs > issuer.lifetimeMsMax)
@@ -71,7 +76,20 @@ export async function signToken(identityFile: string, terms: TokenTerms): Promis
     .setSubject(subject)
     .setIssuedAt(issuedAt)
     .setExpirationTime(issuedAt + Math.ceil(lifetimeMs / 1_000))
-    .sign(secretOf(secretFiles.at(terms.withOldestKey === true ? -1 : 0)!));
+    .sign(secret);
+}
+
+function signerOf(
+  identity: string | GivenIdentity,
+  { issuer: name, withOldestKey }: TokenTerms,
+): { readonly issuer: IssuerSettings; readonly secret: Uint8Array } {
+  if (typeof identity === "string") {
+    const { issuer, secretFiles } = ownIssuerOf(identity, name);
+    return { issuer, secret: secretOf(secretFiles.at(withOldestKey === true ? -1 : 0)!) };
+  }
+  // A new secret comes second at first, so all members know the first in each step of a rotation.
+  const issuer = readIdentityFile(identity).issuers.find((one) => one.name === name)!;
+  return { issuer, secret: Buffer.from(identity.secrets[0]!) };
 }
 
 /**

@@ -61,8 +61,8 @@ export class TokenIssuer {
     let held = "";
     let known: readonly (Uint8Array | KeyObject | string)[] = [JSON.stringify(keys)];
     try {
-      if ("secretFiles" in keys) {
-        this.#secrets = keys.secretFiles.map(secretIn);
+      if ("secretFiles" in keys || "secrets" in keys) {
+        this.#secrets = "secrets" in keys ? keys.secrets : keys.secretFiles.map(secretIn);
         held = this.#secrets
           .map((secret) => createHash("sha256").update(secret).digest("hex"))
           .join(" ");

@@ -136,6 +136,7 @@ export class UwsListener extends ClientSockets implements ClientListener {
       isSpare,
       address,
       origin: header("origin"),
+      host: header("host"),
       offered,
       mayFailOver: header(failoverHeader) !== undefined,
     };

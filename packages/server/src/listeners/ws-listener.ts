@@ -189,12 +189,22 @@ export class WsListener extends ClientSockets implements ClientListener {
     head: Buffer,
     isOperators: boolean = false,
   ): void {
-    const { origin, "sec-websocket-protocol": offered } = request.headers;
+    const { origin, host, "sec-websocket-protocol": offered } = request.headers;
     const { path, query } = partsOfTarget(request.url ?? "");
     const address = this.#addressOf(request);
     const mayFailOver = failoverHeader in request.headers;
     const isSpare = this.#options.entrance.isSpare(query);
-    const upgrade = { path, query, address, origin, isOperators, offered, mayFailOver, isSpare };
+    const upgrade = {
+      path,
+      query,
+      address,
+      origin,
+      host,
+      isOperators,
+      offered,
+      mayFailOver,
+      isSpare,
+    };
     const refusal = refusalOf(upgrade, this.#options);
     if (refusal !== null) return this.#refuse(request, socket, head, refusal);
     const certificate = this.#certificateOf(request);

@@ -46,7 +46,7 @@ export class HttpConnections {
 
   async answer(exchange: HttpExchange): Promise<void> {
     const origin = exchange.header("origin");
-    if (!this.#options.origins.allows(origin))
+    if (!this.#options.origins.allows(origin, false, exchange.header("host")))
       return this.#respond(
         exchange,
         this.#options.entrance.refused("origin", 403, exchange.address, origin),

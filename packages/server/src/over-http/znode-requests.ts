@@ -66,7 +66,11 @@ export class ZnodeRequests {
   async answer(exchange: HttpExchange): Promise<void> {
     const { method } = exchange;
     const certificate = exchange.certificate();
-    const isAllowed = this.#options.origins.allows(exchange.header("origin"));
+    const isAllowed = this.#options.origins.allows(
+      exchange.header("origin"),
+      false,
+      exchange.header("host"),
+    );
     const answers = new ZnodeAnswers(exchange, isAllowed);
     const status = isAllowed
       ? this.#entranceStatus(exchange, certificate)

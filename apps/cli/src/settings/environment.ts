@@ -1,0 +1,56 @@
+/**
+ * Adds the environment to the flags of `serve` and `edge`. Flags override variables, variables the
+ * file, and the file what the secret and the image give.
+ */
+import type { FilelessConfig, GivenSettings } from "@copse/server";
+import { UsageError } from "../exit-code.ts";
+import { isPrivateHub, secretFolder } from "../setup/hub-secret.ts";
+import { readConfigFile } from "./config-file.ts";
+import { containerDefaults } from "./container-defaults.ts";
+import { privateVariable, secretVariable } from "./hub-variables.ts";
+import type { ServeFlags } from "./server-config.ts";
+import { type ServerKind, unknownVariables, variableSettings } from "./variable-settings.ts";
+
+export interface HubEnvironment {
+  /** The settings that have come from variables. */
+  readonly variables: GivenSettings;
+  readonly warnings: readonly string[];
+  readonly fileless: FilelessConfig;
+  readonly peerSecret?: string | undefined;
+}
+
+const onlyLoopback =
+  `this hub listens only inside its container. Set ${secretVariable}, with COPSE_HUB_TRUST_PROXY ` +
+  "or a certificate; on a laptop, COPSE_HUB_INSECURE=true is enough";
+
+/** @throws UsageError */
+export async function withEnvironment(given: ServeFlags, kind: ServerKind): Promise<ServeFlags> {
+  const variables = variableSettings(kind, given);
+  const folder = secretFolder();
+  if (folder === null && isPrivateHub())
+    throw new UsageError(`${privateVariable}: needs ${secretVariable}`);
+  const file = given.config === undefined ? {} : readConfigFile(given.config);
+  const chosen = { ...file, ...variables, ...given };
+  const isContainer = given.container === true;
+  const defaults = {
+    ...(isContainer && (await containerDefaults(chosen))),
+    ...(folder !== null && { firstHistory: ["/config"] }),
+  };
+  const warnings = unknownVariables(kind).map(
+    (name) => `${name} is ignored, because this ${kind} has no such setting`,
+  );
+  if (isContainer && (chosen.listen ?? defaults.listen) === undefined) warnings.push(onlyLoopback);
+  const fileless: FilelessConfig = {
+    ...(folder !== null && { givenRules: folder.rules, localPages: "own" }),
+    ...(folder !== null && chosen.identity === undefined && { givenIdentity: folder.identity }),
+    ...((isContainer ? chosen : variables).insecure === true && { localPages: "all" }),
+  };
+  // Members with only certificates would refuse the first member that restarts with a secret.
+  const peerSecret = chosen.peerTlsCert === undefined ? folder?.peerSecret : undefined;
+  return {
+    ...Object.fromEntries(Object.entries(defaults).filter(([name]) => !(name in file))),
+    ...variables,
+    ...given,
+    environment: { variables, warnings, fileless, peerSecret },
+  };
+}

@@ -1,0 +1,92 @@
+/**
+ * Settings from variables: `trustProxy` is `COPSE_HUB_TRUST_PROXY`. A wrong value is an error. An
+ * unknown name is not, because Kubernetes sets such variables for a Service named copse-hub.
+ */
+import type { GivenSettings } from "@copse/server";
+import { UsageError } from "../exit-code.ts";
+import {
+  hubVariables,
+  privateVariable,
+  secretFileVariable,
+  secretVariable,
+  variablePrefix,
+} from "./hub-variables.ts";
+import { type Setting, settings } from "./settings.ts";
+
+export type ServerKind = "member" | "edge";
+
+function variableOf(name: string): string {
+  return variablePrefix + name.replace(/[A-Z]/g, "_$&").toUpperCase();
+}
+
+function settingsOf(kind: ServerKind): readonly Setting[] {
+  return settings.filter(({ isOf = kind }) => isOf === kind);
+}
+
+/**
+ * @param flags their variables are not read
+ * @throws UsageError with all errors
+ */
+export function variableSettings(kind: ServerKind, flags: GivenSettings = {}): GivenSettings {
+  const faults: string[] = [];
+  const values: Record<string, unknown> = {};
+  for (const setting of settingsOf(kind)) {
+    const { name, choices, wanted } = setting;
+    const text = hubVariables.get(variableOf(name));
+    if (text === undefined || name in flags) continue;
+    values[name] = parsed(setting, text);
+    if (values[name] === undefined)
+      faults.push(`${variableOf(name)}: must be ${wanted.replace("an object", "a JSON object")}`);
+    else if (choices?.includes(text) === false)
+      faults.push(`${variableOf(name)}: must be one of ${choices.join(", ")}`);
+  }
+  if (faults.length > 0) throw new UsageError(faults.join("\n"));
+  return values;
+}
+
+/** Returns undefined for a wrong value. */
+function parsed({ kind, fromFile, meanings, default: usual }: Setting, text: string): unknown {
+  if (kind === "flag") return switchOf(text);
+  if (kind === "texts") return text.split(",").flatMap((one) => one.trim() || []);
+  // A file has only positive numbers, but a variable must be able to restore a default of 0.
+  if (kind === "number") return text === usual ? Number(text) : fromFile(Number(text));
+  if (meanings === undefined) return fromFile(text);
+  try {
+    return fromFile(JSON.parse(text));
+  } catch {
+    return undefined;
+  }
+}
+
+export function switchOf(text: string): boolean | undefined {
+  if (/^(false|0|no|off)$/i.test(text)) return false;
+  return /^(true|1|yes|on)$/i.test(text) ? true : undefined;
+}
+
+export function unknownVariables(kind: ServerKind): readonly string[] {
+  const known = settingsOf(kind).map(({ name }) => variableOf(name));
+  known.push(secretVariable, secretFileVariable, privateVariable);
+  return [...hubVariables.keys()].filter((name) => !known.includes(name));
+}
+
+/**
+ * Returns the variables that a fault is about. A fault begins with its setting, or with the start
+ * of several, such as `tls` or `timeouts`.
+ */
+export function variablesIn(fault: string, variables: GivenSettings): readonly string[] {
+  const subject = /^[\w-]+/.exec(fault.replaceAll("`", ""))?.[0].replaceAll("-", "").toLowerCase();
+  if (subject === undefined) return [];
+  const isExact = settings.some(({ name }) => name.toLowerCase() === subject);
+  const pattern = new RegExp(isExact ? `^${subject}$` : `^${subject.replace(/s$/, "")}`, "i");
+  return Object.keys(variables)
+    .filter((name) => pattern.test(name))
+    .map(variableOf);
+}
+
+export function withVariables(message: string, variables: GivenSettings): string {
+  const named = (fault: string): string => {
+    const names = variablesIn(fault, variables);
+    return names.length === 0 ? fault : `${names.join(", ")}: ${fault}`;
+  };
+  return message.split("\n").map(named).join("\n");
+}

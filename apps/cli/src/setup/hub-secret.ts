@@ -1,0 +1,78 @@
+/**
+ * One secret that stands in for the folder of `init`.
+ *
+ * Invariants:
+ * - Only derived keys leave this file, and no message has the value of either variable.
+ * - The derivation never changes, because tokens and running members depend on it.
+ */
+import { hkdfSync } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { decodeText } from "@copse/client/subtree-text";
+import type { GivenIdentity } from "@copse/server";
+import { UsageError } from "../exit-code.ts";
+import {
+  hasHubSecret,
+  hubVariables,
+  privateVariable,
+  secretFileVariable,
+  secretVariable,
+} from "../settings/hub-variables.ts";
+import { switchOf } from "../settings/variable-settings.ts";
+import { identityOf, rulesOf } from "./roles.ts";
+
+const charactersMin = 32;
+const keyBytes = 32;
+
+export interface SecretFolder {
+  readonly identity: GivenIdentity;
+  readonly rules: string;
+  /** As in the file of `peerSecretFile`. */
+  readonly peerSecret: string;
+}
+
+/** Null without a secret. @throws UsageError */
+export function secretFolder(): SecretFolder | null {
+  if (!hasHubSecret) return null;
+  const name = hubVariables.has(secretVariable) ? secretVariable : secretFileVariable;
+  const secrets = secretText()
+    .split(",")
+    .map((secret) => secret.trim());
+  if (secrets.length > 2)
+    throw new UsageError(`${name}: must have one secret, or two with a comma during a rotation`);
+  if (secrets.some((secret) => [...secret].length < charactersMin))
+    throw new UsageError(
+      `${name}: a secret must have at least ${charactersMin} characters; openssl rand -base64 32 makes one`,
+    );
+  const keysFor = (purpose: string): string[] =>
+    secrets.map((secret) =>
+      Buffer.from(hkdfSync("sha256", secret, "copse", purpose, keyBytes)).toString("base64url"),
+    );
+  const isPrivate = isPrivateHub();
+  const text = JSON.stringify(identityOf(isPrivate, name));
+  return {
+    identity: { name: `the issuer of ${name}`, text, secrets: keysFor("tokens") },
+    rules: rulesOf(isPrivate),
+    peerSecret: keysFor("members").join("\n"),
+  };
+}
+
+/** @throws UsageError */
+export function isPrivateHub(): boolean {
+  const isPrivate = switchOf(hubVariables.get(privateVariable) ?? "false");
+  if (isPrivate === undefined) throw new UsageError(`${privateVariable}: must be true or false`);
+  return isPrivate;
+}
+
+function secretText(): string {
+  const [text, file] = [hubVariables.get(secretVariable), hubVariables.get(secretFileVariable)];
+  if (file === undefined) return text!;
+  if (text !== undefined)
+    throw new UsageError(`${secretVariable} and ${secretFileVariable} are both set: remove one`);
+  try {
+    return decodeText(readFileSync(file));
+  } catch (error) {
+    // Without the path, which may be the secret in the wrong variable.
+    const { code = "it is not text" } = error as NodeJS.ErrnoException;
+    throw new UsageError(`${secretFileVariable}: its file can't be read (${code})`);
+  }
+}
