@@ -4,17 +4,18 @@
  */
 
 import { spawnSync } from "node:child_process";
-import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { StatefulSet } from "kubernetes-models/apps/v1/StatefulSet";
+import { Ingress } from "kubernetes-models/networking.k8s.io/v1/Ingress";
 import { PodDisruptionBudget } from "kubernetes-models/policy/v1/PodDisruptionBudget";
 import { Service } from "kubernetes-models/v1/Service";
 import { afterEach, describe, expect, it } from "vitest";
 import { parseAllDocuments } from "yaml";
 import { startHub, temporaryFolder } from "../../support/hub.ts";
-import { mayUse, mayUseAsRoot, run } from "../../support/machine.ts";
+import { mayUse, run } from "../../support/machine.ts";
 import { missing } from "../../support/missing.ts";
-import { command, freePort, killAll, Process, root, until } from "../../support/processes.ts";
+import { freePort, killAll, Process, root } from "../../support/processes.ts";
 
 afterEach(killAll);
 
@@ -88,19 +89,23 @@ describe("the image", () => {
     }
     const data = temporaryFolder("image-data");
     const [port, admin] = [await freePort(), await freePort()];
-    const local = (text: string): string =>
-      text.replace("/data", data).replace("7181", String(port)).replace("9181", String(admin));
+    // containers.full.test.ts runs it with its default paths and ports.
+    const env = {
+      COPSE_HUB_DATA: data,
+      COPSE_HUB_LISTEN: `127.0.0.1:${port}`,
+      COPSE_HUB_ADMIN_LISTEN: `127.0.0.1:${admin}`,
+    };
     const [, file = "", ...first] = JSON.parse(last("ENTRYPOINT")) as string[];
-    const args = (JSON.parse(last("CMD")) as string[]).map(local);
+    const args = JSON.parse(last("CMD")) as string[];
     const own = file.replace("/opt/copse", image);
-    const hub = new Process(process.execPath, [own, ...first, ...args]);
+    const hub = new Process(process.execPath, [own, ...first, ...args], { env });
     await hub.printed(/copse serves/);
     const [, check = "[]"] = /CMD (\[.*\])$/.exec(last("HEALTHCHECK")) ?? [];
-    const [, ...checks] = (JSON.parse(check) as string[]).map(local);
-    expect(spawnSync(process.execPath, checks).status).toBe(0);
+    const [, ...checks] = JSON.parse(check) as string[];
+    expect(spawnSync(process.execPath, checks, { env }).status).toBe(0);
     hub.child.kill("SIGTERM");
     expect(await hub.exited).toBe(0);
-    expect(spawnSync(process.execPath, checks).status).toBe(1);
+    expect(spawnSync(process.execPath, checks, { env }).status).toBe(1);
   });
 
   const base = /^FROM (\S+)$/m.exec(read("container/Containerfile"))![1]!;
@@ -139,7 +144,12 @@ function manifests(): Manifest[] {
 }
 
 type Model = new (data: never) => { validate(): void };
-const models: Readonly<Record<string, Model>> = { Service, PodDisruptionBudget, StatefulSet };
+const models: Readonly<Record<string, Model>> = {
+  Service,
+  Ingress,
+  PodDisruptionBudget,
+  StatefulSet,
+};
 
 /** Errors by the schema of the object's kind, and fields that the schema does not contain. */
 function faultsOf(object: { readonly kind: string }): unknown[] {
@@ -180,11 +190,12 @@ describe("the manifests of Kubernetes", () => {
     expect(all.map(({ kind }) => kind)).toEqual([
       "Service",
       "Service",
+      "Ingress",
       "PodDisruptionBudget",
       "StatefulSet",
     ]);
     for (const object of all) expect(faultsOf(object)).toEqual([]);
-    const set = all[3]!;
+    const set = all[4]!;
     expect(faultsOf({ ...set, replicaz: 3 } as Manifest)).toEqual(["StatefulSet/replicaz"]);
     const inner = {
       ...set.spec.template.spec,
@@ -198,54 +209,6 @@ describe("the manifests of Kubernetes", () => {
       expect.anything(),
       "StatefulSet/spec/template/spec/containers/0/argz",
     ]);
-  });
-
-  it("start three members that found an ensemble, by the names of their pods", async () => {
-    if (!mayUseAsRoot("hosts of other names", ["unshare", "util-linux"])) return;
-    const set = manifests().pop()!;
-    const { replicas, template } = set.spec;
-    const secrets = temporaryFolder("secrets");
-    writeFileSync(`${secrets}/peer-secret`, "a secret of all the pods");
-    const hash = spawnSync(process.execPath, [command, "hash-password"], {
-      input: "a password of super",
-      encoding: "utf8",
-    }).stdout;
-    writeFileSync(`${secrets}/super-hash`, hash);
-    const peers = await Promise.all(Array.from({ length: replicas }, () => freePort()));
-    const ports = await Promise.all(
-      Array.from({ length: replicas }, async () => [await freePort(), await freePort()] as const),
-    );
-    for (const [at, [port, admin]] of ports.entries()) {
-      const data = temporaryFolder(`pod-${at}`);
-      mkdirSync(data, { recursive: true });
-      const args = template.spec.containers[0].args.map((arg) =>
-        arg
-          .replace(
-            /copse-(\d)\.copse-peers:7281/g,
-            (_, pod: string) => `127.0.0.1:${peers[Number(pod)]}`,
-          )
-          .replace("0.0.0.0:7181", `127.0.0.1:${port}`)
-          .replace("0.0.0.0:9181", `127.0.0.1:${admin}`)
-          .replace("0.0.0.0:7281", `0.0.0.0:${peers[at]}`)
-          .replace("/etc/copse", secrets)
-          .replace("/data", data),
-      );
-      const script = `hostname ${set.metadata.name}-${at} && exec "$0" "$@"`;
-      const pod = new Process("unshare", [
-        "--uts",
-        "sh",
-        "-c",
-        script,
-        process.execPath,
-        command,
-        ...args,
-      ]);
-      await pod.printed(/copse serves/);
-    }
-    for (const [, admin] of ports) {
-      await until(async () => (await fetch(`http://127.0.0.1:${admin}/readyz`)).status === 200);
-      expect((await fetch(`http://127.0.0.1:${admin}/healthz`)).status).toBe(200);
-    }
   });
 });
 

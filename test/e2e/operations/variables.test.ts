@@ -1,0 +1,203 @@
+/** Settings from variables, and the secret that stands in for the folder of `init`. */
+import { spawnSync } from "node:child_process";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { connect } from "@copse/client";
+import { lock } from "@copse/recipes/lock";
+import { afterEach, expect, it } from "vitest";
+import { temporaryFolder } from "../../support/hub.ts";
+import { command, freePort, killAll, Process, until } from "../../support/processes.ts";
+import { long } from "../../support/sizes.ts";
+
+afterEach(killAll);
+
+/** By their names after `COPSE_HUB_`. */
+type HubVariables = Readonly<Record<string, string>>;
+
+const [secret, nextSecret] = ["s3cret-1".repeat(4), "s3cret-2".repeat(4)];
+
+async function place() {
+  const [cwd, listen] = [temporaryFolder("variables"), `127.0.0.1:${await freePort()}`];
+  const usual = { LISTEN: listen, DATA: "data", TRUST_PROXY: "10.0.0.1, 10.0.0.2", SECRET: secret };
+  const start = (line: string, variables: HubVariables = {}) => {
+    const env = { ...process.env };
+    for (const [name, value] of Object.entries({ ...usual, ...variables }))
+      env[`COPSE_HUB_${name}`] = value;
+    return new Process(process.execPath, [command, ...line.split(" ")], { cwd, env });
+  };
+  const run = async (line: string, variables?: HubVariables) => {
+    const ran = start(line, variables);
+    expect(await ran.exited, ran.err).toBe(0);
+    return ran.out.trim();
+  };
+  const serve = async (variables?: HubVariables, line = "serve") => {
+    const hub = start(line, variables);
+    await hub.printed(/copse serves/);
+    return hub;
+  };
+  const get = async (path: string, origin?: string) =>
+    (await fetch(`http://${listen}/v1/znodes${path}`, { headers: origin ? { origin } : {} }))
+      .status;
+  return { cwd, listen, url: `ws://${listen}`, start, run, serve, get };
+}
+
+for (const edges of ["0", "1"])
+  (edges === "0" ? it : long)(`the secret gives roles and rules, with ${edges} edges`, async () => {
+    const { cwd, listen, url, run, serve, get } = await place();
+    const hub = await serve({ EDGES: edges, ADVERTISE: "wss://a.example.com", LOG_LEVEL: "trace" });
+    const token = await run("token create billing --role worker", { SECRET: ` ${secret}\n` });
+    const worker = await connect(url, { token });
+    await lock(worker, "/locks/a");
+    await expect(worker.create("/config/a")).rejects.toMatchObject({ code: "NO_AUTH" });
+    expect([await get("/config"), await get("/locks")]).toEqual([200, 401]);
+    expect(await get("/config", `http://${listen}`)).toBe(200);
+    expect(await get("/config", "http://localhost:5173")).toBe(403);
+    const inherited = await run("lock /b -- env");
+    expect(inherited).toContain("COPSE_HUB_LISTEN");
+    expect(inherited + hub.out + hub.err).not.toMatch(/s3cret|rules first/);
+    expect(spawnSync("grep", ["-r", secret, cwd]).status).toBe(1);
+    await worker.close();
+  });
+
+it("the secret opens nothing in a hub with data, until it has the first rules", async () => {
+  const { url, run, serve, get } = await place();
+  const before = await serve({ SECRET: "", INSECURE: "TRUE", ADVERTISE: "wss://a.example.com" });
+  const owner = await connect(url);
+  await owner.create("/config", "1");
+  await owner.close();
+  expect(await get("/config", "http://localhost:5173")).toBe(200);
+  expect(await get("/config", "https://example.org")).toBe(403);
+  await before.kill9();
+  const [hub, token, rules] = await Promise.all([
+    serve(),
+    run("token create ada --role admin"),
+    run("rules first"),
+  ]);
+  await hub.printed(/copse rules first \| copse rules set -/);
+  expect(await get("/config")).toBe(401);
+  const admin = await connect(url, { token });
+  await admin.create("/copse/rules", rules.replaceAll('"hub', '"other'));
+  expect(await get("/config")).toBe(401);
+  await admin.set("/copse/rules", rules);
+  const reader = await connect(url, { readOnly: true });
+  await admin.delete("/copse/rules");
+  await until(async () => reader.state !== "connected");
+  await Promise.all([admin.close(), reader.close()]);
+});
+
+long("flags override variables, variables the file, and the file the secret", async () => {
+  const { cwd, url, serve } = await place();
+  const file = {
+    listen: "none",
+    readOnly: true,
+    identity: "identity.json",
+    firstRules: "rules.json",
+  };
+  writeFileSync(join(cwd, "copse.json"), JSON.stringify(file));
+  writeFileSync(join(cwd, "identity.json"), '{"anonymous":"session"}');
+  writeFileSync(join(cwd, "rules.json"), '{"version":1,"otherwise":"allow","rules":[]}');
+  const variables = {
+    READ_ONLY: "Off",
+    IDENTITY: "",
+    TRUST_PROXY: "",
+    ID: "none",
+    PORT: "tcp://a:1",
+  };
+  const more = { LIMITS: '{"dataBytes":500}', TIMEOUT_MS_MAX: "9s", PROXY_HOPS: "0" };
+  const hub = await serve({ ...variables, ...more }, "serve --config copse.json --id 2");
+  await hub.printed(/"member":"2".*COPSE_HUB_PORT is ignored/);
+  const copse = await connect(url);
+  await copse.create("/a");
+  await expect(copse.set("/a", "a".repeat(501))).rejects.toMatchObject({ code: "TOO_LARGE" });
+  expect(copse.sessionTimeoutMs).toBe(9_000);
+  await copse.close();
+});
+
+long("a wrong value stops the start, and names its variable but no secret", async () => {
+  const { start } = await place();
+  const wrong: HubVariables[] = [
+    ...[
+      "INSECURE",
+      "PRIVATE",
+      "LISTEN",
+      "TRUST_PROXY",
+      "LIMITS",
+      "LOG_LEVEL",
+      "PROXY_HOPS",
+      "ORIGIN",
+      "ADVERTISE",
+      "TLS_CERT",
+      "SUPER_FILE",
+      "SILENCE_MS",
+      "SECRET_FILE",
+    ].map((name) => ({ [name]: "maybe" })),
+    { LIMITS: '{"other":1}' },
+    { TIMEOUT_MS_MIN: "1h" },
+    { SECRET: ` ${secret.slice(1)} ` },
+    { SECRET: `${secret},` },
+    { SECRET: [secret, secret, secret].join() },
+    { SECRET_FILE: secret, SECRET: "" },
+    { PRIVATE: "1", SECRET: "" },
+  ];
+  for (const variables of wrong) {
+    const hub = start("serve", variables);
+    await hub.printed(new RegExp(`^copse: .*COPSE_HUB_${Object.keys(variables)[0]}\\b`));
+    expect([await hub.exited, hub.err.includes("s3cret")]).toEqual([2, false]);
+  }
+});
+
+long("commands use the secret unless they have a credential, or need a folder", async () => {
+  const { cwd, start, run, serve, get } = await place();
+  writeFileSync(join(cwd, "secret"), `${secret}\n`);
+  await serve({ SECRET: "", SECRET_FILE: "secret", PRIVATE: "yes" });
+  expect(await get("/config")).toBe(401);
+  await run("create /config/a 1");
+  expect(await run("history /config/a")).toContain("hub-secret");
+  const token = await run("token create eve --role reader");
+  expect(await start(`set /config/a 2 --token ${token}`).exited).toBe(6);
+  expect(await start("ls /", { SECRET: nextSecret }).exited).toBe(6);
+  await run("revoke eve");
+  for (const line of ["token list", "key rotate", "key retire"])
+    await start(line).printed(/needs --config with a folder/);
+  await start("token create a --role admin", { SECRET: "" }).printed(/required option '--config/);
+  expect(await run("dev --port 0 -- env", { LIMITS: "wrong" })).not.toContain(secret);
+});
+
+long("three rolling restarts rotate the secret, and cost no lock", async () => {
+  const places = [await place(), await place(), await place()];
+  const peers = await Promise.all(places.map(async () => `127.0.0.1:${await freePort()}`));
+  const list = peers.map((peer, at) => `${at + 1}=${peer}`).join();
+  const serve = async (at: number, secrets: string) => {
+    const own = { ID: `${at + 1}`, PEERS: list, PEER_LISTEN: peers[at]!, SECRET: secrets };
+    const hub = await places[at]!.serve(own);
+    await until(async () => (await fetch(`http://${places[at]!.listen}/readyz`)).ok);
+    return hub;
+  };
+  const hubs = await Promise.all(places.map((_, at) => serve(at, secret)));
+  const sign = (secrets: string) =>
+    places[0]!.run("token create a --role worker", { SECRET: secrets });
+  const old = await sign(secret);
+  let token = old;
+  const worker = await connect(
+    places.map(({ url }) => url),
+    { auth: () => [{ scheme: "token", credential: token }] },
+  );
+  const held = await lock(worker, "/locks/a");
+  for (const secrets of [`${secret},${nextSecret}`, `${nextSecret}, ${secret}`, nextSecret]) {
+    for (const [at, hub] of hubs.entries()) {
+      hub.child.kill("SIGTERM");
+      await hub.exited;
+      hubs[at] = await serve(at, secrets);
+      await worker.multi([], { guard: held.guard });
+    }
+    token = await sign(secrets);
+  }
+  expect(await places[0]!.start(`ls / --token ${old}`).exited).toBe(6);
+  const edge = await place();
+  await edge.serve({ OF: peers[0]!, SECRET: nextSecret }, "edge");
+  await until(async () => (await edge.get("/config")) === 200);
+  const stranger = await (await place()).serve({ OF: peers[0]! }, "edge");
+  await stranger.printed(/secret does not match/);
+  expect(held.isHeld).toBe(true);
+  await worker.close();
+});
