@@ -89,7 +89,7 @@ describe("the image", () => {
     }
     const data = temporaryFolder("image-data");
     const [port, admin] = [await freePort(), await freePort()];
-    // containers.full.test.ts runs it with its default paths and ports.
+    // containers.full.timed.test.ts runs it with its default paths and ports.
     const env = {
       COPSE_HUB_DATA: data,
       COPSE_HUB_LISTEN: `127.0.0.1:${port}`,

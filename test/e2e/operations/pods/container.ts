@@ -39,18 +39,19 @@ export class Container {
     args: readonly string[] = words("CMD"),
     image = "image",
   ) {
-    const { id } = this.#network;
+    const { id, script } = this.#network;
     const own = Object.fromEntries(all("ENV").map((line) => line.split("=")));
     this.#name = name;
     this.#env = { PATH: "/opt/bin:/usr/sbin:/usr/bin:/sbin:/bin", ...own, ...env };
-    sh(`mkdir -p volumes/${name} ${id}; chown ${user} volumes/${name}; cd ${id}
+    const setUp = `${script}
+      mkdir -p volumes/${name} ${id}; chown ${user} volumes/${name}; cd ${id}
       mkdir data proc opt etc; cp ../resolv.conf etc; cp -r ../secrets etc/copse
       for dir in usr bin lib lib64 dev; do
         if [ -e /$dir ]; then mkdir $dir; mount --bind -o ro /$dir $dir; fi
       done
       mount --bind -o ro ../${image}/opt opt; mount --bind ../volumes/${name} data
-      mount --bind /dev/null dev/null`);
-    this.process = this.#start([...words("ENTRYPOINT"), ...args]);
+      mount --bind /dev/null dev/null; cd ..`;
+    this.process = this.#start([...words("ENTRYPOINT"), ...args], setUp);
   }
 
   /** Like `docker exec`. Returns the output. */
@@ -75,11 +76,14 @@ export class Container {
     sh(`ip link del ${this.#network.id}`);
   }
 
-  #start(command: readonly string[]): Process {
+  #start(command: readonly string[], setUp = ""): Process {
     const { id } = this.#network;
     const script = `hostname ${this.#name}; exec chroot --userspec=${user} ${id} "$@"`;
     const own = ["unshare", "--uts", "--pid", "--fork", `--mount-proc=${id}/proc`];
     const args = ["netns", "exec", id, ...own, "sh", "-ec", script, "-", ...command];
-    return new Process("ip", args, { cwd: process.cwd(), env: this.#env });
+    return new Process("sh", ["-ec", `${setUp}\nexec ip "$@"`, "-", ...args], {
+      cwd: process.cwd(),
+      env: this.#env,
+    });
   }
 }

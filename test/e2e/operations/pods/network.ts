@@ -7,7 +7,8 @@ import { execFileSync } from "node:child_process";
 import { createSocket } from "node:dgram";
 import { connect, createServer } from "node:net";
 
-if (process.pid !== 1) throw new Error("containers.full.test.ts starts this in new namespaces");
+if (process.pid !== 1)
+  throw new Error("containers.full.timed.test.ts starts this in new namespaces");
 
 export const gateway = "10.77.0.1";
 const serviceAddress = "10.77.0.10";
@@ -52,13 +53,14 @@ export function setService(addresses: readonly string[]): void {
 
 let count = 0;
 
-export function newNetwork(): { readonly id: string; readonly address: string } {
+/** Its `script` creates it. Running that here would block the clients that a scene measures. */
+export function newNetwork(): Readonly<Record<"id" | "address" | "script", string>> {
   const [id, address] = [`p${++count}`, `10.77.1.${count}`];
-  sh(`ip netns add ${id}; ip link add ${id} type veth peer name eth0 netns ${id}; ip link set ${id} up
+  const script = `ip netns add ${id}; ip link add ${id} type veth peer name eth0 netns ${id}; ip link set ${id} up
     ip route add ${address} dev ${id} src ${gateway}; ip -n ${id} addr add ${address}/32 dev eth0
     ip -n ${id} link set eth0 up; ip -n ${id} link set lo up
-    ip -n ${id} route add default via ${gateway} dev eth0 onlink`);
-  return { id, address };
+    ip -n ${id} route add default via ${gateway} dev eth0 onlink`;
+  return { id, address, script };
 }
 
 /** Like `docker run -p` and `kubectl port-forward`. */

@@ -1,4 +1,4 @@
-/** The scenes of containers.full.test.ts. Arguments: a scene's name, and the build of 0.9. */
+/** The scenes of containers.full.timed.test.ts. Arguments: a scene's name, and the build of 0.9. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -102,7 +102,10 @@ const scenes: Record<string, () => Promise<unknown>> = {
     await expectInspector(link!);
     assert.equal(await statusOf(`http://${hub.address}:8080/metrics`), 404);
     assert.equal(await hub.signal("SIGTERM"), 0);
-    await new Container("one", {}).run("copse snapshot verify /data/backup");
+    assert.equal(
+      await new Container("one", {}, ["snapshot", "verify", "/data/backup"]).process.exited,
+      0,
+    );
   },
 
   async manifest() {

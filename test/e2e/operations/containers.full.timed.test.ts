@@ -40,15 +40,20 @@ describe.runIf(isHere)("in namespaces", () => {
 
   it("the image stays on loopback without variables, and needs TLS or a proxy", () => play("bare"));
 
-  it.each(["compose", "platform", "manifest"])("%s: a worker, a page and the inspector", play);
+  it.each(["compose", "platform", "manifest"])(
+    "%s: a worker, a page and the inspector",
+    async (scene) => {
+      await play(scene);
+    },
+  );
 
-  it.concurrent("locks survive a lost node that stays in the Service", async () => {
+  it("locks survive a lost node that stays in the Service", async () => {
     const { lost, lostAt10s, blocked } = await play("lostNode");
     expect([lost, blocked]).toEqual([0, "held"]);
     expect(lostAt10s).toBeLessThanOrEqual(1);
   });
 
-  it.concurrent.each([
+  it.each([
     ["a rolling update without minReadySeconds, with clients of 0.9", "update"],
     ["the change from the manifest of 0.9", "upgrade"],
   ])("locks and writes survive %s", async (_, scene) => {
