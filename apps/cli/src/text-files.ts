@@ -1,13 +1,35 @@
 /** Text files that users pass to commands. */
-import { readFileSync } from "node:fs";
+import { readFileSync, readSync } from "node:fs";
 import { decodeText, jsonFaultAt, placeIn } from "@copse/client/subtree-text";
 import { UsageError } from "./exit-code.ts";
+
+const chunkBytes = 65_536;
+const inputPauseMs = 5;
+
+/** An import of `node:process` makes a pipe non-blocking, so a slow writer causes EAGAIN. */
+export function standardInput(): Buffer {
+  const [chunks, chunk] = [[] as Buffer[], Buffer.alloc(chunkBytes)];
+  for (;;) {
+    try {
+      const count = readSync(0, chunk);
+      if (count === 0) break;
+      chunks.push(Buffer.from(chunk.subarray(0, count)));
+    } catch (error) {
+      const { code } = error as NodeJS.ErrnoException;
+      // Windows reports the end of a pipe as an error.
+      if (code === "EOF") break;
+      if (code !== "EAGAIN") throw error;
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, inputPauseMs);
+    }
+  }
+  return Buffer.concat(chunks);
+}
 
 /** @param file "-" is standard input @throws UsageError */
 export function textOf(file: string): string {
   let bytes: Buffer;
   try {
-    bytes = readFileSync(file === "-" ? 0 : file);
+    bytes = file === "-" ? standardInput() : readFileSync(file);
   } catch {
     throw new UsageError(`${file} can't be read`);
   }

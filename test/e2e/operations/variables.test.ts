@@ -201,3 +201,11 @@ long("three rolling restarts rotate the secret, and cost no lock", async () => {
   expect(held.isHeld).toBe(true);
   await worker.close();
 });
+
+it("a command waits for a slow pipe, such as that from copse rules first", async () => {
+  const script =
+    '(printf "[1,"; "$@" rules first > /dev/null; sleep 0.5; echo x) | "$@" rules set -';
+  await new Process("sh", ["-c", script, "-", process.execPath, command]).printed(
+    /not JSON: line 1, column 4/,
+  );
+});

@@ -22,6 +22,7 @@ import {
   shownDataOf,
   withClient,
 } from "../terminal.ts";
+import { standardInput } from "../text-files.ts";
 import { isOnTrial } from "./other-rollouts.ts";
 import { canaryText, clientFor, drive, type RolloutFlags } from "./rollout.ts";
 
@@ -281,7 +282,7 @@ function dataOf(data: string | undefined, { file, exact = false }: DataFlags): s
   if (data !== undefined && file !== undefined)
     throw new UsageError("give the data or --file, not both");
   if (file !== undefined || data === "-") {
-    const bytes = readFileSync(file === undefined || file === "-" ? 0 : file);
+    const bytes = file === undefined || file === "-" ? standardInput() : readFileSync(file);
     const text = /^(\ufeff|\ufffd\ufffd)/.test(bytes.toString("utf8", 0, 3)) ? textIn(bytes) : null;
     if (exact || text === null || !isJson(text)) return bytes;
     note("the JSON is stored as UTF-8 without its byte-order mark; --exact stores the bytes");
