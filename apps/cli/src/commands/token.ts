@@ -1,4 +1,4 @@
-/** token create signs with a folder's key or the hub's secret. token list shows a folder's tokens. */
+/** token create signs with a folder's key or the hub's secret. token list needs a folder. */
 
 import { isCopseError } from "@copse/client";
 import { type GivenSettings, ownKeysOf, signToken, UnknownRoleError } from "@copse/server";

@@ -2,7 +2,7 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { DevFlags } from "../commands/dev.ts";
 import { UsageError } from "../exit-code.ts";
-import type { ServeFlags } from "../settings/server-config.ts";
+import type { ServeFlags } from "../settings/environment.ts";
 import { printLines } from "../terminal.ts";
 
 /** Lazy, because loading the server is slow. */

@@ -10,7 +10,7 @@ import { type ServingProcess, startServing } from "../commands/serve.ts";
 import { UsageError } from "../exit-code.ts";
 import type { AppliedHub } from "../folders/saved-files.ts";
 import { readConfigFile } from "../settings/config-file.ts";
-import type { ServeFlags } from "../settings/server-config.ts";
+import type { ServeFlags } from "../settings/environment.ts";
 import { accessTo } from "../setup/hub-access.ts";
 import type { SharedFlags } from "../terminal.ts";
 

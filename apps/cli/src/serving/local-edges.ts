@@ -14,7 +14,7 @@ import {
   type ServerConfig,
 } from "@copse/server";
 import type { Logger } from "pino";
-import type { ServeFlags } from "../settings/server-config.ts";
+import type { ServeFlags } from "../settings/environment.ts";
 import { settings } from "../settings/settings.ts";
 
 interface EdgeSettings {

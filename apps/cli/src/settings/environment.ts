@@ -8,7 +8,6 @@ import { isPrivateHub, secretFolder } from "../setup/hub-secret.ts";
 import { readConfigFile } from "./config-file.ts";
 import { containerDefaults } from "./container-defaults.ts";
 import { privateVariable, secretVariable } from "./hub-variables.ts";
-import type { ServeFlags } from "./server-config.ts";
 import { type ServerKind, unknownVariables, variableSettings } from "./variable-settings.ts";
 
 export interface HubEnvironment {
@@ -18,6 +17,14 @@ export interface HubEnvironment {
   readonly fileless: FilelessConfig;
   readonly peerSecret?: string | undefined;
 }
+
+export type ServeFlags = GivenSettings & {
+  readonly config?: string;
+  readonly welcome?: boolean;
+  readonly container?: boolean;
+  /** Absent for `copse dev` and `startHub`. */
+  readonly environment?: HubEnvironment;
+};
 
 const onlyLoopback =
   `this hub listens only inside its container. Set ${secretVariable}, with COPSE_HUB_TRUST_PROXY ` +

@@ -21,17 +21,9 @@ import { durationMs } from "@copse/server/duration";
 import type { Logger } from "pino";
 import { inspectorFiles } from "../package-files.ts";
 import { edgeCount } from "../serving/local-edges.ts";
-import type { HubEnvironment } from "./environment.ts";
+import type { ServeFlags } from "./environment.ts";
 import { withName } from "./hub-name.ts";
 import { withPrefix } from "./hub-prefix.ts";
-
-export type ServeFlags = GivenSettings & {
-  readonly config?: string;
-  readonly welcome?: boolean;
-  readonly container?: boolean;
-  /** Absent for `copse dev` and `startHub`. */
-  readonly environment?: HubEnvironment;
-};
 
 /** @throws ConfigError */
 export function toConfig(

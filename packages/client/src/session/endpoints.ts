@@ -7,7 +7,7 @@
  * Learned URLs may be useless here, behind a port forward or an edge. So they never delay a proven
  * URL, one that was given and has worked: it is tried between them, and beside those that hang.
  *
- * One URL may lead to a random member, as a Service of Kubernetes does, and a lost member is silent.
+ * One URL may lead to a random member, like a Kubernetes Service, and a lost member is silent.
  * So while a session is at stake, a given URL that hangs is dialled again beside itself.
  */
 import type { ClientPorts, Socket, SocketEvents } from "../transport/transport.ts";

@@ -1,4 +1,4 @@
-/** Explains a denied access. A new volume often belongs to root, and a container's user is not root. */
+/** Explains a denied access. A new volume often belongs to root. */
 import { existsSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 
