@@ -36,7 +36,7 @@ export function addServerCommands(program: Command): () => Promise<void> {
   const member = program
     .command("serve")
     .description("run one member")
-    .option("--container", "use the image's defaults")
+    .addOption(new Option("--container").hideHelp())
     .addOption(new Option("--welcome").hideHelp())
     .action(async (flags: ServeFlags) => (await serving()).serveMember(flags));
   const edge = program
