@@ -26,6 +26,7 @@ export { checkIdentityFile } from "./credentials/identity-source.ts";
 export { isOwnToken, type OwnKey, ownKeysOf, signToken } from "./credentials/own-tokens.ts";
 export { hashPassword } from "./credentials/passwords.ts";
 export { FileDisk } from "./disk/file-disk.ts";
+export { ownershipAdvice } from "./disk/ownership.ts";
 export { engineOf } from "./disk/replacement.ts";
 export { isLoopback } from "./endpoint.ts";
 export { checkFirstContent } from "./first-content.ts";
@@ -41,6 +42,7 @@ export {
   type ServerConfig,
 } from "./settings/config.ts";
 export { doubtsOf } from "./settings/config-doubts.ts";
+export type { FilelessConfig, GivenIdentity } from "./settings/fileless.ts";
 export { faultOfCa, faultOfPair, proveCertificates } from "./settings/pem.ts";
 export {
   type GivenSettings,

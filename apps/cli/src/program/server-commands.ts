@@ -2,7 +2,7 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { DevFlags } from "../commands/dev.ts";
 import { UsageError } from "../exit-code.ts";
-import type { ServeFlags } from "../settings/server-config.ts";
+import type { ServeFlags } from "../settings/environment.ts";
 import { printLines } from "../terminal.ts";
 
 /** Lazy, because loading the server is slow. */
@@ -36,8 +36,9 @@ export function addServerCommands(program: Command): () => Promise<void> {
   const member = program
     .command("serve")
     .description("run one member")
+    .addOption(new Option("--container").hideHelp())
     .addOption(new Option("--welcome").hideHelp())
-    .action(async (flags: ServeFlags) => (await serving()).serve(flags));
+    .action(async (flags: ServeFlags) => (await serving()).serveMember(flags));
   const edge = program
     .command("edge")
     .description(

@@ -51,8 +51,13 @@ interface KeptSession {
   since: number | null;
   /** When the event loop was last seen blocked. */
   blockedAt: number;
+  /** When the client was first seen without a connection; Infinity while it has one. */
+  cutAt: number;
   way: "pinging" | "resuming" | "resumed";
   socket: WebSocket | null;
+  /** While `socket` opens: it and the dials beside it, of which the first to open replaces it. */
+  opening: WebSocket[];
+  redialAt: number;
   /** The request that has no answer yet. */
   sent: { readonly at: number; readonly wall: number } | null;
   /** For the next dial or ping, or for giving up on an answer. */
@@ -82,6 +87,8 @@ export function runThread(host: typeof globalThis, cell: typeof cells, share: nu
   const ownCloseMsMax = 250;
   /** With etcd, only one member confirms a side ping, and a proxy may choose others first. */
   const searchDialsMax = 12;
+  /** A URL may lead to a random member, so a dial that hangs gets others beside it. */
+  const openingMax = 8;
   const closeCode = { lacksSidePings: 4400, isElsewhere: 4409 };
   /** On Bun and Deno, each thread's clock starts at 0. Too low a value only makes proofs older. */
   let behindMs = 0;
@@ -115,6 +122,8 @@ export function runThread(host: typeof globalThis, cell: typeof cells, share: nu
       }
       const beatAt = steps.read(kept, cell.beatAt);
       behindMs += Math.max(0, beatAt - steps.now());
+      if (steps.read(kept, cell.isConnected)) kept.cutAt = Number.POSITIVE_INFINITY;
+      else kept.cutAt = Math.min(kept.cutAt, steps.now());
       const isNeeded = steps.isNeeded(kept);
       if (kept.since === null) {
         if (!isNeeded) return;
@@ -122,26 +131,39 @@ export function runThread(host: typeof globalThis, cell: typeof cells, share: nu
         kept.way = "pinging";
         kept.member = kept.failures = kept.dueAt = 0;
       }
-      const isTooLong = !terms.close && steps.now() - kept.since > terms.blockedMsMax;
+      // A client that can't connect between its blocks can't release its locks either.
+      const helpedMs = steps.now() - Math.min(kept.since, kept.cutAt);
+      const isTooLong = !terms.close && helpedMs > terms.blockedMsMax;
       if (isTooLong || (kept.socket === null && !isNeeded)) {
         kept.since = null;
         return steps.hangUp(kept);
       }
-      if (steps.now() < kept.dueAt) return;
+      if (steps.now() < kept.dueAt) {
+        if (kept.opening.length > 0 && steps.now() >= kept.redialAt) steps.open(kept);
+        return;
+      }
       if (kept.socket === null) steps.dial(kept);
       else if (kept.way === "resumed" && !kept.sent) steps.send(kept, '{"id":1,"op":"ping"}');
       else steps.lost(kept);
     },
 
     dial(kept: KeptSession): void {
-      const { urls, timeoutMs } = kept.terms;
-      const socket = new Socket(urls[kept.member % urls.length]!, "copse.v1");
-      kept.socket = socket;
-      kept.dueAt = steps.now() + timeoutMs * share;
+      kept.dueAt = steps.now() + kept.terms.timeoutMs * share;
       if (kept.failures === 0) kept.firstDialAt = steps.now();
       if (steps.now() >= kept.closesAt) kept.way = "resuming";
+      kept.socket = steps.open(kept);
+    },
+
+    open(kept: KeptSession): WebSocket {
+      const { urls, timeoutMs } = kept.terms;
+      const socket = new Socket(urls[kept.member % urls.length]!, "copse.v1");
+      kept.opening.push(socket);
+      kept.redialAt = steps.now() + (timeoutMs * share) / openingMax;
       socket.addEventListener("open", () => {
-        if (kept.socket === socket) steps.greet(kept);
+        if (!kept.opening.includes(socket)) return;
+        kept.socket = socket;
+        steps.closeBeside(kept);
+        steps.greet(kept);
       });
       socket.addEventListener("message", (event) => {
         if (kept.socket === socket) steps.receive(kept, event.data);
@@ -151,6 +173,11 @@ export function runThread(host: typeof globalThis, cell: typeof cells, share: nu
         socket.addEventListener(name, (event) => {
           if (kept.socket === socket) steps.lost(kept, (event as CloseEvent).code);
         });
+      return socket;
+    },
+
+    closeBeside(kept: KeptSession): void {
+      for (const socket of kept.opening.splice(0)) if (socket !== kept.socket) socket.close();
     },
 
     greet(kept: KeptSession): void {
@@ -222,6 +249,7 @@ export function runThread(host: typeof globalThis, cell: typeof cells, share: nu
     },
 
     hangUp(kept: KeptSession): void {
+      steps.closeBeside(kept);
       const socket = kept.socket;
       kept.socket = kept.sent = null;
       if (kept.way === "resumed") kept.way = "resuming";
@@ -235,8 +263,11 @@ export function runThread(host: typeof globalThis, cell: typeof cells, share: nu
       timer: setInterval(() => steps.tick(kept), Math.min(tickMsMax, terms.timeoutMs / 32)),
       since: null,
       blockedAt: -1,
+      cutAt: Number.POSITIVE_INFINITY,
       way: "pinging",
       socket: null,
+      opening: [],
+      redialAt: 0,
       sent: null,
       dueAt: 0,
       member: 0,
