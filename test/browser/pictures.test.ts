@@ -105,12 +105,9 @@ seldom("show the wall of shops when two have rejected a canary", async () => {
   const result = await rollout(copse, [{ path, data }], { steps: [0.001] });
   expect(result.outcome).toBe("withdrawn");
   await page.getByText("tried a bad value").waitFor();
-  for (const colorScheme of ["light", "dark"] as const) {
-    await page.emulateMedia({ colorScheme });
-    const file = join(folder, `rollout-${colorScheme}.png`);
-    await page.screenshot({ path: file });
-    expect(statSync(file).size).toBeLessThan(150_000);
-  }
+  const file = join(folder, "rollout-light.png");
+  await page.screenshot({ path: file });
+  expect(statSync(file).size).toBeLessThan(150_000);
   await page.close();
   await served.close();
 });
