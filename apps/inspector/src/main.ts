@@ -7,7 +7,6 @@ import { refusalDetails } from "@copse/protocol/layouts";
 import { forgoSession, keptSession } from "./login/kept-session.ts";
 import { Login } from "./login/login.ts";
 import { Model } from "./model/model.ts";
-import "./parts/moved-actions.ts";
 import { pageName, personOf } from "./parts/people.ts";
 
 // At /copse without a slash, the hub's routes would be looked for beside it.

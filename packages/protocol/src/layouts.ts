@@ -10,6 +10,7 @@ export * from "./layouts/clients.ts";
 export * from "./layouts/cron.ts";
 export * from "./layouts/fallbacks.ts";
 export * from "./layouts/fields.ts";
+export * from "./layouts/flag-faults.ts";
 export * from "./layouts/flags.ts";
 export * from "./layouts/folders.ts";
 export * from "./layouts/hash.ts";

@@ -1,4 +1,5 @@
 /** A list of changes, with the dialog that undoes one. */
+import "../parts/moved-actions.ts";
 import type { HistoryChange } from "@copse/client/history";
 import { css, html, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";

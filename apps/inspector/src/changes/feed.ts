@@ -11,7 +11,8 @@ import { isCopseError, type Stat } from "@copse/client";
 import { type HistoryChange, history } from "@copse/client/history";
 import { locksRoot } from "@copse/protocol/layouts";
 import type { Model } from "../model/model.ts";
-import { isCronState, isJobPath, isOfRecipe, parsed } from "../parts/kinds.ts";
+import { isOfRecipe } from "../model/recipe-znodes.ts";
+import { isCronState, isJobPath, parsed } from "../parts/kinds.ts";
 import { noteHubTime } from "../parts/wording.ts";
 import { burstsLast } from "./bursts.ts";
 import {

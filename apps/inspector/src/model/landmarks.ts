@@ -1,15 +1,10 @@
 /** The values and cron jobs near the root, for the overview. A large tree is not walked. */
+
 import type { Stat } from "@copse/client";
 import { joinPath } from "@copse/client/path";
-import {
-  type CronState,
-  hasFlags,
-  isCronState,
-  isJobPath,
-  isOfRecipe,
-  parsed,
-} from "../parts/kinds.ts";
+import { type CronState, hasFlags, isCronState, isJobPath, parsed } from "../parts/kinds.ts";
 import type { Model } from "./model.ts";
+import { isOfRecipe } from "./recipe-znodes.ts";
 
 const foldersMax = 30;
 const childrenMax = 30;

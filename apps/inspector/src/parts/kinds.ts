@@ -2,16 +2,13 @@
  * Recognizes values that have a view of their own: feature flags, as `@copse/openfeature` reads
  * them, and the state of a cron job, as `@copse/recipes/cron` writes it.
  */
-import type { Stat } from "@copse/client";
 import { nameOf } from "@copse/client/path";
 import {
   type CronState,
   cronStateIn,
   flagKindOf,
-  folderName,
   isFields,
   isJobPath,
-  isReservation,
   type JsonFields,
   lastRunOf,
 } from "@copse/protocol/layouts";
@@ -71,12 +68,4 @@ export function isCronState(value: unknown): value is CronState {
 export function failureOf(state: CronState): string | null {
   const run = lastRunOf(state);
   return run?.outcome === "failed" ? textIn(run.error) : null;
-}
-
-/** True for a persistent znode that a recipe keeps for itself: that of `own`, or a reservation. */
-export function isOfRecipe(path: string, stat: Stat, value: unknown): boolean {
-  return (
-    (nameOf(path) === folderName.workers && isFields(value) && value["recipe"] === "own") ||
-    isReservation(path, stat)
-  );
 }

@@ -1,4 +1,5 @@
 /** Tables. A table scrolls sideways in a region of its own, which the keyboard can reach. */
+import "./moved-actions.ts";
 import { type CSSResult, css, html, type TemplateResult } from "lit";
 
 /** @param heads those of numbers end with ` #`, and that of buttons is empty */
