@@ -104,6 +104,22 @@ describe("the difference between two points of the history", () => {
     });
   });
 
+  it("leaves out what has no history, or lies outside the scope", async () => {
+    const { copse } = await start(2);
+    await copse.create("/c/ephemeral", "", { ephemeral: true });
+    const { zxid } = copse;
+    await copse.delete("/c/1");
+    expect([...(await asOf(copse, "/c", zxid, tree)).keys()].sort()).toEqual([
+      "/c",
+      "/c/0",
+      "/c/1",
+    ]);
+    expect([...(await asOf(copse, "/c", zxid)).keys()]).toEqual(["/c"]);
+    expect(await changedBetween(copse, "/c", zxid, copse.zxid, tree)).toMatchObject([
+      { path: "/c/1", is: null },
+    ]);
+  });
+
   it("agrees with asOf for each pair of points, in both directions", async () => {
     const { copse } = await start(3);
     const first = copse.zxid;

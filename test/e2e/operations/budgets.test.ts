@@ -128,6 +128,15 @@ it("[I11] shows the three fullest quotas, and none of 0", async () => {
   expect((await found("/q/")).map((line) => /\/q\/(\w)/.exec(line)![1])).toEqual(["d", "c", "a"]);
 });
 
+it("the command's advice fits the refusal", async () => {
+  await admin.create("/copse/quota/none", '{"count":0}', { parents: true });
+  const [quota, missing] = await Promise.all(
+    ["create", "get"].map((verb) => copseOffline(verb, "/none", "--config", config)),
+  );
+  expect(quota!.err).toContain("copse quota set raises it");
+  expect(missing!.err).toMatch(/NO_NODE[^;]*$/);
+});
+
 it("rm -r and apply name the setting", async () => {
   const folder = join(top, "values");
   mkdirSync(folder);

@@ -1,0 +1,113 @@
+/** The reader's parts under orders of events that a simulated hub does not produce. */
+import { afterEach, expect, it, vi } from "vitest";
+import { readAnswer } from "../src/reader/answers.ts";
+import { claimPreload, isPreloadOutdated } from "../src/reader/browser-cache.ts";
+import { FollowedZnode } from "../src/reader/followed.ts";
+import { ReaderLink } from "../src/reader/link.ts";
+import { ZnodePoll } from "../src/reader/poll.ts";
+import { RequestPool } from "../src/reader/request-pool.ts";
+import { ReaderStatus } from "../src/reader/status.ts";
+import type { ClientPorts } from "../src/transport/transport.ts";
+
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllGlobals();
+});
+
+const ignore = (): void => {};
+const versionOf = (mzxid: number) => ({ stat: { mzxid, mtime: mzxid } as never, data: `${mzxid}` });
+
+function portsWith(more: Partial<ClientPorts>) {
+  const timers = new Set<{ ms: number; run: () => void }>();
+  const after = (ms: number, run: () => void) => {
+    const timer = { ms, run };
+    timers.add(timer);
+    return () => void timers.delete(timer);
+  };
+  return { timers, ports: { now: () => 0, random: () => 0, after, ...more } as ClientPorts };
+}
+
+it.each([
+  [200, "text/html"],
+  [502, "text/plain"],
+])("an answer %i of %s is no value, even with a hub's tag", async (status, type) => {
+  const headers = { etag: '"7-abcdefgh"', "content-type": type };
+  await expect(readAnswer(new Response("Log in", { status, headers }), ignore)).rejects.toThrow(
+    "unexpected answer",
+  );
+});
+
+it("a preload answers one request, and one without timings is not outdated", () => {
+  const href = "http://127.0.0.1/preloaded";
+  vi.stubGlobal("document", { querySelectorAll: () => [{ href }] });
+  vi.spyOn(performance, "getEntriesByName").mockReturnValue([
+    { requestStart: 0, transferSize: 0 } as never,
+  ]);
+  expect([claimPreload(href), claimPreload(href), isPreloadOutdated(href)]).toEqual([
+    true,
+    false,
+    false,
+  ]);
+});
+
+it("an older cached version does not replace the hub's", () => {
+  const znode = new FollowedZnode("/a", portsWith({}).ports);
+  znode.show(versionOf(7));
+  znode.assume(versionOf(6));
+  expect([znode.held?.data, znode.access]).toEqual(["7", "granted"]);
+});
+
+it("a link is probed once at a time, and a late message starts no timer after its close", () => {
+  const sent: string[] = [];
+  let socket!: Parameters<ClientPorts["transport"]>[1];
+  const { ports, timers } = portsWith({
+    transport: (_url, events) => {
+      socket = events;
+      return { send: (text) => void sent.push(JSON.parse(text).op), close: ignore };
+    },
+  });
+  const link = new ReaderLink("", ports, { opened: ignore, heard: ignore, lost: ignore });
+  socket.opened();
+  socket.received('{"id":1}');
+  link.probe();
+  link.probe();
+  link.close();
+  socket.received('{"event":"alive"}');
+  expect([sent, timers.size]).toEqual([["connect", "ping"], 0]);
+});
+
+it.each([false, true])(
+  "after news, a poll asks again at once, unless a listener stops it: %s",
+  async (stops) => {
+    const { ports, timers } = portsWith({
+      // Like React Native's, it has no stream.
+      fetch: async (url) => {
+        const body = JSON.stringify({ ...versionOf(8), after: url.split("=")[1], cursor: "next" });
+        return {
+          headers: new Headers({ "copse-cursor": "next" }),
+          text: async () => body,
+        } as Response;
+      },
+    });
+    const znode = new FollowedZnode("/a", ports);
+    znode.show(versionOf(7));
+    znode.endFirstGet();
+    const host = {
+      endpoints: ["ws://127.0.0.1/v1"],
+      ports,
+      pool: new RequestPool(),
+      polled: ignore,
+    };
+    const poll = new ZnodePoll(znode, host, 0);
+    znode.observers.add({ state: () => stops && poll.stop(), changes: ignore, failed: ignore });
+    await new Promise(setImmediate);
+    expect([znode.held?.data, [...timers].map(({ ms }) => ms)]).toEqual(["8", stops ? [] : [0]]);
+  },
+);
+
+it("a closed reader stays closed", () => {
+  const status = new ReaderStatus("");
+  status.enter("closed");
+  status.fail("", "late", 0);
+  expect(status.get().state).toBe("closed");
+});
