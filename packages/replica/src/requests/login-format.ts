@@ -36,16 +36,13 @@ export function grantsToSasl(
 }
 
 /** True if `auth` in an ACL of the write is to mean other identities than in older formats. */
-export function hasNewOwners(
-  write: Write | Authenticate,
-  { caller, isZookeeper }: Connection,
-): boolean {
+export function hasNewOwners(write: Write | Authenticate, { caller }: Connection): boolean {
   if (!hasItem(write, isAuth)) return false;
   const older = ownIdentities(caller, txnFormat.identities);
-  // On the JSON protocol, a password's znodes stay closed to others with the same certificate.
-  if (older.length > 0 && !isZookeeper) return false;
   const newer = ownIdentities(caller, txnFormat.logins);
-  return newer.length !== older.length || newer.some((one) => !older.includes(one));
+  // A password's znodes stay closed to others with the same certificate.
+  if (newer.some((one) => !older.includes(one))) return older.length === 0;
+  return newer.length !== older.length;
 }
 
 function isAuth({ scheme }: AclItem): boolean {
