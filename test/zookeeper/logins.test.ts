@@ -14,6 +14,7 @@ import { creating, patientSession, RawZookeeper, reading, setting, type Write } 
 import {
   accesses,
   creations,
+  digestOf,
   exposing,
   fileWith,
   hasKazooSasl,
@@ -26,7 +27,7 @@ import {
 
 afterEach(killAll);
 
-const op = { create: 1, getData: 4, setData: 5, auth: 100, sasl: 102 };
+const op = { create: 1, getData: 4, setData: 5, getAcl: 6, auth: 100, sasl: 102 };
 
 const grant =
   (scheme: string, id = ""): Write =>
@@ -36,6 +37,14 @@ const grant =
       output.text(scheme);
       output.text(id);
     });
+
+const credential =
+  (scheme: string, text: string): Write =>
+  (output) => {
+    output.int(0);
+    output.text(scheme);
+    output.text(text);
+  };
 
 async function responseFor(raw: RawZookeeper, user: string, password: string): Promise<string> {
   const { body } = await raw.ask(op.sasl, (output) => output.text(""));
@@ -64,6 +73,24 @@ async function logIn(
 it.runIf(hasKazooSasl())("[Z18] [Z33] kazoo reaches what its logins are granted", async () => {
   const [, port] = await hubWith(...securing());
   await new SteppedClient("kazoo").expect([port], creations + accesses);
+});
+
+it("[Z18] a password without a user is in no ACL and no audit log", async () => {
+  const audit = fileWith("");
+  const [, port] = await hubWith("--audit-file", audit);
+  const [owner, other] = [await patientSession(port), await patientSession(port)];
+  await owner.ask(op.auth, credential("digest", "hunter2"), -4);
+  await other.ask(op.auth, credential("digest", "hunter3"), -4);
+  const acls = { "/own": grant("auth"), "/named": grant("digest", digestOf("hunter2")) };
+  for (const [path, acl] of Object.entries(acls)) {
+    await owner.ask(op.create, creating(path, null, 0, acl));
+    expect((await owner.ask(op.setData, setting(path, "x"))).error).toBe(0);
+    expect((await other.ask(op.setData, setting(path, "x"))).error).toBe(-102);
+    const { body } = await owner.ask(op.getAcl, (output) => output.text(path));
+    expect(body.list(() => [body.int(), body.text(), body.text()]).join()).not.toContain("hunter");
+  }
+  await until(async () => readFileSync(audit, "utf8").includes("/named"));
+  expect(readFileSync(audit, "utf8")).not.toContain("hunter");
 });
 
 it("[Z32] a login needs no trust, follows the file, and can't be replayed or guessed", async () => {
@@ -96,15 +123,7 @@ it("[Z32] a login needs no trust, follows the file, and can't be replayed or gue
   await responseFor(replayer, "", "");
   expect([await answer(replayer, overheard), await replayer.next()]).toEqual([-115, null]);
   expect(await answer(fresh, overheard)).toBe(-115);
-  await claimer.ask(
-    op.auth,
-    (output) => {
-      output.int(0);
-      output.text("sasl");
-      output.text("ann");
-    },
-    -4,
-  );
+  await claimer.ask(op.auth, credential("sasl", "ann"), -4);
   expect((await claimer.ask(op.getData, reading("/0"))).error).toBe(-102);
   await hub.process.printed(/not-let-in/);
   await expect(
@@ -224,6 +243,11 @@ it("[Z23] the advised settings refuse a client without a certificate, and a cert
   expect((await ada.ask(op.create, creating("/ada", null, 0, grant("auth")))).error).toBe(0);
   expect((await ada.ask(op.getData, reading("/ada"))).error).toBe(0);
   expect((await other.ask(op.getData, reading("/ada"))).error).toBe(-102);
+  const withPassword = open("ada");
+  await withPassword.connect();
+  await withPassword.ask(op.auth, credential("digest", "dan:1"), -4);
+  await withPassword.ask(op.create, creating("/dan", null, 0, grant("auth")));
+  expect((await ada.ask(op.getData, reading("/dan"))).error).toBe(-102);
   expect(await answer(other, "")).toBe(-115);
   await hub.process.printed(/SASL, which needs --zookeeper-jaas-file/);
 });

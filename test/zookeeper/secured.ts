@@ -119,7 +119,7 @@ export const creations = `
   login|ann; create|/ann|auth; acl|/ann → sasl:ann; create|/all|sasl|anyone; create|/open|world|anyone
   create|/bad|sasl|a@b@c → -114; create|/near|ip|127.0.0.0/8
   auth|digest|dan:1; create|/both|auth; acl|/both → digest:${digestOf("dan:1")} sasl:ann
-  connect; create|/none|auth → -114; auth|digest|word; create|/word|auth; acl|/word → digest:${digestOf("word")}
+  connect; create|/none|auth → -114; auth|digest|word; create|/word|auth
   connect; auth|digest|root:r; create|/root|auth; acl|/root → digest:${digestOf("root:r")}`;
 
 export const accesses = `

@@ -3,6 +3,7 @@
  * id.
  */
 import type { AclItem } from "@copse/protocol";
+import { withoutPassword } from "./digests.ts";
 import type { JuteReader, JuteWriter } from "./jute.ts";
 
 const permissions = ["read", "write", "create", "delete", "admin"] as const;
@@ -21,6 +22,7 @@ export function readAcl(input: JuteReader): AclItem[] {
     const bits = input.int();
     const perms = permissions.filter((_, at) => (bits & (1 << at)) !== 0);
     const [scheme, id] = [input.text() ?? "", input.text() ?? ""];
+    if (scheme === "digest") return { perms, scheme, id: withoutPassword(id) };
     return { perms, ...(scheme === own ? identityOf(id) : { scheme, id }) };
   });
 }

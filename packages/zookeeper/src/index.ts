@@ -5,6 +5,7 @@ export {
   type LoginHost,
   type SaslStep,
 } from "./conversation.ts";
+export { withoutPassword } from "./digests.ts";
 export { JuteError, JuteReader, JuteWriter } from "./jute.ts";
 export { LongPacketError, Packets } from "./packets.ts";
 export {

@@ -8,7 +8,7 @@ import { createHash } from "node:crypto";
 import type { TLSSocket } from "node:tls";
 import type { Identity } from "@copse/protocol";
 import type { AuthOutcome, Member, Proof, Trace } from "@copse/replica";
-import type { DigestVerdict } from "@copse/zookeeper";
+import { type DigestVerdict, withoutPassword } from "@copse/zookeeper";
 import { certificateProof } from "../credentials/certificate.ts";
 import { superIdentity } from "../credentials/passwords.ts";
 import type { CredentialProver } from "../credentials/prover.ts";
@@ -49,7 +49,7 @@ export class ZookeeperLogins {
       ...(id === superDigest ? [superIdentity] : []),
       // Releases up to 0.9 have stored the grants of such a credential without a user.
       ...(/^[^:]+$/.test(credential) ? [{ scheme: "digest", id: `:${hash}` }] : []),
-      { scheme: "digest", id },
+      { scheme: "digest", id: withoutPassword(id) },
     ];
   }
 
