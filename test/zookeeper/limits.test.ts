@@ -23,7 +23,7 @@ async function watch(port: number, count: number): Promise<number> {
 it("[Z34] the log and the diagnosis name the setting of each limit", async () => {
   const limits = { watches: 2, dataBytes: 10, ephemerals: 1, pathDepth: 3, frameBytes: 70_000 };
   const [hub, port] = await hubWith(...EnsembleProcesses.config({ limits }));
-  // The diagnosis ignores fewer refusals.
+  // Fewer refusals are only notes.
   for (let round = 0; round < 5; round++) {
     expect(await watch(port, 3)).toBe(2);
     const raw = await patientSession(port);
@@ -35,6 +35,15 @@ it("[Z34] the log and the diagnosis name the setting of each limit", async () =>
   for (const name in limits) await hub.process.printed(new RegExp(`"setting":"limits.${name}"`));
   const { out } = await copse(hub.url, "status");
   for (const name in limits) expect(out).toContain(`limits.${name}`);
+});
+
+it("[Z34] the diagnosis notes a single lost watch", async () => {
+  const [hub, port] = await hubWith(...EnsembleProcesses.config({ limits: { watches: 2 } }));
+  expect(await watch(port, 3)).toBe(2);
+  expect(await copse(hub.url, "status")).toMatchObject({
+    code: 0,
+    out: expect.stringMatching(/note: .* refused 1 time.*\n.*limits.watches/),
+  });
 });
 
 long("only the member's memory limits the watches of a trusted client", async () => {

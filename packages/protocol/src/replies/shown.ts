@@ -448,6 +448,8 @@ export interface ShownRefusals {
   readonly identity: string;
   /** The clients are not proved to be the hub's own programs, so they may be outsiders. */
   readonly unproved?: true;
+  /** A limit has refused a ZooKeeper client, which may not report that. */
+  readonly silent?: true;
   /** Up to five of the newest clients, each with its address and its unverified name. */
   readonly clients: readonly string[];
   /** The count since the last pause of two minutes. */

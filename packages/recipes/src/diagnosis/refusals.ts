@@ -48,7 +48,7 @@ export function refusalProblems({ members, edges = [] }: MembersAndEdges): Probl
   const problems = [
     ...floods.map(({ sum }) => floodProblem(sum)),
     ...refused
-      .filter(({ sum }) => sum.refusals >= refusalsMin)
+      .filter(({ sum }) => sum.refusals >= refusalsMin || sum.silent)
       .map(({ sum, parts }) =>
         refusalProblem({ ...sum, clients: parts.flatMap(({ clients }) => clients) }),
       ),
@@ -128,7 +128,7 @@ function refusalProblem(count: RefusalCount): Problem {
   const place = unproved ? undefined : (folder ?? path);
   return {
     kind: "refused",
-    severity: unproved ? "note" : "error",
+    severity: unproved || refusals < refusalsMin ? "note" : "error",
     text: `${who} (${names}) ${unproved && identity === "" ? "were" : "was"} refused ${times}: ${why(path, folder)}`,
     subject: `${identity === "" ? anonymous : shown(identity.replace(`token ${ownIssuer}:`, ""))}: ${what}`,
     cause: `${brief}. Refused ${times}: ${names}`,

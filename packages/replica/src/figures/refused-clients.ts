@@ -50,6 +50,7 @@ interface NotedRefusal extends Who {
   readonly identity: string;
   /** True if the client is proved to be one of the hub's own programs. */
   readonly isProved: boolean;
+  readonly isZookeeper?: boolean;
   readonly identities?: readonly Identity[];
   readonly code?: ErrorCode;
   readonly path?: string | undefined;
@@ -97,7 +98,7 @@ export class RefusedClients {
       .filter(({ newest }) => newest.cause !== "rate")
       .map(
         ({
-          newest: { cause, reason, identity, isProved, path, code, identities = [] },
+          newest: { cause, reason, identity, isProved, isZookeeper, path, code, identities = [] },
           clients,
           refusals,
           folder,
@@ -108,6 +109,7 @@ export class RefusedClients {
           clients,
           refusals,
           ...(!isProved && { unproved: true }),
+          ...(isZookeeper && (cause === "limit" || cause === "quota") && { silent: true }),
           ...(path && { path }),
           ...(code && { code }),
           ...(cause === "rights" &&
@@ -223,7 +225,7 @@ export class RefusedClients {
   }
 
   #clientOf(
-    { who, caller: { identities } }: Connection,
+    { who, isZookeeper, caller: { identities } }: Connection,
     holder: HolderKey | null,
   ): Omit<NotedRefusal, "cause" | "reason"> {
     const proved = identities.find(
@@ -235,6 +237,7 @@ export class RefusedClients {
       ...who,
       identity: proved ? `${proved.scheme} ${proved.id}` : subject ? `token ${subject}` : "",
       identities,
+      isZookeeper,
       isProved: holder?.kind === "admin" || (holder?.kind === "authenticated" && !isOutsider),
       creator: holder?.key,
     };
