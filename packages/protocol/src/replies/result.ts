@@ -127,7 +127,7 @@ export interface Results extends WriteResults {
     readonly rootOpen?: true;
     /** The hub of `copse dev`, where workers are killed at each save. */
     readonly development?: true;
-    /** The TTL that makes a room, if that was asked, and all members know rooms. */
+    /** The TTL that makes a room, if that was asked, and the path may become a room. */
     readonly roomTtl?: number;
     readonly expiresAt?: number;
   };

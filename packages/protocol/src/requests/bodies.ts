@@ -72,7 +72,7 @@ interface FieldsByOp {
   getAcl: AtPath;
   count: AtPath;
   ephemerals: Omissible<PageBody & TextFields<"prefix">>;
-  whoami: Omissible<FlagFields<"rooms">>;
+  whoami: Omissible<FlagFields<"rooms"> & TextFields<"path">>;
   explain: AtPath<ListFields<"as">> & TextFields<"perm">;
   quotas: Omissible<PageBody>;
   ensemble: Omissible<FlagFields<"compare" | "stats">>;

@@ -2,7 +2,7 @@
  * Creates a member of a room, and a missing room as a znode that the hub deletes when it is empty
  * (SPEC.md of the protocol, O6).
  *
- * Invariant: no room loses data or an ACL. A container would, so where the hub knows no rooms, the
+ * Invariant: no room loses data or an ACL. A container would, so where the hub offers no room, the
  * room is persistent.
  */
 import { isCopseError } from "@copse/client";
@@ -16,9 +16,10 @@ export const createInRoom: typeof createOwned = async (copse, path, data, option
   } catch (error) {
     if (!isCopseError(error, "NO_NODE")) throw error;
   }
-  const { roomTtl: ttl } = await copse.calls.read({ op: "whoami", rooms: true }, {});
+  const room = parentOf(path);
+  const { roomTtl: ttl } = await copse.calls.read({ op: "whoami", rooms: true, path: room }, {});
   // Both leave together, so the TTL can't end between them. If the room is refused, another
   // visitor has created it, or the member is refused for the same reason.
-  if (ttl !== undefined) copse.create(parentOf(path), null, { ttl, parents: true }).catch(() => {});
+  if (ttl !== undefined) copse.create(room, null, { ttl, parents: true }).catch(() => {});
   return createOwned(copse, path, data, options);
 };

@@ -92,6 +92,13 @@ export function beginList(tree: Tree, read: Children, reader: Reader): SlicedRea
   return refusal ?? new SlicedRead(found, reader, tree.zxid);
 }
 
+/** A TTL znode has no history, so data that a room is given later could not be restored. */
+function mayBeRoom({ rules, history }: Tree, path: string, reader: Reader): boolean {
+  // Otherwise the answer would reveal the policies of hidden paths.
+  if (rules?.grants(path, "create", reader.caller) === false) return false;
+  return reader.knowsRooms && history.covering(path) === null;
+}
+
 function answer(
   tree: Tree,
   read: AnsweredRead,
@@ -140,7 +147,8 @@ function answer(
         ...exposed,
         ...(reader.inspected.sessions.isForDevelopment && { development: true as const }),
         ...ends,
-        ...(read.rooms && reader.knowsRooms && { roomTtl: roomTtlMs }),
+        ...(read.room !== undefined &&
+          mayBeRoom(tree, read.room, reader) && { roomTtl: roomTtlMs }),
       });
     }
     case "quotas":
