@@ -1,0 +1,62 @@
+/** A presence room is stored with a TTL, but what it was given is as safe as in any other znode. */
+import { connect } from "@copse/client";
+import { history } from "@copse/client/history";
+import { carrySubtree, writeSubtree } from "@copse/client/subtree";
+import { planRestore, restoreSubtree } from "@copse/client/subtree-restore";
+import { presence } from "@copse/recipes/presence";
+import { TestEnsemble } from "@copse/testing";
+import { afterEach, expect, it } from "vitest";
+import { temporaryFolder } from "../support/hub.ts";
+import { freePort, killAll, serve } from "../support/processes.ts";
+
+afterEach(killAll);
+
+async function withRoom() {
+  const hub = new TestEnsemble({ reapMs: 500 });
+  const copse = await hub.connect();
+  await (await presence(copse, "/p/a", { user: 1 })).close();
+  await copse.set("/p/a", "title");
+  return { hub, copse };
+}
+
+it("the copy of a room keeps its data, and other TTLs still end", async () => {
+  const { hub, copse } = await withRoom();
+  await copse.create("/p/brief", "owner", { ttl: 997 });
+  await writeSubtree(copse, "/copy", (await carrySubtree(copse, "/p")).znodes);
+  await hub.advance(5_000);
+  expect((await copse.children("/copy")).children).toEqual(["a"]);
+});
+
+it("a persistent znode of an export or a folder is restored into a room", async () => {
+  const { copse } = await withRoom();
+  const plan = await planRestore(copse, "/p/a", [{ path: ".", data: "earlier" }]);
+  await restoreSubtree(copse, "/p/a", plan);
+  expect((await copse.get("/p/a")).data).toBe("earlier");
+});
+
+it("[O6] a room keeps the history that its folder has", async () => {
+  const copse = await new TestEnsemble().connect();
+  await copse.create("/copse/history/docs", "{}", { parents: true });
+  await (await presence(copse, "/docs/a", { user: 1 })).close();
+  for (const data of ["first", "second"]) await copse.set("/docs/a", data);
+  expect((await history(copse, "/docs/a")).changes[0]?.was?.data).toBe("first");
+});
+
+it("[O6] a room is persistent while a member is held at format 19", async () => {
+  const hub = await serve(temporaryFolder("rooms"), await freePort(), "--hold-format", "19");
+  const copse = await connect(hub.url);
+  await (await presence(copse, "/p/a", { user: 1 })).close();
+  expect((await copse.get("/p/a")).stat.ttl).toBeUndefined();
+  await copse.close();
+});
+
+it("[O6] a visitor whom the rules allow only ephemerals joins rooms, but is offered none", async () => {
+  const { copse } = await withRoom();
+  const allow = [{ scheme: "world", id: "anyone", perms: ["read", "create", "delete"] }];
+  const rules = [{ path: "/p/**", ephemeral: true, allow }];
+  await copse.create("/copse/rules", JSON.stringify({ version: 1, otherwise: "allow", rules }));
+  await (await presence(copse, "/p/a", { user: 1 })).close();
+  await expect(presence(copse, "/p/b", { user: 1 })).rejects.toMatchObject({ code: "NO_AUTH" });
+  const { roomTtl } = await copse.calls.read({ op: "whoami", rooms: true, path: "/p/b" }, {});
+  expect(roomTtl).toBeUndefined();
+});
