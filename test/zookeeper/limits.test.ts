@@ -67,3 +67,10 @@ long("a stranger keeps its limit of watches", async () => {
   expect(await watch(port, 100_001)).toBe(100_000);
   await hub.process.printed(/"setting":"limits.watches"/);
 });
+
+it("[Z30] the budget of an address limits the watches of a stranger", async () => {
+  const config = EnsembleProcesses.config({ budgets: { followedBytesPerAddress: 1_000 } });
+  const [hub, port] = await hubWith(...exposing, "--identity", openIdentityFile(), ...config);
+  expect(await watch(port, 10)).toBeLessThan(10);
+  await hub.process.printed(/"setting":"budgets.followedBytesPerAddress"/);
+});

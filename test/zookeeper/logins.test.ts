@@ -251,3 +251,9 @@ it("[Z23] the advised settings refuse a client without a certificate, and a cert
   expect(await answer(other, "")).toBe(-115);
   await hub.process.printed(/SASL, which needs --zookeeper-jaas-file/);
 });
+
+it("[Z32] a revoked user can't log in", async () => {
+  const [hub, port] = await hubWith(...securing());
+  expect(await copse(hub.url, "revoke", "sasl ann")).toMatchObject({ code: 0 });
+  expect([await logIn(port, "ann", "a"), await logIn(port, "boss", "c")]).toEqual([-115, 0]);
+});
