@@ -1,6 +1,6 @@
 /**
- * Recognizes a presence room (SPEC.md, O6). Its TTL is only a mark: a copy has never had a child, so
- * with that TTL it would be deleted within a second, together with its data.
+ * Recognizes a presence room (SPEC.md, O6). Its TTL is only a mark: a copy has never had a child,
+ * so with that TTL it would be deleted within a second, together with its data.
  */
 import type { Stat } from "@copse/protocol";
 
