@@ -135,8 +135,39 @@ describe.each(["CopseProvider", "ReaderProvider"])("[Y23] below a %s", (provider
     await shows("1");
   });
 
-  it("an error page that removes even the provider is a rejection", async () => {
-    const { tryOut } = await visit("{ rollout }");
+  it("a late hook never renders a canary before its asynchronous check has passed", async () => {
+    const first = "{ rollout: (window.checked = canaries({ check: async () => true })) }";
+    const { page, show, shows, tryOut } = await visit(first);
+    tryOut("2").catch(() => {});
+    await shows("2");
+    const slow = "canaries({ check: () => new Promise((pass) => passes.push(pass)) })";
+    await page.evaluate("window.passes = []");
+    await show(`{}, { rollout: ${slow} }`);
+    expect(await page.locator("p").allTextContents()).toEqual(["2", "1"]);
+    await page.evaluate("for (const pass of passes) pass()");
+    await shows("2", "2");
+    expect(await show("{}, {}, { rollout: checked }")).toEqual([2]);
+  });
+
+  it("only the last eight paths are followed after their hooks have left", async () => {
+    const { page, show } = await visit("{}");
+    await show("{}, ...[...'12345678'].map((name) => ({ node: '/' + name }))");
+    const later = "new Promise((next) => setTimeout(next)).then(() => show({ initial: 0 }))";
+    expect(await page.evaluate(`show(), ${later}`)).toEqual([0]);
+  });
+
+  it("an error after beforeunload does not take back the goodbye", async () => {
+    const { page, shows, tryOut } = await visit("{ rollout }");
+    tryOut("2").catch(() => {});
+    await shows("2");
+    await page.evaluate("dispatchEvent(new Event('beforeunload')), reportError(new Error('cut'))");
+    const firstReport = () => page.evaluate(`sent.split('"op"').find((one) => /cut/.test(one))`);
+    await expect.poll(firstReport).toBeDefined();
+    expect(await firstReport()).toContain('"gone":true');
+  });
+
+  it.each(["", "suspense: true"])("an error page above the provider rejects %s", async (option) => {
+    const { tryOut } = await visit(`{ rollout, ${option} }`);
     expect(await tryOut('"bad"')).toMatchObject({
       outcome: "withdrawn",
       reasons: [{ reason: expect.stringContaining("stopped reading the value") }],

@@ -58,7 +58,12 @@ interface TriedCanary<T> {
   readonly value: T;
   /** Rejects if an asynchronous `check` refuses the value. */
   readonly checked: Promise<void>;
+  /** False if it must not be shown before `checked`. */
+  readonly hasPassed: boolean;
 }
+
+/** By `check`: the value that it has last accepted, for any of the stores that share it. */
+const passed: WeakMap<object, readonly [CanaryData, unknown]> = new WeakMap();
 
 function demandPassed(result: unknown): void {
   if (result === false) throw "the check has returned false";
@@ -96,7 +101,13 @@ function canaryStore<T>(
     (node.parse as Partial<Vetting<T>>).vet?.(value, stable.get(), reject);
     const result = check?.(value);
     demandPassed(result);
-    return { of, value, checked: Promise.resolve(result).then(demandPassed) };
+    const checked = Promise.resolve(result).then((answer) => {
+      demandPassed(answer);
+      if (check) passed.set(check, [of, value]);
+    });
+    const last = check && passed.get(check);
+    const isPending = typeof (result as PromiseLike<unknown> | undefined)?.then === "function";
+    return { of, value, checked, hasPassed: !isPending || (last?.[0] === of && last[1] === value) };
   };
   const seat: TrialSeat = {
     countsErrors: errors,
@@ -164,7 +175,8 @@ function canaryStore<T>(
       const { shown } = participant;
       if (shown === undefined || isOutdated(shown)) return;
       try {
-        canary = early = tryOut(shown);
+        early = tryOut(shown);
+        if (early.hasPassed) canary = early;
         early.checked.catch((error) => participant.rejectInRender(shown, error));
       } catch (error) {
         participant.rejectInRender(shown, error);
