@@ -410,3 +410,18 @@ it("asks the folder's other members if its own is down, unless a URL is given", 
     { out: "", err: expect.stringContaining("UNAVAILABLE") },
   ]);
 });
+
+it("needs no other member's settings while its own member answers", async () => {
+  const top = join(temporaryFolder("status"), "hub");
+  await copseOffline("init", top, "--advertise", "wss://copse.example.com", "--members", "a,b,c");
+  const hub = await serve(temporaryFolder("status"), await freePort());
+  writeFileSync(join(top, "b/copse.json"), "{");
+  const config = join(top, "a/copse.json");
+  const settings = { ...JSON.parse(readFileSync(config, "utf8")), advertise: hub.url };
+  writeFileSync(config, JSON.stringify({ ...settings, listen: `127.0.0.1:${hub.port}` }));
+  const status = (timeout: string) =>
+    copseOffline("status", "--config", config, "--auth", "digest:a:b", "--timeout", timeout);
+  expect(await status("20s")).toMatchObject({ out: expect.stringMatching(/./), err: "" });
+  await hub.process.kill9();
+  expect((await status("1s")).err).toContain("UNAVAILABLE");
+});

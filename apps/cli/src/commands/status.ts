@@ -22,17 +22,15 @@ export async function showStatus(
     throw new UsageError(
       `--ignore: ${JSON.stringify(unknown)} is none of ${problemKinds.join(", ")}`,
     );
-  // Lazy: it loads the code of a server.
-  const others =
-    config === undefined || shared.isUrlGiven
-      ? []
-      : (await import("../setup/other-members.ts"))
-          .otherMemberUrls(config)
-          .filter((url) => url !== shared.url);
   try {
     await examine(shared, ignored);
   } catch (error) {
-    if (others.length === 0 || !isCopseError(error, "UNAVAILABLE")) throw error;
+    if (config === undefined || shared.isUrlGiven || !isCopseError(error, "UNAVAILABLE"))
+      throw error;
+    // Lazy: it loads the code of a server.
+    const { otherMemberUrls } = await import("../setup/other-members.ts");
+    const others = otherMemberUrls(config).filter((url) => url !== shared.url);
+    if (others.length === 0) throw error;
     const unreachable: Problem = {
       kind: "down",
       severity: "error",
