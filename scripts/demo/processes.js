@@ -9,9 +9,11 @@ import { createInterface } from "node:readline";
 
 /** @type {Set<import("node:child_process").ChildProcess>} */
 const running = new Set();
+let isEnding = false;
 
 /** Their data is temporary, so none needs an orderly stop. */
 export function killAll() {
+  isEnding = true;
   return Promise.all([...running].map((child) => child.kill("SIGKILL") && once(child, "exit")));
 }
 process.once("exit", killAll);
@@ -38,7 +40,7 @@ export class Program {
     return this.#child !== null && running.has(this.#child);
   }
 
-  /** Resolves at its first line. */
+  /** Resolves at its first line. A start that the demo's end interrupts is no failure. */
   start() {
     // The settings and the token of the user's real hub must not reach the demo's hub.
     const env = Object.fromEntries(
@@ -51,7 +53,10 @@ export class Program {
     this.ended = once(child, "close");
     return new Promise((resolve, reject) => {
       createInterface(child.stdout).on("line", this.onLine).once("line", resolve);
-      child.once("close", (code) => reject(new Error(`${this.name} exited with ${code}`)));
+      child.once(
+        "close",
+        (code) => isEnding || reject(new Error(`${this.name} exited with ${code}`)),
+      );
     });
   }
 

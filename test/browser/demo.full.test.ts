@@ -191,3 +191,10 @@ async function photograph(page: Page, name: string, width: number, height: numbe
     await page.screenshot({ path: join(root, folder, `${name}-${colorScheme}.png`) });
   }
 }
+
+it("Ctrl-C while the workers start ends the demo without an error", async () => {
+  const { demo } = await startDemo();
+  await demo.printed(/Ctrl-C ends the demo/);
+  demo.child.kill("SIGINT");
+  expect(await demo.exited, demo.err).toBe(0);
+});
