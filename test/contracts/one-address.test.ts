@@ -55,6 +55,19 @@ it("a slow handshake finishes", async () => {
   expect([net.dials, copse.sessionId]).toEqual([4, sessionId]);
 });
 
+it("an attempt dials again at most nine times, also near the session's end", async () => {
+  const { hub, net, connect } = await service();
+  const copse = await hub.until(connect());
+  const counts: number[] = [];
+  copse.status.subscribe(() => {
+    counts.push(net.dials);
+    net.dials = 0;
+  });
+  for (const id of hub.members) net.silent.add(id);
+  await hub.advance(40_000);
+  expect(Math.max(...counts)).toBe(9);
+});
+
 it("a client without a session dials once for each attempt", async () => {
   const { hub, net, connect } = await service();
   await hub.until(connect({ readOnly: true }));

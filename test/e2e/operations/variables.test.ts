@@ -78,11 +78,30 @@ it("the secret opens nothing in a hub with data, until it has the first rules", 
   const admin = await connect(url, { token });
   await admin.create("/copse/rules", rules.replaceAll('"hub', '"other'));
   expect(await get("/config")).toBe(401);
+  await admin.set("/copse/rules", JSON.stringify({ ...JSON.parse(rules), otherwise: "allow" }));
+  expect(await get("/config")).toBe(401);
   await admin.set("/copse/rules", rules);
   const reader = await connect(url, { readOnly: true });
   await admin.delete("/copse/rules");
   await until(async () => reader.state !== "connected");
   await Promise.all([admin.close(), reader.close()]);
+});
+
+it("the secret keeps a hub closed that is also insecure, and its log says so", async () => {
+  const { url, start, get } = await place();
+  const hub = start("serve --welcome", { INSECURE: "true", TRUST_PROXY: "" });
+  await hub.printed(/Ctrl-C stops/);
+  expect([await get("/config"), await get("/locks")]).toEqual([200, 401]);
+  await expect(connect(url)).rejects.toMatchObject({ code: expect.stringContaining("AUTH") });
+  expect(hub.out).toContain("need a credential");
+});
+
+it("without the secret, the image's command ignores PORT and stays on loopback", async () => {
+  // Both values are wrong, so it opens no port, and the error shows how far it has come.
+  const env = { ...process.env, PORT: "none", COPSE_HUB_ADMIN_LISTEN: "none" };
+  const args = [command, "serve", "--container", "--data", temporaryFolder("variables")];
+  const hub = new Process(process.execPath, args, { env });
+  expect((await hub.printed(/copse: (\w+)/))[1]).toBe("COPSE_HUB_ADMIN_LISTEN");
 });
 
 long("flags override variables, variables the file, and the file the secret", async () => {

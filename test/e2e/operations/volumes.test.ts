@@ -60,6 +60,24 @@ it("each operation of the disk waits for the same files, and a copy won't do", a
   await disk.close();
 });
 
+it("a commit that is under way is not acknowledged while its file is lost", async () => {
+  const top = temporaryFolder("moved");
+  const [data, away] = [join(top, "data"), join(top, "away")];
+  mkdirSync(data);
+  const disk = new FileDisk(data);
+  await new Promise((done) => disk.commit("1.wal", Buffer.from("a"), done));
+  const results: unknown[] = [];
+  disk.commit("1.wal", Buffer.from("b"), (error) => results.push(error));
+  renameSync(data, away);
+  expect(disk.isLost()).toBe(true);
+  await until(async () => disk.stalledMs === 0);
+  expect(results).toEqual([]);
+  renameSync(away, data);
+  await expect.poll(() => disk.isLost()).toBe(false);
+  expect([results, String(disk.read("1.wal", 0, 3))]).toEqual([[null], "ab\0"]);
+  await disk.close();
+});
+
 it.each([
   ["--data", "", 0o755, 1],
   ["--data", "/below", 0o755, 1],
