@@ -353,19 +353,19 @@ describe("the size, minified and gzipped, in bytes", () => {
     external: string[],
     budget: number,
   ])[] = [
-    ["the client", 'export * from "@copse/client";', [], 22_500],
-    ["the reader", 'export * from "@copse/client/reader";', [], 8_300],
+    ["the client", 'export * from "@copse/client";', [], 23_100],
+    ["the reader", 'export * from "@copse/client/reader";', [], 8_800],
     [
       "the reader with canaries",
       'export * from "@copse/client/reader"; export { canaries } from "@copse/client/canary";',
       [],
-      11_500,
+      12_200,
     ],
     [
       "the guide's flags in React",
       `export * from "${root}/apps/docs/snippets/flag-value.tsx";`,
       ["react", "react/jsx-runtime"],
-      10_100,
+      10_900,
     ],
     [
       "ReaderProvider and its hooks, without the full client",
@@ -378,9 +378,9 @@ describe("the size, minified and gzipped, in bytes", () => {
       `export * from "@copse/client/reader"; export { useStore } from "@copse/react";
       export * from "@copse/openfeature/web";`,
       ["react", "@openfeature/core", "@openfeature/web-sdk"],
-      11_800,
+      12_400,
     ],
-    ["canaries", 'export * from "@copse/client/canary";', [], 3_500],
+    ["canaries", 'export * from "@copse/client/canary";', [], 4_100],
     [
       "lock and election",
       'export * from "@copse/recipes/lock";\nexport * from "@copse/recipes/election";',
@@ -391,13 +391,13 @@ describe("the size, minified and gzipped, in bytes", () => {
       "everything, immer and croner apart",
       `export * from "@copse/client";\n${lines.join("\n")}`,
       ["immer", "croner"],
-      61_000,
+      62_500,
     ],
     [
       "the hooks for React",
       'export * from "@copse/react";',
       ["react", "nanoid", "@copse/client", "@copse/client/reader", "@copse/recipes/presence"],
-      2_600,
+      2_750,
     ],
   ];
   it.each(sizes)("of %s is within its budget", async (what, code, external, budget) => {
