@@ -2,9 +2,10 @@
  * `node test/guards/tool.js COMMIT [PATH…]` finds the guards that no test needs. A guard is an `if`
  * that returns, throws, continues or breaks, in the source that was added since COMMIT.
  *
- * A copy of HEAD is built once with a switch in each guard. One run of the tests in PATH notes which
- * test reaches which guard. Then each guard is switched off for the quickest of those tests, so a
- * slower test may still catch a survivor. The switches work in Node and its children, not in pages.
+ * A copy of HEAD is built once with a switch in each guard. One run of the tests in PATH notes
+ * which test reaches which guard. Then each guard is switched off for the quickest of those tests,
+ * so a slower test may still catch a survivor. The switches work in Node and its children, not in
+ * pages. Use a quiet machine, because load turns verdicts into timeouts.
  */
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
