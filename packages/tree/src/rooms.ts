@@ -4,13 +4,8 @@
  *
  * Invariant: only the coordinator's choice of what to propose depends on this file, and no txn.
  */
+import { roomTtlMs } from "@copse/protocol/layouts";
 import type { Znode } from "./znode.ts";
-
-/**
- * The TTL that marks a room. It is no round number, so that programs don't choose it by chance. It
- * also refuses a removal that was proposed just before the room got its data.
- */
-export const roomTtlMs = 997;
 
 /** Until its first child it is an ordinary TTL znode, such as a reservation. */
 export function isRoom({ kind, creations }: Znode): boolean {

@@ -19,6 +19,7 @@ import {
   type Value,
 } from "@copse/protocol";
 import { assert, besideHeap, heapTexts, rolloutRoot } from "@copse/protocol/internal";
+import { roomTtlMs } from "@copse/protocol/layouts";
 import { type Acl, open } from "./access/acl.ts";
 import { AclTable } from "./access/acl-table.ts";
 import type { Identities } from "./access/identities.ts";
@@ -34,7 +35,6 @@ import { QuotaTable } from "./operations/quota.ts";
 import { Queues } from "./queues.ts";
 import { AsideBudget, copier, MomentView, TreeReader } from "./reader.ts";
 import type { RecentSet } from "./recent-set.ts";
-import { roomTtlMs } from "./rooms.ts";
 import { type Session, type SessionTable, sessionTable } from "./session-table.ts";
 import { BrokenLocks } from "./transient.ts";
 import { TtlIndex } from "./ttl-index.ts";

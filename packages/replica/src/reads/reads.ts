@@ -21,6 +21,7 @@ import {
   type SingleRead,
   serverFrameBytesMax,
 } from "@copse/protocol";
+import { roomTtlMs } from "@copse/protocol/layouts";
 import {
   type Caller,
   configPath,
@@ -34,7 +35,6 @@ import {
   type Tree,
   type Znode,
 } from "@copse/tree";
-import { roomTtlMs } from "@copse/tree/internal";
 import { publicValue, statBeside } from "../following/shown-config.ts";
 import { ChildrenList, ListBudget, listedMax } from "./children-list.ts";
 import { explain } from "./explain.ts";
