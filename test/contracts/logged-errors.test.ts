@@ -69,6 +69,7 @@ const swallowed: Record<string, readonly string[]> = {
   ],
   "server/disk/data-directory": [retried],
   "server/disk/disk-use": ["shown if the directory is gone: the member has lost its data"],
+  "server/disk/needed-files": ["shown: the member has still lost its data"],
   "server/disk/removal": ["the file is removed in another way"],
   "server/disk/spare-files": [retried],
   "server/http/failure": ["the client sees its connection end"],
@@ -78,6 +79,7 @@ const swallowed: Record<string, readonly string[]> = {
   "server/over-http/znode-reads": ["a value need not be JSON"],
   "server/peers/peer-handshake": [input],
   "server/settings/config-doubts": [optional],
+  "server/zookeeper/logins": ["shown if a grant needs the second spelling: access is denied"],
   "server/zookeeper/words": [optional, optional, optional],
 };
 

@@ -1,4 +1,5 @@
 /** The reader's parts under orders of events that a simulated hub does not produce. */
+
 import { afterEach, expect, it, vi } from "vitest";
 import { readAnswer } from "../src/reader/answers.ts";
 import { claimPreload, isPreloadOutdated } from "../src/reader/browser-cache.ts";
@@ -7,6 +8,7 @@ import { ReaderLink } from "../src/reader/link.ts";
 import { ZnodePoll } from "../src/reader/poll.ts";
 import { RequestPool } from "../src/reader/request-pool.ts";
 import { ReaderStatus } from "../src/reader/status.ts";
+import { LinkSubscription } from "../src/reader/subscription.ts";
 import type { ClientPorts } from "../src/transport/transport.ts";
 
 afterEach(() => {
@@ -110,4 +112,41 @@ it("a closed reader stays closed", () => {
   status.enter("closed");
   status.fail("", "late", 0);
   expect(status.get().state).toBe("closed");
+});
+
+function subscribed() {
+  const znode = new FollowedZnode("/a", portsWith({}).ports);
+  znode.show(versionOf(7));
+  const link = { subscriptions: new Map(), send: vi.fn() };
+  const onRefused = vi.fn();
+  const subscription = new LinkSubscription(znode, link as never, onRefused);
+  return { znode, link, onRefused, subscription, reply: link.send.mock.lastCall![1] };
+}
+
+it("a subscription that was stopped before its reply unsubscribes, and shows nothing", () => {
+  const { znode, link, subscription, reply } = subscribed();
+  subscription.stop();
+  reply({ sub: 1, nodes: [versionOf(8)] });
+  expect([link.send.mock.lastCall, znode.held?.data]).toEqual([
+    [{ op: "unsubscribe", sub: 1 }],
+    "7",
+  ]);
+});
+
+it("a refused subscription leaves its znode to HTTP", () => {
+  const { onRefused, reply } = subscribed();
+  reply({ error: { code: "QUOTA_EXCEEDED" } });
+  expect(onRefused).toHaveBeenCalledOnce();
+});
+
+it("neither an incomplete state nor a delta of another version is shown", () => {
+  const { znode, link, reply } = subscribed();
+  reply({ sub: 1, nodes: [], more: true, zxid: 9 });
+  const change = {
+    change: "changed",
+    stat: versionOf(9).stat,
+    delta: { of: 8, from: 0, to: 1, text: "9" },
+  };
+  expect(() => link.subscriptions.get(1)(change)).toThrow("unexpected delta");
+  expect(znode.held?.data).toBe("7");
 });
