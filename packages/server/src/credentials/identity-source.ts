@@ -84,7 +84,13 @@ export class IdentitySource {
 
   get policy(): PolicySettings {
     const { issuers, admins, schemas } = this.#settings;
-    const [anonymous, mayFollow] = [this.anonymous, this.#mayFollow];
+    const { anonymous } = this;
+    const mayFollow = (): boolean => {
+      const isAllowed = this.#mayFollow();
+      // A reader may come in under rules that are gone again before the next `look`.
+      this.#couldFollow ||= isAllowed;
+      return isAllowed;
+    };
     return {
       get anonymous() {
         return anonymous === "follow" && !mayFollow() ? "deny" : anonymous;
