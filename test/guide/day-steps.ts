@@ -20,7 +20,7 @@ export const routines: readonly string[] = [
 
 export const withoutStep: Readonly<Record<string, string>> = {
   "it changes no hub":
-    "ls, stat, tree, search, watch, diff, rollouts, cron, follow, check, getacl, revoked, config, config-schema, hash-password, log, completion, schema get, rules check, snapshot status",
+    "ls, stat, tree, search, watch, diff, rollouts, cron, follow, check, getacl, revoked, config, config-schema, hash-password, log, completion, schema get, rules check, rules first, snapshot status",
   "the README excepts it, like unlock and revoke, which are steps": "session kill",
   "it would open the hub to everyone": "rules remove",
   "it changes only the ephemerals of one rollout or one instance": "withdraw, register",

@@ -88,7 +88,7 @@ const list = [
     violates: /^recipes:/,
     patches: [
       {
-        file: `${recipes}/persistent-ephemeral.ts`,
+        file: `${recipes}/waiting/keeper.ts`,
         from: "if (signal.aborted) break;",
         to: "if (signal.aborted || this.#czxid > 0) break;",
       },

@@ -77,13 +77,6 @@ export function addAccessCommands(program: Command, shared: FlagSource): void {
     .description("print the rules")
     .action(() => getRules(shared()));
   rules
-    .command("first")
-    .description("print the first rules of a new hub")
-    .action(async () => {
-      const { isPrivateHub } = await import("../setup/hub-secret.ts");
-      printLines(rulesOf(isPrivateHub()).trimEnd());
-    });
-  rules
     .command("set <file>")
     .description("replace the rules; - reads standard input")
     .option("--version <n>", "only if their znode has this version", integer)
@@ -102,6 +95,13 @@ export function addAccessCommands(program: Command, shared: FlagSource): void {
       "compare the hub with a file of cases: [{identity, perm, path, expected}]; exit code 1 if one differs",
     )
     .action((file: string) => checkRules(file, shared()));
+  rules
+    .command("first")
+    .description("print the first rules of a new hub")
+    .action(async () => {
+      const { isPrivateHub } = await import("../setup/hub-secret.ts");
+      printLines(rulesOf(isPrivateHub()).trimEnd());
+    });
   program
     .command("revoke <identity>")
     .description(
