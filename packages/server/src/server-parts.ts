@@ -129,7 +129,7 @@ export function openAlarms(
   mesh: PeerMesh,
 ): Alarms {
   const clock = new ClockAlarm(logger);
-  const loop = new LoopWatch(times.tickMs, performance.now());
+  const loop = new LoopWatch(times.tickMs);
   const heap = new HeapWatch((isPressed, { used, limit }) => {
     const fields = { usedBytes: used, limitBytes: limit };
     if (isPressed)

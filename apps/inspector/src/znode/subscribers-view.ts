@@ -43,8 +43,6 @@ export class SubscribersView extends PageElement {
 
   override connectedCallback(): void {
     super.connectedCallback();
-    // This module is loaded late, and Lit restores earlier properties only at the first update.
-    this.performUpdate();
     const step = `/copse/rollout/${canaryName(this.znode.path)}`;
     const note = (isThere: boolean): void => {
       this.isOnTrial ||= isThere;

@@ -4,16 +4,16 @@ const reportMs = 10_000;
 
 export class LoopWatch {
   readonly #everyMs: number;
-  #lookedAt: number;
+  /** Undefined until the first tick, because the start of a server keeps no client waiting. */
+  #lookedAt: number | undefined;
   #late: { readonly ms: number; readonly at: number } | null = null;
 
-  constructor(everyMs: number, now: number) {
+  constructor(everyMs: number) {
     this.#everyMs = everyMs;
-    this.#lookedAt = now;
   }
 
   look(now: number): void {
-    const ms = now - this.#lookedAt - this.#everyMs;
+    const ms = now - (this.#lookedAt ?? now) - this.#everyMs;
     this.#lookedAt = now;
     if (ms > lateMsMax) this.#late = { ms, at: now };
     else if (this.#late !== null && now - this.#late.at > reportMs) this.#late = null;
