@@ -22,7 +22,8 @@ const compactStyles: Plugin = {
           styles
             .replace(/\/\*.*?\*\//gs, "")
             .replace(/\s+/g, " ")
-            .replace(/ ?([{;,]) |(:) /g, "$1$2"),
+            .replace(/ ?([{;,]) |(:) /g, "$1$2")
+            .replace(/;\} ?(\}?) ?/g, "}$1"),
         )
       : null,
 };
@@ -39,7 +40,11 @@ export default defineConfig(({ command }) => ({
     emptyOutDir: true,
     target: "es2022",
     license: { fileName: "licenses.md" },
-    modulePreload: { polyfill: false },
+    modulePreload: {
+      polyfill: false,
+      // The import itself fetches its module, and the first script pays for each name in this list.
+      resolveDependencies: (file, all) => all.filter((one) => one !== file),
+    },
     // The page's policy allows no data: scripts or styles, so nothing is inlined.
     assetsInlineLimit: 0,
     // Otherwise the page begins with a request for each set of views that shares a module.

@@ -6,6 +6,8 @@
  * - Any client may have written the data, so a parser accepts any value and never throws.
  * - These files import only each other, because the build copies them into packages for pages.
  */
+
+export * from "./layouts/canaries.ts";
 export * from "./layouts/clients.ts";
 export * from "./layouts/cron.ts";
 export * from "./layouts/fallbacks.ts";

@@ -8,7 +8,6 @@
  * itself.
  */
 import type { Copse } from "@copse/client";
-import { rollouts, withdraw } from "@copse/client/subscribers";
 import type { RolloutResult } from "@copse/recipes/rollout";
 import { sentence } from "../parts/sentence.ts";
 import type { Edit } from "./edit.ts";
@@ -51,6 +50,7 @@ export class DrivenRollouts {
 
   async #withdrawOrphans(): Promise<void> {
     const copse = this.#copse;
+    const { rollouts, withdraw } = await import("@copse/client/subscribers");
     for (const { path, session } of await rollouts(copse))
       if (session === copse.sessionId && !this.#byPath.has(path))
         await withdraw(copse, path, { why: "its page was reloaded" });

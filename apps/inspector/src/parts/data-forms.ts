@@ -36,22 +36,8 @@ export function isOnOneLine(text: string): boolean {
   }
 }
 
-/** Preserves numbers and strings exactly. */
-export function onOneLine(text: string): string {
-  return jsonFault(text) === null ? text.replace(/("[^"\\]*(?:\\.[^"\\]*)*")|\s+/g, "$1") : text;
-}
-
 export function looksLikeJson(text: string): boolean {
   return /^\s*[[{]/.test(text);
-}
-
-export function jsonFault(text: string): string | null {
-  try {
-    JSON.parse(text.replace(/^\ufeff/, ""));
-    return null;
-  } catch (error) {
-    return error instanceof Error ? error.message : String(error);
-  }
 }
 
 /** The bytes of data that isn't text for people. A small binary number is valid UTF-8. */
@@ -80,14 +66,6 @@ export function hexText(bytes: Uint8Array): string {
   return Array.from({ length: Math.ceil(pairs.length / 16) }, (_, line) =>
     pairs.slice(16 * line, 16 * line + 16).join(" "),
   ).join("\n");
-}
-
-export function bytesOfHex(text: string): Uint8Array | null {
-  const digits = text.replace(/\s+/g, "");
-  if (digits.length % 2 !== 0 || /[^0-9a-f]/i.test(digits)) return null;
-  return Uint8Array.from({ length: digits.length / 2 }, (_, at) =>
-    Number.parseInt(digits.slice(2 * at, 2 * at + 2), 16),
-  );
 }
 
 export function hexOf(bytes: Uint8Array): string {

@@ -3,7 +3,8 @@
  * one line. JSON is laid out for the merge if its own lines do not allow one.
  */
 import { formatJson } from "@copse/client/subtree-text";
-import { jsonFault, looksLikeJson } from "../parts/data-forms.ts";
+import { looksLikeJson } from "../parts/data-forms.ts";
+import { jsonFault } from "../parts/typed-data.ts";
 import { type Hunk, hunksOf } from "./hunks.ts";
 
 export interface MergeResult {

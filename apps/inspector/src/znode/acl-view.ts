@@ -3,12 +3,12 @@
 import { type AclItem, isCopseError, type Stat } from "@copse/client";
 import { css, html, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { type EffectiveAccess, effectiveAccess } from "../model/access.ts";
-import { jsonFault } from "../parts/data-forms.ts";
 import { waiting } from "../parts/notice.ts";
 import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { permissions } from "../parts/permissions.ts";
 import { sentence } from "../parts/sentence.ts";
 import { table, tableStyles } from "../parts/table.ts";
+import { jsonFault } from "../parts/typed-data.ts";
 
 export class AclView extends PageElement {
   static override properties = reactive("path", "stat", "shown", "text");

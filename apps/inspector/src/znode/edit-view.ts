@@ -13,14 +13,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import { type Edit, editable, editOf, type SavedEdit } from "../model/edit.ts";
 import type { ValueSchema } from "../model/policies.ts";
 import { onlyFirstClick } from "../parts/clicks.ts";
-import {
-  binaryOf,
-  bytesOfHex,
-  isOnOneLine,
-  jsonFault,
-  looksLikeJson,
-  onOneLine,
-} from "../parts/data-forms.ts";
+import { binaryOf, isOnOneLine, looksLikeJson } from "../parts/data-forms.ts";
 import { formStyles } from "../parts/form-styles.ts";
 import { hubName } from "../parts/hub-name.ts";
 import { hasFlags, jsonUnitsMax, parsed } from "../parts/kinds.ts";
@@ -28,6 +21,7 @@ import { notice } from "../parts/notice.ts";
 import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { sentence } from "../parts/sentence.ts";
 import type { TextEditor } from "../parts/text-editor.ts";
+import { bytesOfHex, jsonFault, onOneLine } from "../parts/typed-data.ts";
 import { audienceOf, outsidersOf } from "../values/audience.ts";
 import "../values/difference-view.ts";
 import type { DraftCheck, DraftViolation } from "../values/draft-check.ts";

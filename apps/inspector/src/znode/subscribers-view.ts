@@ -3,7 +3,8 @@
  * and otherwise rarely. The view of a rollout is loaded with the first one.
  */
 import type { LiveZnode } from "@copse/client";
-import { canaryName, type ShownSubscribers } from "@copse/client/subscribers";
+import type { ShownSubscribers } from "@copse/client/subscribers";
+import { canaryName } from "@copse/protocol/layouts";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { Poll } from "../model/poll.ts";
 import { icon } from "../parts/icons.ts";

@@ -17,6 +17,7 @@ import { notice, waiting } from "../parts/notice.ts";
 import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { sentence } from "../parts/sentence.ts";
 import { ageOf, bytesOf, countOf, numberOf, spanOf, timeOf } from "../parts/wording.ts";
+import "./subscribers-view.ts";
 import { znodeStyles } from "./znode-styles.ts";
 
 const headUnits = 65_536;
@@ -54,11 +55,6 @@ export class ZnodeView extends PageElement {
 
   override focus(): void {
     void this.updateComplete.then(() => this.find("h2")?.focus());
-  }
-
-  #subscribers(znode: LiveZnode): TemplateResult {
-    this.need(import("./subscribers-view.ts"));
-    return html`<copse-subscribers .znode=${znode}></copse-subscribers>`;
   }
 
   override render(): TemplateResult {
@@ -140,7 +136,7 @@ export class ZnodeView extends PageElement {
               .filter(([tab]) => this.#mayUse(tab))
               .map(([tab, title]) => link(tab, title, tab === this.tab))}</nav>`
       }
-      ${mayAsk && this.tab === "data" ? keyed(path, this.#subscribers(znode)) : nothing}
+      ${mayAsk && this.tab === "data" ? keyed(path, html`<copse-subscribers .znode=${znode}></copse-subscribers>`) : nothing}
       ${keyed(path, this.#tabContent(znode))}
     `;
   }

@@ -1,4 +1,5 @@
 /** The writes of a rollout (SPEC.md, part Y), and the names of its znodes. */
+import { canaryName } from "../layouts/canaries.ts";
 import type { Limits } from "../limits.ts";
 import { pathFault } from "../path.ts";
 import { type Refusal, refuse } from "../replies/error-code.ts";
@@ -46,9 +47,7 @@ export interface CanaryStep {
   readonly holdMs?: number;
 }
 
-export function canaryName(path: string): string {
-  return path.replaceAll("%", "%25").replaceAll("/", "%2F");
-}
+export { canaryName };
 
 export function pathOfCanary(name: string): string {
   return name.replaceAll("%2F", "/").replaceAll("%25", "%");
