@@ -15,7 +15,8 @@ export async function measureGrowth({ begin, port }) {
   const { config, tokenOf } = initHub(join(folder, "hub"), port + 1);
   // The bench looks for /readyz on the clients' port.
   const { adminListen, ...settings } = JSON.parse(readFileSync(config, "utf8"));
-  writeFileSync(config, JSON.stringify(settings));
+  // One client stands in for many here, so it must not be throttled.
+  writeFileSync(config, JSON.stringify({ ...settings, budgets: { requestsPerSecond: 1_000_000 } }));
   const hub = await begin("copse", 1, port, ["--config", config]);
   const terms = { url: `ws://127.0.0.1:${hub.ports[0]}`, token: tokenOf("admin") };
   const measure = async (name, count) => {
