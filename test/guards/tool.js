@@ -4,22 +4,38 @@
  *
  * A copy of HEAD is built once with a switch in each guard. One run of the tests in PATH notes
  * which test reaches which guard. Then each guard is switched off for the quickest of those tests,
- * so a slower test may still catch a survivor. The switches work in Node and its children, not in
- * pages. Use a quiet machine, because load turns verdicts into timeouts.
+ * so a slower test may still catch a survivor. A test catches a guard only if it passes again with
+ * the guard on. The switches work in Node, in its children and in Chromium's pages.
+ *
+ * `test/.artifacts/guards.log` keeps the verdicts, and the next run skips the caught guards.
  */
-import { execFileSync, spawn } from "node:child_process";
+import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
+import {
+  appendFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
+import { availableParallelism, tmpdir } from "node:os";
+import { dirname, join } from "node:path";
 import { parseAst } from "vite";
 import { root } from "../../scripts/bootstrap.js";
+import { findChromium } from "../../scripts/chromium.js";
 
 const [since, ...paths] = process.argv.slice(2);
-const testsMsMax = Number(process.env.COPSE_GUARD_MS ?? 4_000);
-const filesMax = 4;
-const copy = mkdtempSync(join(tmpdir(), "copse-guards-"));
-process.once("exit", () => rmSync(copy, { recursive: true, force: true }));
+const testsMsMax = Number(process.env.COPSE_GUARD_MS ?? 8_000);
+const filesMax = 8;
+const verdicts = join(root, "test/.artifacts/guards.log");
+const sources = ["packages/*", "apps/cli", "apps/inspector"].map((folder) => `${folder}/src/*.ts`);
+const folder = mkdtempSync(join(tmpdir(), "copse-guards-"));
+const copy = join(folder, "copy");
+let runs = 0;
+process.once("exit", () => rmSync(folder, { recursive: true, force: true }));
 const run = (program, ...args) =>
   execFileSync(program, args, { cwd: copy, encoding: "utf8", maxBuffer: 2 ** 28 });
 
@@ -32,7 +48,7 @@ function* guardsIn(node) {
 /** Returns the condition of each guard, by its file and line. */
 function addSwitches() {
   const guards = new Map();
-  const diff = run("git", "diff", "-U0", since, "--", "packages/*/src/*.ts", "apps/cli/src/*.ts");
+  const diff = run("git", "diff", "-U0", since, "--", ...sources);
   for (const part of diff.split(/^\+\+\+ b\//m).slice(1)) {
     const file = part.slice(0, part.indexOf("\n"));
     const added = [...part.matchAll(/^@@ \S+ \+(\d+)(?:,(\d+))?/gm)];
@@ -45,15 +61,18 @@ function addSwitches() {
       guards.set(id, condition.replace(/\s+/g, " "));
       text = `${text.slice(0, start)}(${condition}) && globalThis.isGuardOn?.("${id}") !== false${text.slice(end)}`;
     }
-    writeFileSync(join(copy, file), `// @ts-nocheck\n${text}`);
+    if (text.includes("isGuardOn")) writeFileSync(join(copy, file), `// @ts-nocheck\n${text}`);
   }
   return guards;
 }
 
-/** Resolves with the exit code, or with null after the timeout. */
+/** `code` is null after the timeout. */
 async function vitest(args, variables, timeout) {
+  const report = join(folder, `report-${runs++}.json`);
   const env = {
     ...process.env,
+    ...findChromium(),
+    COPSE_TEST_REPORT: report,
     ...variables,
     NODE_OPTIONS: `--require ${join(copy, "test/guards/switch.cjs")}`,
   };
@@ -65,19 +84,22 @@ async function vitest(args, variables, timeout) {
     detached: true,
   });
   // Without a guard, a worker may spin for ever, so the whole group is killed.
-  const timer = timeout && setTimeout(() => process.kill(-child.pid, "SIGKILL"), timeout);
+  const kill = () => spawnSync("kill", ["-KILL", "--", `-${child.pid}`]);
+  const timer = timeout && setTimeout(kill, timeout);
   const [code] = await once(child, "exit");
   clearTimeout(timer);
-  return code;
+  kill();
+  const files = existsSync(report) ? JSON.parse(readFileSync(report, "utf8")).testResults : [];
+  const tests = files.flatMap(({ name: file, assertionResults }) =>
+    assertionResults.map((test) => ({ ...test, file })),
+  );
+  return { code, tests };
 }
 
 /** Returns the tests that pass, the quickest first, and the lines of `switch.cjs`. */
 async function survey() {
-  const [log, report] = [join(copy, "reached.log"), join(copy, "report.json")];
-  await vitest(paths, { GUARD_LOG: log, COPSE_TEST_REPORT: report });
-  const tests = JSON.parse(readFileSync(report, "utf8")).testResults.flatMap(
-    ({ name: file, assertionResults }) => assertionResults.map((test) => ({ ...test, file })),
-  );
+  const log = join(folder, "reached.log");
+  const { tests } = await vitest(paths, { GUARD_LOG: log });
   for (const { status, file, title } of tests)
     if (status === "failed") console.log(`fails anyway  ${file}  ${title}`);
   return {
@@ -88,38 +110,74 @@ async function survey() {
   };
 }
 
-async function verdictOf(id, { tests, reached }) {
-  const [files, titles] = [new Set(), []];
-  let ms = 0;
-  for (const { file, title, duration } of tests) {
-    if (!reached.has(`${id} ${file} ${title}`) || (files.size === filesMax && !files.has(file)))
-      continue;
-    if (ms > testsMsMax) break;
-    ms += duration;
-    files.add(file);
-    titles.push(title.replace(/[^\w ]/g, "."));
-  }
-  if (files.size === 0) return "unreached";
+function runTests(tests, variables) {
+  const files = new Set(tests.map(({ file }) => file));
+  const titles = tests.map(({ title }) => title.replace(/[^\w ]/g, "."));
+  const ms = tests.reduce((sum, { duration }) => sum + duration, 0);
   const args = [...files, "-t", titles.join("|"), "--bail", "1", "--maxWorkers", "1"];
-  const code = await vitest(args, { GUARD_OFF: id }, 20_000 + 2 * ms);
-  return code === 0 ? "survived" : code === null ? "timed out" : "caught";
+  return vitest(args, variables, 20_000 + 2 * ms);
 }
 
+/** Tests with the name of the guard's file come first, because they usually aim at it. */
+function testsFor(id, { tests, reached }) {
+  const [, name] = /([^/]+)\.ts:/.exec(id);
+  const reaching = tests.filter(
+    ({ file, title }) => reached.has(`${id} ${file} ${title}`) || reached.has(`${id} ${file} *`),
+  );
+  const [files, chosen] = [new Set(), []];
+  let ms = 0;
+  for (const test of new Set([
+    ...reaching.filter(({ file }) => file.includes(name)),
+    ...reaching,
+  ])) {
+    if (ms > testsMsMax) break;
+    if (files.size === filesMax && !files.has(test.file)) continue;
+    ms += test.duration;
+    files.add(test.file);
+    chosen.push(test);
+  }
+  return chosen;
+}
+
+const controls = new Map();
+
+async function verdictOf(id, chosen) {
+  if (chosen.length === 0) return "unreached";
+  const { code, tests } = await runTests(chosen, { GUARD_OFF: id });
+  if (code === 0) return "survived";
+  const failed = tests.filter(({ status }) => status === "failed");
+  const suspects = failed.length > 0 ? failed : chosen;
+  const key = suspects.map(({ file, title }) => file + title).join();
+  if (!controls.has(key)) controls.set(key, runTests(suspects, {}));
+  return (await controls.get(key)).code === 0 ? "caught" : "unclear";
+}
+
+mkdirSync(copy);
+symlinkSync(join(root, "../shared"), join(folder, "shared"));
 run("git", "clone", "--quiet", root, ".");
 const guards = addSwitches();
 appendFileSync(
   join(copy, "test/support/leftovers.ts"),
-  `(await import("vitest")).beforeEach(({ task }) => {
-    process.env.GUARD_TEST = task.file.filepath + " " + task.name;
-  });`,
+  'await (await import("../guards/setup.js")).setUp();',
 );
 run("npm", "run", "build");
-console.log(`${guards.size} guards`);
+mkdirSync(dirname(verdicts), { recursive: true });
+const earlier = existsSync(verdicts) ? readFileSync(verdicts, "utf8") : "";
+const open = [...guards].filter(
+  ([id, condition]) => !earlier.includes(`caught  ${id}  ${condition}\n`),
+);
+const counts = { caught: guards.size - open.length };
+console.log(`${guards.size} guards, ${counts.caught} caught before`);
 const surveyed = await survey();
-const counts = {};
-for (const [id, condition] of guards) {
-  const verdict = await verdictOf(id, surveyed);
-  counts[verdict] = (counts[verdict] ?? 0) + 1;
-  console.log(`${verdict}  ${id}  ${condition}`);
-}
+const queue = open.values();
+await Promise.all(
+  Array.from({ length: availableParallelism() + 1 }, async () => {
+    for (const [id, condition] of queue) {
+      const verdict = await verdictOf(id, testsFor(id, surveyed));
+      counts[verdict] = (counts[verdict] ?? 0) + 1;
+      console.log(`${verdict}  ${id}  ${condition}`);
+      appendFileSync(verdicts, `${verdict}  ${id}  ${condition}\n`);
+    }
+  }),
+);
 console.log(counts);
