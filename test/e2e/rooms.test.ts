@@ -60,3 +60,27 @@ it("[O6] a visitor whom the rules allow only ephemerals joins rooms, but is offe
   const { roomTtl } = await copse.calls.read({ op: "whoami", rooms: true, path: "/p/b" }, {});
   expect(roomTtl).toBeUndefined();
 });
+
+it("[O6] a room keeps an ACL that was still on its way when the leader found the room empty", async () => {
+  let isLate = false;
+  const sent = (_from: unknown, _to: string, message: unknown) => {
+    if (!isLate || !JSON.stringify(message).includes("setAcl")) return;
+    isLate = false;
+    hub.freeze(600);
+  };
+  const watcher = { turned() {}, toServer() {}, toClient() {}, sent };
+  const hub = new TestEnsemble({ members: 3, reapMs: 100, watcher });
+  await hub.elected();
+  const leader = hub.leader!;
+  const copse = await hub.connect({ member: leader });
+  await hub.advance(1_000);
+  for (const name of ["given", "empty"])
+    await (await presence(copse, `/p/${name}`, { user: 1 })).close();
+  await hub.advance(600);
+  isLate = true;
+  const given = copse.setAcl("/p/given", [{ scheme: "world", id: "anyone", perms: ["read"] }]);
+  await hub.until(given);
+  expect(isLate).toBe(false);
+  await hub.advance(5_000);
+  expect((await copse.children("/p")).children).toEqual(["given"]);
+});

@@ -4,6 +4,7 @@
  */
 import type { Stat } from "@copse/protocol";
 
+/** As in the protocol's layouts, which a page without a bundler can't import from here. */
 const roomTtlMs = 997;
 
 export function isRoom({ ttl, cversion }: Stat): boolean {

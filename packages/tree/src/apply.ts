@@ -34,6 +34,7 @@ import { recordHistory } from "./operations/record-history.ts";
 import { Work } from "./operations/work.ts";
 import { identified, removeSession } from "./operations/write-identities.ts";
 import type { QueuedZnode } from "./queues.ts";
+import { isKeptRoom } from "./rooms.ts";
 import { Session } from "./session-table.ts";
 import type { Tree } from "./tree.ts";
 import type {
@@ -383,7 +384,11 @@ export function isReapable(
 
 function reap(tree: Tree, txn: ReapTxn): TxnResult {
   const znode = tree.find(txn.path);
-  if (znode?.czxid !== txn.czxid || !isReapable(znode, tree.time)) {
+  if (
+    znode?.czxid !== txn.czxid ||
+    !isReapable(znode, tree.time) ||
+    (txn.format === txnFormat.rooms && isKeptRoom(znode))
+  ) {
     return refused(tree, refuse("NO_NODE", "there is nothing to reap", txn.path));
   }
   const work = new Work(tree);

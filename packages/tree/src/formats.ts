@@ -49,6 +49,8 @@ export const txnFormat = {
   crashedReturns: 19,
   /** The scheme `sasl`; `auth` in an ACL also means the caller's SASL login and certificate. */
   logins: 20,
+  /** Of the same release: a reap spares a room that has data or an ACL. */
+  rooms: 20,
 } as const;
 
 export const fewGuardsMax = 16;

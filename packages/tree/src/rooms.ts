@@ -2,7 +2,7 @@
  * Rooms: folders that are deleted once they are empty, unless they were given data or an ACL. A
  * room is stored as a TTL znode, so every released build reads it.
  *
- * Invariant: only the coordinator's choice of what to propose depends on this file, and no txn.
+ * Invariant: no txn of a format before `txnFormat.rooms` depends on this file.
  */
 import { roomTtlMs } from "@copse/protocol/layouts";
 import type { Znode } from "./znode.ts";

@@ -54,9 +54,8 @@ export class ConnectionReader implements Reader {
     return !this.#state.policy.isWorldAdmin && isRootOpen(this.#state.tree);
   }
 
-  /** Members tell each other only their formats, and rooms came in the release of this one. */
   get knowsRooms(): boolean {
-    return this.#state.roster.canUse(txnFormat.logins);
+    return this.#state.roster.canUse(txnFormat.rooms);
   }
 
   get isAdmin(): boolean {
