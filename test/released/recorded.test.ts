@@ -14,7 +14,7 @@ import { RawClient } from "../support/raw-client.ts";
 import { expectOnlyListed } from "./differences.ts";
 import type { ExportedNames } from "./record/exports.ts";
 import { recorded, releases, restoreFiles } from "./record/records.ts";
-import { lastRun, owner, type StoredSamples, sealingKey } from "./record/stored.ts";
+import { lastRun, owner, type StoredSamples, sealingKey, storeSamples } from "./record/stored.ts";
 import { type Surface, surfaceOf } from "./record/surface.ts";
 
 afterAll(killAll);
@@ -117,13 +117,23 @@ describe("flags, settings, metrics and exit codes", () => {
   });
 });
 
-it.each(releases())("a data directory of %s opens whole, and its state goes on", async (commit) => {
+it.each(releases())("a data directory of %s opens whole, and its state goes on", (commit) =>
+  expectWhole({
+    ...json<StoredSamples>(commit, "stored.json.gz"),
+    files: json(commit, "directory.json.gz"),
+  }),
+);
+
+it("the samples for the next record open whole too", async () => {
+  const samples = await storeSamples(command, root);
+  expect(samples.features).toContain("rooms");
+  await expectWhole(samples);
+});
+
+async function expectWhole(samples: StoredSamples & { files: Record<string, string> }) {
+  const { files, features, session, unacknowledged, reads } = samples;
   const data = temporaryFolder("recorded");
-  restoreFiles(data, json(commit, "directory.json.gz"));
-  const { features, session, unacknowledged, reads } = json<StoredSamples>(
-    commit,
-    "stored.json.gz",
-  );
+  restoreFiles(data, files);
   const hub = await startHub({}, data);
   // Without a credential: the session has kept its identities.
   const client = await RawClient.connect(hub.url, { session, id: 100_000 });
@@ -169,6 +179,7 @@ it.each(releases())("a data directory of %s opens whole, and its state goes on",
     });
     expect([since.toISOString(), at.getTime() - since.getTime()]).toEqual([lastRun, 86_400_000]);
   }
+  if (features.includes("rooms")) expect(await refusal(stranger.create("/of-bob"))).toBe("NO_AUTH");
   await client.ask({ op: "close" });
   expect(await stranger.exists("/log/ephemeral", { linearizable: true })).toBeNull();
   for (const top of features.includes("jobs") ? ["/snapshot", "/log"] : []) {
@@ -179,4 +190,4 @@ it.each(releases())("a data directory of %s opens whole, and its state goes on",
   }
   await Promise.all([ann.close(), stranger.close()]);
   await hub.destroy();
-});
+}

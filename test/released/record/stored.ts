@@ -14,7 +14,7 @@ import { serveBuild } from "./surface.ts";
 export interface StoredSamples {
   /**
    * Of the release: "defaults", "history" (with schemas, cron, sealed values), "jobs", "notes",
-   * "waiters" (with the limit of returns).
+   * "waiters" (with the limit of returns), "rooms" (with grants to `sasl`).
    */
   readonly features: readonly string[];
   /** A session that is still open, with a write whose reply it has not acknowledged. */
@@ -31,6 +31,7 @@ export const lastRun = "2026-05-02T03:00:00.000Z";
 
 const all = ["read", "write", "create", "delete", "admin"];
 const hers = [{ scheme: "auth", id: "", perms: all }];
+const his = [{ scheme: "sasl", id: "bob", perms: all }];
 const yearsMs = 2 ** 40 - 1;
 
 /** @returns the samples, and the files of the directory in base64 */
@@ -53,6 +54,15 @@ export async function storeSamples(
   if (has("file-cache")) features.push("jobs");
   if (existsSync(join(build, "packages/recipes/SPEC.md"))) features.push("notes");
   if (has("process")) features.push("waiters");
+  if (has("rooms")) {
+    features.push("rooms");
+    const rules = [{ path: "/of-bob/**", allow: his }];
+    await done({
+      op: "create",
+      path: "/copse/rules",
+      data: JSON.stringify({ version: 1, otherwise: "allow", rules }),
+    });
+  }
 
   for (const request of writesBelow("/snapshot", features)) await done(request);
   const snapshots = (): string[] =>
@@ -146,6 +156,16 @@ function writesBelow(top: string, features: readonly string[]): Message[] {
         ]
       : []),
     ...(features.includes("waiters") ? waiterWrites(top) : []),
+    ...(features.includes("rooms")
+      ? [
+          create("shared", { acl: [...hers, ...his] }),
+          {
+            op: "multi",
+            ops: [create("room", { ttl: 997, data: "title" }), create("room/visitor")],
+          },
+          { op: "delete", path: `${top}/room/visitor` },
+        ]
+      : []),
   ];
 }
 
