@@ -8,6 +8,7 @@ import { root } from "../support/processes.ts";
 it.each([
   ["{ url: undefined }", 1],
   ["{ value: null }", 0],
+  ["{ value: null, hydrated: { '/a': { data: null, stat: null } } }", 0],
 ])("two providers with %s give %i warnings", async (props, count) => {
   const script = `
     import { createElement, useEffect } from "react";
@@ -15,6 +16,7 @@ it.each([
     import { CopseProvider } from "@copse/react";
     const warnings = [];
     console.warn = (text) => warnings.push(text);
+    addEventListener("error", ({ message }) => warnings.push(message));
     function App() {
       useEffect(() => { window.warnings = warnings; });
       return createElement(CopseProvider, ${props}, createElement(CopseProvider, ${props}));

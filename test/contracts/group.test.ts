@@ -38,3 +38,16 @@ describe("a group", () => {
     expect((await group(a, "/g").join()).id).toMatch(/^[\w-]{21}$/);
   });
 });
+
+it("a change of the folder itself gives no new list", async () => {
+  const hub = new TestEnsemble();
+  const copse = await hub.connect();
+  const { members, join } = group(copse, "/g");
+  await join();
+  members.subscribe(() => {});
+  await members.ready();
+  const before = members.get();
+  await copse.set("/g", "title");
+  await hub.advance(100);
+  expect(members.get()).toBe(before);
+});

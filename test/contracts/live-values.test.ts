@@ -226,3 +226,16 @@ it("B2: a wrong password shares nothing with the right one", async () => {
     expect((await own.read("/private")).value).toBe(password === "right" ? "secret" : "");
   }
 });
+
+it("after one missed deadline, no read waits, also once the connection counts as lost", async () => {
+  const ensemble = new TestEnsemble();
+  const ports = (await ensemble.connect()).clock as ClientPorts;
+  const own = liveValues(url, { name: "silent", onError, ports });
+  await ensemble.until(own.read("/a"));
+  ensemble.cutOff();
+  await ensemble.until(own.read("/b"));
+  await ensemble.advance(60_000);
+  const from = ensemble.now();
+  await ensemble.until(own.read("/c"));
+  expect([own.client.state, ensemble.now() - from]).toEqual(["suspended", 0]);
+});

@@ -81,3 +81,37 @@ describe("a kept ephemeral", () => {
     expect(kept.signal.aborted).toBe(false);
   });
 });
+
+it("data that is set while another client has the path waits for the next znode", async () => {
+  const hub = new TestEnsemble();
+  const [copse, other] = (await clientsOf(hub, 2)) as [Copse, Copse];
+  const kept = await persistentEphemeral(copse, "/a", "1");
+  hub.cutOff(copse);
+  await other.multi([
+    { op: "delete", path: "/a" },
+    { op: "create", path: "/a", data: "other" },
+  ]);
+  const unaware = kept.set("2");
+  hub.heal();
+  await hub.until(unaware);
+  await hub.advance(2_000);
+  // Without a znode, it does not need the hub.
+  hub.cutOff(copse);
+  await hub.until(kept.set("3"));
+  expect([copse.state, (await other.get("/a")).data]).toEqual(["connected", "other"]);
+  hub.heal();
+  await other.delete("/a");
+  await hub.advance(2_000);
+  expect((await other.get("/a")).data).toBe("3");
+});
+
+it("a call that has waited for another holder resolves only with its own znode", async () => {
+  const hub = new TestEnsemble();
+  const [copse, other] = (await clientsOf(hub, 2)) as [Copse, Copse];
+  await other.create("/a");
+  const token = persistentEphemeral(copse, "/a", "1").then((kept) => kept.token);
+  await hub.advance(100);
+  await other.delete("/a");
+  await hub.advance(2_000);
+  expect(await token).toBe((await other.get("/a")).stat.czxid);
+});

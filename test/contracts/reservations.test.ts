@@ -130,3 +130,26 @@ it("E8: releases those keys of a list that the owner has", async () => {
   expect(await there.release(["12D", "12A", "12C"], ann)).toBe(false);
   expect([await copse.count("/r"), await here.get("12D")]).toMatchObject([1, bob]);
 });
+
+it("an extension by the same time keeps the token", async () => {
+  const { here } = await twoProcesses();
+  const token = await here.take("a", { ...ann, ttlMs });
+  expect(await here.extend("a", { ...ann, ttlMs })).toBe(token);
+});
+
+it("releases a key for its new owner, although this process knew the earlier owner", async () => {
+  const { here, there } = await twoProcesses();
+  await here.take("a", { ...ann, ttlMs });
+  await there.release("a", ann);
+  await there.take("a", { ...bob, ttlMs });
+  expect(await here.release("a", bob)).toBe(true);
+});
+
+it("a release that the hub forbids is not repeated", async () => {
+  const { copse, here } = await twoProcesses();
+  await here.take("a", { ...ann, ttlMs });
+  await copse.setAcl("/r", [{ scheme: "world", id: "anyone", perms: ["read"] }]);
+  const deletes = vi.spyOn(copse, "delete");
+  await expect(here.release("a", ann)).rejects.toMatchObject({ code: "NO_AUTH" });
+  expect(deletes).toHaveBeenCalledOnce();
+});

@@ -218,6 +218,14 @@ describe("the end of a process", () => {
     expect(waitedMs).toBeLessThan(timeoutMs / 2);
   });
 
+  it("X10: keeps its exit code, and prints no error, without a connection", async () => {
+    const own = await serve(temporaryFolder("gone"), await freePort());
+    const worker = await holder({ urls: own.url });
+    await worker.begin("suspended, exit");
+    await own.process.kill9();
+    expect([await worker.exited, worker.err]).toEqual([3, ""]);
+  });
+
   it("X10: is a crash for its jobs", async () => {
     const worker = await holder();
     const path = `${worker.path}-jobs`;

@@ -5,7 +5,7 @@ import { carrySubtree, writeSubtree } from "@copse/client/subtree";
 import { planRestore, restoreSubtree } from "@copse/client/subtree-restore";
 import { presence } from "@copse/recipes/presence";
 import { TestEnsemble } from "@copse/testing";
-import { afterEach, expect, it } from "vitest";
+import { afterEach, expect, it, vi } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
 import { freePort, killAll, serve } from "../support/processes.ts";
 
@@ -83,4 +83,15 @@ it("[O6] a room keeps an ACL that was still on its way when the leader found the
   expect(isLate).toBe(false);
   await hub.advance(5_000);
   expect((await copse.children("/p")).children).toEqual(["given"]);
+});
+
+it("a second tab of a participant does not try to create the room", async () => {
+  const { copse } = await withRoom();
+  await presence(copse, "/p/a", { id: "ann", user: 1 });
+  const creates = vi.spyOn(copse, "create");
+  await presence(copse, "/p/a", { id: "ann", user: 1 });
+  expect(creates.mock.calls.map(([path]) => path)).toEqual([
+    "/p/a/ann",
+    expect.stringMatching(/^\/p\/a\/.{12}$/),
+  ]);
 });

@@ -13,6 +13,7 @@ import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import {
   appendFileSync,
+  chmodSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
@@ -99,6 +100,8 @@ async function vitest(args, variables, timeout) {
 /** Returns the tests that pass, the quickest first, and the lines of `switch.cjs`. */
 async function survey() {
   const log = join(folder, "reached.log");
+  writeFileSync(log, "");
+  chmodSync(log, 0o666);
   const { tests } = await vitest(paths, { GUARD_LOG: log });
   for (const { status, file, title } of tests)
     if (status === "failed") console.log(`fails anyway  ${file}  ${title}`);
@@ -152,6 +155,8 @@ async function verdictOf(id, chosen) {
   return (await controls.get(key)).code === 0 ? "caught" : "unclear";
 }
 
+// Some tests run the command as another user.
+chmodSync(folder, 0o755);
 mkdirSync(copy);
 symlinkSync(join(root, "../shared"), join(folder, "shared"));
 run("git", "clone", "--quiet", root, ".");

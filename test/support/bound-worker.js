@@ -36,6 +36,8 @@ const actions = {
   take: () => workQueue(copse, `${path}-jobs`).take(),
   block,
   idle: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
+  suspended: () =>
+    new Promise((resolve) => copse.onState((state) => state === "suspended" && resolve())),
   mark: () => say("marked"),
   chunks: async (ms) => {
     for (let chunk = 0; chunk < 8; chunk++) {

@@ -150,3 +150,27 @@ it("neither an incomplete state nor a delta of another version is shown", () => 
   expect(() => link.subscriptions.get(1)(change)).toThrow("unexpected delta");
   expect(znode.held?.data).toBe("7");
 });
+
+async function pollOnce(response: Response, stops = false) {
+  const { ports, timers } = portsWith({ fetch: async () => response });
+  const znode = new FollowedZnode("/a", ports);
+  const host = { endpoints: ["ws://127.0.0.1/v1"], ports, pool: new RequestPool(), polled: ignore };
+  const poll = new ZnodePoll(znode, host, 0);
+  if (stops) poll.stop();
+  await new Promise(setImmediate);
+  return { access: znode.access, timers: timers.size, isDownloading: poll.isDownloading };
+}
+
+it.each([
+  ['{"error":{"code":"NO_AUTH"}}', "denied"],
+  ["Log in to the proxy", "unknown"],
+])("after a 401 with %s, access is %s, and the poll tries again", async (body, access) => {
+  expect(await pollOnce(new Response(body, { status: 401 }))).toMatchObject({ access, timers: 1 });
+});
+
+it("an answer that arrives after the poll has stopped starts no timer", async () => {
+  expect(await pollOnce(new Response("late"), true)).toMatchObject({
+    timers: 0,
+    isDownloading: false,
+  });
+});

@@ -98,3 +98,45 @@ it.each([1, 4])("X8: dials again beside a dial that hangs, and uses dial %i if i
   answer({ zxid: 7 });
   expect([sent, proof()[0], dials]).toEqual([["ping"], 5_750, { begun: 4, closed: 4 }]);
 });
+
+it("X8: stops once the event loop runs and the client is connected", () => {
+  const { socket, answer, memory, dials } = startThread();
+  socket.emit("open");
+  answer({ zxid: 7 });
+  memory[cells.isConnected] = 1n;
+  while (Date.now() < 10_000) {
+    memory[cells.beatAt] = BigInt(Date.now());
+    vi.advanceTimersByTime(250);
+  }
+  expect(dials.begun).toBe(1);
+});
+
+/** Its second dial is opening, and will resume the session. */
+function startResuming() {
+  const thread = startThread();
+  thread.socket.emit("open");
+  thread.socket.emit("close", { code: 4400 });
+  return thread;
+}
+
+it.each([
+  ["has ended", { isOver: 1n }],
+  ["is back with its client", { isConnected: 1n, beatAt: 5_001n }],
+])("X8: does not resume a session that %s during the dial", (_, values) => {
+  const { socket, sent, memory } = startResuming();
+  vi.advanceTimersByTime(1);
+  for (const [cell, value] of Object.entries(values)) memory[cells[cell as "isOver"]] = value;
+  socket.emit("open");
+  expect([sent, memory[cells.resumes]]).toEqual([["ping"], 0n]);
+});
+
+it.each([
+  [{ zxid: 7, resumed: true }, 5_000],
+  [{ zxid: 7, resumed: false }, 0],
+  [{ zxid: 7, error: { code: "UNAVAILABLE" } }, 0],
+])("X9: the answer %j to a resume proves the time %i", (reply, at) => {
+  const { socket, answer, proof } = startResuming();
+  socket.emit("open");
+  answer(reply);
+  expect(proof()).toEqual([at, at]);
+});

@@ -136,7 +136,6 @@ export class ReaderSources implements PollHost {
 
   /** @param delayMs before the first request of a new poll */
   #arrange(delayMs = 0): void {
-    if (this.#state === "closed") return;
     if (this.#znodes.size === 0) this.dialer.close();
     for (const znode of this.#znodes.values()) {
       if (znode.source?.isDownloading) continue;
