@@ -132,6 +132,13 @@ long("flags override variables, variables the file, and the file the secret", as
   await copse.close();
 });
 
+it("an origin without a scheme stops the start if it comes from a variable", async () => {
+  const hub = (await place()).start("serve", { ORIGIN: "app.example.com" });
+  const [line] = await hub.printed(/copse serves|copse: .*\n/);
+  expect(line).toMatch(/COPSE_HUB_ORIGIN: .*: write https:\/\/app.example.com/);
+  expect(await hub.exited).toBe(2);
+});
+
 long("a wrong value stops the start, and names its variable but no secret", async () => {
   const { start } = await place();
   const wrong: HubVariables[] = [

@@ -1,0 +1,12 @@
+/** What `--config` says about a path that is no file. */
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { temporaryFolder } from "../../../test/support/hub.ts";
+import { readConfigFile } from "../src/settings/config-file.ts";
+
+it("a folder and a missing file are named in plain words", () => {
+  const folder = temporaryFolder("config");
+  const file = join(folder, "copse.json");
+  expect(() => readConfigFile(folder)).toThrow(`is a folder: pass a file, such as ${file}`);
+  expect(() => readConfigFile(file)).toThrow(`there is no ${file}`);
+});
