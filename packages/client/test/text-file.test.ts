@@ -85,6 +85,40 @@ describe("an export", () => {
     expect(() => parseSubtree(printed.replace("top", "tip").split("\n"))).toThrow("altered");
   });
 
+  it("without a salt has format 1, and keeps null data apart from empty data", () => {
+    const plain = [
+      { path: "a", data: null },
+      { path: "b", data: "" },
+    ];
+    const written = [...formatSubtree(plain, null)];
+    expect(written).toEqual(['{"path":"a"}', '{"path":"b","data":""}']);
+    expect(parseSubtree(written)).toMatchObject({ znodes: plain, salt: null });
+  });
+
+  it.each([
+    ["no last lines", lines.slice(0, 2), "its first or last line is missing"],
+    ["no first line", lines.slice(1), "its first or last line is missing"],
+    ["neither first nor last line", lines.slice(1, -1), "its first or last line is missing"],
+    ["a second export behind it", [...lines, ...lines], "line 6 comes after the end"],
+    ["a newer format", lines.with(0, '{"copse":"subtree","format":3}'), "has format 3"],
+  ])("with %s is refused", (_, damaged, fault) => {
+    expect(() => parseSubtree(damaged)).toThrow(fault);
+  });
+
+  it.each([
+    ["null", "line 3 has no path"],
+    ['{"data":"x"}', "line 3 has no path"],
+    ['{"path":"b","data":{}}', "line 3: data is not text"],
+    ['{"path":"b","data64":1234}', "line 3: data64 is not text"],
+    ['{"path":"b","acl":null}', "line 3: an ACL is not an array"],
+    ['{"path":"b","default":{}}', "line 3: an ACL is not an array"],
+    ['{"path":"b","ttl":"1s"}', "line 3: ttl or counter is not an integer"],
+    ['{"path":"b","counter":1.5}', "line 3: ttl or counter is not an integer"],
+  ])("with the znode %s is refused, with its line in the array", (line, fault) => {
+    const array = ["[", '{"path":"a"},', line, "]"];
+    expect(() => parseSubtree(array, { isUnchecked: true })).toThrow(fault);
+  });
+
   it("with an error is refused, with line and column", () => {
     const printed = '[\n  {\n    "path": "a",\n    "data": x\n  }\n]';
     expect(() => parseSubtree(printed.split("\n"))).toThrow("line 4 is not JSON: column 13");
