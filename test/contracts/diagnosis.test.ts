@@ -45,6 +45,7 @@ describe("refusals", () => {
     expect((await problems())[0]).toMatch(
       /\(a at .*5 times: the quota of \/app .* \/app\/cache\/leak uses the most$/,
     );
+    expect(diagnose(await hub.until(gatherFacts(a)))[0]?.remedy).toContain("copse quota set");
     await hub.advance(41_000);
     expect(await problems()).toEqual([full]);
   });
@@ -238,14 +239,18 @@ describe("locks", () => {
 });
 
 /** The problems of a healthy hub of three, if its members also reported this. */
-async function problemsWith(reports: Record<string, Partial<MemberStats>>): Promise<string[]> {
+async function diagnosisWith(reports: Record<string, Partial<MemberStats>>) {
   const { hub, a } = await start(3);
   const facts = await hub.until(gatherFacts(a));
   const members = facts.members.map((member) => ({
     ...member,
     stats: { ...member.stats!, paces: [], ...reports[member.id] },
   }));
-  return diagnose({ ...facts, members }).map(({ text }) => text);
+  return diagnose({ ...facts, members });
+}
+
+async function problemsWith(reports: Record<string, Partial<MemberStats>>): Promise<string[]> {
+  return (await diagnosisWith(reports)).map(({ text }) => text);
 }
 
 describe("members", () => {
@@ -287,9 +292,35 @@ describe("members", () => {
     ]);
   });
 
+  it.each([
+    [["3"], /^The other members have the tree. Stop it/],
+    [["2", "3"], /^Don't stop it.*Save a snapshot first/],
+  ])("advises a stop after a loss of data only if a majority is left: %j", async (ids, remedy) => {
+    const reports = Object.fromEntries(ids.map((id) => [id, { dataLoss: "it was deleted" }]));
+    expect(await diagnosisWith(reports)).toMatchObject(
+      ids.map((id) => ({
+        text: `Member ${id} has lost its data: it was deleted`,
+        remedy: expect.stringMatching(remedy),
+      })),
+    );
+  });
+
+  it.each([
+    ["budgets.followedBytes", "bytes"],
+    ["budgets.connections", "connections"],
+  ])("counts the nearly full %s in %s", async (budget, unit) => {
+    const nearlyFull = [{ budget, of: "member", used: 9, limit: 10 }];
+    expect(await problemsWith({ 1: { nearlyFull } })).toEqual([
+      `The member 1 uses 90 % of a budget: 9 of 10 ${unit}`,
+    ]);
+  });
+
   it("names starvation, also if some of its pauses count as stalls", async () => {
     const pace = { diskMs: 1, diskStalledMs: 0, linksMs: {}, isBusy: false, commitMs: 1, ageMs: 0 };
     const paces = [{ ...pace, member: "3", pauseMs: 400 }];
+    expect(await problemsWith({ 1: { paces } })).toEqual([
+      "Member 3 is slow: it is starved of CPU time, and keeps pausing for 400 ms",
+    ]);
     const stalls = [{ member: "3", count: 17, longestMs: 1_600 }];
     expect(await problemsWith({ 1: { paces }, 2: { paces }, 3: { paces, stalls } })).toEqual([
       "Member 3 is slow: its process stalled 17 times in the last minute, for up to 1.6 s; it is starved of CPU time, and keeps pausing for 400 ms",
