@@ -48,7 +48,7 @@ it("arrows move between the box and the hits, and other keys keep their meaning"
 it("says that no name contains the text", async () => {
   await visit("search?text=nowhere");
   const summary = page.getByText(/^No name|^0 paths found in \d+ znodes\.$/);
-  expect(await summary.innerText()).toBe("No name contains that text.");
+  expect(await summary.textContent()).toBe("No name contains that text.");
 });
 
 it("a hub without reservations has no section for them", async () => {
