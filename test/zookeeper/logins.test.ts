@@ -257,3 +257,17 @@ it("[Z32] a revoked user can't log in", async () => {
   expect(await copse(hub.url, "revoke", "sasl ann")).toMatchObject({ code: 0 });
   expect([await logIn(port, "ann", "a"), await logIn(port, "boss", "c")]).toEqual([-115, 0]);
 });
+
+it("[Z33] a login opens no session while a member is held at format 19", async () => {
+  const [hub, port] = await hubWith(...securing(), ...exposing, "--hold-format", "19");
+  expect(await logIn(port, "ann", "a")).toBe("closed");
+  await hub.process.printed(/SASL: the password is right, but a member/);
+});
+
+it("[Z32] a second login on a connection is refused, and the log says why", async () => {
+  const [hub, port] = await hubWith(...securing());
+  const raw = await patientSession(port);
+  expect([await logIn(raw, "ann", "a"), await answer(raw, "")]).toEqual([0, -115]);
+  await hub.process.printed(/SASL: .*\n/);
+  expect(hub.process.err + hub.process.out).toContain("a connection can log in only once");
+});

@@ -187,3 +187,12 @@ it("[Z23] a port with TLS has the certificate of the others", async () => {
   expect((await raw.ask(op.exists, reading("/safe"))).error).toBe(0);
   secure.destroy();
 });
+
+it("a write beyond a hard quota gets ZooKeeper's error QUOTAEXCEEDED", async () => {
+  await start();
+  const copse = await connect(hub.url);
+  await copse.create("/app");
+  await copse.create("/copse/quota/app", '{"bytes":2}', { parents: true });
+  expect((await raw.ask(op.setData, setting("/app", "abc"))).error).toBe(-125);
+  await copse.close();
+});

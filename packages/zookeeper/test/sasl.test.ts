@@ -107,3 +107,33 @@ it("refuses any generated response", () => {
     { numRuns: 2_000 },
   );
 });
+
+it.each<[string, Record<string, string | undefined>]>([
+  ["the password is wrong", {}],
+  ["no such user", { username: "b" }],
+  ["lacks its username", { username: undefined }],
+  ["another challenge", { nonce: "other" }],
+  ["another challenge", { nc: "00000002" }],
+  ["not for the service", { realm: "other" }],
+  ["not for the service", { "digest-uri": "imap/zk-sasl-md5" }],
+  ["only qop=auth", { qop: "auth-conf" }],
+  ["not a list", { '"': "" }],
+])("says why it refuses a response: %s, for %o", (words, changes) => {
+  const challenge = new DigestChallenge();
+  const directives = {
+    username: "a",
+    realm: "zk-sasl-md5",
+    nonce: /nonce="(.*?)"/.exec(String(challenge.token))![1],
+    nc: "00000001",
+    cnonce: "c",
+    "digest-uri": "zookeeper/zk-sasl-md5",
+    response: "0".repeat(32),
+    ...changes,
+  };
+  const response = Object.entries(directives)
+    .flatMap(([name, value]) => (value === undefined ? [] : `${name}=${quote(value)}`))
+    .join();
+  expect(challenge.verify(Buffer.from(response), new Map([["a", ""]]))).toMatchObject({
+    why: expect.stringContaining(words),
+  });
+});
