@@ -136,3 +136,12 @@ it("a log that was read after a failed sync survives a power cut", async () => {
   expect(indexes(disk)).toEqual([1, 2]);
   expect(indexes(disk.durableCopy())).toEqual([1, 2]);
 });
+
+it("the real disk reports a first write that fails, although its folder can be synced", async () => {
+  const folder = temporaryFolder("disk");
+  fs.mkdirSync(join(folder, "taken"));
+  const disk = new FileDisk(folder);
+  const error = await new Promise((done) => disk.append("taken", Buffer.from("a"), true, done));
+  expect(error).toMatchObject({ code: "EISDIR" });
+  await disk.close();
+});

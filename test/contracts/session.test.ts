@@ -202,3 +202,12 @@ it("X7: a client closes its ghost, but only after the full timeout", async () =>
   await hub.advance(1_000);
   expect([next()?.value?.isHeld, hub.member().figures.sessions]).toEqual([true, 1]);
 });
+
+it("a token causes no txn before it expires", async () => {
+  await using hub = new TestEnsemble();
+  await hub.connect({ token: JSON.stringify({ sub: "ada", iat: 1e12, exp: 1e12 + 3_600_000 }) });
+  await hub.advance(5_000);
+  const { index } = hub.member().figures;
+  await hub.advance(5_000);
+  expect(hub.member().figures.index).toBe(index);
+});

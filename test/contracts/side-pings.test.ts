@@ -70,3 +70,33 @@ it("[S18] a leader without a quorum confirms none", async () => {
   );
   expect(await ping(leader)).toMatchObject({ code: 4503 });
 });
+
+it("[S18] a ping without a valid session is no first message", async () => {
+  const { ping, key } = await sessionOn(1);
+  for (const session of [null, { id: key.id } as ResumeKey])
+    expect(await ping("1", session)).toEqual({ replies: [], code: 4400 });
+});
+
+it("[S18] is refused at once while the session's expiry waits for a quorum", async () => {
+  const { hub, worker, ping, key } = await sessionOn(3);
+  const leader = hub.leader!;
+  hub.cutOff(worker);
+  await ping(leader);
+  await hub.advance(5_990);
+  hub.partition([leader]);
+  await hub.advance(350);
+  const from = hub.now();
+  expect(await ping(leader)).toMatchObject({ code: 4503 });
+  expect([hub.now(), hub.leader]).toEqual([from, leader]);
+  expect(hub.member().tree.sessions.get(key.id)).toBeDefined();
+});
+
+it("[S18] a member that lags confirms none for a session that has ended", async () => {
+  const { hub, worker, ping, key } = await sessionOn(3);
+  const lagging = hub.members.find((id) => id !== "1" && id !== hub.leader)!;
+  hub.partition([lagging]);
+  await hub.until(worker.close());
+  expect(hub.member(lagging).tree.sessions.get(key.id)).toBeDefined();
+  hub.after(50, () => hub.heal());
+  expect(await ping(lagging)).toMatchObject({ code: 4410 });
+});

@@ -212,3 +212,30 @@ describe("waiters", () => {
     expect((await a.ask({ op: "children", path: "/skips" }))["children"]).toEqual([nameOf(kept)]);
   });
 });
+
+it("[L14] an idle worker stands by only if four others have a timer for a delayed job", async () => {
+  const workers = await Promise.all(Array.from({ length: 5 }, () => RawClient.connect(hub.url)));
+  const standbys = async (): Promise<number> => {
+    const take = { op: "takeJob", path: "/standby", wait: true };
+    const replies = await Promise.all(workers.map((worker) => worker.ask(take)));
+    return replies.filter(({ standby }) => standby).length;
+  };
+  await a.ask({ op: "putJob", path: "/standby" });
+  await a.ask({ op: "takeJob", path: "/standby" });
+  expect(await standbys()).toBe(0);
+  await a.ask({ op: "putDelayedJob", path: "/standby", delayMs: 3_600_000 });
+  expect(await standbys()).toBe(1);
+  await Promise.all(workers.map((worker) => worker.cut()));
+});
+
+it("[L13] a worker that doesn't wait gets no notice of a new job", async () => {
+  const [passing, waiting] = [await RawClient.connect(hub.url), await RawClient.connect(hub.url)];
+  for (const path of ["/passing", "/waiting"]) {
+    const [worker, wait] = path === "/waiting" ? [waiting, true] : [passing, false];
+    await worker.ask({ op: "takeJob", path, wait });
+    await a.ask({ op: "putJob", path });
+  }
+  await waiting.until(({ event }) => event === "queue");
+  expect(await noticesOf(passing)).toEqual([]);
+  await Promise.all([passing.cut(), waiting.cut()]);
+});

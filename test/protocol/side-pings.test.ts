@@ -91,3 +91,19 @@ it("[S18] [S9] also on a hub for development, after a block has cost the connect
   await until(async () => hub.member.tree.sessions.get(killed.session["session"].id) === undefined);
   expect(await closeCodeOf(hub.url, blocked)).toBe(1000);
 });
+
+it("[S18] for five minutes again when the renewed token expires", async () => {
+  const { expired, renew, pass, ping } = await withWorker();
+  await expired();
+  await renew();
+  pass(3_000);
+  await expired();
+  expect(await ping()).toBe(1000);
+});
+
+it("[S18] not again when a retired token expires", async () => {
+  const { retired, expired, ping } = await withWorker();
+  await retired();
+  await expired();
+  expect(await ping()).toBe(4401);
+});

@@ -1,5 +1,6 @@
 /** Fingerprints are those of the first release, so that a repeated write finds its reply. */
 import { decodeWrite, isRefusal, noLimits, type Write } from "@copse/protocol";
+import { encodeOperation, printOf } from "@copse/tree";
 import { expect, it } from "vitest";
 import { olderPrints } from "../src/requests/older-prints.ts";
 
@@ -36,4 +37,11 @@ it.each(released)("finds the reply of a write: %i", (print, message) => {
 it("finds the reply of an auth by the identity that its credential proves", () => {
   const identities = [{ scheme: "digest", id: "ann:x" }];
   expect(olderPrints({ op: "auth", identities }, [])).toEqual([6704440639921605]);
+});
+
+it("finds the reply of a returnJob that a build without the field crashed has stored", () => {
+  const plain = { op: "returnJob", path: "/q", name: "job-0000000000" };
+  const stored = printOf(encodeOperation(decodeWrite(plain, noLimits) as Write), []);
+  const repeated = decodeWrite({ ...plain, crashed: true }, noLimits) as Write;
+  expect(olderPrints(repeated, [])).toContain(stored);
 });

@@ -95,3 +95,31 @@ it("tokens are verified with secrets in files beside the identity file", async (
     why: expect.stringContaining("trailing newline"),
   });
 });
+
+it.each<[string, Parameters<Issuer["token"]>[0]]>([
+  ["sub", { without: ["sub"] }],
+  ["identities", { claims: { roles: Array.from({ length: 200 }, (_, at) => `r${at}`) } }],
+  ["an id is over", { claims: { tenant: "t".repeat(2_000) } }],
+])(
+  "a signed token without usable identities is refused, and names nobody: %s",
+  async (why, how) => {
+    const file = JSON.stringify({ issuers: [issuer.settings({ name: "hub" })] });
+    const prover = new TokenIssuer(parseIdentityFile(file).issuers[0]!);
+    expect(await prover.prove(await issuer.token(how), Date.now())).toEqual({
+      wrong: "refused",
+      why: expect.stringContaining(why),
+    });
+  },
+);
+
+it("an issuer is a fault only while its keys are unavailable", async () => {
+  const { issuers } = parseIdentityFile(JSON.stringify({ issuers: [issuer.settings()] }));
+  const counts: number[] = [];
+  for (const isUp of [false, true]) {
+    issuer.isUp = isUp;
+    const prover = new TokenIssuer(issuers[0]!, () => now);
+    await prover.prove(await issuer.token(), Date.now());
+    counts.push(prover.faults.length);
+  }
+  expect(counts).toEqual([1, 0]);
+});

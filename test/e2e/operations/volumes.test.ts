@@ -71,6 +71,9 @@ it("a commit that is under way is not acknowledged while its file is lost", asyn
   renameSync(data, away);
   expect(disk.isLost()).toBe(true);
   await until(async () => disk.stalledMs === 0);
+  // Each further look checks whether the files are back.
+  expect(disk.isLost()).toBe(true);
+  await new Promise((done) => setImmediate(done));
   expect(results).toEqual([]);
   renameSync(away, data);
   await expect.poll(() => disk.isLost()).toBe(false);
