@@ -62,6 +62,7 @@ export function listenerContract(
 
   it("accepts an upgrade, or refuses it with its status", async () => {
     expect(await upgrade(hub.port, "/v1")).toBe(101);
+    expect(await upgrade(hub.port, "/healthz")).toBe(404);
     expect(
       await upgrade(hub.port, "/v1", {
         Origin: "https://app.example.com",

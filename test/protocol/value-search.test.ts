@@ -104,6 +104,7 @@ it.each([
   ["C:\\exports", JSON.stringify({ to: "C:\\exports" }), 1],
   ["C:\\temp\\new", JSON.stringify({ to: "C:\\temp\\new" }), 1],
   ["C:\\temp", "to=C:\\temp", 1],
+  ["name\tport", JSON.stringify({ head: "name\tport" }), 1],
   ["😀", '"\\ud83d\\ude00"', 1],
   ["München", Buffer.from("# old\ncity=München", "latin1"), 2],
 ])("[I6] finds %s as a person reads it", async (text, data, line) => {

@@ -187,3 +187,10 @@ describe.each(transports)("by %s", (transport) => {
       expect([Origin, (await get("/a", { Origin })).status]).toEqual([Origin, 403]);
   });
 });
+
+it("[N11] the first eight requests of an address don't wait for a turn", async () => {
+  const turns = new AddressTurns(systemRequestClock);
+  const waits = Array.from({ length: 9 }, () => turns.enter("192.0.2.1"));
+  expect(waits.findIndex((wait) => wait !== null)).toBe(8);
+  await waits[8];
+});

@@ -1,6 +1,7 @@
 import type { MemberStats } from "@copse/protocol";
 import { expect, it } from "vitest";
 import type { Connection } from "../src/connections/connection.ts";
+import { causeOf } from "../src/figures/refusal-causes.ts";
 import { RefusedClients, withoutHiddenPaths } from "../src/figures/refused-clients.ts";
 
 /** Each call is a new connection. */
@@ -72,4 +73,24 @@ it("[I9] lets no stranger displace a known client", () => {
   for (let count = 0; count < 100; count++) throttle(table, `stranger-${count}`, 200, "anonymous");
   expect(table.floods).toHaveLength(33);
   expect(table.floods.filter(({ unproved }) => !unproved)).toMatchObject([{ name: "known" }]);
+});
+
+it.each([
+  ["NO_NODE", null],
+  ["NO_AUTH", "rights"],
+  ["BAD_ARGUMENTS", "request"],
+] as const)("[I9] the cause of %s is %s", (code, cause) => {
+  expect(causeOf({ code, message: "" })).toBe(cause);
+});
+
+it("logs a limit only for a ZooKeeper client, which gets no message", () => {
+  const told: unknown[] = [];
+  const table = new RefusedClients();
+  const trace = { tell: (event: unknown) => told.push(event) };
+  table.connect({ trace } as unknown as Parameters<RefusedClients["connect"]>[0]);
+  for (const [name, isZookeeper] of Object.entries({ kazoo: true, worker: false })) {
+    const connection = { who: { name }, isZookeeper, holder: null, caller: { identities: [] } };
+    table.overLimit(connection as unknown as Connection, "too slow");
+  }
+  expect(told).toMatchObject([{ kind: "over-limit", name: "kazoo" }]);
 });

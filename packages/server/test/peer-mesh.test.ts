@@ -1,7 +1,8 @@
 /** Peers and clients that are silent in the middle of a TLS handshake. */
-import { once } from "node:events";
+import { EventEmitter, once } from "node:events";
 import { readFileSync } from "node:fs";
 import * as net from "node:net";
+import type { PeerRefusal } from "@copse/replica";
 import { pino } from "pino";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { CertificateAuthority } from "../../../test/support/certificates.ts";
@@ -50,4 +51,45 @@ it("a member dials again if the other one never answers the TLS handshake", asyn
   await mesh.stop();
   again.destroy();
   mute.close();
+});
+
+/** `failed` resolves when a dial has ended without a link. */
+function meshOf(member: string, refusal: PeerRefusal | null = null) {
+  const log = new EventEmitter();
+  const logger = pino({}, { write: (line) => void log.emit(JSON.parse(line).msg) });
+  const secrets = { secret: "s".repeat(32), otherSecret: null, isImplicit: false };
+  const mesh = new PeerMesh({ member, secrets: () => secrets, tls: null, logger });
+  const place = { member, url: "", peer: "", directory: member, cluster: "c" };
+  mesh.start({
+    facts: { ...place, isFounded: true, version: 1, founders: ["1", "2"], time: 0 },
+    isOlder: () => false,
+    refusal: () => refusal,
+    submit: () => {},
+  });
+  onTestFinished(() => mesh.stop());
+  return { mesh, failed: once(log, "no link") };
+}
+
+it("after a failed dial, a member gives a peer with a higher id time to dial", async () => {
+  const addresses = [`127.0.0.1:${await freePort()}`];
+  const { mesh, failed } = meshOf("1");
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "Date"] });
+  onTestFinished(() => void vi.useRealTimers());
+  mesh.connect([{ id: "2", addresses }], "");
+  vi.advanceTimersToNextTimer();
+  await failed;
+  const failedAt = Date.now();
+  vi.advanceTimersToNextTimer();
+  expect(Date.now() - failedAt).toBeGreaterThanOrEqual(1_500);
+});
+
+it.each<[PeerRefusal, string[]]>([
+  [{ kind: "replaying", member: "1" }, []],
+  [{ kind: "other-directory", member: "1" }, ["Member 1 can't join"]],
+])("a refused peer is a fault, except during the replay of the log: %o", async (why, subjects) => {
+  const port = await meshOf("1").mesh.listen("127.0.0.1:0");
+  const { mesh, failed } = meshOf("2", why);
+  mesh.connect([{ id: "1", addresses: [`127.0.0.1:${port}`] }], "");
+  await failed;
+  expect(mesh.faults.map(({ subject }) => subject)).toEqual(subjects);
 });
