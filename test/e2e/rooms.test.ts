@@ -1,4 +1,6 @@
 /** A presence room is stored with a TTL, but what it was given is as safe as in any other znode. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { connect } from "@copse/client";
 import { history } from "@copse/client/history";
 import { carrySubtree, writeSubtree } from "@copse/client/subtree";
@@ -7,7 +9,7 @@ import { presence } from "@copse/recipes/presence";
 import { TestEnsemble } from "@copse/testing";
 import { afterEach, expect, it, vi } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
-import { freePort, killAll, serve } from "../support/processes.ts";
+import { command, freePort, killAll, Process, serve } from "../support/processes.ts";
 
 afterEach(killAll);
 
@@ -94,4 +96,33 @@ it("a second tab of a participant does not try to create the room", async () => 
     "/p/a/ann",
     expect.stringMatching(/^\/p\/a\/.{12}$/),
   ]);
+});
+
+it("a znode with another TTL is not restored into a room", async () => {
+  const { copse } = await withRoom();
+  const plan = planRestore(copse, "/p/a", [{ path: ".", data: "brief", kind: { ttl: 5_000 } }]);
+  await expect(plan).rejects.toThrow("another kind");
+});
+
+it("[O6] a hub that is held at format 19 reaps only empty rooms, in a format that 0.9 reads", async () => {
+  const folder = temporaryFolder("rooms");
+  const [data, config] = [join(folder, "data"), join(folder, "settings.json")];
+  writeFileSync(config, JSON.stringify({ holdFormat: 19, reapMs: 300 }));
+  const hub = await serve(data, await freePort(), "--config", config);
+  const copse = await connect(hub.url);
+  await copse.multi([
+    { op: "create", path: "/given", data: "title", ttl: 997 },
+    { op: "create", path: "/given/guest" },
+    { op: "create", path: "/empty", ttl: 997 },
+    { op: "create", path: "/empty/guest" },
+  ]);
+  for (const room of ["/given", "/empty"]) await copse.delete(`${room}/guest`);
+  await expect.poll(() => copse.exists("/empty")).toBeNull();
+  expect((await copse.get("/given")).data).toBe("title");
+  await copse.close();
+  await hub.process.kill9();
+  const log = new Process(process.execPath, [command, "log", data]);
+  await log.exited;
+  expect(log.out).toContain('"kind":"reap"');
+  expect(log.out).not.toContain('"format":20');
 });
