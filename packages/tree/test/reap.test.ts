@@ -1,5 +1,5 @@
 /** A log must give the same tree as in the release that wrote it. */
-import { textValue } from "@copse/protocol";
+import { textValue, type Value } from "@copse/protocol";
 import { roomTtlMs } from "@copse/protocol/layouts";
 import { expect, it } from "vitest";
 import { open } from "../src/access/acl.ts";
@@ -12,7 +12,11 @@ it("[O6] a reap of format 20 spares a room with data, but a reap of 0.9 deletes 
   const tree = new Tree();
   const work = new Work(tree);
   const kind = kindOf(null, roomTtlMs, false);
-  work.create("/room", tree.find("/")!, { value: textValue("title"), acl: open, kind });
+  work.create("/room", tree.find("/")!, {
+    value: textValue("title", 100) as Value,
+    acl: open,
+    kind,
+  });
   const room = tree.find("/room")!;
   work.create("/room/guest", room, { value: null, acl: open, kind: persistent });
   work.remove("/room/guest", tree.find("/room/guest")!);
