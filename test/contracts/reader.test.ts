@@ -512,3 +512,16 @@ it("[N17] with late, repeated, cached and lost answers, it never goes back, and 
   );
   await fc.assert(property, { numRuns: isFull ? 500 : 30, endOnFailure: true });
 });
+
+it.each(["openReader", "client"] as const)(
+  "%s: a listener may close it at each call",
+  async (open) => {
+    const hub = new TestEnsemble();
+    await (await hub.connect()).create("/a", "1");
+    const reader = hub[open]();
+    let calls = 0;
+    reader.store("/a").subscribe((value) => value && ++calls < 10 && void reader.close());
+    await hub.advance(1_000);
+    expect(calls).toBe(2);
+  },
+);

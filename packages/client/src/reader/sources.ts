@@ -100,6 +100,7 @@ export class ReaderSources implements PollHost {
   }
 
   close(): void {
+    if (this.#state === "closed") return;
     this.#stopWaking();
     this.#sleep("closed");
     for (const { observers, timer } of this.#znodes.values()) {
