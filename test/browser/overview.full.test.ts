@@ -57,13 +57,11 @@ it("uses colours only for problems", async () => {
     element.evaluate((one) => getComputedStyle(one).color);
   const locked = page.getByRole("row", { name: /\/locks\/billing-run/ });
   const link = locked.getByRole("link");
+  const wait = locked.locator('[data-label="Longest wait"]');
   const plain = await colourOf(page.locator("body"));
-  expect([await colourOf(link), await colourOf(locked.getByRole("cell").first())]).toEqual([
-    plain,
-    plain,
-  ]);
+  expect([await colourOf(link), await colourOf(wait)]).toEqual([plain, plain]);
   await page.clock.setFixedTime(Date.now() + 120_000);
-  await expect.poll(() => colourOf(locked.getByRole("cell").first())).not.toBe(plain);
+  await expect.poll(() => colourOf(wait)).not.toBe(plain);
   await page.getByRole("link", { name: "Tree", exact: true }).click();
   await billing.set("/config/database", "changed while it is hidden");
   const count = row(page, "/config").getByText("1 new");
