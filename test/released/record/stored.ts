@@ -40,7 +40,7 @@ export async function storeSamples(
   build: string,
 ): Promise<StoredSamples & { files: Record<string, string> }> {
   const [data, config] = [temporaryFolder("stored"), join(temporaryFolder("config"), "copse.json")];
-  writeFileSync(config, JSON.stringify({ snapshotLogBytes: 65_536 }));
+  writeFileSync(config, JSON.stringify({ snapshotLogBytes: 65_536, reapMs: 200 }));
   const hub = await serveBuild(command, data, "--config", config);
   const client = await RawClient.connect(hub.url, { auth: owner, timeout: 120_000 });
   const done = async (request: Message): Promise<Message> => {
@@ -76,6 +76,8 @@ export async function storeSamples(
   for (const request of writesBelow("/log", features)) await done(request);
   if (features.includes("history")) await useClient(build, hub.url);
   if (features.includes("waiters")) await skipWaiter(hub.url, done);
+  if (features.includes("rooms"))
+    await until(async () => (await done({ op: "exists", path: "/log/left" }))["stat"] === null);
   const request = { id: client.nextId(), op: "create", path: "/once-", sequential: true };
   const unacknowledged = [request, await done(request)] as const;
 
@@ -164,6 +166,8 @@ function writesBelow(top: string, features: readonly string[]): Message[] {
             ops: [create("room", { ttl: 997, data: "title" }), create("room/visitor")],
           },
           { op: "delete", path: `${top}/room/visitor` },
+          { op: "multi", ops: [create("left", { ttl: 997 }), create("left/visitor")] },
+          { op: "delete", path: `${top}/left/visitor` },
         ]
       : []),
   ];
