@@ -11,6 +11,7 @@ import { treeCache } from "@copse/recipes/tree-cache";
 import { workQueue } from "@copse/recipes/work-queue";
 import { TestEnsemble } from "@copse/testing";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { liveChildren } from "../../packages/recipes/src/waiting/live-children.ts";
 import { startHub } from "../support/hub.ts";
 import { clientsOf } from "../support/recipe-clients.ts";
 
@@ -156,11 +157,35 @@ it("treeCache copies a folder once for a txn that sets all of its children", asy
   expect([copies.size, cache.get()!.children.get("299")!.data]).toEqual([1, "new"]);
 });
 
-describe("a list of children", () => {
+it("a group shows every change within a frame, and so does presence with everyUpdate", async () => {
+  const copse = await new TestEnsemble().connect();
+  await copse.create("/g/a", '{"user":0}', { parents: true });
+  const stores = [
+    group(copse, "/g").members,
+    (await presence(copse, "/g", { user: 0, everyUpdate: true })).others,
+    (await presence(copse, "/g", { user: 0 })).others,
+  ];
+  const lists = [0, 0, 0];
+  for (const [at, store] of stores.entries()) {
+    store.subscribe(() => lists[at]!++);
+    await store.ready();
+  }
+  lists.fill(0);
+  await Promise.all(range(10).map((at) => copse.set("/g/a", `{"user":${at + 1}}`)));
+  expect(lists.slice(0, 2)).toEqual([10, 10]);
+  expect(lists[2]).toBeLessThan(5);
+});
+
+describe("a batched list of children", () => {
   async function start() {
     const copse = await new TestEnsemble().connect();
     await fill(copse, "/g", 200);
-    const { members } = group(copse, "/g");
+    const members = liveChildren(
+      copse,
+      "/g",
+      ({ path, data }) => ({ id: path.slice(3), data }),
+      true,
+    );
     const lists: (string | null)[][] = [];
     members.subscribe((all) => lists.push(all.map(({ data }) => data)));
     await members.ready();

@@ -8,11 +8,12 @@ import { readLock, writeLock } from "@copse/recipes/read-write-lock";
 import { semaphore } from "@copse/recipes/semaphore";
 import { workQueue } from "@copse/recipes/work-queue";
 import { TestEnsemble } from "@copse/testing";
-import { digestOf, SnapshotLoader, SnapshotWriter, type Tree } from "@copse/tree";
+import { digestOf, SnapshotLoader, SnapshotWriter } from "@copse/tree";
 import { describe, expect, it } from "vitest";
 import { hasCommit } from "../support/missing.ts";
 import { clientsOf, peek, quiet } from "../support/recipe-clients.ts";
 import { releasedClient, releasedCommit } from "../support/released-client.js";
+import { reloaded } from "../support/reloaded.ts";
 import { linkTo, pathsIn } from "../support/worker-clients.ts";
 
 const perms = ["read", "write", "create", "delete", "admin"] as const;
@@ -20,13 +21,6 @@ const acl = [
   { perms, scheme: "world", id: "anyone" },
   { perms: ["read"], scheme: "ip", id: "10.0.0.0/8" },
 ] as const;
-
-function reloaded(tree: Tree): Tree {
-  const [writer, loader] = [new SnapshotWriter(tree), new SnapshotLoader()];
-  loader.add(writer.piece(1e9)!);
-  writer.close();
-  return loader.finish();
-}
 
 async function twoClients() {
   const hub = new TestEnsemble();

@@ -1,4 +1,4 @@
-/** A presence room is stored with a TTL, but what it was given is as safe as in any other znode. */
+/** An empty presence room is deleted, but what it was given is as safe as in any other znode. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "@copse/client";
@@ -7,9 +7,11 @@ import { carrySubtree, writeSubtree } from "@copse/client/subtree";
 import { planRestore, restoreSubtree } from "@copse/client/subtree-restore";
 import { presence } from "@copse/recipes/presence";
 import { TestEnsemble } from "@copse/testing";
-import { afterEach, expect, it, vi } from "vitest";
-import { temporaryFolder } from "../support/hub.ts";
+import { afterEach, expect, it, onTestFinished, vi } from "vitest";
+import { startHub, temporaryFolder } from "../support/hub.ts";
 import { command, freePort, killAll, Process, serve } from "../support/processes.ts";
+import { RawClient } from "../support/raw-client.ts";
+import { reloaded } from "../support/reloaded.ts";
 
 afterEach(killAll);
 
@@ -44,23 +46,54 @@ it("[O6] a room keeps the history that its folder has", async () => {
   expect((await history(copse, "/docs/a")).changes[0]?.was?.data).toBe("first");
 });
 
-it("[O6] a room is persistent while a member is held at format 19", async () => {
-  const hub = await serve(temporaryFolder("rooms"), await freePort(), "--hold-format", "19");
-  const copse = await connect(hub.url);
-  await (await presence(copse, "/p/a", { user: 1 })).close();
-  expect((await copse.get("/p/a")).stat.ttl).toBeUndefined();
-  await copse.close();
+it("[O6] a history that begins later covers a room, and keeps it", async () => {
+  const { hub, copse } = await withRoom();
+  await copse.create("/copse/history/p", "{}", { parents: true });
+  await copse.set("/p/a", null);
+  await hub.advance(5_000);
+  expect((await history(copse, "/p/a")).changes[0]?.was?.data).toBe("title");
+  expect(await copse.exists("/p/a")).not.toBeNull();
 });
 
-it("[O6] a visitor whom the rules allow only ephemerals joins rooms, but is offered none", async () => {
+it("[O6] a room has the stat of a persistent znode, so older commands export it as one", async () => {
+  const { copse } = await withRoom();
+  const fieldsOf = async (path: string) => Object.keys((await copse.get(path)).stat);
+  expect(await fieldsOf("/p/a")).toEqual(await fieldsOf("/p"));
+});
+
+it("a room stays with keepRoom, and a program's own TTL folder ends with its data", async () => {
+  const { hub, copse } = await withRoom();
+  await copse.create("/p/own", "owner", { ttl: 997 });
+  for (const name of ["kept", "own", "usual"])
+    await (await presence(copse, `/p/${name}`, { user: 1, keepRoom: name === "kept" })).close();
+  await hub.advance(5_000);
+  expect((await copse.children("/p")).children).toEqual(["a", "kept"]);
+});
+
+it.each([
+  { data: "" },
+  { ttl: 5 },
+  { ephemeral: true },
+  { sequential: true },
+  { container: true },
+  { counter: 0 },
+  { acl: [{ scheme: "world", id: "anyone", perms: ["read"] }] },
+  { path: "/copse/history/a", parents: true },
+  { path: "/copse/rules" },
+])("[O6] a room excludes %j", async (other) => {
+  const copse = await new TestEnsemble().connect();
+  const created = copse.calls.write({ op: "create", path: "/a", room: true, ...other }, {});
+  await expect(created).rejects.toMatchObject({ code: "BAD_ARGUMENTS" });
+});
+
+it("[O6] a visitor whom the rules allow only ephemerals joins rooms, but creates none", async () => {
   const { copse } = await withRoom();
   const allow = [{ scheme: "world", id: "anyone", perms: ["read", "create", "delete"] }];
   const rules = [{ path: "/p/**", ephemeral: true, allow }];
   await copse.create("/copse/rules", JSON.stringify({ version: 1, otherwise: "allow", rules }));
   await (await presence(copse, "/p/a", { user: 1 })).close();
   await expect(presence(copse, "/p/b", { user: 1 })).rejects.toMatchObject({ code: "NO_AUTH" });
-  const { roomTtl } = await copse.calls.read({ op: "whoami", rooms: true, path: "/p/b" }, {});
-  expect(roomTtl).toBeUndefined();
+  expect(await copse.exists("/p/b")).toBeNull();
 });
 
 it("[O6] a room keeps an ACL that was still on its way when the leader found the room empty", async () => {
@@ -76,9 +109,8 @@ it("[O6] a room keeps an ACL that was still on its way when the leader found the
   const leader = hub.leader!;
   const copse = await hub.connect({ member: leader });
   await hub.advance(1_000);
-  for (const name of ["given", "empty"])
+  for (const name of ["empty", "given"])
     await (await presence(copse, `/p/${name}`, { user: 1 })).close();
-  await hub.advance(600);
   isLate = true;
   const given = copse.setAcl("/p/given", [{ scheme: "world", id: "anyone", perms: ["read"] }]);
   await hub.until(given);
@@ -90,9 +122,9 @@ it("[O6] a room keeps an ACL that was still on its way when the leader found the
 it("a second tab of a participant does not try to create the room", async () => {
   const { copse } = await withRoom();
   await presence(copse, "/p/a", { id: "ann", user: 1 });
-  const creates = vi.spyOn(copse, "create");
+  const creates = vi.spyOn(copse.calls, "write");
   await presence(copse, "/p/a", { id: "ann", user: 1 });
-  expect(creates.mock.calls.map(([path]) => path)).toEqual([
+  expect(creates.mock.calls.map(([request]) => (request as { path?: string }).path)).toEqual([
     "/p/a/ann",
     expect.stringMatching(/^\/p\/a\/.{12}$/),
   ]);
@@ -104,25 +136,43 @@ it("a znode with another TTL is not restored into a room", async () => {
   await expect(plan).rejects.toThrow("another kind");
 });
 
-it("[O6] a hub that is held at format 19 reaps only empty rooms, in a format that 0.9 reads", async () => {
+it("[O6] a hub that is held at format 19 makes rooms persistent, in a format that 0.9 reads", async () => {
   const folder = temporaryFolder("rooms");
   const [data, config] = [join(folder, "data"), join(folder, "settings.json")];
   writeFileSync(config, JSON.stringify({ holdFormat: 19, reapMs: 300 }));
   const hub = await serve(data, await freePort(), "--config", config);
   const copse = await connect(hub.url);
-  await copse.multi([
-    { op: "create", path: "/given", data: "title", ttl: 997 },
-    { op: "create", path: "/given/guest" },
-    { op: "create", path: "/empty", ttl: 997 },
-    { op: "create", path: "/empty/guest" },
-  ]);
-  for (const room of ["/given", "/empty"]) await copse.delete(`${room}/guest`);
-  await expect.poll(() => copse.exists("/empty")).toBeNull();
-  expect((await copse.get("/given")).data).toBe("title");
+  await copse.calls.write({ op: "create", path: "/room", room: true }, {});
+  await copse.create("/container", null, { container: true });
+  for (const path of ["/room", "/container"])
+    await (await presence(copse, path, { user: 1 })).close();
+  await expect.poll(() => copse.exists("/container")).toBeNull();
+  expect(await copse.exists("/room")).not.toBeNull();
   await copse.close();
   await hub.process.kill9();
   const log = new Process(process.execPath, [command, "log", data]);
   await log.exited;
   expect(log.out).toContain('"kind":"reap"');
   expect(log.out).not.toContain('"format":20');
+});
+
+it("[O6] the create of a room that is repeated after an upgrade gets its first reply", async () => {
+  const create = { op: "create", path: "/a", room: true };
+  const held = await startHub({ heldFormat: 19 });
+  const before = await RawClient.connect(held.url);
+  const { id, stat } = await before.ask(create);
+  await held.stop();
+  const upgraded = await startHub({}, held.data);
+  onTestFinished(() => upgraded.stop());
+  const resumed = await RawClient.connect(upgraded.url, { session: before.session["session"] });
+  expect(await resumed.ask(create)).toMatchObject({ id, path: "/a", stat });
+});
+
+it("[O6] a snapshot keeps its rooms, also one without a visit, which goes after five minutes", async () => {
+  const { hub, copse } = await withRoom();
+  await copse.calls.write({ op: "create", path: "/p/unused", room: true }, {});
+  await hub.advance(290_000);
+  expect(reloaded(hub.member().tree).rooms).toBe(2);
+  await hub.advance(20_000);
+  expect((await copse.children("/p")).children).toEqual(["a"]);
 });

@@ -8,7 +8,6 @@ import type { Copse } from "./client.ts";
 import { CopseError, isCopseError } from "./errors.ts";
 import type { LiveZnode } from "./following/subscriptions.ts";
 import { absolutePath, parentOf } from "./path.ts";
-import { isRoom } from "./rooms.ts";
 import { beginnings, type CarriedZnode, readSubtree } from "./subtree.ts";
 
 /** The changes that `restoreSubtree` will make. */
@@ -160,7 +159,7 @@ async function present(copse: Copse, top: string): Promise<ReadonlyMap<string, L
 
 function checkKind(path: string, { kind = {} }: CarriedZnode, { stat }: LiveZnode): void {
   const isSame =
-    ((kind.ttl ?? null) === (stat.ttl ?? null) || (kind.ttl === undefined && isRoom(stat))) &&
+    (kind.ttl ?? null) === (stat.ttl ?? null) &&
     (kind.container ?? false) === (stat.container ?? false);
   if (!isSame || stat.ephemeralOwner !== null)
     throw new CopseError(

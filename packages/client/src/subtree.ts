@@ -9,7 +9,6 @@ import type { Copse } from "./client.ts";
 import { CopseError, isCopseError } from "./errors.ts";
 import type { LiveZnode } from "./following/subscriptions.ts";
 import { absolutePath, parentOf, relativePath } from "./path.ts";
-import { isRoom } from "./rooms.ts";
 
 export { raiseCounter } from "./calls/counters.ts";
 
@@ -453,7 +452,7 @@ async function presentOf(copse: Copse, paths: readonly string[]): Promise<Set<st
 function carriedOf(top: string, { path, data, bytes, isDenied, stat }: LiveZnode): CarriedZnode {
   if (isDenied) throw new CopseError("NO_AUTH", "its data may not be read", { path });
   const kind = {
-    ...(stat.ttl === undefined || isRoom(stat) ? {} : { ttl: stat.ttl }),
+    ...(stat.ttl === undefined ? {} : { ttl: stat.ttl }),
     ...(stat.container === true ? { container: true } : {}),
   };
   const own = stat.ephemeralOwner === null ? {} : { isEphemeral: true };

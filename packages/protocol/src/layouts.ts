@@ -21,5 +21,4 @@ export * from "./layouts/limit-settings.ts";
 export * from "./layouts/owners.ts";
 export * from "./layouts/refusal-details.ts";
 export * from "./layouts/reservations.ts";
-export * from "./layouts/rooms.ts";
 export * from "./layouts/services.ts";

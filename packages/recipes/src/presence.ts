@@ -6,7 +6,7 @@
  * A page that crashes is shown until its session expires.
  */
 /// <reference lib="esnext.disposable" preserve="true" />
-import { type Copse, liveStore, type Store } from "@copse/client";
+import { type Copse, type LiveZnode, liveStore, type Store } from "@copse/client";
 import { checkCall } from "./waiting/arguments.ts";
 import { newId } from "./waiting/ids.ts";
 import { type KeepOptions, keepEphemeral } from "./waiting/keeper.ts";
@@ -45,6 +45,10 @@ export interface PresenceOptions<User> extends KeepOptions {
   readonly goneMs?: number;
   /** Tells whether the user is looking. Default: the page's visibility. */
   readonly attention?: Attention;
+  /** Creates a missing room as a znode that stays when it is empty. Default: false. */
+  readonly keepRoom?: boolean;
+  /** Shows every update in `others`, also if a newer one arrives with it. Default: false. */
+  readonly everyUpdate?: boolean;
 }
 
 /** This client's presence in a room. */
@@ -76,7 +80,17 @@ export async function presence<User>(
   path: string,
   options: PresenceOptions<User>,
 ): Promise<Room<User>> {
-  const known = ["user", "id", "goneMs", "attention", "signal", "acl", "onError"];
+  const known = [
+    "user",
+    "id",
+    "goneMs",
+    "attention",
+    "keepRoom",
+    "everyUpdate",
+    "signal",
+    "acl",
+    "onError",
+  ];
   checkCall("presence", copse, path, options, known);
   const tab = newId(copse, 12);
   const { id = tab, goneMs = 3_000, attention = pageAttention, signal, acl, onError } = options;
@@ -94,7 +108,7 @@ export async function presence<User>(
       onError,
       otherPath: `${path}/${tab}`,
     },
-    createInRoom,
+    options.keepRoom ? undefined : createInRoom,
   );
   const publishState = (): void => {
     const now = attention.state();
@@ -119,7 +133,7 @@ export async function presence<User>(
   if (globalThis.document) globalThis.window?.addEventListener("pagehide", leave, kept);
   return {
     id,
-    others: othersIn<User>(copse, path, id, goneMs),
+    others: othersIn<User>(copse, path, id, goneMs, !options.everyUpdate),
     signal: kept.signal,
     update: async (changed) => {
       user = changed;
@@ -169,8 +183,9 @@ function othersIn<User>(
   path: string,
   own: string,
   goneMs: number,
+  isBatched: boolean,
 ): Store<readonly Participant<User>[]> {
-  const tabs = liveChildren(copse, path, (znode): Tab<User> | undefined => {
+  const tabOf = (znode: LiveZnode): Tab<User> | undefined => {
     const {
       id = nameOf(znode.path),
       user,
@@ -180,7 +195,8 @@ function othersIn<User>(
     return id === own || typeof id !== "string"
       ? undefined
       : { participant: { id, user, state: shown }, mzxid: znode.stat.mzxid };
-  });
+  };
+  const tabs = liveChildren(copse, path, tabOf, isBatched);
   return liveStore<readonly Participant<User>[]>([], (sink) => {
     let before: readonly Participant<User>[] = [];
     let present: readonly Participant<User>[] = [];

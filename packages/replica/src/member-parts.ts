@@ -259,7 +259,7 @@ export function connectedParts(
       comparison,
       answers,
     }),
-    reads: { tree, watches, inspected, policy, visibility, ensemble, roster },
+    reads: { tree, watches, inspected, policy, visibility, ensemble },
     turn,
     waits,
     answers,
@@ -318,7 +318,7 @@ export function connectedParts(
     observed,
     surveys,
     reports,
-    reaper: new Reaper({ ...given, proposals, roster }),
+    reaper: new Reaper({ ...given, proposals }),
     shedding: new Shedding({ ...given, proposals, budgets, roster }),
     readiness: new Readiness({
       ...given,

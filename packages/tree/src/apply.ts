@@ -50,7 +50,7 @@ import type {
   WriteTxn,
 } from "./txn.ts";
 import { opOf } from "./write-ops.ts";
-import type { Znode } from "./znode.ts";
+import { room, type Znode } from "./znode.ts";
 
 export interface TxnResult {
   /**
@@ -378,17 +378,14 @@ export function isReapable(
 ): boolean {
   if (znode.numChildren > 0) return false;
   const { isContainer, ttl } = znode.kind;
-  if (isContainer) return znode.creations > 0 || time - znode.ctime > unusedContainerMs;
+  if (isContainer || znode.kind === room)
+    return znode.creations > 0 || time - znode.ctime > unusedContainerMs;
   return ttl > 0 && time - znode.mtime > ttl;
 }
 
 function reap(tree: Tree, txn: ReapTxn): TxnResult {
   const znode = tree.find(txn.path);
-  if (
-    znode?.czxid !== txn.czxid ||
-    !isReapable(znode, tree.time) ||
-    (txn.format === txnFormat.rooms && isKeptRoom(znode))
-  ) {
+  if (znode?.czxid !== txn.czxid || !isReapable(znode, tree.time) || isKeptRoom(tree, znode)) {
     return refused(tree, refuse("NO_NODE", "there is nothing to reap", txn.path));
   }
   const work = new Work(tree);

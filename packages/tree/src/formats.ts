@@ -49,7 +49,7 @@ export const txnFormat = {
   crashedReturns: 19,
   /** The scheme `sasl`; `auth` in an ACL also means the caller's SASL login and certificate. */
   logins: 20,
-  /** Of the same release: a reap spares a room that has data or an ACL. */
+  /** Of the same release: the create of a room. */
   rooms: 20,
 } as const;
 

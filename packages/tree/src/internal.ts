@@ -24,5 +24,5 @@ export { driverRefusal } from "./operations/canary.ts";
 export { besides, type Queue, type QueuedZnode } from "./queues.ts";
 export { RecentSet } from "./recent-set.ts";
 export { reservedKindAt } from "./reserved.ts";
-export { isKeptRoom, isRoom } from "./rooms.ts";
+export { isKeptRoom } from "./rooms.ts";
 export { type AnyWrite, opOf, singleWritesOf } from "./write-ops.ts";

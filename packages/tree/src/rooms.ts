@@ -1,17 +1,14 @@
 /**
- * Rooms: folders that are deleted once they are empty, unless they were given data or an ACL. A
- * room is stored as a TTL znode, so every released build reads it.
+ * Rooms: folders of presence, which are deleted like containers unless something would be lost.
  *
- * Invariant: no txn of a format before `txnFormat.rooms` depends on this file.
+ * Invariant: in all else a room is a persistent znode, also in its stat, so that a program that
+ * knows no rooms copies and restores it whole.
  */
-import { roomTtlMs } from "@copse/protocol/layouts";
-import type { Znode } from "./znode.ts";
+import type { Tree } from "./tree.ts";
+import { pathOf, room, type Znode } from "./znode.ts";
 
-/** Until its first child it is an ordinary TTL znode, such as a reservation. */
-export function isRoom({ kind, creations }: Znode): boolean {
-  return kind.ttl === roomTtlMs && creations > 0;
-}
-
-export function isKeptRoom(znode: Znode): boolean {
-  return isRoom(znode) && (znode.dataLength > 0 || znode.aversion > 0);
+/** A history records no reap, so it could not explain why the room is gone. */
+export function isKeptRoom({ history }: Tree, znode: Znode): boolean {
+  if (znode.kind !== room) return false;
+  return znode.dataLength > 0 || znode.aversion > 0 || history.covering(pathOf(znode)) !== null;
 }

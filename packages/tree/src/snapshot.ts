@@ -36,7 +36,7 @@ import type { StoredRecentSet } from "./recent-set.ts";
 import { type KeptReply, Session } from "./session-table.ts";
 import { type BrokenLock, BrokenLocks, sweptFoldersOf } from "./transient.ts";
 import { Tree, type TreeLimits } from "./tree.ts";
-import { kindOf, transient, Znode } from "./znode.ts";
+import { kindOf, room, transient, Znode } from "./znode.ts";
 import { column, type ZnodeLine, ZnodeLines } from "./znode-line.ts";
 
 /** The formats of snapshots, by what each one added. */
@@ -57,12 +57,15 @@ const snapshotFormat = {
   jobNotes: 10,
   /** A build without the scheme `sasl` can't compile rules that name it. */
   saslRules: 11,
+  /** Of the same release: a build without rooms would refuse their reaps. */
+  rooms: 11,
 } as const;
 
 const snapshotFormats = [snapshotFormat.first, Math.max(...Object.values(snapshotFormat))] as const;
 
 export function snapshotFormatOf(tree: Tree): number {
   const { history, ensemble, acls } = tree;
+  if (tree.rooms > 0) return snapshotFormat.rooms;
   if (hasSaslRules(tree.find(rulesPath)?.value ?? null)) return snapshotFormat.saslRules;
   if (declaresJobNotes(tree)) return snapshotFormat.jobNotes;
   if (tree.sweptFolders !== null || tree.appliedTxns !== null) return snapshotFormat.recentSets;
@@ -392,7 +395,9 @@ export class SnapshotLoader {
       kind:
         container === 2
           ? transient
-          : kindOf(owner === 0 ? null : owner, line[column.ttl], container === 1),
+          : container === 3
+            ? room
+            : kindOf(owner === 0 ? null : owner, line[column.ttl], container === 1),
       creator: creator === undefined ? null : (this.#creators[creator] ?? null),
     });
     znode.mzxid = line[column.mzxid];

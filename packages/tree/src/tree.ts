@@ -19,7 +19,6 @@ import {
   type Value,
 } from "@copse/protocol";
 import { assert, besideHeap, heapTexts, rolloutRoot } from "@copse/protocol/internal";
-import { roomTtlMs } from "@copse/protocol/layouts";
 import { type Acl, open } from "./access/acl.ts";
 import { AclTable } from "./access/acl-table.ts";
 import type { Identities } from "./access/identities.ts";
@@ -46,6 +45,7 @@ import {
   type ParentState,
   pathOf,
   persistent,
+  room,
   transient,
   type Znode,
 } from "./znode.ts";
@@ -77,6 +77,7 @@ const replaced = [
   "reapable",
   "ttls",
   "transientFolders",
+  "rooms",
   "brokenLocks",
   "sweptFolders",
   "appliedTxns",
@@ -105,6 +106,7 @@ export class Tree {
   reapable: Set<Znode> = new Set();
   ttls: TtlIndex = new TtlIndex();
   transientFolders = 0;
+  rooms = 0;
   brokenLocks: BrokenLocks = new BrokenLocks();
   /**
    * Null until the first lock in the format `recentSets`. From then on, every reader of the log
@@ -207,6 +209,7 @@ export class Tree {
     this.reapable.clear();
     this.ttls = new TtlIndex();
     this.transientFolders = 0;
+    this.rooms = 0;
     this.queues = new Queues();
     this.#count(root, 1);
   }
@@ -447,7 +450,8 @@ export class Tree {
       this.creators.count(creator, delta, znode.dataLength, kind.owner !== null);
     this.ttls.update(znode);
     if (znode.parent !== null) this.ttls.update(znode.parent);
-    if (!kind.isContainer && kind.ttl !== roomTtlMs) return;
+    if (kind === room) this.rooms += delta;
+    else if (!kind.isContainer) return;
     if (kind === transient) this.transientFolders += delta;
     else if (delta > 0) this.reapable.add(znode);
     else this.reapable.delete(znode);

@@ -1,11 +1,10 @@
 /**
- * The TTL znodes without children, except rooms, in the order in which they expire.
+ * The TTL znodes without children, in the order in which they expire.
  *
  * Invariant: it follows from the znodes alone, so it is in no snapshot, and no txn depends on it.
  */
 
 import { SortedList } from "./collections/sorted-list.ts";
-import { isRoom } from "./rooms.ts";
 import type { Znode } from "./znode.ts";
 
 interface TtlEntry {
@@ -30,7 +29,7 @@ export class TtlIndex {
     if (former !== undefined) this.#byEnd.delete(former);
     this.#entries.delete(znode);
     const isLinked = znode.parent?.child(znode.name) === znode;
-    if (!isLinked || (znode.children?.size ?? 0) > 0 || isRoom(znode)) return;
+    if (!isLinked || (znode.children?.size ?? 0) > 0) return;
     const entry = { znode, endsAt: znode.mtime + ttl, number: this.#entriesMade++ };
     this.#entries.set(znode, entry);
     this.#byEnd.insert(entry, entry);

@@ -117,7 +117,6 @@ export interface ReapTxn {
   readonly kind: "reap";
   readonly path: string;
   readonly czxid: number;
-  readonly format?: typeof txnFormat.rooms;
 }
 
 /** Applied only if the table still has this version. */

@@ -198,8 +198,8 @@ const plainDelete: WriteOp<Delete> = singleOp({
 const writeOps: { readonly [Op in AnyWrite["op"]]: WriteOp<Extract<AnyWrite, { op: Op }>> } = {
   create: singleOp({
     isBudgeted: true,
-    formatNeeded: ({ counter, acl }) =>
-      counter === undefined ? formatOfAcl(acl) : txnFormat.counters,
+    formatNeeded: ({ counter, acl, isRoom }) =>
+      isRoom ? txnFormat.rooms : counter === undefined ? formatOfAcl(acl) : txnFormat.counters,
     formatWanted: ({ acl }) => stricterIf(hasMask(acl)),
     asksForAdmin: ({ counter }) => counter !== undefined,
     permission: "create",

@@ -14,7 +14,7 @@ import {
   phrase,
   utf8Encode,
 } from "@copse/protocol";
-import { transient, type Znode } from "./znode.ts";
+import { persistent, room, transient, type Znode } from "./znode.ts";
 
 export type ZnodeLine = [
   path: string,
@@ -29,8 +29,8 @@ export type ZnodeLine = [
   creations: number,
   owner: string | 0,
   ttl: number,
-  /** 2 for a transient folder. */
-  isContainer: 0 | 1 | 2,
+  /** 2 for a transient folder, 3 for a room. */
+  isContainer: 0 | 1 | 2 | 3,
   /** 0 for the open one, or its number; the items in the oldest formats. */
   acl: AclItem[] | number,
   text: string | null,
@@ -108,11 +108,10 @@ export class ZnodeLines {
   #others({ version, cversion, aversion, creations, kind }: Znode, acl: string | number): void {
     const { owner, ttl, isContainer } = kind;
     const isUnchanged = version === 0 && cversion === 0 && aversion === 0 && creations === 0;
-    if (isUnchanged && owner === null && ttl === 0 && !isContainer && acl === 0)
-      return void this.#writer.phrase(usual);
+    if (isUnchanged && kind === persistent && acl === 0) return void this.#writer.phrase(usual);
     this.#number(version).#number(cversion).#number(aversion).#number(creations);
     this.#writer.text(owner === null ? "0" : literal(owner)).phrase(comma);
-    this.#number(ttl).#number(kind === transient ? 2 : Number(isContainer));
+    this.#number(ttl).#number(kind === transient ? 2 : kind === room ? 3 : Number(isContainer));
     this.#writer.text(String(acl)).phrase(comma);
   }
 }

@@ -24,6 +24,13 @@ export const persistent: Kind = { owner: null, ttl: 0, isContainer: false };
 /** A container that is deleted with its last child (`transient.ts`). Compare it by identity. */
 export const transient: Kind = { owner: null, ttl: 0, isContainer: true };
 
+/** A folder of presence (`rooms.ts`). Compare it by identity. */
+export const room: Kind = { owner: null, ttl: 0, isContainer: false };
+
+export function isPersistent({ kind }: Znode): boolean {
+  return kind === persistent || kind === room;
+}
+
 export function kindOf(owner: string | null, ttl: number, isContainer: boolean): Kind {
   return owner === null && ttl === 0 && !isContainer ? persistent : { owner, ttl, isContainer };
 }

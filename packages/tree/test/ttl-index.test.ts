@@ -1,10 +1,9 @@
 /** The reaper looks only at znodes that can be due, so its work doesn't grow with the tree. */
-import { roomTtlMs } from "@copse/protocol/layouts";
 import { expect, it } from "vitest";
 import { open } from "../src/access/acl.ts";
 import { Work } from "../src/operations/work.ts";
 import { Tree } from "../src/tree.ts";
-import { kindOf, persistent, type Znode } from "../src/znode.ts";
+import { kindOf, persistent, room, type Znode } from "../src/znode.ts";
 
 it("the index has only TTL znodes without children, and the scan only containers and rooms", () => {
   const tree = new Tree();
@@ -16,7 +15,7 @@ it("the index has only TTL znodes without children, and the scan only containers
     "/parent": timed,
     "/parent/child": persistent,
     "/container": kindOf(null, 0, true),
-    "/room": kindOf(null, roomTtlMs, false),
+    "/room": room,
     "/room/guest": persistent,
   };
   for (const [path, kind] of Object.entries(kinds)) {

@@ -54,7 +54,7 @@ export async function storeSamples(
   if (has("file-cache")) features.push("jobs");
   if (existsSync(join(build, "packages/recipes/SPEC.md"))) features.push("notes");
   if (has("process")) features.push("waiters");
-  if (has("rooms")) {
+  if (existsSync(join(build, "packages/tree/src/rooms.ts"))) {
     features.push("rooms");
     const rules = [{ path: "/of-bob/**", allow: his }];
     await done({
@@ -163,10 +163,11 @@ function writesBelow(top: string, features: readonly string[]): Message[] {
           create("shared", { acl: [...hers, ...his] }),
           {
             op: "multi",
-            ops: [create("room", { ttl: 997, data: "title" }), create("room/visitor")],
+            ops: [create("room", { room: true }), create("room/visitor")],
           },
+          { op: "set", path: `${top}/room`, data: "title" },
           { op: "delete", path: `${top}/room/visitor` },
-          { op: "multi", ops: [create("left", { ttl: 997 }), create("left/visitor")] },
+          { op: "multi", ops: [create("left", { room: true }), create("left/visitor")] },
           { op: "delete", path: `${top}/left/visitor` },
         ]
       : []),

@@ -1,7 +1,6 @@
 /** A znode with its data, facts and actions. Data is shown as text, never as markup. */
 
 import type { LiveZnode, Stat } from "@copse/client";
-import { roomTtlMs } from "@copse/protocol/layouts";
 import { html, nothing, type TemplateResult } from "lit";
 import { keyed } from "lit/directives/keyed.js";
 import type { DialogKind } from "../dialogs/dialogs.ts";
@@ -152,11 +151,9 @@ export class ZnodeView extends PageElement {
     const kind =
       owner !== null
         ? html`Ephemeral of ${sessionLink(this.model, owner)} · `
-        : ttl === roomTtlMs && stat.cversion > 0
-          ? "Room · "
-          : ttl !== undefined
-            ? `Deleted ${spanOf(ttl)} after its last change · `
-            : stat.container && "Container · ";
+        : ttl !== undefined
+          ? `Deleted ${spanOf(ttl)} after its last change · `
+          : stat.container && "Container · ";
     const size = dataLength < 1_024 ? countOf(dataLength, "byte") : bytesOf(dataLength);
     const children = `${numberOf(numChildren)} ${numChildren === 1 ? "child" : "children"}`;
     return html`<p class="facts empty">

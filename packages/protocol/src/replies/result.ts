@@ -127,8 +127,6 @@ export interface Results extends WriteResults {
     readonly rootOpen?: true;
     /** The hub of `copse dev`, where workers are killed at each save. */
     readonly development?: true;
-    /** The TTL that makes a room, if that was asked, and the path may become a room. */
-    readonly roomTtl?: number;
     readonly expiresAt?: number;
   };
   explain: Explanation;

@@ -24,7 +24,7 @@ interface FieldsByOp {
   create: AtPath<
     DataBody &
       AclBody &
-      FlagFields<"ephemeral" | "sequential" | "container" | "parents"> &
+      FlagFields<"ephemeral" | "sequential" | "container" | "room" | "parents"> &
       NumberFields<"ttl" | "counter">
   >;
   set: AtPath<DataBody & NumberFields<"version">>;
@@ -72,7 +72,6 @@ interface FieldsByOp {
   getAcl: AtPath;
   count: AtPath;
   ephemerals: Omissible<PageBody & TextFields<"prefix">>;
-  whoami: Omissible<FlagFields<"rooms"> & TextFields<"path">>;
   explain: AtPath<ListFields<"as">> & TextFields<"perm">;
   quotas: Omissible<PageBody>;
   ensemble: Omissible<FlagFields<"compare" | "stats">>;

@@ -46,7 +46,7 @@ export type Read =
       readonly limit: number | null;
     }
   | { readonly op: "count"; readonly path: string }
-  | { readonly op: "whoami"; readonly room?: string }
+  | { readonly op: "whoami" }
   | Explain
   | HistoryRead
   /** The counts of a work queue, and a page of the jobs in one state. */
@@ -175,7 +175,7 @@ export const readDecoders: Readonly<Record<Read["op"], ReadDecoder>> = {
     prefix: reader.optional("prefix") === null ? "/" : reader.text("prefix"),
     ...page(reader),
   }),
-  whoami: (reader) => ({ op: "whoami", ...(reader.flag("rooms") && { room: reader.path() }) }),
+  whoami: () => ({ op: "whoami" }),
   explain: decodeExplain,
   revoked: () => ({ op: "revoked" }),
   quotas: (reader) => ({ op: "quotas", ...page(reader) }),

@@ -87,6 +87,7 @@ function writeEndOfCreate(create: Create, to: PieceSink): void {
   if (create.isEphemeral) to.text(',"ephemeral":true');
   if (create.isSequential) to.text(',"sequential":true');
   if (create.isContainer) to.text(',"container":true');
+  if (create.isRoom) to.text(',"room":true');
   if (create.ttl !== null) to.text(`,"ttl":${create.ttl}`);
   if (create.acl !== null) to.text(`,"acl":${JSON.stringify(create.acl)}`);
   if (create.parents) to.text(',"parents":true');

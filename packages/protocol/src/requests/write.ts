@@ -28,6 +28,8 @@ export interface Create {
   readonly parents: boolean;
   /** The first number of its children's sequence, for admins. */
   readonly counter?: number;
+  /** Lets the hub delete the znode when it is empty (O6). */
+  readonly isRoom?: boolean;
 }
 
 export interface SetValue {
@@ -276,6 +278,11 @@ function decodeCreate(reader: FieldReader): Create | Refusal {
     acl,
     parents,
   };
+  if (reader.flag("room")) {
+    if (isEphemeral || isSequential || isContainer || (value ?? ttl ?? acl ?? counter) !== null)
+      reader.blame("room", "excludes data and every option except parents");
+    return reader.fault ?? { ...create, isRoom: true };
+  }
   return reader.fault ?? (counter === null ? create : { ...create, counter });
 }
 

@@ -1,8 +1,8 @@
 /**
  * A store of the parsed children of a znode. An unchanged child stays the same object.
  *
- * Invariant: each txn that creates or deletes a child gives a list of its own. A run of changed
- * data in one frame gives two, so a room in which all members change costs no quadratic time.
+ * Invariant: each txn that creates or deletes a child gives a list of its own. So does each
+ * change of data, unless the store is batched.
  */
 import { type Copse, type LiveZnode, liveStore, type Store } from "@copse/client";
 import { keepObserving } from "./observing.ts";
@@ -12,11 +12,15 @@ interface ParsedChild<T> {
   readonly item: T | undefined;
 }
 
-/** @param parse a child is omitted if this returns undefined or throws */
+/**
+ * @param parse a child is omitted if this returns undefined or throws
+ * @param isBatched a run of changed data in one frame gives two lists, and so no quadratic time
+ */
 export function liveChildren<T>(
   copse: Copse,
   path: string,
   parse: (znode: LiveZnode) => T | undefined,
+  isBatched: boolean = false,
 ): Store<readonly T[]> {
   return liveStore<readonly T[]>([], (sink) => {
     /** Sorted by path. */
@@ -60,6 +64,7 @@ export function liveChildren<T>(
             const replaced = children[at]?.znode.path === child ? 1 : 0;
             children.splice(at, replaced, ...(znode === null ? [] : [parsed(znode)]));
           }
+          if (!isBatched) return show();
           if (frame !== null) {
             frame.isBehind = true;
             return;

@@ -2,8 +2,8 @@
  * Creates a member of a room, and a missing room as a znode that the hub deletes when it is empty
  * (SPEC.md of the protocol, O6).
  *
- * Invariant: no room loses data or an ACL. A container would, so where the hub offers no room, the
- * room is persistent.
+ * Invariant: no room loses data or an ACL. A container would, so on a hub that knows no rooms, the
+ * folder is persistent.
  */
 import { isCopseError } from "@copse/client";
 import { createOwned } from "./owned.ts";
@@ -16,10 +16,9 @@ export const createInRoom: typeof createOwned = async (copse, path, data, option
   } catch (error) {
     if (!isCopseError(error, "NO_NODE")) throw error;
   }
-  const room = parentOf(path);
-  const { roomTtl: ttl } = await copse.calls.read({ op: "whoami", rooms: true, path: room }, {});
-  // Both leave together, so the TTL can't end between them. If the room is refused, another
-  // visitor has created it, or the member is refused for the same reason.
-  if (ttl !== undefined) copse.create(room, null, { ttl, parents: true }).catch(() => {});
+  // If the room is refused, another visitor has created it, or the member is refused too.
+  copse.calls
+    .write({ op: "create", path: parentOf(path), room: true, parents: true }, {})
+    .catch(() => {});
   return createOwned(copse, path, data, options);
 };

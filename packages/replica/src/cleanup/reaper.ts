@@ -7,8 +7,7 @@
  */
 
 import { isReapable, pathOf, type Tree, type TxnResult, type Znode } from "@copse/tree";
-import { isKeptRoom, isRoom, txnFormat } from "@copse/tree/internal";
-import type { Roster } from "../ensemble/roster.ts";
+import { isKeptRoom } from "@copse/tree/internal";
 import type { Proposals } from "../order/proposals.ts";
 import type { StateTime } from "../order/state-time.ts";
 import type { Clock } from "../ports.ts";
@@ -20,7 +19,6 @@ const pauseMsMax = 1_000;
 interface ReaperState {
   readonly tree: Tree;
   readonly proposals: Proposals;
-  readonly roster: Pick<Roster, "canUse">;
   readonly clock: Clock;
   readonly time: StateTime;
   readonly reapMs: number;
@@ -67,14 +65,11 @@ export class Reaper {
     stateTime: number,
     onApplied: (result: TxnResult | null) => void,
   ): number {
-    const { proposals, roster } = this.#state;
+    const { proposals, tree } = this.#state;
     let proposed = 0;
     for (const znode of znodes) {
-      if (!isReapable(znode, stateTime) || isKeptRoom(znode)) continue;
-      const txn = { kind: "reap", path: pathOf(znode), czxid: znode.czxid } as const;
-      // A write to the room may be ordered already, but not applied yet.
-      const isRechecked = isRoom(znode) && roster.canUse(txnFormat.rooms);
-      proposals.add(isRechecked ? { ...txn, format: txnFormat.rooms } : txn, onApplied);
+      if (!isReapable(znode, stateTime) || isKeptRoom(tree, znode)) continue;
+      proposals.add({ kind: "reap", path: pathOf(znode), czxid: znode.czxid }, onApplied);
       if (++proposed === proposalsMax) break;
     }
     return proposed;

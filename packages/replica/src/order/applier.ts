@@ -87,7 +87,8 @@ export class Applier {
   }
 }
 
-function formatShownBy({ sweptFolders, appliedTxns, transientFolders }: Tree): number {
+function formatShownBy({ sweptFolders, appliedTxns, transientFolders, rooms }: Tree): number {
+  if (rooms > 0) return txnFormat.rooms;
   if (sweptFolders !== null || appliedTxns !== null) return txnFormat.recentSets;
   return transientFolders > 0 ? txnFormat.queues : heldFormatMin;
 }

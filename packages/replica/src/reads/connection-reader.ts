@@ -2,7 +2,6 @@
 
 import type { Refusal, ReplyWriter, Results } from "@copse/protocol";
 import { type Caller, isRootOpen, type Tree } from "@copse/tree";
-import { txnFormat } from "@copse/tree/internal";
 import type { Connection } from "../connections/connection.ts";
 import type { Ensemble } from "../ensemble/ensemble.ts";
 import type { VisibilityCheck } from "../following/visibility.ts";
@@ -18,7 +17,6 @@ export interface ReadsState {
   readonly inspected: InspectionSources;
   readonly policy: AccessPolicy;
   readonly visibility: VisibilityCheck;
-  readonly roster: { canUse(format: number): boolean };
   readonly ensemble: Pick<Ensemble, "shown" | "edgeUrls">;
 }
 
@@ -52,10 +50,6 @@ export class ConnectionReader implements Reader {
 
   get isRootExposed(): boolean {
     return !this.#state.policy.isWorldAdmin && isRootOpen(this.#state.tree);
-  }
-
-  get knowsRooms(): boolean {
-    return this.#state.roster.canUse(txnFormat.rooms);
   }
 
   get isAdmin(): boolean {

@@ -16,8 +16,6 @@ export interface Reader {
   readonly expiresAt: number | null;
   /** True if the server is exposed, and everyone may change znodes below the root. */
   readonly isRootExposed: boolean;
-  /** False while a member could lead that would delete a room with its data. */
-  readonly knowsRooms: boolean;
   /** Sets all of these one-shot watches, or none. */
   watch(wanted: readonly WatchRequest[]): Refusal | null;
   /** Removes the new watches of this reader. */

@@ -21,7 +21,6 @@ import {
   type SingleRead,
   serverFrameBytesMax,
 } from "@copse/protocol";
-import { roomTtlMs } from "@copse/protocol/layouts";
 import {
   type Caller,
   configPath,
@@ -92,13 +91,6 @@ export function beginList(tree: Tree, read: Children, reader: Reader): SlicedRea
   return refusal ?? new SlicedRead(found, reader, tree.zxid);
 }
 
-/** A TTL znode has no history, so data that a room is given later could not be restored. */
-function mayBeRoom({ rules, history }: Tree, path: string, reader: Reader): boolean {
-  // Otherwise the answer would reveal the policies of hidden paths.
-  if (rules?.grants(path, "create", reader.caller) === false) return false;
-  return reader.knowsRooms && history.covering(path) === null;
-}
-
 function answer(
   tree: Tree,
   read: AnsweredRead,
@@ -147,8 +139,6 @@ function answer(
         ...exposed,
         ...(reader.inspected.sessions.isForDevelopment && { development: true as const }),
         ...ends,
-        ...(read.room !== undefined &&
-          mayBeRoom(tree, read.room, reader) && { roomTtl: roomTtlMs }),
       });
     }
     case "quotas":

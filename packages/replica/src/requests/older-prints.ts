@@ -11,6 +11,8 @@ export function olderPrints(
   guards: readonly Guard[],
 ): readonly number[] {
   if (write.op === "auth") return [printOf(encodeOperation(write), guards)];
+  if (write.op === "create" && write.isRoom !== undefined)
+    return [true, false].map((isRoom) => printOf(encodeOperation({ ...write, isRoom }), guards));
   if (write.op === "acquire")
     return [true, false].map((waits) => printOf(encodeOperation({ ...write, waits }), guards));
   if (write.op === "returnJob")

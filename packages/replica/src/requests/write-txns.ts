@@ -103,7 +103,7 @@ export class WriteTxns {
       const isApplied = this.#keptPrint(connection, request.id) !== undefined;
       if (!isApplied && !this.#state.roster.canUse(needed))
         return isOfLogin(write, connection) ? unread : unknownToSome;
-      connection.hearsQueues ||= own >= txnFormat.queues;
+      connection.hearsQueues ||= own >= txnFormat.queues && own !== txnFormat.rooms;
     } else if (needed > txnFormat.first && !this.#state.roster.canUse(needed)) return unread;
     const plain = this.#plain(write);
     const { id, ack, guards } = request;
@@ -155,6 +155,8 @@ export class WriteTxns {
   /** Drops the fields that are only hints, so that an older member does not block the write. */
   #readByAll(write: Write | Authenticate): Write | Authenticate {
     const { roster } = this.#state;
+    if (write.op === "create" && write.isRoom && !roster.canUse(txnFormat.rooms))
+      return { ...write, isRoom: false };
     if (write.op === "acquire" && write.waits && !roster.canUse(txnFormat.permits))
       return { ...write, waits: false };
     if (write.op === "takeJob" && !roster.canUse(txnFormat.delays))

@@ -32,7 +32,7 @@ import { type CreatorBudget, notesKeyOf } from "../creators.ts";
 import { txnFormat } from "../formats.ts";
 import { type ReservedSetting, reservedKindAt, settingAt } from "../reserved.ts";
 import { wasSwept } from "../transient.ts";
-import { kindOf, pathOf, persistent, statOf, transient, type Znode } from "../znode.ts";
+import { kindOf, pathOf, persistent, room, statOf, transient, type Znode } from "../znode.ts";
 import { asRequested, type CreateMode } from "./create-mode.ts";
 import { dataRefusal, ruleRefusal } from "./rule-check.ts";
 import { schemaRefusal } from "./schema-check.ts";
@@ -120,7 +120,7 @@ function create(
   const { origin, revived } = mode;
   const items = revived?.acl.items ?? given;
   const acl = items === null ? inherited : tree.acls.of(items, revived?.acl.defaultItems ?? null);
-  const kind = kindOf(isEphemeral ? session : null, ttl ?? 0, isContainer);
+  const kind = write.isRoom ? room : kindOf(isEphemeral ? session : null, ttl ?? 0, isContainer);
   const born = origin ? { value, acl, kind, ...origin } : { value, acl, kind };
   const stat = work.create(path, parent, born, revived?.creations ?? write.counter);
   return new StatReply(work.zxid, path, stat);
@@ -143,7 +143,8 @@ function reservedRefusal(
   if (setting === null) return reserved(write.path);
   const faulty = (fault: string): Refusal => refuse("BAD_ARGUMENTS", fault, write.path);
   const { value, isEphemeral, isSequential, isContainer, ttl } = write;
-  if (isEphemeral || isSequential || isContainer || ttl !== null) return faulty(setting.notPlain);
+  if (isEphemeral || isSequential || isContainer || write.isRoom || ttl !== null)
+    return faulty(setting.notPlain);
   if (isReserved(path.slice(reservedKindAt(path)!.root.length)))
     return faulty(setting.forReservedPath);
   const fault = setting.dataFault(value, format);

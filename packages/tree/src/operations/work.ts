@@ -21,7 +21,7 @@ import { noteZnodeOf } from "../note-znodes.ts";
 import { besides, type QueuedZnode } from "../queues.ts";
 import { hasSettings, isAbandoned, isTransientPlace } from "../transient.ts";
 import type { Tree } from "../tree.ts";
-import { type Kind, pathOf, persistent, statOf, transient, Znode } from "../znode.ts";
+import { isPersistent, type Kind, pathOf, statOf, transient, Znode } from "../znode.ts";
 import type { Change } from "./change.ts";
 import type { ZnodeOrigin } from "./create-mode.ts";
 
@@ -219,7 +219,7 @@ export class Work {
 
   #touchedAt({ path, state: was, czxid }: FormerZnode): ZnodeTransition | null {
     const znode = this.tree.find(path);
-    const is = znode !== undefined && znode.kind === persistent ? stateOf(znode) : null;
+    const is = znode !== undefined && isPersistent(znode) ? stateOf(znode) : null;
     const isSame = isSameState(was, is) && (was === null || czxid === znode?.czxid);
     return isSame ? null : { path, was, is };
   }
@@ -242,7 +242,7 @@ export class Work {
       return;
     }
     if (!this.#hasHistory || path === this.#first?.path || this.#others?.has(path) === true) return;
-    const state = znode !== null && znode.kind === persistent ? stateOf(znode) : null;
+    const state = znode !== null && isPersistent(znode) ? stateOf(znode) : null;
     const before = { path, state, czxid: znode?.czxid ?? 0 };
     if (this.#first === null) this.#first = before;
     else {

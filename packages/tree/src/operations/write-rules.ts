@@ -42,7 +42,13 @@ export function writeRules(
     return refuse("NO_AUTH", "needs the permission to administer the root", rulesPath);
   const znode = tree.find(rulesPath);
   if (write.op === "create") {
-    if (write.isEphemeral || write.isContainer || write.ttl !== null || write.acl !== null)
+    if (
+      write.isEphemeral ||
+      write.isContainer ||
+      write.isRoom ||
+      write.ttl !== null ||
+      write.acl !== null
+    )
       return refuse(
         "BAD_ARGUMENTS",
         "the rules are a plain znode, and only admins see it",
