@@ -321,7 +321,7 @@ describe.runIf(isHere).each(["nginx", "caddy"])("behind %s", (proxy) => {
   });
 
   it("[C20] without a majority, readers still reach the last member", async () => {
-    await [...members.values()].find(({ child }) => !child.killed)!.kill9();
+    await [...members.values()].find(({ child }) => child.signalCode === null)!.kill9();
     await expect
       .poll(async () => (await open(1)).received[0], { timeout: 20_000 })
       .toMatchObject({ stale: true });
