@@ -10,7 +10,7 @@ import { freePort, killAll } from "../support/processes.ts";
 import { seed } from "../support/seed.ts";
 import { sized } from "../support/sizes.ts";
 import { play } from "./play.ts";
-import { scriptsOf } from "./script.ts";
+import { type Step, scriptsOf } from "./script.ts";
 import type { Store } from "./store.ts";
 import { hasZooKeeper, startZooKeeper } from "./zookeeper-server.ts";
 import { ZooKeeperStore } from "./zookeeper-store.ts";
@@ -28,7 +28,7 @@ beforeAll(async () => {
   const hub = await startHub({ timeoutMsMin: 300, reapMs, zookeeper });
   stores = [
     new ZooKeeperStore(await startZooKeeper(reapMs)),
-    new ZooKeeperStore({ port, stop: () => hub.destroy() }),
+    new ZooKeeperStore({ port, stop: () => hub.destroy() }, "copse"),
   ];
 });
 afterAll(async () => {
@@ -38,6 +38,16 @@ afterAll(async () => {
 
 /** [Z9] [Z11] [Z14] [Z15] [Z24] */
 describe("copse is a ZooKeeper for its clients", () => {
+  it.runIf(isHere)("after a multi whose create2 gets a stat only from copse", async () => {
+    const create = (path: string) => ({ op: "create", path, ephemeral: true });
+    const steps: Step[] = [
+      { kind: "ask", session: 0, request: { op: "multi", ops: [create("/a")] } },
+      { kind: "ask", session: 1, request: create("/b") },
+      { kind: "ask", session: 1, request: { op: "get", path: "/a" } },
+    ];
+    expect(await play(steps, stores)).toBe(3);
+  });
+
   for (const about of ["watches", "access"] as const) {
     it(`in random scripts about ${about}`, { timeout: 3_600_000 }, async () => {
       if (!isHere) return;

@@ -70,11 +70,12 @@ interface Reply {
 }
 
 export class ZooKeeperStore implements Store {
-  readonly name: string = "ZooKeeper";
+  readonly name: string;
   readonly #server: Pick<ZooKeeperServer, "port" | "stop">;
   labels: Labels = new Labels();
 
-  constructor(server: Pick<ZooKeeperServer, "port" | "stop">) {
+  constructor(server: Pick<ZooKeeperServer, "port" | "stop">, name = "ZooKeeper") {
+    this.name = name;
     this.#server = server;
   }
 
@@ -279,13 +280,14 @@ class ZooKeeperSession implements StoreSession {
       else if (type === 1) results.push({ path: body.string() });
       else {
         results.push({ path: body.string() });
-        this.#stat(body);
+        // ZooKeeper 3.8 may send no stat here (Z11), so this one must not shift the later labels.
+        this.#stat(body, new Labels());
       }
     }
     return failed ?? { results };
   }
 
-  #stat(body: JuteReader): Outcome {
+  #stat(body: JuteReader, labels = this.#store.labels): Outcome {
     const [czxid, mzxid, ctime, mtime] = [body.long(), body.long(), body.long(), body.long()].map(
       Number,
     ) as [number, number, number, number];
@@ -307,7 +309,7 @@ class ZooKeeperSession implements StoreSession {
       },
       ephemeralOwner: owner === 0n ? null : String(owner),
     };
-    return this.#store.labels.stat(stat);
+    return labels.stat(stat);
   }
 }
 
