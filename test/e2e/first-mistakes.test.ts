@@ -1,4 +1,6 @@
 /** The command's advice for the mistakes of a new user. */
+import { once } from "node:events";
+import { createConnection } from "node:net";
 import { connect } from "@copse/client";
 import { afterAll, expect, it } from "vitest";
 import { CertificateAuthority } from "../support/certificates.ts";
@@ -62,4 +64,16 @@ it.each([
   expect(code).toBe(5);
   expect(err).toContain(advice);
   expect(err).not.toContain("copse serve");
+});
+
+it("the log of npm start tells a ZooKeeper client's user which port it needs", async () => {
+  const port = await freePort();
+  const hub = await serve(temporaryFolder("mistakes"), port, "--welcome");
+  const connectRequest = Buffer.alloc(49);
+  connectRequest.writeUInt32BE(45);
+  for (const bytes of [Buffer.alloc(49), connectRequest, connectRequest])
+    await once(createConnection(port, "127.0.0.1").end(bytes).resume(), "close");
+  hub.child.kill("SIGTERM");
+  await hub.exited;
+  expect(hub.err.match(/--zookeeper-listen/g)).toHaveLength(1);
 });

@@ -27,6 +27,11 @@ describe("the upgrade", () => {
     expect(await upgrade(hub.port, "/elsewhere")).toBe(404);
   });
 
+  it("[C1] treats an upgrade of the root as one of /v1", async () => {
+    expect(await upgrade(hub.port, "/")).toBe(101);
+    expect(await upgrade(hub.port, "/", { Origin: "https://other.example" })).toBe(403);
+  });
+
   it("[C1] selects copse.v1 if it was offered", async () => {
     const client = await RawClient.open(hub.url, { protocols: ["x", "copse.v1"] });
     expect(client.socket.protocol).toBe("copse.v1");
@@ -202,4 +207,26 @@ describe("limits", () => {
     expect(event).toBeLessThan(client.received.indexOf(set!));
     expect(await client.closed).toMatchObject({ code: 1000 });
   });
+});
+
+it.each([
+  ["/config/site", "/v1/znodes/config/site "],
+  ["/v1/config/site", "/v1/znodes/config/site "],
+  ["/%3Cb%3E", "/v1/znodes/PATH "],
+  ["/health", "/healthz"],
+])("the 404 for %s names the right route", async (path, route) => {
+  expect(await get(path)).toMatchObject({ status: 404, text: expect.stringContaining(route) });
+});
+
+it.each([
+  ["getData", /did you mean get\?$/],
+  ["get_children", /did you mean children\?$/],
+  ["getACL", /did you mean getAcl\?$/],
+  ["constructor", /know the op$/],
+])("the refusal of the op %s names the right one, if there is any", async (op, advice) => {
+  const client = await RawClient.connect(hub.url);
+  expect(await client.call(op, { path: "/" })).toMatchObject({
+    error: { code: "UNIMPLEMENTED", message: expect.stringMatching(advice) },
+  });
+  await client.cut();
 });

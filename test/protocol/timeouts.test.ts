@@ -1,6 +1,8 @@
 /** The timeouts that no setting shortens. They take real seconds, so they wait side by side. */
+import { once } from "node:events";
 import * as http from "node:http";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import WebSocket from "ws";
 import { type Hub, nativeUws, startHub } from "../support/hub.ts";
 import { RawClient } from "../support/raw-client.ts";
 import { answerTo } from "../support/raw-socket.ts";
@@ -49,6 +51,22 @@ describe.concurrent.each(transports)("by %s", { tags: "slow" }, (transport) => {
     const from = performance.now();
     expect((await client.closed).code).toBe(4408);
     expect(performance.now() - from).toBeGreaterThan(4_900);
+  });
+
+  it("[C6] a hub for development waits longer, also at its root", async () => {
+    const uws = transport === "uws" ? await nativeUws() : null;
+    const patient = await startHub({ uws, isForDevelopment: true });
+    try {
+      const typist = new WebSocket(`ws://127.0.0.1:${patient.port}`);
+      const answer = Promise.race([once(typist, "message"), once(typist, "close")]);
+      await once(typist, "open");
+      for (let wait = 0; wait < 2; wait++) await (await RawClient.open(hub.url)).closed;
+      typist.send('{"id":0,"op":"connect"}');
+      expect(String((await answer)[0])).toContain('"session"');
+      typist.terminate();
+    } finally {
+      await patient.destroy();
+    }
   });
 
   it("[S17] an idle reader gets the event `alive` with the newest zxid, if it has asked for it", async () => {

@@ -38,6 +38,8 @@ export interface PartOptions
   readonly reapMs: number;
   /** For development: the timeout of a session while it has no connection. */
   readonly lostSessionMs?: number | undefined;
+  /** For development: how long a new connection may take for its `connect`. */
+  readonly connectWaitMs?: number | undefined;
   /** Receives each client's write and each failed credential. */
   readonly audit: Audit | null;
   /** Receives requests that lacked a permission. */

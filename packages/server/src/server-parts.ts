@@ -32,6 +32,7 @@ import { ownSecret, type PeerSecrets, secretsOf } from "./peers/peer-secret.ts";
 import { budgetsOf, classBudgetsOf } from "./settings/budgets.ts";
 import { anonymousOf, isTrusting, type ServerConfig, trustsLoopback } from "./settings/config.ts";
 import type { FilelessConfig } from "./settings/fileless.ts";
+import { wrongPortLog } from "./zookeeper/wrong-port.ts";
 import type { ZookeeperListener } from "./zookeeper/zookeeper-listener.ts";
 
 /** Filled in during the start. */
@@ -205,6 +206,7 @@ export function openListeners(
     isReady: () => health.checks.every(({ why }) => why === null),
     member: () => startup.member,
     sharedCacheMs: config.sharedCacheMs,
+    onForeignBytes: wrongPortLog(config),
     sharesPort: config.shared !== null,
     tls: config.tls,
   };

@@ -58,11 +58,12 @@ export async function dev(command: readonly string[], flags: DevFlags): Promise<
 /** Prefers the usual port, where open pages and other commands find the hub again. */
 async function start({ port, data = dataDefault }: DevFlags): Promise<AppHub> {
   if (data === "") throw new UsageError("--data is empty: give a value, or leave it out");
+  const rest = { lostSessionMs, isForDevelopment: true };
   try {
-    return await startAppHub({ data, port: port ?? portDefault }, { lostSessionMs });
+    return await startAppHub({ data, port: port ?? portDefault }, rest);
   } catch (error) {
     if (port !== undefined || !isInUse(error, "listen")) throw error;
-    return startAppHub({ data }, { lostSessionMs });
+    return startAppHub({ data }, rest);
   }
 }
 

@@ -126,6 +126,7 @@ export async function startServing(
     end(error, rest.shared == null ? exitCode.failed : givenUp);
   const config = {
     ...toConfig(flags, logger, onFatal),
+    isForDevelopment: given.welcome === true,
     named: (names: () => object): void => {
       who = names;
     },

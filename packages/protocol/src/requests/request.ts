@@ -1,9 +1,11 @@
 /** Decodes all requests after connect, with all checks that need no tree. Faults are refusals. */
+
 import { type Limits, noLimits } from "../limits.ts";
 import { isRefusal, type Refusal, refuse } from "../replies/error-code.ts";
 import { type Credential, decodeCredential } from "./connect.ts";
 import { FieldReader } from "./field-reader.ts";
 import { decodeFollow, type Follow } from "./follow.ts";
+import { adviceForOp } from "./op-advice.ts";
 import { kindOf, type OpKind } from "./ops.ts";
 import { type Read, readDecoders } from "./read.ts";
 import { decodeGuards, decodeWrite, type Guard, type SingleWrite, type Write } from "./write.ts";
@@ -88,7 +90,7 @@ function decodeOp(reader: FieldReader, id: number, ack: number): Request | Refus
   const decode = kind === undefined ? null : decoders[kind];
   if (decode !== null) return decode(reader, id, ack);
   if (typeof op !== "string") return refuse("BAD_ARGUMENTS", "op must be a string");
-  return refuse("UNIMPLEMENTED", "this server does not know the op");
+  return refuse("UNIMPLEMENTED", `this server does not know the op${adviceForOp(op)}`);
 }
 
 function writeRequest(reader: FieldReader, id: number, ack: number): Request | Refusal {

@@ -9,6 +9,7 @@ import type { OpenedInput } from "./opened.ts";
 
 export interface ConnectionsState extends ConnectionHost {
   readonly clock: Clock;
+  readonly connectWaitMs?: number | undefined;
 }
 
 export class Connections implements Iterable<Connection> {
@@ -35,7 +36,8 @@ export class Connections implements Iterable<Connection> {
 
   opened(input: OpenedInput): void {
     const now = this.#state.clock.now();
-    const phase = { kind: "awaiting-connect", deadline: now + connectWaitMs } as const;
+    const deadline = now + (this.#state.connectWaitMs ?? connectWaitMs);
+    const phase = { kind: "awaiting-connect", deadline } as const;
     const connection = new Connection(input.connection, input, phase, now, this.#state);
     this.#open.set(input.connection, connection);
     this.#fresh.push(connection);

@@ -10,7 +10,7 @@ import type { Gateway, Input, Member } from "@copse/replica";
 import type { CredentialProver } from "../credentials/prover.ts";
 import type { ClientTls } from "../endpoint.ts";
 import type { FailureLog } from "../http/failure.ts";
-import { endpoint, type Http } from "../http/http.ts";
+import { type Http, upgradePaths } from "../http/http.ts";
 import type { Rate } from "../rates.ts";
 import type { TrustedProxies } from "./client-address.ts";
 import type { Carrier } from "./client-socket.ts";
@@ -37,6 +37,8 @@ export interface ListenerOptions {
   readonly sharedCacheMs?: number | null;
   readonly isReady?: () => boolean;
   readonly logFailure?: FailureLog;
+  /** Receives the first bytes of a connection that doesn't speak HTTP. Only `ws` can tell. */
+  readonly onForeignBytes?: (bytes: Buffer, address: string) => void;
   readonly sharesPort?: boolean;
   readonly tls: ClientTls | null;
 }
@@ -89,7 +91,7 @@ export function refusalOf(
     status: entrance.refused(reason, status, address, origin),
     retry: null,
   });
-  if (path !== endpoint) return refuseUpgrade("path", 404);
+  if (!upgradePaths.includes(path)) return refuseUpgrade("path", 404);
   if (!origins.allows(origin, isOperators, upgrade.host)) return refuseUpgrade("origin", 403);
   if (offered !== undefined && !offered.split(",").some((name) => name.trim() === subprotocol))
     return refuseUpgrade("subprotocol", 400);

@@ -15,6 +15,8 @@ import { paced } from "./paced.ts";
 import { partsOfTarget, Query } from "./query.ts";
 
 export const endpoint = "/v1";
+/** The root is the address that a hub prints, which people paste into tools such as wscat. */
+export const upgradePaths: readonly string[] = [endpoint, "/"];
 
 export interface StaticFile {
   readonly body: Buffer;
@@ -96,7 +98,9 @@ export function createHttp(
         loginAnswer,
       );
     if (method !== "GET" && method !== "HEAD")
-      return text(405, "Only GET and HEAD here.\n", { Allow: "GET, HEAD" });
+      return text(405, `Only GET and HEAD here.\n${adviceFor(path, parts)}`, {
+        Allow: "GET, HEAD",
+      });
     if (parts.hasPage && path === "/login.json") return login(logins);
     if (path === `${endpoint}/openapi.json`)
       return text(200, openapi, { "Content-Type": "application/json" });
@@ -107,15 +111,20 @@ export function createHttp(
         return readiness(checks(), pressures(), new Query(query).isOn("verbose"));
       case "/metrics":
         return scrape() ?? text(429, "Too many scrapes are waiting.\n", { "Retry-After": "1" });
-      default:
-        return file(
-          parts.hasPage ? files.get(path) : undefined,
-          path,
-          logins,
-          acceptsGzip.test(request.header("accept-encoding") ?? "") ? zip : null,
-        );
     }
+    const found = parts.hasPage ? files.get(path) : undefined;
+    if (found === undefined) return text(404, `Not found.\n${adviceFor(path, parts)}`);
+    const mayZip = acceptsGzip.test(request.header("accept-encoding") ?? "");
+    return file(found, path, logins, mayZip ? zip : null);
   };
+}
+
+/** The route that was probably meant. It doesn't ask the tree, so it reveals no znode. */
+function adviceFor(path: string, { hasHealth }: HttpParts): string {
+  if (/^(\/v1)?\/(health|healthcheck|live|ready|status|ping|metrics)z?\/?$/.test(path))
+    return `Monitors use /healthz, /readyz and /metrics${hasHealth ? "" : " on the admin port"}.\n`;
+  const [, znode = "/PATH"] = /^(?:\/v1)?(?:\/znodes)?(\/[\w./-]{1,200})$/.exec(path) ?? [];
+  return `A znode is at ${endpoint}/znodes${znode} on the clients' port. ${endpoint}/openapi.json lists the routes.\n`;
 }
 
 function readiness(
@@ -172,12 +181,11 @@ function uncachedJson(value: unknown): HttpAnswer {
 }
 
 function file(
-  found: StaticFile | undefined,
+  found: StaticFile,
   path: string,
   logins: PageLogins,
   zip: ((found: StaticFile) => Promise<Buffer>) | null,
 ): HttpAnswer | Promise<HttpAnswer> {
-  if (found === undefined) return text(404, "Not found.\n");
   const headers = {
     ...always,
     "Content-Type": found.contentType,

@@ -21,7 +21,7 @@ import { failoverHeader, passedOn } from "../clients/failover.ts";
 import type { UwsApp, UwsModule, UwsRequest, UwsResponse, UwsSocket } from "../clients/uws.ts";
 import type { CompressedValues } from "../compression/compressed-values.ts";
 import { answerSafely } from "../http/failure.ts";
-import { endpoint } from "../http/http.ts";
+import { upgradePaths } from "../http/http.ts";
 import { type HttpAnswer, type HttpExchange, hasContent } from "../http/http-exchange.ts";
 import { HttpConnections } from "../over-http/http-connections.ts";
 import { requestsFor } from "../over-http/routes.ts";
@@ -68,26 +68,27 @@ export class UwsListener extends ClientSockets implements ClientListener {
     this.#znodes = new ZnodeRequests(options, this, values);
     const { frameBytes } = options.limits;
     this.#app = uws.App();
-    this.#app.ws<SocketData>(endpoint, {
-      compression: 0,
-      maxPayloadLength: frameBytes * payloadFactor,
-      maxBackpressure: options.limits.unsentBytes + backpressureBytesSpare,
-      closeOnBackpressureLimit: true,
-      idleTimeout: 0,
-      sendPingsAutomatically: false,
-      upgrade: (response, request, context) => this.#upgrade(response, request, context),
-      open: (socket) => this.#open(socket),
-      message: (socket, message, isBinary) => {
-        const { client } = socket.getUserData();
-        if (message.byteLength > frameBytes)
-          client?.close(closeCode.frameTooLarge, "the frame is too large");
-        else client?.receive(isBinary ? null : frameOf(Buffer.from(message)));
-      },
-      ping: (socket) => void socket.getUserData().client?.controlled(),
-      pong: (socket) => void socket.getUserData().client?.controlled(),
-      drain: (socket) => socket.getUserData().client?.sent(),
-      close: (socket) => socket.getUserData().closed(),
-    });
+    for (const path of upgradePaths)
+      this.#app.ws<SocketData>(path, {
+        compression: 0,
+        maxPayloadLength: frameBytes * payloadFactor,
+        maxBackpressure: options.limits.unsentBytes + backpressureBytesSpare,
+        closeOnBackpressureLimit: true,
+        idleTimeout: 0,
+        sendPingsAutomatically: false,
+        upgrade: (response, request, context) => this.#upgrade(response, request, context),
+        open: (socket) => this.#open(socket),
+        message: (socket, message, isBinary) => {
+          const { client } = socket.getUserData();
+          if (message.byteLength > frameBytes)
+            client?.close(closeCode.frameTooLarge, "the frame is too large");
+          else client?.receive(isBinary ? null : frameOf(Buffer.from(message)));
+        },
+        ping: (socket) => void socket.getUserData().client?.controlled(),
+        pong: (socket) => void socket.getUserData().client?.controlled(),
+        drain: (socket) => socket.getUserData().client?.sent(),
+        close: (socket) => socket.getUserData().closed(),
+      });
     this.#app.any("/*", (response, request) => this.#answer(response, request));
   }
 
@@ -186,7 +187,8 @@ export class UwsListener extends ClientSockets implements ClientListener {
     if (!entrance.asks(address)) return void response.close();
     // A failed upgrade ends its connection, because a proxy may pass all further bytes unread.
     if (request.getHeader("upgrade").toLowerCase() === "websocket") {
-      if (request.getUrl() !== endpoint) return refuse(response, entrance.refused("path", 404));
+      if (!upgradePaths.includes(request.getUrl()))
+        return refuse(response, entrance.refused("path", 404));
       if (/upgrade/i.test(request.getHeader("connection"))) return refuse(response, 426);
     }
     const exchange = exchangeOf(response, request, address, limits.frameBytes);

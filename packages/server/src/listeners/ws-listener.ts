@@ -81,6 +81,8 @@ export class WsListener extends ClientSockets implements ClientListener {
   /** Sockets without a WebSocket, with the address that they count for. */
   readonly #plain: Map<Duplex, string> = new Map();
   readonly #onPlainClose: () => void = withEmitter((socket: Duplex) => this.#leave(socket));
+  /** A listener for `clientError` would replace Node's own answers, such as 408 and 431. */
+  readonly #onPlainError: (this: Socket, error: Error & { rawPacket?: Buffer }) => void;
   readonly #http: HttpConnections;
   readonly #znodes: ZnodeRequests;
   #leaving = 0;
@@ -92,6 +94,9 @@ export class WsListener extends ClientSockets implements ClientListener {
     const inflations = new Inflations(options.limits.frameBytes, options.inflation ?? noRate);
     this.#host = { sockets: this, outlet: new WsOutlet(), inflations };
     this.#options = options;
+    this.#onPlainError = function ({ rawPacket }): void {
+      if (rawPacket) options.onForeignBytes?.(rawPacket, plainAddress(this.remoteAddress));
+    };
     this.#http = new HttpConnections(options, this);
     this.#znodes = new ZnodeRequests(options, this, values);
     const { tls } = options;
@@ -147,6 +152,7 @@ export class WsListener extends ClientSockets implements ClientListener {
   #enter(socket: Socket): void {
     const { entrance, proxies } = this.#options;
     const address = plainAddress(socket.remoteAddress);
+    socket.on("error", this.#onPlainError);
     if (proxies.trusts(address)) return;
     if (!entrance.entered(address)) return void socket.destroy();
     this.#plain.set(socket, address);
@@ -154,6 +160,7 @@ export class WsListener extends ClientSockets implements ClientListener {
   }
 
   #leave(socket: Duplex): void {
+    socket.off("error", this.#onPlainError);
     const address = this.#plain.get(socket);
     if (address === undefined) return;
     this.#plain.delete(socket);

@@ -88,6 +88,8 @@ export interface ServerConfig extends SettingFields {
    * because a client that is cut off trusts its locks for longer.
    */
   readonly lostSessionMs?: number | undefined;
+  /** `npm start` or `copse dev`: a person may type messages by hand, and reads the log. */
+  readonly isForDevelopment?: boolean;
   readonly superHash: string | null;
   readonly identityFile: string | null;
   /** Applies if the identity file does not set it; null for the safe default. */

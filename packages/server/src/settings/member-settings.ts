@@ -6,6 +6,9 @@ import type { Storage } from "../disk/storage.ts";
 import { systemClock, systemHash, systemRandom } from "../system-clock.ts";
 import type { ServerConfig } from "./config.ts";
 
+/** Enough to type a `connect` by hand. */
+const typedConnectWaitMs = 60_000;
+
 const advice = {
   drained: ": it accepts no clients until you run copse drain ID --off",
   removed:
@@ -46,6 +49,7 @@ export function memberSettings(
     reapMs,
     compareMs,
     lostSessionMs: config.lostSessionMs,
+    connectWaitMs: config.isForDevelopment === true ? typedConnectWaitMs : undefined,
     heldFormat: config.heldFormat,
     toleratesSlowMembers: config.toleratesSlowMembers,
     migrator: config.migrator,
