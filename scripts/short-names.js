@@ -48,9 +48,9 @@ export function writeShortNames(folder) {
     engines,
     type: "module",
     sideEffects: false,
-    exports: { "./*": "./modules/*.js" },
+    exports: { ".": "./modules/client.js", "./*": "./modules/*.js" },
     // TypeScript reads no `exports` under `"module": "commonjs"`.
-    typesVersions: { "*": { "*": ["modules/*.d.ts"] } },
+    typesVersions: { "*": { index: ["modules/client.d.ts"], "*": ["modules/*.d.ts"] } },
     peerDependencies: Object.fromEntries(peers.map((peer) => [peer, version])),
     peerDependenciesMeta: Object.fromEntries(peers.map((peer) => [peer, { optional: true }])),
   };

@@ -12,6 +12,7 @@ afterAll(killAll);
 it.each([
   ["delete", "Did you mean rm?"],
   ["mv", "copse export FROM | copse import TO"],
+  ["version", "copse --version"],
   ["craete", "Did you mean create?"],
 ])("%s gets the command that was meant", async (typed, advice) => {
   const { code, err } = await copse("ws://127.0.0.1:1", typed, "/a");
@@ -27,6 +28,7 @@ it.each([
   ["rules ls", "It has get, set"],
   ["member show", "Did you mean status?"],
   ["token add", "Did you mean create?"],
+  ["serve --port 7000", "--listen 127.0.0.1:7181"],
   ["member demot", "Did you mean demote?"],
 ])("%s gets advice from its own group", async (typed, advice) => {
   const { code, err } = await copse("ws://127.0.0.1:1", ...typed.split(" "));
@@ -43,12 +45,15 @@ it("restore explains a version without its v", async () => {
   expect(err).toContain("use --at v0");
 });
 
-it("a refused write says whether the server or the client is read-only", async () => {
+it("a refused write says whether the server or the client is read-only, and observe what it takes", async () => {
   const still = await serve(temporaryFolder("mistakes"), await freePort(), "--read-only");
   expect((await copse(still.url, "create", "/a")).err).toContain("it runs with --read-only");
   const { url } = await serve(temporaryFolder("mistakes"), await freePort());
   const reader = await connect(url, { readOnly: true });
   await expect(reader.create("/a")).rejects.toThrow("it connected with readOnly");
+  const observe = reader.observe.bind(reader) as (...given: unknown[]) => void;
+  expect(() => observe("/a", () => {})).toThrow(TypeError);
+  expect(() => observe("/a", {}, () => {})).toThrow("store(path).subscribe");
   await reader.close();
 });
 
@@ -76,4 +81,18 @@ it("the log of npm start tells a ZooKeeper client's user which port it needs", a
   hub.child.kill("SIGTERM");
   await hub.exited;
   expect(hub.err.match(/--zookeeper-listen/g)).toHaveLength(1);
+});
+
+it("create warns about a TTL that looks like seconds, and keeps its meaning", async () => {
+  const { url } = await serve(temporaryFolder("mistakes"), await freePort());
+  const runs = await Promise.all(
+    ["60", "60ms", "60000"].map((ttl) =>
+      copse(url, "create", `/${ttl}`, "--ttl", ttl, "-o", "json"),
+    ),
+  );
+  expect(runs.map(({ out, err }) => [JSON.parse(out).stat.ttl, err])).toEqual([
+    [60, expect.stringContaining("write --ttl 60s")],
+    [60, ""],
+    [60_000, ""],
+  ]);
 });

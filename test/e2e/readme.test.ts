@@ -74,3 +74,10 @@ it("the code runs at the top of a clone, and shows a live change", async () => {
   await run.printed(/theme: live/);
   expect(run.err).toBe("");
 });
+
+it("the package's own name is the client", async () => {
+  const code = `import { connect } from "copse"; import * as client from "copse/client";
+    console.log(connect === client.connect);`;
+  const run = new Process(process.execPath, ["--input-type=module", "--eval", code]);
+  expect([await run.exited, run.out]).toEqual([0, "true\n"]);
+});

@@ -290,6 +290,10 @@ export class Copse extends Operations {
     },
     observer: Observer,
   ): () => void {
+    if (typeof observer?.state !== "function")
+      throw new TypeError(
+        "use observe(path, {}, { state, changes, failed }), or store(path).subscribe(fn)",
+      );
     const { scope = "node", data = true, brief, known } = options;
     if (this.state !== "closed")
       return this.#subscriptions.observe({ path, scope, data, brief }, observer, known);

@@ -1,5 +1,5 @@
 /**
- * Advice for the command names of other tools. Commander suggests by spelling, which offers `elect`
+ * Advice for the command names and flags of other tools. Commander suggests by spelling, which offers `elect`
  * for `delete`, and for `mv` the command that changes the consensus engine.
  */
 import type { Command } from "commander";
@@ -12,6 +12,7 @@ const advice: readonly (readonly [RegExp, string])[] = [
   [/^(add|mkdir|touch)$/, "Did you mean create?"],
   [/^(start|run)$/, "Did you mean serve?"],
   [/^(revert|rollback)$/, "Did you mean undo or restore?"],
+  [/^version$/, "Did you mean copse --version?"],
   [/^(cp|copy)$/, "To copy znodes: copse export FROM | copse import TO"],
   [/^(mv|rename)$/, "To rename znodes: copse export FROM | copse import TO, then copse rm -r FROM"],
 ];
@@ -22,6 +23,12 @@ const alike: readonly RegExp[] = [
   /^(list|ls)$/,
   /^(get|status|show|cat)$/,
   /^(add|create|set|new|put)$/,
+];
+
+/** Flags of other tools, each with our flag and an example of its value. */
+const flagAdvice: readonly (readonly [RegExp, string, string])[] = [
+  [/'(-p|--port|--host|--bind)['=]/, "--listen", "127.0.0.1:7181"],
+  [/'--listen['=]/, "--port", "7181"],
 ];
 
 export function adviseOnSynonyms(program: Command): void {
@@ -42,7 +49,16 @@ function advise(command: Command, adviceFor: (typed: string) => string | undefin
   const fail = command.error.bind(command);
   command.error = (message, options) => {
     const isUnknown = options?.code === "commander.unknownCommand";
-    const meant = isUnknown && adviceFor(command.args[0] ?? "");
+    const meant = isUnknown
+      ? adviceFor(command.args[0] ?? "")
+      : options?.code === "commander.unknownOption" && flagFor(command, message);
     return fail(meant ? `${message.split("\n")[0]}\n(${meant})` : message, options);
   };
+}
+
+function flagFor({ options }: Command, message: string): string | undefined {
+  const found = flagAdvice.find(
+    ([typed, own]) => typed.test(message) && options.some(({ long }) => long === own),
+  );
+  return found && `Did you mean ${found[1]} ${found[2]}?`;
 }

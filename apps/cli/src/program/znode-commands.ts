@@ -4,6 +4,7 @@ import type { Command } from "commander";
 import { listQuotas, type QuotaFlags, removeQuota, setQuota } from "../commands/quotas.ts";
 import { create, get, list, remove, set, stat, tree, watch } from "../commands/znodes.ts";
 import { duration, integer } from "../settings/flags.ts";
+import { note } from "../terminal.ts";
 import { type FlagSource, whyOption } from "./common-options.ts";
 import { withRolloutFlags } from "./rollout-commands.ts";
 
@@ -35,7 +36,7 @@ export function addZnodeCommands(program: Command, shared: FlagSource): void {
     .option(
       "--ttl <ms>",
       "remove it this long after its last change, while it has no children: milliseconds, or 10m",
-      duration,
+      ttlOf,
     )
     .option("--parents", "create missing ancestors too")
     .addOption(whyOption())
@@ -93,4 +94,12 @@ export function addZnodeCommands(program: Command, shared: FlagSource): void {
     .description("remove a quota")
     .addOption(whyOption())
     .action((path: string) => removeQuota(path, shared()));
+}
+
+/** Redis and etcd count a TTL in seconds, so 60 or 3600 without a unit is probably a mistake. */
+function ttlOf(text: string): number {
+  const ms = duration(text);
+  if (/^[1-9]\d*$/.test(text) && (ms < 1_000 || (ms % 60 === 0 && ms % 500 !== 0)))
+    note(`warning: --ttl ${ms} means ${ms} ms. For seconds, write --ttl ${ms}s`);
+  return ms;
 }
