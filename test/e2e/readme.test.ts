@@ -65,14 +65,16 @@ long("the first `npx copse` in a clone leaves its modules as they are", async ()
   expect([await run.exited, run.out]).toEqual([0, "true\n"]);
 });
 
-it("the code runs at the top of a clone, and shows a live change", async () => {
+it("the code runs at the top of a clone, shows a live change, and leaves a healthy hub", async () => {
   const hub = await serve(temporaryFolder("code"), await freePort());
-  const code = blocksOf("js").replaceAll("ws://127.0.0.1:7181", hub.url);
+  const code = `${blocksOf("js").replaceAll("ws://127.0.0.1:7181", hub.url)}console.log("finished")`;
   const run = new Process(process.execPath, ["--input-type=module", "--eval", code]);
   await run.printed(/theme: default[\s\S]*fencing token \d+/);
   await copse(hub.url, "create", "/config/site", '{"theme":"live"}', "--parents");
   await run.printed(/theme: live/);
+  await run.printed(/finished/);
   expect(run.err).toBe("");
+  expect((await copse(hub.url, "status")).code).toBe(0);
 });
 
 it("the package's own name is the client", async () => {

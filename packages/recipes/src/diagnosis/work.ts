@@ -10,7 +10,7 @@ const errorUnitsMax = 120;
 
 export function* workProblems(work: WorkRows, now: number): Generator<Problem> {
   for (const path of work.downServices ?? []) {
-    const remedy = "Start, repair or undrain an instance.";
+    const remedy = `Start, repair or undrain an instance. If the service is retired, delete its folder: ${commandOf("rm", "-r", path)}`;
     yield {
       kind: "service",
       severity: "error",
