@@ -284,3 +284,24 @@ it("lets the age of the last run grow while the hub is down", async () => {
   const before = await secondsAgo();
   await expect.poll(secondsAgo).toBeGreaterThanOrEqual(Math.min(60, before + 3));
 });
+
+it("Delete and rm -r name the holders below the path, and no others", async () => {
+  const [a, b] = workers as [Copse, Copse];
+  await Promise.all([lock(b, "/old/a/1"), lock(a, "/old/a-b"), a.create("/idle")]);
+  const { page } = await openPage(browser, `${hub.page}/#/n/old/a`);
+  await page.getByRole("button", { name: "More" }).click();
+  await page.getByText("Delete").click();
+  const warning = page.getByRole("dialog").getByRole("alert");
+  expect(await textOf(warning)).toMatch(/^This breaks held locks.* one. shop-2 holds \/old\/a\/1$/);
+  for (const width of [1_440, 390]) {
+    await page.setViewportSize({ width, height: 900 });
+    await page.screenshot(picture(`delete-${width}`));
+  }
+  await page.close();
+  expect(await command(hub.url, "rm", "-r", "/old/a")).toMatchObject({
+    code: 0,
+    out: "deleted /old/a and 2 below\n",
+    err: expect.stringMatching(/working: shop-2 holds \/old\/a\/1\n$/),
+  });
+  expect((await command(hub.url, "rm", "-r", "/idle")).err).toBe("");
+});

@@ -2,6 +2,7 @@
 
 export { diagnose } from "./diagnosis/diagnose.ts";
 export { gatherFacts, type HubFacts } from "./diagnosis/facts.ts";
+export { holdersWithin } from "./diagnosis/holders.ts";
 export { isRunning, paceOf, spareOf, storesNothing } from "./diagnosis/links.ts";
 export { clientOf, holdingsOf, leasesAwaitedBy } from "./diagnosis/locks.ts";
 export { memberProblems, warningProblems } from "./diagnosis/members.ts";

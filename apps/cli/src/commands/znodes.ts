@@ -13,6 +13,7 @@ import {
 import { nameOf } from "@copse/client/path";
 import { readSubtree } from "@copse/client/subtree";
 import { decodeText, jsonFaultAt } from "@copse/client/subtree-text";
+import { holdersWithin } from "@copse/recipes/internal";
 import { UsageError } from "../exit-code.ts";
 import {
   interruptSignal,
@@ -171,12 +172,17 @@ export async function remove(
   shared: SharedFlags,
 ): Promise<void> {
   await withClient(shared, {}, async (copse) => {
+    const holders = options.recursive === true ? await holdersWithin(copse, path) : null;
     const deleted = await copse.delete(path, {
       recursive: options.recursive ?? false,
       version: options.version ?? -1,
     });
     if (shared.output === "json") print(JSON.stringify({ path, deleted }));
     else print(deleted === 1 ? `deleted ${path}` : `deleted ${path} and ${deleted - 1} below`);
+    if (holders?.length)
+      note(
+        `warning: this has broken locks whose holders may still be working: ${holders.join(", ")}`,
+      );
   });
 }
 

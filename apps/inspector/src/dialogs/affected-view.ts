@@ -1,20 +1,25 @@
 /**
- * The subscribers that lose their value if a subtree is moved or deleted.
+ * The holders that lose their lock, and the subscribers that lose their value, if a subtree is
+ * moved or deleted.
  *
  * Invariant: it says that there are none only if every znode and every member was asked.
  */
 
 import { joinPath } from "@copse/client/path";
 import { subscribers } from "@copse/client/subscribers";
-import { html, type TemplateResult } from "lit";
+import { holdersWithin } from "@copse/recipes/internal";
+import { html, nothing, type TemplateResult } from "lit";
+import { Poll } from "../model/poll.ts";
 import { spelledOut } from "../parts/names.ts";
 import { notice } from "../parts/notice.ts";
-import { PageElement, reactive } from "../parts/page-element.ts";
+import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { countOf } from "../parts/wording.ts";
 
 /** Each znode costs a question to all members. */
 const askedMax = 50;
 const shownMax = 5;
+/** A lock may be taken while the dialog is open. */
+const holdersMs = 3_000;
 
 export class AffectedView extends PageElement {
   static override properties = reactive("counted");
@@ -24,15 +29,39 @@ export class AffectedView extends PageElement {
     readonly totals: readonly (readonly [string, number])[];
     readonly isWhole: boolean;
   } | null = null;
+  readonly #holders: Poll<{ readonly lines: readonly string[] | null }> = new Poll(
+    this,
+    async () => ({ lines: await holdersWithin(this.model.copse, this.path) }),
+    holdersMs,
+  );
 
   override firstUpdated(): void {
     void this.#count();
   }
 
   override render(): TemplateResult {
+    return html`${this.#locks()}${this.#subscribers()}`;
+  }
+
+  #locks(): Markup {
+    const lines = this.#holders.value?.lines;
+    if (lines === undefined) return html`<p class="empty">Looking for held locks …</p>`;
+    if (lines === null) return notice("note", "Held locks could not be listed.");
+    if (lines.length === 0) return nothing;
+    return notice(
+      "warn",
+      html`<p><b>This breaks held locks.</b> A holder that still works would overlap with the next one.</p>
+        ${lines.map((line) => html`<p>${spelledOut(line)}</p>`)}`,
+    );
+  }
+
+  #subscribers(): Markup {
     if (this.counted === null) return html`<p class="empty">Counting subscribers …</p>`;
     const { totals, isWhole } = this.counted;
-    if (totals.length === 0 && isWhole) return html`<p class="empty">It has no subscriber now.</p>`;
+    if (totals.length === 0 && isWhole)
+      return this.#holders.value?.lines?.length === 0
+        ? html`<p class="empty">It has no subscriber now.</p>`
+        : nothing;
     const lines = totals
       .slice(0, shownMax)
       .map(

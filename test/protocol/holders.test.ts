@@ -1,0 +1,22 @@
+/** The holders that a deletion would remove, as the command and the inspector name them. */
+import { connect } from "@copse/client";
+import { holdersWithin } from "@copse/recipes/internal";
+import { expect, it, onTestFinished } from "vitest";
+import { startHub } from "../support/hub.ts";
+
+it.each([true, false])("names holders and leaders, but no waiter (admin: %s)", async (isAdmin) => {
+  const hub = await startHub();
+  const copse = await connect(hub.url, { name: "ann" });
+  onTestFinished(() => copse.close().then(() => hub.destroy()));
+  for (const path of ["/a/l/lock-", "/a/l/lock-", "/a/e/candidate-", "/a/g/pod-", "/a-b/lock-"])
+    await copse.create(path, null, { parents: true, ephemeral: true, sequential: true });
+  if (!isAdmin) await copse.setAcl("/", [{ scheme: "world", id: "anyone", perms: ["read"] }]);
+  const who = isAdmin ? "ann" : `session ${copse.sessionId!.slice(0, 8)}…`;
+  const at = (path: string) => holdersWithin(copse, path);
+  expect(await at("/a")).toEqual([`${who} leads /a/e`, `${who} holds /a/l`]);
+  expect(await at("/a/l")).toEqual([`${who} holds /a/l`]);
+  expect(await at("/a/l/lock-0000000000")).toEqual([`${who} holds /a/l`]);
+  expect(await at("/a/l/lock-0000000001")).toEqual([]);
+  expect(await at("/a/g")).toEqual([]);
+  expect(await at("/")).toHaveLength(3);
+});
