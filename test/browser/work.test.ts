@@ -130,7 +130,7 @@ it("[L12] opens with figures, hides the recipes' znodes, and links to a failed j
   await page.getByRole("button", { name: /^Retry job-/ }).waitFor();
   await expect
     .poll(() => textOf(page.getByRole("list", { name: "Reservations" })))
-    .toMatch(/12A Owner cart <7> Time left \d+ min/);
+    .toMatch(/12A Data cart <7> Time left \d+ min/);
   await page.close();
 });
 

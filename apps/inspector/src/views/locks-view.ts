@@ -117,8 +117,8 @@ export class LocksView extends PageElement {
     const { rows = [], isWhole = true } = this.#reserved.value ?? {};
     const hasFilter = !isWhole || this.#keys.filter !== "";
     if (rows.length === 0 && this.#keys.filter === "") return nothing;
-    return html`<div class="row apart"><h3>Reservations</h3>${hasFilter ? this.#keys.field("Key contains") : nothing}</div>
-      ${rows.length === 0 ? html`<p class="empty">No key was found.</p>` : cardList("Reservations", rows, reservationCard)}
+    return html`<div class="row apart"><h3>Reservations and TTL values</h3>${hasFilter ? this.#keys.field("Key contains") : nothing}</div>
+      ${rows.length === 0 ? html`<p class="empty">No key was found.</p>` : cardList("Reservations and TTL values", rows, reservationCard)}
       ${isWhole ? nothing : html`<p class="empty">There may be more: <code>copse locks --reservations --url ${this.model.hubUrl}</code></p>`}`;
   }
 

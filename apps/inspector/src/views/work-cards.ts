@@ -55,13 +55,14 @@ export function queueCard(
   </li>`;
 }
 
+/** The hub can't tell a reservation from another value with a TTL, so the labels fit both. */
 export function reservationCard({ path, owner, token, expiresAt }: ReservationRow): TemplateResult {
   return html`<li>
     <div>${znodeLink(path)}</div>
     <dl class="reserved">
-      ${figure("Owner", owner.slice(0, ownerUnitsMax))}
+      ${figure("Data", owner.slice(0, ownerUnitsMax))}
       ${figure("Time left", expiresAt === null ? "no limit" : spanOf(expiresAt - hubTime()))}
-      ${figure("Token", String(token))}
+      ${figure("Created at zxid", String(token))}
     </dl>
   </li>`;
 }
