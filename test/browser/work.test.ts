@@ -305,3 +305,27 @@ it("Delete and rm -r name the holders below the path, and no others", async () =
   });
   expect((await command(hub.url, "rm", "-r", "/idle")).err).toBe("");
 });
+
+it("mouse and keyboard resize the tree, which keeps its width", async () => {
+  const { page } = await openPage(browser, `${hub.page}/#/n/locks`);
+  await page.setViewportSize({ width: 1_440, height: 900 });
+  const splitter = page.getByRole("separator", { name: "Width of the tree" });
+  const width = async () => Math.round((await splitter.boundingBox())!.x);
+  const usual = await width();
+  await splitter.hover();
+  await page.mouse.down();
+  await page.mouse.move(600, 400);
+  await page.mouse.up();
+  await page.mouse.move(700, 400);
+  expect(await width()).toBe(600);
+  await splitter.press("ArrowRight");
+  await page.screenshot(picture("splitter-1440"));
+  await page.reload();
+  expect(await width()).toBe(629);
+  expect(await complaintsOf(page)).toEqual([]);
+  await splitter.dblclick();
+  expect(await width()).toBe(usual);
+  await page.setViewportSize({ width: 390, height: 900 });
+  expect(await splitter.count()).toBe(0);
+  await page.close();
+});

@@ -23,7 +23,7 @@ const views: Readonly<
   Record<ViewName, { readonly title: string; readonly load?: () => Promise<unknown> }>
 > = {
   overview: { title: "Overview", load: () => import("./views/overview-view.ts") },
-  tree: { title: "Tree" },
+  tree: { title: "Tree", load: () => import("./parts/splitter.ts") },
   changes: { title: "Changes", load: () => import("./views/changes-view.ts") },
   sessions: { title: "Sessions", load: () => import("./views/sessions-view.ts") },
   locks: { title: "Jobs & locks", load: () => import("./views/locks-view.ts") },
@@ -213,7 +213,7 @@ export class InspectorView extends PageElement {
     if (load !== undefined) this.need(load());
     switch (view) {
       case "tree":
-        return html`<copse-tree></copse-tree><copse-znode .tab=${tab} .filter=${text}></copse-znode>`;
+        return html`<copse-tree></copse-tree><copse-splitter></copse-splitter><copse-znode .tab=${tab} .filter=${text}></copse-znode>`;
       case "overview":
         return html`<copse-overview></copse-overview>`;
       case "search":

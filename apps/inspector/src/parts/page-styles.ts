@@ -146,9 +146,19 @@ export const pageStyles: CSSResult = css`
     flex-direction: row;
   }
   main.tree > copse-tree {
-    flex: 0 0 clamp(14rem, 22vw, 22rem);
+    flex: 0 0 max(14rem, var(--tree-width, 22vw));
     border-inline-end: 1px solid var(--line);
     background: var(--surface);
+  }
+  main.tree > copse-splitter {
+    z-index: 1;
+    flex: 0 0 0.5rem;
+    margin-inline-end: -0.5rem;
+    cursor: col-resize;
+    touch-action: none;
+  }
+  copse-splitter:hover {
+    background: var(--line);
   }
   .stale > * {
     filter: grayscale(1);
@@ -216,6 +226,7 @@ export const pageStyles: CSSResult = css`
       width: 10rem;
     }
     .count,
+    copse-splitter,
     main.listing copse-znode,
     main:not(.listing) copse-tree {
       display: none;
