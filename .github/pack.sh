@@ -1,11 +1,7 @@
 #!/usr/bin/env bash
-# pack.sh DIR packs a release. npm's provenance demands that each package says which repository it
+# pack.sh DIR packs a release. npm's provenance demands that the package says which repository it
 # comes from; that is known here, so a fork need not change anything.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-export ROOT=$PWD
-npx --yes pnpm@10 --recursive exec sh -c 'npm pkg set repository.type=git \
-  "repository.url=git+https://github.com/$GITHUB_REPOSITORY.git" \
-  "repository.directory=${PWD#"$ROOT"/}"'
 npm pkg set repository.type=git "repository.url=git+https://github.com/$GITHUB_REPOSITORY.git"
 node scripts/publish.js --pack "$1"

@@ -1,8 +1,8 @@
 /**
  * `pnpm publish-packages`: publishes the root as one package, under the name that `config` of its
- * manifest gives. The parts follow only if that name is in their scope, which must be ours.
+ * manifest gives. It contains the parts, so they aren't published.
  *
- * `--pack DIR` only writes the tarballs, and `--from DIR` only publishes them, without installing
+ * `--pack DIR` only writes the tarball, and `--from DIR` only publishes it, without installing
  * or running any dependency.
  *
  * Invariant: a version that the registry has is skipped, so a failed run can be repeated.
@@ -11,7 +11,7 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { pnpm, prepare, root, run } from "./bootstrap.js";
+import { prepare, root, run } from "./bootstrap.js";
 
 const manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
 const {
@@ -32,9 +32,6 @@ if (half !== "--from") {
   prepare();
   mkdirSync(tarballs, { recursive: true });
   packWhole();
-  const parts = ["--filter", "./packages/*", "--filter", "./apps/cli"];
-  if (name.startsWith("@copse/"))
-    pnpm(["-r", ...parts, "pack", "--pack-destination", tarballs], { quiet: true });
 }
 if (half !== "--pack") {
   for (const file of readdirSync(tarballs)) publish(join(tarballs, file));

@@ -1,6 +1,6 @@
 /** A release from a clone to a registry on loopback, and from there into new projects. */
 import { execFileSync } from "node:child_process";
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { pastedFrom } from "../support/guide-code.ts";
@@ -71,7 +71,7 @@ beforeAll(async () => {
   // As in the workflow: the job that publishes has only a checkout and the other job's tarballs.
   const job = { ...local, CI: "true", GITHUB_REPOSITORY: "someone/copse" };
   await run(clone, job, ".github/pack.sh ../tarballs");
-  expect((await fetch(`http://${address}/@copse/client`)).status).toBe(404);
+  expect((await fetch(`http://${address}/${config.publishedName}`)).status).toBe(404);
   execFileSync("git", ["clone", "--quiet", root, join(top, "checkout")]);
   await run(join(top, "checkout"), job, "node scripts/publish.js --from ../tarballs");
   expect(existsSync(join(top, "checkout/node_modules"))).toBe(false);
@@ -92,15 +92,15 @@ it("the raised version outdates no page, and a second run publishes nothing", as
   expect(await run(clone, local, "pnpm publish-packages")).toContain(
     `${raised} is already published`,
   );
-  expect(await run(top, local, "npm view @copse/client version")).toBe(raised);
+  expect(await run(top, local, `npm view ${config.publishedName} version`)).toBe(raised);
 });
 
-it.each([config.publishedName, "@copse/cli", "@copse/client"])(
-  "%s names its repository, as provenance demands",
-  async (name) => {
-    expect(await run(top, local, `npm view ${name} repository.url`)).toContain("someone/copse");
-  },
-);
+it("publishes one package, which names its repository, as provenance demands", async () => {
+  expect(readdirSync(join(top, "tarballs"))).toHaveLength(1);
+  expect(await run(top, local, `npm view ${config.publishedName} repository.url`)).toContain(
+    "someone/copse",
+  );
+});
 
 it.each(["npm install --no-audit", "pnpm add"])(
   "%s gives the command and runs the README's example",
@@ -111,7 +111,7 @@ it.each(["npm install --no-audit", "pnpm add"])(
     expect(await run(app, local, "node_modules/.bin/copse --version")).toContain(raised);
     const port = await freePort();
     const lines = [
-      'import { CopseError } from "copse/client";',
+      'import { CopseError } from "copse";',
       'import { startHub } from "copse/hub";',
       `const hub = await startHub({ port: ${port} });`,
       pastedFrom(readFileSync(join(root, "README.md"), "utf8"), "js", `ws://127.0.0.1:${port}`),
