@@ -272,19 +272,6 @@ it("counts a semaphore's holders apart from the waiters that gave up", async () 
   await waiting;
 });
 
-it("lets the age of the last run grow while the hub is down", async () => {
-  const { page } = await openPage(browser, hub.page);
-  const job = page
-    .getByRole("listitem")
-    .filter({ hasText: "Next run" })
-    .filter({ hasText: "failing" });
-  await job.waitFor();
-  await hub.process.kill9();
-  const secondsAgo = async () => Number(/Last run: (\d+) s ago/.exec(await textOf(job))?.[1] ?? 60);
-  const before = await secondsAgo();
-  await expect.poll(secondsAgo).toBeGreaterThanOrEqual(Math.min(60, before + 3));
-});
-
 it("Delete and rm -r name the holders below the path, and no others", async () => {
   const [a, b] = workers as [Copse, Copse];
   await Promise.all([lock(b, "/old/a/1"), lock(a, "/old/a-b"), a.create("/idle")]);
@@ -328,4 +315,17 @@ it("mouse and keyboard resize the tree, which keeps its width", async () => {
   await page.setViewportSize({ width: 390, height: 900 });
   expect(await splitter.count()).toBe(0);
   await page.close();
+});
+
+it("lets the age of the last run grow while the hub is down", async () => {
+  const { page } = await openPage(browser, hub.page);
+  const job = page
+    .getByRole("listitem")
+    .filter({ hasText: "Next run" })
+    .filter({ hasText: "failing" });
+  await job.waitFor();
+  await hub.process.kill9();
+  const secondsAgo = async () => Number(/Last run: (\d+) s ago/.exec(await textOf(job))?.[1] ?? 60);
+  const before = await secondsAgo();
+  await expect.poll(secondsAgo).toBeGreaterThanOrEqual(Math.min(60, before + 3));
 });

@@ -5,7 +5,7 @@ import { connect } from "@copse/client";
 import { afterAll, expect, it } from "vitest";
 import { CertificateAuthority } from "../support/certificates.ts";
 import { temporaryFolder } from "../support/hub.ts";
-import { copse, freePort, killAll, serve } from "../support/processes.ts";
+import { command, copse, freePort, killAll, Process, serve } from "../support/processes.ts";
 
 afterAll(killAll);
 
@@ -73,7 +73,15 @@ it.each([
 
 it("the log of npm start tells a ZooKeeper client's user which port it needs", async () => {
   const port = await freePort();
-  const hub = await serve(temporaryFolder("mistakes"), port, "--welcome");
+  const flags = [
+    "--welcome",
+    "--data",
+    temporaryFolder("mistakes"),
+    "--listen",
+    `127.0.0.1:${port}`,
+  ];
+  const hub = new Process(process.execPath, [command, "serve", ...flags]);
+  await hub.printed(/is running/);
   const connectRequest = Buffer.alloc(49);
   connectRequest.writeUInt32BE(45);
   for (const bytes of [Buffer.alloc(49), connectRequest, connectRequest])

@@ -225,7 +225,7 @@ it.each([
   ["constructor", /know the op$/],
 ])("the refusal of the op %s names the right one, if there is any", async (op, advice) => {
   const client = await RawClient.connect(hub.url);
-  expect(await client.call(op, { path: "/" })).toMatchObject({
+  expect(await client.ask({ op, path: "/" })).toMatchObject({
     error: { code: "UNIMPLEMENTED", message: expect.stringMatching(advice) },
   });
   await client.cut();

@@ -10,9 +10,15 @@ it.each([true, false])("names holders and leaders, but no waiter (admin: %s)", a
   onTestFinished(() => copse.close().then(() => hub.destroy()));
   for (const path of ["/a/l/lock-", "/a/l/lock-", "/a/e/candidate-", "/a/g/pod-", "/a-b/lock-"])
     await copse.create(path, null, { parents: true, ephemeral: true, sequential: true });
-  if (!isAdmin) await copse.setAcl("/", [{ scheme: "world", id: "anyone", perms: ["read"] }]);
+  const visitor = await connect(hub.url);
+  onTestFinished(() => visitor.close());
+  await copse.auth({ scheme: "digest", credential: "ann:secret" });
+  await copse.setAcl("/", [
+    { scheme: "world", id: "anyone", perms: ["read"] },
+    { scheme: "auth", id: "", perms: ["admin"] },
+  ]);
   const who = isAdmin ? "ann" : `session ${copse.sessionId!.slice(0, 8)}…`;
-  const at = (path: string) => holdersWithin(copse, path);
+  const at = (path: string) => holdersWithin(isAdmin ? copse : visitor, path);
   expect(await at("/a")).toEqual([`${who} leads /a/e`, `${who} holds /a/l`]);
   expect(await at("/a/l")).toEqual([`${who} holds /a/l`]);
   expect(await at("/a/l/lock-0000000000")).toEqual([`${who} holds /a/l`]);

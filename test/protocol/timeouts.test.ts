@@ -61,7 +61,7 @@ describe.concurrent.each(transports)("by %s", { tags: "slow" }, (transport) => {
       const answer = Promise.race([once(typist, "message"), once(typist, "close")]);
       await once(typist, "open");
       for (let wait = 0; wait < 2; wait++) await (await RawClient.open(hub.url)).closed;
-      typist.send('{"id":0,"op":"connect"}');
+      typist.send('{"id":1,"op":"connect"}');
       expect(String((await answer)[0])).toContain('"session"');
       typist.terminate();
     } finally {
