@@ -15,27 +15,29 @@ prepare("build");
 // These need the build.
 const { open } = await import("../packages/client/dist/index.js");
 const { subscribers } = await import("../packages/client/dist/subscribers.js");
-const { failuresOf } = await import("./demo/failures.js");
+const { failuresOf, hasMajority, withoutMajority } = await import("./demo/failures.js");
 
 const folder = mkdtempSync(join(tmpdir(), "copse-demo-"));
 process.once("exit", () => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"])
   process.on(signal, () => killAll().then(() => process.exit(0)));
 
-const firstPort = Number(process.env.COPSE_DEMO_PORT ?? 7181);
+// 7181 stays free for `npm start`, also while a member is down.
+const firstPort = Number(process.env.COPSE_DEMO_PORT ?? 7281);
 const pagePort = await freePort(Number(process.env.COPSE_DEMO_PAGE_PORT ?? 7182));
 /** @param {number[]} offsets */
 const addresses = (...offsets) =>
   Promise.all(offsets.map(async (offset) => `127.0.0.1:${await freePort(firstPort + offset)}`));
 const [listens, peers] = [await addresses(0, 10, 11), await addresses(12, 13, 14)];
 const urls = listens.map((address) => `ws://${address}`);
-const flags = listens[0] === "127.0.0.1:7181" ? "" : ` --url ${urls[0]}`;
 const command = join(root, "apps/cli/bin/copse.js");
 const examples = join(root, "apps/examples");
 const holdText = process.env.COPSE_DEMO_HOLD ?? "6s";
 const shop = "/config/shop";
 const shops = 20;
 const dollars = '{"locale":"en-US","currency":"USD"}';
+const euros = '{"locale":"de-DE","currency":"EUR"}';
+const typo = '{"locale":"de_DE","currency":"EUR"}';
 
 const members = listens.map(
   (listen, at) =>
@@ -49,6 +51,11 @@ const workers = ["ash", "birch", "cedar"].map(
   (name) => new Program(name, [join(examples, "dist/demo/worker.js"), name, ...urls], showWork),
 );
 const turns = { done: 0, lost: 0 };
+/**
+ * Each worker has given up its places up to this token. A hub without a quorum still lists them.
+ * @type {Record<string, number>}
+ */
+const stopped = {};
 
 const links = `
   Open     http://127.0.0.1:${pagePort}/wall.html     the demo: kill a worker or a member, and watch
@@ -64,6 +71,8 @@ let linesSinceLinks = 8;
 function showWork(line) {
   if (line.includes(": turn ")) turns.done++;
   if (line.includes(" lost its turn")) turns.lost++;
+  const [, name, zxid] = /^(\w+) has stopped.* (\d+)$/.exec(line) ?? [];
+  if (name !== undefined) stopped[name] = Number(zxid);
   // The workers' lines would push the rollouts off the screen.
   if (isWallOpen) return;
   console.log(line);
@@ -77,22 +86,47 @@ function rolloutOf(data) {
 
 /** @param {readonly string[]} args */
 function typed(args) {
-  return `copse${flags} ${args.map((arg) => (/^[\w/,-]+$/.test(arg) ? arg : `'${arg}'`)).join(" ")}`;
+  return `copse --url ${urls[0]} ${args.map((arg) => (/^[\w/,-]+$/.test(arg) ? arg : `'${arg}'`)).join(" ")}`;
 }
 
-/** @type {(title: string, args: readonly string[]) => Promise<void>} */
+/**
+ * Returns what the command has printed.
+ * @type {(title: string, args: readonly string[]) => Promise<string>}
+ */
 async function show(title, args) {
   console.log(`\n# ${title}\n$ ${typed(args)}`);
-  const run = new Program("copse", [command, "--url", urls.join(), ...args], console.log);
+  let printed = "";
+  const run = new Program("copse", [command, "--url", urls.join(), ...args], (line) => {
+    printed += `${line}\n`;
+    console.log(line);
+  });
   // A command that fails, as it does without a majority, prints its own error.
   await run.start().catch(() => {});
   await run.ended;
+  return printed;
+}
+
+/** A button's rollout waits for the two that the demo shows by itself. */
+let firstRollouts = /** @type {Promise<void> | null} */ (null);
+
+/** @param {"good" | "bad"} kind */
+async function tryValue(kind) {
+  firstRollouts ??= Promise.resolve();
+  await firstRollouts;
+  if (!hasMajority(members)) return withoutMajority;
+  const { data } = await copse.get(shop, { timeoutMs: 30_000 });
+  const good = data === euros ? dollars : euros;
+  const printed = await show(`A ${kind} value.`, rolloutOf(kind === "good" ? good : typo));
+  const [outcome] = /(promoted|withdrawn) after.*/.exec(printed) ?? [];
+  return outcome
+    ? `The ${kind} value was ${outcome}.`
+    : "The rollout failed. The terminal says why.";
 }
 
 async function showRollouts() {
   await show("Who has the value?", ["subscribers", shop]);
-  await show("A good change spreads.", rolloutOf('{"locale":"de-DE","currency":"EUR"}'));
-  await show("A bad one is withdrawn.", rolloutOf('{"locale":"de_DE","currency":"EUR"}'));
+  await show("A good change spreads.", rolloutOf(euros));
+  await show("A bad one is withdrawn.", rolloutOf(typo));
   console.log(`
   Run these commands again in a second terminal, or go back to dollars:
 
@@ -114,23 +148,25 @@ const znodes = {
 for (const [path, data] of Object.entries(znodes))
   await copse.create(path, data, { parents: true, timeoutMs: 30_000 });
 const failures = failuresOf({ copse, urls, members, workers, turns });
-await serveSite(join(examples, "dist/page"), pagePort, urls, failures);
+const values = new Map([
+  ["good-value", () => tryValue("good")],
+  ["bad-value", () => tryValue("bad")],
+]);
+await serveSite(join(examples, "dist/page"), pagePort, urls, [failures, values], stopped);
 const started = Promise.all(workers.map((worker) => worker.start()));
 console.log(`${links}  and change the config in a second terminal:
 
     ${pathLine()}
-    copse${flags} set /config/web '{"title":"Hello","theme":"dark","limit":7,"banner":"from the command line"}'
+    copse --url ${urls[0]} set /config/web '{"title":"Hello","theme":"dark","limit":7,"banner":"from the command line"}'
 
   Three workers share a lock, elect a leader and serve prices: apps/examples/src/demo has their code.
   Ctrl-C ends the demo.
 `);
 await started;
 
-for (let hasShown = false; ; await after(1_000)) {
+for (; ; await after(1_000)) {
   // It fails while the page's buttons keep two members down.
   const { total, current } = await subscribers(copse, shop).catch(() => ({ total: 1, current: 0 }));
   isWallOpen = total > 0;
-  if (hasShown || current < shops) continue;
-  hasShown = true;
-  await showRollouts();
+  if (current >= shops) firstRollouts ??= showRollouts();
 }

@@ -11,7 +11,14 @@ import { connect } from "../../packages/client/dist/index.js";
 const waitMsMax = 30_000;
 /** A write that takes this long is reported as waiting. */
 const stuckMs = 1_500;
-const withoutMajority = "Without a majority, nothing can change. Start the members again.";
+/** A new client tries for this long, so that its own pauses between attempts stay short. */
+const attemptMs = 400;
+export const withoutMajority = "Without a majority, nothing can change. Start the members again.";
+
+/** @param {readonly Program[]} members */
+export function hasMajority(members) {
+  return members.filter(({ isRunning }) => isRunning).length >= 2;
+}
 
 /** @type {<T>(look: () => Promise<T | false | null | undefined>) => Promise<T>} */
 async function until(look) {
@@ -41,7 +48,6 @@ function stopwatch() {
  * @param {{ done: number, lost: number }} demo.turns under the lock, as the workers print them
  */
 export function failuresOf({ copse, urls, members, workers, turns }) {
-  const hasMajority = () => members.filter(({ isRunning }) => isRunning).length >= 2;
   const write = () =>
     copse.multi([
       { op: "create", path: "/probe", ephemeral: true },
@@ -57,7 +63,7 @@ export function failuresOf({ copse, urls, members, workers, turns }) {
 
   /** @type {(path: string, role: string) => Promise<string>} */
   async function killFirst(path, role) {
-    if (!hasMajority()) return withoutMajority;
+    if (!hasMajority(members)) return withoutMajority;
     if (!workers.some(({ isRunning }) => isRunning)) return "No worker runs. Start them again.";
     const victim = await until(() => firstAt(path));
     const elapsed = stopwatch();
@@ -69,7 +75,7 @@ export function failuresOf({ copse, urls, members, workers, turns }) {
   }
 
   async function killLeadingMember() {
-    if (!hasMajority()) return withoutMajority;
+    if (!hasMajority(members)) return withoutMajority;
     const victim = await until(async () => {
       const leader = members[Number((await copse.stats()).leader) - 1];
       return leader?.isRunning && leader;
@@ -81,7 +87,7 @@ export function failuresOf({ copse, urls, members, workers, turns }) {
       const { lost } = turns;
       const elapsed = stopwatch();
       await victim.kill();
-      if (!hasMajority()) return `Killed ${victim.name}. ${await tryWrite()}`;
+      if (!hasMajority(members)) return `Killed ${victim.name}. ${await tryWrite()}`;
       const leader = await until(async () => {
         const { leader: id } = await witness.stats();
         return members[Number(id) - 1]?.isRunning && id;
@@ -111,12 +117,23 @@ export function failuresOf({ copse, urls, members, workers, turns }) {
   async function restart() {
     const stopped = [...members, ...workers].filter(({ isRunning }) => !isRunning);
     if (stopped.length === 0) return "Everything is running.";
-    const hadMajority = hasMajority();
+    const hadMajority = hasMajority(members);
     const elapsed = stopwatch();
-    await Promise.all(stopped.map((one) => one.start()));
+    const started = Promise.all(stopped.map((one) => one.start()));
+    const [time] = await Promise.all([
+      hadMajority ? started.then(elapsed) : until(openSession).then(elapsed),
+      started,
+    ]);
     await until(write);
     const names = new Intl.ListFormat("en").format(stopped.map(({ name }) => name));
-    return `Started ${names}${hadMajority ? " in" : ". Writes continue after"} ${elapsed()}.`;
+    return `Started ${names}${hadMajority ? " in" : ". Writes continue after"} ${time}.`;
+  }
+
+  /** That is a write. The demo's own client would add the pause that it makes after a long outage. */
+  async function openSession() {
+    const client = await connect(urls, { name: "demo", connectTimeoutMs: attemptMs });
+    void client.close();
+    return true;
   }
 
   return new Map([

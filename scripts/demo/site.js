@@ -19,9 +19,11 @@ const types = new Map([
  * @param {string} folder the built pages
  * @param {number} port
  * @param {readonly string[]} urls of the members
- * @param {ReadonlyMap<string, () => Promise<string>>} actions each returns what has happened
+ * @param {readonly ReadonlyMap<string, () => Promise<string>>[]} groups of actions, each of which
+ * returns what has happened. A group runs one action at a time.
+ * @param {object} stopped what the workers have reported, for `/stopped.json`
  */
-export async function serveSite(folder, port, urls, actions) {
+export async function serveSite(folder, port, urls, groups, stopped) {
   const files = new Map(
     readdirSync(folder, { recursive: true, encoding: "utf8" })
       .filter((name) => types.has(extname(name)))
@@ -30,7 +32,7 @@ export async function serveSite(folder, port, urls, actions) {
         readFileSync(join(folder, name), "utf8").replace("<html ", `<html data-members="${urls}" `),
       ]),
   );
-  let isActing = false;
+  const acting = new Set();
 
   /**
    * @param {import("node:http").IncomingMessage} request
@@ -41,18 +43,21 @@ export async function serveSite(folder, port, urls, actions) {
     const path = url.replace(/\?.*/, "").replace(/^\/$/, "/index.html");
     const file = files.get(path);
     if (file !== undefined) return [200, file, types.get(extname(path))];
-    const action = actions.get(path.replace("/actions/", ""));
+    if (path === "/stopped.json") return [200, JSON.stringify(stopped), "application/json"];
+    const name = path.replace("/actions/", "");
+    const group = groups.find((actions) => actions.has(name));
+    const action = group?.get(name);
     if (action === undefined) return [404, "Not found."];
     if (method !== "POST" || origin !== `http://${host}`)
       return [403, "Only the demo's own page may do that."];
-    if (isActing) return [409, "Another action is still running."];
-    isActing = true;
+    if (acting.has(group)) return [409, "Another action is still running."];
+    acting.add(group);
     try {
       return [200, await action()];
     } catch (error) {
       return [500, `That failed: ${error instanceof Error ? error.message : error}.`];
     } finally {
-      isActing = false;
+      acting.delete(group);
     }
   }
 

@@ -83,6 +83,14 @@ it("npm run demo shows a value, workers that count without a gap, and two rollou
   expect(demo.out).toMatch(/withdrawn after .* of \d rejected it.*\n +\d × RangeError/);
   await wall.page.getByText(/^\d tried a bad value.* 1\d never saw it/).waitFor();
   expect(await wall.page.locator(".price", { hasText: "€" }).count()).toBe(20);
+  for (const [kind, outcome] of [
+    ["good", "promoted"],
+    ["bad", "withdrawn"],
+  ]) {
+    await wall.page.getByRole("button", { name: `Roll out a ${kind} value` }).click();
+    await wall.page.getByText(`The ${kind} value was ${outcome}`).waitFor();
+    await expect.poll(() => wall.page.locator(".price", { hasText: "$" }).count()).toBe(20);
+  }
   expectNoComplaints(wall);
   demo.child.kill("SIGTERM");
   expect(await demo.exited).toBe(0);
@@ -149,13 +157,17 @@ it("each button kills or starts real processes, and only the demo's page can pre
     await page.screenshot({ path: join(root, `test/.artifacts/demo-${width}.png`) });
     expect(await page.evaluate("document.documentElement.scrollWidth")).toBeLessThanOrEqual(width);
   }
-  await photograph(page, "demo", 1_120, 640);
+  await photograph(page, "demo", 1_120, 690);
   const survivor = (await page.locator("html").getAttribute("data-members"))!.split(",")[
     Number(member![7]) - 1
   ]!;
 
   await press("leading member", /Two members are down: writes wait/);
   await shows("members", "down", 2);
+  await Promise.all([shows("lock", "has stopped", 1), shows("election", "has stopped", 1)]);
+  await page.screenshot({ path: join(root, "test/.artifacts/demo-stopped.png") });
+  const link = await page.getByRole("link", { name: "Open the inspector" }).getAttribute("href");
+  expect((await fetch(link!)).status).toBe(200);
   await press("lock's holder", /^Without a majority/);
   expect(await page.locator(".price", { hasText: "€" }).count()).toBe(20);
   const count = async () => Number(await page.locator("#count").textContent());
@@ -163,7 +175,7 @@ it("each button kills or starts real processes, and only the demo's page can pre
   await press("Start them again", /Writes continue after/);
   await expect.poll(count, { timeout: 30_000 }).toBeGreaterThan(stuckAt);
 
-  await shows("members", "down", 0);
+  await Promise.all([shows("members", "down", 0), shows("lock", "holds it", 1)]);
   await page.close();
   const inspector = (await openPage(browser, survivor.replace("ws:", "http:"))).page;
   for (const name of [
@@ -174,7 +186,17 @@ it("each button kills or starts real processes, and only the demo's page can pre
   ])
     await inspector.getByRole("link", { name }).waitFor();
   await inspector.getByRole("list", { name: "Last changes" }).waitFor();
-  await photograph(inspector, "overview", 1_240, 580);
+  for (const path of ["config/shop", "election/scheduler", "locks/counter"]) {
+    await inspector.goto(new URL(`#/n/${path}`, inspector.url()).href);
+    await inspector
+      .getByRole("heading", { name: path.split("/")[1]! })
+      .first()
+      .waitFor();
+  }
+  await inspector.getByRole("tree").press("ArrowRight");
+  await inspector.getByRole("treeitem", { name: /lock-/ }).first().waitFor();
+  await inspector.getByText("holds", { exact: true }).click();
+  await photograph(inspector, "tree", 1_240, 600);
 
   const pids = children();
   demo.child.kill("SIGINT");

@@ -5,6 +5,9 @@ import { services } from "@copse/recipes/service";
 import { members } from "./hub.js";
 
 const membersEveryMs = 250;
+const ended = "The demo has ended. Run npm run demo again.";
+/** By worker, the token up to which it has given up its places. */
+let stopped = {};
 const byId = (id) => document.getElementById(id);
 const element = (tag, textContent) => Object.assign(document.createElement(tag), { textContent });
 
@@ -19,14 +22,33 @@ function show(id, rows) {
   byId(id).replaceChildren(...(items.length > 0 ? items : [element("li", "nobody")]));
 }
 
-/** A lock and an election are both a queue of znodes, in which the first one wins. */
+/**
+ * A lock and an election are both a queue of znodes, in which the first one wins. Returns a
+ * function that shows it again.
+ */
 function followQueue(copse, id, path, first, others) {
-  group(copse, path).members.subscribe((places) =>
-    show(
-      id,
-      places.map(({ data }, at) => (at === 0 ? [data, first, "good"] : [data, others])),
-    ),
-  );
+  const places = group(copse, path).members;
+  const rowOf = ({ data, token }, at) => {
+    if (token <= stopped[data]) return at === 0 ? [data, "has stopped", "bad"] : [data, "gave up"];
+    return at === 0 ? [data, first, "good"] : [data, others];
+  };
+  const render = () => show(id, places.get().map(rowOf));
+  places.subscribe(render);
+  return render;
+}
+
+/** Without a quorum, the hub can't delete a place, so only the workers know that they have stopped. */
+async function followStops(onChange) {
+  try {
+    const reported = await (await fetch("/stopped.json")).text();
+    if (reported !== JSON.stringify(stopped)) {
+      stopped = JSON.parse(reported);
+      for (const render of onChange) render();
+    }
+    setTimeout(followStops, membersEveryMs, onChange);
+  } catch {
+    byId("outcome").textContent = ended;
+  }
 }
 
 async function followMembers(copse) {
@@ -43,6 +65,8 @@ async function followMembers(copse) {
       "members",
       all.map((member) => [`Member ${member.id}`, ...stateOf(member)]),
     );
+    const living = all.find(({ state }) => state === "up");
+    byId("inspector").href = members[living.id - 1].replace("ws:", "http:");
     byId("quorum").textContent =
       `${up} of ${all.length} are up: ${hasMajority ? "a quorum" : "no quorum"}`;
   } catch {
@@ -54,26 +78,30 @@ async function followMembers(copse) {
 /** `disabled` would take the keyboard's focus away. */
 async function press(button) {
   if (button.ariaDisabled === "true") return;
+  const part = button.closest("#demo, #values");
   const report = (text, isBusy) => {
-    byId("outcome").textContent = text;
-    for (const one of document.querySelectorAll("button")) one.ariaDisabled = String(isBusy);
+    part.querySelector("[role=status]").textContent = text;
+    for (const one of part.querySelectorAll("button")) one.ariaDisabled = String(isBusy);
   };
   report(`${button.textContent} …`, true);
   try {
     const response = await fetch(`/actions/${button.value}`, { method: "POST" });
     report(await response.text(), false);
   } catch {
-    report("The demo has ended. Run npm run demo again.", false);
+    report(ended, false);
   }
 }
 
 // Without the demo's server there are no workers, and the page has only its shops.
 if (document.documentElement.dataset.members !== undefined) {
   byId("demo").hidden = false;
+  byId("values").hidden = false;
   // Without a session, it can also read from a member that has no majority.
   const copse = open(members, { name: "demo page", readOnly: true });
-  followQueue(copse, "lock", "/locks/counter", "holds it", "waits");
-  followQueue(copse, "election", "/election/scheduler", "leads", "stands by");
+  followStops([
+    followQueue(copse, "lock", "/locks/counter", "holds it", "waits"),
+    followQueue(copse, "election", "/election/scheduler", "leads", "stands by"),
+  ]);
   copse.store("/counter").subscribe((count) => byId("count").replaceChildren(count ?? "…"));
   services(copse)
     .discover("prices")

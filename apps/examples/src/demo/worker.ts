@@ -1,4 +1,5 @@
 /** A worker of the demo: `node worker.js NAME URL…` */
+import { once } from "node:events";
 import { connect } from "@copse/client";
 import { bindToProcess } from "@copse/client/process";
 import { runBots } from "../bots.ts";
@@ -13,4 +14,13 @@ await bindToProcess(copse, { watchdog: true });
 await servePrices(copse, name);
 console.log(`${name} is process ${process.pid}`);
 runBots(copse, name, 9);
-await Promise.all([takeTurns(copse, name), runForLeader(copse, name)]);
+await Promise.all([takeTurns(copse, name), runForLeader(copse, name), reportStops()]);
+
+/** The signals of the lock and the election abort with that of the session, also without a hub. */
+async function reportStops(): Promise<never> {
+  for (;;) {
+    await copse.connected();
+    await once(copse.sessionSignal, "abort");
+    console.log(`${name} has stopped: it lost its session after zxid ${copse.zxid}`);
+  }
+}
