@@ -130,7 +130,7 @@ describe("the guide", () => {
 
   it("has a part for each recipe, with its guarantees and its failures", () => {
     const parts = pages
-      .filter((page) => page.startsWith("recipes/") && page !== "recipes/failures.md")
+      .filter((page) => /^(recipes\/|rollouts)/.test(page) && page !== "recipes/failures.md")
       .flatMap((page) =>
         textOf(page).split(/^(?=## (?!Guarantees|Failures|Token|How|Cost|A worker))/m),
       );

@@ -1,5 +1,8 @@
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
 import { defaultLimits } from "@copse/protocol";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import WebSocket from "ws";
 import { type Hub, startHub } from "../support/hub.ts";
 import { RawClient } from "../support/raw-client.ts";
 import { upgrade } from "../support/raw-socket.ts";
@@ -229,4 +232,18 @@ it.each([
     error: { code: "UNIMPLEMENTED", message: expect.stringMatching(advice) },
   });
   await client.cut();
+});
+
+it("the conversation that opens the SPEC can be pasted", async () => {
+  const spec = readFileSync(new URL("../../packages/protocol/SPEC.md", import.meta.url), "utf8");
+  const [typed, shown] = [...spec.matchAll(/```text\n([^`]*)\n```/g)].map(([, block]) =>
+    block!.split("\n"),
+  );
+  const socket = new WebSocket(`ws://127.0.0.1:${hub.port}`);
+  const received: unknown[] = [];
+  socket.on("message", (frame) => received.push(JSON.parse(String(frame))));
+  await once(socket, "open");
+  for (const line of typed!) socket.send(line);
+  await once(socket, "close");
+  expect(received.flat()).toMatchObject(shown!.map((line) => JSON.parse(line)));
 });
