@@ -276,8 +276,8 @@ it("Delete and rm -r name the holders below the path, and no others", async () =
   const [a, b] = workers as [Copse, Copse];
   await Promise.all([lock(b, "/old/a/1"), lock(a, "/old/a-b"), a.create("/idle")]);
   const { page } = await openPage(browser, `${hub.page}/#/n/old/a`);
-  await page.getByRole("button", { name: "More" }).click();
-  await page.getByText("Delete").click();
+  await page.getByText("More", { exact: true }).click();
+  await page.getByRole("button", { name: "Delete" }).click();
   const warning = page.getByRole("dialog").getByRole("alert");
   expect(await textOf(warning)).toMatch(/^This breaks held locks.* one. shop-2 holds \/old\/a\/1$/);
   for (const width of [1_440, 390]) {
