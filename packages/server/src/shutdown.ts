@@ -14,7 +14,7 @@ const handOverMsMax = 500;
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 export async function shutDown(
-  { logger, outside }: ServerConfig,
+  { logger, outside, of }: ServerConfig,
   member: Member,
   parts: ServerParts,
   timers: readonly { stop(): unknown }[],
@@ -29,7 +29,7 @@ export async function shutDown(
   await Promise.all([parts.listener.stop(drainMs), parts.zookeeper?.stop()]);
   const until = performance.now() + drainMs;
   while (member.pending > 0 && performance.now() < until) await pause(5);
-  if (outside === null) await finishHandOver(member, parts.mesh);
+  if (outside === null && of.length === 0) await finishHandOver(member, parts.mesh);
   for (const timer of timers) timer.stop();
   for (const part of [parts.admin, outside, parts.mesh, parts.channel]) await part?.stop();
   await closeFiles(parts.storage, parts.audit);

@@ -1,7 +1,7 @@
 /** The edges that a member starts can't take it down. */
 import { afterEach, expect, it } from "vitest";
 import { temporaryFolder } from "../../support/hub.ts";
-import { freePort, killAll, serveBy } from "../../support/processes.ts";
+import { freePort, killAll, serve, serveBy } from "../../support/processes.ts";
 
 afterEach(killAll);
 
@@ -23,4 +23,11 @@ it("a member survives an edge that dies during a scrape", async () => {
   const hub = await serveBy(node, temporaryFolder("edge"), await freePort(), ...flags);
   expect((await fetch(`http://${admin}/metrics`)).status).toBe(200);
   await hub.process.printed(/it is started again.*an edge is serving/s);
+});
+
+it("an edge stops in order with its member", { tags: "slow" }, async () => {
+  const hub = await serve(temporaryFolder("edges"), await freePort(), "--edges", "1");
+  hub.process.child.kill("SIGTERM");
+  expect(await hub.process.exited).toBe(0);
+  expect(hub.process.err).not.toContain("fatal error");
 });
