@@ -237,3 +237,10 @@ it("five workers restart one after the other under load: one owner for each key,
     expect(tokens).toEqual([...new Set(tokens)].sort((a, b) => a - b));
   }
 });
+
+it("jobs --discard refuses the path of a job in a nested queue", async () => {
+  const [own, nested] = ["/outer/failed/job-0000000000", "/outer/in/failed/job-0000000000"];
+  for (const path of [own, nested]) await client.create(path, "1", { parents: true });
+  expect((await run("jobs", "/outer", "--discard", nested)).code).toBe(2);
+  expect((await run("jobs", "/outer", "--discard", own)).code).toBe(0);
+});

@@ -4,7 +4,7 @@
  * Invariant: it downloads only what it prints, however many jobs wait.
  */
 import { type Copse, CopseError, isCopseError } from "@copse/client";
-import { nameOf } from "@copse/client/path";
+import { nameOf, parentOf } from "@copse/client/path";
 import { jobFailureIn, jsonIn } from "@copse/protocol/layouts";
 import {
   cancelJob,
@@ -143,10 +143,12 @@ export async function resolveJobs(
           if (!isCopseError(error) || error.retryable) throw error;
           return void refusals.push(error);
         });
+    // Another queue may lie below this one, and its jobs have the same names.
+    const isOwnPath = which.startsWith(`${path}/`) && parentOf(parentOf(which)) === path;
     const jobs =
       which === "all"
         ? (await inBatches(await failedNames(copse, path), tryOne)).flatMap((job) => job ?? [])
-        : [await act(which.startsWith(`${path}/`) ? nameOf(which) : which)];
+        : [await act(isOwnPath ? nameOf(which) : which)];
     const count = `${jobs.length} job${jobs.length === 1 ? "" : "s"}`;
     const text =
       action === "retry" ? `put ${count} back into ${path}` : `discarded ${count} of ${path}`;
