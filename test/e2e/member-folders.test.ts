@@ -192,3 +192,16 @@ it("key retire keeps the new key of an interrupted rotation, and an installed fo
   for (const verb of ["rotate", "retire"])
     expect((await key(verb, installed)).out).toMatch(/to member 1\n.*to member 2\n.*to member 3\n/);
 });
+
+async function addObserver(id: string, ...flags: string[]): Promise<string> {
+  const { out } = await onFolder("member", "add", id, "--observer", ...flags, "-o", "json");
+  return join(JSON.parse(out).folder, "copse.json");
+}
+
+it("member add keeps the settings of a member that it has added before", { tags: "slow" }, async () => {
+  const peer = await address();
+  const file = await addObserver("3", "--peer", peer);
+  change(file, { data: "volume" });
+  expect(await addObserver("3", "--peer", peer)).toBe(file);
+  expect(settingsIn(file)).toMatchObject({ id: "3", data: "volume", join: true });
+});

@@ -1,7 +1,7 @@
 /** The folder and the proxy's block for a member that joins or leaves a hub of `init`. */
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { isIP } from "node:net";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { type GivenSettings, isLoopback } from "@copse/server";
 import { UsageError } from "../exit-code.ts";
 import { settingOf } from "../settings/settings.ts";
@@ -44,7 +44,7 @@ export interface JoiningMember extends PlannedMember {
 }
 
 /**
- * @param listen HOST:PORT for clients; by default the peer's host, with the port that `init` gives
+ * @param given HOST:PORT for clients; by default the peer's host, with the port that `init` gives
  * it
  * @throws UsageError
  */
@@ -52,14 +52,17 @@ export function joiningMemberOf(
   hub: WrittenHub,
   id: string,
   peer: string,
-  listen?: string,
+  given?: string,
 ): JoiningMember {
+  // The command also changes the role of a member that has its folder already.
+  const same = currentMembers(hub).find((one) => one.id === id && peersOf(one).get(id) === peer);
+  const listen = given ?? same?.settings.listen;
   const { host, port } = endpointOf(peer, "--peer");
   const usual = endpointOf(hub.own.settings.listen ?? "127.0.0.1:7181", "listen").port;
   const own = listen === undefined ? null : endpointOf(listen, "--listen");
   const clientPort = own?.port ?? (usual < 1_024 ? usual : port - toPeerPort);
   const [planned] = membersOf(clientPort === usual ? host : `${host}:${clientPort}`, usual);
-  const path = join(hub.top, planned!.folder);
+  const path = same?.folder ?? join(hub.top, planned!.folder);
   const taken = existsSync(join(path, settingsFile)) ? memberOf(join(path, settingsFile)) : null;
   if (
     taken !== null &&
@@ -69,7 +72,7 @@ export function joiningMemberOf(
       `${path} is the folder of member ${taken.id}: move it away, or use that id`,
     );
   const bound = planned!.listen.replace(/:\d+$/, "");
-  const peerPlace = { address: peer, listen: `${bound}:${port}` };
+  const peerPlace = { address: peer, listen: same?.settings.peerListen ?? `${bound}:${port}` };
   return { ...planned!, listen: listen ?? planned!.listen, peer: peerPlace, id, path };
 }
 
@@ -99,17 +102,19 @@ export function writeJoiningMember(
     const own = [...peersOf(member)].filter(([other]) => other !== id && peers.has(other));
     return writePeers(member, new Map([...peers, ...own]));
   });
-  const model = memberOf(hub.own.config);
+  const kept = current.find(({ folder }) => resolve(folder) === resolve(path));
+  const model = memberOf((kept ?? hub.own).config);
   const written = jsonIn(textOf(model.config), model.config) as GivenSettings;
-  const copied = Object.entries(written).filter(([name]) => !notCopied.includes(name));
+  const dropped = kept === undefined ? notCopied : ["found"];
+  const copied = Object.entries(written).filter(([name]) => !dropped.includes(name));
   const settings: GivenSettings = {
     ...Object.fromEntries(copied),
     id,
     listen,
-    adminListen,
+    adminListen: kept?.settings.adminListen ?? adminListen,
     // Without TLS, each member has its own address.
     ...(written.advertise?.startsWith("ws:") === true && { advertise: `ws://${address}` }),
-    ...(isElsewhere && trustOf(model, peers)),
+    ...(isElsewhere && kept === undefined && trustOf(model, peers)),
     peers: [...peers].map((entry) => entry.join("=")).join(","),
     peerListen: peer!.listen,
     join: true,
