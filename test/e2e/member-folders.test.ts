@@ -205,3 +205,9 @@ it("member add keeps the settings of a member that it has added before", { tags:
   expect(await addObserver("3", "--peer", peer)).toBe(file);
   expect(settingsIn(file)).toMatchObject({ id: "3", data: "volume", join: true });
 });
+
+it("member add gives the proxy the address on which the member listens", async () => {
+  const listen = `127.0.0.2:${await freePort()}`;
+  await addObserver("4", "--peer", await address(), "--listen", listen);
+  expect(textOf(top, "Caddyfile")).toContain(listen);
+});

@@ -73,7 +73,13 @@ export function joiningMemberOf(
     );
   const bound = planned!.listen.replace(/:\d+$/, "");
   const peerPlace = { address: peer, listen: same?.settings.peerListen ?? `${bound}:${port}` };
-  return { ...planned!, listen: listen ?? planned!.listen, peer: peerPlace, id, path };
+  // Clients may have another network than peers. A proxy can't dial another machine's loopback.
+  const isReachable =
+    own !== null &&
+    !["0.0.0.0", "[::]"].includes(own.host) &&
+    isLoopback(own.host) === isLoopback(host);
+  const address = isReachable ? `${own.host}:${own.port}` : planned!.address;
+  return { ...planned!, address, listen: listen ?? planned!.listen, peer: peerPlace, id, path };
 }
 
 /**
