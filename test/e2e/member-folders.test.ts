@@ -211,3 +211,10 @@ it("member add gives the proxy the address on which the member listens", async (
   await addObserver("4", "--peer", await address(), "--listen", listen);
   expect(textOf(top, "Caddyfile")).toContain(listen);
 });
+
+it("member add names a copied address for ZooKeeper clients", async () => {
+  change(config, { zookeeperListen: await address() });
+  const { out } = await onFolder("member", "add", "5", "--observer", "--peer", await address());
+  change(config, { zookeeperListen: undefined });
+  expect(out.match(/Change zookeeper\w+/g)).toEqual(["Change zookeeperListen"]);
+});

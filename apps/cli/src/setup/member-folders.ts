@@ -142,6 +142,10 @@ export function writeJoiningMember(
     all.includes(address) ? all : [...all.filter((one) => !former.includes(one)), address],
   );
   const service = serviceOf(settings.name ?? null);
+  const taken = (["zookeeperListen", "zookeeperTlsListen"] as const).filter((name) => {
+    const at = model.id === id ? undefined : settings[name];
+    return at !== undefined && !(isElsewhere && /^(0\.0\.0\.0|127\.|localhost:|\[::1?\])/.test(at));
+  });
   return [
     ...lacking
       .filter((member) => current.includes(member))
@@ -153,6 +157,7 @@ export function writeJoiningMember(
       (member) =>
         `${member.config} has the new list of peers. Copy it to member ${member.id}, unless that runs from this folder${peersOf(member).size > 1 ? "" : ": without the list, it would found a second hub if it lost its data"}.`,
     ),
+    ...taken.map((name) => `Change ${name} in its settings: member ${model.id} has that address.`),
     ...outside.map((file) => `The new member also needs ${file}.`),
     `Install copse on its machine, copy ${path} there (for systemd, to /var/lib/${service}), and start it:`,
     "",
