@@ -146,3 +146,12 @@ it("a folder whose secret for peers is not text can rotate its key", async () =>
   const rotated = await copseOffline("key", "rotate", "--config", join(folder, "copse.json"));
   expect(rotated).toMatchObject({ code: 0, err: "" });
 });
+
+it("init --update leaves the settings of a hub on etcd valid", async () => {
+  const folder = join(restoreInitSamples("fb1369bf").top, "single");
+  const file = join(folder, "copse.json");
+  const etcd = { order: "raft,etcd://127.0.0.1:1", cluster: "shop" };
+  writeFileSync(file, JSON.stringify({ ...JSON.parse(textOf(file)), ...etcd }));
+  expect((await copseOffline("init", folder, "--update")).out).toContain("identity.json");
+  expect(textOf(file)).not.toContain("snapshotEvery");
+});

@@ -70,7 +70,9 @@ function addRoles(content: IdentityContent): void {
 }
 
 function completeSettings(settings: GivenSettings): void {
-  if (settings.snapshotEvery === undefined) Object.assign(settings, { ...snapshots, ...settings });
+  // With etcd, a member refuses to start with a schedule.
+  if (settings.snapshotEvery === undefined && (settings.order ?? "raft") === "raft")
+    Object.assign(settings, { ...snapshots, ...settings });
   // Only for the networks that `init` chose: their user may have put a second proxy in front.
   if (settings.trustProxy?.includes("192.168.0.0/16") === true && settings.proxyHops === undefined)
     Object.assign(settings, { proxyHops: 1 });
