@@ -145,3 +145,18 @@ it("hides its data from git, but not a folder that has the app's files", async (
   await (await startHub({ data: app })).close();
   expect(existsSync(join(app, ".gitignore"))).toBe(false);
 });
+
+async function configOnLocalhost(): Promise<string> {
+  const config = join(temporaryFolder("hub"), "copse.json");
+  const port = await freePort();
+  const place = { listen: `127.0.0.1:${port}`, advertise: `ws://localhost:${port}` };
+  writeFileSync(config, JSON.stringify({ ...place, logLevel: "error" }));
+  return config;
+}
+
+it("moves an advertised name to the given port", async () => {
+  const [config, port] = [await configOnLocalhost(), await freePort()];
+  const hub = await startHub({ config, port, data: temporaryFolder("data") });
+  await hub.close();
+  expect(hub.page).toBe(`http://localhost:${port}`);
+});

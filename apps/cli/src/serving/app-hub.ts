@@ -74,12 +74,17 @@ function flagsOf({ port, data, config }: AppHubTerms): ServeFlags {
       logLevel: "error",
     };
   if (port === undefined) return { ...place, config };
-  const { listen = settingTable.listen.default, advertise } = readConfigFile(config);
+  const { listen = settingTable.listen.default, advertise, tlsCert } = readConfigFile(config);
   const moved = { ...place, config, listen: listen.replace(/\d+$/, String(port)) };
   // Without a proxy, the advertised address moves with the port.
-  return advertise === `ws://${listen}`
+  const isDirect =
+    advertise?.startsWith(tlsCert === undefined ? "ws:" : "wss:") === true &&
+    advertise.endsWith(listen.slice(listen.lastIndexOf(":")));
+  if (!isDirect) return moved;
+  // A free port is known only after the start.
+  return port === 0 || advertise === `ws://${listen}`
     ? Object.assign(moved, { advertise: undefined } as object)
-    : moved;
+    : { ...moved, advertise: advertise.replace(/\d+$/, String(port)) };
 }
 
 async function afterHandOver(
