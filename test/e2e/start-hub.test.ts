@@ -1,5 +1,5 @@
 /** `startHub` starts a real server that is shared across reloads, and leaves nothing behind. */
-import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "@copse/client";
 import { startHub } from "@copse/hub";
@@ -159,4 +159,12 @@ it("moves an advertised name to the given port", async () => {
   const hub = await startHub({ config, port, data: temporaryFolder("data") });
   await hub.close();
   expect(hub.page).toBe(`http://localhost:${port}`);
+});
+
+it("shares a hub whose config is named through a link", async () => {
+  const [config, data] = [await configOnLocalhost(), temporaryFolder("data")];
+  const link = join(temporaryFolder("link"), "current");
+  symlinkSync(join(config, ".."), link);
+  const hub = await startHub({ config, data });
+  expect(await startHub({ config: join(link, "copse.json"), data }).finally(hub.close)).toBe(hub);
 });

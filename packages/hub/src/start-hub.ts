@@ -64,8 +64,9 @@ export async function startHub(options: StartHubOptions = {}): Promise<StartedHu
   const key = lasting === undefined ? Symbol() : realPathOf(lasting);
   while (hubs.get(key)?.child.isClosing) await hubs.get(key)!.child.exited;
   const known = hubs.get(key);
+  const [knownConfig, ownConfig] = [known?.config, config].map((path) => path && realPathOf(path));
   // The caller would take an open hub for a protected hub.
-  if (known !== undefined && data !== undefined && known.config !== config)
+  if (known !== undefined && data !== undefined && knownConfig !== ownConfig)
     throw new Error(`startHub: ${data} is in use by a hub with another config`);
   if (known !== undefined) return known.hub;
   const child = new HubProcess(command, { port: options.port, data, apply, config }, () =>
