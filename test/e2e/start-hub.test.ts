@@ -168,3 +168,14 @@ it("shares a hub whose config is named through a link", async () => {
   const hub = await startHub({ config, data });
   expect(await startHub({ config: join(link, "copse.json"), data }).finally(hub.close)).toBe(hub);
 });
+
+it.runIf(process.platform === "linux")("passes on a heap size in both spellings", async () => {
+  const sizes = "--max_old_space_size=777 --max-semi-space-size=8";
+  vi.stubEnv("NODE_OPTIONS", `--no-warnings ${sizes}`);
+  const before = processesBelow(process.pid).map(({ pid }) => pid);
+  const hub = await startHub();
+  const { pid } = processesBelow(process.pid).find((one) => !before.includes(one.pid))!;
+  const variables = readFileSync(`/proc/${pid}/environ`, "utf8");
+  await hub.close();
+  expect(/NODE_OPTIONS=([^\0]*)/.exec(variables)?.[1]).toBe(sizes);
+});

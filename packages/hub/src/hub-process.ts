@@ -98,6 +98,6 @@ export class HubProcess {
 
 /** The app's debugger and loaders are not for the hub, but its heap size and certificates are. */
 function environment(): NodeJS.ProcessEnv {
-  const kept = process.env["NODE_OPTIONS"]?.match(/--max-[\w-]+=\d+|--use-\w+-ca/g) ?? [];
+  const kept = process.env["NODE_OPTIONS"]?.match(/--max[-_][\w-]+=\d+|--use-\w+-ca/g) ?? [];
   return { ...process.env, NODE_OPTIONS: kept.join(" ") };
 }
