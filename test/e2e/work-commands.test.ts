@@ -244,3 +244,13 @@ it("jobs --discard refuses the path of a job in a nested queue", async () => {
   expect((await run("jobs", "/outer", "--discard", nested)).code).toBe(2);
   expect((await run("jobs", "/outer", "--discard", own)).code).toBe(0);
 });
+
+it("locks shows every holder of a semaphore behind a long queue", async () => {
+  const crowd = await connect(hub.url);
+  const place = { ephemeral: true, sequential: true, parents: true };
+  await Promise.all(Array.from({ length: 1_000 }, () => crowd.create("/crowd/lock-", "", place)));
+  for (let count = 0; count < 2; count++) await semaphore(client, "/few", { permits: 2 });
+  const { out } = await run("locks", "/few");
+  await crowd.close();
+  expect(out.match(/ holds /g)).toHaveLength(2);
+});

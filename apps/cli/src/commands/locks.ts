@@ -100,8 +100,10 @@ async function queuesOf(copse: Copse): Promise<readonly ShownQueue[]> {
   const queues: ShownQueue[] = [];
   for (let after: string | undefined, more = true; more; after = queues.at(-1)?.path) {
     const page = await copse.queues(after === undefined ? {} : { after });
-    queues.push(...page.queues);
-    more = page.more && page.queues.length > 0;
+    // The queues of a page share its room for places, so one that was cut begins the next page.
+    const cut = page.queues.findIndex(({ size, places }, at) => at > 0 && places.length < size);
+    queues.push(...(cut < 0 ? page.queues : page.queues.slice(0, cut)));
+    more = cut >= 0 || (page.more && page.queues.length > 0);
   }
   return queues;
 }
