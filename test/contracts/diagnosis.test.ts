@@ -389,3 +389,14 @@ it("finds a failed job behind a hundred healthy queues", async () => {
   await hub.advance(1_000);
   expect(await problems()).toEqual(["/jobs/z: 1 failed job"]);
 });
+
+it("finds a silent holder behind a thousand held locks", { tags: "slow" }, async () => {
+  const { hub, a, b, problems } = await start();
+  await lock(b, "/z");
+  hub.cutOff(b);
+  await hub.advance(22_000);
+  const silent = [expect.stringMatching(/^b holds \/z and /)];
+  expect(await problems()).toEqual(silent);
+  await hub.until(Promise.all(Array.from({ length: 1_000 }, (_, at) => lock(a, `/a/${at}`))));
+  expect(await problems()).toEqual(silent);
+});

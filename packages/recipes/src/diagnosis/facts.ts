@@ -65,7 +65,13 @@ export async function gatherFacts(copse: Copse): Promise<HubFacts> {
 
 async function findSilent(copse: Copse): Promise<SilentSessions> {
   const { sessions } = await copse.calls.read({ op: "sessions", notable: true }, {});
-  return { sessions, queues: sessions.length === 0 ? [] : (await copse.queues()).queues };
+  const queues: ShownQueue[] = [];
+  for (let more = sessions.some(({ ephemerals }) => ephemerals > 0); more; ) {
+    const page = await copse.queues(queues.length === 0 ? {} : { after: queues.at(-1)!.path });
+    queues.push(...page.queues);
+    more = page.more && page.queues.length > 0 && queues.length < silentQueuesMax;
+  }
+  return { sessions, queues };
 }
 
 /** Asks twice, because a member whose subscribers all accept a value doesn't know to count them. */
