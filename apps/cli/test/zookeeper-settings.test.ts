@@ -2,8 +2,10 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ConfigError, type GivenSettings } from "@copse/server";
+import { pino } from "pino";
 import { describe, expect, it, vi } from "vitest";
 import { temporaryFolder } from "../../../test/support/hub.ts";
+import { toConfig } from "../src/settings/server-config.ts";
 import { printSettings } from "../src/settings/zoo-cfg.ts";
 import { loginsOf } from "../src/settings/zookeeper-logins.ts";
 
@@ -66,4 +68,12 @@ describe("in a zoo.cfg", () => {
         notes: expect.stringContaining(`jute.maxbuffer=${value} is not a number of bytes`),
       });
   });
+});
+
+it("the advertised address stays as it is written", () => {
+  for (const zookeeperAdvertise of ["zoo:2181", "[fd00::1]:2181"]) {
+    const flags = { zookeeperListen: "127.0.0.1:2181", zookeeperAdvertise };
+    const { zookeeper } = toConfig(flags, pino({ level: "silent" }), () => {});
+    expect(zookeeper?.advertise).toBe(zookeeperAdvertise);
+  }
 });

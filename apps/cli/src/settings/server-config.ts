@@ -179,7 +179,7 @@ function zookeeperOf(flags: GivenSettings): ServerConfig["zookeeper"] {
   return {
     listen,
     tlsListen,
-    advertise: advertise === null ? null : `${advertise.host}:${advertise.port}`,
+    advertise: advertise === null ? null : zookeeperAdvertise!,
     words: zookeeperWords.split(",").map((word) => word.trim()),
     ...logins,
     trust: zookeeperTrust === undefined ? [] : networksIn(zookeeperTrust),
