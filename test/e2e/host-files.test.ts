@@ -11,6 +11,7 @@ import {
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { unitOf } from "../../apps/cli/src/setup/host-files.ts";
+import { planOf } from "../../apps/cli/src/setup/hub-plan.ts";
 import { withMembers } from "../../apps/cli/src/setup/proxy-members.ts";
 import { CertificateAuthority } from "../support/certificates.ts";
 import { temporaryFolder } from "../support/hub.ts";
@@ -119,4 +120,9 @@ it("a Caddyfile gets a member after caddy fmt, and keeps its format and its own 
   expect(textOf(file)).toBe(grown);
   expect(run("caddy", "adapt", "--config", file)).toContain('"dial":"b:7181"');
   expect(withMembers(grown, (all) => all.slice(0, 1))).toBe(single);
+});
+
+it("a local hub listens on its advertised address", () => {
+  expect(planOf({ advertise: "ws://localhost:7300" }).members[0]?.listen).toBe("127.0.0.1:7300");
+  expect(planOf({ advertise: "ws://[::1]:7300" }).members[0]?.listen).toBe("[::1]:7300");
 });

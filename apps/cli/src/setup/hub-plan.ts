@@ -77,9 +77,13 @@ export function planOf(answers: InitAnswers): HubPlan {
   const isTaken =
     members === undefined && [portDefault, portDefault + toAdminPort].includes(Number(given?.port));
   const port = isProxied ? portDefault + (isTaken ? 1 : 0) : publicPort;
+  const isDirect = given !== null && isLocal && !hasPath && (members ?? listen) === undefined;
+  const loopback = isDirect && /^(127\.|\[)/.test(given.hostname) ? given.hostname : "127.0.0.1";
+  if (isDirect && given.port === "")
+    note(`warning: ${given.origin} means port 80, but the hub listens on ${port}: add that port`);
   const planned =
     members === undefined
-      ? [singleOf(listen ?? `${front === "certificate" ? "0.0.0.0" : "127.0.0.1"}:${port}`)]
+      ? [singleOf(listen ?? `${front === "certificate" ? "0.0.0.0" : loopback}:${port}`)]
       : membersOf(members, port);
   const isHere = planned.every(({ listen: at }) => isLoopback(endpointOf(at, "--listen").host));
   if (isLocal && !isHere)
