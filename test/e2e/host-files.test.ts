@@ -126,3 +126,10 @@ it("a local hub listens on its advertised address", () => {
   expect(planOf({ advertise: "ws://localhost:7300" }).members[0]?.listen).toBe("127.0.0.1:7300");
   expect(planOf({ advertise: "ws://[::1]:7300" }).members[0]?.listen).toBe("[::1]:7300");
 });
+
+it("a proxy is trusted in the address family of its members", () => {
+  const advertise = "wss://copse.example.com";
+  expect(planOf({ advertise }).trustProxy).toEqual(["127.0.0.1"]);
+  expect(planOf({ advertise, listen: "[::1]:7181" }).trustProxy).toContain("::1");
+  expect(planOf({ advertise, members: "[fd00::1],[fd00::2]" }).trustProxy).toContain("fc00::/7");
+});

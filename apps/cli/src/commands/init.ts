@@ -63,7 +63,7 @@ function summaryOf(top: string, plan: HubPlan): string {
   ];
   if (members.length > 1)
     lines.push("Members talk without encryption: keep their ports in a private network.");
-  if (trustProxy === privateNetworks)
+  if (privateNetworks.every((network) => trustProxy.includes(network)))
     lines.push(
       `Any machine of a private network may claim a client's address: put only the proxy's address into "trustProxy".`,
     );

@@ -93,7 +93,9 @@ export function planOf(answers: InitAnswers): HubPlan {
     note(
       `warning: the proxy and the hub both listen on port ${publicPort}: choose another port for one of them`,
     );
-  const proxies = isHere ? ["127.0.0.1"] : privateNetworks;
+  const usual = isHere ? ["127.0.0.1"] : privateNetworks;
+  const hasIpv6 = planned.some(({ address }) => address.startsWith("["));
+  const proxies = hasIpv6 ? [...usual, "::1", ...(isHere ? [] : ["fc00::/7"])] : usual;
   return {
     name: answers.name ?? null,
     url: given ?? new URL(`ws://${planned[0]!.address}`),
