@@ -133,3 +133,8 @@ it("a proxy is trusted in the address family of its members", () => {
   expect(planOf({ advertise, listen: "[::1]:7181" }).trustProxy).toContain("::1");
   expect(planOf({ advertise, members: "[fd00::1],[fd00::2]" }).trustProxy).toContain("fc00::/7");
 });
+
+it("no member gets the port of another for its peers", () => {
+  expect(planOf({ members: "127.0.0.1:7100,127.0.0.2:7200" }).members).toHaveLength(2);
+  expect(() => planOf({ members: "127.0.0.1:7100,127.0.0.1:7200" })).toThrow("for its peers");
+});

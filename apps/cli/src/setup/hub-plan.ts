@@ -172,6 +172,11 @@ export function membersOf(list: string, portIfNone: number): readonly PlannedMem
   const addresses = members.map(({ address }) => address.toLowerCase());
   const twice = addresses.find((address, at) => addresses.indexOf(address) !== at);
   if (twice !== undefined) throw new UsageError(`--members: ${twice} is listed twice`);
+  const taker = members.find(({ peer }) => addresses.includes(peer!.address.toLowerCase()));
+  if (taker !== undefined)
+    throw new UsageError(
+      `--members: ${taker.address} needs ${taker.peer!.address} for its peers: choose another port`,
+    );
   if (members.length === 1 && /^\d+$/.test(list))
     throw new UsageError("--members: name the machines, as in 10.0.0.1,10.0.0.2,10.0.0.3");
   return members;
