@@ -541,3 +541,9 @@ it("fencing tokens keep rising through restores and recoveries in turn", async (
     }
   }
 });
+
+it("an empty --data does not mean the working directory", async () => {
+  const args = [command, "snapshot", "restore", "none.snap", "--data", ""];
+  const run = new Process(process.execPath, args);
+  expect([await run.exited, run.err]).toEqual([2, expect.stringContaining("--data is empty")]);
+});

@@ -91,6 +91,7 @@ export async function restore(
   { data, id = "1", peers, clusterId }: RestoreFlags,
   shared: SharedFlags,
 ): Promise<void> {
+  if (data === "") throw new UsageError("--data is empty: name a new directory");
   if (data === undefined) throw new ConfigError("data: needs --data DIR, or --order etcd://…");
   if (!/^[1-9]\d{0,8}$/.test(id)) throw new ConfigError("id: must be a positive integer");
   if (peers === undefined) {
@@ -162,6 +163,7 @@ export async function recover(
   { data, keepCluster = false }: { data: string; alone: true; keepCluster?: boolean },
   shared: SharedFlags,
 ): Promise<void> {
+  if (data === "") throw new UsageError("--data is empty: name the member's data directory");
   const beginning = await recoverAlone(data, keepCluster);
   note(oldHoldersWarning);
   const { uncommitted } = beginning;
