@@ -5,6 +5,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { join } from "node:path";
 import type { Copse } from "@copse/client";
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { accessTo } from "../../apps/cli/src/setup/hub-access.ts";
 import { restoreInitSamples } from "../released/record/init.ts";
 import { CertificateAuthority } from "../support/certificates.ts";
 import { temporaryFolder } from "../support/hub.ts";
@@ -217,4 +218,15 @@ it("member add names a copied address for ZooKeeper clients", async () => {
   const { out } = await onFolder("member", "add", "5", "--observer", "--peer", await address());
   change(config, { zookeeperListen: undefined });
   expect(out.match(/Change zookeeper\w+/g)).toEqual(["Change zookeeperListen"]);
+});
+
+it("--config takes its own token from the environment, but no password of another hub", async () => {
+  const token = { scheme: "token", credential: await tokenFrom(config, "ann", "reader") };
+  const credentials = [{ scheme: "super", credential: "of production" }, token];
+  const flags = { url, output: "json", credentials: [], waitMs: 1 } as const;
+  const sent = async (exported: string) =>
+    (await accessTo(config, flags, { ...flags, url: exported, isUrlGiven: true, credentials }))
+      .credentials;
+  expect(await sent(url)).toEqual(credentials);
+  expect(await sent("wss://other.example.com")).toEqual([token]);
 });

@@ -50,7 +50,11 @@ export async function accessTo(
   if (identity !== null && isSignedHere === null && !hasCredential(all) && flags.output === "text")
     noteIfUnusable(identity);
   if (isSignedHere === null) return { ...(isUrlForeign ? flags : all), url };
-  if (isSignedHere) return { ...all, url };
+  if (isSignedHere) {
+    // The signature says nothing about the passwords beside the token.
+    const credentials = all.credentials.filter(({ scheme }) => !isUrlForeign || scheme === "token");
+    return { ...all, credentials, url };
+  }
   // A password, or a token of another issuer, that was exported together with this hub's URL.
   const isForThisHub =
     isUrlOwn && flags.isUrlGiven !== true && hostOf(all.url) === hostOf(urlOf(settings));
