@@ -230,3 +230,11 @@ it("--config takes its own token from the environment, but no password of anothe
   expect(await sent(url)).toEqual(credentials);
   expect(await sent("wss://other.example.com")).toEqual([token]);
 });
+
+it("key rotate says that the target of a linked file is unchanged", async () => {
+  const folder = join(restoreInitSamples("fb1369bf").top, "single");
+  fs.renameSync(join(folder, "identity.json"), join(folder, "shared.json"));
+  fs.symlinkSync("shared.json", join(folder, "identity.json"));
+  const { err } = await copseOffline("key", "rotate", "--config", join(folder, "copse.json"));
+  expect(err).toMatch(/^warning: .*shared\.json is unchanged\n$/);
+});

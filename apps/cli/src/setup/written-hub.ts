@@ -16,6 +16,7 @@ import {
 } from "@copse/server";
 import { UsageError } from "../exit-code.ts";
 import { readConfigFile } from "../settings/config-file.ts";
+import { note } from "../terminal.ts";
 import { bytesOf, jsonIn, textOf } from "../text-files.ts";
 import { proxyFiles } from "./host-files.ts";
 import { ignoredByGit, jsonOf, settingsFile } from "./hub-folder.ts";
@@ -203,6 +204,9 @@ export function replaceFile(file: string, text: string | Buffer, given?: number)
     if (given !== undefined || before !== undefined) fs.chmodSync(temporary, mode);
     const { uid, gid } = before ?? fs.statSync(dirname(file));
     if (process.getuid?.() === 0) fs.chownSync(temporary, uid, gid);
+    // Following a link would let the service's user choose what root overwrites.
+    if (before !== undefined && fs.lstatSync(file).isSymbolicLink())
+      note(`warning: ${file} was a link, and is now a file: ${fs.realpathSync(file)} is unchanged`);
     fs.renameSync(temporary, file);
     return true;
   } catch (error) {
