@@ -238,3 +238,9 @@ it("key rotate says that the target of a linked file is unchanged", async () => 
   const { err } = await copseOffline("key", "rotate", "--config", join(folder, "copse.json"));
   expect(err).toMatch(/^warning: .*shared\.json is unchanged\n$/);
 });
+
+it("a folder is not taken for a secret", async () => {
+  const folder = join(restoreInitSamples("fb1369bf").top, "single");
+  mkdirSync(join(folder, "token-secrets"));
+  expect((await copseOffline("key", "rotate", "--config", join(folder, "copse.json"))).err).toBe("");
+});

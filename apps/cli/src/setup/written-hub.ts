@@ -174,6 +174,7 @@ function namesIn(folder: string): readonly string[] {
 function secretsIn(folder: string): readonly string[] {
   return namesIn(folder)
     .filter((name) => /^(token|peer).*secret/.test(name))
+    .filter((name) => fs.statSync(join(folder, name), { throwIfNoEntry: false })?.isFile())
     .map((name) => secretIn(join(folder, name)));
 }
 
