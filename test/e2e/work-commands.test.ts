@@ -254,3 +254,9 @@ it("locks shows every holder of a semaphore behind a long queue", async () => {
   await crowd.close();
   expect(out.match(/ holds /g)).toHaveLength(2);
 });
+
+it("jobs --retry all accepts a queue in which no job has failed", async () => {
+  await workQueue(client, "/flawless").put("1");
+  const runs = ["/flawless", "/mistyped"].map((path) => run("jobs", path, "--retry", "all"));
+  expect((await Promise.all(runs)).map(({ code }) => code)).toEqual([0, 3]);
+});

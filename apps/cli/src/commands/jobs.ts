@@ -162,6 +162,9 @@ export async function resolveJobs(
 /** All names are read first, because a job that is put back may fail again meanwhile. */
 async function failedNames(copse: Copse, path: string): Promise<readonly string[]> {
   const names: string[] = [];
+  // Without `jobs` either, the path is probably mistyped.
+  if ((await copse.exists(`${path}/failed`)) === null && (await copse.exists(`${path}/jobs`)))
+    return names;
   for (;;) {
     const page = { limit: pageSize, ...(names.length > 0 && { after: names.at(-1)! }) };
     const { children } = await copse.children(`${path}/failed`, page);
