@@ -244,3 +244,8 @@ it("a folder is not taken for a secret", async () => {
   mkdirSync(join(folder, "token-secrets"));
   expect((await copseOffline("key", "rotate", "--config", join(folder, "copse.json"))).err).toBe("");
 });
+
+it("revoke --lift says that it takes no time", async () => {
+  const { code, err } = await onFolder("revoke", "nobody", "--lift", "--before", "2020-01-01");
+  expect([code, err]).toEqual([0, expect.stringContaining("ignores --before")]);
+});

@@ -55,6 +55,8 @@ export async function revoke(
       note(
         "warning: a revocation has no effect on a certificate, which works until it expires or its CA is removed",
       );
+    if (lift && time !== undefined)
+      note("warning: --lift ignores --before: the credentials of all times work again");
     // Most users of another issuer have never been here.
     const isName = identity !== given || identity.startsWith(`token ${ownIssuer}:`);
     if (lift && !known.has(identity))
