@@ -245,3 +245,11 @@ test("a revocation refuses a time without a year", async () => {
   const revoke = ["revoke", "token acme:eve", "--before", "Dec 31 12:00"];
   expect((await copse(hub.url, "--token-file", operator, ...revoke)).code).toBe(2);
 });
+
+test("rules set --allow-empty takes a blank line for no rules", async () => {
+  const file = join(folder, "blank.json");
+  for (const text of ["", "\n"]) {
+    writeFileSync(file, text);
+    await expect(run("rules", "set", file, "--allow-empty"), JSON.stringify(text)).resolves.toContain("hold");
+  }
+});

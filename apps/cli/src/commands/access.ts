@@ -34,7 +34,7 @@ export async function setRules(
   { version, allowEmpty = false, createRoots = false }: SetRulesFlags,
   shared: SharedFlags,
 ): Promise<void> {
-  const text = textOf(file);
+  const text = textOf(file).replace(/^\s+$/, "");
   if (text.trim() === "" && !allowEmpty)
     throw new UsageError(
       `${file === "-" ? "standard input" : file} is empty, which would remove all rules; copse rules remove does that, and so does --allow-empty`,
