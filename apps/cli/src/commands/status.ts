@@ -85,7 +85,7 @@ async function examine(
       : notes.every(({ kind }) => kind === "unchecked")
         ? "Nothing needs attention"
         : "No problem is confirmed, but read the notes";
-    const tolerated = countOf(spareOf(facts.members), "failure");
+    const tolerated = countOf(Math.max(0, spareOf(facts.members)), "failure");
     print(
       `${verdict}. The hub has ${countOf(facts.members.length, "member")}, and tolerates ${tolerated}.`,
     );
