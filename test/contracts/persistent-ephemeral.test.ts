@@ -125,3 +125,22 @@ it("a refused set keeps the data of an earlier set that is under way", async () 
   await hub.advance(100);
   expect((await copse.get("/a")).data).toBe("2");
 });
+
+it.each([
+  [1, "x", []],
+  [2_000, "2", [{ code: "TOO_LARGE" }]],
+])("returns after %i bytes were set without a session", async (size, data, reported) => {
+  const hub = new TestEnsemble({ limits: { dataBytes: 1_000 } });
+  const copse = await hub.connect();
+  const errors: unknown[] = [];
+  const kept = await persistentEphemeral(copse, "/a", "1", { onError: (one) => errors.push(one) });
+  await kept.set("2");
+  hub.cutOff(copse);
+  await hub.advance(2 * copse.sessionTimeoutMs);
+  await kept.set("x".repeat(size));
+  errors.length = 0;
+  hub.heal();
+  await hub.advance(30_000);
+  expect((await copse.get("/a")).data).toBe(data);
+  expect(errors).toMatchObject(reported);
+});

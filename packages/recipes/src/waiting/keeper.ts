@@ -92,6 +92,8 @@ class Keeper implements PersistentEphemeral {
   readonly #outages: Outages;
   /** Without refused data, which a later session could not create either. */
   #data: Tentative<Data>;
+  /** The last data that the hub has accepted. */
+  #stored: Data;
   #sets = 0;
   #newestSet: Promise<void> = Promise.resolve();
   #czxid = 0;
@@ -116,6 +118,7 @@ class Keeper implements PersistentEphemeral {
     this.#copse = copse;
     this.#session = copse.sessionSignal;
     this.#data = new Tentative(data);
+    this.#stored = data;
     this.first = new Promise((resolve, reject) => {
       this.#isFirst = (error) => (error === undefined ? resolve() : reject(error));
     });
@@ -148,6 +151,7 @@ class Keeper implements PersistentEphemeral {
         // A later call may have been faster, and then its outcome counts.
         if (turn !== this.#sets) return this.#newestSet;
         await this.#copse.set(this.path, data, { guard: this.guard });
+        this.#stored = data;
       });
     } catch (error) {
       if (!isPassing(error)) throw error;
@@ -246,9 +250,18 @@ class Keeper implements PersistentEphemeral {
   /** False if it must be tried again. */
   async #make(): Promise<boolean> {
     const { path } = this;
-    const written = this.#data.value;
+    let written = this.#data.value;
     try {
-      this.#czxid = (await this.#create(written)).stat.czxid;
+      const { stat } = await this.#create(written).catch((error: unknown) => {
+        const isBadData = isCopseError(error, "TOO_LARGE") || isCopseError(error, "SCHEMA");
+        // An instance, which takes over, would be listed without being able to change its health.
+        if (!isBadData || written === this.#stored || this.#ownSessions !== null) throw error;
+        // No hub has seen what was set while the znode was missing. The `set` below reports it.
+        written = this.#stored;
+        return this.#create(written);
+      });
+      this.#czxid = stat.czxid;
+      this.#stored = written;
       // If the session was lost before the request left, the next session has sent it.
       this.#session = this.#copse.sessionSignal;
       this.#noteSession();
