@@ -80,3 +80,20 @@ it.each([
   await Promise.all([first.close(), second.close()]);
   await hub.destroy();
 });
+
+it("is denied for as long as its denied folder exists", async () => {
+  const [copse, other] = (await clientsOf(new TestEnsemble(), 2)) as [Copse, Copse];
+  await other.create("/g/a", "old", { parents: true });
+  const { members } = group(copse, "/g");
+  members.subscribe(() => {});
+  await members.ready();
+  await other.setAcl("/g", [{ scheme: "world", id: "anyone", perms: ["delete"] }]);
+  await quiet([copse]);
+  await other.set("/g/a", "new");
+  await other.delete("/g/a");
+  await quiet([copse]);
+  expect(members.status).toBe("denied");
+  await other.delete("/g");
+  await quiet([copse]);
+  expect([members.status, members.get()]).toEqual(["live", []]);
+});

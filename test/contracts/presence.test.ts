@@ -126,3 +126,19 @@ it("a participant's state still changes after a refused update", async () => {
   look();
   expect(JSON.parse((await copse.get("/room/a")).data!)).toMatchObject({ user: "Anna", state });
 });
+
+it("a room stays denied when someone who has left is forgotten", async () => {
+  const hub = new TestEnsemble();
+  const [copse, other] = (await clientsOf(hub, 2)) as [Copse, Copse];
+  const { others } = await presence(copse, "/room", { user: "ann", keepRoom: true });
+  const bob = await presence(other, "/room", { user: "bob" });
+  others.subscribe(() => {});
+  await others.ready();
+  await bob.close();
+  await other.setAcl("/room", [{ scheme: "world", id: "anyone", perms: ["admin"] }]);
+  await hub.advance(5_000);
+  expect(others.status).toBe("denied");
+  await other.setAcl("/room", [{ scheme: "world", id: "anyone", perms: ["read"] }]);
+  await quiet([copse]);
+  expect([others.status, others.get()]).toEqual(["live", []]);
+});

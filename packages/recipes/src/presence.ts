@@ -218,7 +218,7 @@ function othersIn<User>(
         if (ids.has(participant.id) || gone.has(participant.id) || goneMs <= 0) continue;
         const forget = (): void => {
           gone.delete(participant.id);
-          show();
+          if (tabs.status === "live") show();
         };
         gone.set(participant.id, {
           participant: { ...participant, state: "gone" },

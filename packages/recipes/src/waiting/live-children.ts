@@ -27,7 +27,9 @@ export function liveChildren<T>(
     let children: ParsedChild<T>[] = [];
     /** Null, or whether a change has been held back since the list of this frame. */
     let frame: { isBehind: boolean } | null = null;
+    let isDenied = false;
     const show = (): void => {
+      if (isDenied) return sink.denied(path);
       sink.live(children.map(({ item }) => item).filter((item) => item !== undefined));
     };
     const endFrame = (): void => {
@@ -50,12 +52,15 @@ export function liveChildren<T>(
             .filter((znode) => znode.path !== path)
             .sort((one, other) => (one.path < other.path ? -1 : 1))
             .map((znode) => known.get(znode) ?? parsed(znode));
-          if (isHidden || znodes.get(path)?.isDenied === true) sink.denied(path);
-          else show();
+          isDenied = isHidden || znodes.get(path)?.isDenied === true;
+          show();
         },
         changes: (all) => {
           const changes = all.filter((change) => change.path !== path);
-          if (changes.length === 0) return;
+          const wasDenied = isDenied;
+          // The folder's ACL comes and goes with it.
+          for (const one of all) if (one.path === path) isDenied = one.znode?.isDenied === true;
+          if (changes.length === 0 && isDenied === wasDenied) return;
           const isDataOnly = changes.every(({ kind }) => kind === "changed");
           // A child that leaves is last seen with its newest data.
           if (!isDataOnly) endFrame();
@@ -77,7 +82,7 @@ export function liveChildren<T>(
         failed: (error) => {
           endFrame();
           // The last list serves until the hub accepts the subscription again.
-          if (hasState && copse.state !== "closed") return sink.invalid(error);
+          if (hasState && copse.state !== "closed") return isDenied ? show() : sink.invalid(error);
           if (!isBudgetFull(error)) stop();
           sink.failed(error, isBudgetFull(error));
         },
