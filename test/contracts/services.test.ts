@@ -516,3 +516,16 @@ it("calls work again when a folder that was denied is replaced", async () => {
   await hub.advance(100);
   expect(await call()).toBe("a");
 });
+
+it("D9: a refused set does not end the repairs, and an accepted one stays", async () => {
+  const hub = new TestEnsemble({ limits: { dataBytes: 1_000 } });
+  const copse = await hub.connect();
+  const self = await services(copse).register("a", { url: "a" });
+  await expect(self.set("x".repeat(2_000))).rejects.toThrow();
+  await copse.set(self.path, '{"url":"other"}');
+  await hub.advance(1_000);
+  expect((await copse.get(self.path)).data).toBe('{"url":"a"}');
+  await self.set('{"url":"raw"}');
+  await hub.advance(1_000);
+  expect((await copse.get(self.path)).data).toBe('{"url":"raw"}');
+});

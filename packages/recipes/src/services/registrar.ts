@@ -68,7 +68,7 @@ export class Registrar {
   /** What `#kept` has been given. */
   #text = "";
   /** True after `set`, whose data stays as it is until the next change. */
-  #isRaw = false;
+  #isRaw: Tentative<boolean> = new Tentative(false);
   #isMarked = false;
   #isLeaving = false;
   /** The problem whose `reason` the hub has refused. */
@@ -132,9 +132,8 @@ export class Registrar {
         return kept.guard;
       },
       set: (data) => {
-        this.#isRaw = true;
         this.#text = "";
-        return kept.set(data);
+        return this.#isRaw.change(true, () => kept.set(data));
       },
       update: (change) => this.#update(change),
       drain: () => this.#drain(),
@@ -167,7 +166,7 @@ export class Registrar {
   async #write(): Promise<void> {
     const [before, text] = [this.#text, this.#wanted()];
     this.#text = text;
-    this.#isRaw = false;
+    this.#isRaw = new Tentative(false);
     try {
       await this.#kept.set(text);
     } catch (error) {
@@ -223,9 +222,10 @@ export class Registrar {
       const look = async (): Promise<"moved" | "repaired" | null> => {
         if (url !== this.#offer.url) return "moved";
         const hasChanged = await this.#readMark(signal);
-        if ((hasChanged || !this.#isRaw) && this.#text !== this.#wanted()) await this.#write();
+        if ((hasChanged || !this.#isRaw.value) && this.#text !== this.#wanted())
+          await this.#write();
         const listed = await this.#listed();
-        if (this.#isRaw || listed?.czxid !== kept.token || listed.instance?.url === url)
+        if (this.#isRaw.value || listed?.czxid !== kept.token || listed.instance?.url === url)
           return null;
         await this.#write();
         return "repaired";
