@@ -2,6 +2,7 @@
 
 import { type Copse, connect } from "@copse/client";
 import { group } from "@copse/recipes/group";
+import { presence } from "@copse/recipes/presence";
 import { services } from "@copse/recipes/service";
 import { treeCache } from "@copse/recipes/tree-cache";
 import { TestEnsemble } from "@copse/testing";
@@ -96,4 +97,22 @@ it("is denied for as long as its denied folder exists", async () => {
   await other.delete("/g");
   await quiet([copse]);
   expect([members.status, members.get()]).toEqual(["live", []]);
+});
+
+it("a room gets ready at a later call, when the budget of subscriptions is free", async () => {
+  const budget = { subscriptions: 1 };
+  const hub = await startHub({ classes: { anonymous: budget, admin: budget } });
+  const [first, second] = [await connect(hub.url), await connect(hub.url)];
+  try {
+    const { members } = group(first, "/g");
+    members.subscribe(() => {});
+    await members.ready();
+    const { others } = await presence(second, "/room", { user: "ann" });
+    await expect(others.ready()).rejects.toMatchObject({ code: "QUOTA_EXCEEDED" });
+    await first.close();
+    await expect.poll(() => others.ready().catch(String), { timeout: 5_000 }).toBeUndefined();
+  } finally {
+    await Promise.all([first.close(), second.close()]);
+    await hub.destroy();
+  }
 });

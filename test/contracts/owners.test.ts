@@ -438,3 +438,15 @@ it("partitionOf warns that all numbers get one partition", () => {
   expect(partitionOf(42 as never, 16)).toBe("11");
   expect(warn).toHaveBeenCalledWith(expect.stringContaining("String(id)"));
 });
+
+it("K7: ownerOf works when a permission that was missing is granted", async () => {
+  const copse = await new TestEnsemble().connect();
+  await copse.create("/o/owners/k/lock-0000000000", "a", { parents: true, ephemeral: true });
+  await copse.setAcl("/o/owners/k", [{ scheme: "world", id: "anyone", perms: ["admin"] }]);
+  const owner = ownerOf(copse, "/o", "k");
+  await expect(owner.ready()).rejects.toMatchObject({ code: "NO_AUTH" });
+  await copse.setAcl("/o/owners/k", [{ scheme: "world", id: "anyone", perms: ["read"] }]);
+  await copse.sync();
+  await owner.ready();
+  expect(owner.get()?.data).toBe("a");
+});

@@ -72,19 +72,20 @@ export function partitionOf(id: string, partitions: number): string {
  */
 export function ownerOf(copse: Copse, path: string, key: string): Store<KeyOwner | null> {
   checkCall("ownerOf", copse, path);
-  const places = liveChildren(copse, `${path}/owners/${key}`, ({ path: place, data, stat }) =>
-    stat.ephemeralOwner === null ? undefined : { place, owner: { data, token: stat.czxid } },
-  );
-  return liveStore<KeyOwner | null>(null, (sink) =>
-    places.subscribe((all) => {
+  return liveStore<KeyOwner | null>(null, (sink) => {
+    // A store that is used again would begin with the error of its previous subscription.
+    const places = liveChildren(copse, `${path}/owners/${key}`, ({ path: place, data, stat }) =>
+      stat.ephemeralOwner === null ? undefined : { place, owner: { data, token: stat.czxid } },
+    );
+    return places.subscribe((all) => {
       if (places.status === "denied") sink.denied(`${path}/owners/${key}`);
       else if (places.error !== null) sink.failed(places.error, isBudgetFull(places.error));
       else if (places.status !== "waiting")
         sink.live(
           [...all].sort((one, other) => compareSequences(one.place, other.place))[0]?.owner ?? null,
         );
-    }),
-  );
+    });
+  });
 }
 
 function checkPartitions(partitions: number): void {

@@ -196,8 +196,9 @@ function othersIn<User>(
       ? undefined
       : { participant: { id, user, state: shown }, mzxid: znode.stat.mzxid };
   };
-  const tabs = liveChildren(copse, path, tabOf, isBatched);
   return liveStore<readonly Participant<User>[]>([], (sink) => {
+    // A store that is used again would begin with the error of its previous subscription.
+    const tabs = liveChildren(copse, path, tabOf, isBatched);
     let before: readonly Participant<User>[] = [];
     let present: readonly Participant<User>[] = [];
     const gone = new Map<
@@ -209,7 +210,6 @@ function othersIn<User>(
       sink.live([...present, ...left].sort((a, b) => (a.id < b.id ? -1 : 1)));
     };
     const stop = tabs.subscribe((shown) => {
-      // The store has the values of its previous subscription.
       if (tabs.status === "waiting") return;
       const now = participantsOf(shown, present);
       present = now;
