@@ -2,6 +2,7 @@
 import { createRequire } from "node:module";
 import { canaries } from "@copse/client/canary";
 import { schedule } from "@copse/recipes/cron";
+import { group } from "@copse/recipes/group";
 import { lock } from "@copse/recipes/lock";
 import { own } from "@copse/recipes/own";
 import { presence } from "@copse/recipes/presence";
@@ -46,6 +47,7 @@ it("running recipes can be closed", async () => {
     schedule(copse, "/cron", "0 3 * * *", () => {}),
     own(copse, "/own", { partitions: 1 }, async () => {}),
     workQueue(copse, "/queue").work(async () => {}),
+    await group(copse, "/group").join(),
     await presence(copse, "/room", { user: "ann" }),
     await services(copse).register("shop", { url: "http://127.0.0.1:9" }),
   ]);

@@ -81,6 +81,8 @@ export async function keepEphemeral(
 }
 
 class Keeper implements PersistentEphemeral {
+  /** Keeps Vue from wrapping it in a proxy, which has no private fields. */
+  protected readonly __v_skip = true;
   path: string;
   readonly first: Promise<void>;
   readonly #copse: Copse;
