@@ -266,3 +266,14 @@ it("D2: follows no redirect that leaves HTTP", async () => {
   const { pay } = await serviceOf(status(303, { location: "data:,forged" }));
   await expect(pay.fetch("/", post)).rejects.toThrow("a redirect must lead to HTTP");
 });
+
+it.each([
+  { headers: { expect: "100-continue" } },
+  { headers: { "keep-alive": "timeout=5" } },
+  { method: "PUT", body: new Blob(["without duplex"]).stream() },
+] as RequestInit[])("ejects no address for a request that fetch refuses (%#)", async (init) => {
+  const { pay, seen } = await serviceOf(good, good);
+  const error = await pay.fetch("/", { ...post, ...init }).catch((thrown: unknown) => thrown);
+  await (await pay.fetch("/", first)).text();
+  expect([error, seen]).toEqual([expect.any(TypeError), ["0 GET /api/"]]);
+});

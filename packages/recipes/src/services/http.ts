@@ -9,7 +9,13 @@
 
 import { type DialWatch, watchDialling } from "./dialling.ts";
 import type { ServiceDirectory } from "./directory.ts";
-import { isConnectError, type ServiceCallOptions, type TryPlan, withTries } from "./tries.ts";
+import {
+  causesOf,
+  isConnectError,
+  type ServiceCallOptions,
+  type TryPlan,
+  withTries,
+} from "./tries.ts";
 
 /** The options of the standard `fetch`, with those of `call`. */
 export type ServiceFetchOptions = Omit<RequestInit, "signal"> & ServiceCallOptions;
@@ -17,6 +23,12 @@ export type ServiceFetchOptions = Omit<RequestInit, "signal"> & ServiceCallOptio
 const idempotent = /^(?:GET|HEAD|OPTIONS|TRACE|PUT|DELETE)$/i;
 const unavailableStatuses = [502, 503, 504];
 const redirectStatuses = [301, 302, 303, 307, 308];
+/** Node accepts some headers in a `Request`, and refuses them only when it sends that. */
+const mistakeCodes: readonly unknown[] = [
+  "UND_ERR_INVALID_ARG",
+  "UND_ERR_NOT_SUPPORTED",
+  "UND_ERR_REQ_CONTENT_LENGTH_MISMATCH",
+];
 /** Browsers hide the reason of a network error, and the target of a redirect. */
 const isServer =
   (globalThis as { process?: { versions?: { node?: string } } }).process?.versions?.node !==
@@ -68,7 +80,10 @@ export async function fetchFrom(
     },
     isAnswer: (error) => "status" in Object(error),
     judge: (error) => {
-      if (!isAnswered && !isStream && !isValid(init)) return "rethrow";
+      if (causesOf(error).some(({ code }) => mistakeCodes.includes(code))) return "rethrow";
+      // The try may have used up the caller's stream.
+      const unused = isStream ? { ...init, body: new ReadableStream() } : init;
+      if (!isAnswered && !isValid(unused)) return "rethrow";
       const isUnsent = isConnectError(error) || dialling?.isUnsent() === true;
       const isSafe = isRepeatable || (!isStream && !isAnswered && isUnsent);
       return isSafe && (isRetryable?.(error) ?? true) ? "retry" : "stop";
