@@ -277,3 +277,12 @@ it.each([
   await (await pay.fetch("/", first)).text();
   expect([error, seen]).toEqual([expect.any(TypeError), ["0 GET /api/"]]);
 });
+
+it("D1: returns to an instance that closed its connection if the other one is down", async () => {
+  const { pay, seen } = await serviceOf(
+    (request, response) => (seen.length === 1 ? reset : good)(request, response),
+    null,
+  );
+  expect(await (await pay.fetch("/", first)).text()).toBe("good");
+  expect(seen).toHaveLength(2);
+});

@@ -17,8 +17,8 @@ export interface ServiceCallOptions {
   /** The zone to prefer, as long as it has an instance that works. */
   readonly zone?: string | undefined;
   /**
-   * The number of tries. Default 3. Each goes to another address, but if the last address closes
-   * its connection, it is tried once more.
+   * The number of tries. Default 3. Each goes to another address, but if none is left, one that
+   * has closed its connection is tried once more.
    */
   readonly triesMax?: number | undefined;
   /** The time limit of each try; for `fetch`, until the headers arrive. Default: 5 000 ms. */
@@ -93,7 +93,8 @@ export async function withTries<T>(
       if (verdict === "rethrow") throw error;
       // A healthy server may close an idle connection just as a request goes out on it.
       const isClosed = causesOf(error).some(({ code }) => closedCodes.includes(code));
-      closing = isClosed && wasSound ? target : undefined;
+      if (isClosed && wasSound) closing = target;
+      else if (closing === target) closing = undefined;
       tried.push(target);
       errors.push(error);
       if (verdict === "stop") break;
