@@ -286,3 +286,12 @@ it("D1: returns to an instance that closed its connection if the other one is do
   expect(await (await pay.fetch("/", first)).text()).toBe("good");
   expect(seen).toHaveLength(2);
 });
+
+it.each(["/café", "/caf%C3%A9"])("follows the redirect of a POST to %s", async (path) => {
+  const location = Buffer.from(path).toString("latin1");
+  const { pay, seen } = await serviceOf((request, response) =>
+    request.method === "POST" ? response.writeHead(303, { location }).end() : response.end(),
+  );
+  await pay.fetch("/", post);
+  expect(seen.at(-1)).toBe("0 GET /caf%C3%A9");
+});

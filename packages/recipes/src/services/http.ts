@@ -132,7 +132,12 @@ async function followed(response: Response, init: RequestInit): Promise<Response
   const location = redirectStatuses.includes(status) ? response.headers.get("location") : null;
   if (location === null) return response;
   discard(response);
-  const target = new URL(location, url);
+  // A header has one character for each byte, which `URL` would encode as UTF-8 once more.
+  const escaped = location.replace(
+    /[\x80-\xff]/g,
+    (byte) => `%${byte.charCodeAt(0).toString(16).toUpperCase()}`,
+  );
+  const target = new URL(escaped, url);
   if (!/^https?:$/.test(target.protocol)) throw new TypeError("a redirect must lead to HTTP");
   const isGet = status === 303 || (status < 303 && init.method?.toUpperCase() === "POST");
   const isForeign = target.origin !== new URL(url).origin;
