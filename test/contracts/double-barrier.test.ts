@@ -5,6 +5,7 @@ import { doubleBarrier, type Inside } from "@copse/recipes/double-barrier";
 import { TestEnsemble } from "@copse/testing";
 import { describe, expect, it } from "vitest";
 import { clientsOf, ghosts, peek, quiet } from "../support/recipe-clients.ts";
+import { linkTo } from "../support/worker-clients.ts";
 
 describe("a double barrier", () => {
   it("begins when enough clients are there, ends when all have left, and begins again", async () => {
@@ -131,3 +132,15 @@ it.each([false, true])(
     expect([again(), ghosts(hub, "/db")]).toEqual([isRepeated ? "left" : null, []]);
   },
 );
+
+it("a leave that times out before the hub's first answer holds nobody back", async () => {
+  const hub = new TestEnsemble();
+  const [link, other] = [await linkTo(hub), await hub.connect()];
+  const enter = (copse: Copse) => doubleBarrier(copse, "/db", { count: 2 });
+  const [hasty, patient] = await hub.until(Promise.all([enter(link.copse), enter(other)]));
+  const deliver = link.holdReplies();
+  await expect(hub.until(hasty.leave({ waitMs: 0 }))).rejects.toMatchObject({ code: "TIMEOUT" });
+  deliver();
+  await hub.until(patient.leave({ waitMs: 1_000 }));
+  expect(ghosts(hub, "/db")).toEqual([]);
+});

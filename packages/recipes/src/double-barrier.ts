@@ -112,19 +112,18 @@ function inside(
               await removeOwn(copse, own, session);
               return round.advance(version);
             }
-            if (lowest === own.path)
-              await vanished(copse, participants.at(-1)!, ended).catch((error: unknown) => {
-                // The others would wait for a participant that has given up.
-                removeOwn(copse, own, session).catch(ignoreFailure);
-                throw error;
-              });
+            if (lowest === own.path) await vanished(copse, participants.at(-1)!, ended);
             else {
               if (participants.includes(own.path)) await removeOwn(copse, own, session);
               await vanished(copse, lowest, ended);
             }
           }
         }),
-      ),
+      ).catch((error: unknown) => {
+        // The others would wait for a participant that has given up.
+        removeOwn(copse, own, session).catch(ignoreFailure);
+        throw error;
+      }),
     close,
     [Symbol.asyncDispose]: close,
   };
