@@ -311,6 +311,9 @@ class Scheduler implements Schedule {
   async #call(term: HeldPlace, facts: Pick<Run, "at" | "since" | "attempt">): Promise<RunOutcome> {
     const { signal: stopping, holdMs } = this.#options;
     const { clock } = this.#copse;
+    // The write of its start may have waited for the hub, or for room in a quota.
+    if (this.#options.missed === "skip" && wallNow(clock) - facts.at.getTime() > lateMsMax)
+      return "interrupted";
     const running = new Tenure();
     running.endWith(term.signal);
     const { signal, finish } = heeded(clock, running.signal, stopping);
