@@ -450,3 +450,18 @@ it("K7: ownerOf works when a permission that was missing is granted", async () =
   await owner.ready();
   expect(owner.get()?.data).toBe("a");
 });
+
+it("X2: a worker gets its keys when a folder that was denied is replaced", async () => {
+  const hub = new TestEnsemble();
+  const copse = await hub.connect();
+  await copse.create("/o/workers", null, { parents: true });
+  await copse.setAcl("/o/workers", [{ scheme: "world", id: "anyone", perms: ["admin"] }]);
+  const onError = vi.fn();
+  const worker = own(copse, "/o", { onError }, (_, { signal }) => aborted(signal));
+  await hub.advance(2_000);
+  await copse.delete("/o/workers");
+  await copse.create("/o/keys/a", null, { parents: true });
+  await hub.advance(30_000);
+  expect(worker.keys.get()).toEqual(["a"]);
+  expect(onError).toHaveBeenCalledOnce();
+});

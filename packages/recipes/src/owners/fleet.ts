@@ -1,5 +1,5 @@
 /** One worker's view of the workers, the keys, their locks and their crashes. */
-import { type Change, type Copse, CopseError, type LiveZnode } from "@copse/client";
+import { type Change, type Copse, CopseError, type LiveZnode, type Observer } from "@copse/client";
 import { keepObserving } from "../waiting/observing.ts";
 import { nameOf, parentOf } from "../waiting/paths.ts";
 import { type ListedWorker, workerIn } from "./workers.ts";
@@ -120,8 +120,10 @@ export class FleetView {
       data: !brief,
       brief,
     } as const;
-    return keepObserving(copse, path, options, {
+    let observed: ReadonlyMap<string, LiveZnode>;
+    const observer: Observer = {
       state: (znodes, _zxid, isHidden) => {
+        observed = znodes;
         if (isHidden || znodes.get(path)?.isDenied === true)
           return failed(new CopseError("NO_AUTH", `the ${folder} may not be read`, { path }));
         this.#znodes[folder] = znodes;
@@ -135,6 +137,10 @@ export class FleetView {
         events.changed();
       },
       changes: (changes) => {
+        // The ACL that has denied the folder is deleted with it.
+        const deletion = changes.find((one) => one.path === path && one.znode === null);
+        if (deletion !== undefined && this.#znodes[folder] === undefined)
+          observer.state(observed, deletion.zxid, false);
         if (folder === "keys") {
           if (changes.every(({ kind }) => kind === "changed")) return;
           this.#keys = undefined;
@@ -147,7 +153,8 @@ export class FleetView {
         events.changed();
       },
       failed,
-    });
+    };
+    return keepObserving(copse, path, options, observer);
   }
 
   #deleted(folder: FleetFolder, { path, zxid }: Change): void {
