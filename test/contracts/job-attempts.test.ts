@@ -668,3 +668,13 @@ describe("J6: after crashes", () => {
     expect(await countJobs(rig.admin, "/app/q")).toMatchObject({ running: 2, waiting: 2 });
   });
 });
+
+it.each([1, 1.5])("a job fails with its own error with attemptsMax %d", async (attemptsMax) => {
+  const hub = new TestEnsemble();
+  const copse = await hub.connect();
+  const queue = workQueue(copse, "/q");
+  const failed = (await queue.put("a")).replace("/jobs/", "/failed/");
+  queue.work(() => Promise.reject(new Error("broken")), { attemptsMax, onError: () => {} });
+  await hub.advance(3_000);
+  expect(JSON.parse((await copse.get(`${failed}/error`)).data!).error).toBe("broken");
+});

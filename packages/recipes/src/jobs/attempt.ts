@@ -61,7 +61,7 @@ export class JobAttempt {
     const { copse } = this.#terms.queue;
     // Attempts that don't count raise the number too, but programs know their last one by it.
     // With only two attempts, it matters more that a repeat doesn't look like the first.
-    const last = Math.floor(this.#terms.attemptsMax);
+    const last = this.#terms.attemptsMax;
     const attempt = this.count >= last ? last : Math.min(lease.job.attempt, Math.max(2, last - 1));
     Object.assign(lease.job, { attempt });
     lease.limit(() => (this.#isLate = true));

@@ -70,7 +70,8 @@ export class WorkLoops implements QueueWorker {
   ) {
     checkOrder("work(fn, options)", run, options);
     checkOptions("work", options, ["concurrency", "attemptsMax", "retryMs", "onError", "signal"]);
-    const { concurrency = 1, attemptsMax = 5, retryMs = 1_000, onError } = options;
+    const { concurrency = 1, attemptsMax: given = 5, retryMs = 1_000, onError } = options;
+    const attemptsMax = Math.floor(Number(given));
     if (!Number.isSafeInteger(concurrency) || concurrency < 1)
       throw new RangeError("concurrency must be a positive integer");
     if (!(attemptsMax >= 1)) throw new RangeError("attemptsMax must be at least 1");
