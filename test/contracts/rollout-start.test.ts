@@ -1,7 +1,9 @@
 /** A rollout's canaries begin one after the other, and a write in between is not lost. */
+import { connect } from "@copse/client";
 import { rollout } from "@copse/recipes/rollout";
 import { TestEnsemble } from "@copse/testing";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
+import { startHub } from "../support/hub.ts";
 
 it.each(["hotfix", null])("a rollout of two znodes, with the direct write %s", async (written) => {
   const hub = new TestEnsemble();
@@ -23,4 +25,25 @@ it.each(["hotfix", null])("a rollout of two znodes, with the direct write %s", a
   const result = await hub.until(rollout(copse, values, { min: 0, holdMs: 1_000 }));
   expect(JSON.stringify(result).includes("/b was written directly")).toBe(written !== null);
   expect((await copse.get("/b")).data).toBe(written ?? "new");
+});
+
+it.each(["withdrawn", "promoted"])("a rollout is %s while it is throttled", async (outcome) => {
+  const budgets = { requestsPerSecond: 20, requestsBurst: 20 };
+  const hub = await startHub({ budgets });
+  const copse = await connect(hub.url);
+  onTestFinished(() => copse.close().then(() => hub.destroy()));
+  await copse.create("/a", "old");
+  const stop = new AbortController();
+  const onHeld = (): void => {
+    for (let count = 0; count < 30; count++) copse.exists("/a").catch(() => {});
+    if (outcome === "withdrawn") stop.abort();
+  };
+  const options = { min: 0, holdMs: 10, steps: [50], signal: stop.signal, onHeld };
+  const result = await rollout(copse, [{ path: "/a", data: "new" }], options);
+  let canaries: readonly string[] | undefined;
+  // This read may be throttled too.
+  await expect
+    .poll(async () => (canaries = (await copse.children("/copse/rollout")).children))
+    .toBeDefined();
+  expect([result.outcome, canaries]).toEqual([outcome, []]);
 });

@@ -84,7 +84,7 @@ export async function rollout(
   checkOptions(steps, holdMs, min);
   await copse.connected(signal);
   const { signal: ended, stop } = joined(copse.sessionSignal, signal);
-  const canaries = new Canaries(copse, options.why);
+  const canaries = new Canaries(copse, options.why, ended);
   const driver = new Driver(copse, canaries, { ...options, steps, holdMs }, ended);
   try {
     await driver.begin(values);

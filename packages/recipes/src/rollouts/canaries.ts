@@ -44,11 +44,13 @@ export class CanaryGone extends Error {}
 export class Canaries {
   readonly #copse: Copse;
   readonly #why: string | undefined;
+  readonly #ended: AbortSignal;
   #begun: BegunCanary[] = [];
   /** The zxid of the first canary, also after a new start with other groups. */
   #since = 0;
 
-  constructor(copse: Copse, why: string | undefined) {
+  constructor(copse: Copse, why: string | undefined, ended: AbortSignal) {
+    this.#ended = ended;
     this.#copse = copse;
     this.#why = why;
   }
@@ -60,7 +62,9 @@ export class Canaries {
       const { path, data, version } = value;
       const before = await withRetries(copse, undefined, () => copse.exists(path));
       const message = { op: "rollout", path, data, version, salt } as const;
-      const { stat } = await copse.calls.write(message, { why: this.#why });
+      const { stat } = await withRetries(copse, this.#ended, () =>
+        copse.calls.write(message, { why: this.#why }),
+      );
       const guard = { path: `/copse/rollout/${canaryName(path)}`, czxid: stat.czxid };
       this.#since ||= stat.czxid;
       this.#begun.push({ ...value, guard, aversion: before?.aversion, holds: 0 });
@@ -76,7 +80,10 @@ export class Canaries {
     const steps = this.#begun.map(async (begun) => {
       const { path, guard } = begun;
       const message = { op: "rolloutStep", path, share, holdMs } as const;
-      begun.holds = (await this.#copse.calls.write(message, { guard, why })).stat.version;
+      const { stat } = await withRetries(this.#copse, this.#ended, () =>
+        this.#copse.calls.write(message, { guard, why }),
+      );
+      begun.holds = stat.version;
     });
     await Promise.all(steps).catch(throwIfGone);
   }
@@ -117,7 +124,8 @@ export class Canaries {
     );
     const sets = this.#begun.map(({ path, data }): MultiOp => ({ op: "set", path, data }));
     const options = { guard: guards.slice(0, guardsMax), why: this.#why };
-    await this.#copse.multi([...checks, ...sets, ...also], options).catch((error) => {
+    const ops = [...checks, ...sets, ...also];
+    await withRetries(copse, this.#ended, () => copse.multi(ops, options)).catch((error) => {
       if (isCopseError(error) && (error.index ?? -1) < checks.length) throwIfGone(error);
       throw error;
     });
@@ -128,7 +136,9 @@ export class Canaries {
     const begun = this.#begun.splice(0);
     const timeoutMs = this.#copse.sessionTimeoutMs;
     const calls = begun.map(({ path, guard }) =>
-      this.#copse.calls.write({ op: "withdraw", path }, { guard, why, timeoutMs }),
+      withRetries(this.#copse, this.#copse.sessionSignal, () =>
+        this.#copse.calls.write({ op: "withdraw", path }, { guard, why, timeoutMs }),
+      ),
     );
     await Promise.allSettled(calls);
   }
