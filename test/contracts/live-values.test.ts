@@ -276,3 +276,16 @@ it("after one missed deadline, no read waits, also once the connection counts as
   await ensemble.until(own.read("/c"));
   expect([own.client.state, ensemble.now() - from]).toEqual(["suspended", 0]);
 });
+
+it("an `auth` that reads the present user never gets an earlier user's client", async () => {
+  const { ensemble, read } = await tokensOfAnn("present");
+  const ports = (await ensemble.connect()).clock as ClientPorts;
+  const claims = { sub: "", iat: 1e12, exp: 1.001e12 };
+  const seen: string[] = [];
+  for (const sub of ["ann", "bob", "ann"]) {
+    claims.sub = sub;
+    const auth = (): Credential[] => [{ scheme: "token", credential: JSON.stringify(claims) }];
+    seen.push(await read(liveValues(url, { name: "present", auth, onError, ports })));
+  }
+  expect(seen).toEqual(["secret", "", "secret"]);
+});

@@ -84,7 +84,7 @@ export function liveValues(
   return sharedValues<ServerValues>(
     urls,
     options,
-    (earlier) => new ServerValues(urls, options, earlier),
+    (earlier, own) => new ServerValues(urls, { ...options, ...own }, earlier),
   );
 }
 

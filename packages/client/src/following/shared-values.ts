@@ -36,7 +36,7 @@ const compareMsMax = 500;
 export function sharedValues<T>(
   urls: string | readonly string[],
   options: ConnectOptions,
-  make: (earlier: EarlierValues<T>) => T,
+  make: (earlier: EarlierValues<T>, options?: ConnectOptions) => T,
 ): T {
   const shared = objectsFor<T>(urls, options);
   const { auth, ports = hostPorts } = options;
@@ -72,9 +72,13 @@ export function sharedValues<T>(
     byIdentity.set(identity, values);
     return values;
   };
-  const values = same?.[0] ?? make({ withSameCredentials, serving });
+  // Called again, a function that reads the present request would answer for another user.
+  let used: ReturnType<typeof auth> | undefined;
+  const values =
+    same?.[0] ?? make({ withSameCredentials, serving }, { auth: (ask) => (used = auth(ask)) });
   byAuth.set(auth, values);
-  if (same === undefined && originals.size < originalsMax) originals.set(values, auth);
+  if (same === undefined && originals.size < originalsMax)
+    originals.set(values, (ask) => used ?? auth(ask));
   return values;
 }
 
