@@ -211,3 +211,22 @@ it("a token causes no txn before it expires", async () => {
   await hub.advance(5_000);
   expect(hub.member().figures.index).toBe(index);
 });
+
+function keeper() {
+  let kept: { readonly id: string; readonly secret: string } | null = null;
+  const save = (session: typeof kept): void => {
+    kept = session;
+  };
+  return { load: () => kept, save };
+}
+
+it("a reloaded page can write before it has resumed its session", async () => {
+  const hub = new TestEnsemble();
+  const keep = keeper();
+  for (const number of [0, 1, 2]) {
+    const page = hub.client({ keep });
+    const { path } = await page.create("/jobs/", "", { sequential: true, parents: true });
+    expect(path).toBe(`/jobs/000000000${number}`);
+    hub.cutOff(page);
+  }
+});

@@ -10,7 +10,8 @@ import { encodeBase64 } from "../calls/base64.ts";
 import { CopseError } from "../errors.ts";
 
 export interface PendingRequest {
-  readonly id: number;
+  /** It never changes once the request is sent. */
+  id: number;
   readonly kind: "write" | "read" | "restoring";
   readonly message: Record<string, unknown>;
   /** Undefined until sent. */
@@ -182,6 +183,14 @@ export class Outbox {
   /** Ids of new requests must exceed the session's highest write id. */
   raise(lastId: number): void {
     this.#lastId = Math.max(this.#lastId, lastId);
+    // An earlier page of a kept session may have used the ids of calls that wait for the connect.
+    const waiting = [...this.requests].filter(({ sentAt }) => sentAt === undefined);
+    if (waiting.every(({ id }) => id > lastId)) return;
+    for (const pending of waiting) {
+      this.#pending.delete(pending.id);
+      pending.id = this.nextId();
+      this.#pending.set(pending.id, pending);
+    }
   }
 
   /** Ends all requests, or only writes. A write that was sent may have happened. */
