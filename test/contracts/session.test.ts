@@ -230,3 +230,19 @@ it("a reloaded page can write before it has resumed its session", async () => {
     hub.cutOff(page);
   }
 });
+
+it("a page gets a new session if the kept session is over or another user's", async () => {
+  const hub = new TestEnsemble();
+  const keep = keeper();
+  const load = async (sub: string) => {
+    const page = hub.client({ keep, token: JSON.stringify({ sub, iat: 1e12, exp: 1.001e12 }) });
+    await hub.until(page.create("/n-", "", { sequential: true, timeoutMs: 2_000 }));
+    return page;
+  };
+  const ann = await load("ann");
+  hub.cutOff(ann);
+  const bob = await load("bob");
+  expect(bob.sessionId).not.toBe(ann.sessionId);
+  await bob.close();
+  expect((await load("bob")).state).toBe("connected");
+});

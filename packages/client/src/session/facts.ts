@@ -46,6 +46,10 @@ export class SessionFacts {
     this.#keep?.save(session);
   }
 
+  get isKept(): boolean {
+    return this.#kept !== null;
+  }
+
   get connectMs(): number {
     return Math.min(connectMsMax, Math.max(connectMsMin, this.timeoutMs / 3));
   }

@@ -363,6 +363,11 @@ export class ClientSession {
     else if (isGranted) this.facts.cluster = cluster;
     if (!isGranted) {
       const { error } = reply;
+      // The previous page's session may be over, or belong to another user.
+      if (this.facts.isKept && (error.code === "SESSION_EXPIRED" || error.reason === "refused")) {
+        this.facts.credentials = null;
+        return this.#lost(`${error.code}: ${error.message}`);
+      }
       if (error.code === "SESSION_EXPIRED" || isNewCluster) this.expire("the session has expired");
       else if (error.code === "AUTH_FAILED" && hasToken) {
         const { code, message, reason } = error;
