@@ -3,7 +3,7 @@
 import { election } from "@copse/recipes/election";
 import { lock } from "@copse/recipes/lock";
 import { TestEnsemble } from "@copse/testing";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { contend } from "../support/contention.ts";
 import { peek } from "../support/recipe-clients.ts";
 
@@ -245,4 +245,15 @@ it("a page gets a new session if the kept session is over or another user's", as
   expect(bob.sessionId).not.toBe(ann.sessionId);
   await bob.close();
   expect((await load("bob")).state).toBe("connected");
+});
+
+it("a client connects although its storage for `keep` is full", async () => {
+  const hub = new TestEnsemble();
+  const warned = vi.spyOn(console, "warn").mockImplementation(onError);
+  onTestFinished(() => warned.mockRestore());
+  const save = (): void => {
+    throw new Error("full");
+  };
+  const copse = await hub.connect({ keep: { load: () => null, save } });
+  expect([copse.state, warned.mock.calls.length]).toEqual(["connected", 1]);
 });

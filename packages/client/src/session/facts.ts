@@ -43,7 +43,11 @@ export class SessionFacts {
   set credentials(session: ResumeKey | null) {
     this.#credentials = session;
     this.#kept = null;
-    this.#keep?.save(session);
+    try {
+      this.#keep?.save(session);
+    } catch (error) {
+      console.warn(`copse: keep.save threw: ${error}`);
+    }
   }
 
   get isKept(): boolean {
