@@ -246,3 +246,11 @@ it.each([
       warnings,
     );
 });
+
+it("a BigInt counts as its number", async () => {
+  const copse = await new TestEnsemble().connect();
+  await copse.create("/a");
+  const set = () => copse.set("/a", "x", { version: BigInt(0) as never });
+  expect((await set()).version).toBe(1);
+  await expect(set()).rejects.toMatchObject({ code: "BAD_VERSION" });
+});

@@ -222,20 +222,24 @@ function createsEphemeral({ op, ephemeral, ops }: Record<string, unknown>): bool
   );
 }
 
-function asBase64(_name: string, value: unknown): unknown {
+function asNumber(_name: string, value: unknown): unknown {
+  return typeof value === "bigint" ? Number(value) : value;
+}
+
+function asBase64(name: string, value: unknown): unknown {
   if (
     typeof value !== "object" ||
     value === null ||
     typeof (value as { data?: unknown }).data !== "string"
   )
-    return value;
+    return asNumber(name, value);
   const { data, ...rest } = value as { data: string };
   return { ...rest, data64: encodeBase64(utf8.encode(data)) };
 }
 
 function textWithin(request: object, bytesMax: number): string | null {
   // Text with many escapes is shorter as base64.
-  for (const replacer of [undefined, asBase64]) {
+  for (const replacer of [asNumber, asBase64]) {
     const text = JSON.stringify(request, replacer);
     if (text.length <= bytesMax && utf8.encode(text).length <= bytesMax) return text;
   }
@@ -245,6 +249,8 @@ function textWithin(request: object, bytesMax: number): string | null {
 /** Each unit of a text may need an escape. */
 function bytesMost(value: unknown): number {
   if (typeof value === "string") return value.length * 6 + 3;
+  // JSON has no BigInt, and only a request with its own frame is converted.
+  if (typeof value === "bigint") return sharedBytesMax;
   if (typeof value !== "object" || value === null) return 25;
   let bytes = 3;
   for (const name in value)
