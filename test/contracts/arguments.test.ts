@@ -254,3 +254,9 @@ it("a BigInt counts as its number", async () => {
   expect((await set()).version).toBe(1);
   await expect(set()).rejects.toMatchObject({ code: "BAD_VERSION" });
 });
+
+it("an `auth` that returns a bare token gets the right shape", async () => {
+  const hub = new TestEnsemble();
+  const copse = hub.client({ auth: () => "token" as never });
+  await expect(hub.until(copse.connected(undefined, 100))).rejects.toThrow("auth must return [");
+});

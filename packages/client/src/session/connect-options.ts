@@ -71,6 +71,12 @@ export function sessionOptions(options: ConnectOptions, ports: ClientPorts): Ses
     name: options.name ?? ports.name?.(),
     allowsClusterChange: options.allowClusterChange ?? false,
     keep: options.keep,
-    auth: auth && (async (reason) => (await auth({ reason })) ?? []),
+    auth:
+      auth &&
+      (async (reason) => {
+        const credentials = (await auth({ reason })) ?? [];
+        if (Array.isArray(credentials) && credentials.every(Boolean)) return credentials;
+        throw new TypeError("auth must return [{ scheme, credential }]");
+      }),
   };
 }
