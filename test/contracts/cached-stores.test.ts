@@ -75,3 +75,14 @@ it.each([
   const copse = await new TestEnsemble().connect({ keep });
   expect((await copse.create("/a")).path).toBe("/a");
 });
+
+it("after a login by `auth()`, only a cache with a user gets values", async () => {
+  const hub = new TestEnsemble();
+  const copse = await hub.connect();
+  await hub.until(copse.auth({ scheme: "super", credential: "secret" }));
+  await copse.create("/a", "private");
+  const old = { data: "", stat: (await copse.get("/")).stat };
+  const caches = [cacheOf(old), { ...cacheOf(old), user: "ann" }];
+  for (const cache of caches) await copse.store("/a", { cache }).ready();
+  expect(caches.map(({ kept }) => kept?.data)).toEqual([undefined, "private"]);
+});

@@ -94,6 +94,7 @@ export class Copse extends Operations {
       url: String(urls),
       hasAuth: !!(options.auth || options.token),
       reports,
+      hasLoggedIn: false,
       user: 0,
       isWithheld: (path) => this.#subscriptions.isWithheld(path),
     };
@@ -582,6 +583,7 @@ export class Copse extends Operations {
     isWrite = false,
   ): Promise<Reply> {
     if (this.state === "closed") return Promise.reject(this.#why);
+    if (message["op"] === "auth") this.#place.hasLoggedIn = true;
     let terms = options;
     if (isWrite && options.signal?.aborted !== true) {
       this.#announcing(() => this.#announce(message));

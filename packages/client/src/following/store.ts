@@ -89,6 +89,8 @@ export interface Rollout<T> {
 export interface StorePlace {
   readonly url: string;
   readonly hasAuth: boolean;
+  /** The program has called the client's `auth`. */
+  hasLoggedIn?: boolean;
   readonly reports: StoreReports;
   /** Counts how often the client has lost an identity, as at a logout. A reader has none. */
   user?: number;
@@ -106,13 +108,18 @@ export interface CacheSlot {
 export function cacheSlot(
   cache: ValueCache | undefined,
   path: string,
-  { url, hasAuth }: StorePlace,
+  place: StorePlace,
 ): CacheSlot | undefined {
+  const { url, hasAuth } = place;
   const lacksUser = hasAuth && cache?.user === undefined;
   if (!cache || (lacksUser && !cache.isPrivate)) return undefined;
   // An anonymous client of the same program must not read what needs credentials.
   const key = `${lacksUser ? "auth " : ""}${url} ${path}`;
-  return { read: () => cache.read(key), write: (value) => cache.write(key, value) };
+  const isPublic = cache.user === undefined && !cache.isPrivate;
+  return {
+    read: () => cache.read(key),
+    write: (value) => cache.write(key, isPublic && place.hasLoggedIn ? null : value),
+  };
 }
 
 /** No change has this data, so its stat must not make the hub leave out the stored data. */
