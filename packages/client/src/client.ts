@@ -49,7 +49,7 @@ import type { ClientPorts, Clock } from "./transport/transport.ts";
 
 const configWatch = { op: "get", path: "/copse/config", watch: true } as const;
 
-/** For `bindToProcess`. */
+/** For `bindToProcess`. The key is a client's `status`, which a `traced` client shares. */
 export const sessionOf: WeakMap<object, ClientSession> = /* @__PURE__ */ acrossCopies(
   "sessions",
   new WeakMap(),
@@ -89,7 +89,7 @@ export class Copse extends Operations {
       this.#session.flush();
     };
     const reports = new StoreReports(requestHere);
-    reportsOf.set(this, reports);
+    reportsOf.set(this.status, reports);
     this.#place = {
       url: String(urls),
       hasAuth: !!(options.auth || options.token),
@@ -141,7 +141,7 @@ export class Copse extends Operations {
         this.#end();
       },
     });
-    sessionOf.set(this, this.#session);
+    sessionOf.set(this.status, this.#session);
     this.#session.start();
   }
 

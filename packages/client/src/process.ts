@@ -51,7 +51,8 @@ const needsFlag = Number.parseInt(process.versions.node, 10) < 22;
 const execArgv = ["--no-warnings", ...(needsFlag ? ["--experimental-websocket"] : [])];
 
 const sharedWatchdog = new Watchdog(execArgv);
-const bindings: Map<Copse, BoundClient> = new Map();
+/** By session, because a client may have wrappers. */
+const bindings: Map<object, BoundClient> = new Map();
 let thread: SharedThread | null = null;
 let isHooked = false;
 
@@ -68,7 +69,7 @@ export async function bindToProcess(copse: Copse, options: BindOptions = {}): Pr
 }
 
 async function bind(copse: Copse, options: BindOptions): Promise<void> {
-  const session = sessionOf.get(copse);
+  const session = sessionOf.get(copse?.status);
   if (session === undefined)
     throw new TypeError("the first argument must be a client: bindToProcess(await connect(url))");
   checkOptions("bindToProcess", options, ["blockedMsMax", "watchdog"]);
@@ -82,11 +83,11 @@ async function bind(copse: Copse, options: BindOptions): Promise<void> {
     return console.warn("copse: bindToProcess has no effect on a client with a simulated clock");
   thread ??= startThread();
   const { worker, ready } = thread;
-  if (!bindings.has(copse)) {
-    bindings.set(copse, new BoundClient(session, worker, blockedMsMax));
-    copse.onState((state) => state === "closed" && unbind(copse));
+  if (!bindings.has(session)) {
+    bindings.set(session, new BoundClient(session, worker, blockedMsMax));
+    copse.onState((state) => state === "closed" && unbind(session));
   }
-  const binding = bindings.get(copse)!;
+  const binding = bindings.get(session)!;
   binding.blockedMsMax = blockedMsMax;
   binding.watchdog = sharedWatchdog;
   if (watchdog === false) sharedWatchdog.remove(binding);
@@ -94,7 +95,7 @@ async function bind(copse: Copse, options: BindOptions): Promise<void> {
   binding.update(copse.state === "connected");
   await Promise.all([ready, watching]);
   // The thread sets its clock by the beat, which was older by the time of its start.
-  bindings.get(copse)?.update(copse.state === "connected");
+  bindings.get(session)?.update(copse.state === "connected");
 }
 
 function startThread(): SharedThread {
@@ -105,7 +106,7 @@ function startThread(): SharedThread {
   const fail = (why: unknown): void => {
     if (thread?.worker !== worker) return;
     console.error(`copse: the thread of bindToProcess has failed, so no client is bound: ${why}`);
-    for (const copse of [...bindings.keys()]) unbind(copse);
+    for (const session of [...bindings.keys()]) unbind(session);
   };
   worker.on("error", fail).on("exit", (code) => fail(`it exited with ${code}`));
   if (!isHooked) afterExitHandlers(endSessions);
@@ -114,9 +115,9 @@ function startThread(): SharedThread {
   return { worker, ready: started.then(() => worker.unref()) };
 }
 
-function unbind(copse: Copse): void {
-  bindings.get(copse)?.end();
-  if (!bindings.delete(copse) || bindings.size > 0) return;
+function unbind(session: object): void {
+  bindings.get(session)?.end();
+  if (!bindings.delete(session) || bindings.size > 0) return;
   void thread?.worker.terminate();
   thread = null;
 }

@@ -143,7 +143,7 @@ export function reportUse(
   path: string,
   { mzxid, rejected }: { readonly mzxid: number; readonly rejected?: string | undefined },
 ): () => void {
-  const reports = reportsOf.get(copse)!;
+  const reports = reportsOf.get(copse.status)!;
   const stop = reports.add(path, { mzxid: () => mzxid, reason: () => rejected, revert: () => {} });
   reports.send(path);
   return stop;

@@ -4,6 +4,8 @@ import { createRequire } from "node:module";
 import { pathToFileURL } from "node:url";
 import { connect, textNode } from "@copse/client";
 import { traced } from "@copse/client/opentelemetry";
+import { bindToProcess } from "@copse/client/process";
+import { reportUse } from "@copse/client/subscribers";
 import { SpanStatusCode } from "@opentelemetry/api";
 import {
   BasicTracerProvider,
@@ -11,7 +13,7 @@ import {
   SimpleSpanProcessor,
 } from "@opentelemetry/sdk-trace-base";
 import { afterEach, expect, it } from "vitest";
-import { temporaryFolder } from "../../support/hub.ts";
+import { startHub, temporaryFolder } from "../../support/hub.ts";
 import { freePort, killAll, serve, serveBy, until } from "../../support/processes.ts";
 
 afterEach(killAll);
@@ -120,4 +122,15 @@ api.trace.setGlobalTracerProvider(new sdk.BasicTracerProvider({ spanProcessors: 
     ["copse get", expect.objectContaining({ traceId: own!.traceId, spanId: own!.spanId })],
   ]);
   await client.close();
+});
+
+it("a traced client can be bound to its process, and can report a use", async () => {
+  const hub = await startHub();
+  const client = await connect(hub.url);
+  for (const copse of [traced(client), client]) {
+    await bindToProcess(copse);
+    expect(() => reportUse(copse, "/", { mzxid: 0 })()).not.toThrow();
+  }
+  await client.close();
+  await hub.destroy();
 });

@@ -34,7 +34,7 @@ export interface Rejection {
   readonly error: CopseError;
 }
 
-/** By client, for reporters that are no stores. */
+/** By a client's `status`, which a `traced` client shares, for reporters that are no stores. */
 export const reportsOf: WeakMap<object, StoreReports> = /* @__PURE__ */ acrossCopies(
   "reports",
   new WeakMap(),
