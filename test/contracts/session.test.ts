@@ -257,3 +257,12 @@ it("a client connects although its storage for `keep` is full", async () => {
   const copse = await hub.connect({ keep: { load: () => null, save } });
   expect([copse.state, warned.mock.calls.length]).toEqual(["connected", 1]);
 });
+
+it("a listener of the first identities can close the client", async () => {
+  const hub = new TestEnsemble();
+  const copse = hub.client();
+  copse.addEventListener("identities", () => void copse.close());
+  await hub.advance(100);
+  expect([copse.state, copse.connectionSignal.aborted]).toEqual(["closed", true]);
+  expect(hub.member().figures.sessions).toBe(0);
+});

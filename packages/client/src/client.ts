@@ -471,7 +471,8 @@ export class Copse extends Operations {
     this.#announcing(() => {
       this.#session.life.finish(closedError());
     });
-    if (this.state === "connected" || this.#session.standIn?.isStandingIn) {
+    const { isWelcoming, standIn } = this.#session;
+    if (this.state === "connected" || isWelcoming || standIn?.isStandingIn) {
       const closed = this.#call({ op: "close", orderly: true }, { timeoutMs: 2_000 });
       // The process may end in this tick.
       this.#session.flush();

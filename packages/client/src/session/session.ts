@@ -65,6 +65,8 @@ export class ClientSession {
   /** True from a connect with subscriptions behind it until one is granted. */
   #isEarly = false;
   #isGathering = false;
+  /** True while a granted connect announces its identities, just before the state `connected`. */
+  isWelcoming = false;
   #cancelLook: () => void = () => {};
   #cancelConnect: () => void = () => {};
   #logBlock: ReturnType<typeof watchLoop>;
@@ -392,7 +394,9 @@ export class ClientSession {
     this.#outbox.raise(reply.lastId);
     this.facts.welcome(reply);
     this.#liveness.begin(this.facts.timeoutMs, sent);
+    this.isWelcoming = true;
     this.renewal.proved(reply);
+    this.isWelcoming = false;
     this.life.renew();
     this.connection.renew();
     this.#cancelConnect();
