@@ -657,3 +657,30 @@ it("[U11] a brief subscription has only czxids and owners, beside a whole one", 
   ]);
   expect(whole).toMatchObject([top.stat, stat, { numChildren: 1 }]);
 });
+
+it("a child without data never shows the data of its parent", async () => {
+  const hub = new TestEnsemble({ limits: { historyChanges: 2 } });
+  const copse = await hub.connect();
+  await copse.multi([
+    { op: "create", path: "/a", data: "top" },
+    { op: "create", path: "/a/b" },
+  ]);
+  const states: unknown[] = [];
+  copse.observe(
+    "/a",
+    { scope: "tree" },
+    {
+      state: (znodes) => states.push([...znodes.values()].map(({ data }) => data)),
+      changes: () => {},
+      failed: () => {},
+    },
+  );
+  await copse.sync();
+  const other = await hub.connect();
+  hub.cutOff(copse);
+  for (let at = 0; at < 10; at++) await other.create(`/other-${at}`);
+  hub.dropConnections(copse);
+  hub.heal();
+  await hub.advance(1_000);
+  expect(states).toEqual(Array(2).fill(["top", null]));
+});

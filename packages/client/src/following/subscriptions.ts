@@ -281,7 +281,11 @@ export class ClientSubscriptions {
       feed.isWhole = false;
       feed.partial = [];
     }
-    for (const node of nodes) feed.arriving.set(node.path, liveZnode(node, feed.known));
+    for (const node of nodes) {
+      // Other znodes of the same txn have the same mzxid.
+      const known = node.path === feed.wanted.path ? feed.known : undefined;
+      feed.arriving.set(node.path, liveZnode(node, known));
+    }
     if (more === true) return;
     feed.znodes = feed.arriving;
     feed.isHidden = denied === true;
