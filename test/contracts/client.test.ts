@@ -684,3 +684,21 @@ it("a child without data never shows the data of its parent", async () => {
   await hub.advance(1_000);
   expect(states).toEqual(Array(2).fill(["top", null]));
 });
+
+it("overlapping watches get a missed event once", async () => {
+  const { hub, a, b } = await twoClients();
+  const loops = [a.watch("/a"), a.watch("/", { mode: "recursive" })];
+  await a.sync();
+  hub.cutOff(a);
+  await b.create("/a");
+  await b.delete("/a");
+  hub.dropConnections(a);
+  hub.heal();
+  await hub.advance(1_000);
+  await a.close();
+  for (const loop of loops) {
+    const events: string[] = [];
+    for await (const { event } of loop) events.push(event);
+    expect(events).toEqual(["created", "deleted"]);
+  }
+});

@@ -83,16 +83,20 @@ export class Watches {
     const since = Math.max(seenZxid, from.zxid - 1);
     const restoring = { from, repeated: new Map(since < from.zxid ? from.heard : []), missing: 0 };
     this.#restoring = restoring;
-    for (const mode of ["persistent", "recursive"] as const) {
-      const paths = [...this.#listeners[mode].keys()];
-      for (let at = 0; at < paths.length; at += pathsPerRestore) {
-        restoring.missing++;
-        const batch = paths.slice(at, at + pathsPerRestore);
-        send({ op: "restoreWatches", since, [mode]: batch }, ({ error }) => {
-          if (--restoring.missing === 0) this.#restoring = null;
-          if (error) for (const path of batch) this.#onRefusal(mode, path, errorOf(error, path));
-        });
-      }
+    // The hub sends an event once for each request, and each event reaches the watches of both modes.
+    const all = (["persistent", "recursive"] as const).flatMap((mode) =>
+      [...this.#listeners[mode].keys()].map((path) => [mode, path] as const),
+    );
+    for (let at = 0; at < all.length; at += pathsPerRestore) {
+      restoring.missing++;
+      const batch = all.slice(at, at + pathsPerRestore);
+      const paths: Record<WatchMode, string[]> = { persistent: [], recursive: [] };
+      for (const [mode, path] of batch) paths[mode].push(path);
+      send({ op: "restoreWatches", since, ...paths }, ({ error }) => {
+        if (--restoring.missing === 0) this.#restoring = null;
+        if (error)
+          for (const [mode, path] of batch) this.#onRefusal(mode, path, errorOf(error, path));
+      });
     }
     if (restoring.missing === 0) this.#restoring = null;
   }
