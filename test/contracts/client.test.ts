@@ -702,3 +702,19 @@ it("overlapping watches get a missed event once", async () => {
     expect(events).toEqual(["created", "deleted"]);
   }
 });
+
+it("an observer that joins amid changes gets the state first", async () => {
+  const copse = await new TestEnsemble().connect();
+  await copse.create("/a");
+  const heard: string[] = [];
+  const observe = (state: () => unknown, changes: () => unknown) =>
+    copse.observe("/a", {}, { state, changes, failed: () => {} });
+  const note = (what: string) => () => heard.push(what);
+  const stop = observe(note("first"), () => {
+    observe(note("state"), note("change"));
+    stop();
+  });
+  await copse.sync();
+  await Promise.all(["1", "2", "3"].map((data) => copse.set("/a", data)));
+  expect(heard).toEqual(["first", "state", "change", "change"]);
+});

@@ -103,6 +103,8 @@ const [fullMsMin, fullMsMax] = [1_000, 16_000];
 class ServerSubscription {
   readonly wanted: SubscriptionRequest;
   readonly observers: Set<Observer> = new Set();
+  /** Those that have joined a whole mirror, and have yet to get its state. */
+  readonly late: Set<Observer> = new Set();
   znodes: Map<string, LiveZnode> = new Map();
   /** Valid only on this connection. */
   sub: number | null = null;
@@ -121,6 +123,14 @@ class ServerSubscription {
   constructor(wanted: SubscriptionRequest, known: CachedValue | undefined) {
     this.wanted = wanted;
     this.known = known;
+  }
+
+  greetLate(): void {
+    for (const observer of this.late) {
+      this.late.delete(observer);
+      if (this.observers.has(observer) && this.isWhole)
+        callListener(() => observer.state(this.znodes, this.since, this.isHidden));
+    }
   }
 
   /** Names the newest data that it has, so that the hub does not send it again. */
@@ -156,10 +166,8 @@ export class ClientSubscriptions {
     const joined = feed;
     joined.observers.add(observer);
     if (joined.isWhole) {
-      queueMicrotask(() => {
-        if (joined.observers.has(observer) && joined.isWhole)
-          observer.state(joined.znodes, joined.since, joined.isHidden);
-      });
+      joined.late.add(observer);
+      queueMicrotask(() => joined.greetLate());
     }
     return () => {
       if (
@@ -318,6 +326,7 @@ export class ClientSubscriptions {
     this.#unshown.delete(feed);
     const zxid = messages[0]?.zxid ?? 0;
     if (messages.length === 0) return;
+    feed.greetLate();
     const changes: Change[] = [];
     for (const message of messages) {
       const { path, delta } = message;
