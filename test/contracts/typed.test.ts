@@ -235,3 +235,13 @@ describe("an error", () => {
     expect([isCopseError(new Error("x")), isCopseError(null)]).toEqual([false, false]);
   });
 });
+
+it("a store's initial value may be null", async () => {
+  const hub = new TestEnsemble();
+  const copse = await hub.connect();
+  const node = defineNode<string | null>("/a");
+  for (const stores of [copse, hub.openReader()]) {
+    expect(stores.store(node, { initial: null }).get()).toBeNull();
+    expect(stores.store(node).get()).toBeUndefined();
+  }
+});

@@ -352,7 +352,7 @@ export class Copse extends Operations {
     const definition = (
       typeof node === "string" ? textNode(node) : node
     ) as NodeDefinition<unknown>;
-    const initial = options.initial ?? (typeof node === "string" ? "" : undefined);
+    const initial = typeof node === "string" ? (options.initial ?? "") : options.initial;
     const observe = (observer: Observer, known?: CachedValue): (() => void) =>
       this.observe(definition.path, { known }, observer);
     const hydrated = this.#mayHydrate(definition.path, options) ? options.hydrated : undefined;

@@ -86,7 +86,7 @@ export function openReader(
     if (given.rollout && options.transport === "http")
       throw new TypeError('the rollout option needs a WebSocket: remove transport: "http"');
     const definition: NodeDefinition<unknown> = typeof node === "string" ? textNode(node) : node;
-    const initial = given.initial ?? (typeof node === "string" ? "" : undefined);
+    const initial = typeof node === "string" ? (given.initial ?? "") : given.initial;
     const observe = sources.observable(definition.path, "first-get");
     const stable = createStore(definition, { ...given, initial }, observe, place);
     return given.rollout?.wrap(stable, definition, sources) ?? stable;

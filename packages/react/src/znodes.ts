@@ -86,7 +86,7 @@ export function useNode(
   const definition = typeof node === "string" ? textNode(node) : node;
   const { path } = definition;
   const { suspense, ...storeOptions } = options;
-  const initial = options.initial ?? (typeof node === "string" ? "" : undefined);
+  const initial = typeof node === "string" ? (options.initial ?? "") : options.initial;
   const [rendered, states] = useContext(renderedContext);
   const hydrated = options.hydrated ?? rendered?.[path];
   const atFirst = useKept(() => before(definition, initial, hydrated), path);
