@@ -245,3 +245,12 @@ it("a store's initial value may be null", async () => {
     expect(stores.store(node).get()).toBeUndefined();
   }
 });
+
+it("a typed set accepts negative zero and an object without a prototype", async () => {
+  const copse = await new TestEnsemble().connect();
+  const node = defineNode("/a", z.object({ x: z.unknown() }));
+  await copse.create("/a");
+  await copse.set(node, { x: [-0, Object.create(null)] });
+  expect((await copse.get("/a")).data).toBe('{"x":[0,{}]}');
+  await expect(copse.set(node, { x: new Map() })).rejects.toMatchObject({ code: "SCHEMA" });
+});

@@ -2,11 +2,11 @@
 
 /** The order of keys doesn't count, and an undefined member counts as missing. */
 export function isSame(one: unknown, other: unknown): boolean {
-  if (Object.is(one, other)) return true;
+  if (one === other || Object.is(one, other)) return true;
   if (!isObject(one) || !isObject(other)) return false;
   const [a, b] = [membersOf(one), membersOf(other)];
   return (
-    isSame(one.constructor, other.constructor) &&
+    isSame(one.constructor ?? Object, other.constructor ?? Object) &&
     Object.keys({ ...a, ...b }).every((name) => isSame(a[name], b[name]))
   );
 }
