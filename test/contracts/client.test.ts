@@ -1,6 +1,7 @@
 /** The client works with the product's member in simulated time, also on bad networks. */
 import { type Copse, CopseError, defineNode, isCopseError, liveStore } from "@copse/client";
 import { edit } from "@copse/client/immer";
+import { subscribers } from "@copse/client/subscribers";
 import { doubleBarrier } from "@copse/recipes/double-barrier";
 import { election } from "@copse/recipes/election";
 import { lock, tryLock } from "@copse/recipes/lock";
@@ -717,4 +718,17 @@ it("an observer that joins amid changes gets the state first", async () => {
   await copse.sync();
   await Promise.all(["1", "2", "3"].map((data) => copse.set("/a", data)));
   expect(heard).toEqual(["first", "state", "change", "change"]);
+});
+
+it("a store that has failed doesn't make its client count as behind", async () => {
+  const hub = new TestEnsemble({ limits: { subscriptions: 1 } });
+  const [copse, operator] = [await hub.connect(), await hub.connect()];
+  await copse.create("/a", "x");
+  const stop = copse.store("/b").subscribe(() => {});
+  const store = copse.store("/a");
+  await expect(copse.store("/a").ready()).rejects.toMatchObject({ code: "QUOTA_EXCEEDED" });
+  stop();
+  store.subscribe(() => {});
+  await store.ready();
+  expect(await hub.until(subscribers(operator, "/a"))).toMatchObject({ current: 1, behind: 0 });
 });

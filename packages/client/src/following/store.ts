@@ -227,7 +227,10 @@ export function createStore<T>(
         );
         if (newest.length > 0) accept(newest[newest.length - 1]!.znode);
       },
-      failed: (error) => sink.failed(error),
+      failed: (error) => {
+        leave();
+        sink.failed(error);
+      },
       retrying: (error) => sink.failed(error, true),
     };
     const leave = reports.add(path, reporter);
