@@ -732,3 +732,18 @@ it("a store that has failed doesn't make its client count as behind", async () =
   await store.ready();
   expect(await hub.until(subscribers(operator, "/a"))).toMatchObject({ current: 1, behind: 0 });
 });
+
+it("a listener hears nothing after another listener has ended it", async () => {
+  const hub = new TestEnsemble();
+  const copse = await hub.connect();
+  const heard: string[] = [];
+  const store = copse.store("/a");
+  store.subscribe((text) => text && stop());
+  const stop: () => void = store.subscribe((text) => text && heard.push(text));
+  await copse.create("/a", "x");
+  copse.onState((state) => state === "suspended" && copse.close());
+  copse.onState((state) => heard.push(state));
+  hub.dropConnections();
+  await hub.advance(0);
+  expect(heard).toEqual(["closed"]);
+});

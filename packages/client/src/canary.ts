@@ -89,7 +89,7 @@ function canaryStore<T>(
     return () => {
       // A listener that throws has changed it again, and all have been called.
       for (const listener of isSame ? [] : [...listeners])
-        if (next === canary) callListener(listener);
+        if (next === canary && listeners.has(listener)) callListener(listener);
     };
   };
   /** A write to the znode has ended the rollout, or the right to read is gone. */

@@ -215,7 +215,13 @@ export class Copse extends Operations {
    * @example const off = copse.onState((state) => console.log(state));
    */
   onState(listener: (state: SessionState) => void): () => void {
-    const own = (event: Event): void => listener((event as SessionEvent).state);
+    let last: SessionState | undefined;
+    const own = (event: Event): void => {
+      // An earlier listener of this event may have closed the client.
+      if (last === "closed") return;
+      last = (event as SessionEvent).state;
+      listener(last);
+    };
     this.addEventListener("state", own);
     return () => this.removeEventListener("state", own);
   }

@@ -284,7 +284,8 @@ export class LiveStore<T> implements NodeStore<T> {
   }
 
   #notifyListeners(): void {
-    for (const listener of [...this.#listeners]) callListener(() => listener(this.#value));
+    for (const listener of [...this.#listeners])
+      if (this.#listeners.has(listener)) callListener(() => listener(this.#value));
   }
 
   #answer(error: CopseError | null): void {
