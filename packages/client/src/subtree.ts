@@ -240,7 +240,12 @@ export async function writeSubtree(
   const all: CarriedZnode[] = [];
   for await (const znode of znodes) if (znode.isEphemeral !== true) all.push(znode);
   const counterStarts = counters ? beginnings(all) : new Map<string, number>();
-  await checkLimits(copse, top, all);
+  await checkLimits(copse, top, all, conflict);
+  // The rehearsal sees only a part of a large subtree.
+  if (conflict === "fail") {
+    const path = (await planSubtree(copse, top, all)).present.find((one) => one !== "/");
+    if (path !== undefined) throw new CopseError("NODE_EXISTS", "the znode exists", { path });
+  }
   await rehearse(copse, top, all, { conflict, overwritesAcls }, counterStarts);
   for (const batch of batchesOf(all)) {
     signal?.throwIfAborted();
@@ -311,7 +316,12 @@ const failing = { op: "check", path: "/", version: versionMax } as const;
 const why = "a dry run, which changes nothing";
 
 /** The hub checks its limits when it decodes a txn, so the first op may fail. */
-async function checkLimits(copse: Copse, top: string, all: readonly CarriedZnode[]): Promise<void> {
+async function checkLimits(
+  copse: Copse,
+  top: string,
+  all: readonly CarriedZnode[],
+  conflict: Conflict,
+): Promise<void> {
   if (all.length < 2) return;
   const bytesOf = (data: Data): number =>
     typeof data === "string" ? new TextEncoder().encode(data).length : (data?.length ?? 0);
@@ -326,8 +336,9 @@ async function checkLimits(copse: Copse, top: string, all: readonly CarriedZnode
   });
   for (const { path: own, data } of new Set(largest)) {
     const path = absolutePath(top, own);
-    if (path === "/" || (await copse.exists(path)) !== null) continue;
-    await copse.multi([failing, { op: "create", path, data }], { why }).catch((error: unknown) => {
+    const op = (await copse.exists(path)) === null ? "create" : "set";
+    if (path === "/" || (op === "set" && conflict !== "overwrite")) continue;
+    await copse.multi([failing, { op, path, data }], { why }).catch((error: unknown) => {
       if (!isCopseError(error)) throw error;
       if (error.code === "BAD_ARGUMENTS" || error.code === "TOO_LARGE") throw error;
     });

@@ -1,0 +1,17 @@
+/** Subtrees are copied whole, and as the hub has them. */
+import * as subtree from "@copse/client/subtree";
+import { TestEnsemble } from "@copse/testing";
+import { expect, it } from "vitest";
+
+it("a late conflict or oversized data lets writeSubtree write nothing", async () => {
+  const copse = await new TestEnsemble().connect();
+  await copse.create("/top/2599", "", { parents: true });
+  const many = Array.from({ length: 2_600 }, (_, at) => ({ path: `${at}`, data: "" }));
+  await expect(subtree.writeSubtree(copse, "/top", many)).rejects.toThrow("NODE_EXISTS");
+  const large = [...many.slice(0, 250), { path: "2599", data: "x".repeat(1_100_000) }];
+  const write = (conflict: subtree.Conflict) =>
+    subtree.writeSubtree(copse, "/top", large, { conflict });
+  await expect(write("overwrite")).rejects.toThrow("TOO_LARGE");
+  expect(await copse.count("/top")).toBe(1);
+  expect(await write("skip")).toEqual({ written: 250, skipped: 1 });
+});
