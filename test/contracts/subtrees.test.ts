@@ -15,3 +15,16 @@ it("a late conflict or oversized data lets writeSubtree write nothing", async ()
   expect(await copse.count("/top")).toBe(1);
   expect(await write("skip")).toEqual({ written: 250, skipped: 1 });
 });
+
+it("readSubtree waits for the hub, also if the client follows that tree", async () => {
+  const hub = new TestEnsemble();
+  const copse = await hub.connect();
+  const other = await hub.connect();
+  copse.changes("/a", { scope: "tree" });
+  await copse.create("/a", "old");
+  hub.cutOff(copse);
+  await other.set("/a", "new");
+  const read = subtree.readSubtree(copse, "/a");
+  hub.heal();
+  expect(await hub.until(read)).toMatchObject([{ data: "new" }]);
+});

@@ -93,7 +93,8 @@ export function readSubtree(
   return new Promise((resolve, reject) => {
     const stop = copse.observe(
       path,
-      { scope: "tree", ...options },
+      // With `brief` given, it shares no follower's mirror, which is old during an outage.
+      { scope: "tree", brief: false, ...options },
       {
         state: (znodes) => {
           stop();
