@@ -28,3 +28,13 @@ it("readSubtree waits for the hub, also if the client follows that tree", async 
   hub.heal();
   expect(await hub.until(read)).toMatchObject([{ data: "new" }]);
 });
+
+it("a subtree with a new ACL is not the same", async () => {
+  const copse = await new TestEnsemble().connect();
+  await copse.create("/a");
+  const read = async () => (await subtree.carrySubtree(copse, "/a")).znodes;
+  const before = await read();
+  expect(subtree.isSameSubtree(before, await read())).toBe(true);
+  await copse.setAcl("/a", [{ scheme: "world", id: "anyone", perms: ["read"] }]);
+  expect(subtree.isSameSubtree(before, await read())).toBe(false);
+});

@@ -26,7 +26,7 @@ export interface CarriedZnode {
   readonly counter?: number;
   /** True if it belonged to a session. */
   readonly isEphemeral?: boolean;
-  /** Its czxid and version at the time of reading. */
+  /** Its czxid, version and aversion at the time of reading. */
   readonly read?: string;
 }
 
@@ -473,7 +473,7 @@ function carriedOf(top: string, { path, data, bytes, isDenied, stat }: LiveZnode
     data: bytes ?? data,
     kind,
     ...own,
-    read: `${stat.czxid} ${stat.version}`,
+    read: `${stat.czxid} ${stat.version} ${stat.aversion}`,
   };
 }
 
