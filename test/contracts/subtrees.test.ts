@@ -38,3 +38,10 @@ it("a subtree with a new ACL is not the same", async () => {
   await copse.setAcl("/a", [{ scheme: "world", id: "anyone", perms: ["read"] }]);
   expect(subtree.isSameSubtree(before, await read())).toBe(false);
 });
+
+it("a plan counts no ephemerals", async () => {
+  const copse = await new TestEnsemble().connect();
+  await copse.create("/a/b", "", { parents: true, ephemeral: true });
+  const { znodes } = await subtree.carrySubtree(copse, "/a", { ephemerals: true });
+  expect((await subtree.planSubtree(copse, "/copy", znodes)).created).toBe(1);
+});

@@ -207,12 +207,12 @@ export async function planSubtree(
   top: string,
   znodes: readonly CarriedZnode[],
 ): Promise<SubtreePlan> {
-  const present = await presentOf(
-    copse,
-    znodes.map(({ path }) => absolutePath(top, path)),
-  );
+  const paths = znodes
+    .filter(({ isEphemeral }) => isEphemeral !== true)
+    .map(({ path }) => absolutePath(top, path));
+  const present = await presentOf(copse, paths);
   return {
-    created: znodes.length - present.size,
+    created: paths.length - present.size,
     present: [...present].slice(0, presentShown),
     presentCount: present.size,
   };
