@@ -75,3 +75,14 @@ it("a restore doesn't reuse the sequence numbers of ephemerals", async () => {
   await restoreSubtree(copse, "/copy", await planRestore(copse, "/copy", all, { counters: true }));
   expect((await copse.getAcl("/copy")).counter).toBe(3);
 });
+
+it("a restore continues the sequence numbers of a znode that exists", async () => {
+  const copse = await new TestEnsemble().connect();
+  await copse.create("/top");
+  const znodes = [
+    { path: ".", data: null, counter: 2 },
+    { path: "n-0000000001", data: null },
+  ];
+  await restoreSubtree(copse, "/top", await planRestore(copse, "/top", znodes, { counters: true }));
+  expect((await copse.create("/top/n-", "", { sequential: true })).path).toBe("/top/n-0000000002");
+});

@@ -8,7 +8,7 @@ import type { Copse } from "./client.ts";
 import { CopseError, isCopseError } from "./errors.ts";
 import type { LiveZnode } from "./following/subscriptions.ts";
 import { absolutePath, parentOf } from "./path.ts";
-import { beginnings, type CarriedZnode, readSubtree } from "./subtree.ts";
+import { beginnings, type CarriedZnode, raiseCounter, readSubtree } from "./subtree.ts";
 
 /** The changes that `restoreSubtree` will make. */
 export interface RestorePlan {
@@ -20,6 +20,8 @@ export interface RestorePlan {
   readonly deleted: readonly string[];
   /** The operations of its transaction. */
   readonly ops: readonly MultiOp[];
+  /** By path: the sequence numbers that existing znodes get after the transaction, at least. */
+  readonly counters?: Readonly<Record<string, number>>;
 }
 
 /** The znode that each planned op has seen. A new znode at its path could have the same version. */
@@ -60,6 +62,7 @@ export async function planRestore(
   const created: string[] = [];
   const changed: string[] = [];
   const ops: MultiOp[] = [];
+  const raised: Record<string, number> = {};
   for (const [path, znode] of wanted) {
     const now = there.get(path);
     if (now === undefined) {
@@ -71,6 +74,7 @@ export async function planRestore(
       continue;
     }
     checkKind(path, znode, now);
+    if (znode.counter) raised[path] = znode.counter;
     const changes = await changesOf(copse, path, znode, now);
     if (changes.length > 0) changed.push(path);
     ops.push(...changes);
@@ -96,7 +100,7 @@ export async function planRestore(
     .map((path) => ({ op: "delete", path, version: there.get(path)!.stat.version }) as const);
   const all = [...deletions, ...ops];
   for (const op of all) if (there.has(op.path)) plannedFor.set(op, there.get(op.path)!);
-  return { created, changed, deleted, ops: all };
+  return { created, changed, deleted, ops: all, ...(counters && { counters: raised }) };
 }
 
 /**
@@ -112,9 +116,13 @@ export async function planRestore(
 export async function restoreSubtree(
   copse: Copse,
   top: string,
-  { ops }: RestorePlan,
+  { ops, counters = {} }: RestorePlan,
 ): Promise<void> {
-  if (ops.length === 0) return;
+  if (ops.length > 0) await commit(copse, top, ops);
+  for (const [path, counter] of Object.entries(counters)) await raiseCounter(copse, path, counter);
+}
+
+async function commit(copse: Copse, top: string, ops: readonly MultiOp[]): Promise<void> {
   const withParents = (op: MultiOp): MultiOp =>
     op.op === "create" && op.path === top ? { ...op, parents: true } : op;
   const seen = ops.flatMap((op) => plannedFor.get(op) ?? []);
