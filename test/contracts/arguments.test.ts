@@ -1,6 +1,7 @@
 /** Recipes explain the mistakes of a program without types. */
 
 import { type ClientPorts, type Copse, open } from "@copse/client";
+import { asOf, forget } from "@copse/client/history";
 import { barrier } from "@copse/recipes/barrier";
 import { counter } from "@copse/recipes/counter";
 import { schedule } from "@copse/recipes/cron";
@@ -259,4 +260,14 @@ it("an `auth` that returns a bare token gets the right shape", async () => {
   const hub = new TestEnsemble();
   const copse = hub.client({ auth: () => "token" as never });
   await expect(hub.until(copse.connected(undefined, 100))).rejects.toThrow("auth must return [");
+});
+
+it("NaN is no point in the history", async () => {
+  const copse = await new TestEnsemble().connect();
+  await copse.create("/copse/history/a", "{}", { parents: true });
+  const { stat } = await copse.create("/a", "old");
+  await copse.set("/a", "new");
+  await forget(copse, "/a", { until: Number.NaN }).catch(nothing);
+  expect((await asOf(copse, "/a", stat.mzxid)).get("/a")?.data).toBe("old");
+  await expect(asOf(copse, "/a", Number.NaN)).rejects.toThrow("NO_HISTORY");
 });

@@ -278,6 +278,8 @@ export async function forget(
   path: string,
   { until, ...options }: WriteOptions & { readonly until?: number } = {},
 ): Promise<void> {
+  // It would be sent as null, which forgets everything.
+  if (Number.isNaN(until)) throw new CopseError("BAD_ARGUMENTS", "until is NaN", { path });
   await copse.calls.write({ op: "forget", path, until }, options);
 }
 
@@ -299,6 +301,7 @@ async function changesSince(
   if (
     complete === null ||
     zxid === null ||
+    Number.isNaN(zxid) ||
     complete > zxid ||
     (await isExcluded(copse, policy, options))
   )
