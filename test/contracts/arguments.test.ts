@@ -271,3 +271,11 @@ it("NaN is no point in the history", async () => {
   expect((await asOf(copse, "/a", stat.mzxid)).get("/a")?.data).toBe("old");
   await expect(asOf(copse, "/a", Number.NaN)).rejects.toThrow("NO_HISTORY");
 });
+
+it("a credential may have an id of its own", async () => {
+  const hub = new TestEnsemble();
+  const copse = await hub.connect();
+  const credential = { id: "ann", scheme: "super", credential: "secret" } as const;
+  await hub.until(copse.auth(credential, { timeoutMs: 500 }));
+  expect(hub.connections).toBe(1);
+});

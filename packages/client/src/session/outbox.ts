@@ -127,6 +127,8 @@ export class Outbox {
       if (!this.#pending.has(pending.id)) continue;
       const ack = pending.kind === "write" && this.#ack > 0 ? { ack: this.#ack } : {};
       const request = { id: pending.id, ...pending.message, ...ack };
+      // Some calls pass their caller's object on, which may have an `id` of its own.
+      request.id = pending.id;
       let size = bytesMost(request);
       if (size < Math.min(sharedBytesMax, limits.frameBytes)) {
         if (bytes + size > limits.frameBytes) close();
