@@ -97,3 +97,7 @@ it("a store shows each new value, and keeps the last good one", async () => {
   expect(new Set(seen)).toEqual(new Set(["none", "a", "b"]));
   stop();
 });
+
+it("a text keeps its byte-order mark", async () => {
+  expect(await secrets.open(path, await secrets.seal(path, "\ufeffa"))).toBe("\ufeffa");
+});

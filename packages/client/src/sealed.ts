@@ -70,7 +70,7 @@ export class Sealed {
     try {
       const cipher = { name: "AES-GCM", iv: decodeBase64(iv), additionalData: utf8.encode(path) };
       const text = await crypto.subtle.decrypt(cipher, known.key, decodeBase64(bytes));
-      return new TextDecoder().decode(text);
+      return new TextDecoder("utf-8", { ignoreBOM: true }).decode(text);
     } catch {
       throw new CopseError("SCHEMA", "it was changed or moved after it was sealed", { path });
     }
