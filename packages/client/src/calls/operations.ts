@@ -389,7 +389,8 @@ export class Operations extends OperatorCalls {
   }
 
   /**
-   * Adds the identity of a credential to the session.
+   * Adds the identity of a credential to the session. It ends with the session, or with `readOnly`
+   * with the connection. The option `auth` outlasts both.
    * @throws CopseError AUTH_FAILED, and the connection ends
    * @example await copse.auth({ scheme: "digest", credential: "ann:secret" });
    */
@@ -398,7 +399,8 @@ export class Operations extends OperatorCalls {
   }
 
   /**
-   * Removes the proved identities of the session.
+   * Removes the proved identities of the session. A reconnect proves the options `token` and `auth`
+   * again, so let `auth` return `[]` from now on, or close the client.
    * @example await copse.logout();
    */
   async logout(options: CallOptions = {}): Promise<void> {
