@@ -189,16 +189,20 @@ it("E7: a run that keeps making its process close the client is forgiven 100 tim
 it.each([
   ["skip", [0]],
   ["run", [2, 0]],
-] as const)("with missed: %s, runs behind a full quota are %j minutes late", async (missed, late) => {
-  const hub = new TestEnsemble();
-  const copse = await hub.connect();
-  const minutes: number[] = [];
-  const job = ({ at }: Run) => minutes.push(Math.floor((copse.clock.now() - Number(at)) / 60_000));
-  schedule(copse, "/c", "*/3 * * * *", job, { missed, onError });
-  await hub.advance(1_000);
-  await copse.create("/copse/quota/c", '{"bytes":1}', { parents: true });
-  await hub.advance(300_000 - (copse.clock.now() % 180_000));
-  await copse.delete("/copse/quota/c");
-  await hub.advance(70_000);
-  expect(minutes).toEqual(late);
-});
+] as const)(
+  "with missed: %s, runs behind a full quota are %j minutes late",
+  async (missed, late) => {
+    const hub = new TestEnsemble();
+    const copse = await hub.connect();
+    const minutes: number[] = [];
+    const job = ({ at }: Run) =>
+      minutes.push(Math.floor((copse.clock.now() - Number(at)) / 60_000));
+    schedule(copse, "/c", "*/3 * * * *", job, { missed, onError });
+    await hub.advance(1_000);
+    await copse.create("/copse/quota/c", '{"bytes":1}', { parents: true });
+    await hub.advance(300_000 - (copse.clock.now() % 180_000));
+    await copse.delete("/copse/quota/c");
+    await hub.advance(70_000);
+    expect(minutes).toEqual(late);
+  },
+);

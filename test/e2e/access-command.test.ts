@@ -250,6 +250,9 @@ test("rules set --allow-empty takes a blank line for no rules", async () => {
   const file = join(folder, "blank.json");
   for (const text of ["", "\n"]) {
     writeFileSync(file, text);
-    await expect(run("rules", "set", file, "--allow-empty"), JSON.stringify(text)).resolves.toContain("hold");
+    await expect(
+      run("rules", "set", file, "--allow-empty"),
+      JSON.stringify(text),
+    ).resolves.toContain("hold");
   }
 });

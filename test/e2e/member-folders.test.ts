@@ -199,7 +199,9 @@ async function addObserver(id: string, ...flags: string[]): Promise<string> {
   return join(JSON.parse(out).folder, "copse.json");
 }
 
-it("member add keeps the settings of a member that it has added before", { tags: "slow" }, async () => {
+it("member add keeps the settings of a member that it has added before", {
+  tags: "slow",
+}, async () => {
   const peer = await address();
   const file = await addObserver("3", "--peer", peer);
   change(file, { data: "volume" });
@@ -242,7 +244,9 @@ it("key rotate says that the target of a linked file is unchanged", async () => 
 it("a folder is not taken for a secret", async () => {
   const folder = join(restoreInitSamples("fb1369bf").top, "single");
   mkdirSync(join(folder, "token-secrets"));
-  expect((await copseOffline("key", "rotate", "--config", join(folder, "copse.json"))).err).toBe("");
+  expect((await copseOffline("key", "rotate", "--config", join(folder, "copse.json"))).err).toBe(
+    "",
+  );
 });
 
 it("revoke --lift says that it takes no time", async () => {

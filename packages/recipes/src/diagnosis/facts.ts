@@ -8,6 +8,9 @@ import type { RejectedValue } from "@copse/client/subscribers";
 import { messageOf } from "../waiting/report.ts";
 import { findWork, type WorkRows } from "./work-rows.ts";
 
+/** Queues that are searched for the locks of silent sessions. */
+const silentQueuesMax = 20_000;
+
 export type MembersAndEdges = Pick<Awaited<ReturnType<Copse["ensemble"]>>, "members" | "edges">;
 
 export interface HubFacts extends MembersAndEdges {
