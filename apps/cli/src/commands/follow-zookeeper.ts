@@ -209,7 +209,7 @@ class FollowedCopy {
         if (this.#skipped.has(at)) continue;
         const carried = toCarriedZnode(znode, this.#top);
         znodes.push(this.#following.acls ? carried : withoutAcls(carried));
-      } else if (this.#copied.delete(at) && !this.#skipped.has(at)) await this.#delete(copse, at);
+      } else if (this.#copied.delete(at) && !this.#mustStay(at)) await this.#delete(copse, at);
     }
     const options = { conflict: "overwrite", overwritesAcls: true } as const;
     await writeSubtree(copse, this.#following.path, znodes, options);
@@ -236,6 +236,11 @@ class FollowedCopy {
       const { counter = 0 } = (this.#copied.has(at) ? await this.#source.find(at) : null) ?? {};
       if (counter > 0) await raiseCounter(copse, this.#target(at), counter);
     }
+  }
+
+  /** A top without data is not skipped, but its deletion would take the skipped znodes along. */
+  #mustStay(at: string): boolean {
+    return at === this.#top ? this.#skipped.size > 0 : this.#skipped.has(at);
   }
 
   async #delete(copse: Copse, at: string): Promise<void> {
