@@ -497,3 +497,10 @@ it("refuses an edge whose settings name nobody to follow", async () => {
   const { code, err } = await copse(hub.url, "edge", "--config", file);
   expect([code, err]).toEqual([2, expect.stringContaining("needs --of")]);
 });
+
+it("import --replace takes a file of ephemerals as empty", async () => {
+  const line = '{"path":".","ephemeral":true}';
+  const words = ["import", "/leased", "--replace", "--unchecked"];
+  expect((await copseWith(line, hub.url, ...words)).code).toBe(2);
+  expect((await copseWith(line, hub.url, ...words, "--allow-empty")).code).toBe(0);
+});

@@ -144,11 +144,14 @@ async function importOnce(
     flags.from === undefined
       ? await readText(file, unchecked)
       : { znodes: read ?? (await foreignTree({ ...flags, from: flags.from }, path)), salt: null };
+  const source = flags.from ?? inWords(file ?? "-");
   if (text.znodes.length === 0 && !allowEmpty)
-    throw new UsageError(
-      `${inWords(file ?? "-")} has no znodes; pass --allow-empty if that is intended`,
-    );
+    throw new UsageError(`${source} has no znodes; pass --allow-empty if that is intended`);
   const left = text.znodes.filter(({ isEphemeral }) => isEphemeral === true).length;
+  if (replace && left === text.znodes.length && !allowEmpty)
+    throw new UsageError(
+      `${source} has only ephemerals, so --replace would delete ${path}; pass --allow-empty if that is intended`,
+    );
   const znodes = acls ? text.znodes : text.znodes.map(withoutAcls);
   for (const { path: own, kind, isEphemeral } of flags.from === undefined ? [] : znodes)
     if (isEphemeral !== true) refuseMaskedDigests(absolutePath(path, own), kind?.acl ?? []);
