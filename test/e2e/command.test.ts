@@ -504,3 +504,9 @@ it("import --replace takes a file of ephemerals as empty", async () => {
   expect((await copseWith(line, hub.url, ...words)).code).toBe(2);
   expect((await copseWith(line, hub.url, ...words, "--allow-empty")).code).toBe(0);
 });
+
+it("import --replace refuses --conflict skip", async () => {
+  const words = ["import", "/spared", "--replace", "--unchecked", "--conflict"];
+  expect((await copseWith('{"path":".","data":"1"}', hub.url, ...words, "overwrite")).code).toBe(0);
+  expect((await copseWith('{"path":".","data":"2"}', hub.url, ...words, "skip")).code).toBe(2);
+});

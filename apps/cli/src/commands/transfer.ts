@@ -109,6 +109,8 @@ export async function importTree(
   const { from, follow = false, acls = true, counters = true, conflict } = flags;
   if (from !== undefined && flags.file !== undefined)
     throw new UsageError("give --from or --file, not both");
+  if (flags.replace === true && conflict === "skip")
+    throw new UsageError("--replace overwrites the znodes that --conflict skip keeps: give one");
   if (!follow) return importOnce(path, flags, shared);
   if (from === undefined || flags.dryRun === true || flags.replace === true)
     throw new UsageError(
