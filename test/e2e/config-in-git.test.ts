@@ -307,3 +307,10 @@ describe.concurrent("a schema", () => {
     await own.destroy();
   });
 });
+
+it("takes a znode with a TTL as drift, but no container without data", async () => {
+  await ada.create("/h/ttl/maintenance", "on", { ttl: 3_600_000, parents: true });
+  await ada.create("/h/ttl/empty", null, { container: true });
+  await run("apply", folderOf({ "a.txt": "1" }), "--to", "/h/ttl", "--prune", "--on-drift", "keep");
+  expect((await ada.children("/h/ttl")).children).toEqual(["a", "maintenance"]);
+});

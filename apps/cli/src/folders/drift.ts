@@ -55,6 +55,15 @@ export async function driftOf(
   const drifted: Drift[] = [];
   const deleted = new Set(plan.deleted);
   const git = new GitFolder(folder);
+  // These kinds have no history, and `apply` never creates them.
+  for (const path of found?.policy == null ? [] : deleted) {
+    const znode = present.get(relativePath(to, path));
+    const hasTtl = znode?.kind?.ttl !== undefined;
+    if (!hasTtl && !(znode?.kind?.container === true && znode.data?.length)) continue;
+    touched.delete(path);
+    const words = `${path} was created outside apply, ${hasTtl ? "with a TTL" : "as a container"}`;
+    drifted.push({ path, isDeleted: false, words });
+  }
   for (const change of found?.changes ?? []) {
     const { path, was, is, time } = change;
     const isOfAcl = was !== null && was.version === is?.version;
