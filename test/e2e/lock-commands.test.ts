@@ -39,3 +39,9 @@ it("lists reservations as JSON", async () => {
     { path: "/locks/names/ada", owner: "user 1", token, expiresAt: null },
   ]);
 });
+
+it("a wrapper exits if its program cannot be spawned", async () => {
+  expect((await copse(hub.url, "lock", "/unspawned", "--", "")).code).toBe(2);
+  const belowFile = `${import.meta.filename}/x`;
+  expect((await copse(hub.url, "register", "unspawned", hub.url, "--", belowFile)).code).toBe(1);
+});

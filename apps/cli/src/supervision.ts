@@ -67,11 +67,19 @@ export function supervise(
   const guard = startGuard(mark, Math.min(graceMs / 2, orphanGraceMsMax));
   const witness = startWitness();
   const marks = `${env[marksVariable] ?? ""} ${mark}`.trim();
-  // On Windows, `npm` and `vite` are batch files, which Node itself neither finds nor runs.
-  const child = spawnCommand(program, args, {
-    stdio: "inherit",
-    env: { ...env, [marksVariable]: marks },
-  });
+  let child: ChildProcess;
+  try {
+    // On Windows, `npm` and `vite` are batch files, which Node itself neither finds nor runs.
+    child = spawnCommand(program, args, {
+      stdio: "inherit",
+      env: { ...env, [marksVariable]: marks },
+    });
+  } catch (error) {
+    // Node emits only some errors, and throws others, such as ENOTDIR.
+    guard?.end("\nover\n");
+    const fault = program === "" ? new UsageError("the name of the command is empty") : error;
+    return { ended: witness().then(() => Promise.reject(fault)), stop: () => {}, kill: () => {} };
+  }
   guard?.write(`${child.pid ?? ""}\n`);
   const exited = new Promise<number>((resolve, reject) => {
     child.once("error", (error: NodeJS.ErrnoException) =>
