@@ -192,3 +192,11 @@ it("keeps each comment with its item in generated exports", () => {
   });
   fc.assert(property, { numRuns: sized(200, 6_000) });
 });
+
+it("leaves no line of a replaced value in a .env file", () => {
+  const env = { file: "a.env", ending: ".env" } as const;
+  const former = Buffer.from("# keys\nKEY='BEGIN\nsecret\nEND'\nA=1\n");
+  expect(String(contentFor('{"KEY":"new","A":"1"}', env, former))).not.toContain("secret");
+  const other = JSON.stringify({ KEY: "BEGIN\nsecret\nEND", A: "2" });
+  expect(String(contentFor(other, env, former))).toContain("# keys");
+});

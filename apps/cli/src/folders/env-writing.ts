@@ -19,7 +19,10 @@ export function* envTextsOf(object: object, former: string): Generator<string> {
   const linesOf = (entries: [string, string][]): string[] =>
     entries.map(([name, value]) => lineOf(name, value));
   const added = [...wanted].filter(([name]) => !Object.hasOwn(known, name));
-  if (former.trim() !== "") yield `${[...kept, ...linesOf(added)].join("\n")}\n`;
+  const patched = `${[...kept, ...linesOf(added)].join("\n")}\n`;
+  // A changed value of several lines leaves its later lines behind.
+  const hasLeftovers = readEnv(patched).faults.length > readEnv(former).faults.length;
+  if (former.trim() !== "" && !hasLeftovers) yield patched;
   yield `${linesOf([...wanted]).join("\n")}\n`;
 }
 
