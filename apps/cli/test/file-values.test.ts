@@ -200,3 +200,9 @@ it("leaves no line of a replaced value in a .env file", () => {
   const other = JSON.stringify({ KEY: "BEGIN\nsecret\nEND", A: "2" });
   expect(String(contentFor(other, env, former))).toContain("# keys");
 });
+
+it("keeps the comment after a changed value of a .env file", () => {
+  const former = Buffer.from("A=1 # why\nB='x #1'\n");
+  const written = contentFor('{"A":"2","B":"y"}', { file: "a.env", ending: ".env" }, former);
+  expect(String(written)).toBe("A=2 # why\nB=y\n");
+});

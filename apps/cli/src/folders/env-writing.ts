@@ -14,7 +14,7 @@ export function* envTextsOf(object: object, former: string): Generator<string> {
       const [name] = Object.keys(parse(line));
       if (name === undefined || wanted.get(name) === known[name]) return [line];
       const start = /^\s*(export\s+)?/.exec(line)![0];
-      return wanted.has(name) ? [start + lineOf(name, wanted.get(name)!)] : [];
+      return wanted.has(name) ? [start + lineOf(name, wanted.get(name)!) + commentIn(line)] : [];
     });
   const linesOf = (entries: [string, string][]): string[] =>
     entries.map(([name, value]) => lineOf(name, value));
@@ -24,6 +24,11 @@ export function* envTextsOf(object: object, former: string): Generator<string> {
   const hasLeftovers = readEnv(patched).faults.length > readEnv(former).faults.length;
   if (former.trim() !== "" && !hasLeftovers) yield patched;
   yield `${linesOf([...wanted]).join("\n")}\n`;
+}
+
+/** With the spaces before it. A `#` between quotes belongs to the value. */
+function commentIn(line: string): string {
+  return /^(?:[^#'"`]|(['"`])(?:(?!\1).)*\1)*?(\s+#.*)$/.exec(line)?.[2] ?? "";
 }
 
 /** dotenv has no escape for a quote, so the value decides which one encloses it. */
