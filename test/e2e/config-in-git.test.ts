@@ -314,3 +314,9 @@ it("takes a znode with a TTL as drift, but no container without data", async () 
   await run("apply", folderOf({ "a.txt": "1" }), "--to", "/h/ttl", "--prune", "--on-drift", "keep");
   expect((await ada.children("/h/ttl")).children).toEqual(["a", "maintenance"]);
 });
+
+it("history on names a subtree whose own policy keeps no versions", async () => {
+  await ada.create("/copse/history/wide/off", '{"versions":0}', { parents: true });
+  await ada.create("/copse/history/wide/on", "{}");
+  expect((await run("history", "on", "/wide")).err).toMatch(/^\/wide\/off keeps no versions.*\n$/);
+});

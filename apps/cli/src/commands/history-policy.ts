@@ -4,7 +4,8 @@
  */
 import { type Copse, CopseError, isCopseError } from "@copse/client";
 import { parentOf } from "@copse/client/path";
-import { note } from "../terminal.ts";
+import { readSubtree } from "@copse/client/subtree";
+import { note, shellWord } from "../terminal.ts";
 
 interface HistoryLimits {
   readonly versions?: number | undefined;
@@ -35,6 +36,9 @@ export async function turnHistoryOn(
   });
   if (own === null) await copse.create(policyPathOf(path), data, { parents: true });
   else await copse.set(policyPathOf(path), data, { version: own.version });
+  for (const [top, settings] of await policiesWithin(copse, path))
+    if (settings?.versions === 0)
+      note(`${top} keeps no versions; to keep them: copse history on ${shellWord(top)}`);
 }
 
 /** @throws CopseError NO_NODE if the path has no policy of its own */
@@ -91,6 +95,21 @@ export async function policyAt(copse: Copse, path: string): Promise<StoredPolicy
     if (isCopseError(error, "NO_NODE")) return null;
     throw error;
   }
+}
+
+/** The settings that the caller may read at and below a path, by the paths that they concern. */
+export async function policiesWithin(
+  copse: Copse,
+  path: string,
+): Promise<Map<string, StoredPolicy["settings"]>> {
+  const znodes = await readSubtree(copse, policyPathOf(path)).catch((error: unknown) => {
+    if (isCopseError(error, "NO_NODE") || isCopseError(error, "NO_AUTH")) return [];
+    throw error;
+  });
+  const { length } = policyPathOf("/");
+  return new Map(
+    znodes.map(({ path: at, data }) => [at.slice(length) || "/", JSON.parse(data ?? "null")]),
+  );
 }
 
 async function limitsAbove(copse: Copse, path: string): Promise<HistoryLimits | null> {
