@@ -320,3 +320,12 @@ it("history on names a subtree whose own policy keeps no versions", async () => 
   await ada.create("/copse/history/wide/on", "{}");
   expect((await run("history", "on", "/wide")).err).toMatch(/^\/wide\/off keeps no versions.*\n$/);
 });
+
+it("names the policy that hides a wildcard schema", async () => {
+  await ada.create("/copse/history/teams/a", '{"schema":{"other":true}}', { parents: true });
+  await ada.create("/copse/history/teams/b", '{"schema":{"web":true}}');
+  await ada.create("/copse/history/teams/c", "{}");
+  const file = join(folderOf({ "s.json": "{}" }), "s.json");
+  const { err } = await run("schema", "set", "/teams/*/web", file);
+  expect(err).toMatch(/^warning: .* does not apply in \/teams\/a,.*\n$/);
+});

@@ -9,7 +9,12 @@
  */
 import { type Copse, isCopseError, type MultiOp } from "@copse/client";
 import { absolutePath, parentOf, relativePath } from "@copse/client/path";
-import { policyAt, policyPathOf, type StoredPolicy } from "./commands/history-policy.ts";
+import {
+  policiesWithin,
+  policyAt,
+  policyPathOf,
+  type StoredPolicy,
+} from "./commands/history-policy.ts";
 import { note } from "./terminal.ts";
 
 export type JsonSchema = object | boolean;
@@ -90,6 +95,27 @@ export async function schemaPlaceOf(
   return { ...(nearest ?? places.at(-2) ?? places[0]!), hasUnreadable };
 }
 
+/** Only the nearest policy with schemas applies, so it hides a wildcard of a policy above it. */
+async function noteIfHidden(
+  copse: Copse,
+  path: string,
+  edits: ReadonlyMap<string, { readonly schemas: ReadonlyMap<string, JsonSchema | undefined> }>,
+): Promise<void> {
+  const [fixed, names] = [beforeWildcard(path), path.split("/")];
+  if (fixed === path) return;
+  const policies = await policiesWithin(copse, fixed);
+  for (const top of new Set([...policies.keys(), ...edits.keys()])) {
+    const [own, edit] = [top.split("/"), edits.get(top)];
+    const isMatch = own.every((name, at) => names[at] === name || names[at] === "*");
+    const schemas = edit ? Object.fromEntries(edit.schemas) : policies.get(top)?.schema;
+    const key = names.slice(own.length).join("/") || ".";
+    if (isMatch && top.length > fixed.length && schemas && !Object.hasOwn(schemas, key))
+      note(
+        `warning: the schema of ${path} does not apply in ${top}, which has its own schemas: set it for ${absolutePath(top, key)} too`,
+      );
+  }
+}
+
 /** @param wanted undefined removes a schema */
 export async function planSchemas(
   copse: Copse,
@@ -110,6 +136,8 @@ export async function planSchemas(
     edit.keys.push(key);
     edits.set(place.top, edit);
   }
+  for (const [path, schema] of wanted)
+    if (schema !== undefined) await noteIfHidden(copse, path, edits);
   const paths: string[] = [];
   for (const { top, policy, schemas, keys } of edits.values()) {
     const shortened = await shortenToFit(policy?.settings ?? { versions: 0 }, schemas, keys);
