@@ -329,3 +329,10 @@ it("names the policy that hides a wildcard schema", async () => {
   const { err } = await run("schema", "set", "/teams/*/web", file);
   expect(err).toMatch(/^warning: .* does not apply in \/teams\/a,.*\n$/);
 });
+
+it("schema set succeeds above a znode that may not be read", async () => {
+  await ada.create("/shut");
+  await ada.create("/shut/key", "1", { acl: [{ scheme: "ip", id: "192.0.2.1", perms: ["read"] }] });
+  const file = join(folderOf({ "s.json": "{}" }), "s.json");
+  expect(await run("schema", "set", "/shut", file)).toMatchObject({ code: 0 });
+});

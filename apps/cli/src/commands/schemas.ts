@@ -35,8 +35,10 @@ export async function setSchema(path: string, file: string, shared: SharedFlags)
     if (shared.output === "text") print(`${path} has this schema from now on`);
     const fixed = beforeWildcard(path);
     const { znodes } = await carrySubtree(copse, fixed).catch((error: unknown) => {
-      if (isCopseError(error, "NO_NODE")) return { znodes: [] };
-      throw error;
+      if (isCopseError(error, "NO_AUTH"))
+        note(`the present values were not checked: ${error.message}`);
+      else if (!isCopseError(error, "NO_NODE")) throw error;
+      return { znodes: [] };
     });
     const pattern = { [path === "/" ? "." : path.slice(1)]: true };
     for (const { path: below, data } of znodes) {
