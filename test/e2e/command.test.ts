@@ -510,3 +510,8 @@ it("import --replace refuses --conflict skip", async () => {
   expect((await copseWith('{"path":".","data":"1"}', hub.url, ...words, "overwrite")).code).toBe(0);
   expect((await copseWith('{"path":".","data":"2"}', hub.url, ...words, "skip")).code).toBe(2);
 });
+
+it("create --sequential puts the number after a last slash", async () => {
+  expect(await run("create", "/numbers/")).toBe("/numbers\n");
+  expect(await run("create", "/numbers/", "--sequential")).toBe("/numbers/0000000000\n");
+});

@@ -40,7 +40,11 @@ export function addZnodeCommands(program: Command, shared: FlagSource): void {
     )
     .option("--parents", "create missing ancestors too")
     .addOption(whyOption())
-    .action((path: string, data: string | undefined, flags) => create(path, data, flags, shared()));
+    .action((path: string, data: string | undefined, flags, { args }: Command) => {
+      // After a slash, the number is the whole name. The parser of paths drops that slash.
+      const isBare = flags.sequential === true && path !== "/" && args[0]!.endsWith("/");
+      return create(isBare ? `${path}/` : path, data, flags, shared());
+    });
   program
     .command("rm <path>")
     .description("delete a znode")
