@@ -336,3 +336,10 @@ it("schema set succeeds above a znode that may not be read", async () => {
   const file = join(folderOf({ "s.json": "{}" }), "s.json");
   expect(await run("schema", "set", "/shut", file)).toMatchObject({ code: 0 });
 });
+
+it("a dry run refuses the steps that its rollout would refuse", async () => {
+  await ada.create("/steps/a", "1", { parents: true });
+  const words = ["apply", folderOf({ "a.txt": "2" }), "--to", "/steps", "--rollout", "--dry-run"];
+  expect((await run(...words, "--steps", "50,10")).code).toBe(2);
+  expect((await run(...words, "--steps", "10,50")).code).toBe(0);
+});

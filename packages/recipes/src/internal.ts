@@ -21,5 +21,6 @@ export {
   type WorkQueueRow,
   type WorkRows,
 } from "./diagnosis/work-rows.ts";
+export { checkRolloutOptions } from "./rollouts/option-limits.ts";
 export { backoffMs } from "./waiting/backoff.ts";
 export { keepObserving } from "./waiting/observing.ts";

@@ -5,10 +5,11 @@
  * Invariant: however this function ends, it has promoted all values in one txn, or none.
  */
 
-import { type Copse, CopseError, isCopseError, type MultiOp } from "@copse/client";
+import { type Copse, isCopseError, type MultiOp } from "@copse/client";
 import type { ShownReason } from "@copse/client/subscribers";
 import { Canaries, CanaryGone, type RolloutValue } from "./rollouts/canaries.ts";
 import { Driver, type RolloutAudience, type RolloutStep, Withdrawal } from "./rollouts/driver.ts";
+import { checkRolloutOptions } from "./rollouts/option-limits.ts";
 import { authorInWords, spaced } from "./rollouts/wording.ts";
 import { checkCall } from "./waiting/arguments.ts";
 import { joined } from "./waiting/joined.ts";
@@ -53,8 +54,6 @@ export interface RolloutResult {
   readonly outside?: number;
 }
 
-const minMax = 10_000;
-
 /**
  * Tries new values on a growing share of clients, and stores them unless those clients fail.
  * @throws CopseError what a `set` of the values would throw; NODE_EXISTS if another rollout runs
@@ -81,7 +80,7 @@ export async function rollout(
   ];
   checkCall("rollout", copse, "", options, known);
   const { steps = [1, 10, 50], holdMs = 60_000, min, signal, atPromotion = [] } = options;
-  checkOptions(steps, holdMs, min);
+  checkRolloutOptions(steps, holdMs, min);
   await copse.connected(signal);
   const { signal: ended, stop } = joined(copse.sessionSignal, signal);
   const canaries = new Canaries(copse, options.why, ended);
@@ -106,18 +105,6 @@ export async function rollout(
   } finally {
     stop();
   }
-}
-
-function checkOptions(steps: readonly number[], holdMs: number, min = 0): void {
-  const refuse = (why: string): never => {
-    throw new CopseError("BAD_ARGUMENTS", why);
-  };
-  const isRising = steps.every((step, at) => step > (steps[at - 1] ?? 0) && step <= 100);
-  if (steps.length === 0 || !isRising)
-    refuse("steps must be rising percentages above 0, up to 100");
-  if (!(holdMs > 0 && Number.isFinite(holdMs))) refuse("the hold must be longer than 0");
-  if (!Number.isInteger(min) || min < 0 || min > minMax)
-    refuse(`min must be an integer from 0 to ${minMax}`);
 }
 
 /** The hub refuses a longer one. */

@@ -9,6 +9,7 @@ import { type Copse, isCopseError, type MultiOp } from "@copse/client";
 import { absolutePath, relativePath } from "@copse/client/path";
 import { type CarriedZnode, carrySubtree } from "@copse/client/subtree";
 import { planRestore, type RestorePlan, restoreSubtree } from "@copse/client/subtree-restore";
+import { checkRolloutOptions } from "@copse/recipes/internal";
 import type { RolloutValue } from "@copse/recipes/rollout";
 import { type DiffSide, linesOfValue, printDifference } from "../differences.ts";
 import { rehearse, tryMulti } from "../dry-run.ts";
@@ -55,6 +56,8 @@ export async function applyFolder(
     const running = await rolloutsBelow(copse, to);
     const planned = await planFolder(copse, folder, content, flags);
     const plan = await settleDrift(copse, planned, flags);
+    if (flags.rollout === true && hasCanaries(plan))
+      checkRolloutOptions(flags.steps, flags.hold, flags.min);
     const schemas = await changedSchemas(copse, to, content);
     await settleRollouts(copse, running, plan, flags, (path) =>
       planned.wanted.has(relativePath(to, path)),
