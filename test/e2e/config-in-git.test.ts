@@ -343,3 +343,15 @@ it("a dry run refuses the steps that its rollout would refuse", async () => {
   expect((await run(...words, "--steps", "50,10")).code).toBe(2);
   expect((await run(...words, "--steps", "10,50")).code).toBe(0);
 });
+
+it("a dry run refuses a second rollout of a znode", async () => {
+  await ada.create("/second/a", "1", { parents: true });
+  const line = `set /second/a 2 --rollout --min 0 --url ${hub.url}`;
+  const first = new Process(process.execPath, [command, ...line.split(" ")]);
+  await first.printed(/1 %/);
+  const words = ["apply", folderOf({ "a.txt": "3" }), "--to", "/second", "--rollout"];
+  const runs = await Promise.all([run(...words), run(...words, "--dry-run")]);
+  first.child.kill("SIGINT");
+  await first.exited;
+  expect(runs.map(({ code }) => code)).toEqual([4, 4]);
+});

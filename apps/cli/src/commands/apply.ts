@@ -5,7 +5,7 @@
  * that write. So it ends with the error and the exit code of the real run. A caller that may only
  * read gets the differences, and a note that there is no verdict.
  */
-import { type Copse, isCopseError, type MultiOp } from "@copse/client";
+import { type Copse, CopseError, isCopseError, type MultiOp } from "@copse/client";
 import { absolutePath, relativePath } from "@copse/client/path";
 import { type CarriedZnode, carrySubtree } from "@copse/client/subtree";
 import { planRestore, type RestorePlan, restoreSubtree } from "@copse/client/subtree-restore";
@@ -83,6 +83,11 @@ export async function applyFolder(
     );
     if (dryRun) {
       for (const [, path] of lines) printChange(path, planned);
+      for (const { path } of flags.rollout === true ? canariesOf(plan).values : [])
+        if (running.some((other) => other.path === path))
+          throw new CopseError("NODE_EXISTS", "another rollout runs; copse rollouts shows it", {
+            path,
+          });
       await tryMulti(copse, tried, to).catch(nameFile);
       for (const path of schemas?.paths ?? []) note(`would store the schema of ${path}`);
       if (lines.length > 0) note(`would change ${lines.length} znodes`);
