@@ -256,3 +256,10 @@ test("rules set --allow-empty takes a blank line for no rules", async () => {
     ).resolves.toContain("hold");
   }
 });
+
+test("--token-file may be a pipe", async () => {
+  const words = [process.execPath, command, "whoami", "--url", hub.url];
+  const piped = new Process("bash", ["-c", '"$@" --token-file <(cat "$0")', operator, ...words]);
+  expect(await piped.exited, piped.err).toBe(0);
+  expect(piped.out).toContain("token acme:root");
+});

@@ -2,7 +2,7 @@
  * Output and connections of all commands. Names, values and messages come from other clients, so
  * every line is made `printable`. Only `get` and `export` write exact data.
  */
-import { readFileSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
 import { hostname } from "node:os";
 import {
   type ConnectOptions,
@@ -290,9 +290,14 @@ function speaksTls(urls: string): Promise<boolean> {
   return Promise.all(probes).then((answers) => answers.includes(true));
 }
 
+/** A pipe, as of `<(…)`, is empty after its first reading. */
+const pipedTokens = new Map<string, string>();
+
 export function tokenIn(file: string): string {
   try {
-    return decodeText(readFileSync(file)).trim();
+    const token = decodeText(readFileSync(file)).trim();
+    if (token !== "" && statSync(file).isFIFO()) pipedTokens.set(file, token);
+    return token || (pipedTokens.get(file) ?? "");
   } catch {
     throw new UsageError(`--token-file: ${file} can't be read`);
   }
