@@ -263,3 +263,14 @@ test("--token-file may be a pipe", async () => {
   expect(await piped.exited, piped.err).toBe(0);
   expect(piped.out).toContain("token acme:root");
 });
+
+test("a credential of the environment is named if it joins a typed one", async () => {
+  const env = { ...process.env, COPSE_TOKEN_FILE: operator };
+  const errOf = async (...flags: string[]): Promise<string> => {
+    const asked = new Process(command, ["whoami", "--url", hub.url, ...flags], { env });
+    await asked.exited;
+    return asked.err;
+  };
+  expect(await errOf("--auth", "bob:pw")).toContain("warning: COPSE_TOKEN_FILE is set");
+  expect(await errOf("--token", readFileSync(operator, "utf8"))).toBe("");
+});

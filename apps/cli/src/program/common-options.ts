@@ -71,6 +71,22 @@ function usesHubVariables(command: Command): boolean {
   return isClient && (hasHubSecret || (isInImage && hubVariables.size > 0));
 }
 
+/** Credentials of different kinds add up, so a typed one may seem to allow more than it does. */
+function noteAddedCredentials(program: Command): void {
+  const from = (source: string): readonly Option[] =>
+    program.options.filter(
+      (option) =>
+        /^(auth|super|token)/.test(option.name()) &&
+        program.getOptionValueSource(option.attributeName()) === source,
+    );
+  const isToken = (option: Option): boolean => option.name().startsWith("token");
+  const typed = from("cli");
+  if (typed.length === 0 || program.opts<Opts>().output !== "text") return;
+  for (const option of from("env"))
+    if (!isToken(option) || !typed.some(isToken))
+      note(`warning: ${option.envVar} is set, so this command has its rights too`);
+}
+
 export function addCommonOptions(program: Command): FlagSource {
   program
     .addOption(
@@ -125,6 +141,7 @@ export function addCommonOptions(program: Command): FlagSource {
       url: typed("url"),
       "token-file": typed("tokenFile"),
     }).flatMap(([flag, value]) => (value === undefined ? [] : [`--${flag}`, value]));
+    if (config === undefined) noteAddedCredentials(program);
     if (config === undefined && !preferDevHub(program, command) && usesHubVariables(command)) {
       const { accessByVariables } = await import("../setup/variable-access.ts");
       ofConfig = await accessByVariables(flagsFrom(["cli", "env"]));
