@@ -1,6 +1,6 @@
 /** D10 to D13: the commands for services, with real Python servers, nginx and Prometheus. */
 
-import { chmodSync, existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { chmodSync, existsSync, readFileSync, statSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Copse, connect } from "@copse/client";
 import { lock } from "@copse/recipes/lock";
@@ -414,4 +414,13 @@ long("register --check stalls neither gunicorn nor Python's plain server", async
   ];
   expect(await longestAnswerOf(gunicorn)).toBeLessThan(1_000);
   expect(await longestAnswerOf(plain)).toBeLessThan(1_000);
+});
+
+it("follow creates the missing target of a link", async () => {
+  await admin.create("/linked", "1");
+  symlinkSync("target.txt", join(top, "link.txt"));
+  const following = begin("admin", "follow", "/linked", "--file", "link.txt");
+  await following.printed(/updated/);
+  await stop(following);
+  expect([textOf("link.txt"), textOf("target.txt")]).toEqual(["1", "1"]);
 });

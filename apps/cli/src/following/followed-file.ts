@@ -14,7 +14,9 @@ import {
   chownSync,
   constants,
   existsSync,
+  lstatSync,
   readFileSync,
+  readlinkSync,
   realpathSync,
   renameSync,
   rmSync,
@@ -39,6 +41,14 @@ const outputLengthMax = 2_000;
 /** A daemon that the command has started keeps its output open. */
 const outputMsMax = 200;
 
+/** Also for a link whose target is missing. `statSync` throws for a loop of links. */
+function targetOf(file: string): string {
+  const lenient = { throwIfNoEntry: false } as const;
+  if (statSync(file, lenient) !== undefined) return realpathSync(file);
+  if (lstatSync(file, lenient) === undefined) return resolve(file);
+  return targetOf(resolve(realpathSync(dirname(file)), readlinkSync(file)));
+}
+
 export class FollowedFile {
   readonly #file: string;
   readonly #staged: string;
@@ -51,7 +61,7 @@ export class FollowedFile {
   /** @param standIn takes the place of a last good file if the first check fails */
   constructor(given: string, commands: FileCommands, standIn?: string) {
     // A link stays a link.
-    const file = existsSync(given) ? realpathSync(given) : resolve(given);
+    const file = targetOf(given);
     if (statSync(file, { throwIfNoEntry: false })?.isFile() === false)
       throw new UsageError(`--file: ${given} is not a regular file`);
     try {
