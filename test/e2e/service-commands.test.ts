@@ -424,3 +424,13 @@ it("follow creates the missing target of a link", async () => {
   await stop(following);
   expect([textOf("link.txt"), textOf("target.txt")]).toEqual(["1", "1"]);
 });
+
+it("follow does not load a first file whose check was cut short", async () => {
+  await admin.create("/unchecked", "bad");
+  const words = ["follow", "/unchecked", "--file", "first.txt", "--check"];
+  await begin("admin", ...words, "kill -9 $PPID").exited;
+  const again = begin("admin", ...words, "false");
+  await again.printed(/updated|the check failed/);
+  await stop(again);
+  expect([again.out, textOf("first.txt")]).toEqual(["", ""]);
+});

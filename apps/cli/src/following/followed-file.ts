@@ -53,6 +53,8 @@ export class FollowedFile {
   readonly #file: string;
   readonly #staged: string;
   readonly #lastGood: string;
+  /** Exists while a file is checked in its place, and there is no last good one. */
+  readonly #unchecked: string;
   /** Exists from a replacement until its reload has succeeded, also across a restart. */
   readonly #unloaded: string;
   readonly #commands: FileCommands;
@@ -77,6 +79,9 @@ export class FollowedFile {
     this.#lastGood = join(dirname(file), `.${basename(file)}.good`);
     this.#unloaded = join(dirname(file), `.${basename(file)}.reload`);
     if (existsSync(this.#lastGood)) renameSync(this.#lastGood, file);
+    this.#unchecked = join(dirname(file), `.${basename(file)}.unchecked`);
+    if (existsSync(this.#unchecked))
+      for (const left of [file, this.#unloaded, this.#unchecked]) rmSync(left, { force: true });
   }
 
   get exists(): boolean {
@@ -94,6 +99,7 @@ export class FollowedFile {
       const lastGood = before ?? this.#standIn;
       if (isCheckedInPlace && lastGood !== undefined)
         renameSync(this.#stage(lastGood), this.#lastGood);
+      else if (isCheckedInPlace) writeFileSync(this.#unchecked, "", { flag: "wx" });
       this.#stage(content);
       if (wasLoaded) writeFileSync(this.#unloaded, "", { flag: "wx" });
       if (!isCheckedInPlace) await this.#check();
@@ -106,6 +112,8 @@ export class FollowedFile {
       rmSync(this.#staged, { force: true });
       if (wasLoaded) rmSync(this.#unloaded, { force: true });
       throw error;
+    } finally {
+      rmSync(this.#unchecked, { force: true });
     }
   }
 
