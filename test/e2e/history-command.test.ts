@@ -263,3 +263,13 @@ describe("a moment", () => {
     await ada.close();
   });
 });
+
+it("diff --to alone shows the last change up to then", async () => {
+  const client = await connect(hub.url);
+  await client.create("/copse/history/upto", "{}", { parents: true });
+  await client.create("/upto", "0");
+  for (const data of "123") await client.set("/upto", data);
+  await client.close();
+  expect((await run("diff", "/upto", "--to", "v1")).out).toContain("- 0\n+ 1\n");
+  expect((await run("diff", "/upto", "--to", "0s")).out).toContain("- 2\n+ 3\n");
+});

@@ -9,6 +9,7 @@ import {
   restore,
   type UndoResult,
   undo,
+  type When,
 } from "@copse/client/history";
 import { linesOfValue, printDifference } from "../differences.ts";
 import { mayDo } from "../dry-run.ts";
@@ -118,12 +119,28 @@ export async function diff(path: string, flags: DiffFlags, shared: SharedFlags):
       const why = (await causeOfNoHistory(copse, path)) ?? "";
       throw new CopseError("NO_HISTORY", `the history has no change of ${path}${why}`);
     }
-    const from =
-      flags.from === undefined ? last.zxid - 1 : await pastMomentOf(copse, path, flags.from);
+    const given = flags.from === undefined ? null : await pastMomentOf(copse, path, flags.from);
     const to = flags.to === undefined ? copse.zxid : await momentOf(copse, path, flags.to);
+    const from =
+      given ?? (flags.to === undefined ? last : await lastChangeAt(copse, path, scope, to)).zxid - 1;
     for (const { path: at, was, is } of await changedBetween(copse, path, from, to, { scope }))
       printDiff(at, was, is, shared);
   });
+}
+
+/** @throws CopseError NO_HISTORY */
+async function lastChangeAt(
+  copse: Copse,
+  path: string,
+  scope: "tree" | "node",
+  when: When,
+): Promise<HistoryChange> {
+  const all = { scope, data: false, limit: Number.MAX_SAFE_INTEGER };
+  const found = (await history(copse, path, all)).changes.find(({ zxid, time }) =>
+    typeof when === "number" ? zxid <= when : time <= when.getTime(),
+  );
+  if (found !== undefined) return found;
+  throw new CopseError("NO_HISTORY", `the history has no change of ${path} up to then`);
 }
 
 function printDiff(
