@@ -515,3 +515,12 @@ it("create --sequential puts the number after a last slash", async () => {
   expect(await run("create", "/numbers/")).toBe("/numbers\n");
   expect(await run("create", "/numbers/", "--sequential")).toBe("/numbers/0000000000\n");
 });
+
+it("--file - of get and export is standard output", async () => {
+  await run("create", "/dash", "exact");
+  for (const name of ["export", "get"]) {
+    const words = [command, name, "/dash", "--file", "-", "--url", hub.url];
+    const asked = new Process(process.execPath, words, { cwd: folder });
+    expect([await asked.exited, asked.out]).toEqual([0, expect.stringContaining("exact")]);
+  }
+});

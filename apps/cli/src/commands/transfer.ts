@@ -44,11 +44,12 @@ export interface ExportFlags {
 
 export async function exportTree(
   path: string,
-  { file, ephemerals = false, acls = true, format = "2" }: ExportFlags,
+  { file: given, ephemerals = false, acls = true, format = "2" }: ExportFlags,
   shared: SharedFlags,
 ): Promise<void> {
   if (format !== "1" && format !== "2") throw new UsageError("--format must be 1 or 2");
   const isPlain = format === "1";
+  const file = given === "-" ? undefined : given;
   await withClient(shared, { readOnly: true }, async (copse) => {
     const carried = await carrySubtree(copse, path, { ephemerals });
     const znodes = acls && !isPlain ? await withAcls(copse, path, carried.znodes) : carried.znodes;

@@ -39,7 +39,8 @@ export async function get(
 ): Promise<void> {
   await withClient(shared, { readOnly: true }, async (copse) => {
     const { data, bytes, stat } = await copse.get(path);
-    if (file !== undefined) writeFileSync(file, bytes ?? data ?? "");
+    if (file === "-") process.stdout.write(bytes ?? data ?? "");
+    else if (file !== undefined) writeFileSync(file, bytes ?? data ?? "");
     else if (shared.output === "json")
       print(JSON.stringify({ path, ...shownDataOf(data, bytes), stat }));
     // A terminal would interpret some bytes.
