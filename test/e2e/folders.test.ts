@@ -422,3 +422,10 @@ it("exports through a link to a folder only while both znodes of a file agree", 
   expect((await run("export", "/twins", "--dir", folder)).code).toBe(2);
   expect(readFileSync(join(folder, "staging/a.txt"), "utf8")).toBe("2\n");
 });
+
+it("says that --dir writes no --file", async () => {
+  await client.create("/both", "1");
+  const folder = folderOf({});
+  const { code, err } = await run("export", "/both", "--dir", folder, "--file", join(folder, "all"));
+  expect([code, err]).toEqual([0, expect.stringContaining("all is not written")]);
+});

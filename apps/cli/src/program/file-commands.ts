@@ -4,6 +4,7 @@ import { type Command, Option } from "commander";
 import { type ExportFlags, exportTree, importTree } from "../commands/transfer.ts";
 import { UsageError } from "../exit-code.ts";
 import { writtenPathOf } from "../settings/flags.ts";
+import { note } from "../terminal.ts";
 import { type FlagSource, whyOption } from "./common-options.ts";
 import { withRolloutFlags } from "./rollout-commands.ts";
 
@@ -30,15 +31,12 @@ export function addFileCommands(program: Command, shared: FlagSource): void {
     .option("--no-acls", "without ACLs and sequence counters")
     .option("--format <n>", "1: paths and data only, one line per znode", "2")
     .option("--dir <dir>", "write a folder of files for copse apply: data only")
-    .action(async (path: string | undefined, flags: ExportFlags & { readonly dir?: string }) =>
-      flags.dir === undefined
-        ? exportTree(path ?? "/", flags, shared())
-        : (await import("../commands/export-folder.ts")).exportFolder(
-            path ?? "/",
-            flags.dir,
-            shared(),
-          ),
-    );
+    .action(async (path: string | undefined, flags: ExportFlags & { readonly dir?: string }) => {
+      if (flags.dir === undefined) return exportTree(path ?? "/", flags, shared());
+      if (flags.file !== undefined) note(`warning: with --dir, ${flags.file} is not written`);
+      const { exportFolder } = await import("../commands/export-folder.ts");
+      return exportFolder(path ?? "/", flags.dir, shared());
+    });
   program
     .command("import [path]")
     .description("create a subtree from what export printed, or a new hub from a ZooKeeper")
