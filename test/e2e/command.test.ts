@@ -524,3 +524,8 @@ it("--file - of get and export is standard output", async () => {
     expect([await asked.exited, asked.out]).toEqual([0, expect.stringContaining("exact")]);
   }
 });
+
+it("help serve lists the settings", async () => {
+  const asked = new Process(process.execPath, [command, "help", "serve"]);
+  expect([await asked.exited, asked.out]).toEqual([0, expect.stringContaining("--listen")]);
+});

@@ -43,7 +43,11 @@ Example, while a hub runs:
 `;
 
 /** The guide's page of commands is generated from this. */
-export function defineProgram(): { readonly program: Command; readonly shared: FlagSource } {
+export function defineProgram(): {
+  readonly program: Command;
+  readonly shared: FlagSource;
+  readonly loadSettings: () => Promise<void>;
+} {
   const program = new Command("copse")
     .description("Coordination for the web: a small, strongly consistent tree of znodes.")
     .addHelpText("before", firstSteps)
@@ -76,7 +80,7 @@ export function defineProgram(): { readonly program: Command; readonly shared: F
       await loadSettings();
       printCompletion(program, shell);
     });
-  return { program, shared };
+  return { program, shared, loadSettings };
 }
 
 export async function main(argv: readonly string[]): Promise<void> {
@@ -84,7 +88,9 @@ export async function main(argv: readonly string[]): Promise<void> {
   hideHubSecret();
   // Removes secrets from the list of processes.
   if (argv.some((word) => /^--(auth|super|token)(=|$)/.test(word))) process.title = "copse";
-  const { program, shared } = defineProgram();
+  const { program, shared, loadSettings } = defineProgram();
+  // Commander runs no hook for its command `help`.
+  if (argv[2] === "help" && withSettings.has(argv[3])) await loadSettings();
 
   // As an option of the program, it would hide the commands' own --version.
   if (argv.length === 3 && argv[2] === "--version") return print(version);
