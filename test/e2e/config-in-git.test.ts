@@ -355,3 +355,8 @@ it("a dry run refuses a second rollout of a znode", async () => {
   await first.exited;
   expect(runs.map(({ code }) => code)).toEqual([4, 4]);
 });
+
+it("cuts a long subject between characters", async () => {
+  const folder = commit(folderOf({ "a.txt": "1" }), `a${"🌳".repeat(600)}`);
+  expect((await run("apply", folder, "--to", "/subject")).code).toBe(0);
+});

@@ -33,7 +33,8 @@ export class GitFolder {
     const subject = String(
       this.#git("--literal-pathspecs", "log", "-1", "--format=%s", "--", file) ?? "",
     ).trim();
-    return subject === "" ? undefined : subject.slice(0, whyUnitsMax);
+    // The hub refuses half of a surrogate pair.
+    return subject.slice(0, whyUnitsMax).replace(/\p{Cs}$/u, "") || undefined;
   }
 
   /**
