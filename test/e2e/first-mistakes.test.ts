@@ -1,6 +1,9 @@
 /** The command's advice for the mistakes of a new user. */
+
 import { once } from "node:events";
+import { statSync, writeFileSync } from "node:fs";
 import { createConnection } from "node:net";
+import { join } from "node:path";
 import { connect } from "@copse/client";
 import { afterAll, expect, it } from "vitest";
 import { CertificateAuthority } from "../support/certificates.ts";
@@ -103,4 +106,15 @@ it("create warns about a TTL that looks like seconds, and keeps its meaning", as
     [60, ""],
     [60_000, ""],
   ]);
+});
+
+it("setacl takes the last default and a plus in a user, and a backup ignores a leftover", async () => {
+  const { url } = await serve(temporaryFolder("mistakes"), await freePort());
+  const item = `digest:ann+ci:${"A".repeat(27)}=+ip:127.0.0.1:read`;
+  expect((await copse(url, "setacl", "/", "--no-default", "--default", item)).err).toBe("");
+  expect((await copse(url, "getacl", "/")).out).toContain(`default ${item}`);
+  const backup = join(temporaryFolder("mistakes"), "backup");
+  writeFileSync(`${backup}.part`, "", { mode: 0o644 });
+  await copse(url, "snapshot", "save", backup);
+  expect(statSync(backup).mode & 0o077).toBe(0);
 });

@@ -426,6 +426,13 @@ it("exports through a link to a folder only while both znodes of a file agree", 
 it("says that --dir writes no --file", async () => {
   await client.create("/both", "1");
   const folder = folderOf({});
-  const { code, err } = await run("export", "/both", "--dir", folder, "--file", join(folder, "all"));
+  const { code, err } = await run(
+    "export",
+    "/both",
+    "--dir",
+    folder,
+    "--file",
+    join(folder, "all"),
+  );
   expect([code, err]).toEqual([0, expect.stringContaining("all is not written")]);
 });

@@ -73,7 +73,8 @@ function itemOf(text: string): AclItem {
   // The hub may be newer than this command.
   const all = text
     .slice(0, last)
-    .split(/\+(?=[a-z0-9]+:)/)
+    // The user of a digest may contain a plus.
+    .split(/(?<!(?:^|\+)digest:[^:]*)\+(?=[a-z0-9]+:)/)
     .map((one) => ({
       scheme: one.slice(0, one.indexOf(":")) as Scheme,
       id: one.slice(one.indexOf(":") + 1),

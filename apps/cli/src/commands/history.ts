@@ -122,7 +122,8 @@ export async function diff(path: string, flags: DiffFlags, shared: SharedFlags):
     const given = flags.from === undefined ? null : await pastMomentOf(copse, path, flags.from);
     const to = flags.to === undefined ? copse.zxid : await momentOf(copse, path, flags.to);
     const from =
-      given ?? (flags.to === undefined ? last : await lastChangeAt(copse, path, scope, to)).zxid - 1;
+      given ??
+      (flags.to === undefined ? last : await lastChangeAt(copse, path, scope, to)).zxid - 1;
     for (const { path: at, was, is } of await changedBetween(copse, path, from, to, { scope }))
       printDiff(at, was, is, shared);
   });

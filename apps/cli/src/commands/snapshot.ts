@@ -28,6 +28,8 @@ export async function saveSnapshot(file: string, shared: SharedFlags): Promise<v
   await withClient(shared, { readOnly: true }, async (copse) => {
     const temporary = `${file}.part`;
     try {
+      // A leftover would keep its own mode.
+      rmSync(temporary, { force: true });
       await downloadSnapshot(copse, temporary, shared.waitMs);
       const summary = describeSnapshot(temporary);
       renameSync(temporary, file);

@@ -32,6 +32,10 @@ export function writtenPathOf(text: string): string {
   return pathOf(text);
 }
 
-export function collect(value: string, before: readonly string[] | undefined): readonly string[] {
-  return [...(before ?? []), value];
+/** @param before false after the flag's negation */
+export function collect(
+  value: string,
+  before: readonly string[] | false | undefined,
+): readonly string[] {
+  return [...(before || []), value];
 }
