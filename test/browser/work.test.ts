@@ -279,7 +279,9 @@ it("Delete and rm -r name the holders below the path, and no others", async () =
   await page.getByText("More", { exact: true }).click();
   await page.getByRole("button", { name: "Delete" }).click();
   const warning = page.getByRole("dialog").getByRole("alert");
-  expect(await textOf(warning)).toMatch(/^This breaks held locks.* one. shop-2 holds \/old\/a\/1$/);
+  await expect
+    .poll(() => textOf(warning))
+    .toMatch(/^This breaks held locks.* one. shop-2 holds \/old\/a\/1$/);
   for (const width of [1_440, 390]) {
     await page.setViewportSize({ width, height: 900 });
     await page.screenshot(picture(`delete-${width}`));
