@@ -51,7 +51,7 @@ export class AffectedView extends PageElement {
     return notice(
       "warn",
       html`<p><b>This breaks held locks.</b> A holder that still works would overlap with the next one.</p>
-        ${lines.map((line) => html`<p>${spelledOut(line)}</p>`)}`,
+        ${lines.map((line) => html`<p>${line}</p>`)}`,
     );
   }
 
