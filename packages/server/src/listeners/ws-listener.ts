@@ -214,7 +214,8 @@ export class WsListener extends ClientSockets implements ClientListener {
     };
     const refusal = refusalOf(upgrade, this.#options);
     if (refusal !== null) return this.#refuse(request, socket, head, refusal);
-    const certificate = this.#certificateOf(request);
+    // The operators' port has no TLS.
+    const certificate = isOperators ? null : this.#certificateOf(request);
     if (certificate === "wrong")
       return refuseUpgrade(socket, this.#options.entrance.refused("certificate", 403, address));
     const values = offersDeflate(request.headers) ? this.#values : null;
