@@ -1,4 +1,5 @@
 /** Identities: how clients prove them, and when they end (SPEC.md, part A). */
+import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { SignJWT, UnsecuredJWT } from "jose";
@@ -502,4 +503,17 @@ describe("a revocation", () => {
     expect(refused.session["error"]).toMatchObject({ code: "AUTH_FAILED" });
     await again.destroy();
   });
+});
+
+test("[A14] announces no end of an admin's password beside a token", async () => {
+  const hash = createHash("sha1").update("ann:secret").digest("base64");
+  const hub = await startHub({ identityFile: identityFile({ admins: [`digest ann:${hash}`] }) });
+  const auth = [
+    { scheme: "token", credential: await issuer.token() },
+    { scheme: "digest", credential: "ann:secret" },
+  ];
+  const client = await RawClient.connect(hub.url, { auth });
+  expect(await client.ask({ op: "whoami" })).toMatchObject({ admin: true });
+  expect(client.events).toEqual([]);
+  await hub.destroy();
 });

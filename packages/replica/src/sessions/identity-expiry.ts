@@ -272,7 +272,8 @@ export class IdentityExpiry {
   }
 }
 
-function noticeAt({ provedAt = 0, expiresAt = Number.POSITIVE_INFINITY }: Proof): number {
+function noticeAt({ provedAt = 0, expiresAt }: Proof): number {
+  if (expiresAt === undefined) return Number.POSITIVE_INFINITY;
   const life = expiresAt - provedAt;
   return Math.max(expiresAt - Math.max(life / 5, noticeMsMin), provedAt + life / 2);
 }
