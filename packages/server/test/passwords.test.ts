@@ -1,7 +1,7 @@
 /** Password hashes are computed in a fair order, and only if they are needed. */
 import { createHash } from "node:crypto";
 import { expect, it } from "vitest";
-import { PasswordProver } from "../src/credentials/passwords.ts";
+import { hashPassword, PasswordProver } from "../src/credentials/passwords.ts";
 
 const limits = { derivationsPerAddress: 100, superFailuresPerMinute: 10 };
 const asking = { salt: "c", address: "192.0.2.1", isWanted: () => true, proved: null };
@@ -67,4 +67,15 @@ it("a password is not hashed after its client has left", async () => {
   );
   await Promise.all(asked);
   expect(prover.derived).toBe(2);
+});
+
+it("[C13] super passwords that arrive together share the limit of wrong ones", async () => {
+  const strict = { ...limits, superFailuresPerMinute: 1 };
+  const prover = new PasswordProver(await hashPassword("right"), strict);
+  const ask = (credential: string): Promise<unknown> =>
+    new Promise((resolve) => prover.proveOne({ scheme: "super", credential }, asking, resolve));
+  for (const outcome of await Promise.all(["right", "right"].map(ask)))
+    expect(outcome).toHaveProperty("proofs");
+  const outcomes = await Promise.all(["a", "b", "c"].map(ask));
+  expect(outcomes.filter((one) => one !== "throttled")).toEqual([{ wrong: "refused" }]);
 });

@@ -136,11 +136,14 @@ export class PasswordProver {
     const [, salt, wanted] = hashPattern.exec(this.superHash ?? "") ?? [];
     if (salt === undefined || wanted === undefined) return done(wrong);
     const failures = this.#failures.of(request.address);
-    if (failures.isEmpty) {
+    const throttle = (): void => {
       this.#count("superFailuresPerMinute");
-      return done("throttled");
-    }
+      done("throttled");
+    };
+    if (failures.isEmpty) return throttle();
     this.#derive(password, salt, request, (hash) => {
+      // Other guesses may have used up the budget while this one waited.
+      if (failures.isEmpty) return throttle();
       if (hash === null) return done("busy");
       if (timingSafeEqual(hash, Buffer.from(wanted, "base64")))
         return done({ proofs: [{ identities: [superIdentity] }] });
