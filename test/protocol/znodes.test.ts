@@ -1,6 +1,7 @@
 /** Programs without a client can use znodes over plain HTTP, with the commands of the guide. */
 import { readFileSync } from "node:fs";
 import * as http from "node:http";
+import { createConnection } from "node:net";
 import { connect } from "@copse/client";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { type Hub, nativeUws, startHub } from "../support/hub.ts";
@@ -197,4 +198,27 @@ it("[N2] ?wait=500 is half a second", async () => {
   onTestFinished(() => hub.destroy());
   const signal = AbortSignal.timeout(20_000);
   expect((await fetch(`${hub.page}/v1/znodes/?wait=500`, { signal })).status).toBe(200);
+});
+
+describe("[N3] a stream is forgotten if its client leaves", () => {
+  const request = "GET /v1/znodes/a?stream HTTP/1.1\r\nHost: localhost\r\n";
+
+  it.each(transports)("while its password is checked, by %s", async (transport) => {
+    const own = await startHub({ uws: transport === "uws" ? await nativeUws() : null });
+    onTestFinished(own.destroy);
+    const socket = createConnection(own.port, "127.0.0.1").resume();
+    socket.end(`${request}Authorization: ${basicOf("ann:secret")}\r\n\r\n`);
+    await expect.poll(() => own.metrics()).toContain("copse_derivations_total 1");
+    await expect.poll(() => own.member.figures.connections).toBe(0);
+  });
+
+  it("while it waits behind another one", async () => {
+    const own = await startHub({ uws: null });
+    onTestFinished(own.destroy);
+    const socket = createConnection(own.port, "127.0.0.1");
+    socket.write(`${request}\r\n`.repeat(2));
+    await expect.poll(() => own.member.figures.subscriptions).toBe(2);
+    socket.destroy();
+    await expect.poll(() => own.member.figures.connections).toBe(0);
+  });
 });

@@ -34,7 +34,7 @@ export interface HttpExchange {
   body(onBytes: (bytes: number) => void): Promise<Buffer | "too long" | "broken off">;
   /**
    * Allows the answer to come this much later.
-   * @param onGone is called if the peer leaves meanwhile
+   * @param onGone is called if the peer has left, or leaves meanwhile
    */
   delay(ms: number, onGone: () => void): void;
   /** @param left is called once the answer has left, or the peer is gone */

@@ -251,7 +251,8 @@ function exchangeOf(
     body,
     // The transport waits for answers without a limit.
     delay: (_ms, gone) => {
-      onGone = gone;
+      if (isGone) gone();
+      else onGone = gone;
     },
     answer: (answer, left = () => {}) => {
       say(() => {

@@ -309,7 +309,12 @@ function exchangeOf(
         return "broken off";
       }
     },
-    delay: (ms, onGone) => void response.setTimeout(stillMsMax + ms).once("close", onGone),
+    delay: (ms, onGone) => {
+      if (request.socket.destroyed) return onGone();
+      response.setTimeout(stillMsMax + ms);
+      // As in `answer`.
+      (response.socket === null ? request : response).once("close", onGone);
+    },
     answer: (answer, left = () => {}) => {
       // The peer has gone, and `close` will not come again.
       if (response.destroyed || request.socket.destroyed) return left();
