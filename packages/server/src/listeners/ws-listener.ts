@@ -112,9 +112,8 @@ export class WsListener extends ClientSockets implements ClientListener {
     );
     this.#web.timeout = stillMsMax;
     this.#web.on("timeout", cutUnlessHeard);
-    this.#web.on(tls === null ? "connection" : "secureConnection", (socket: Socket) =>
-      this.#enter(socket),
-    );
+    // Not "secureConnection", because a socket may never begin its handshake.
+    this.#web.on("connection", (socket: Socket) => this.#enter(socket));
     this.#upgrades = newUpgrades(options.limits.frameBytes);
     this.#compressingUpgrades = newUpgrades(options.limits.frameBytes);
     this.#compressingUpgrades.on("headers", (headers) => headers.push(acceptance));
@@ -220,7 +219,8 @@ export class WsListener extends ClientSockets implements ClientListener {
       return refuseUpgrade(socket, this.#options.entrance.refused("certificate", 403, address));
     const values = offersDeflate(request.headers) ? this.#values : null;
     const upgrades = values === null ? this.#upgrades : this.#compressingUpgrades;
-    this.#leave(socket);
+    // Node has no public way from a TLS socket to the one that carries it.
+    this.#leave((socket as Duplex & { _parent?: Duplex | null })._parent ?? socket);
     if (isSpare) {
       const timer = setTimeout(() => socket.destroy(), spareMsMax);
       socket.once("close", () => clearTimeout(timer));
