@@ -517,3 +517,15 @@ test("[A14] announces no end of an admin's password beside a token", async () =>
   expect(client.events).toEqual([]);
   await hub.destroy();
 });
+
+test("[A19] a login without an invitation does not count as a wrong token", async () => {
+  const budgets = { tokenFailuresPerMinute: 1 };
+  const hub = await startHub({ identityFile: identityFile({}), budgets });
+  const post = async (headers: Record<string, string>): Promise<number> =>
+    (await fetch(`${hub.page}/login.json`, { method: "POST", headers })).status;
+  expect(await post({ Origin: "https://foreign.example" })).toBe(403);
+  expect((await withToken(hub, await issuer.token())).session["error"]).toBeUndefined();
+  const wrong = { "Copse-Invitation": "wrong" };
+  expect([await post(wrong), await post(wrong)]).toEqual([403, 429]);
+  await hub.destroy();
+});

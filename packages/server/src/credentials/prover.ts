@@ -80,6 +80,8 @@ export class CredentialProver {
 
   /** A wrong invitation counts against its address like any wrong token. */
   async acceptInvitation(invitation: string, address: string): Promise<LoginOutcome> {
+    // A foreign page can send the request, but not its header, and must not lock out its visitor.
+    if (invitation === "") return "refused";
     const outcome = await new Promise<AuthOutcome>((done) =>
       this.#proveToken(invitation, address, done),
     );
