@@ -83,6 +83,16 @@ describe.each(transports)("/v1/znodes by %s", (transport) => {
     expect(await statusOf("DELETE", "/versioned?version=1", { "If-Match": "*" })).toBe(204);
   });
 
+  it("[N4] respects the offset of a date", async () => {
+    await put("/zoned", "a");
+    const inAnHour = new Date(Date.now() + 3_600_000).toUTCString();
+    const statusIn = (zone: string): Promise<number> =>
+      statusOf("PUT", "/zoned", { "If-Unmodified-Since": inAnHour.replace("GMT", zone) });
+    expect(await statusIn("+0200")).toBe(412);
+    expect(await statusIn("GMT+0200 (Eastern European Time)")).toBe(412);
+    expect(await statusIn("+0000")).toBe(200);
+  });
+
   it("[N7] reads every switch in the same way", async () => {
     await put("/app/below", "1");
     for (const off of ["false", "0", "no", "OFF"])

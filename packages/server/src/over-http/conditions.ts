@@ -45,8 +45,10 @@ export class Conditions {
     this.#ifMatch = tagsOf(exchange.header("if-match"));
     this.#ifNoneMatch = tagsOf(exchange.header("if-none-match"));
     const date = this.#ifMatch === null ? exchange.header("if-unmodified-since") : undefined;
+    // One form of HTTP names no zone, but a second zone would replace the sender's offset.
+    const zone = /:\d\d (?:GMT)?[+-]\d\d/.test(date ?? "") ? "" : " GMT";
     // `Date.parse` also accepts text such as "1". All three forms of HTTP have a time of day.
-    const ms = /\d\d:\d\d:\d\d/.test(date ?? "") ? Date.parse(`${date} GMT`) : Number.NaN;
+    const ms = /\d\d:\d\d:\d\d/.test(date ?? "") ? Date.parse(`${date}${zone}`) : Number.NaN;
     this.#unmodifiedSince = Number.isNaN(ms) ? null : ms;
     if (!isWrite) return;
     if (date !== undefined && this.#unmodifiedSince === null)
