@@ -209,3 +209,13 @@ describe("[C15] is not closed as too slow", () => {
     expect(performance.now() - begun).toBeGreaterThan(stallMs + 1_000);
   });
 });
+
+it("[C2] [H5] accepts the hub's own page through a forwarded port", async () => {
+  const hub = await startHub({ localPages: "own", advertise: "wss://hub.example/v1" });
+  const own = `http://127.0.0.1:${hub.port}`;
+  const statusFor = async (origin: string): Promise<number> =>
+    (await fetch(`${own}/v1/http`, { method: "POST", headers: { origin } })).status;
+  expect(await statusFor("http://127.0.0.1:1")).toBe(403);
+  expect(await statusFor(own)).toBe(200);
+  await hub.destroy();
+});

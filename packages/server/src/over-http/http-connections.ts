@@ -72,7 +72,8 @@ export class HttpConnections {
     if (this.#options.sharesPort === true) return this.#respond(exchange, 501);
     const { address, query } = exchange;
     const origin = exchange.header("origin");
-    const upgrade = { path: "/v1", query, address, origin, offered: undefined };
+    const host = exchange.header("host");
+    const upgrade = { path: "/v1", query, address, origin, host, offered: undefined };
     const refusal = refusalOf(upgrade, this.#options);
     if (refusal !== null) return this.#respond(exchange, refusal.status);
     const certificate = exchange.certificate();
