@@ -222,3 +222,12 @@ describe("[N3] a stream is forgotten if its client leaves", () => {
     await expect.poll(() => own.member.figures.connections).toBe(0);
   });
 });
+
+it("[N6] accepts the host of an origin with a port", async () => {
+  const origins = ["http://plain.example:8080", "https://app.example:8443"];
+  const own = await startHub({ origins, isInsecure: true });
+  onTestFinished(own.destroy);
+  base = `http://127.0.0.1:${own.port}/v1/znodes`;
+  const hosts = ["plain.example:8080", "app.example:8443", "other.example:8443"];
+  expect(await Promise.all(hosts.map((host) => statusFor({ host })))).toEqual([200, 200, 421]);
+});

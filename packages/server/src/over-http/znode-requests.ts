@@ -128,6 +128,7 @@ export class ZnodeRequests {
       isIP(host.replace(/^\[|\]$/g, "")) !== 0 ||
       host === "localhost" ||
       origins.allows(`https://${host}`) ||
+      origins.allows(`https://${exchange.header("host")}`) ||
       origins.allows(`http://${exchange.header("host")}`);
     if (!isOurs && !isVerified && method !== "OPTIONS")
       return entrance.refused("origin", 421, exchange.address, host);
