@@ -225,3 +225,20 @@ it("[I9] notes a retired key, and counts its logins", async () => {
   );
   expect(await hub.metrics()).toContain("copse_logins_refused_total 8");
 });
+
+it("[I9] only notes the expired token of a page that uses plain HTTP", async () => {
+  const hub = await startHub({ identityFile });
+  const admin = await connect(hub.url, { token: await issuer.token() });
+  onTestFinished(() => admin.close().then(hub.destroy));
+  for (const [sub, more] of Object.entries({ person: { origin: hub.page }, program: {} })) {
+    const expired = await issuer.token({ sub, issuedAgo: 600, expiresIn: -300 });
+    const headers = { ...more, authorization: `Bearer ${expired}` };
+    for (let count = 0; count < 8; count++) await fetch(`${hub.page}/v1/znodes/`, { headers });
+  }
+  const errors = async () =>
+    diagnose(await gatherFacts(admin))
+      .flatMap(({ severity, text }) => (severity === "note" ? [] : [text]))
+      .join("\n");
+  await expect.poll(errors).toContain("acme:program");
+  expect(await errors()).not.toContain("acme:person");
+});

@@ -27,7 +27,8 @@ export type InnerReply<O extends Op> =
   | ReplyOf<O>
   | { readonly zxid: number; readonly error: Refusal };
 
-type InnerOrigin = Pick<HttpExchange, "address" | "unsentBytes">;
+type InnerOrigin = Pick<HttpExchange, "address" | "unsentBytes"> &
+  Partial<Pick<HttpExchange, "header">>;
 
 const closed: Refusal = { code: "UNAVAILABLE", message: "the member closed the connection" };
 
@@ -56,7 +57,8 @@ export class InnerClient implements FrameSocket {
   ) {
     this.clock = clock;
     this.#origin = origin;
-    this.#client = sockets.add(this, origin.address, certificate);
+    const hasOrigin = origin.header?.("origin") !== undefined;
+    this.#client = sockets.add(this, origin.address, certificate, { hasOrigin });
   }
 
   get unsentBytes(): number {

@@ -18,7 +18,12 @@ export interface InnerConnection
 
 /** Connects a client inside the process to the member. */
 export interface InnerSockets {
-  add(socket: FrameSocket, address: string, certificate: Proof | null): InnerConnection;
+  add(
+    socket: FrameSocket,
+    address: string,
+    certificate: Proof | null,
+    more?: { readonly hasOrigin: boolean },
+  ): InnerConnection;
 }
 
 export interface RequestClock extends Clock {
