@@ -161,7 +161,8 @@ export class ClientSocket {
       this.#heardAt = now;
     }
     const silentMs = now - this.#heardAt;
-    if (silentMs >= 2 * silenceMs) this.terminate();
+    // A pause of this process may have skipped the time for the ping.
+    if (silentMs >= 2 * silenceMs && this.#isAsked) this.terminate();
     else if (silentMs >= silenceMs && !this.#isAsked) {
       this.#isAsked = true;
       this.#socket.ping();
