@@ -231,3 +231,23 @@ it("[N6] accepts the host of an origin with a port", async () => {
   const hosts = ["plain.example:8080", "app.example:8443", "other.example:8443"];
   expect(await Promise.all(hosts.map((host) => statusFor({ host })))).toEqual([200, 200, 421]);
 });
+
+it.each(transports)("[C13] refuses an unfinished upload over its budget, by %s", async (by) => {
+  const uws = by === "uws" ? await nativeUws() : null;
+  const own = await startHub({ uws, budgets: { receivedBytesPerAddress: 2_500_000 } });
+  onTestFinished(own.destroy);
+  const url = `${own.page}/v1/znodes/a`;
+  const body = "x".repeat(1_000_000);
+  const uploads = Array.from({ length: 6 }, () => http.request(url, { method: "PUT" }));
+  const answer = new Promise<http.IncomingMessage>((resolve) => {
+    for (const upload of uploads) upload.on("response", resolve).on("error", () => {});
+  });
+  for (const upload of uploads) upload.flushHeaders();
+  await expect.poll(() => own.member.figures.sessions).toBe(uploads.length);
+  for (const upload of uploads) upload.write(body);
+  expect((await answer).statusCode).toBe(503);
+  for (const upload of uploads) upload.destroy();
+  await expect.poll(() => own.member.figures.connections).toBe(0);
+  expect((await fetch(url, { method: "PUT", body })).status).toBe(201);
+  expect(await (await fetch(url)).text()).toHaveLength(body.length);
+});

@@ -28,7 +28,7 @@ export interface HttpExchange {
   /** In lower case. */
   headerNames(): readonly string[];
   /**
-   * Call it before the first `await`, because earlier data are not kept.
+   * Call it before the first `await`, because earlier data are not kept. An answer drops all data.
    * @param onBytes is called with the bytes of each part
    */
   body(onBytes: (bytes: number) => void): Promise<Buffer | "too long" | "broken off">;

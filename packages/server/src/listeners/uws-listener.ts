@@ -220,14 +220,14 @@ function exchangeOf(
     onGone();
   });
   const method = request.getMethod().toUpperCase();
+  let chunks: Buffer[] = [];
   const body: HttpExchange["body"] = (came) =>
     new Promise((resolve) => {
-      let chunks: Buffer[] = [];
       let bytes = 0;
       onGone = () => resolve("broken off");
       response.onData((chunk, isLast) => {
         bytes += chunk.byteLength;
-        if (bytes > bytesMax) chunks = [];
+        if (bytes > bytesMax || isGone) chunks = [];
         else chunks.push(Buffer.from(new Uint8Array(chunk)));
         came(chunk.byteLength);
         if (isLast) resolve(bytes > bytesMax ? "too long" : Buffer.concat(chunks));
@@ -255,6 +255,7 @@ function exchangeOf(
       else onGone = gone;
     },
     answer: (answer, left = () => {}) => {
+      chunks = [];
       say(() => {
         isGone = true;
         write(response, method, answer);

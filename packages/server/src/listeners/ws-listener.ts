@@ -284,6 +284,7 @@ function exchangeOf(
   certificate: HttpExchange["certificate"],
 ): HttpExchange {
   const { path, query } = partsOfTarget(request.url ?? "/");
+  let chunks: Buffer[] = [];
   const exchange: Omit<HttpExchange, "unsentBytes"> = {
     method: request.method ?? "GET",
     path,
@@ -293,14 +294,13 @@ function exchangeOf(
     header: (name) => joinHeader(request.headers[name]),
     headerNames: () => Object.keys(request.headers),
     body: async (onBytes) => {
-      let chunks: Buffer[] = [];
       let bytes = 0;
       try {
         // Reads a long body to its end, because Node would otherwise close the socket first.
         for await (const chunk of request as AsyncIterable<Buffer>) {
           bytes += chunk.length;
           if (bytes > ignoredShare * bytesMax) return "broken off";
-          if (bytes > bytesMax) chunks = [];
+          if (bytes > bytesMax || response.writableEnded) chunks = [];
           else chunks.push(chunk);
           onBytes(chunk.length);
         }
@@ -316,6 +316,7 @@ function exchangeOf(
       (response.socket === null ? request : response).once("close", onGone);
     },
     answer: (answer, left = () => {}) => {
+      chunks = [];
       // The peer has gone, and `close` will not come again.
       if (response.destroyed || request.socket.destroyed) return left();
       response.setTimeout(stillMsMax);

@@ -100,6 +100,11 @@ export class InnerClient implements FrameSocket {
     return body;
   }
 
+  /** Resolves when the connection ends. It takes the place of `follow`. */
+  ended(): Promise<Refusal> {
+    return new Promise((resolve) => this.follow((event) => event === null && resolve(closed)));
+  }
+
   /** Resolves to true when a watch fires, and to false after the time or the connection's end. */
   watchFires(waitMs: number): Promise<boolean> {
     return new Promise((resolve) => {

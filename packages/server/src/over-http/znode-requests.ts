@@ -156,11 +156,12 @@ export class ZnodeRequests {
     if (connected.session !== null) client.keepSession(connected.session.timeout);
     if (method === "DELETE") return deleteZnode(call, client, answers);
     if (arriving !== null) {
-      const body = await arriving;
+      // No budget counts the upload of a closed connection, and only an answer drops it.
+      const body = await Promise.race([arriving, client.ended()]);
       if (body === "too long") return refuse("TOO_LARGE", "the body is too long", call.path);
       if (body === "broken off")
         return refuse("BAD_ARGUMENTS", "the body is incomplete", call.path);
-      return putZnode(call, body, client, answers);
+      return Buffer.isBuffer(body) ? putZnode(call, body, client, answers) : body;
     }
     if (!call.isStream || method === "HEAD")
       return this.#reads.answer({ call, exchange, answers }, client);
