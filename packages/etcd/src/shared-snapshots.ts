@@ -46,6 +46,8 @@ export class SharedSnapshots {
   /** @returns the revision up to which entries are deleted */
   async save(reading: SnapshotReading, place: LogPosition): Promise<number> {
     const before = await this.newest();
+    // A member that lags may not know yet that it has a successor.
+    if (before !== null && before.place.index >= place.index) return 0;
     let pieces = 0;
     const folder = sortable(place.index);
     for await (const text of piecesOf(reading))

@@ -47,6 +47,7 @@ export class SnapshotSaving {
     this.#bytes = 0;
     const saveAndTrim = async (): Promise<void> => {
       const until = await this.#snapshots.save(reading, place).finally(() => {
+        reading.close();
         this.#isSaving = false;
       });
       if (compacts && until > 0) await this.#etcd.compact(until);

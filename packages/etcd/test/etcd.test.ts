@@ -1,12 +1,28 @@
-/** Streams and leases that end while they begin. */
-import { afterEach, expect, it } from "vitest";
+/** The parts of the engine, with streams that end and members that lag. */
+import type { SnapshotReading } from "@copse/log";
+import { afterAll, expect, it, onTestFinished } from "vitest";
 import { EtcdProcesses, hasEtcd } from "../../../test/support/etcd.ts";
 import { killAll } from "../../../test/support/processes.ts";
+import { beginning } from "../src/entry.ts";
 import { Etcd, endOf } from "../src/etcd.ts";
 import { Keys } from "../src/keys.ts";
 import { Lease } from "../src/lease.ts";
+import { SharedSnapshots } from "../src/shared-snapshots.ts";
 
-afterEach(killAll);
+afterAll(killAll);
+
+let shared: Promise<EtcdProcesses> | undefined;
+
+async function endpoint(): Promise<string> {
+  shared ??= EtcdProcesses.start(1);
+  return (await shared).endpoints;
+}
+
+async function client(): Promise<Etcd> {
+  const etcd = new Etcd({ endpoints: [await endpoint()], tls: null, user: null });
+  onTestFinished(() => etcd.close());
+  return etcd;
+}
 
 it("a watch that ends before anybody reads it leaves no error to the process", async () => {
   const etcd = new Etcd({ endpoints: ["127.0.0.1:1"], tls: null, user: null });
@@ -22,8 +38,7 @@ it("a watch that ends before anybody reads it leaves no error to the process", a
 it.runIf(hasEtcd("a lease"))(
   "a lease that ends while it begins doesn't hold the member's id",
   async () => {
-    const { endpoints } = await EtcdProcesses.start(1);
-    const etcd = new Etcd({ endpoints: [endpoints], tls: null, user: null });
+    const etcd = await client();
     const keys = new Keys("tested");
     const host = { factsText: () => "{}", isTaken: () => {}, answers: () => {} };
     const lease = new Lease(etcd, keys, "1", host);
@@ -32,6 +47,21 @@ it.runIf(hasEtcd("a lease"))(
     await running;
     const { kvs } = await etcd.range({ key: keys.members, range_end: endOf(keys.members) });
     expect(kvs).toEqual([]);
-    etcd.close();
   },
 );
+
+it.runIf(hasEtcd("snapshots"))("only a newer snapshot replaces the shared one", async () => {
+  const snapshots = new SharedSnapshots(await client(), new Keys("saved"));
+  const newestAfter = async (index: number): Promise<string> => {
+    const pieces = [`state ${index}`];
+    const reading: Pick<SnapshotReading, "next" | "close"> = {
+      next: (done) => done(null, pieces.shift() ?? null),
+      close: () => {},
+    };
+    await snapshots.save(reading as SnapshotReading, { ...beginning, index, revision: index });
+    return snapshots.piece((await snapshots.newest())!, 0);
+  };
+  expect(await newestAfter(10)).toBe("state 10");
+  expect(await newestAfter(20)).toBe("state 20");
+  expect(await newestAfter(15)).toBe("state 20");
+});
