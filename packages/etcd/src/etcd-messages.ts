@@ -124,6 +124,7 @@ const nested: Readonly<Record<string, object>> = {
     canceled: [4, "bool"],
     compact_revision: [5, "int64"],
     cancel_reason: [6, "string"],
+    fragment: [7, "bool"],
     events: [11, "Event", "repeated"],
   }),
   LeaseGrantRequest: message({ TTL: [1, "int64"], ID: [2, "int64"] }),
@@ -201,6 +202,8 @@ export interface WatchResponse {
   readonly canceled: boolean;
   readonly compact_revision: number;
   readonly cancel_reason: string;
+  /** The next response may have more events of the last revision. */
+  readonly fragment: boolean;
   /** `type` 0: put, 1: deleted. */
   readonly events: readonly { readonly type: number; readonly kv: KeyValue }[];
 }

@@ -11,7 +11,7 @@ import type { OrderedEntry } from "@copse/replica";
 import { beginning, decodeEntry, type LogPosition, next } from "./entry.ts";
 import { authorOf, type EntryKey, entryKeys, rangesOf } from "./entry-keys.ts";
 import { type Etcd, endOf, isTooLarge } from "./etcd.ts";
-import type { KeyValue } from "./etcd-messages.ts";
+import type { KeyValue, WatchResponse } from "./etcd-messages.ts";
 import type { Keys } from "./keys.ts";
 import { getLong } from "./long-values.ts";
 
@@ -188,10 +188,15 @@ export class LogReader {
     const { responses, end } = await this.#etcd.watch(start);
     this.#endWatch = end;
     if (this.#isOver) return end();
-    for await (const { canceled, created, events } of responses) {
+    let held: WatchResponse["events"] = [];
+    for await (const { canceled, created, fragment, events } of responses) {
       if (canceled) return end();
       if (created) this.#host.follows(true);
-      await this.#onWatchEvents(events);
+      // After a broken stream, reading goes on with the next revision, so each is given whole.
+      const all = held.concat(events);
+      const last = all.at(-1)?.kv.mod_revision;
+      held = fragment ? all.splice(all.findIndex(({ kv }) => kv.mod_revision === last)) : [];
+      await this.#onWatchEvents(all);
     }
   }
 

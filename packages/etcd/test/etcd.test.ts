@@ -1,12 +1,13 @@
 /** The parts of the engine, with streams that end and members that lag. */
 import type { SnapshotReading } from "@copse/log";
-import { afterAll, expect, it, onTestFinished } from "vitest";
+import { afterAll, expect, it, onTestFinished, vi } from "vitest";
 import { EtcdProcesses, hasEtcd } from "../../../test/support/etcd.ts";
 import { killAll } from "../../../test/support/processes.ts";
-import { beginning } from "../src/entry.ts";
+import { beginning, encodeEntry } from "../src/entry.ts";
 import { Etcd, endOf } from "../src/etcd.ts";
 import { Keys } from "../src/keys.ts";
 import { Lease } from "../src/lease.ts";
+import { LogReader } from "../src/log-reader.ts";
 import { SharedSnapshots } from "../src/shared-snapshots.ts";
 
 afterAll(killAll);
@@ -65,3 +66,43 @@ it.runIf(hasEtcd("snapshots"))("only a newer snapshot replaces the shared one", 
   expect(await newestAfter(20)).toBe("state 20");
   expect(await newestAfter(15)).toBe("state 20");
 });
+
+it.runIf(hasEtcd("a watch")).each(["breaks", "goes on"])(
+  "every entry is read if the watch %s after a fragment",
+  async (fate) => {
+    const [etcd, keys] = [await client(), new Keys(fate)];
+    const watch = etcd.watch.bind(etcd);
+    // A watch that begins behind gets several revisions in one response, which etcd splits.
+    vi.spyOn(etcd, "watch").mockImplementationOnce(async (range) => {
+      for (const batch of ["abc", "def", "ghi", "jkl"]) {
+        const puts = [...batch].map((name) => ({
+          key: `${keys.entries}1/${name}`,
+          value: encodeEntry({ time: 0, term: 0 }, name.repeat(280_000)),
+        }));
+        puts.push({ key: keys.head, value: "1" });
+        await etcd.txn({ compare: [], success: puts.map((request_put) => ({ request_put })) });
+      }
+      const { responses, end } = await watch(range);
+      async function* cut() {
+        for await (const response of responses) {
+          yield response;
+          if (fate === "breaks" && response.events.length > 0) return end();
+        }
+      }
+      return { responses: cut(), end };
+    });
+    let read = "";
+    const ignore = (): void => {};
+    const reader: LogReader = new LogReader(etcd, keys, {
+      ...{ live: ignore, heard: ignore, reached: ignore },
+      ...{ follows: ignore, failed: ignore, wentBack: ignore },
+      restore: async () => beginning,
+      accept: async (entries) => {
+        for (const { payload } of entries) read += String(payload)[0];
+        if (read.endsWith("l")) reader.end();
+      },
+    });
+    await reader.run();
+    expect(read).toBe("abcdefghijkl");
+  },
+);
