@@ -1,4 +1,5 @@
 import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { link, symlink } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
@@ -33,4 +34,14 @@ it("deletes small files, missing files, and the rest of a large one if time is s
   const from = performance.now();
   await removeFile(file, () => performance.now() - from > 20);
   expect(readdirSync(folder)).toEqual([]);
+});
+
+it.each([link, symlink])("leaves a file whole under its other name: %o", async (addName) => {
+  const kept = join(folder, "kept.snap");
+  writeFileSync(kept, Buffer.alloc(5 * MB));
+  await addName(kept, file);
+  await removeFile(file, () => false);
+  expect(readdirSync(folder)).toEqual(["kept.snap"]);
+  expect(statSync(kept).size).toBe(5 * MB);
+  rmSync(kept);
 });

@@ -8,8 +8,9 @@ const pauseMs = 5;
 /** @param path a new name of the file, which the next start removes */
 export async function removeFile(path: string, isHurried: () => boolean): Promise<void> {
   try {
-    const { size } = await fs.stat(path);
-    if (size > stepBytes) {
+    const { size, nlink } = await fs.lstat(path);
+    // Another name of the same file may be somebody's backup.
+    if (size > stepBytes && nlink === 1) {
       // Otherwise a power cut could leave an incomplete file with its former name.
       await syncNames(dirname(path));
       await shorten(path, size, isHurried);
