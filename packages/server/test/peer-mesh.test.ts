@@ -93,3 +93,14 @@ it.each<[PeerRefusal, string[]]>([
   await failed;
   expect(mesh.faults.map(({ subject }) => subject)).toEqual(subjects);
 });
+
+it("a secret that can't be made is a fault of a running member, and not its end", async () => {
+  const secrets = (): never => {
+    throw new Error("no home folder");
+  };
+  const mesh = new PeerMesh({ member: "2", secrets, tls: null, logger: pino({ level: "silent" }) });
+  onTestFinished(() => mesh.stop());
+  mesh.connect([{ id: "1", addresses: [`127.0.0.1:${await freePort()}`] }], "127.0.0.1:0");
+  const texts = (): string[] => mesh.faults.map(({ text }) => text);
+  await expect.poll(texts).toEqual(["no home folder", "no home folder"]);
+});

@@ -97,8 +97,8 @@ export class PeerMesh implements Mesh {
   listen(address: string): Promise<number> {
     const { host, port } = splitAddress(address);
     const pair = this.#tls;
-    if (this.#secretsFor(host) === "missing")
-      return Promise.reject(new ConfigError(needsSecret(`peer-listen: ${address}`)));
+    const why = this.#faultOfSecret(host, `peer-listen: ${address}`);
+    if (why !== null) return Promise.reject(new ConfigError(why));
     const accept = (socket: net.Socket): void => this.#accept(socket);
     const server =
       pair === null
@@ -177,6 +177,8 @@ export class PeerMesh implements Mesh {
   }
 
   follow(addresses: readonly string[]): void {
+    // An edge is useless without its link, so an unusable secret ends its start.
+    this.#secrets();
     this.#dial(feeder, this.#begin(feeder, addresses));
   }
 
@@ -247,12 +249,11 @@ export class PeerMesh implements Mesh {
     const { member } = this.#options;
     dialling.at = dialling.addresses[dialling.attempts++ % dialling.addresses.length]!;
     const { host, port } = splitAddress(dialling.at);
-    if (this.#secretsFor(host) === "missing") {
-      const why = needsSecret(
-        id === feeder ? `of: ${dialling.at}` : `member ${id} is at ${dialling.at}`,
-      );
-      this.#options.logger.error(why);
-      return this.#faults.undialled(id, why);
+    const what = id === feeder ? `of: ${dialling.at}` : `member ${id} is at ${dialling.at}`;
+    const fault = this.#faultOfSecret(host, what);
+    if (fault !== null) {
+      this.#options.logger.error(fault);
+      return this.#faults.undialled(id, fault);
     }
     const socket =
       pair === null
@@ -409,11 +410,13 @@ export class PeerMesh implements Mesh {
   /**
    * Certificates may replace secrets; otherwise an operator must choose one, except on loopback.
    */
-  #secretsFor(host: string): PeerSecrets | null | "missing" {
-    const secrets = this.#secrets();
-    return secrets?.isImplicit === true && this.#tls === null && !isLoopback(host)
-      ? "missing"
-      : secrets;
+  #faultOfSecret(host: string, what: string): string | null {
+    try {
+      const isImplicit = this.#secrets()?.isImplicit === true;
+      return isImplicit && this.#tls === null && !isLoopback(host) ? needsSecret(what) : null;
+    } catch (error) {
+      return (error as ConfigError).message;
+    }
   }
 
   #secrets(): PeerSecrets | null {
