@@ -42,8 +42,9 @@ export function snapshotIndex(name: string): number | null {
   return /^\d{16}\.snap$/.test(name) ? Number(name.slice(0, 16)) : null;
 }
 
+/** Only the names that the log and its disk make, because the directory may have a user's files. */
 export function isTemporary(name: string): boolean {
-  return name.endsWith(temporarySuffix);
+  return /^(\d{16}\.(snap|wal)|removed-\d+)\./.test(name) && name.endsWith(temporarySuffix);
 }
 
 export class SnapshotStore {

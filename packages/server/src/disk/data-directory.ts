@@ -103,7 +103,7 @@ function closeToOthers(path: string): void {
     const file = join(path, entry.name);
     // A backup that was copied into the volume may belong to root.
     if (entry.isFile() && [0, fs.statSync(file).uid].includes(process.getuid!()))
-      fs.chmodSync(file, 0o600);
+      fs.chmodSync(file, 0o600 | (fs.statSync(file).mode & fs.constants.S_IXUSR));
   }
 }
 

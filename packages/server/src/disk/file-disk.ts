@@ -39,7 +39,7 @@ const room: Uint8Array = new Uint8Array(65_536);
 const memoryBytesMax = 8_388_608;
 /** With so many waiting operations, the files stay lost until a restart. */
 const waitingMax = 4_096;
-/** Each start removes files with this suffix. */
+/** Each start removes the files `removed-N` with this suffix. */
 const temporary = ".tmp";
 const committing: number =
   fs.constants.O_WRONLY | fs.constants.O_CREAT | (fs.constants.O_DSYNC ?? 0);

@@ -7,7 +7,7 @@ import * as fs from "node:fs";
 import { join } from "node:path";
 
 /** `FILE.OFFSET.end` */
-const copyName = /^(.+)\.(\d+)\.end$/;
+const copyName = /^(.+\.wal)\.(\d+)\.end$/;
 
 export function rewriteEnd(directory: string, name: string, offset: number): void {
   const path = join(directory, name);

@@ -9,7 +9,7 @@ import { syncDirectory } from "./file-end.ts";
 import { identityFile, isElsewhere } from "./identity.ts";
 
 const waiting = /^(before-.+)\.(next|ready)$/;
-const own = /\.(wal|snap)$|^identity\.json$/;
+const own = /^\d+\.(wal|snap)$|^identity\.json$/;
 
 /**
  * @param reason names the folder with the old files: `before-REASON-TIME`
