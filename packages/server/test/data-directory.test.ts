@@ -18,3 +18,14 @@ it("a start and a recovery remove the hub's leftovers, and keep a user's files",
   expect.soft(names.filter((name) => fs.existsSync(join(data, name)))).toEqual(kept);
   expect(fs.statSync(join(data, "notes")).mode & 0o777).toBe(0o700);
 });
+
+it("a stale lock is replaced although its path is as long as a socket's may be", async () => {
+  const data = `${temporaryFolder("long")}/`.padEnd(103 - "/lock.sock".length, "d");
+  const [lock, stale] = [join(data, "lock.sock"), join(data, "stale")];
+  const hub = await startHub({}, data);
+  await expect(startHub({}, data)).rejects.toThrow("in use");
+  fs.linkSync(lock, stale);
+  await hub.stop();
+  fs.renameSync(stale, lock);
+  await (await startHub({}, data)).destroy();
+});

@@ -134,7 +134,8 @@ async function lockSocket(path: string, token: () => string): Promise<net.Server
     const lock = await listen(socket);
     if (lock !== null) return lock;
     if (await isAnswered(socket)) break;
-    const aside = socketPath(path, `stale-${token().slice(0, 6)}.sock`);
+    // No longer than the lock's name, whose path may be at the limit.
+    const aside = socketPath(path, `old${token()}`.slice(0, lockFile.length));
     try {
       fs.renameSync(socket, aside);
     } catch {
