@@ -27,7 +27,7 @@ export async function prepareCluster(
   cluster: string,
   { index, time, pieces }: FirstState,
 ): Promise<string> {
-  const etcd = new Etcd(access);
+  const etcd = await etcdFor(access, cluster);
   const { all, sealed, snapshots, snapshot, head } = new Keys(cluster);
   try {
     await etcd.txn({
@@ -57,7 +57,7 @@ export async function beginCluster(
   cluster: string,
   ticket: string,
 ): Promise<void> {
-  const etcd = new Etcd(access);
+  const etcd = await etcdFor(access, cluster);
   const { snapshot, head, trimmed, origin } = new Keys(cluster);
   const { folder, place } = JSON.parse(ticket) as SharedSnapshot;
   try {
@@ -81,10 +81,14 @@ export async function beginCluster(
   }
 }
 
+function etcdFor(access: EtcdAccess, cluster: string): Promise<Etcd> {
+  return Etcd.answering(access, new Keys(cluster).head);
+}
+
 const movedAway = "moved";
 
 export async function endCluster(access: EtcdAccess, cluster: string): Promise<void> {
-  const etcd = new Etcd(access);
+  const etcd = await etcdFor(access, cluster);
   try {
     const request_put = { key: new Keys(cluster).sealed, value: movedAway };
     await etcd.txn({ compare: [], success: [{ request_put }] });
@@ -97,7 +101,7 @@ export async function standingOf(
   access: EtcdAccess,
   cluster: string,
 ): Promise<"there" | "moved" | "none"> {
-  const etcd = new Etcd(access);
+  const etcd = await etcdFor(access, cluster);
   const { head, snapshot, sealed } = new Keys(cluster);
   try {
     // In one txn, because `prepareCluster` deletes all three keys at once.

@@ -79,6 +79,23 @@ export class Etcd {
         : credentials.createSsl(tls.ca ?? null, tls.key ?? null, tls.cert ?? null);
   }
 
+  /**
+   * Begins with an endpoint that answers, for a short task that doesn't repeat its calls.
+   * @param key one that the user may read
+   */
+  static async answering(access: EtcdAccess, key: string): Promise<Etcd> {
+    const etcd = new Etcd(access);
+    if (access.endpoints.length === 1) return etcd;
+    const probes = access.endpoints.map((one) => new Etcd({ ...access, endpoints: [one] }));
+    const answers = probes.map(async (probe, at) => {
+      await probe.range({ key, keys_only: true }).finally(() => probe.close());
+      return at;
+    });
+    // If none answers, the task's first call reports why.
+    etcd.#at = await Promise.any(answers).catch(() => 0);
+    return etcd;
+  }
+
   range(request: RangeRequest): Promise<RangeResponse> {
     return this.#call("KV", "Range", rangeOf(request));
   }

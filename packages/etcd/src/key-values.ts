@@ -17,7 +17,7 @@ const namesAtOnce = 5_000;
  * @throws Error if etcd can't be read
  */
 export async function* keyValues(access: EtcdAccess, prefix: string): AsyncGenerator<StoredKey> {
-  const etcd = new Etcd(access);
+  const etcd = await Etcd.answering(access, prefix || "\0");
   try {
     let revision: number | undefined;
     for (let key: string | Buffer = prefix; ; ) {

@@ -2,7 +2,8 @@
 import type { SnapshotReading } from "@copse/log";
 import { afterAll, expect, it, onTestFinished, vi } from "vitest";
 import { EtcdProcesses, hasEtcd } from "../../../test/support/etcd.ts";
-import { killAll } from "../../../test/support/processes.ts";
+import { freePort, killAll } from "../../../test/support/processes.ts";
+import { beginCluster, endCluster, prepareCluster, standingOf } from "../src/beginning.ts";
 import { beginning, encodeEntry } from "../src/entry.ts";
 import { Etcd, endOf } from "../src/etcd.ts";
 import { Keys } from "../src/keys.ts";
@@ -106,3 +107,15 @@ it.runIf(hasEtcd("a watch")).each(["breaks", "goes on"])(
     expect(read).toBe("abcdefghijkl");
   },
 );
+
+it.runIf(hasEtcd("a move"))("a cluster begins and ends while an endpoint is down", async () => {
+  const both = [await endpoint(), `127.0.0.1:${await freePort()}`];
+  for (const endpoints of [both, [...both].reverse()]) {
+    const access = { endpoints, tls: null, user: null };
+    const ticket = await prepareCluster(access, "moving", { index: 1, time: 0, pieces: ["a"] });
+    await beginCluster(access, "moving", ticket);
+    expect(await standingOf(access, "moving")).toBe("there");
+    await endCluster(access, "moving");
+    expect(await standingOf(access, "moving")).toBe("moved");
+  }
+});
