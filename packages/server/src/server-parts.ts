@@ -152,7 +152,9 @@ export function openAlarms(
 
 export function watchSpace(config: ServerConfig, startup: Startup, storage: Storage): SpaceWatch {
   const { logger } = config;
-  const space = new SpaceWatch(storage.use, config.diskReserveBytes, (isPressed, left) => {
+  const hasDisk = config.of.length === 0 && config.outside === null;
+  const reserveBytes = hasDisk ? config.diskReserveBytes : null;
+  const space = new SpaceWatch(storage.use, reserveBytes, (isPressed, left) => {
     if (isPressed) logger.error(left, "the disk is nearly full: writes that add data are refused");
     else logger.info(left, "the disk has room again");
     startup.submit({ kind: "pressure", of: "disk", isPressed });
