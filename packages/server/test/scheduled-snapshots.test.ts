@@ -43,3 +43,17 @@ it("the newest file decides when the next is due, not the start of the member", 
   ];
   await expect.poll(() => saved.map((count) => count()), { timeout: 20_000 }).toEqual([0, 1, 1, 1]);
 });
+
+it("a file from a clock that was ahead doesn't displace the newest snapshot", async () => {
+  const folder = temporaryFolder("scheduled");
+  const ahead = "copse-29990101T000000Z-7-1.snap";
+  writeFileSync(`${folder}/${ahead}`, "");
+  const lines: string[] = [];
+  const logger = pino({ level: "info" }, { write: (line) => lines.push(line) });
+  const hub = await startHub({ logger, snapshots: { everyMs: 50, keep: 1, folder } });
+  const saved = (): number => lines.filter((line) => line.includes("saved a snapshot")).length;
+  await expect.poll(saved).toBeGreaterThan(1);
+  await hub.destroy();
+  expect(readdirSync(folder)).not.toContain(ahead);
+  expect(readdirSync(folder)).toContainEqual(expect.stringMatching(/\.snap$/));
+});

@@ -121,7 +121,7 @@ export class ScheduledSnapshots {
     this.savedAt = now.getTime();
     this.faults = [];
     this.#logger.info({ file: saved, zxid }, "saved a snapshot");
-    await this.#removeOld();
+    await this.#removeOld(saved);
   }
 
   async #removeParts(): Promise<void> {
@@ -132,9 +132,11 @@ export class ScheduledSnapshots {
     }
   }
 
-  async #removeOld(): Promise<void> {
+  async #removeOld(saved: string): Promise<void> {
     const files = await this.#files(false).catch(() => []);
-    for (const { file } of files.slice(0, Math.max(0, files.length - this.#schedule.keep))) {
+    // Files from a clock that was ahead sort after the newest.
+    const others = files.filter(({ file }) => file !== saved);
+    for (const { file } of others.slice(0, Math.max(0, files.length - this.#schedule.keep))) {
       const part = `${file}.part`;
       const renamed = fs.rename(file, part).catch(() => fs.rm(file, { force: true }));
       await this.#attempt(renamed.then(() => removeFile(part, () => false)));
