@@ -136,6 +136,8 @@ export function exposureOf({
   origins,
   advertise,
   zookeeper,
+  inspector,
+  adminListen,
 }: ServerConfig): string[] {
   const isHere =
     advertise === null || (URL.canParse(advertise) && isLoopback(new URL(advertise).hostname));
@@ -144,6 +146,8 @@ export function exposureOf({
     ...(trustProxy.length === 0 ? [] : ["trustProxy"]),
     ...(origins.length === 0 ? [] : ["origin"]),
     ...(isHere ? [] : ["advertise"]),
+    // The port of the inspector accepts WebSockets.
+    ...(inspector === "admin" && isExposed(adminListen) ? ["adminListen"] : []),
     ...(isExposed(zookeeper?.listen) ? ["zookeeperListen"] : []),
     ...(isExposed(zookeeper?.tlsListen) ? ["zookeeperTlsListen"] : []),
   ];
