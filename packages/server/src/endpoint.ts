@@ -19,5 +19,5 @@ export interface PeerTls {
 }
 
 export function isLoopback(host: string): boolean {
-  return host === "localhost" || host === "::1" || host === "[::1]" || /^127\./.test(host);
+  return /^(localhost|::1|\[::1\]|127\.[^a-zA-Z]*)$/.test(host);
 }

@@ -14,3 +14,8 @@ it("a public admin port exposes the hub only if it serves the inspector", () => 
   expect(trusts({ inspector: "admin", adminListen: { host: "127.0.0.1", port: 0 } })).toBe(true);
   expect(trusts({ inspector: "admin", adminListen })).toBe(false);
 });
+
+it("a host name is not on loopback because it begins like such an address", () => {
+  expect(trusts({ advertise: "ws://127.0.0.2:7181" })).toBe(true);
+  expect(trusts({ advertise: "wss://127.pr.example.com" })).toBe(false);
+});
