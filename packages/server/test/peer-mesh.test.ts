@@ -104,3 +104,16 @@ it("a secret that can't be made is a fault of a running member, and not its end"
   const texts = (): string[] => mesh.faults.map(({ text }) => text);
   await expect.poll(texts).toEqual(["no home folder", "no home folder"]);
 });
+
+it("a socket that never begins its TLS handshake is closed after the timeout", async () => {
+  const logger = pino({ level: "silent" });
+  const mesh = new PeerMesh({ member: "2", secrets: () => null, tls: pair, logger });
+  onTestFinished(() => mesh.stop());
+  const timeouts = vi.spyOn(net.Socket.prototype, "setTimeout");
+  onTestFinished(() => timeouts.mockRestore());
+  const mute = net.connect(await mesh.listen("127.0.0.1:0"), "127.0.0.1");
+  await expect.poll(() => timeouts.mock.contexts.length).toBeGreaterThan(0);
+  (timeouts.mock.contexts[0] as net.Socket).setTimeout(1);
+  await once(mute, "close");
+  expect(mute.destroyed).toBe(true);
+});

@@ -106,7 +106,11 @@ export class PeerMesh implements Mesh {
         : tls.createServer({ ...pair, requestCert: true, rejectUnauthorized: true }, accept);
     this.#server = server;
     this.#sockets = new OpenSockets(server);
-    server.on("tlsClientError", (error) => this.#refused.add(`its certificate: ${error.message}`));
+    server.on("tlsClientError", (error: Error, socket: tls.TLSSocket) => {
+      this.#refused.add(`its certificate: ${error.message}`);
+      // After a timeout, Node leaves it open.
+      socket.destroy();
+    });
     return new Promise((resolve, reject) => {
       server.on("error", (error: NodeJS.ErrnoException) => {
         if (!server.listening) this.#server = null;
