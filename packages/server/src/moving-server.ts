@@ -221,6 +221,7 @@ class MovingServer implements Server {
       prepare: (state, done) => {
         this.#etcd.prepare(state).then(done, ({ message: why }: Error) => {
           this.#config.logger.warn({ why }, "the state could not be copied to etcd");
+          state.close();
           done(null);
         });
       },
