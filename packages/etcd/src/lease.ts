@@ -118,7 +118,7 @@ export class Lease {
     const timer = setInterval(() => {
       const [oldest] = this.#pendingRenewals;
       const isSilent = oldest !== undefined && performance.now() - oldest.at > silenceMsMax;
-      if (isSilent || this.#id === 0) stream.end();
+      if (isSilent || this.#id === 0 || this.#isOver) stream.end();
       else void beat();
     }, beatMs);
     await end;

@@ -119,3 +119,17 @@ it.runIf(hasEtcd("a move"))("a cluster begins and ends while an endpoint is down
     expect(await standingOf(access, "moving")).toBe("moved");
   }
 });
+
+it.runIf(hasEtcd("a lease"))("a lease that has ended leaves no timer or stream", async () => {
+  const etcd = await client();
+  vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const host = { factsText: () => "{}", isTaken: () => {}, answers: vi.fn() };
+  const lease = new Lease(etcd, new Keys("ended"), "1", host);
+  const answered = new Promise((resolve) => host.answers.mockImplementation(resolve));
+  const running = lease.run();
+  expect(await answered).toBe(true);
+  await lease.end();
+  vi.advanceTimersByTime(1_000);
+  await running;
+});
