@@ -73,7 +73,7 @@ export class AuditLog {
   #flush(): void {
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#timer = null;
-    if (this.#isWriting) return;
+    if (this.#isWriting || this.#isClosed) return;
     if (this.#waiting.length === 0) return this.#onIdle();
     const lines = this.#waiting;
     this.#waiting = [];
