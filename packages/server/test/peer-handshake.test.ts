@@ -170,3 +170,19 @@ describe("two members", () => {
     expect(replayed.error?.message).toContain("its secret does not match");
   });
 });
+
+it("a dialling member refuses an acceptor without the secret, or with another's certificate", () => {
+  expect(meet({ dialer: { secret: "s" } }).error?.message).toContain("secret does not match");
+  expect(meet({ dialer: { certified: "9" } }).error?.message).toContain("that of member 9");
+  expect(meet({ dialer: { certified: "1" } }).error).toBeNull();
+});
+
+it("a frame's tag fits one link, one direction and one position", () => {
+  const sides = { dialer: { secret: "s" }, acceptor: { secret: "s" } };
+  const [{ dialer, acceptor }, other] = [meet(sides), meet(sides)];
+  const body = Buffer.from("frame");
+  const tag = dialer!.own.tag(body);
+  expect(acceptor!.peer.tag(body)).toEqual(tag);
+  for (const seal of [acceptor!.peer, dialer!.peer, other.acceptor!.peer])
+    expect(seal.tag(body)).not.toEqual(tag);
+});
