@@ -3,6 +3,7 @@ import type { SnapshotReading } from "@copse/log";
 import { afterAll, expect, it, onTestFinished, vi } from "vitest";
 import { EtcdProcesses, hasEtcd } from "../../../test/support/etcd.ts";
 import { freePort, killAll } from "../../../test/support/processes.ts";
+import { Appender } from "../src/appender.ts";
 import { beginCluster, endCluster, prepareCluster, standingOf } from "../src/beginning.ts";
 import { beginning, encodeEntry } from "../src/entry.ts";
 import { Etcd, endOf } from "../src/etcd.ts";
@@ -132,4 +133,25 @@ it.runIf(hasEtcd("a lease"))("a lease that has ended leaves no timer or stream",
   await lease.end();
   vi.advanceTimersByTime(1_000);
   await running;
+});
+
+it.runIf(hasEtcd("appends"))("an entry is appended once, to a whole and open log", async () => {
+  const [etcd, keys] = [await client(), new Keys("appended")];
+  const headAfter = async (author: string, newest: number): Promise<number> => {
+    await new Promise((resolve) => {
+      const appender: Appender = new Appender(etcd, keys, author, {
+        ...{ newest: () => newest, lacksNewest: () => appender.end() },
+        ...{ refused: () => {}, fails: resolve },
+      });
+      appender.append({ time: 0, term: 0 }, "");
+    });
+    return (await etcd.range({ key: keys.head })).kvs[0]!.mod_revision;
+  };
+  const first = await headAfter("a", 0);
+  expect(await headAfter("a", first)).toBe(first);
+  expect(await headAfter("b", first + 1)).toBe(first);
+  const second = await headAfter("b", first);
+  expect(second).toBeGreaterThan(first);
+  await etcd.txn({ compare: [], success: [{ request_put: { key: keys.sealed, value: "moved" } }] });
+  expect(await headAfter("c", second)).toBe(second);
 });
