@@ -117,3 +117,16 @@ it("a socket that never begins its TLS handshake is closed after the timeout", a
   await once(mute, "close");
   expect(mute.destroyed).toBe(true);
 });
+
+it("a ZooKeeper client that never begins its TLS handshake is closed after the timeout", async () => {
+  const tlsListen = { host: "127.0.0.1", port: await freePort() };
+  const hub = await startHub({ tls: pair, zookeeper: zookeeperOn(0, { listen: null, tlsListen }) });
+  onTestFinished(() => hub.destroy());
+  const timeouts = vi.spyOn(net.Socket.prototype, "setTimeout");
+  onTestFinished(() => timeouts.mockRestore());
+  const mute = net.connect(tlsListen);
+  await expect.poll(() => timeouts.mock.contexts.length).toBeGreaterThan(0);
+  (timeouts.mock.contexts[0] as net.Socket).setTimeout(1);
+  await once(mute, "close");
+  expect(mute.destroyed).toBe(true);
+});

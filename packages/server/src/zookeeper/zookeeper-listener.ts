@@ -77,10 +77,9 @@ export class ZookeeperListener extends ClientSockets {
     const { tls } = this.#options;
     if (tls === null)
       throw new ConfigError("zookeeper-tls-listen: needs a certificate, `tls-cert` and `tls-key`");
-    return createTlsServer(
-      { ...contextOf(tls), noDelay: true, handshakeTimeout: shakeMsMax },
-      enter,
-    );
+    const options = { ...contextOf(tls), noDelay: true, handshakeTimeout: shakeMsMax };
+    // After a timeout, Node leaves the socket open.
+    return createTlsServer(options, enter).on("tlsClientError", (_, socket) => socket.destroy());
   }
 
   /**
