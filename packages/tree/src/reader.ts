@@ -68,7 +68,8 @@ export class MomentView {
   readonly levels: number;
   readonly asideMax: number;
   readonly readers: Set<TreeReader> = new Set();
-  readonly #tree: Readable;
+  /** Found once, because the tree may adopt another state. */
+  readonly top: Znode | undefined;
   readonly #budget: AsideBudget | null;
   #aside: SortedList<ZnodeAtPath> = asideList();
   /** Sorted only when read, because a txn may change ten thousand znodes with many views open. */
@@ -90,7 +91,7 @@ export class MomentView {
     this.path = path;
     this.levels = levels;
     this.asideMax = asideMax;
-    this.#tree = tree;
+    this.top = tree.find(path);
     this.#budget = budget;
     budget?.join(this);
   }
@@ -101,10 +102,6 @@ export class MomentView {
 
   get isOverrun(): boolean {
     return this.#isOverrun;
-  }
-
-  get top(): Znode | undefined {
-    return this.#tree.find(this.path);
   }
 
   aside(after: string | null): Iterator<ZnodeAtPath, undefined> {

@@ -2,7 +2,7 @@
  * The same log gives the same state, a snapshot is complete, and a failed multi changes nothing.
  * Histories are random; fast-check prints the seed of a failure.
  */
-import { madeValue, type Value } from "@copse/protocol";
+import { decodeWrite, madeValue, noLimits, type Value } from "@copse/protocol";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { apply, type TxnResult } from "../src/apply.ts";
@@ -480,3 +480,32 @@ describe("a point-in-time reader", () => {
     expect(reader.isOverrun).toBe(true);
   });
 });
+
+it("a snapshot that is being written keeps its state when the tree adopts a newer one", () => {
+  const [tree, newer] = [treeWithSession(), treeWithSession()];
+  for (const one of [tree, newer])
+    for (const at of ["/a", "/b", "/c"]) applyRequest(one, { op: "create", path: at, data: "1" });
+  applyRequest(newer, { op: "delete", path: "/b" });
+  applyRequest(newer, { op: "set", path: "/c", data: "2" });
+  const whole = new SnapshotWriter(tree).piece(1_000_000);
+  const writer = new SnapshotWriter(tree);
+  const head = writer.piece(1);
+  tree.adopt(newer);
+  expect(`${head}\n${writer.piece(1_000_000)}`).toBe(whole);
+  expect(new SnapshotWriter(tree).piece(1_000_000)).not.toContain('["/b"');
+});
+
+function treeWithSession(): Tree {
+  const tree = new Tree();
+  const born = { session: "s", secretHash: "", timeoutMs: 1_000, identities: [], connection: "c" };
+  apply(tree, { kind: "open", ...born }, 1, 1);
+  return tree;
+}
+
+/** Applies it as an entry of its own. */
+function applyRequest(tree: Tree, request: Record<string, unknown>): TxnResult {
+  const txn = writeTxn(tree, "s", decodeWrite(request, noLimits) as Wire);
+  const result = apply(tree, { ...txn, format: 20 }, tree.time + 1, 1);
+  tree.index++;
+  return result;
+}
