@@ -328,9 +328,12 @@ export class Tree {
    * @param asideMax maximum number of copies
    */
   read(path: string, levels: number, asideMax: number): TreeReader {
+    // A snapshot must be exact, and a refused create can persist a folder without a new zxid.
+    const isExact = asideMax === Number.POSITIVE_INFINITY;
     let view = [...this.#views].find((one) => {
       const isSame =
         one.zxid === this.zxid &&
+        (!isExact || one.index === this.index) &&
         one.path === path &&
         one.levels === levels &&
         one.asideMax === asideMax;

@@ -509,3 +509,16 @@ function applyRequest(tree: Tree, request: Record<string, unknown>): TxnResult {
   tree.index++;
   return result;
 }
+
+it("[L5] a snapshot has the folder that a refused create has kept, also beside an older one", () => {
+  const tree = treeWithSession();
+  applyRequest(tree, { op: "acquire", path: "/locks/a/lock-" });
+  const older = new SnapshotWriter(tree);
+  expect(applyRequest(tree, { op: "create", path: "/locks/a" }).code).toBe("NODE_EXISTS");
+  const transients = [older, new SnapshotWriter(tree)].map((writer) => {
+    const loader = new SnapshotLoader();
+    loader.add(writer.piece(1_000_000)!);
+    return loader.finish().transientFolders;
+  });
+  expect(transients).toEqual([1, 0]);
+});
