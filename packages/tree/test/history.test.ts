@@ -23,7 +23,7 @@ class Client {
     for (const tree of [this.tree, this.other]) apply(tree, { kind: "open", ...open }, 1, 1);
   }
 
-  write(message: Record<string, unknown>): string | null {
+  write(message: Record<string, unknown>, fields: Partial<WriteTxn> = {}): string | null {
     const write = decodeWrite(message, noLimits) as Write;
     if (isRefusal(write)) throw new Error(write.message);
     const txn: WriteTxn = {
@@ -40,6 +40,7 @@ class Client {
       write,
       format: 10,
       isWorldAdmin: true,
+      ...fields,
     };
     const { code, reply } = apply(this.tree, txn, this.#id, 1);
     expect(apply(this.other, txn, this.#id, 1).reply?.text).toBe(reply?.text);
@@ -217,4 +218,11 @@ describe("the history of znodes", () => {
     client.compare();
     expect([client.other.history.count, client.other.history.bytes]).toEqual([0, 0]);
   });
+});
+
+it.each(["", "a reason", undefined])("[V10] a restart keeps the reason %j", (why) => {
+  const client = new Client();
+  client.write({ op: "create", path: "/copse/history", data: "{}" });
+  client.write({ op: "create", path: "/a" }, why === undefined ? {} : { why });
+  client.restart();
 });

@@ -218,7 +218,8 @@ export class HistoryLoader {
     }
     this.finish();
     const author = this.#authorOf(by);
-    this.#last = new HistoryTxn(zxid, time, op, author, why || null, isPartial === 1, changes);
+    const reason = why === none ? null : why;
+    this.#last = new HistoryTxn(zxid, time, op, author, reason, isPartial === 1, changes);
   }
 
   #authorOf(by: HistoryAuthor | number): HistoryAuthor {
