@@ -349,3 +349,18 @@ function readLog(data: string): string {
     .map((name) => readFileSync(join(data, name), "latin1"))
     .join("");
 }
+
+test("[V7] a tree is not complete before the changes that a policy within it has dropped", async () => {
+  const top = await kept();
+  const path = `${top}/short`;
+  await cover(path, { versions: 1 });
+  const { zxid: created } = await ann.ask({ op: "create", path, data: "1" });
+  await cover(`${top}/off`, { versions: 0 });
+  const complete = async (scope: string): Promise<number> =>
+    (await ann.ask({ op: "history", path: top, scope }))["complete"];
+  expect(await complete("tree")).toBeLessThan(created);
+  const { zxid: dropped } = await ann.ask({ op: "set", path, data: "2" });
+  await ann.ask({ op: "set", path, data: "3" });
+  expect(await complete("tree")).toBe(dropped);
+  expect(await complete("node")).toBeLessThan(created);
+});

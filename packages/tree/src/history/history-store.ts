@@ -361,8 +361,13 @@ export class HistoryStore {
   completeAt(path: string, isTree: boolean): number | null {
     const coverage = this.covering(path);
     if (coverage === null) return null;
-    const { trimmed } = coverage;
-    return Math.max(coverage.completeAt(path, isTree), isTree ? trimmed : this.#droppedOf(path));
+    if (!isTree) return Math.max(coverage.completeAt(path, false), this.#droppedOf(path));
+    // An excluded subtree has no changes that could be missing.
+    const within = this.coverages(path).filter(({ policy }) => policy.versions > 0);
+    return [coverage, ...within].reduce(
+      (zxid, one) => Math.max(zxid, one.completeAt(path, true), one.trimmed),
+      0,
+    );
   }
 
   firstAfter(moment: Moment): HistoryTxn | undefined {
