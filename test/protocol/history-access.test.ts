@@ -194,3 +194,17 @@ describe("an admin", () => {
     expect(code(await ann.ask({ op: "create", path: "/still" }))).toBe("done");
   });
 });
+
+test("[O12] [P2] an ACL is masked for a client to whom the rules deny admin", async () => {
+  await start();
+  await ann.ask({ op: "create", path: "/shared", acl: [...own, world(...all)] });
+  const digest = (await ann.ask({ op: "whoami" }))["identities"][0];
+  const rules = [{ path: "/**", allow: [{ ...digest, perms: all }, world("read", "write")] }];
+  const data = JSON.stringify({ version: 1, otherwise: "deny", rules });
+  await ann.ask({ op: "create", path: "/copse/rules", data });
+  for (const op of ["getAcl", "explain", "history"]) {
+    const request = { op, path: "/shared", perm: "read" };
+    expect(JSON.stringify(await ann.ask(request)), op).toContain(digest.id);
+    expect(JSON.stringify(await eve.ask(request)), op).not.toContain(digest.id);
+  }
+});

@@ -17,6 +17,7 @@ import {
   isPolicyPath,
   mayDo,
   passesAll,
+  pathOf,
   shownAcl,
   type Tree,
   type Znode,
@@ -85,7 +86,9 @@ function explanation(
         ? "the znode's ACL"
         : "the ACL that a new znode here would get";
   const because = `${whose} ${isAllowed ? "grants" : "does not grant"} it${rules === null ? "" : isAllowed ? ", and so do the rules" : ", though the rules do"}`;
-  return { allowed: isAllowed, ...ofRules, acl: shownAcl(acl, reader.caller).items, because };
+  const at = judged === undefined ? path : pathOf(judged);
+  const { items } = shownAcl(acl, reader.caller, rules?.grants(at, "admin", reader.caller));
+  return { allowed: isAllowed, ...ofRules, acl: items, because };
 }
 
 function whyNot(otherwise: "allow" | "deny", matching: number): string {

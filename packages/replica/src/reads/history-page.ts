@@ -67,7 +67,7 @@ export function historyPage(tree: Tree, read: HistoryRead, reader: Reader): Fiel
     after = `${zxid}.${place.at}`;
     const isSelected = change.isKept && isWithin(change.path, path);
     if (!isSelected || !visibility.shows(change)) return true;
-    if (isWanted(change, txn)) changes.push(shownChange(txn, change, hasData, reader));
+    if (isWanted(change, txn)) changes.push(shownChange(tree, txn, change, hasData, reader));
     if (hasData || read.contains !== null)
       bytes += (change.was?.value?.bytes ?? 0) + (change.is?.value?.bytes ?? 0);
     return true;
@@ -113,6 +113,7 @@ function placeOf(after: string): ChangePosition {
 }
 
 function shownChange(
+  { rules }: Tree,
   txn: HistoryTxn,
   { path, was, is }: ZnodeChange,
   hasData: boolean,
@@ -120,8 +121,9 @@ function shownChange(
 ): HistoryChange {
   const { zxid, time, op, by, why } = txn;
   const { identities, name, address } = by;
+  const isAdminByRules = rules?.grants(path, "admin", caller) !== false;
   const shown = (state: ZnodeState | null): PastZnode | null =>
-    state === null ? null : shownState(state, hasData, caller);
+    state === null ? null : shownState(state, hasData, caller, isAdminByRules);
   return {
     zxid,
     time,
@@ -142,12 +144,13 @@ function shownState(
   { version, value, acl, isForgotten }: ZnodeState,
   hasData: boolean,
   caller: Reader["caller"],
+  isAdminByRules: boolean,
 ): PastZnode {
   const text = value === null || !hasData ? null : textOf(value);
   const data =
     value === null || !hasData ? {} : text === null ? bytesOf(value.json) : { data: text };
   const forgotten = isForgotten ? { forgotten: true as const } : {};
-  return { version, ...data, acl: shownAcl(acl, caller).items, ...forgotten };
+  return { version, ...data, acl: shownAcl(acl, caller, isAdminByRules).items, ...forgotten };
 }
 
 function bytesOf(json: string): { readonly data64: string } {

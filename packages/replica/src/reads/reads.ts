@@ -112,7 +112,7 @@ function answer(
         return noAuth(read.path);
       if (znode === undefined) return noNode(read.path);
       if (!mayReadAcl(tree, znode, read.path, reader)) return noAuth(read.path);
-      return replies.result("getAcl", aclResult(znode, reader.caller));
+      return replies.result("getAcl", aclResult(tree, read.path, znode, reader.caller));
     }
     case "count": {
       if (tree.rules?.grantsReadBelow(read.path, reader.caller) === false) return noAuth(read.path);
@@ -231,8 +231,8 @@ function answerConfig(znode: Znode, read: SingleRead, reader: Reader): Fields | 
   return read.op === "get" ? replies.get(value, stat, reader.edgeUrls) : replies.exists(stat);
 }
 
-function aclResult(znode: Znode, caller: Caller): Results["getAcl"] {
-  const { items, defaultItems } = shownAcl(znode.acl, caller);
+function aclResult({ rules }: Tree, path: string, znode: Znode, caller: Caller): Results["getAcl"] {
+  const { items, defaultItems } = shownAcl(znode.acl, caller, rules?.grants(path, "admin", caller));
   const counted = znode.creations > 0 ? { counter: znode.creations } : {};
   const handedOn = defaultItems === null ? {} : { default: defaultItems };
   return { acl: items, ...handedOn, ...counted, stat: statOf(znode) };

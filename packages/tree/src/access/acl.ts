@@ -340,9 +340,13 @@ export function needsIdentitiesFormat(item: AclItem): boolean {
   return item.all !== undefined || isTokenScheme(item.scheme);
 }
 
-/** Masks secrets for callers without admin permission. */
-export function shownAcl(acl: Acl, caller: Caller): Pick<Acl, "items" | "defaultItems"> {
-  if (mayDo(acl, "admin", caller)) return acl;
+/** Masks secrets for callers without admin permission, which takes the ACL and the rules. */
+export function shownAcl(
+  acl: Acl,
+  caller: Caller,
+  isAdminByRules = true,
+): Pick<Acl, "items" | "defaultItems"> {
+  if (isAdminByRules && mayDo(acl, "admin", caller)) return acl;
   return {
     items: acl.items.map(maskedItem),
     defaultItems: acl.defaultItems?.map(maskedItem) ?? null,
