@@ -1,5 +1,6 @@
 /** Identities: how clients prove them, and when they end (SPEC.md, part A). */
 import { createHash } from "node:crypto";
+import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { SignJWT, UnsecuredJWT } from "jose";
@@ -528,4 +529,17 @@ test("[A19] a login without an invitation does not count as a wrong token", asyn
   const wrong = { "Copse-Invitation": "wrong" };
   expect([await post(wrong), await post(wrong)]).toEqual([403, 429]);
   await hub.destroy();
+});
+
+test("[V8] [A3] the history names an admin who has proved a password", async () => {
+  const hash = createHash("sha1").update("ann:secret").digest("base64");
+  const admins = [`digest ann:${hash}`];
+  const hub = await startHub({ identityFile: identityFile({ admins, anonymous: "session" }) });
+  const auth = [{ scheme: "digest", credential: "ann:secret" }];
+  const ann = await RawClient.connect(hub.url, { auth });
+  await ann.ask({ op: "create", path: "/copse/history", data: "{}" });
+  await ann.ask({ op: "create", path: "/a" });
+  const { changes } = await ann.ask({ op: "history", path: "/a" });
+  await hub.destroy();
+  expect(changes[0].by.identities).toEqual(["digest:ann", "scrypt:ann"]);
 });

@@ -92,7 +92,15 @@ export class CredentialProver {
   withAdmin(proof: Proof): Proof {
     const { admins } = this.#settings;
     const isAdmin = proof.identities.some(({ scheme, id }) => admins.has(`${scheme} ${id}`));
-    return isAdmin ? { ...proof, identities: [...proof.identities, adminIdentity] } : proof;
+    if (!isAdmin) return proof;
+    // With a password, the last identity names the author of a change.
+    const isPassword = proof.identities.some(
+      ({ scheme }) => scheme === "digest" || scheme === "scrypt",
+    );
+    const identities = isPassword
+      ? [adminIdentity, ...proof.identities]
+      : [...proof.identities, adminIdentity];
+    return { ...proof, identities };
   }
 
   #proveOne(
