@@ -543,3 +543,16 @@ test("[V8] [A3] the history names an admin who has proved a password", async () 
   await hub.destroy();
   expect(changes[0].by.identities).toEqual(["digest:ann", "scrypt:ann"]);
 });
+
+test("[A15] a revocation is kept until the last token that it refuses has ended", async () => {
+  const admins = ["claim acme:role=operator"];
+  const hub = await startHub({ identityFile: identityFile({ admins }) });
+  const root = await withToken(hub, await issuer.token(admin));
+  const before = Date.now() + 3_650 * 86_400_000;
+  await root.ask({ op: "revoke", identity: "token acme:ada" });
+  await root.ask({ op: "revoke", identity: "token acme:eve", before });
+  const [plain, lasting] = hub.member.tree.revocations.all();
+  await hub.destroy();
+  expect(plain!.until).toBeLessThan(before);
+  expect(lasting!.until).toBeGreaterThanOrEqual(before + plain!.until - plain!.at);
+});

@@ -240,7 +240,10 @@ export class WriteTxns {
     txn.wall = clock.wall();
     if (certificate !== null) txn.certificate = certificate;
     if (budget !== null) txn.budget = budget;
-    if (write.op === "revoke") txn.retentionMs = policy.retentionMsOf(write.identity);
+    if (write.op !== "revoke") return;
+    // The last token that it refuses may be issued just before `before`.
+    const aheadMs = Math.max(0, (write.before ?? 0) - txn.wall);
+    txn.retentionMs = aheadMs + policy.retentionMsOf(write.identity);
   }
 }
 
