@@ -176,3 +176,11 @@ it("[O6] a snapshot keeps its rooms, also one without a visit, which goes after 
   await hub.advance(20_000);
   expect((await copse.children("/p")).children).toEqual(["a"]);
 });
+
+it("[O6] an empty room is deleted below a policy that keeps no versions", async () => {
+  const { hub, copse } = await withRoom();
+  await copse.create("/copse/history/p", '{"versions":0}', { parents: true });
+  await (await presence(copse, "/p/empty", { user: 1 })).close();
+  await hub.advance(5_000);
+  expect((await copse.children("/p")).children).toEqual(["a"]);
+});

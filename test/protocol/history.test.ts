@@ -364,3 +364,11 @@ test("[V7] a tree is not complete before the changes that a policy within it has
   expect(await complete("tree")).toBe(dropped);
   expect(await complete("node")).toBeLessThan(created);
 });
+
+test("[L18] an undo that deletes a job also deletes its lease", async () => {
+  const top = await kept();
+  const { path, zxid } = await ann.ask({ op: "putJob", path: top });
+  await ann.ask({ op: "takeJob", path: top });
+  await ann.ask({ op: "undo", path, since: zxid - 1, until: zxid });
+  expect((await ann.ask({ op: "children", path: `${top}/leases` }))["children"]).toEqual([]);
+});

@@ -319,7 +319,7 @@ export function connectedParts(
     observed,
     surveys,
     reports,
-    reaper: new Reaper({ ...given, proposals }),
+    reaper: new Reaper({ ...given, proposals, roster }),
     shedding: new Shedding({ ...given, proposals, budgets, roster }),
     readiness: new Readiness({
       ...given,

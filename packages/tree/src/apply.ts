@@ -385,7 +385,11 @@ export function isReapable(
 
 function reap(tree: Tree, txn: ReapTxn): TxnResult {
   const znode = tree.find(txn.path);
-  if (znode?.czxid !== txn.czxid || !isReapable(znode, tree.time) || isKeptRoom(tree, znode)) {
+  if (
+    znode?.czxid !== txn.czxid ||
+    !isReapable(znode, tree.time) ||
+    isKeptRoom(tree, znode, txn.format ?? txnFormat.first)
+  ) {
     return refused(tree, refuse("NO_NODE", "there is nothing to reap", txn.path));
   }
   const work = new Work(tree);

@@ -51,6 +51,10 @@ export const txnFormat = {
   logins: 20,
   /** Of the same release: the create of a room. */
   rooms: 20,
+  /** Revised checks of `undo` and `forget` (SPEC.md, V11 to V15). */
+  revisedHistory: 21,
+  /** Of the same release: the reap of a room below a policy without versions. */
+  unrecordedRooms: 21,
 } as const;
 
 export const fewGuardsMax = 16;

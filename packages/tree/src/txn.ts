@@ -117,6 +117,8 @@ export interface ReapTxn {
   readonly kind: "reap";
   readonly path: string;
   readonly czxid: number;
+  /** Only for a room that older formats keep. */
+  readonly format?: typeof txnFormat.unrecordedRooms;
 }
 
 /** Applied only if the table still has this version. */

@@ -181,6 +181,14 @@ export class WriteTxns {
     return withUniqueAcls(write);
   }
 
+  /** The ops of the history were revised twice. Their rows have the first revision. */
+  #formatWanted(write: Write | Authenticate): TxnFormat {
+    const isOfHistory = write.op === "undo" || write.op === "tryUndo" || write.op === "forget";
+    return isOfHistory && this.#state.roster.canUse(txnFormat.revisedHistory)
+      ? txnFormat.revisedHistory
+      : opOf(write).formatWanted(write);
+  }
+
   /** Older members ignore these fields. */
   #addReason(txn: DraftTxn, { name }: Connection, request: WriteRequest): void {
     if (request.kind === "write" && request.why !== undefined) txn.why = request.why;
@@ -223,7 +231,7 @@ export class WriteTxns {
     const jobFormat = write.op === "returnJob" ? formatOfReturn(roster, name) : txnFormat.jobNotes;
     const wanted = isOfJobs
       ? jobFormat
-      : newerFormat(op.formatWanted(write), isOfApply ? txnFormat.recentSets : txnFormat.first);
+      : newerFormat(this.#formatWanted(write), isOfApply ? txnFormat.recentSets : txnFormat.first);
     const isRevised = wanted > txnFormat.first && roster.canUse(wanted);
     const newest = isRevised ? newerFormat(wanted, needed) : needed;
     const usesIdentities =
