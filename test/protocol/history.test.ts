@@ -372,3 +372,15 @@ test("[L18] an undo that deletes a job also deletes its lease", async () => {
   await ann.ask({ op: "undo", path, since: zxid - 1, until: zxid });
   expect((await ann.ask({ op: "children", path: `${top}/leases` }))["children"]).toEqual([]);
 });
+
+test("[V11] forget removes data that has outlasted a later change of the ACL", async () => {
+  const path = `${await kept()}/key`;
+  const { zxid: until } = await ann.ask({ op: "create", path, data: "leaked" });
+  const acl = [{ scheme: "auth", id: "", perms: ["read", "write", "admin"] }];
+  await ann.ask({ op: "setAcl", path, acl });
+  for (const data of ["second", "third"]) await ann.ask({ op: "set", path, data });
+  await ann.ask({ op: "forget", path, until });
+  const changes = await changesOf(path);
+  expect(JSON.stringify(changes)).not.toContain("leaked");
+  expect(changes[0]).toMatchObject({ was: { data: "second" }, is: { data: "third" } });
+});

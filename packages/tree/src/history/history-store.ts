@@ -262,8 +262,15 @@ export class HistoryStore {
    * Removes a znode's former data up to a zxid, and the reasons of those changes.
    * @param present its data stays
    * @param since changes up to this zxid stay as they are
+   * @param followsData also from later changes that left this data as it was
    */
-  forget(path: string, until: number, present: ZnodeState | null, since = 0): void {
+  forget(
+    path: string,
+    until: number,
+    present: ZnodeState | null,
+    since = 0,
+    followsData = false,
+  ): void {
     const znode = this.#znodes.get(path);
     if (znode === undefined) return;
     if (this.#readers.size > 0) this.#txns.part();
@@ -272,13 +279,17 @@ export class HistoryStore {
       if (present !== null && isSameValue(state.value, present.value)) return state;
       return { ...state, value: null, isForgotten: true };
     };
+    let last = until;
     for (const [at, change] of znode.changes.entries()) {
       const { zxid, previous } = change;
       if (zxid <= since) continue;
       // A later change still has the former data as `was`.
-      if (zxid > until && previous > until) return;
+      if (zxid > last && previous > last) return;
+      const data = change.was?.value ?? null;
+      if (followsData && data !== null && isSameValue(data, change.is?.value ?? null))
+        last = Math.max(last, zxid);
       const was = forgotten(change.was);
-      const is = zxid > until ? change.is : forgotten(change.is);
+      const is = zxid > last ? change.is : forgotten(change.is);
       const less = was === change.was ? 0 : replacedBytes(change);
       const left = new ZnodeChange(znode, zxid, was, is, previous, change.bytes - less);
       znode.replace(at, left);

@@ -25,7 +25,8 @@ export function forget(work: Work, write: Forget, caller: Caller): WriteResult |
   const since = changed === undefined ? 0 : closedUntil(tree, changed, ["admin"], caller);
   // The state still has the index of the previous entry.
   history.forgottenIndex = tree.index + 1;
-  history.forget(path, until ?? work.zxid, znode === undefined ? null : stateOf(znode), since);
+  const present = znode === undefined ? null : stateOf(znode);
+  history.forget(path, until ?? work.zxid, present, since, work.format >= txnFormat.revisedHistory);
   return {};
 }
 
