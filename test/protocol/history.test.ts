@@ -384,3 +384,12 @@ test("[V11] forget removes data that has outlasted a later change of the ACL", a
   expect(JSON.stringify(changes)).not.toContain("leaked");
   expect(changes[0]).toMatchObject({ was: { data: "second" }, is: { data: "third" } });
 });
+
+test("[V13] an undo leaves an ephemeral that has taken the place of its znode", async () => {
+  const path = `${await kept()}/leader`;
+  const { zxid } = await ann.ask({ op: "create", path });
+  const undo = { op: "undo", path, since: zxid - 1, until: zxid };
+  expect(codeOf(await ann.ask(undo))).toBeUndefined();
+  await ann.ask({ op: "create", path, ephemeral: true });
+  expect(codeOf(await ann.ask(undo))).toBe("BAD_VERSION");
+});

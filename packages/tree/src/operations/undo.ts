@@ -27,6 +27,7 @@ import {
 } from "../history/change.ts";
 import { couldRead, HistoryVisibility, mayFollow } from "../history/visibility.ts";
 import type { Tree } from "../tree.ts";
+import { isPersistent } from "../znode.ts";
 import type { CreateMode } from "./create-mode.ts";
 import { operate } from "./operation.ts";
 import { Work } from "./work.ts";
@@ -85,7 +86,10 @@ export function undo(
   for (const [{ path: at }, { from }] of found) {
     const znode = tree.find(at);
     const now = znode === undefined ? null : stateOf(znode);
-    if (!isSameState(now, from)) return refuse("BAD_VERSION", "the znode has changed since", at);
+    const isReplaced =
+      work.format >= txnFormat.revisedHistory && znode !== undefined && !isPersistent(znode);
+    if (isReplaced || !isSameState(now, from))
+      return refuse("BAD_VERSION", "the znode has changed since", at);
   }
   let refusal: Refusal | null = null;
   tree.atomically(() => {
