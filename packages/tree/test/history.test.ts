@@ -226,3 +226,20 @@ it.each(["", "a reason", undefined])("[V10] a restart keeps the reason %j", (why
   client.write({ op: "create", path: "/a" }, why === undefined ? {} : { why });
   client.restart();
 });
+
+it("[V15] an undo with a dropped change gets the same refusal after a restart", () => {
+  const client = new Client();
+  const aclWith = (...perms: string[]): object[] => [{ scheme: "world", id: "anyone", perms }];
+  client.write({ op: "create", path: "/copse/history", data: '{"versions":1}' });
+  const ops = [
+    { op: "create", path: "/a", acl: aclWith("admin") },
+    { op: "create", path: "/b" },
+  ];
+  client.write({ op: "multi", ops });
+  const { zxid } = client.tree;
+  client.write({ op: "setAcl", path: "/a", acl: aclWith("read", "write") });
+  client.restart();
+  const undo = { op: "undo", scope: "tree", since: zxid - 1, until: zxid };
+  expect(client.write({ ...undo, path: "/" }, { format: 21 })).toBe("NO_HISTORY");
+  expect(client.write({ ...undo, path: "/b" }, { format: 21 })).toBeNull();
+});

@@ -76,7 +76,7 @@ export function undo(
   const { path } = write;
   const found =
     work.format >= txnFormat.guardedHistory
-      ? selectGuarded(tree, write, caller)
+      ? selectGuarded(work, write, caller)
       : select(tree, write, unguardedCheck(tree, caller));
   if (isRefusal(found)) return found;
   if (tree.history.hasSchemas && newestOf(found) > (work.schemas?.zxid ?? 0)) {
@@ -133,16 +133,19 @@ function isHidden({ rules }: Tree, { path }: UndoRange, caller: Caller): boolean
 }
 
 function selectGuarded(
-  tree: Tree,
+  { tree, format }: Work,
   write: UndoRange,
   caller: Caller,
 ): ReadonlyMap<ZnodeHistory, ZnodeRevert> | Refusal {
   const early = undoRuleRefusal(tree, write, caller);
   if (early !== null) return early;
   const visibility = new HistoryVisibility(tree, caller);
+  const isRevised = format >= txnFormat.revisedHistory;
   let seesAny = false;
   const found = select(tree, write, (change) => {
-    const isShown = visibility.shows(change);
+    // Members free a dropped change at different times, so only its path may count.
+    const isShown =
+      isRevised && !change.isKept ? mayFollow(tree, change.path, caller) : visibility.shows(change);
     seesAny ||= isShown;
     if (!change.isKept) return notKept(isShown ? change.path : write.path);
     return isShown ? forgottenRefusal(change) : unseen(write.path);
