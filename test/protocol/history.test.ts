@@ -393,3 +393,15 @@ test("[V13] an undo leaves an ephemeral that has taken the place of its znode", 
   await ann.ask({ op: "create", path, ephemeral: true });
   expect(codeOf(await ann.ask(undo))).toBe("BAD_VERSION");
 });
+
+test("[V14] a new schema for an excluded subtree does not block an undo above it", async () => {
+  const top = await kept();
+  await cover(`${top}/off`, { versions: 0 });
+  const { zxid: since } = await ann.ask({ op: "set", path: top, data: "1" });
+  await ann.ask({ op: "set", path: top, data: "2" });
+  const undo = { op: "tryUndo", path: top, scope: "tree", since, until: since + 100 };
+  expect(codeOf(await ann.ask(undo))).toBeUndefined();
+  const data = JSON.stringify({ versions: 0, schema: { "*": true } });
+  await ann.ask({ op: "set", path: `/copse/history${top}/off`, data });
+  expect(codeOf(await ann.ask(undo))).toBeUndefined();
+});

@@ -356,10 +356,16 @@ export class HistoryStore {
     });
   }
 
-  /** True if a change after `since` may be missing. */
-  isIncomplete(path: string, isTree: boolean, since: number): boolean {
+  /**
+   * True if a change after `since` may be missing.
+   * @param skipsExcluded subtrees without versions don't count
+   */
+  isIncomplete(path: string, isTree: boolean, since: number, skipsExcluded = false): boolean {
     const own = this.covering(path);
-    const covering = [...(own === null ? [] : [own]), ...(isTree ? this.coverages(path) : [])];
+    const within = (isTree ? this.coverages(path) : []).filter(
+      ({ policy }) => !skipsExcluded || policy.versions > 0,
+    );
+    const covering = own === null ? within : [own, ...within];
     if (covering.some((coverage) => coverage.completeAt(path, isTree) > since)) return true;
     if (!isTree) return this.#droppedOf(path) > since;
     if (!covering.some(({ trimmed }) => trimmed > since)) return false;

@@ -77,7 +77,7 @@ export function undo(
   const found =
     work.format >= txnFormat.guardedHistory
       ? selectGuarded(work, write, caller)
-      : select(tree, write, unguardedCheck(tree, caller));
+      : select(tree, write, work.format, unguardedCheck(tree, caller));
   if (isRefusal(found)) return found;
   if (tree.history.hasSchemas && newestOf(found) > (work.schemas?.zxid ?? 0)) {
     work.isUnchecked = true;
@@ -115,7 +115,7 @@ export function undoingWrites(
   write: UndoRange,
   caller: Caller,
 ): readonly SingleWrite[] {
-  const found = select(tree, write, unguardedCheck(tree, caller));
+  const found = select(tree, write, txnFormat.revisedHistory, unguardedCheck(tree, caller));
   return isRefusal(found) ? [] : revertingWrites(tree, found).map((one) => one.write);
 }
 
@@ -142,7 +142,7 @@ function selectGuarded(
   const visibility = new HistoryVisibility(tree, caller);
   const isRevised = format >= txnFormat.revisedHistory;
   let seesAny = false;
-  const found = select(tree, write, (change) => {
+  const found = select(tree, write, format, (change) => {
     // Members free a dropped change at different times, so only its path may count.
     const isShown =
       isRevised && !change.isKept ? mayFollow(tree, change.path, caller) : visibility.shows(change);
@@ -167,6 +167,7 @@ function unguardedCheck(tree: Tree, caller: Caller): ChangeCheck {
 function select(
   tree: Tree,
   { path, scope, since, until }: UndoRange,
+  format: number,
   refusalOf: ChangeCheck,
 ): ReadonlyMap<ZnodeHistory, ZnodeRevert> | Refusal {
   const isTree = scope === "tree";
@@ -192,8 +193,9 @@ function select(
   });
   if (refusal !== null) return refusal;
   if (found.size === 0) return noHistory(path, "there is no such change");
+  const skipsExcluded = format >= txnFormat.revisedHistory;
   // Only a single txn shows which of its changes were dropped.
-  if (until > since + 1 && history.isIncomplete(path, isTree, since))
+  if (until > since + 1 && history.isIncomplete(path, isTree, since, skipsExcluded))
     return noHistory(path, "some of the changes are no longer kept");
   return found;
 }
