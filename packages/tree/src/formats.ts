@@ -55,6 +55,8 @@ export const txnFormat = {
   revisedHistory: 21,
   /** Of the same release: the reap of a room below a policy without versions. */
   unrecordedRooms: 21,
+  /** Of the same release: equal ACLs of a history have one number in a snapshot. */
+  equalAcls: 21,
 } as const;
 
 export const fewGuardsMax = 16;

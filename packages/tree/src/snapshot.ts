@@ -138,7 +138,7 @@ export class SnapshotWriter {
       ...(tree.sweptFolders && { sweptFolders: tree.sweptFolders.stored }),
       ...(tree.appliedTxns && { appliedTxns: tree.appliedTxns.stored }),
     };
-    this.#acls = new AclLines(head.format);
+    this.#acls = new AclLines(head.format, tree.isReadBy(txnFormat.equalAcls));
     this.#head = JSON.stringify(head);
     const refer = (acl: Acl): string | number =>
       this.#acls.refer(acl, (line) => this.#historyAcls.push(line));
@@ -248,19 +248,23 @@ function encodeSession(session: Session): string {
  */
 export class AclLines {
   readonly #isShared: boolean;
-  readonly #numbers: Map<Acl, number> = new Map();
+  readonly #joinsEqual: boolean;
+  readonly #numbers: Map<Acl | string, number> = new Map();
 
-  constructor(format: number) {
+  /** @param joinsEqual false for the digest of older builds, which number each object */
+  constructor(format: number, joinsEqual = false) {
+    this.#joinsEqual = joinsEqual;
     this.#isShared = format >= snapshotFormat.sharedAcls;
   }
 
   refer(acl: Acl, add: (line: string) => void): string | number {
     if (acl === open) return 0;
     if (!this.#isShared) return JSON.stringify(acl.items);
-    const known = this.#numbers.get(acl);
+    const key = this.#joinsEqual ? acl.key : acl;
+    const known = this.#numbers.get(key);
     if (known !== undefined) return known;
     const number = this.#numbers.size + 1;
-    this.#numbers.set(acl, number);
+    this.#numbers.set(key, number);
     add(
       JSON.stringify({
         acl: number,

@@ -243,3 +243,14 @@ it("[V15] an undo with a dropped change gets the same refusal after a restart", 
   expect(client.write({ ...undo, path: "/" }, { format: 21 })).toBe("NO_HISTORY");
   expect(client.write({ ...undo, path: "/b" }, { format: 21 })).toBeNull();
 });
+
+it("[I8] a restart keeps the digest of a history with an ACL that was given twice", () => {
+  const client = new Client();
+  const acl = [{ scheme: "world", id: "anyone", perms: ["read", "write"] }];
+  client.write({ op: "create", path: "/copse/history", data: "{}" });
+  client.write({ op: "create", path: "/a", acl });
+  client.restart();
+  client.write({ op: "delete", path: "/a" });
+  client.write({ op: "create", path: "/a", acl });
+  client.restart();
+});
