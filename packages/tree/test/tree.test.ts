@@ -522,3 +522,21 @@ it("[L5] a snapshot has the folder that a refused create has kept, also beside a
   });
   expect(transients).toEqual([1, 0]);
 });
+
+it("[L23] [A15] a skip, an eviction and a reap delete only what they were decided for", () => {
+  const tree = treeWithSession();
+  const born = { secretHash: "", timeoutMs: 1_000, identities: [], connection: "d" };
+  apply(tree, { kind: "open", session: "other", ...born }, 1, 1);
+  const { zxid: czxid } = applyRequest(tree, { op: "acquire", path: "/l/lock-" });
+  const { zxid } = applyRequest(tree, { op: "create", path: "/brief", ttl: 1 });
+  const place = { path: "/l/lock-0000000000", czxid };
+  const skip = { kind: "skip", session: "s", generation: 1, ...place, format: 18 } as const;
+  const reap = { kind: "reap", path: "/brief", czxid: zxid } as const;
+  const codeOf = (txn: Txn): string | null => apply(tree, txn, 100, 1).code;
+  expect(codeOf({ ...skip, generation: 0 })).toBe("SESSION_MOVED");
+  expect(codeOf({ ...skip, czxid: czxid - 1 })).toBe("NO_NODE");
+  expect(codeOf({ ...skip, session: "other" })).toBe("NO_NODE");
+  expect(codeOf({ kind: "evict", session: "s", format: 5 })).toBe("SESSION_EXPIRED");
+  expect(codeOf({ ...reap, czxid })).toBe("NO_NODE");
+  expect([skip, reap].map(codeOf)).toEqual([null, null]);
+});
