@@ -1,5 +1,5 @@
 /** Several clients on one connection see the same as clients with their own. */
-import { type ClientPorts, connect } from "@copse/client";
+import { type ClientPorts, type ConnectOptions, connect } from "@copse/client";
 import { testEnsemble } from "@copse/testing";
 import { expect, it, onTestFinished } from "vitest";
 import { Relay, type Seat } from "../../packages/client/src/tabs/relay.ts";
@@ -237,4 +237,28 @@ it("a later tab isn't stale once the member has its quorum again", async () => {
   hub.heal();
   await hub.advance(8_000);
   expect(await isNewTabStale()).toBeUndefined();
+});
+
+async function simulatedTabs() {
+  const hub = await testEnsemble();
+  onTestFinished(() => hub.close());
+  const writer = await hub.connect();
+  const simulated = writer.clock as ClientPorts;
+  const sharing = new Sharing();
+  sharing.toHub = simulated.transport;
+  const ports = { ...simulated, transport: sharing.transport };
+  const openTab = (options: ConnectOptions = {}) =>
+    hub.until(connect("ws://member-1", { ...options, readOnly: true, ports }));
+  return { hub, writer, sharing, openTab };
+}
+
+it("all tabs notice a new cluster with lower zxids", async () => {
+  const { hub, writer, openTab } = await simulatedTabs();
+  for (let at = 0; at < 20; at++) await writer.create(`/${at}`);
+  const tabs = [];
+  for (const allowClusterChange of [true, true, false])
+    tabs.push(await openTab({ allowClusterChange }));
+  hub.restart({ wiped: true });
+  await hub.advance(60_000);
+  expect(tabs.map(({ state }) => state)).toEqual(["connected", "connected", "closed"]);
 });

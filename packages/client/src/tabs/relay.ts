@@ -127,7 +127,8 @@ export class Relay {
     const { id, lastZxid = 0 } = message;
     const welcome = (): void => {
       // The tab may have seen a newer zxid than this member.
-      this.#sendRequest({ ...mark, atLeast: lastZxid }, ({ zxid, error }) => {
+      const atLeast = message["cluster"] === this.#welcome?.["cluster"] ? lastZxid : 0;
+      this.#sendRequest({ ...mark, atLeast }, ({ zxid, error }) => {
         if (error === undefined) this.#sendToTabs([seat], { ...this.#welcome, id, zxid });
         else seat.close(4503, "the server is behind this tab's zxid");
       });
