@@ -262,3 +262,28 @@ it("all tabs notice a new cluster with lower zxids", async () => {
   await hub.advance(60_000);
   expect(tabs.map(({ state }) => state)).toEqual(["connected", "connected", "closed"]);
 });
+
+it("tabs replace a connection that is silent, and keep it when a tab closes", async () => {
+  const { hub, sharing, openTab } = await simulatedTabs();
+  const { toHub } = sharing;
+  let [dials, silent] = [0, 0];
+  sharing.toHub = (url, events) => {
+    const own = ++dials;
+    const received = (text: string) => own !== silent && events.received(text);
+    const socket = toHub(url, { ...events, received, closed: () => {} });
+    return { ...socket, send: (text) => own !== silent && socket.send(text) };
+  };
+  const tabs = [];
+  for (let at = 0; at < 3; at++) {
+    tabs.push(await openTab());
+    await hub.advance(1_300);
+  }
+  for (const tab of tabs.splice(0, 2)) await tab.close();
+  expect(dials).toBe(1);
+  // The timers of a frozen tab don't run.
+  const frozen = { ...hostPorts, transport: sharing.transport, after: () => () => {} };
+  await hub.until(connect("ws://member-1", { readOnly: true, ports: frozen }));
+  silent = 1;
+  await hub.advance(60_000);
+  expect(tabs.map(({ state }) => state)).toEqual(tabs.map(() => "connected"));
+});

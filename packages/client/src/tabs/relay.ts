@@ -48,6 +48,8 @@ export class Relay {
   readonly #transport: Transport;
   readonly #send: (ids: readonly string[], text: string) => void;
   readonly #seats: Set<Seat> = new Set();
+  /** One that leaves before its welcome has probably waited for a dead connection. */
+  readonly #welcomed: WeakSet<Seat> = new WeakSet();
   #socket: Socket | null = null;
   #greeting: (() => void) | null = null;
   #isOpen = false;
@@ -82,7 +84,7 @@ export class Relay {
     if (!this.#seats.delete(seat)) return;
     for (const feed of this.#feeds.values()) this.#unfollow(seat, feed);
     this.#leaveTrials(seat, true);
-    if (this.#seats.size > 0 && this.#welcome !== null) return;
+    if (this.#seats.size > 0 && this.#welcomed.has(seat)) return;
     this.#socket?.close();
     // Other tabs would wait as well.
     this.#lost(1006, "the shared connection did not open");
@@ -129,6 +131,7 @@ export class Relay {
       // The tab may have seen a newer zxid than this member.
       const atLeast = message["cluster"] === this.#welcome?.["cluster"] ? lastZxid : 0;
       this.#sendRequest({ ...mark, atLeast }, ({ zxid, error }) => {
+        this.#welcomed.add(seat);
         if (error === undefined) this.#sendToTabs([seat], { ...this.#welcome, id, zxid });
         else seat.close(4503, "the server is behind this tab's zxid");
       });
@@ -141,6 +144,7 @@ export class Relay {
         this.#sendToTabs([seat], { ...reply, id });
         if (reply["error"] !== undefined) return; // The connection ends, and each tab tries again.
         this.#welcome = reply;
+        this.#welcomed.add(seat);
         for (const next of this.#arriving.splice(0)) next();
       });
     if (this.#isOpen) this.#greeting();
