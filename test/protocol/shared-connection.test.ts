@@ -287,3 +287,20 @@ it("tabs replace a connection that is silent, and keep it when a tab closes", as
   await hub.advance(60_000);
   expect(tabs.map(({ state }) => state)).toEqual(tabs.map(() => "connected"));
 });
+
+it("a tab that is ahead of the member keeps no connection open", async () => {
+  const { hub, sharing, openTab } = await simulatedTabs();
+  const tab = await openTab();
+  const cluster = (await tab.stats()).cluster;
+  const ignore = (): void => {};
+  const code = new Promise((closed) =>
+    sharing
+      .transport("ws://member-1/v1", { opened: ignore, received: ignore, closed })
+      .send(JSON.stringify({ id: 1, op: "connect", cluster, lastZxid: 1e9 })),
+  );
+  expect([await hub.until(code), tab.state]).toEqual([4503, "connected"]);
+  await tab.close();
+  const { connections } = hub;
+  await openTab();
+  expect(hub.connections).toBe(connections + 1);
+});

@@ -133,7 +133,10 @@ export class Relay {
       this.#sendRequest({ ...mark, atLeast }, ({ zxid, error }) => {
         this.#welcomed.add(seat);
         if (error === undefined) this.#sendToTabs([seat], { ...this.#welcome, id, zxid });
-        else seat.close(4503, "the server is behind this tab's zxid");
+        else {
+          this.leave(seat);
+          seat.close(4503, "the server is behind this tab's zxid");
+        }
       });
     };
     if (this.#welcome !== null) return welcome();
