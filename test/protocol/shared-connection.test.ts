@@ -304,3 +304,14 @@ it("a tab that is ahead of the member keeps no connection open", async () => {
   await openTab();
   expect(hub.connections).toBe(connections + 1);
 });
+
+it("a new tab has its identity after the logout of another tab", async () => {
+  const { hub, writer, openTab } = await simulatedTabs();
+  const acl = [{ scheme: "token", id: "sim:ann", perms: ["read"] }] as const;
+  await writer.create("/ann", "private", { acl });
+  const token = JSON.stringify({ sub: "ann", iat: 1e12, exp: 2e12 });
+  const first = await openTab({ token });
+  await hub.until(first.logout());
+  await expect(first.get("/ann")).rejects.toMatchObject({ code: "NO_AUTH" });
+  expect((await (await openTab({ token })).get("/ann")).data).toBe("private");
+});

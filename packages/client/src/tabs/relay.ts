@@ -55,6 +55,7 @@ export class Relay {
   #isOpen = false;
   #welcome: RelayMessage | null = null;
   #arriving: (() => void)[] = [];
+  #isLoggedOut = false;
   #count = 0;
   readonly #pendingReplies: Map<number, (reply: RelayMessage) => void> = new Map();
   readonly #feeds: Map<string, TabFeed> = new Map();
@@ -110,6 +111,7 @@ export class Relay {
     }
     if (op === "participate")
       this.#trials.set(seat, (this.#trials.get(seat) ?? new Map()).set(message["path"], message));
+    if (op === "logout") this.#isLoggedOut = true;
     // Each tab answers a question of the hub.
     const request = op === "report" ? { ...message, of: this.#seats.size } : message;
     this.#sendRequest(request, (reply) => {
@@ -127,6 +129,11 @@ export class Relay {
 
   #connect(seat: Seat, message: RelayMessage): void {
     const { id, lastZxid = 0 } = message;
+    if (this.#isLoggedOut && message["auth"] !== undefined) {
+      // Only the connect that opens a connection reaches the hub.
+      this.#socket?.close();
+      return this.#lost(1001, "a tab logs in again");
+    }
     const welcome = (): void => {
       // The tab may have seen a newer zxid than this member.
       const atLeast = message["cluster"] === this.#welcome?.["cluster"] ? lastZxid : 0;
@@ -302,7 +309,7 @@ export class Relay {
   #forget(): void {
     this.#socket = null;
     this.#greeting = null;
-    this.#isOpen = false;
+    this.#isOpen = this.#isLoggedOut = false;
     this.#welcome = null;
     this.#arriving = [];
     for (const all of [
