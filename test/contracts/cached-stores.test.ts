@@ -86,3 +86,18 @@ it("after a login by `auth()`, only a cache with a user gets values", async () =
   for (const cache of caches) await copse.store("/a", { cache }).ready();
   expect(caches.map(({ kept }) => kept?.data)).toEqual([undefined, "private"]);
 });
+
+it.each([null, undefined, "ann"])("a visitor lacks the cached values of user %s", async (user) => {
+  await using hub = new TestEnsemble();
+  const copse = await hub.connect({ auth: () => [{ scheme: "super", credential: "secret" }] });
+  await copse.create("/a", "private");
+  const kept = new Map<string, string>();
+  const storage = {
+    getItem: (key: string) => kept.get(key) ?? null,
+    setItem: (key: string, text: string) => kept.set(key, text),
+    removeItem: (key: string) => kept.delete(key),
+  } as never;
+  await copse.store("/a", { cache: localCache({ storage, user: user as string }) }).ready();
+  const visitors = hub.client().store("/a", { cache: localCache({ storage }) });
+  expect([visitors.get(), kept.size]).toEqual(["", user ? 1 : 0]);
+});

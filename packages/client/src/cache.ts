@@ -50,7 +50,7 @@ export function localCache({
     }
   };
   return {
-    ...(user === undefined ? {} : { user }),
+    ...(user == null ? {} : { user }),
     read: (key) =>
       withStorage((kept) => {
         for (const own of prefixes) {
@@ -110,7 +110,7 @@ export function idbCache(idb: KeyValueStore, { user }: { readonly user?: string 
     }
   };
   return {
-    ...(user === undefined ? {} : { user }),
+    ...(user == null ? {} : { user }),
     read: async (key) => {
       for (const own of prefixes) {
         const value = await attempt(() => idb.get(own + key));

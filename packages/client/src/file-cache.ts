@@ -24,7 +24,7 @@ export function fileCache(dir: string, { user }: { readonly user?: string } = {}
   const fileOf = (key: string): string => join(folder, `${hashOf([user, key])}.json`);
   let isFailing = false;
   return {
-    ...(user === undefined ? {} : { user }),
+    ...(user == null ? {} : { user }),
     isPrivate: true,
     read: (key) => {
       const text = textOf(fileOf(key));

@@ -28,7 +28,7 @@ export async function connectShared(
   urls: string | readonly string[],
   { user, ...options }: SharedOptions = {},
 ): Promise<Copse> {
-  const isKnown = !(options.auth || options.token) || user !== undefined;
+  const isKnown = !(options.auth || options.token) || user != null;
   if (!isKnown || !(await mayShare())) return connect(urls, { ...options, readOnly: true });
   const name = `copse ${JSON.stringify([urls, user])}`;
   if (!served.has(name)) {
