@@ -162,3 +162,19 @@ it("a sealed store is ready again after a time without listeners", async () => {
   await store.ready();
   expect([first, store.get()]).toEqual([["a"], []]);
 });
+
+it("a late store is not hydrated with a rejected value", async () => {
+  await using hub = new TestEnsemble();
+  const copse = await hub.connect();
+  await copse.create("/a", "good");
+  const first = copse.store("/a");
+  first.subscribe(() => {});
+  await hub.advance(10);
+  await copse.set("/a", "bad");
+  const hydrated = await copse.get("/a");
+  expect(copse.store("/a", { hydrated }).get()).toBe("bad");
+  first.reject("a render has thrown");
+  const late = copse.store("/a", { hydrated });
+  originOf(late)!.catchUp!();
+  expect(late.get()).toBe("good");
+});

@@ -147,8 +147,9 @@ export function createStore<T>(
   const { reports, user } = place;
   const cacheUser = options.cache?.user;
   const isWithheld = user && place.isWithheld!(path);
+  const isRejected = (reports.rejected.get(path)?.mzxid ?? -1) === options.hydrated?.stat?.mzxid;
   // The server may have rendered it for the earlier user.
-  const hydrated = isWithheld ? undefined : options.hydrated;
+  const hydrated = isWithheld || isRejected ? undefined : options.hydrated;
   const cache = cacheSlot(options.cache, path, place);
   /** A cached value may belong to another user. */
   let isFirst = true;
