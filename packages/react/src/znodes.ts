@@ -107,9 +107,11 @@ export function useNode(
       originOf(store)?.catchUp?.();
       if (options.cache !== undefined) renew(copse, store);
       const isAnswered = store.status === "live" || store.status === "missing";
-      return suspense === true && !isAnswered
-        ? whenReady(copse, `${originOf(store)?.place.user} ${typeof node} ${path}`, store)
-        : store;
+      if (suspense !== true || isAnswered) return store;
+      const key = `${originOf(store)?.place.user} ${typeof node} ${path}`;
+      const awaited = whenReady(copse, key, store);
+      // That store may have another definition, so it serves only a client that can't catch up.
+      return originOf(store)?.catchUp ? store : awaited;
     },
     copse,
     path,
@@ -120,7 +122,7 @@ export function useNode(
     return stable && followLonger(copse!, path, stable);
   }, [copse, path, store]);
   const { reject } = store as NodeStore<unknown>;
-  // Suspended components share the store of the first, which may have had no `initial`.
+  // A store that suspended components share may have had no `initial`.
   const fallback = useKept(() => initial, path);
   const value = state.value === undefined ? fallback : state.value;
   return useMemo(() => ({ isCanary: false, ...state, value, reject }), [state, value, reject]);

@@ -1,0 +1,39 @@
+/** React's hooks on simulated time, in components that render nothing. */
+import { defineNode } from "@copse/client";
+import * as hooks from "@copse/react";
+import { testEnsemble } from "@copse/testing";
+import { createElement as h, StrictMode, Suspense } from "react";
+import { createRoot } from "react-dom/client";
+import { expect, it, onTestFinished, vi } from "vitest";
+
+vi.stubGlobal("window", { HTMLIFrameElement: class {} });
+
+async function page() {
+  const hub = await testEnsemble();
+  onTestFinished(() => hub.close());
+  const copse = await hub.connect();
+  const ownerDocument = { addEventListener: () => {} };
+  const app = createRoot({ nodeType: 1, tagName: "p", ownerDocument, ...ownerDocument } as never);
+  const results: unknown[] = [];
+  function Hook({ at, useResult }: { at: number; useResult: () => unknown }): null {
+    results[at] = useResult();
+    return null;
+  }
+  const show = (...all: (() => unknown)[]): void => {
+    const parts = all.map((useResult, at) => h(Hook, { key: at, at, useResult }));
+    app.render(h(StrictMode, {}, h(hooks.CopseProvider, { value: copse }, h(Suspense, {}, parts))));
+  };
+  return { copse, show, shows: (...all: unknown[]) => expect.poll(() => results).toEqual(all) };
+}
+
+it("a suspended hook gets no value that its definition refuses", async () => {
+  const { copse, show, shows } = await page();
+  await copse.create("/a", "2");
+  const loose = defineNode<number>("/a");
+  const strict = { ...loose, parse: (data: string | null) => -data!.match(/3/)![0] };
+  const useValue = (node: typeof loose) => hooks.useNode(node, { initial: 0, suspense: true }).value;
+  show(useValue.bind(null, loose), useValue.bind(null, strict));
+  await shows(2, 0);
+  await copse.set("/a", "3");
+  await shows(3, -3);
+});
