@@ -37,3 +37,15 @@ it("a suspended hook gets no value that its definition refuses", async () => {
   await copse.set("/a", "3");
   await shows(3, -3);
 });
+
+it("the children of an unreadable znode are denied", async () => {
+  const { copse, show, shows } = await page();
+  show(() => hooks.useChildren("/a").status);
+  await shows("missing");
+  await copse.create("/a", "", { acl: [{ scheme: "world", id: "anyone", perms: ["write"] }] });
+  await copse.set("/a", "changed");
+  await shows("denied");
+  await copse.delete("/a");
+  await copse.create("/a");
+  await shows("live");
+});

@@ -161,6 +161,7 @@ function childrenOf(copse: Copse | null, path: string): Store<readonly LiveZnode
     let znodes: ReadonlyMap<string, LiveZnode> = new Map();
     const show = (): void => {
       if (!znodes.has(path)) return sink.missing();
+      if (znodes.get(path)!.isDenied) return sink.denied(path);
       const children = [...znodes.values()].filter((znode) => znode.path !== path);
       sink.live(children.sort((one, other) => (one.path < other.path ? -1 : 1)));
     };
@@ -170,7 +171,7 @@ function childrenOf(copse: Copse | null, path: string): Store<readonly LiveZnode
       {
         state: (all, _zxid, isHidden) => {
           znodes = all;
-          if (isHidden || all.get(path)?.isDenied === true) sink.denied(path);
+          if (isHidden) sink.denied(path);
           else show();
         },
         changes: show,
