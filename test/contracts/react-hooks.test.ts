@@ -49,3 +49,11 @@ it("the children of an unreadable znode are denied", async () => {
   await copse.create("/a");
   await shows("live");
 });
+
+it("a refused participant enters with its next user", async () => {
+  const { show, shows } = await page();
+  show(() => hooks.usePresence("/room", { user: "x".repeat(1_100_000) }).status);
+  await shows("failed");
+  show(() => hooks.usePresence("/room", { user: "ann" }).status);
+  await shows("live");
+});

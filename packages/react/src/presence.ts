@@ -27,6 +27,8 @@ export function usePresence<User>(
   const [error, setError] = useState<CopseError | null>(null);
   const text = JSON.stringify(options.user);
   const published = useRef(text);
+  const [attempt, setAttempt] = useState(0);
+  const isRefused = room === null && error !== null;
   // biome-ignore lint/correctness/useExhaustiveDependencies: enters again only for another room
   useEffect(() => {
     if (copse === null) return;
@@ -43,7 +45,10 @@ export function usePresence<User>(
       setError(null);
       entering.then((entered) => entered.close()).catch(() => {});
     };
-  }, [copse, path, id]);
+  }, [copse, path, id, attempt]);
+  useEffect(() => {
+    if (isRefused && published.current !== text) setAttempt((last) => last + 1);
+  }, [isRefused, text]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the text is the user
   useEffect(() => {
     if (room === null || published.current === text) return;
