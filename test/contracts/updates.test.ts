@@ -381,3 +381,10 @@ it("generated updates give each unknown field to its owner, or fail", async ({ a
   if (isFull) await annotate(`updates: ${json(counts)}`);
   expect(counts.refused).toBeLessThan(counts.right / 10);
 });
+
+it("a change in place inside a default is stored, and leaves the default alone", async () => {
+  const schema = z.object({ o: z.object({ l: z.array(z.number()) }).default({ l: [] }) });
+  expect(await updated(schema, {}, (old) => old.o.l.push(1) && old)).toBe('{"o":{"l":[1]}}');
+  expect(await updated(schema, {}, (old) => old)).toBe("{}");
+  expect(schema.parse({})).toEqual({ o: { l: [] } });
+});

@@ -5,7 +5,7 @@
  * it throws.
  */
 import { CopseError } from "../errors.ts";
-import { isSame } from "../following/equality.ts";
+import { isObject, isSame } from "../following/equality.ts";
 import { jsonDefinitions, type NodeDefinition } from "../following/node-schema.ts";
 import { normalized } from "./normalized.ts";
 import { Origins } from "./origins.ts";
@@ -40,10 +40,12 @@ export async function revise<T>(
     throw new CopseError("SCHEMA", message, { path: definition.path });
   };
   const parse = (text: string): T => definition.parse(text);
+  // All values of a schema may share the objects of a default.
+  const own = hasSchema && data !== null ? copyOf(given) : given;
   // Parsed again, because the author may change `given` in place.
   const stored = data === null ? undefined : partsOf(data, parse(data));
   const origins = new Origins(stored, refuse);
-  const wanted = await change(origins.marked(stored, given) as T);
+  const wanted = await change(origins.marked(stored, own) as T);
   const created = stored ? undefined : definition.format(wanted);
   // The schema has a default for the whole value.
   if (created && wanted === undefined) return [created, parse(created)];
@@ -56,4 +58,11 @@ export async function revise<T>(
     stored || !hasSchema ? text : definition.format(value),
     hasSchema || isSame(value, wanted) ? value : wanted,
   ];
+}
+
+/** Copies lists and plain objects. */
+function copyOf(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(copyOf);
+  if (!isObject(value) || Object.getPrototypeOf(value) !== Object.prototype) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, copyOf(member)]));
 }
