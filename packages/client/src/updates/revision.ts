@@ -9,6 +9,7 @@ import { isObject, isSame } from "../following/equality.ts";
 import { jsonDefinitions, type NodeDefinition } from "../following/node-schema.ts";
 import { normalized } from "./normalized.ts";
 import { Origins } from "./origins.ts";
+import { lookOf } from "./pairs.ts";
 import { partsOf } from "./parts.ts";
 import { revised } from "./revised.ts";
 
@@ -42,10 +43,22 @@ export async function revise<T>(
   const parse = (text: string): T => definition.parse(text);
   // All values of a schema may share the objects of a default.
   const own = hasSchema && data !== null ? copyOf(given) : given;
+  // Such data has no unknown field, default or long number, so its parts are seldom needed.
+  const isPlain = lookOf(given) === data;
+  const early = isPlain ? await change(own as T) : undefined;
+  if (isPlain) {
+    const text = lookOf(early);
+    try {
+      const value = parse(text);
+      if (isSame(value, early)) return [text, value];
+    } catch {
+      // The parts give the reason.
+    }
+  }
   // Parsed again, because the author may change `given` in place.
   const stored = data === null ? undefined : partsOf(data, parse(data));
   const origins = new Origins(stored, refuse);
-  const wanted = await change(origins.marked(stored, own) as T);
+  const wanted = isPlain ? (early as T) : await change(origins.marked(stored, own) as T);
   const created = stored ? undefined : definition.format(wanted);
   // The schema has a default for the whole value.
   if (created && wanted === undefined) return [created, parse(created)];
