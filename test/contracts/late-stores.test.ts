@@ -178,3 +178,19 @@ it("a late store is not hydrated with a rejected value", async () => {
   originOf(late)!.catchUp!();
   expect(late.get()).toBe("good");
 });
+
+it.each([["no"], [Symbol("no")], [Object.create(null)]])(
+  "a check rejects its canary whatever it throws: %#",
+  async (error) => {
+    await using hub = new TestEnsemble();
+    const copse = await hub.connect();
+    await copse.create("/a", "1");
+    const check = () => Promise.reject(error);
+    copse.store("/a", { rollout: canaries({ check }) }).subscribe(() => {});
+    await hub.advance(100);
+    expect(await hub.until(rollout(copse, [{ path: "/a", data: "2" }]))).toMatchObject({
+      outcome: "withdrawn",
+      reasons: [{ reason: error === "no" ? "no" : typeof error }],
+    });
+  },
+);

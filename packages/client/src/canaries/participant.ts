@@ -94,7 +94,13 @@ const owners: WeakMap<
 > = new WeakMap();
 
 const ignore = (): void => {};
-const reasonOf = (error: unknown): string => `${error}`.slice(0, 200);
+const reasonOf = (error: unknown): string => {
+  try {
+    return `${error}`.slice(0, 200);
+  } catch {
+    return typeof error; // A symbol, or an object without a prototype.
+  }
+};
 const tokenOf = ({ clock }: RolloutClient): string =>
   clock.random().toString(36).slice(2, 14) || "0";
 const preparing = (): TrialPhase => ({ kind: "preparing", seats: new Map() });
