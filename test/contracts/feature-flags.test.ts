@@ -83,3 +83,20 @@ it.each(["false", "False", "no", 0, "0", "", null])(
 it('B1: a flag with `disabled: "true"` is invalid', () => {
   expect(flagValue({ header: { ...good, disabled: "true" } }, "header", "default")).toBe("default");
 });
+
+it("a provider whose kept flags are denied has the status ERROR", async () => {
+  await using hub = new TestEnsemble();
+  const copse = await hub.connect({ auth: () => admin });
+  await copse.create("/flags", '{"on":true}', { acl: nobody });
+  const options = { hydrated: await copse.get("/flags"), onError };
+  const provider = new FlagProvider(hub.client(), "/flags", options);
+  OpenFeature.setProviderAndWait("dropped", provider).catch(onError);
+  const flags = OpenFeature.getClient("dropped");
+  const later = async () => {
+    await hub.advance(1_000);
+    return [flags.providerStatus, await flags.getBooleanValue("on", false)];
+  };
+  expect(await later()).toEqual(["ERROR", false]);
+  await copse.setAcl("/flags", [{ scheme: "world", id: "anyone", perms: ["read"] }]);
+  expect(await later()).toEqual(["READY", true]);
+});

@@ -119,6 +119,9 @@ export abstract class Flags<Events extends ProviderEventEmitter<AnyProviderEvent
         cancelRetry = copse.clock.after(retryMs, () => store.ready().catch(outages.failed));
       const before = known;
       if (store.stat !== null || status === "missing") known = flags;
+      // The store drops kept flags if the hub's first answer denies them.
+      else if (status === "denied" && flags !== known && Object.keys(flags).length === 0)
+        known = null;
       look();
       if (before !== null) this.#announce(before, flags);
     });
