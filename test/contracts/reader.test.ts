@@ -527,3 +527,11 @@ it.each(["openReader", "client"] as const)(
     expect(calls).toBe(2);
   },
 );
+
+it("a reader refuses the characters that a hub refuses in a path", async () => {
+  await using hub = new TestEnsemble();
+  const stores = ["/\ufffd", "/😀"].map((path) => hub.openReader().store(path));
+  for (const store of stores) store.subscribe(() => {});
+  await hub.advance(100);
+  expect(stores.map(({ status }) => status)).toEqual(["failed", "missing"]);
+});

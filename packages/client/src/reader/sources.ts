@@ -35,7 +35,7 @@ const firstMsMax = 3_000;
 /** A znode is followed this long after its last listener, because components mount again. */
 const lingerMs = 1_000;
 /** A URL would turn any other path into that of another znode. */
-const validPath = /^(\/(?!\.\.?(\/|$))[^/\p{Cc}\p{Cs}]+)+$|^\/$/u;
+const validPath = /^(\/(?!\.\.?(\/|$))[^/\p{Cc}\p{Cs}\ufff0-\uffff]+)+$|^\/$/u;
 
 export class ReaderSources implements PollHost {
   readonly endpoints: readonly string[];
