@@ -535,3 +535,14 @@ it("a reader refuses the characters that a hub refuses in a path", async () => {
   await hub.advance(100);
   expect(stores.map(({ status }) => status)).toEqual(["failed", "missing"]);
 });
+
+it("a reader's status names no member that is down", async () => {
+  await using hub = new TestEnsemble({ members: 3 });
+  await hub.elected();
+  const readers = Array.from({ length: 4 }, () => hub.openReader());
+  for (const reader of readers) reader.store("/").subscribe(() => {});
+  await hub.advance(1_000);
+  hub.kill("1");
+  await hub.advance(10_000);
+  for (const { status } of readers) expect(status.get().endpoint).toMatch(/member-[23]/);
+});

@@ -20,7 +20,7 @@ export class ReaderStatus implements Live<ClientStatus> {
   };
 
   enter(state: SessionState, endpoint: string = this.#status.endpoint): void {
-    if (state !== this.#status.state)
+    if (state !== this.#status.state || endpoint !== this.#status.endpoint)
       this.#set({ state, endpoint, attempt: 0, reason: null, nextTryMs: null });
   }
 
