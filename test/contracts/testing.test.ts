@@ -114,3 +114,11 @@ it("a seed decides the names of the recipes' znodes", async () => {
   expect(await namesOf(1)).toEqual(first);
   expect(new Set([...first, ...(await namesOf(2))]).size).toBe(8);
 });
+
+it("a simulated hub refuses a token that it can't read", async () => {
+  await using ensemble = await testEnsemble();
+  const refused = ensemble.client({ token: "abc" });
+  await ensemble.advance(100);
+  expect(refused.status.get().reason).toMatch(/AUTH_FAILED/);
+  await ensemble.connect({ token: JSON.stringify({ sub: "ann", iat: 1e12, exp: 2e12 }) });
+});

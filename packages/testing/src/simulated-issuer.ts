@@ -46,7 +46,7 @@ export function outcomeOf(
       proofs.push({ identities });
       continue;
     }
-    if (scheme !== "token") return { wrong: "refused" };
+    if (scheme !== "token" || !credential.startsWith("{")) return { wrong: "refused" };
     const { sub, iat, exp } = JSON.parse(credential) as {
       readonly sub: string;
       readonly iat: number;
