@@ -122,3 +122,11 @@ it("a simulated hub refuses a token that it can't read", async () => {
   expect(refused.status.get().reason).toMatch(/AUTH_FAILED/);
   await ensemble.connect({ token: JSON.stringify({ sub: "ann", iat: 1e12, exp: 2e12 }) });
 });
+
+it("a timer with the delay NaN runs at once, as on a real clock", async () => {
+  await using ensemble = await testEnsemble();
+  const rung: number[] = [];
+  for (const ms of [5, Number.NaN]) ensemble.after(ms, () => rung.push(ms));
+  await ensemble.advance(5);
+  expect(rung).toEqual([Number.NaN, 5]);
+});

@@ -41,7 +41,7 @@ export class World {
   /** Returns a function that cancels it. */
   after(ms: number, run: () => void): () => void {
     const scheduled: Task = {
-      at: this.now + Math.max(0, ms),
+      at: this.now + Math.max(0, ms || 0),
       order: ++this.#order,
       run,
       isCancelled: false,
