@@ -130,3 +130,11 @@ it("a timer with the delay NaN runs at once, as on a real clock", async () => {
   await ensemble.advance(5);
   expect(rung).toEqual([Number.NaN, 5]);
 });
+
+it("an ensemble also closes a client that is cut off", async () => {
+  const ensemble = await testEnsemble();
+  const clients = [await ensemble.connect(), await ensemble.connect()];
+  ensemble.cutOff(clients[0]);
+  await ensemble.close();
+  expect(clients.map(({ state }) => state)).toEqual(["closed", "closed"]);
+});

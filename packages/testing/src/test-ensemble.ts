@@ -329,7 +329,8 @@ export class TestEnsemble {
    * await own.close();
    */
   async close(): Promise<void> {
-    for (const copse of this.#clients.keys()) void copse.close();
+    // A client that gets no answer to its close needs time to give up.
+    await this.until(Promise.allSettled([...this.#clients.keys()].map((copse) => copse.close())));
     await this.advance(0);
     this.#isClosed = true;
     for (const node of this.#ensemble.nodes) this.#ensemble.crash(node);
