@@ -138,3 +138,9 @@ it("an ensemble also closes a client that is cut off", async () => {
   await ensemble.close();
   expect(clients.map(({ state }) => state)).toEqual(["closed", "closed"]);
 });
+
+it("a client of an unknown member is refused by name", async () => {
+  await using ensemble = await testEnsemble();
+  expect(() => ensemble.client({ member: "9" })).toThrow("there is no member 9");
+  await ensemble.connect({ member: "1" });
+});

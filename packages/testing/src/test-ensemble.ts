@@ -348,7 +348,7 @@ export class TestEnsemble {
   }
 
   #urlsOf(member: TestClientOptions["member"] = this.members): string[] {
-    return [member].flat().map((id) => `ws://member-${id}`);
+    return [member].flat().map((id) => `ws://member-${this.#node(`${id}`).id}`);
   }
 
   #portsOf(copse: Copse | CopseReader): ClientPorts {
