@@ -31,7 +31,8 @@ it("a suspended hook gets no value that its definition refuses", async () => {
   await copse.create("/a", "2");
   const loose = defineNode<number>("/a");
   const strict = { ...loose, parse: (data: string | null) => -data!.match(/3/)![0] };
-  const useValue = (node: typeof loose) => hooks.useNode(node, { initial: 0, suspense: true }).value;
+  const useValue = (node: typeof loose) =>
+    hooks.useNode(node, { initial: 0, suspense: true }).value;
   show(useValue.bind(null, loose), useValue.bind(null, strict));
   await shows(2, 0);
   await copse.set("/a", "3");

@@ -1,6 +1,5 @@
 /** Identities: how clients prove them, and when they end (SPEC.md, part A). */
 import { createHash } from "node:crypto";
-import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { SignJWT, UnsecuredJWT } from "jose";
