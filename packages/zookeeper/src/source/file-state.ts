@@ -23,6 +23,7 @@ export interface TxnHead {
 const everyone: readonly AclItem[] = [
   { perms: ["read", "write", "create", "delete", "admin"], scheme: "world", id: "anyone" },
 ];
+const openAclId = -1n;
 const containerOwner = -(2n ** 63n);
 /** The bits above the TTL in an owner. Sessions of server 255 begin with 0xff, too. */
 const ttlMark = 0xff0000n;
@@ -66,7 +67,9 @@ export class FileState {
     input.list(() => [input.long(), input.int()]); // Sessions and their timeouts.
     const acls = new Map(input.list(() => [input.long(), readAcl(input)] as const));
     for (let path = input.text(); path !== "/"; path = input.text()) {
-      const [data, acl] = [input.buffer(), acls.get(input.long()) ?? everyone];
+      const [data, aclId] = [input.buffer(), input.long()];
+      // The table is older than the znodes. An ACL that it lacks is only in the log.
+      const acl = acls.get(aclId) ?? (aclId === openAclId ? everyone : []);
       this.#add(path || "/", { data, acl, ...readStat(input, "snapshot") });
     }
   }
@@ -148,7 +151,8 @@ export class FileState {
     if (above === undefined) return;
     above.counter = Math.max(above.counter, creations < 0 ? above.counter + 1 : creations);
     above.stat.pzxid = Math.max(above.stat.pzxid, zxid);
-    if (this.#znodes.has(path)) return;
+    // The snapshot may have a later state of this path, which the next txns build again.
+    if (this.#znodes.has(path)) this.#delete(path, { session, zxid, time });
     const owner =
       type === txn.createContainer
         ? containerOwner
