@@ -10,6 +10,7 @@ import { askWord, creating, RawZookeeper, reading, setting } from "./raw.ts";
 
 const op = {
   create: 1,
+  delete: 2,
   exists: 3,
   getData: 4,
   setData: 5,
@@ -195,4 +196,22 @@ it("a write beyond a hard quota gets ZooKeeper's error QUOTAEXCEEDED", async () 
   await copse.create("/copse/quota/app", '{"bytes":2}', { parents: true });
   expect((await raw.ask(op.setData, setting("/app", "abc"))).error).toBe(-125);
   await copse.close();
+});
+
+it("[Z20] a quota is deleted only with its version, also above another", async () => {
+  await start();
+  const paths = ["a", "a/b"].map((path) => `/zookeeper/quota/${path}/zookeeper_limits`);
+  for (const path of paths) await raw.ask(op.create, creating(path, Buffer.from("count=5")));
+  const remove = async (path: string, version: number): Promise<number[]> => {
+    const { error } = await raw.ask(op.delete, (output) => {
+      output.text(path);
+      output.int(version);
+    });
+    return [error, (await raw.ask(op.exists, reading(path))).error];
+  };
+  for (const path of paths) {
+    expect(await remove(path, 0)).toEqual([-103, 0]);
+    expect(await remove(path, 1)).toEqual([0, -101]);
+  }
+  expect(await remove(paths[1]!, -1)).toEqual([-101, -101]);
 });

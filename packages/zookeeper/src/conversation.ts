@@ -408,7 +408,10 @@ export class Conversation {
     const { write, writeError, isVital = false } = translated!;
     const { error } = reply.result;
     if (error !== undefined && isVital) return null;
-    if (xid === null) return noReply;
+    if (xid === null) {
+      translated!.heardBefore?.(reply.result);
+      return noReply;
+    }
     if (error !== undefined) {
       const number = errorOf(error);
       if (number === null || writeError === undefined)

@@ -26,6 +26,8 @@ export interface TranslatedMessage {
   readonly message: HubRequest;
   /** Sent before `message`, without a reply to the client. */
   readonly before?: readonly HubRequest[];
+  /** Gets the result of each of those. */
+  readonly heardBefore?: (result: Result) => void;
   /** Names `/copse/config` in place of `/zookeeper/config`. */
   readonly isOfConfig?: true;
   /** Restores a watch on `/zookeeper/config` for a client that has seen this zxid. */

@@ -12,9 +12,7 @@ const root = "/zookeeper/quota";
 const ownRoot = "/copse/quota";
 const [limitsName, usageName] = ["zookeeper_limits", "zookeeper_stats"];
 
-interface Detour {
-  readonly before?: readonly HubRequest[];
-  readonly message: HubRequest;
+interface Detour extends Pick<TranslatedMessage, "before" | "heardBefore" | "message"> {
   readonly read: (result: Result) => Result | number;
   /** Null if this wire reports the failure. */
   readonly forgive?: (error: ReplyError) => Result | null;
@@ -74,14 +72,19 @@ function limits(message: HubRequest, path: string, own: string): Detour | number
       const set = { op: "set", path: own, data, ...(op === "set" ? { version } : {}) };
       return { before, message: set, read };
     }
-    case "delete":
+    case "delete": {
+      let isDeleted = false;
       // The znode stays without data if there are quotas below it.
       return {
-        before: [{ op: "set", path: own, version }],
-        message: { op: "delete", path: own },
+        before: [{ op: "delete", path: own, version }],
+        heardBefore: ({ error }) => {
+          isDeleted = error === undefined;
+        },
+        message: { op: "set", path: own, version },
         read: () => ({}),
-        forgive: ({ code }) => (code === "NOT_EMPTY" ? {} : null),
+        forgive: () => (isDeleted ? {} : null),
       };
+    }
     default:
       return errorNumber.badArguments;
   }
