@@ -14,9 +14,11 @@ const op = {
   exists: 3,
   getData: 4,
   setData: 5,
+  getAcl: 6,
   getChildren: 8,
   multi: 14,
   reconfig: 16,
+  addWatch: 106,
 };
 
 let hub: Hub;
@@ -214,4 +216,22 @@ it("[Z20] a quota is deleted only with its version, also above another", async (
     expect(await remove(path, 1)).toEqual([0, -101]);
   }
   expect(await remove(paths[1]!, -1)).toEqual([-101, -101]);
+});
+
+it("[Z20] the znodes of quotas have an ACL, and refuse addWatch", async () => {
+  await start();
+  const top = "/zookeeper/quota";
+  const aclOf = (path: string) => raw.ask(op.getAcl, (output) => output.text(top + path));
+  expect([(await aclOf("")).error, (await aclOf("/a")).error]).toEqual([0, -101]);
+  await raw.ask(op.create, creating(`${top}/a/zookeeper_limits`, Buffer.from("count=5")));
+  for (const path of ["", "/a", "/a/zookeeper_limits", "/a/zookeeper_stats"]) {
+    const { body } = await aclOf(path);
+    const acl = body.list(() => [body.int(), body.text(), body.text()]);
+    expect(acl).toEqual([[1, "world", "anyone"]]);
+    const { error } = await raw.ask(op.addWatch, (output) => {
+      output.text(top + path);
+      output.int(0);
+    });
+    expect(error).toBe(-8);
+  }
 });

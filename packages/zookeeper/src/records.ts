@@ -3,6 +3,7 @@
 import { isAscii, isUtf8 } from "node:buffer";
 import { bufferKeeper } from "@copse/buffers";
 import {
+  type AclItem,
   literalIn,
   type Stat,
   textOf,
@@ -29,6 +30,7 @@ export const fixedStat: Stat = {
   dataLength: 0,
   numChildren: 0,
 };
+export const fixedAcl: readonly AclItem[] = [{ perms: ["read"], scheme: "world", id: "anyone" }];
 
 export class RefusedError extends Error {
   readonly number: number;

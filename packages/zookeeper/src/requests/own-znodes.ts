@@ -1,7 +1,7 @@
 /** These znodes exist on this wire only: clients read them at start. */
 import { errorNumber } from "../codes.ts";
 import type { HubRequest, Result, TranslatedMessage } from "../messages.ts";
-import { fixedStat } from "../records.ts";
+import { fixedAcl, fixedStat } from "../records.ts";
 import { configText, type ListedEnsemble } from "./ensemble.ts";
 import { isQuotaPath, withQuotas } from "./quota-znodes.ts";
 
@@ -74,6 +74,6 @@ function knownOf({ op }: HubRequest, path: string): Result | number {
     stat: { ...fixedStat, numChildren: names.length },
     children: names,
     count: names.length,
-    acl: [{ perms: ["read"], scheme: "world", id: "anyone" }],
+    acl: fixedAcl,
   };
 }

@@ -6,7 +6,7 @@
 import { type ShownQuota, type Stat, textOf } from "@copse/protocol";
 import { errorNumber, errorOf, type ReplyError } from "../codes.ts";
 import type { HubRequest, Result, TranslatedMessage } from "../messages.ts";
-import { fixedStat } from "../records.ts";
+import { fixedAcl, fixedStat } from "../records.ts";
 
 const root = "/zookeeper/quota";
 const ownRoot = "/copse/quota";
@@ -24,6 +24,12 @@ export function isQuotaPath(path: string): boolean {
 
 export function withQuotas(translated: TranslatedMessage, path: string): TranslatedMessage {
   const { message } = translated;
+  if (message.op === "getAcl") {
+    const write: TranslatedMessage["write"] = (result, output) =>
+      translated.write({ ...result, acl: fixedAcl }, output);
+    return withQuotas({ message: { op: "get" }, write }, path);
+  }
+  if (message.op === "addWatch") return { ...translated, known: errorNumber.badArguments };
   const cut = path.lastIndexOf("/");
   const name = path.slice(cut + 1);
   const parent = path.slice(root.length, cut);
