@@ -235,3 +235,13 @@ it("[Z20] the znodes of quotas have an ACL, and refuse addWatch", async () => {
     expect(error).toBe(-8);
   }
 });
+
+it("[Z20] a quota's limit of null is shown as -1", async () => {
+  await start();
+  const copse = await connect(hub.url);
+  await copse.create("/copse/quota/a", '{"count":null,"bytes":0}', { parents: true });
+  await copse.close();
+  expect(await dataOf("/zookeeper/quota/a/zookeeper_limits")).toBe(
+    "count=-1,bytes=-1=;byteHardLimit=0;countHardLimit=-1",
+  );
+});

@@ -152,13 +152,9 @@ function statForText(stat: Stat, text: string): Stat {
 type QuotaLimits = Pick<ShownQuota, "count" | "bytes" | "softCount" | "softBytes">;
 
 function limitsText(data: string): string {
-  const {
-    count = -1,
-    bytes = -1,
-    softCount = -1,
-    softBytes = -1,
-  } = JSON.parse(data) as QuotaLimits;
-  return `count=${softCount},bytes=${softBytes}=;byteHardLimit=${bytes};countHardLimit=${count}`;
+  const { count, bytes, softCount, softBytes } = JSON.parse(data) as QuotaLimits;
+  const soft = `count=${softCount ?? -1},bytes=${softBytes ?? -1}`;
+  return `${soft}=;byteHardLimit=${bytes ?? -1};countHardLimit=${count ?? -1}`;
 }
 
 const names: ReadonlyMap<string, keyof QuotaLimits> = new Map([
