@@ -2,7 +2,8 @@
 import { readFileSync } from "node:fs";
 import { connect as connectTls } from "node:tls";
 import { connect } from "@copse/client";
-import { afterEach, describe, expect, it } from "vitest";
+import { ZookeeperSource } from "@copse/zookeeper";
+import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { CertificateAuthority } from "../support/certificates.ts";
 import { type Hub, startHub, zookeeperOn } from "../support/hub.ts";
 import { freePort } from "../support/processes.ts";
@@ -244,4 +245,14 @@ it("[Z20] a quota's limit of null is shown as -1", async () => {
   expect(await dataOf("/zookeeper/quota/a/zookeeper_limits")).toBe(
     "count=-1,bytes=-1=;byteHardLimit=0;countHardLimit=-1",
   );
+});
+
+it("an import that follows a server keeps a session with a shortened timeout alive", async () => {
+  await start({}, { timeoutMsMin: 6_000, timeoutMsDefault: 6_000, timeoutMsMax: 6_000 });
+  const source = await ZookeeperSource.open("127.0.0.1", port, null);
+  onTestFinished(() => source.close());
+  const intervals = vi.spyOn(globalThis, "setInterval");
+  onTestFinished(() => intervals.mockRestore());
+  await source.follow("/", vi.fn(), vi.fn());
+  expect(intervals).toHaveBeenLastCalledWith(expect.any(Function), 2_000);
 });

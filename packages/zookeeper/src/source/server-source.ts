@@ -22,6 +22,8 @@ export class ZookeeperSource {
   readonly #packets: Packets = new Packets(packetBytesMax);
   readonly #waiting: ((answer: SourceReply | Error) => void)[] = [];
   #isConnected = false;
+  /** The server may grant a shorter timeout. */
+  #sessionMs: number = timeoutMs;
   #changed: (path: string) => void = () => {};
   #pinging: NodeJS.Timeout | undefined;
   readonly #silence: NodeJS.Timeout;
@@ -64,7 +66,7 @@ export class ZookeeperSource {
     request.boolean(true);
     const { body } = await source.#send(request);
     body.int();
-    body.int();
+    source.#sessionMs = Math.min(timeoutMs, body.int());
     body.long();
     body.buffer();
     source.isReadOnly = !body.isAtEnd && body.boolean();
@@ -96,7 +98,7 @@ export class ZookeeperSource {
     if (error !== errorNumber.ok) throw new Error("only ZooKeeper 3.6 and later can be followed");
     this.#changed = changed;
     this.#failed = failed;
-    this.#pinging = setInterval(() => void this.sync().catch(() => {}), timeoutMs / 3);
+    this.#pinging = setInterval(() => void this.sync().catch(() => {}), this.#sessionMs / 3);
   }
 
   /** Resolves when the changes before this call are known, also if the server is a follower. */
