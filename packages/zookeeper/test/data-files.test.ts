@@ -70,3 +70,23 @@ it("a znode that replaces an ephemeral during a snapshot has its own data", () =
   for (const state of [snapshot(), snapshot(["/a", "new", -1n])])
     expect(read({ "snapshot.0": state, "log.1": txns }).data).toEqual(["new"]);
 });
+
+it("a snapshot or a txn with a changed byte is not imported", () => {
+  const changed = (bytes: Buffer): Buffer =>
+    Buffer.from(bytes.toString("latin1").replace("right", "night"), "latin1");
+  const [newest, txns] = [snapshot(["/a", "right", -1n]), log(1n, create("/a", "right"))];
+  expect(
+    read({ "snapshot.0": snapshot(), "snapshot.1": changed(newest), "log.1": txns }),
+  ).toMatchObject({ data: ["right"], fault: null });
+  expect(read({ "snapshot.0": snapshot(), "log.1": changed(txns) })).toMatchObject({
+    data: [],
+    fault: "log.1 is damaged",
+  });
+});
+
+it("a new epoch continues the log only with its first txn", () => {
+  const from = (zxid: bigint) =>
+    read({ "snapshot.0": snapshot(), [`log.${zxid.toString(16)}`]: log(zxid, create("/a", "x")) });
+  expect(from(0x2_0000_0001n)).toMatchObject({ data: ["x"], fault: null });
+  expect(from(0x2_0000_0002n)).toMatchObject({ data: [], fault: expect.stringMatching(/missing/) });
+});
