@@ -139,3 +139,40 @@ describe("[Z21] a client that has read /zookeeper/config", () => {
     expect(events()).toEqual([copseConfigPath]);
   });
 });
+
+describe("a client with a session", () => {
+  function asking(...request: readonly Field[]) {
+    const hub = greeted();
+    hub.reply({ session: { ...newSession(), timeout: 10_000 }, lastId: 0 });
+    hub.client.packets.length = 0;
+    hub.send(1, ...request);
+    return hub;
+  }
+
+  it.each(["SESSION_EXPIRED", "SESSION_MOVED", "UNAVAILABLE", "OUTCOME_UNKNOWN", "THROTTLED"])(
+    "[Z16] is disconnected without a reply after %s, also in a multi",
+    (code) => {
+      const multi = asking(opcode.multi, opcode.delete, false, -1, "/a", -1, -1, true, -1);
+      for (const { client, reply } of [asking(opcode.delete, "/a", -1), multi]) {
+        reply({ error: { code, message: "" } });
+        expect(client).toEqual({ packets: [], isClosed: true });
+      }
+    },
+  );
+
+  it.each<[boolean, Field[]]>([
+    [true, [opcode.setWatches, 0n, 1, "/a", 0, 0]],
+    [false, [opcode.getData, "/a", true]],
+  ])("[Z26] is disconnected by a refused watch only in setWatches: %s", (isClosed, request) => {
+    const { client, reply } = asking(...request);
+    reply({ error: { code: "TOO_LARGE", message: "" } });
+    expect(client.isClosed).toBe(isClosed);
+  });
+
+  it.each<[string, Field[]]>([
+    ["reconfig", [opcode.reconfig, "server.2=two:2888:3888", "", "", 7n]],
+    ["set", [opcode.setData, "/zookeeper/quota/a/zookeeper_limits", "count=1", 7]],
+  ])("[Z20] [Z21] has the version of its %s checked by the hub", (op, request) => {
+    expect(asking(...request).asked()).toMatchObject({ op, version: 7 });
+  });
+});
