@@ -12,6 +12,7 @@ import {
   type Proof,
 } from "@copse/replica";
 import { memoryDisk } from "./memory-disk.ts";
+import type { Message } from "./raw-client.ts";
 import { settled } from "./settled.ts";
 
 export interface Recorded {
@@ -86,6 +87,32 @@ export class RecordedMember {
       ...others,
     });
     this.member.start();
+  }
+
+  static async serving(options: Partial<MemberOptions> = {}): Promise<RecordedMember> {
+    const member = new RecordedMember(0, ["1"], options);
+    await member.pass(5_000);
+    return member;
+  }
+
+  async pass(ms: number): Promise<void> {
+    for (const end = this.#now + ms; this.#now < end; )
+      await this.give(this.#now + 250, { kind: "tick" });
+  }
+
+  /** Opens a connection, and returns the reply to its first message. */
+  async connect(connection: number, fields: Message = {}, opened: Message = {}): Promise<Message> {
+    await this.give(0, { kind: "opened", connection, address: "127.0.0.1", ...opened });
+    return this.ask(connection, { id: 1, op: "connect", ...fields });
+  }
+
+  /** Returns an empty object if the request waits. */
+  async ask(connection: number, message: Message): Promise<Message> {
+    const from = this.sent.length;
+    await this.give(0, asked(connection, message));
+    const start = `${connection} {"id":${message["id"]},`;
+    const reply = this.sent.slice(from).find((line) => line.startsWith(start));
+    return JSON.parse(reply?.slice(reply.indexOf(" ")) ?? "{}");
   }
 
   async give(at: number, input: Input): Promise<void> {
