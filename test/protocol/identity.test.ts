@@ -7,6 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type Hub, startHub, temporaryFolder } from "../support/hub.ts";
 import { Issuer } from "../support/issuer.ts";
 import { type Message, RawClient } from "../support/raw-client.ts";
+import { RecordedMember } from "../support/recorded-member.ts";
 
 let issuer: Issuer;
 const folder = temporaryFolder("identity");
@@ -554,4 +555,14 @@ test("[A15] a revocation is kept until the last token that it refuses has ended"
   await hub.destroy();
   expect(plain!.until).toBeLessThan(before);
   expect(lasting!.until).toBeGreaterThanOrEqual(before + plain!.until - plain!.at);
+});
+
+test.each([1, 2])("[A14] announces the end of each of %i tokens once", async (count) => {
+  let wall = 1e12;
+  const member = await RecordedMember.serving({ clock: { now: () => 0, wall: () => wall } });
+  const auth = Array(count).fill({ scheme: "token", credential: "ada" });
+  await member.connect(1, { auth, readOnly: true });
+  wall = 2e12 - 10_000;
+  await member.pass(1_000);
+  expect(member.sent.filter((line) => line.includes('"event":"auth"'))).toHaveLength(count);
 });

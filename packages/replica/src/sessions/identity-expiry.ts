@@ -51,8 +51,8 @@ const patienceMs = 1_000;
 const noticeMsMin = 60_000;
 
 interface ProofWatch {
-  /** The proof whose expiry the client knows. */
-  noticed: Proof | null;
+  /** The proofs whose expiry the client knows. */
+  noticed: readonly Proof[];
   /** The time since when it waits with expired identities. */
   lapsedAt: number | null;
 }
@@ -201,8 +201,8 @@ export class IdentityExpiry {
     if (watched === undefined) return;
     const { held } = connection.identities;
     for (const proof of held.proofs) {
-      if (watched.noticed === proof || wall < noticeAt(proof)) continue;
-      watched.noticed = proof;
+      if (watched.noticed.includes(proof) || wall < noticeAt(proof)) continue;
+      watched.noticed = held.proofs.filter((one) => one === proof || watched.noticed.includes(one));
       const identity = identityText(proof.identities[0]!);
       connection.sendEvent((events) => events.identityEnds(identity, proof.expiresAt!));
     }
@@ -248,7 +248,7 @@ export class IdentityExpiry {
     if (endsAt === Number.POSITIVE_INFINITY && !connection.identities.hasLapsed)
       this.#watched.delete(connection);
     else {
-      const watched = this.#watched.get(connection) ?? { noticed: null, lapsedAt: null };
+      const watched = this.#watched.get(connection) ?? { noticed: [], lapsedAt: null };
       watched.lapsedAt = connection.identities.hasLapsed
         ? (watched.lapsedAt ?? this.#state.clock.now())
         : null;
@@ -266,7 +266,7 @@ export class IdentityExpiry {
   #nextLookOf({ identities }: Connection, { noticed }: ProofWatch): number {
     const { held, endsAt } = identities;
     return held.proofs.reduce(
-      (first, proof) => (proof === noticed ? first : Math.min(first, noticeAt(proof))),
+      (first, proof) => (noticed.includes(proof) ? first : Math.min(first, noticeAt(proof))),
       endsAt,
     );
   }
