@@ -1,8 +1,10 @@
 /** A hub that trusts loopback, behind a proxy that it does not know of. */
+import { openPolicy } from "@copse/replica";
 import { expect, it } from "vitest";
 import { WebSocket } from "ws";
 import { type Hub, nativeUws, startHub } from "../support/hub.ts";
 import { RawClient } from "../support/raw-client.ts";
+import { RecordedMember } from "../support/recorded-member.ts";
 import { transports } from "../support/transports.ts";
 
 type Headers = Record<string, string>;
@@ -46,4 +48,15 @@ it("[A5] lets it in with --insecure, or without the rights of loopback if the ro
   });
   await far.ask({ op: "connect" });
   expect(await far.ask({ op: "create", path: "/a" })).toMatchObject({ error: { code: "NO_AUTH" } });
+});
+
+it.each([
+  ["", true],
+  ["127.0.0.1", false],
+])("[A5] closes the connection from %j after its admin's logout: %s", async (address, closes) => {
+  const member = await RecordedMember.serving({ policy: { ...openPolicy, trustsLoopback: true } });
+  await member.connect(1, { auth: [{ scheme: "super", credential: "super" }] }, { address });
+  expect(await member.ask(1, { id: 2, op: "whoami" })).toMatchObject({ admin: true });
+  await member.ask(1, { id: 3, op: "logout" });
+  expect(member.sent.includes("1 closed with 4401")).toBe(closes);
 });

@@ -176,18 +176,21 @@ export class IdentityExpiry {
   }
 
   #judge(): void {
-    const { policy } = this.#state;
+    const { policy, visibility } = this.#state;
     const concerned = [...this.#concerned];
     this.#concerned.clear();
     for (const connection of concerned) {
       if (connection.isClosed || !connection.isAdmitted) continue;
       const { isTrusted, caller, isReadOnly, identities } = connection;
+      const isLetIn =
+        policy.admits(caller.identities, isReadOnly) &&
+        !(policy.isForwarded(caller) && visibility.isAdmin({ ...caller, identities: [] }));
       if (policy.disowns([...identities.held.proofs, identities.certificate]))
         connection.close(
           closeCode.authenticationFailed,
           "the hub no longer accepts this credential",
         );
-      else if (isTrusted || policy.admits(caller.identities, isReadOnly)) connection.pump();
+      else if (isTrusted || isLetIn) connection.pump();
       else
         connection.close(
           closeCode.authenticationFailed,
