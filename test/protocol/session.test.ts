@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Hub, startHub } from "../support/hub.ts";
 import { type Message, RawClient } from "../support/raw-client.ts";
+import { RecordedMember } from "../support/recorded-member.ts";
 
 let hub: Hub;
 let other: RawClient;
@@ -394,4 +395,15 @@ describe("an idle reader", () => {
       message: expect.stringMatching(/^alive/),
     });
   });
+});
+
+it("[S5] a wrong secret is like an unknown session, also beside another subject's token", async () => {
+  const member = await RecordedMember.serving();
+  const { session } = await member.connect(1, { auth: [{ scheme: "token", credential: "ada" }] });
+  const auth = [{ scheme: "token", credential: "bob" }];
+  const codeOf = async (connection: number, wrong: Message): Promise<string> =>
+    (await member.connect(connection, { auth, session: { ...session, ...wrong } }))["error"].code;
+  expect(await codeOf(2, {})).toBe("AUTH_FAILED");
+  expect(await codeOf(3, { id: "y".repeat(22) })).toBe("SESSION_EXPIRED");
+  expect(await codeOf(4, { secret: "y".repeat(22) })).toBe("SESSION_EXPIRED");
 });

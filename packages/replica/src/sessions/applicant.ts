@@ -57,11 +57,7 @@ export class Applicants {
    * right.
    */
   provedBy({ session }: Connect): readonly Identity[] | null {
-    const { tree, hash, clock } = this.#state;
-    const known = session === null ? undefined : tree.sessions.get(session.id);
-    return known === undefined || known.secretHash !== hash.sha256(session!.secret)
-      ? null
-      : known.held.at(clock.wall()).all;
+    return session && (heldBy(session, this.#state, this.#state.clock.wall())?.all ?? null);
   }
 }
 
@@ -86,10 +82,7 @@ export class Applicant {
     this.#proofs = proofs;
     this.#wall = state.clock.wall();
     const { session } = connect;
-    this.#sessionIdentities =
-      session === null
-        ? noIdentities
-        : (state.tree.sessions.get(session.id)?.held.at(this.#wall) ?? null);
+    this.#sessionIdentities = session === null ? noIdentities : heldBy(session, state, this.#wall);
   }
 
   /** The credentials' identities, for a connection without a session. */
@@ -183,4 +176,15 @@ export class Applicant {
       .renewedBy(plain, [...more, ...certificates])
       .at(this.#wall);
   }
+}
+
+/** Null for an unknown session, and for a wrong secret. */
+function heldBy(
+  { id, secret }: NonNullable<Connect["session"]>,
+  { tree, hash }: ApplicantState,
+  wall: number,
+): Identities | null {
+  const secretHash = hash.sha256(secret);
+  const session = tree.sessions.get(id);
+  return session?.secretHash === secretHash ? session.held.at(wall) : null;
 }
