@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Hub, startHub } from "../support/hub.ts";
+import { memoryDisk } from "../support/memory-disk.ts";
 import { type Message, RawClient } from "../support/raw-client.ts";
 import { RecordedMember } from "../support/recorded-member.ts";
 
@@ -406,4 +407,19 @@ it("[S5] a wrong secret is like an unknown session, also beside another subject'
   expect(await codeOf(2, {})).toBe("AUTH_FAILED");
   expect(await codeOf(3, { id: "y".repeat(22) })).toBe("SESSION_EXPIRED");
   expect(await codeOf(4, { secret: "y".repeat(22) })).toBe("SESSION_EXPIRED");
+});
+
+it("[S11] [S15] a read-only server repeats the reply to an applied write", async () => {
+  const disk = memoryDisk();
+  const before = await RecordedMember.serving({ disk });
+  const { session } = await before.connect(1);
+  const create = { id: 3, op: "create", path: "/a" };
+  const first = await before.ask(1, create);
+  const random = { token: () => "z".repeat(22) };
+  const after = await RecordedMember.serving({ disk, random, boot: "c", isReadOnly: true });
+  await after.connect(1, { session });
+  expect(await after.ask(1, create)).toEqual(first);
+  const remove = { op: "delete", path: "/a" };
+  expect((await after.ask(1, { id: 2, ...remove }))["error"].code).toBe("OUTCOME_UNKNOWN");
+  expect((await after.ask(1, { id: 4, ...remove }))["error"].code).toBe("READ_ONLY");
 });

@@ -55,7 +55,8 @@ export class Writes {
   answer(connection: Connection, request: WriteOpRequest): void {
     const { answers, isReadOnly } = this.#state;
     const { id, write } = request;
-    if (isReadOnly) return answers.refuse(connection, id, readOnlyServer);
+    if (isReadOnly && id > connection.lastWriteId)
+      return answers.refuse(connection, id, readOnlyServer);
     if (connection.isReadOnly) return answers.refuse(connection, id, readOnlyClient);
     const mustWait = connection.holdsWrites || dependsOnEarlierWrites(write);
     let examined = mustWait ? null : this.#examine(connection, request, null);
