@@ -423,3 +423,18 @@ it("[S11] [S15] a read-only server repeats the reply to an applied write", async
   expect((await after.ask(1, { id: 2, ...remove }))["error"].code).toBe("OUTCOME_UNKNOWN");
   expect((await after.ask(1, { id: 4, ...remove }))["error"].code).toBe("READ_ONLY");
 });
+
+it("[S11] [O24] a resent move gets its first reply, although a new one is refused", async () => {
+  const members = ["1"];
+  const prepare = (_: unknown, done: (ticket: null) => void): void => done(null);
+  const migrator = { to: "etcd", members, prepare } as never;
+  const member = await RecordedMember.serving({ migrator });
+  await member.connect(1);
+  const move = { id: 2, op: "reconfig", order: "etcd" };
+  const first = await member.ask(1, move);
+  expect(first).toHaveProperty("members");
+  await member.pass(1_000);
+  members.push("2");
+  expect(await member.ask(1, move)).toEqual(first);
+  expect((await member.ask(1, { ...move, id: 3 }))["error"].code).toBe("BAD_ARGUMENTS");
+});

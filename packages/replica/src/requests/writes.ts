@@ -88,10 +88,10 @@ export class Writes {
   #begin(connection: Connection, request: WriteOpRequest): CheckOutcome | WriteCheck {
     const state = this.#state;
     const { id, write } = request;
-    const busy = write.op === "reconfig" ? state.migration.refusal(write) : null;
-    if (busy !== null) return busy;
     // The tree never applies a repeated write: it returns the first reply.
     if (id <= connection.lastWriteId) return unchecked;
+    const busy = write.op === "reconfig" ? state.migration.refusal(write) : null;
+    if (busy !== null) return busy;
     const early = state.availability.writeRefusal ?? hiddenRefusal(state, connection, request);
     if (early !== null) return early;
     const writes = singleWritesOf(write, state.tree, connection.caller);
