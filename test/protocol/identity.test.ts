@@ -566,3 +566,15 @@ test.each([1, 2])("[A14] announces the end of each of %i tokens once", async (co
   await member.pass(1_000);
   expect(member.sent.filter((line) => line.includes('"event":"auth"'))).toHaveLength(count);
 });
+
+test("[A3] audits a connect with a revoked token", async () => {
+  const lines: string[] = [];
+  const member = await RecordedMember.serving({
+    audit: ({ op, outcome }) => void lines.push(`${op} ${outcome}`),
+  });
+  await member.connect(1);
+  await member.ask(1, { id: 2, op: "revoke", identity: "token test:ada" });
+  await member.connect(2, { auth: [{ scheme: "token", credential: "bob" }] });
+  await member.connect(3, { auth: [{ scheme: "token", credential: "ada" }] });
+  expect(lines).toEqual(["revoke done", "auth AUTH_FAILED"]);
+});

@@ -187,13 +187,15 @@ export class Admission {
 
   #admit(connection: Connection, id: number, connect: Connect, proofs: readonly Proof[]): void {
     if (connection.phase.kind === "closed") return;
-    const { applicants, openings } = this.#state;
+    const { applicants, openings, audit, tree } = this.#state;
     const applicant = applicants.of(connection, connect, proofs);
-    openings.open(connection, connect, applicant, (outcome) =>
-      "refusal" in outcome
-        ? this.#turnAway(connection, id, outcome, applicant.holder)
-        : this.#welcome(connection, id, outcome),
-    );
+    openings.open(connection, connect, applicant, (outcome) => {
+      if (!("refusal" in outcome)) return this.#welcome(connection, id, outcome);
+      const { refusal } = outcome;
+      if (refusal.code === "AUTH_FAILED" && !isNotLetIn(refusal) && refusal !== forwarded)
+        audit?.(authFailure(connection, tree.zxid));
+      this.#turnAway(connection, id, outcome, applicant.holder);
+    });
   }
 
   #welcome(connection: Connection, id: number, { session, isResumed, lastId }: Opening): void {
