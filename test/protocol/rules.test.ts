@@ -470,3 +470,13 @@ describe("[P4] a page", () => {
     });
   });
 });
+
+test("[P7] explain shows no ACL of a hidden ancestor", async () => {
+  await root.ask({ op: "create", path: "/users" });
+  await rule({ path: "/users/ada/**", allow: [{ ...everyone, perms: ["read", "create"] }] });
+  const explain = { op: "explain", path: "/users/ada/a", perm: "create" };
+  expect(code(await ada.ask({ op: "getAcl", path: "/users" }))).toBe("NO_AUTH");
+  expect(await ada.ask(explain)).not.toHaveProperty("acl");
+  await root.ask({ op: "create", path: "/users/ada" });
+  expect(await ada.ask(explain)).toHaveProperty("acl");
+});

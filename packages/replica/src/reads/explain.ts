@@ -20,7 +20,6 @@ import {
   pathOf,
   shownAcl,
   type Tree,
-  type Znode,
 } from "@copse/tree";
 import { mayReadAcl, type Reader } from "./reader.ts";
 
@@ -65,9 +64,7 @@ function explanation(
   const znode = tree.find(path);
   const judged = parentZnode ?? znode;
   const mayKnow =
-    reader.isAdmin ||
-    (judged !== undefined &&
-      mayReadAcl(tree, judged, pathOfJudged(path, judged, parentZnode), reader));
+    reader.isAdmin || (judged !== undefined && mayReadAcl(tree, judged, pathOf(judged), reader));
   if (!mayKnow) {
     const isAllowed = judged !== undefined && mayDo(judged.acl, perm, caller);
     const denial =
@@ -95,9 +92,4 @@ function whyNot(otherwise: "allow" | "deny", matching: number): string {
   return matching > 0
     ? "no rule of those that match grants it"
     : `no rule matches, and the default is ${otherwise}`;
-}
-
-function pathOfJudged(path: string, judged: Znode, parentZnode: Znode | null): string {
-  if (parentZnode === null) return path;
-  return judged.parent === null ? "/" : parentOf(path);
 }
