@@ -480,3 +480,12 @@ test("[P7] explain shows no ACL of a hidden ancestor", async () => {
   await root.ask({ op: "create", path: "/users/ada" });
   expect(await ada.ask(explain)).toHaveProperty("acl");
 });
+
+test("[P1] [P7] explain allows the document only to admins", async () => {
+  await rule();
+  for (const perm of ["read", "write"]) {
+    const explain = { op: "explain", path: "/copse/rules", perm };
+    expect(await root.ask(explain)).toMatchObject({ allowed: true });
+    expect(await ada.ask(explain)).toMatchObject({ allowed: false });
+  }
+});

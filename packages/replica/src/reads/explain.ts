@@ -8,6 +8,7 @@ import {
   type Explain,
   type Explanation,
   type Fields,
+  isReserved,
   parentOf,
   type Refusal,
   refuse,
@@ -15,6 +16,7 @@ import {
 import {
   type Caller,
   isPolicyPath,
+  isQuotaPath,
   mayDo,
   passesAll,
   pathOf,
@@ -59,6 +61,8 @@ function explanation(
     const kind = isPolicyPath(path) ? "policy" : "canary";
     return { allowed: false, because: `a ${kind} is as readable as the path that it concerns` };
   }
+  if (isReserved(path) && !isQuotaPath(path) && !reader.visibility.isShown(path, caller))
+    return { allowed: false, because: "this reserved path is hidden from the caller" };
   const parentZnode =
     checkedAtParent.has(perm) && path !== "/" ? tree.findNearest(parentOf(path)).znode : null;
   const znode = tree.find(path);
