@@ -489,3 +489,11 @@ test("[P1] [P7] explain allows the document only to admins", async () => {
     expect(await ada.ask(explain)).toMatchObject({ allowed: false });
   }
 });
+
+test("[P7] explain answers for another address", async () => {
+  const acl = [{ scheme: "ip", id: "10.0.0.0/8", perms: ["read"] }];
+  await root.ask({ op: "create", path: "/a", acl });
+  const allows = async (address: string): Promise<boolean> =>
+    (await root.ask({ op: "explain", path: "/a", perm: "read", as: [`ip ${address}`] }))["allowed"];
+  expect(await Promise.all(["10.0.0.7", "11.0.0.7", "x"].map(allows))).toEqual([true, false, false]);
+});

@@ -31,7 +31,8 @@ const checkedAtParent: ReadonlySet<string> = new Set(["create", "delete"]);
 export function explain(tree: Tree, { path, perm, as }: Explain, reader: Reader): Fields | Refusal {
   if (as !== null && !reader.isAdmin)
     return refuse("NO_AUTH", "needs the permission to administer the root", "/");
-  const caller: Caller = as === null ? reader.caller : { identities: as, address: "" };
+  const address = as?.find(({ scheme }) => scheme === "ip")?.id ?? "";
+  const caller: Caller = as === null ? reader.caller : { identities: as, address };
   return reader.replies.result("explain", explanation(tree, path, perm, caller, reader));
 }
 
