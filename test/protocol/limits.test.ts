@@ -3,6 +3,7 @@ import { defaultLimits, type Limits } from "@copse/protocol";
 import { describe, expect, it } from "vitest";
 import { startHub } from "../support/hub.ts";
 import { type Message, RawClient } from "../support/raw-client.ts";
+import { RecordedMember } from "../support/recorded-member.ts";
 
 interface Case {
   readonly value: number;
@@ -155,4 +156,14 @@ describe("limits", () => {
       "limits.nothing",
     );
   });
+});
+
+it("[C17] a batch sets no watch on a nearly full heap", async () => {
+  const member = await RecordedMember.serving();
+  await member.connect(1);
+  await member.give(0, { kind: "pressure", of: "heap", isPressed: true });
+  const read = (watch: boolean) =>
+    member.ask(1, { id: 2, op: "read", ops: [{ op: "get", path: "/", watch }] });
+  expect(await read(false)).toHaveProperty("results");
+  expect(await read(true)).toMatchObject({ error: { code: "QUOTA_EXCEEDED" } });
 });

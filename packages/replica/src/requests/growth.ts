@@ -31,7 +31,10 @@ export function growthRefusal(
 }
 
 function beginsToFollow(request: Request): boolean {
-  if (request.kind === "read") return "watch" in request.read && request.read.watch;
+  if (request.kind === "read") {
+    const { read } = request;
+    return read.op === "read" ? read.ops.some(({ watch }) => watch) : "watch" in read && read.watch;
+  }
   if (request.kind !== "follow") return false;
   const { op } = request.follow;
   return op === "subscribe" || op === "addWatch" || op === "restoreWatches";
