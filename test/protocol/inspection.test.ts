@@ -340,3 +340,20 @@ it("[I7] a download ends after a minute of silence, so that the log can be trimm
   expect(sent).toMatch(/"id":2,.*"more":true/);
   expect(sent).toMatch(/"id":3,.*"BAD_ARGUMENTS"/);
 });
+
+it("[L12] counts a key whose lock has a lasting folder", async () => {
+  const member = await RecordedMember.serving();
+  await member.connect(1);
+  let id = 1;
+  const ask = (message: Message) => member.ask(1, { id: ++id, ...message });
+  const unowned = async () => (await ask({ op: "work" }))["owners"][0].unowned;
+  const data = JSON.stringify({ recipe: "own", partitions: 1 });
+  await ask({ op: "create", path: "/bots/workers", data, parents: true });
+  const acl = [{ scheme: "world", id: "anyone", perms: ["read", "create", "delete"] }];
+  for (let round = 0; round < 2; round++) {
+    const { path } = await ask({ op: "acquire", path: "/bots/owners/0/lock-", acl });
+    expect(await unowned()).toBe(0);
+    await ask({ op: "delete", path });
+    expect(await unowned()).toBe(1);
+  }
+});

@@ -80,7 +80,9 @@ export class OwnerCensus {
       }
       const top = workers.parent!;
       const folders = [top, top.child(folderName.keys), top.child(folderName.owners)];
-      const stamp = [workers.mzxid, workers.pzxid, ...folders.map((one) => one?.pzxid)].join();
+      const zxids = [workers.mzxid, workers.pzxid, ...folders.map((one) => one?.pzxid)];
+      // The folder of a lock may outlive its holder, and then none of these zxids changes.
+      const stamp = [...zxids, top.descendants].join();
       const keys = before?.stamp === stamp ? before : this.#counted(top, partitions, before, now);
       found.set(path, { ...keys, ...this.#failures(workers, keys.keys), path, top, stamp, look });
     }
