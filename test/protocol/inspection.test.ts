@@ -357,3 +357,17 @@ it("[L12] counts a key whose lock has a lasting folder", async () => {
     expect(await unowned()).toBe(1);
   }
 });
+
+it("[I7] [O15] a snapshot waits for atLeast", async () => {
+  const member = await RecordedMember.serving();
+  await member.connect(1);
+  const { zxid } = await member.connect(2);
+  const hasSnapshot = async (): Promise<boolean> => {
+    await member.pass(1_000);
+    return member.sent.some((line) => line.includes('"data64"'));
+  };
+  await member.give(0, asked(1, { id: 2, op: "snapshot", atLeast: zxid + 1 }));
+  expect(await hasSnapshot()).toBe(false);
+  await member.ask(2, { id: 2, op: "create", path: "/a" });
+  expect(await hasSnapshot()).toBe(true);
+});

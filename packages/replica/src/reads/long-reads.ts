@@ -5,10 +5,9 @@
 
 import { type Op, type Refusal, type Results, refuse } from "@copse/protocol";
 import type { Tree } from "@copse/tree";
-import type { Answers } from "../answers/answers.ts";
+import type { AnswerConditions, Answers } from "../answers/answers.ts";
 import { type DenialSink, denialOf } from "../answers/audit.ts";
 import type { Connection } from "../connections/connection.ts";
-import type { Answer, Slot } from "../connections/slot.ts";
 import type { Ensemble } from "../ensemble/ensemble.ts";
 import type { Surveys } from "../ensemble/surveys.ts";
 import { withoutHiddenPaths } from "../figures/refused-clients.ts";
@@ -24,7 +23,7 @@ export interface LongReadsState {
   readonly ensemble: Pick<Ensemble, "shown" | "compare">;
   readonly surveys: Pick<Surveys, "ask">;
   readonly denied: DenialSink | null;
-  readonly answers: Pick<Answers, "refusal">;
+  readonly answers: Pick<Answers, "refusal" | "later">;
 }
 
 /** Milliseconds for which an edge may hash longer than the members. */
@@ -37,15 +36,15 @@ export class LongReads {
     this.#state = state;
   }
 
-  download(connection: Connection, id: number, offset: number): void {
-    this.#begin(connection, id, "snapshot", (answer) =>
+  download(connection: Connection, id: number, offset: number, waits: AnswerConditions): void {
+    this.#begin(connection, id, "snapshot", waits, (answer) =>
       this.#state.downloads.read(connection, offset, answer),
     );
   }
 
-  compare(connection: Connection, id: number): void {
+  compare(connection: Connection, id: number, waits: AnswerConditions): void {
     const { ensemble, surveys } = this.#state;
-    this.#begin(connection, id, "ensemble", (answer) =>
+    this.#begin(connection, id, "ensemble", waits, (answer) =>
       ensemble.compare((result) => {
         if ("code" in result) return answer(result);
         const show = (others: ReadonlyMap<string, string>): void => {
@@ -65,10 +64,10 @@ export class LongReads {
     );
   }
 
-  stats(connection: Connection, id: number): void {
+  stats(connection: Connection, id: number, waits: AnswerConditions): void {
     const { ensemble, surveys } = this.#state;
     const question: Question = { about: "stats" };
-    this.#begin(connection, id, "ensemble", (answer) =>
+    this.#begin(connection, id, "ensemble", waits, (answer) =>
       surveys.ask<MemberAnswer>(question, answerMs, (survey) => {
         const isShown = (path: string): boolean =>
           this.#state.visibility.isShown(path, connection.caller);
@@ -105,30 +104,21 @@ export class LongReads {
     connection: Connection,
     id: number,
     op: O,
+    waits: AnswerConditions,
     start: (answer: (result: Results[O] | Refusal) => void) => void,
   ): void {
     const { visibility, denied, tree, answers } = this.#state;
-    const run = (slot: Slot): Answer | null => {
-      if (!visibility.isAdmin(connection.caller)) {
-        denied?.(() => denialOf(connection, op, "/", "admin", false, tree));
-        return {
-          body: answers.refusal(
-            connection,
-            refuse("NO_AUTH", "needs the permission to administer the root", "/"),
-          ),
-        };
-      }
-      start((result) => {
-        if (connection.isClosed) return;
-        const { replies } = connection;
-        const body =
+    answers.later(connection, id, op, waits, (give) => {
+      const { replies } = connection;
+      const answer = (result: Results[O] | Refusal): void =>
+        give(() =>
           "code" in result
             ? answers.refusal(connection, result)
-            : replies.body(tree.zxid, replies.result(op, result));
-        connection.answer(slot, { body });
-      });
-      return null;
-    };
-    connection.enqueue(id, run);
+            : replies.body(tree.zxid, replies.result(op, result)),
+        );
+      if (visibility.isAdmin(connection.caller)) return start(answer);
+      denied?.(() => denialOf(connection, op, "/", "admin", false, tree));
+      answer(refuse("NO_AUTH", "needs the permission to administer the root", "/"));
+    });
   }
 }

@@ -73,9 +73,6 @@ export class ReadRequests {
 
   answer(connection: Connection, { id, read, atLeast, isLinearizable }: ReadRequest): void {
     const { waits, tree, answers, longReads, tally } = this.#state;
-    if (read.op === "snapshot") return longReads.download(connection, id, read.offset);
-    if (read.op === "ensemble" && read.compares) return longReads.compare(connection, id);
-    if (read.op === "ensemble" && read.stats === true) return longReads.stats(connection, id);
     const pendingRead = { id, op: read.op, atLeast, isLinearizable };
     if (read.op === "read") {
       const { ops } = read;
@@ -89,6 +86,12 @@ export class ReadRequests {
         beginList(tree, read, reader),
       );
     const barrier = isLinearizable || read.op === "sync" ? waits.barrier() : null;
+    if (read.op === "snapshot")
+      return longReads.download(connection, id, read.offset, { atLeast, barrier });
+    if (read.op === "ensemble" && read.compares)
+      return longReads.compare(connection, id, { atLeast, barrier });
+    if (read.op === "ensemble" && read.stats === true)
+      return longReads.stats(connection, id, { atLeast, barrier });
     if (isGathered(read))
       return this.#state.gathered.answer(connection, id, read, { atLeast, barrier });
     // Most reads wait for nothing, and need no slot in the queue.
