@@ -1,3 +1,4 @@
+import { openPolicy } from "@copse/replica";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Hub, startHub } from "../support/hub.ts";
 import { memoryDisk } from "../support/memory-disk.ts";
@@ -437,4 +438,14 @@ it("[S11] [O24] a resent move gets its first reply, although a new one is refuse
   members.push("2");
   expect(await member.ask(1, move)).toEqual(first);
   expect((await member.ask(1, { ...move, id: 3 }))["error"].code).toBe("BAD_ARGUMENTS");
+});
+
+it("[S18] a certificate lets a side ping in, as it does a resume", async () => {
+  const member = await RecordedMember.serving({ policy: { ...openPolicy, anonymous: "deny" } });
+  const certificate = { identities: [{ scheme: "x509", id: "CN=worker" }] };
+  const { session } = await member.connect(1, {}, { certificate });
+  await member.connect(2, { op: "ping", session });
+  await member.connect(3, { op: "ping", session }, { certificate });
+  const closes = member.sent.filter((line) => line.includes("closed"));
+  expect(closes).toEqual(["2 closed with 4401", "3 closed with 1000"]);
 });

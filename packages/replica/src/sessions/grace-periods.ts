@@ -32,8 +32,10 @@ export class GracePeriods {
   }
 
   /** True if the session's credentials are good, or its period runs. */
-  covers({ id, held }: Session): boolean {
-    if (this.#isAccepted(held)) return true;
+  covers({ id, held }: Session, certificate: Proof | null): boolean {
+    // A certificate belongs to a connection, so no session has it.
+    if (this.#isAccepted(certificate === null ? held : held.renewedBy([], [certificate])))
+      return true;
     const { tree, clock } = this.#state;
     const period = this.#periods.get(id);
     if (period === undefined || clock.wall() >= period.endsAt) return false;

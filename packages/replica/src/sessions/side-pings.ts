@@ -107,7 +107,7 @@ export class SidePings {
     const { gracePeriods, timing } = this.#state;
     const session = this.#sessionOf(ping);
     if (session === undefined || session.isRevoked) return expired;
-    if (!gracePeriods.covers(session))
+    if (!gracePeriods.covers(session, ping.connection.identities.certificate))
       return { refusal: authFailed("refused"), closes: closeCode.authenticationFailed };
     return timing.hearsPingsOf(session.connection) ? null : elsewhere;
   }
