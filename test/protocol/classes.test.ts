@@ -192,3 +192,9 @@ test("[A17] limits watches, subscriptions and rates, over all its connections", 
   expect(outcomes.slice(4)).toContain("THROTTLED");
   expect(code(await bob.ask({ op: "exists", path: "/" }))).toBe("done");
 });
+
+test("[A17] a connect over the budget of sessions closes with 4429", async () => {
+  for (let count = 0; count < limits.sessions; count++)
+    expect(code((await as("many")).session)).toBe("done");
+  expect((await (await as("many")).closed).code).toBe(4429);
+});

@@ -161,7 +161,7 @@ export class Openings {
     if (connection.phase.kind === "closed") return null;
     if (code === "QUOTA_EXCEEDED") {
       budgets.refused("sessionsPerIdentity");
-      return { refusal: tooMany, closes: closeCode.authenticationFailed };
+      return { refusal: tooMany, closes: closeCode.tooMuch };
     }
     if (code === "AUTH_FAILED")
       return { refusal: authFailed("refused"), closes: closeCode.authenticationFailed };
