@@ -449,3 +449,12 @@ it("[S18] a certificate lets a side ping in, as it does a resume", async () => {
   const closes = member.sent.filter((line) => line.includes("closed"));
   expect(closes).toEqual(["2 closed with 4401", "3 closed with 1000"]);
 });
+
+it("[O18] ephemerals has the prefix itself after an earlier path", async () => {
+  const member = await RecordedMember.serving();
+  await member.connect(1);
+  await member.ask(1, { id: 2, op: "create", path: "/b", ephemeral: true });
+  const list = { id: 3, op: "ephemerals", prefix: "/b" };
+  expect((await member.ask(1, { ...list, after: "/b" }))["paths"]).toEqual([]);
+  expect((await member.ask(1, { ...list, after: "/a" }))["paths"]).toEqual(["/b"]);
+});

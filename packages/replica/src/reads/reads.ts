@@ -243,7 +243,7 @@ function* ownEphemerals(
   { prefix, after }: { prefix: string; after: string | null },
 ): Generator<string> {
   if (paths === null) return;
-  if (after === null && paths.get(prefix) !== undefined) yield prefix;
+  if ((after === null || after < prefix) && paths.get(prefix) !== undefined) yield prefix;
   for (const path of paths.after(after !== null && after > prefix ? after : prefix)) {
     if (!path.startsWith(prefix)) return;
     yield path;
