@@ -371,3 +371,16 @@ it("[I7] [O15] a snapshot waits for atLeast", async () => {
   await member.ask(2, { id: 2, op: "create", path: "/a" });
   expect(await hasSnapshot()).toBe(true);
 });
+
+it.each([
+  ["ΚΟΣΜΟΣ", "ΚΟΣ"],
+  ["İzmir", "izmir"],
+  ["Bonn", "bON"],
+])("[I6] [C18] finds the name %s by %s", async (name, contains) => {
+  const member = await RecordedMember.serving();
+  await member.connect(1);
+  await member.ask(1, { id: 2, op: "create", path: `/${name}` });
+  const find = (op: string) => member.ask(1, { id: 3, op, path: "/", contains });
+  expect((await find("search"))["paths"]).toEqual([`/${name}`]);
+  expect((await find("children"))["children"]).toEqual([name]);
+});

@@ -22,6 +22,7 @@ import { reservedKindAt } from "@copse/tree/internal";
 import type { Reader } from "./reader.ts";
 import { type PageStart, pageStartOf, shownChildren } from "./shown-children.ts";
 import type { SlicedWriter } from "./sliced-read.ts";
+import { folded } from "./value-match.ts";
 
 /** Items of one request: about 1 ms to read. */
 export const listedMax = 100_000;
@@ -92,7 +93,7 @@ export class ChildrenList implements SlicedWriter {
   write(turn: TurnLeft): Fields | Refusal | null {
     const { limit, path, stats, after } = this.#read;
     const list = this.#list;
-    const wanted = this.#read.contains?.toLowerCase();
+    const wanted = this.#read.contains && folded(this.#read.contains);
     if (this.#isCut && limit === null) return tooMany(path);
     while (this.#next < this.#znodes.length) {
       if (limit !== null && (list.count >= limit || list.units > pageUnits)) return this.#page();
@@ -100,7 +101,7 @@ export class ChildrenList implements SlicedWriter {
       const { name } = this.#znodes[this.#next]!;
       const isWanted =
         wanted === undefined ||
-        name.toLowerCase().includes(wanted) ||
+        folded(name).includes(wanted) ||
         (this.#read.folders === true && (this.#stats[this.#next]?.numChildren ?? 0) > 0);
       if (isWanted) list.add(name, stats ? this.#stats[this.#next] : undefined);
       if (++this.#next % namesPerLook === 0 && turn.isOver) return null;

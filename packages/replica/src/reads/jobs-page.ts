@@ -20,6 +20,7 @@ import { pathOf, type Tree, type Znode } from "@copse/tree";
 import { queueCounts } from "../figures/queue-counts.ts";
 import { pageItemsMax } from "./inspection.ts";
 import type { Reader } from "./reader.ts";
+import { folded } from "./value-match.ts";
 
 const noteBytesMax = 16_384;
 /** Of the names and errors in one reply. */
@@ -55,7 +56,7 @@ export function jobsPage(
   if (state === null) return replies.result("jobs", { ...counts, jobs: [] });
   const queue = tree.jobs.of(top);
   const most = Math.min(limit ?? pageItemsMax, pageItemsMax);
-  const wanted = contains?.toLowerCase() ?? "";
+  const wanted = folded(contains ?? "");
   const looked = wanted === "" ? most : pageItemsMax;
   const found =
     state === "failed"
@@ -74,7 +75,7 @@ export function jobsPage(
     const isSearched = wanted !== "" && job.value !== null && job.dataLength <= noteBytesMax;
     if (isSearched) bytes += job.dataLength;
     const texts = [job.name, shown.error, isSearched ? textOf(job.value!) : null];
-    if (texts.some((text) => text?.toLowerCase().includes(wanted))) jobs.push(shown);
+    if (texts.some((text) => folded(text ?? "").includes(wanted))) jobs.push(shown);
   }
   const more = next < (counts[state] ?? 0) ? { next } : {};
   if (errors !== null)

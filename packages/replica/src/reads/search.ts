@@ -56,7 +56,7 @@ export function search(
   { path, contains, after, limit, reservations }: Search,
   isShown: (path: string) => boolean,
 ): SearchResult {
-  const wanted = contains.toLowerCase();
+  const wanted = folded(contains);
   const size = Math.min(limit ?? pathsMax, pathsMax);
   const paths: string[] = [];
   let looked = 0;
@@ -64,7 +64,7 @@ export function search(
   const last = walk(levelsBehind(tree, path, after), (znode, at) => {
     units += znode.name.length;
     const isOfKind = !reservations || isReservation(at, statOf(znode));
-    if (isOfKind && znode.name.toLowerCase().includes(wanted) && isShown(at)) paths.push(at);
+    if (isOfKind && folded(znode.name).includes(wanted) && isShown(at)) paths.push(at);
     return ++looked < looksMax && units < unitsMax && paths.length < size;
   });
   return { paths, looked, after: last && cursorOf(tree, path, last, isShown) };
