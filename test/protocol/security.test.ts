@@ -5,6 +5,7 @@ import { hashPassword } from "@copse/server";
 import { afterEach, describe, expect, it } from "vitest";
 import { type Hub, nativeUws, startHub, temporaryFolder } from "../support/hub.ts";
 import { type Message, RawClient } from "../support/raw-client.ts";
+import { RecordedMember } from "../support/recorded-member.ts";
 import { transports } from "../support/transports.ts";
 
 const password = "canary-super-password";
@@ -242,4 +243,25 @@ describe("new connections", () => {
     expect(clients).toHaveLength(2_000);
     await Promise.all(clients.map((client) => client.cut()));
   });
+});
+
+it("[A13] a trusted network opens only a root that everyone reads", async () => {
+  const member = await RecordedMember.serving();
+  await member.connect(1, { auth: [{ scheme: "super", credential: "super" }] });
+  await member.connect(2, {}, { isTrusted: true });
+  let id = 1;
+  const codeOf = async (connection: number, message: Message): Promise<string> =>
+    (await member.ask(connection, { id: ++id, ...message }))["error"]?.code ?? "done";
+  const acl = [{ scheme: "world", id: "anyone", perms: ["read"] }];
+  await codeOf(1, { op: "create", path: "/closed/a", parents: true });
+  for (const path of ["/", "/closed"]) await codeOf(1, { op: "setAcl", path, acl });
+  expect(await codeOf(2, { op: "create", path: "/own" })).toBe("done");
+  expect(await codeOf(2, { op: "delete", path: "/closed", recursive: true })).toBe("NO_AUTH");
+  const ops = [
+    { op: "create", path: "/closed", sequential: true },
+    { op: "delete", path: "/closed/a" },
+  ];
+  expect(await codeOf(2, { op: "multi", ops })).toBe("NO_AUTH");
+  await codeOf(1, { op: "setAcl", path: "/", acl: [{ ...acl[0], scheme: "ip", id: "127.0.0.1" }] });
+  expect(await codeOf(2, { op: "create", path: "/other" })).toBe("NO_AUTH");
 });
