@@ -2,6 +2,7 @@
 import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { hashPassword } from "@copse/server";
+import { openPolicy } from "@copse/replica";
 import { afterEach, describe, expect, it } from "vitest";
 import { type Hub, nativeUws, startHub, temporaryFolder } from "../support/hub.ts";
 import { type Message, RawClient } from "../support/raw-client.ts";
@@ -264,4 +265,28 @@ it("[A13] a trusted network opens only a root that everyone reads", async () => 
   expect(await codeOf(2, { op: "multi", ops })).toBe("NO_AUTH");
   await codeOf(1, { op: "setAcl", path: "/", acl: [{ ...acl[0], scheme: "ip", id: "127.0.0.1" }] });
   expect(await codeOf(2, { op: "create", path: "/other" })).toBe("NO_AUTH");
+});
+
+it("a writer of schemas gets no other right of an admin", async () => {
+  const schemaWriters = new Map([["/team", ["token test:ci"]]]);
+  const member = await RecordedMember.serving({
+    policy: { ...openPolicy, isTrusting: false, schemaWriters },
+  });
+  await member.connect(1, { auth: [{ scheme: "super", credential: "super" }] });
+  await member.connect(2, { auth: [{ scheme: "token", credential: "ci" }] });
+  const path = "/copse/history/team";
+  const limits = { versions: 5, bytes: 100_000 };
+  const { zxid } = await member.ask(1, { id: 2, op: "create", path: "/team" });
+  await member.ask(1, { id: 3, op: "create", path, data: JSON.stringify(limits), parents: true });
+  let id = 1;
+  const codeOf = async (fields: Message, changed: Message = {}): Promise<string> => {
+    const data = JSON.stringify({ ...limits, schema: { a: true }, ...changed });
+    const reply = await member.ask(2, { id: ++id, op: "set", path, data, version: 0, ...fields });
+    return reply["error"]?.code ?? "done";
+  };
+  expect(await codeOf({ guard: { path: "/team", czxid: zxid } })).toBe("NO_AUTH");
+  expect(await codeOf({ version: -1 })).toBe("NO_AUTH");
+  expect(await codeOf({}, { versions: 4 })).toBe("NO_AUTH");
+  expect(await codeOf({}, { bytes: 90_000 })).toBe("NO_AUTH");
+  expect(await codeOf({})).toBe("done");
 });
