@@ -167,3 +167,22 @@ it("[C17] a batch sets no watch on a nearly full heap", async () => {
   expect(await read(false)).toHaveProperty("results");
   expect(await read(true)).toMatchObject({ error: { code: "QUOTA_EXCEEDED" } });
 });
+
+it("[C17] a nearly full heap refuses each request that needs memory", async () => {
+  const member = await RecordedMember.serving();
+  await member.connect(1);
+  await member.ask(1, { id: 2, op: "create", path: "/a", data: "1" });
+  await member.give(0, { kind: "pressure", of: "heap", isPressed: true });
+  let id = 2;
+  const ask = (message: Message) => member.ask(1, { id: ++id, path: "/a", ...message });
+  for (const message of [
+    { op: "get", watch: true },
+    { op: "addWatch", mode: "persistent" },
+    { op: "restoreWatches", since: 0, persistent: ["/a"] },
+    { op: "subscribe", scope: "node" },
+    { op: "setAcl", acl: [{ scheme: "world", id: "anyone", perms: ["write"] }] },
+    { op: "set", data: "12" },
+  ])
+    expect((await ask(message))["error"]?.code, message.op).toBe("QUOTA_EXCEEDED");
+  expect(await ask({ op: "set", data: "2" })).toHaveProperty("stat");
+});
