@@ -290,3 +290,17 @@ it("a writer of schemas gets no other right of an admin", async () => {
   expect(await codeOf({}, { bytes: 90_000 })).toBe("NO_AUTH");
   expect(await codeOf({})).toBe("done");
 });
+
+it("[I2] only an admin ends a reader, and only by its id of this run", async () => {
+  const member = await RecordedMember.serving({ policy: { ...openPolicy, isTrusting: false } });
+  await member.connect(1, { auth: [{ scheme: "super", credential: "super" }] });
+  await member.connect(2);
+  await member.connect(3, { readOnly: true });
+  const [{ id }] = (await member.ask(1, { id: 2, op: "sessions" }))["readers"];
+  const end = async (connection: number, session: string): Promise<string | undefined> =>
+    (await member.ask(connection, { id: 3, op: "endSession", session }))["error"]?.code;
+  expect(await end(2, id)).toBe("NO_AUTH");
+  expect(await end(1, id.replace(".b.", ".earlier."))).toBe("BAD_ARGUMENTS");
+  expect(await end(1, id)).toBeUndefined();
+  expect(member.sent).toContain("3 closed with 4410");
+});
