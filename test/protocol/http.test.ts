@@ -211,7 +211,7 @@ describe("[C15] is not closed as too slow", () => {
 });
 
 it("[C2] [H5] accepts the hub's own page through a forwarded port", async () => {
-  const hub = await startHub({ localPages: "own", advertise: "wss://hub.example/v1" });
+  const hub = await startHub({ localPages: "own", advertise: "wss://hub.example/v1" } as object);
   const own = `http://127.0.0.1:${hub.port}`;
   const statusFor = async (origin: string): Promise<number> =>
     (await fetch(`${own}/v1/http`, { method: "POST", headers: { origin } })).status;

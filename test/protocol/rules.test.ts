@@ -495,5 +495,9 @@ test("[P7] explain answers for another address", async () => {
   await root.ask({ op: "create", path: "/a", acl });
   const allows = async (address: string): Promise<boolean> =>
     (await root.ask({ op: "explain", path: "/a", perm: "read", as: [`ip ${address}`] }))["allowed"];
-  expect(await Promise.all(["10.0.0.7", "11.0.0.7", "x"].map(allows))).toEqual([true, false, false]);
+  expect(await Promise.all(["10.0.0.7", "11.0.0.7", "x"].map(allows))).toEqual([
+    true,
+    false,
+    false,
+  ]);
 });

@@ -1,8 +1,8 @@
 /** The super identity, the audit log, and limits for new connections (SPEC.md, part A). */
 import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { hashPassword } from "@copse/server";
 import { openPolicy } from "@copse/replica";
+import { hashPassword } from "@copse/server";
 import { afterEach, describe, expect, it } from "vitest";
 import { type Hub, nativeUws, startHub, temporaryFolder } from "../support/hub.ts";
 import { type Message, RawClient } from "../support/raw-client.ts";
