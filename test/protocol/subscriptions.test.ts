@@ -632,3 +632,25 @@ describe("visibility", () => {
     await eve.cut();
   });
 });
+
+/** Connection 1 has created `/large`, whose state has about twenty pieces. */
+async function withLargeFolder(member = new RecordedMember()): Promise<RecordedMember> {
+  await member.withClients({}, {}, {});
+  const data = "x".repeat(8_000);
+  const create = (at: number) => ({ op: "create", path: `/large/${at}`, data, parents: true });
+  await member.call(1, { op: "multi", ops: Array.from({ length: 180 }, (_, at) => create(at)) });
+  return member;
+}
+
+it("[U6] a state is not read any further for a connection that is closed", async () => {
+  const member = await withLargeFolder();
+  const subscribe = { id: 100, op: "subscribe", path: "/large", scope: "tree" };
+  await member.give(0, asked(2, [subscribe, { id: 101, op: "connect" }]));
+  await member.give(0, asked(3, subscribe));
+  for (let turns = 0; turns < 20; turns++) await member.give(0, { kind: "tick" });
+  expect(member.sent).toContain("2 closed with 4400");
+  expect(member.sent.findLast((line) => line.includes('"/large/99"'))).toMatch(/^3 /);
+  expect(member.member.tree.views).toBe(1);
+  await member.give(0, { kind: "closed", connection: 2 });
+  expect(member.member.tree.views).toBe(0);
+});

@@ -26,6 +26,7 @@ export class RecordedMember {
   readonly member: Member;
   #now = 0;
   #tokens = 0;
+  #lastId = 0;
 
   /**
    * @param lookMs the time that passes when the member reads the clock
@@ -113,6 +114,36 @@ export class RecordedMember {
     const start = `${connection} {"id":${message["id"]},`;
     const reply = this.sent.slice(from).find((line) => line.startsWith(start));
     return JSON.parse(reply?.slice(reply.indexOf(" ")) ?? "{}");
+  }
+
+  /** Waits until it leads, then opens the connections 1, 2, … with these fields in their connects. */
+  async withClients(...clients: Message[]): Promise<this> {
+    for (let ticks = 1; ticks < 30; ticks++) await this.give(ticks * 100, { kind: "tick" });
+    for (const [at, fields] of clients.entries()) {
+      await this.give(3_000, { kind: "opened", connection: at + 1, address: "127.0.0.1" });
+      await this.call(at + 1, { op: "connect", ...fields });
+    }
+    return this;
+  }
+
+  /** Sends the requests in one frame, and returns the last reply. */
+  async call(connection: number, ...requests: Message[]): Promise<Message> {
+    const numbered = requests.map((request) => ({ id: ++this.#lastId, ...request }));
+    const id = this.#lastId;
+    await this.give(0, asked(connection, numbered));
+    for (let turns = 0; turns < 200; turns++) {
+      const reply = this.received(connection).find((message) => message["id"] === id);
+      if (reply !== undefined) return reply;
+      await settled();
+    }
+    throw new Error(`no reply after ${this.sent.at(-1)}`);
+  }
+
+  /** Only for messages that are short enough for one chunk. */
+  received(connection: number): Message[] {
+    return this.sent
+      .filter((line) => line.startsWith(`${connection} `) && !/^\d+ closed/.test(line))
+      .flatMap((line) => JSON.parse(`[${line.slice(line.indexOf(" "))}]`).flat());
   }
 
   async give(at: number, input: Input): Promise<void> {

@@ -63,6 +63,8 @@ export function isTooMuch({ connection, withData, path }: Subscription, tree: Tr
 export function isSlow(subscription: Subscription, tree: Tree): boolean {
   const { connection } = subscription;
   return (
+    // It has no unsent bytes, and keeps its subscriptions until the gateway reports the close.
+    connection.isClosed ||
     connection.isCongested ||
     connection.unsentBytes > backlogBytesLow ||
     isTooMuch(subscription, tree)
