@@ -654,3 +654,13 @@ it("[U6] a state is not read any further for a connection that is closed", async
   await member.give(0, { kind: "closed", connection: 2 });
   expect(member.member.tree.views).toBe(0);
 });
+
+it("[U4] [U6] the reply to another client waits for one piece of a long state", async () => {
+  const member = await withLargeFolder();
+  await member.give(0, asked(2, { id: 100, op: "subscribe", path: "/large", scope: "tree" }));
+  member.sent.length = 0;
+  member.member.submit(asked(3, { id: 100, op: "exists", path: "/" }));
+  await new Promise(setImmediate);
+  expect(member.received(3)).toMatchObject([{ id: 100 }]);
+  expect(member.sent.filter((line) => line.includes('"nodes"'))).toHaveLength(1);
+});

@@ -250,6 +250,8 @@ export class Subscriptions {
       if (state.kind === "dropped" && !this.#hasRoom) this.#makeRoom();
       if (state.kind !== "streaming" || state.reader.isOverrun) this.#stream(subscription, true);
       this.#sendPiece(subscription);
+      // That was a full piece. Replies leave only after this pass, and a write needs several.
+      if (subscription.state.kind !== "live") return;
     }
   }
 
