@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { startHub } from "../support/hub.ts";
 import { type Message, RawClient } from "../support/raw-client.ts";
 import { RecordedMember } from "../support/recorded-member.ts";
+import { RecordedMember } from "../support/recorded-member.ts";
 
 interface Case {
   readonly value: number;
@@ -185,4 +186,14 @@ it("[C17] a nearly full heap refuses each request that needs memory", async () =
   ])
     expect((await ask(message))["error"]?.code, message.op).toBe("QUOTA_EXCEEDED");
   expect(await ask({ op: "set", data: "2" })).toHaveProperty("stat");
+});
+
+it("[C6] [C7] writes that have waited for an auth count once, also over several turns", async () => {
+  const limits = { ...defaultLimits, requests: 100 };
+  const member = await new RecordedMember(1, ["1"], { limits }).withClients({});
+  const auth = { op: "auth", scheme: "digest", credential: "ann:pw" };
+  const sets = (length: number) => Array.from({ length }, () => ({ op: "set", path: "/" }));
+  expect(await member.call(1, ...sets(99))).toMatchObject({ stat: { version: 99 } });
+  expect(await member.call(1, auth, ...sets(99))).toMatchObject({ stat: { version: 198 } });
+  await expect(member.call(1, auth, ...sets(100))).rejects.toThrow("closed with 4429");
 });

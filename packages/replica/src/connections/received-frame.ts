@@ -62,11 +62,11 @@ export class ReceivedFrame {
     return this.#decode().messages[this.#given] ?? null;
   }
 
-  /** The remaining writes, which are answered in a later turn. */
+  /** The remaining writes that are not counted yet. They are answered in a later turn. */
   get writesLeft(): number {
     let count = 0;
     const { messages } = this.#decode();
-    for (let at = this.#given; at < messages.length; at++)
+    for (let at = this.#counted; at < messages.length; at++)
       if (kindOf(messages[at]!.members["op"]) === "write") count++;
     return count;
   }
