@@ -664,3 +664,19 @@ it("[U4] [U6] the reply to another client waits for one piece of a long state", 
   expect(member.received(3)).toMatchObject([{ id: 100 }]);
   expect(member.sent.filter((line) => line.includes('"nodes"'))).toHaveLength(1);
 });
+
+it.each(["/a", "/copse/history/a", "/copse/quota/a"])("[P5] new rules hide and show %s", async (path) => {
+  const rulesFor = (...paths: string[]): Message => {
+    const allow = [{ perms: ["read"], scheme: "world", id: "anyone" }];
+    const rules = paths.map((path) => ({ path, allow }));
+    return { path: "/copse/rules", data: JSON.stringify({ version: 1, otherwise: "deny", rules }) };
+  };
+  const admin = { auth: [{ scheme: "super", credential: "super" }] };
+  const member = await new RecordedMember().withClients(admin, {});
+  await member.call(1, { op: "create", path, data: "{}", parents: true });
+  await member.call(2, { op: "subscribe", path, scope: "node" });
+  await member.call(1, { op: "create", ...rulesFor("/b") });
+  expect(member.received(2).at(-1)).toMatchObject({ reset: true, denied: true });
+  await member.call(1, { op: "set", path, data: "{ }" }, { op: "set", ...rulesFor("/a") });
+  expect(member.received(2).at(-1)).toMatchObject({ reset: true, nodes: [{ data: "{ }" }] });
+});

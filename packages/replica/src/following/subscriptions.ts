@@ -16,7 +16,6 @@
 import {
   encodeNode,
   encodePiece,
-  isReserved,
   type Refusal,
   refuse,
   rulesPath,
@@ -228,7 +227,9 @@ export class Subscriptions {
   /** Drops all subscriptions at once; they restart in slices. */
   #resetAll(): void {
     for (const subscription of this.#followers)
-      if (!isReserved(subscription.path)) this.#drop(subscription);
+      // Other reserved znodes, such as policies, are as visible as the path that they concern.
+      if (subscription.path !== rulesPath && subscription.path !== configPath)
+        this.#drop(subscription);
   }
 
   /** A parent's ACL affects visibility too, but subscriptions below it don't receive its change. */
