@@ -680,3 +680,26 @@ it.each(["/a", "/copse/history/a", "/copse/quota/a"])("[P5] new rules hide and s
   await member.call(1, { op: "set", path, data: "{ }" }, { op: "set", ...rulesFor("/a") });
   expect(member.received(2).at(-1)).toMatchObject({ reset: true, nodes: [{ data: "{ }" }] });
 });
+
+it.each([
+  ["/copse/rollout/%2Fa", 0],
+  ["/copse/canary/%2Fa", 0],
+  ["/copse/history/a", 1],
+])("[U7] [Y13] the ACL of its znode hides and shows %s", async (path, left) => {
+  const member = await new RecordedMember().withClients(
+    { auth: [{ scheme: "super", credential: "super" }] },
+    {},
+  );
+  const allow = (at: string, ...perms: string[]) =>
+    member.call(1, { op: "setAcl", path: at, acl: [{ perms, scheme: "world", id: "anyone" }] });
+  await allow("/", "read");
+  await member.call(1, { op: "create", path: "/a", data: "stable" });
+  await member.call(1, { op: "create", path: "/copse/history/a", data: "{}", parents: true });
+  await member.call(1, { op: "rollout", path: "/a", data: "canary", salt: "s" });
+  expect((await member.call(2, { op: "subscribe", path, scope: "node" }))["nodes"]).toHaveLength(1);
+  await allow("/a", "write");
+  expect(member.received(2).at(-1)).toMatchObject({ reset: true, denied: true });
+  await allow("/a", "read");
+  expect(member.received(2).at(-1)).not.toHaveProperty("denied");
+  expect(member.received(2).at(-1)!["nodes"]).toHaveLength(left);
+});

@@ -16,6 +16,7 @@
 import {
   encodeNode,
   encodePiece,
+  historyRoot,
   type Refusal,
   refuse,
   rulesPath,
@@ -25,6 +26,7 @@ import {
   unitsOfChunks,
 } from "@copse/protocol";
 import { type Change, configPath, statOf, type Tree, type Znode } from "@copse/tree";
+import { canaryPaths } from "@copse/tree/internal";
 import type { Agenda } from "../agenda.ts";
 import type { Budgets } from "../connections/budgets.ts";
 import type { Connection } from "../connections/connection.ts";
@@ -221,7 +223,7 @@ export class Subscriptions {
     const encoder = this.#encoder(zxid, changes, replaced);
     for (const [sharing, shown] of this.#followers.concernedBy(changes))
       for (const subscription of sharing) this.#sendChanges(subscription, shown, encoder);
-    for (const change of changes) if (change.kind === "acl") this.#resetBelow(change);
+    for (const change of changes) if (change.kind === "acl") this.#resetDependents(change);
   }
 
   /** Drops all subscriptions at once; they restart in slices. */
@@ -232,9 +234,13 @@ export class Subscriptions {
         this.#drop(subscription);
   }
 
-  /** A parent's ACL affects visibility too, but subscriptions below it don't receive its change. */
-  #resetBelow(change: Change): void {
-    for (const subscription of this.#followers.below(change.path)) {
+  /** An ACL also hides children, a canary and a policy, whose subscribers don't get its change. */
+  #resetDependents(change: Change): void {
+    const { path } = change;
+    const policy = path === "/" ? historyRoot : historyRoot + path;
+    const reserved = [...Object.values(canaryPaths(path)), policy];
+    const beside = reserved.flatMap((one) => [...this.#followers.at(one)]);
+    for (const subscription of [...this.#followers.below(path), ...beside]) {
       if (
         subscription.state.kind === "live" &&
         changesVisibility(change, subscription.connection.caller)
