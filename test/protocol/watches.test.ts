@@ -2,6 +2,7 @@ import { defaultLimits } from "@copse/protocol";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { type Hub, startHub } from "../support/hub.ts";
 import { type Message, RawClient } from "../support/raw-client.ts";
+import { RecordedMember } from "../support/recorded-member.ts";
 
 let hub: Hub;
 let writer: RawClient;
@@ -414,4 +415,31 @@ it("[W7] a txn with too many events gives persistent watches one resync, and one
   await crowd[0]!.ask({ op: "sync" });
   expect(crowd[0]!.events).toHaveLength(1 + 100);
   for (const one of crowd) await one.cut();
+});
+
+/** Connection 1 is super. The others may read only `/app/open` and all below it. */
+async function withOneOpenFolder(watchers: number): Promise<RecordedMember> {
+  const limits = { ...defaultLimits, historyChanges: 2 };
+  const member = await new RecordedMember(0, ["1"], { limits }).withClients(
+    { auth: [{ scheme: "super", credential: "super" }] },
+    ...Array.from({ length: watchers }, () => ({ readOnly: true })),
+  );
+  const allow = [{ perms: ["read"], scheme: "world", id: "anyone" }];
+  const rules = { version: 1, otherwise: "deny", rules: [{ path: "/app/open/**", allow }] };
+  await member.call(1, { op: "create", path: "/copse/rules", data: JSON.stringify(rules) });
+  await member.call(1, { op: "create", path: "/app/open", parents: true });
+  return member;
+}
+
+const eventsAt = (member: RecordedMember, connection: number): string[] =>
+  member.received(connection).flatMap(({ event, path }) => (event ? `${event} ${path}` : []));
+
+it("[W6] [P4] a recursive watch above the visible znodes gets resync, too", async () => {
+  const member = await withOneOpenFolder(1);
+  const set = { op: "set", path: "/app/open" };
+  const { zxid: since } = await member.call(1, set);
+  await member.call(1, set, set, set, set);
+  const recursive = ["/app/open", "/app", "/missing"];
+  await member.call(2, { op: "restoreWatches", since, recursive, persistent: ["/"] });
+  expect(eventsAt(member, 2)).toEqual(recursive.map((path) => `resync ${path}`));
 });

@@ -248,8 +248,11 @@ export class MissedEvents {
 
   replay(persistent: ReadonlySet<string>, recursive: ReadonlySet<string>): void {
     if (this.#happened === null) {
-      for (const path of [...persistent, ...recursive])
-        this.add(this.#newest, "resync", path, null);
+      const zxid = this.#newest;
+      for (const path of persistent) this.add(zxid, "resync", path, null);
+      // Znodes below a hidden path may be visible. Every path gets this, so it reveals nothing.
+      for (const path of recursive)
+        this.#events.set(`${zxid} resync ${path}`, { zxid, event: "resync", path, ops: -1 });
       return;
     }
     if (persistent.size + recursive.size === 0) return;
