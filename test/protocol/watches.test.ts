@@ -443,3 +443,19 @@ it("[W6] [P4] a recursive watch above the visible znodes gets resync, too", asyn
   await member.call(2, { op: "restoreWatches", since, recursive, persistent: ["/"] });
   expect(eventsAt(member, 2)).toEqual(recursive.map((path) => `resync ${path}`));
 });
+
+it("[W7] [P4] the resync of a large txn reaches a hidden root, but no other hidden path", async () => {
+  const member = await withOneOpenFolder(20);
+  for (let connection = 2; connection <= 21; connection++)
+    for (const path of ["/", "/app/open", "/secret"])
+      await member.call(connection, { op: "addWatch", path, mode: "recursive" });
+  const sets = Array.from({ length: 501 }, () => ({ op: "set", path: "/app/open" }));
+  const ops = [...sets, { op: "create", path: "/secret" }];
+  await member.give(0, {
+    kind: "frame",
+    connection: 1,
+    text: JSON.stringify({ id: 1_000, op: "multi", ops }),
+  });
+  await member.call(2, { op: "sync" });
+  expect(eventsAt(member, 2).sort()).toEqual(["resync /", "resync /app/open"]);
+});

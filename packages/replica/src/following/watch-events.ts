@@ -193,8 +193,11 @@ export class WatchEvents {
       ];
       const isReadable =
         acls.length >= aclsMax || acls.some((acl) => mayDo(acl, "read", connection.caller));
-      if (isReadable && this.#visibility.isShown(path, connection.caller))
-        notified.push(connection);
+      // It is no secret that the root exists, or that a txn has changed something below it.
+      const isShown =
+        (path === "/" && (kinds & bit.recursive) !== 0) ||
+        this.#visibility.isShown(path, connection.caller);
+      if (isReadable && isShown) notified.push(connection);
       else
         this.#watches.withheld.add(
           connection,
