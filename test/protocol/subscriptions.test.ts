@@ -1,6 +1,7 @@
 /** A subscription sends the state, then every change, without a gap, also to slow readers. */
 import { connect } from "@copse/client";
 import { defaultLimits } from "@copse/protocol";
+import { openBudgets } from "@copse/replica";
 import { Prng } from "@copse/testing/simulation";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { type Hub, startHub } from "../support/hub.ts";
@@ -702,4 +703,15 @@ it.each([
   await allow("/a", "read");
   expect(member.received(2).at(-1)).not.toHaveProperty("denied");
   expect(member.received(2).at(-1)!["nodes"]).toHaveLength(left);
+});
+
+it("[C13] only a long state waits while others have too many unsent bytes", async () => {
+  const budgets = { ...openBudgets, unsentBytes: 50_000 };
+  const member = await withLargeFolder(new RecordedMember(0, ["1"], { budgets }));
+  const subscribe = (scope: string) => ({ op: "subscribe", path: "/large", scope });
+  member.member.submit(asked(2, { id: 100, ...subscribe("tree") }));
+  await member.give(0, asked(3, ["node", "tree"].map((scope, at) => ({ id: 100 + at, ...subscribe(scope) }))));
+  const replyTo = (id: number) => member.sent.find((line) => line.startsWith(`3 {"id":${id},`));
+  expect(replyTo(100)).toContain('"path":"/large"');
+  expect(replyTo(101)).toContain('"nodes":[]');
 });
