@@ -8,6 +8,7 @@ import { metric } from "../support/ensemble.ts";
 import { type Hub, startHub } from "../support/hub.ts";
 import { until } from "../support/processes.ts";
 import { type Message, RawClient } from "../support/raw-client.ts";
+import { RecordedMember } from "../support/recorded-member.ts";
 import { expectCurrent, storeClients } from "../support/store-clients.ts";
 import { asSuper, forVisitors } from "../support/visitors.ts";
 
@@ -433,4 +434,17 @@ describe("a canary", () => {
     await Promise.all(clients.map((one) => one.close()));
     await exposed.destroy();
   });
+});
+
+test("[Y5] a client that may not read a value neither rejects it nor counts in its share", async () => {
+  const auth = [{ scheme: "super", credential: "super" }];
+  const member = await new RecordedMember().withClients({ auth }, {});
+  const acl = [{ perms: ["write"], scheme: "world", id: "anyone" }];
+  const { zxid: mzxid } = await member.call(1, { op: "create", path: "/a", acl });
+  for (const connection of [1, 2]) {
+    await member.call(connection, { op: "subscribe", path: "/a", scope: "node" });
+    await member.call(connection, { op: "report", path: "/a", mzxid, rejected: "no" });
+  }
+  const { values } = await member.call(1, { op: "rejected", shares: ["/a"] });
+  expect(values).toMatchObject([{ count: 1, share: { subscribers: 1, rejecting: 1 } }]);
 });

@@ -8,6 +8,7 @@ import type { RejectedValue } from "@copse/protocol";
 import type { ValueReport } from "@copse/protocol/internal";
 import type { Connection } from "../connections/connection.ts";
 import type { Subscriptions } from "../following/subscriptions.ts";
+import type { VisibilityCheck } from "../following/visibility.ts";
 import type { AccessPolicy } from "../sessions/policy.ts";
 import type { ParticipantsState } from "./participants.ts";
 import { reporterOf } from "./reasons.ts";
@@ -26,6 +27,7 @@ export interface CountedRejection extends RejectedValue {
 interface RejectionsState extends Pick<ParticipantsState, "tree"> {
   readonly policy: Pick<AccessPolicy, "isExposed" | "isOutsider">;
   readonly subscriptions: Pick<Subscriptions, "followers">;
+  readonly visibility: Pick<VisibilityCheck, "mayRead">;
 }
 
 type RejectingShare = NonNullable<RejectedValue["share"]>;
@@ -78,11 +80,15 @@ export class Rejections {
   }
 
   #shareOf(path: string): RejectingShare {
-    const { subscriptions, policy } = this.#state;
+    const { subscriptions, policy, tree, visibility } = this.#state;
+    const acl = tree.find(path)?.acl;
+    const mayRead = ({ caller }: Connection): boolean =>
+      acl !== undefined && visibility.mayRead(path, acl, caller);
     const rejecting = [...(this.#byPath.get(path)?.connections.keys() ?? [])];
     const subscribers = new Set(rejecting);
     for (const { connection, withData } of subscriptions.followers.at(path))
-      if (withData && connection.reports !== false) subscribers.add(connection);
+      if (withData && connection.reports !== false && mayRead(connection))
+        subscribers.add(connection);
     const programs = rejecting.filter(
       ({ hasOrigin, caller }) =>
         !hasOrigin &&
