@@ -258,6 +258,7 @@ export class Dispatch {
     // A state that came from another engine still has the index of its old log.
     tree.index = index;
     applier.term = term;
+    this.#parts.recent.skipTo(tree.time);
     this.#parts.sessions.restored();
     this.#parts.ensemble.restored();
     this.#parts.waits.look(tree.zxid);

@@ -67,6 +67,11 @@ export class RecentChanges {
     this.#jobs.shrink();
   }
 
+  /** A snapshot has replaced the changes up to this time. */
+  skipTo(time: number): void {
+    for (const ring of this.#ringsOf(true, true)) ring.since = time;
+  }
+
   after(zxid: number, withEphemerals: boolean, withJobs = true): readonly RecentChange[] {
     return this.#ringsOf(withEphemerals, withJobs)
       .flatMap((ring) => [...ring.after(zxid, ring === this.#ephemeral)])
@@ -171,7 +176,7 @@ class ChangeRing {
 
   #drop(): void {
     const at = this.#dropped++ % changesMax;
-    this.since = this.#times[at]!;
+    this.since = Math.max(this.since, this.#times[at]!);
     this.#units -= this.#paths[at]!.length + this.#whys[at]!.length + unitsOf(this.#authors[at]!);
     this.#whys[at] = "";
     this.#paths[at] = "";
