@@ -715,3 +715,15 @@ it("[C13] only a long state waits while others have too many unsent bytes", asyn
   expect(replyTo(100)).toContain('"path":"/large"');
   expect(replyTo(101)).toContain('"nodes":[]');
 });
+
+it("[U7] [A9] below an unreadable folder, exactly the readable znodes are sent", async () => {
+  const member = await new RecordedMember().withClients({});
+  const acl = [{ perms: ["create"], scheme: "world", id: "anyone" }];
+  for (const path of ["/a", "/a/closed"]) await member.call(1, { op: "create", path, acl });
+  await member.call(1, { op: "create", path: "/a/open", data: "x" });
+  const { nodes } = await member.call(1, { op: "subscribe", path: "/a", scope: "children" });
+  expect(nodes).toMatchObject([
+    { path: "/a", denied: true },
+    { path: "/a/open", data: "x" },
+  ]);
+});
