@@ -727,3 +727,16 @@ it("[U7] [A9] below an unreadable folder, exactly the readable znodes are sent",
     { path: "/a/open", data: "x" },
   ]);
 });
+
+it("[U7] [U10] a denied subscriber gets neither the data nor the delta of the one before it", async () => {
+  const auth = [{ scheme: "super", credential: "super" }];
+  const member = await new RecordedMember().withClients({ auth, deltas: true }, { deltas: true });
+  for (const connection of [1, 2])
+    await member.call(connection, { op: "subscribe", path: "/a", scope: "node" });
+  const acl = [{ perms: ["write"], scheme: "world", id: "anyone" }];
+  await member.call(1, { op: "create", path: "/a", acl, data: "x".repeat(5_000) });
+  await member.call(1, { op: "set", path: "/a", data: `${"x".repeat(5_000)}secret` });
+  expect(member.received(1).at(-2)).toMatchObject({ delta: { text: "secret" } });
+  expect(member.received(2).at(-1)).toMatchObject({ change: "changed", denied: true });
+  expect(JSON.stringify(member.received(2).slice(1))).not.toMatch(/secret|xxx/);
+});
