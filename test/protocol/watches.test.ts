@@ -459,3 +459,14 @@ it("[W7] [P4] the resync of a large txn reaches a hidden root, but no other hidd
   await member.call(2, { op: "sync" });
   expect(eventsAt(member, 2).sort()).toEqual(["resync /", "resync /app/open"]);
 });
+
+it("[W6] [P6] each missed event needs the permission to read its own path", async () => {
+  const member = await new RecordedMember().withClients({}, {});
+  const acl = [{ perms: ["create"], scheme: "world", id: "anyone" }];
+  await member.call(1, { op: "create", path: "/closed", acl });
+  const { zxid: since } = await member.call(1, { op: "create", path: "/open" });
+  await member.call(1, { op: "create", path: "/closed/a" }, { op: "create", path: "/open/a", acl });
+  const persistent = ["/closed", "/open"];
+  await member.call(2, { op: "restoreWatches", since, persistent, recursive: ["/"] });
+  expect(eventsAt(member, 2)).toEqual(["created /closed/a", "childrenChanged /open"]);
+});
