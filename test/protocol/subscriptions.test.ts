@@ -740,3 +740,17 @@ it("[U7] [U10] a denied subscriber gets neither the data nor the delta of the on
   expect(member.received(2).at(-1)).toMatchObject({ change: "changed", denied: true });
   expect(JSON.stringify(member.received(2).slice(1))).not.toMatch(/secret|xxx/);
 });
+
+it.each([
+  [{ op: "set", path: "/a" }, true],
+  [{ op: "setAcl", path: "/a", acl: [{ perms: ["write"], scheme: "world", id: "anyone" }] }, false],
+  [{ op: "auth", scheme: "digest", credential: "ann:pw" }, false],
+])("[U5] [U7] after %j, a subscription below is resumed: %s", async (request, resumed) => {
+  const member = await new RecordedMember().withClients({});
+  const acl = [{ perms: ["write"], scheme: "world", id: "anyone" }];
+  await member.call(1, { op: "create", path: "/a" });
+  const { zxid: since } = await member.call(1, { op: "create", path: "/a/b", acl });
+  await member.call(1, request);
+  const reply = await member.call(1, { op: "subscribe", path: "/a/b", scope: "node", since });
+  expect(reply).toMatchObject({ resumed });
+});
