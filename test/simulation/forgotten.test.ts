@@ -4,6 +4,7 @@ import { Copse } from "@copse/client";
 import { forget } from "@copse/client/history";
 import { noFaults, SimulatedEnsemble, World } from "@copse/testing/simulation";
 import { expect, it } from "vitest";
+import { TimedHub } from "../support/timed-hub.ts";
 
 const secret = "a secret that nobody may find";
 
@@ -40,4 +41,25 @@ it("removes forgotten data from the log and from snapshots, on all members", asy
   expect(holding()).not.toEqual([]);
   await world.run(world.now + 300_000);
   expect(holding()).toEqual([]);
+});
+
+it.each(["a backup", "a write"])("removes them if %s follows at once", async (next) => {
+  const hub = await new TimedHub({ members: 1 }).start();
+  const { disk, member } = hub.leader;
+  const copse = await hub.connect(hub.leader);
+  await hub.until(copse.create("/copse/history", "{}"));
+  await hub.until(copse.create("/token", secret));
+  await hub.until(copse.set("/token", "another one"));
+  await hub.until(forget(copse, "/token"));
+  if (next === "a backup") member!.openSnapshot((_file, _zxid, close) => close());
+  else {
+    disk.hang(500);
+    await hub.until(copse.create("/other"));
+  }
+  await hub.advance(310_000);
+  const holds = (name: string): boolean =>
+    disk.decode(disk.read(name, 0, disk.size(name))).includes(secret);
+  expect(disk.list().filter(holds)).toEqual([]);
+  // The first is that of the founding.
+  expect(hub.traced("snapshot-taken")).toHaveLength(3);
 });

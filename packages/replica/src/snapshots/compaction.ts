@@ -5,7 +5,7 @@
  *
  * Invariant: the log is trimmed only after a durable snapshot.
  */
-import type { SnapshotReading, SnapshotStore } from "@copse/log";
+import type { SnapshotReading, SnapshotStore, Wal } from "@copse/log";
 import type { Configuration, Part } from "@copse/raft";
 import type { Tree } from "@copse/tree";
 import type { ChangeBuffer } from "../following/change-buffer.ts";
@@ -30,6 +30,7 @@ export interface CompactionOptions {
 const forgettingMs = 300_000;
 
 export interface CompactionState {
+  readonly wal: Pick<Wal, "segments">;
   readonly endSegment: () => void;
   /** Adds an entry without changes: two snapshots at one entry would be the same file. */
   readonly addEntry: () => void;
@@ -85,18 +86,21 @@ export class Compaction implements Snapshots {
 
   /**
    * Two snapshots are kept, each with the log since. So forgotten data is gone from the disk after
-   * the second new one.
+   * the second one that includes its whole log segment.
    */
   tick(): void {
-    const { store, tree, time, endSegment, addEntry } = this.#state;
+    const { store, wal, tree, time, endSegment, addEntry } = this.#state;
     const { forgottenIndex } = tree.history;
-    if (forgottenIndex === 0 || store.isWriting || forgottenIndex <= store.oldestKept) return;
+    if (forgottenIndex === 0 || store.isWriting) return;
     // That index is one of another engine's log: the data was never on this disk.
     if (forgottenIndex > tree.index) return;
+    const later = wal.segments.find(({ firstIndex }) => firstIndex > forgottenIndex);
+    if (later === wal.segments[0] && forgottenIndex <= store.oldestKept) return;
+    if (later === undefined) return endSegment();
+    const segmentEnd = later.firstIndex - 1;
     const newest = store.newest?.index ?? 0;
-    if (newest < forgottenIndex) {
-      endSegment();
-      this.#begin();
+    if (newest < segmentEnd) {
+      if (tree.index >= segmentEnd) this.#begin();
     } else if (time.peek() - this.newestTime < forgettingMs) return;
     else if (newest === tree.index) addEntry();
     else this.#begin();
