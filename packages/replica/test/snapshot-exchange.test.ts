@@ -18,6 +18,7 @@ function begin() {
     defer: (run) => run(),
     restorer: () => ({ add: () => {}, install: () => {} }),
     onSent: () => {},
+    onUnreadable: () => {},
     onReceived: () => {},
   });
   exchange.receive(2, { kind: "offer", index, term, configuration }, 0);

@@ -102,6 +102,7 @@ export class RaftOrder implements Engine {
     this.#exchange = new SnapshotExchange({
       ...state,
       onSent: (to, isTaken) => raft.reportSnapshot(to, isTaken),
+      onUnreadable: () => this.#host!.writeSnapshot(),
       onReceived: (place, message, restorer) => this.#received(place, message, restorer),
     });
     this.#earlyElection = new EarlyElection(this.#raft, random);

@@ -22,6 +22,8 @@ export interface SnapshotExchangeOptions {
   readonly trace?: Trace | null;
   /** Receives the end of each transfer. */
   readonly onSent: (to: MemberId, isTaken: boolean) => void;
+  /** Must replace the newest snapshot, because each transfer of it would fail. */
+  readonly onUnreadable: () => void;
   /** Receives a durable snapshot. */
   readonly onReceived: (place: SnapshotPlace, message: Message, restorer: Restorer) => void;
 }
@@ -38,7 +40,7 @@ export class SnapshotExchange {
   /** `message` adds it to the receiver's log. */
   send(message: Message): void {
     const { to } = message;
-    const { store, clock, defer, send, onSent } = this.#options;
+    const { store, clock, defer, send, onSent, onUnreadable } = this.#options;
     this.#sending.get(to)?.end(false);
     const reading = store.open();
     const sending = new SnapshotSending({
@@ -47,6 +49,7 @@ export class SnapshotExchange {
       clock,
       defer,
       send: (sent) => send(to, sent),
+      onUnreadable,
       onEnd: (isTaken) => {
         this.#sending.delete(to);
         this.#options.trace?.tell({

@@ -25,6 +25,8 @@ export interface SnapshotSendingOptions {
   /** Runs a function in a turn of the loop. */
   readonly defer: (run: () => void) => void;
   readonly onEnd: (isTaken: boolean) => void;
+  /** Called before `onEnd` if the file is damaged or gone. */
+  readonly onUnreadable?: () => void;
 }
 
 export class SnapshotSending {
@@ -109,7 +111,10 @@ export class SnapshotSending {
       defer(() => {
         this.#isReading = false;
         if (this.#isOver) return;
-        if (error !== null) return this.end(false);
+        if (error !== null) {
+          this.#options.onUnreadable?.();
+          return this.end(false);
+        }
         if (piece === null) {
           this.#total = this.#read;
           return this.#sendEnd();
