@@ -19,3 +19,29 @@ it.each(["whole", "damaged"])("a member catches up if the leader's snapshot is %
   expect(hub.traced("snapshot-installed")).toHaveLength(1);
   expect(away.member!.tree.zxid).toBe(leader.member!.tree.zxid);
 });
+
+it("a member follows a leader that got a new data directory meanwhile", async () => {
+  const hub = await new TimedHub({ members: 5 }).start();
+  const { leader, ensemble } = hub;
+  const [away, replaced] = hub.followers;
+  const oldFacts = replaced.member!.facts;
+  const copse = await hub.connect(leader);
+  const reconfig = async (change: Parameters<typeof copse.reconfig>[0]): Promise<void> => {
+    await hub.until(copse.reconfig(change));
+    await hub.advance(1_000);
+  };
+  for (const node of [away, replaced]) ensemble.crash(node);
+  await reconfig({ remove: [replaced.id] });
+  await reconfig({ add: [{ id: replaced.id, peer: `host:${replaced.id}` }] });
+  replaced.disk.wipe();
+  replaced.directory = "another";
+  ensemble.start(replaced);
+  await hub.advance(2_000);
+  await reconfig({ lead: replaced.id });
+  expect(hub.leader.id).toBe(replaced.id);
+  ensemble.start(away);
+  await hub.advance(5_000);
+  expect(away.member!.tree.zxid).toBe(replaced.member!.tree.zxid);
+  for (const facts of [oldFacts, { ...replaced.member!.facts, directory: "a third" }])
+    expect(away.member!.refusal(facts)?.kind).toBe("other-directory");
+});

@@ -127,7 +127,7 @@ export class SimulatedEnsemble {
       boot: `${node.life}`,
       url: `ws://member-${node.id}`,
       peer: `host:${node.id}`,
-      directory: `directory-${node.id}`,
+      directory: node.directory,
       founders,
       founding: isEdge ? "never" : "all",
       limits,

@@ -7,6 +7,8 @@ export class SimulatedMember {
   readonly id: string;
   readonly disk: FaultDisk;
   readonly speed: number;
+  /** The id of its data directory. */
+  directory: string;
   wallOffset = 0;
   member: Member | null = null;
   life = 0;
@@ -34,6 +36,7 @@ export class SimulatedMember {
     this.#world = world;
     this.id = id;
     this.disk = disk;
+    this.directory = `directory-${id}`;
     this.speed = speed;
     this.feeders = feeders;
   }

@@ -92,10 +92,10 @@ export function refusalByTable(
   version: number,
   { member, ...facts }: PeerFacts,
 ): PeerRefusal | null {
+  // A newer table may have added or replaced it while this member was away.
+  if (facts.version > version) return null;
   const row = members.find(({ id }) => id === member);
-  // A newer table may have added it while this member was away.
-  if (row === undefined)
-    return facts.version > version ? null : { kind: "not-a-member", member, version };
+  if (row === undefined) return { kind: "not-a-member", member, version };
   if (row.directory === null || row.directory === facts.directory) return null;
   return { kind: facts.isFounded ? "other-directory" : "empty-directory", member };
 }
