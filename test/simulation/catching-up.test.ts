@@ -45,3 +45,20 @@ it("a member follows a leader that got a new data directory meanwhile", async ()
   for (const facts of [oldFacts, { ...replaced.member!.facts, directory: "a third" }])
     expect(away.member!.refusal(facts)?.kind).toBe("other-directory");
 });
+
+it.each([false, true])("an edge serves after its feeder fails (as candidate: %s)", async (runs) => {
+  const hub = await new TimedHub().start();
+  const { leader, ensemble } = hub;
+  const [feeder, other] = hub.followers;
+  const edge = ensemble.addEdge("e1", [feeder.id, other.id]);
+  ensemble.start(edge);
+  await hub.advance(1_000);
+  for (const { id } of [leader, other]) ensemble.cut(feeder.id, id, false);
+  if (runs) leader.member!.order.handOver([Number(feeder.id)]);
+  await hub.advance(300);
+  expect(edge.member!.term > leader.member!.term).toBe(runs);
+  ensemble.crash(feeder);
+  await hub.advance(3_000);
+  const copse = await hub.connect(edge);
+  await hub.until(copse.create("/written"));
+});

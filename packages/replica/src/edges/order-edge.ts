@@ -69,6 +69,8 @@ export class EdgeOrder implements Engine {
     coordinator: null,
     term: 0,
   };
+  /** The newest term on this link. The feeder before may have been alone in a later one. */
+  #linkTerm = 0;
   #announced = "";
   #members: Configuration = emptyConfiguration;
   #receiving: SnapshotReceiving<string> | null = null;
@@ -129,6 +131,7 @@ export class EdgeOrder implements Engine {
   linked({ member }: PeerFacts): void {
     if (member !== (this.#options.outside ?? member)) return;
     this.#feeder = member;
+    if (this.#options.outside === null) this.#linkTerm = 0;
     this.#follow();
   }
 
@@ -237,7 +240,10 @@ export class EdgeOrder implements Engine {
     if (members !== null) this.#members = members;
     if (relayed !== null) this.relayed = { ...relayed, stats: relayed.stats ?? this.relayed.stats };
     // A late message may name an old coordinator.
-    if (term >= this.#reported.term) this.#reported = { coordinator, term };
+    if (term >= this.#linkTerm) {
+      this.#linkTerm = term;
+      this.#reported = { coordinator, term };
+    }
     if (entries.length === 0) return;
     const batches = [...this.#early, entries].sort((one, other) => one[0]!.index - other[0]!.index);
     this.#early = [];
