@@ -1,7 +1,8 @@
 /** Each move to another engine uses its own copy of the data. */
-import type { Migration as Moving } from "@copse/tree";
+import { apply, type Migration as Moving, Tree } from "@copse/tree";
 import { expect, it } from "vitest";
 import { EngineMove } from "../src/ensemble/migration.ts";
+import { beginAnew } from "../src/snapshots/stored-state.ts";
 
 function coordinating() {
   const tree = { ensemble: { version: 1 } as { version: number; migration?: Moving }, limits: {} };
@@ -44,4 +45,13 @@ it("ignores the copy of an earlier move, which lacks later writes", () => {
   migration.look();
   copies[0]!("old");
   expect([copies.length, decided]).toEqual([2, []]);
+});
+
+it.each([false, true])("a restored state has no sessions (saved during a move: %s)", (isMoving) => {
+  const tree = new Tree();
+  const born = { session: "s", secretHash: "", timeoutMs: 1_000, identities: [], connection: "c" };
+  apply(tree, { kind: "open", ...born }, 1, 1);
+  if (isMoving) tree.ensemble = { ...tree.ensemble, migration: { to: "etcd" } };
+  expect(beginAnew({ tree, place: { index: 1, term: 1 } }, "new")).toBe(1);
+  expect(tree.sessions.size).toBe(0);
 });

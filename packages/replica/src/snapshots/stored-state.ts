@@ -106,9 +106,8 @@ export function beginAnew(
     session: id,
     generation,
   }));
-  for (const session of sessions) apply(tree, { kind: "close", ...session }, tree.time, place.term);
   const { salt, cluster: old, version } = tree.ensemble;
-  tree.zxid += step;
+  // The table comes first, because a migration in the old one would hold back all txns.
   tree.ensemble = {
     cluster,
     salt: salt ?? old,
@@ -117,6 +116,8 @@ export function beginAnew(
     isSettled: true,
     members: members.map(rowOf).sort((a, b) => Number(a.id) - Number(b.id)),
   };
+  for (const session of sessions) apply(tree, { kind: "close", ...session }, tree.time, place.term);
+  tree.zxid += step;
   return sessions.length;
 }
 
