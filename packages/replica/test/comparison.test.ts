@@ -34,7 +34,7 @@ it("sends no hash that mixes two states", () => {
   expect(told).toHaveLength(1);
 });
 
-it("keeps a peer's hash of an index that this member reaches next", () => {
+it.each([1, 2])("keeps a peer's hash of this member's next entry, with %i marks", (marks) => {
   const told: PeerMessage[] = [];
   const tree = new Tree();
   tree.index = 7;
@@ -44,7 +44,7 @@ it("keeps a peer's hash of an index that this member reaches next", () => {
   // The peers have applied the next entry, which starts the comparison.
   for (const member of ["1", "2"])
     comparison.receive(member, { kind: "hash", index: 7, hash: "same" });
-  comparison.begin();
+  for (let mark = 0; mark < marks; mark++) comparison.begin();
   comparison.look();
   expect(results).toMatchObject([{ zxid: 0 }]);
   expect([...(results[0] as { hashes: ReadonlyMap<string, string> }).hashes.keys()]).toEqual([

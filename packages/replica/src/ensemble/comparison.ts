@@ -121,7 +121,8 @@ export class Comparison {
     this.#place = { index, zxid, phase: { kind: "hashing", reader: new DigestReader(tree) } };
     for (const [member, received] of this.#early) {
       if (received.index === index) this.#note(member, received.hash);
-      if (received.index <= index) this.#early.delete(member);
+      // The same entry may have another mark.
+      if (received.index < index) this.#early.delete(member);
     }
   }
 
