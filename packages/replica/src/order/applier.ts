@@ -55,7 +55,7 @@ export class Applier {
     for (let at = 0; at < ordered.length; at++) {
       const { txn } = ordered[at]!;
       const applied = apply(this.#tree, txn, entry.time, entry.term);
-      const format = "session" in txn ? txn.format : undefined;
+      const format = "session" in txn || txn.kind === "reap" ? txn.format : undefined;
       if (format !== undefined && format > this.#format) {
         this.#format = format;
         if (entry.index > this.recoveredIndex)
