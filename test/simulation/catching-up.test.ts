@@ -62,3 +62,10 @@ it.each([false, true])("an edge serves after its feeder fails (as candidate: %s)
   const copse = await hub.connect(edge);
   await hub.until(copse.create("/written"));
 });
+
+it("members and edges follow a state that began with a very high zxid", async () => {
+  const hub = await new TimedHub().start();
+  for (const { member } of hub.ensemble.nodes) member!.tree.zxid += 2 ** 52;
+  const copse = await hub.connect(await hub.startEdge(hub.leader));
+  expect((await hub.until(copse.create("/a"))).stat.czxid).toBeGreaterThan(2 ** 52);
+});

@@ -11,6 +11,7 @@ import { edgesKnownMax } from "./known-edges.ts";
 import {
   count,
   decodeConfiguration,
+  decodeZxid,
   list,
   type MessageHead,
   type NextLines,
@@ -116,7 +117,8 @@ export function decodeEdgeMessage(head: MessageHead, nextLines: NextLines): Edge
   switch (head["kind"]) {
     case "follow": {
       const sent = head["sentAt"] === undefined ? {} : { sentAt: count(head["sentAt"]) };
-      return { kind: "follow", index: count(head["index"]), zxid: count(head["zxid"]), ...sent };
+      const zxid = decodeZxid(head["zxid"]);
+      return { kind: "follow", index: count(head["index"]), zxid, ...sent };
     }
     case "feed": {
       const places = list(head["entries"]).map((place) => list(place).map(count));
@@ -156,7 +158,7 @@ export function decodeEdgeMessage(head: MessageHead, nextLines: NextLines): Edge
 
 function decodeEdge(given: unknown): ShownEdge {
   const { id, url, of, zxid } = record(given);
-  return { id: word(id), url: word(url), of: word(of), zxid: count(zxid) };
+  return { id: word(id), url: word(url), of: word(of), zxid: decodeZxid(zxid) };
 }
 
 /** UTF-16 units of a name or URL: very many are kept. */
@@ -170,7 +172,7 @@ function word(given: unknown): string {
 
 function decodeRelayed(head: MessageHead): EnsembleFacts {
   const { up, waitsFor, asOf, stats = null, stalledMs = 0 } = head;
-  const zxids = Object.entries(record(up)).map(([id, zxid]) => [id, count(zxid)]);
+  const zxids = Object.entries(record(up)).map(([id, zxid]) => [id, decodeZxid(zxid)]);
   return {
     up: Object.fromEntries(zxids),
     isPressed: head["isPressed"] === true,

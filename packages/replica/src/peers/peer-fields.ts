@@ -29,6 +29,13 @@ export function count(value: unknown): number {
   return value;
 }
 
+/** An import or a restore may begin far above any count. */
+export function decodeZxid(value: unknown): number {
+  if (!Number.isSafeInteger(value) || (value as number) < 0)
+    throw new Error("a peer's message holds a number that is not a valid zxid");
+  return value as number;
+}
+
 export function text(value: unknown): string {
   if (typeof value !== "string")
     throw new Error("a peer's message holds a value that is not a string");

@@ -26,6 +26,7 @@ import {
 import {
   count,
   decodeConfiguration,
+  decodeZxid,
   isCount,
   list,
   type MessageHead,
@@ -193,7 +194,7 @@ function decode(head: MessageHead, nextLines: NextLines): PeerMessage {
     case "status":
       return {
         kind: "status",
-        zxid: count(head["zxid"]),
+        zxid: decodeZxid(head["zxid"]),
         time: count(head["time"] ?? 0),
         sent: count(head["sent"] ?? 0),
         echo: count(head["echo"] ?? 0),
