@@ -32,6 +32,7 @@ export interface MigrationState {
   readonly defer: (run: () => void) => void;
   /** Absent if the members order themselves. */
   readonly outside?: EngineName;
+  readonly isEdge?: boolean;
 }
 
 /** A copy for one move: writes may come between two. */
@@ -79,6 +80,8 @@ export class EngineMove {
     // An external engine lists only running members; the setting `peers` has all that must move.
     const requiredIds = outside === "raft" ? ids : [...ids, ...known];
     const unable = requiredIds.find((id) => roster.factsOf(id)?.canMoveTo !== to);
+    if (unable !== undefined && this.#state.isEdge === true)
+      return refuse("BAD_ARGUMENTS", "order: an edge can't check the members: connect to a member");
     if (unable !== undefined)
       return refuse(
         "BAD_ARGUMENTS",
