@@ -35,3 +35,33 @@ it("[S8] a new leader vouches for no session until it has applied the earlier te
   expect(isAliveAfter(false, 3)).toBe(false);
   expect(isAliveAfter(true, 3)).toBe(true);
 });
+
+function askedBy(barriers: Barriers): string[] {
+  const contexts: string[] = [];
+  barriers.ask(({ context }) => contexts.push(context) > 0);
+  return contexts;
+}
+
+function withRead(prefix: string): Barriers {
+  const barriers = new Barriers(prefix, { now: () => 0 } as Clock, 100);
+  barriers.add(1, [], false);
+  return barriers;
+}
+
+it("an answer to the member's previous run confirms nothing", () => {
+  const barriers = withRead("1.b");
+  const [own] = askedBy(barriers);
+  barriers.answered(askedBy(withRead("1.a"))[0]!, 5);
+  expect(barriers.confirmed(5)).toEqual([]);
+  barriers.answered(own!, 5);
+  expect(barriers.confirmed(5)).toEqual([1]);
+});
+
+it("asks a new leader also for a read that waits for its entry", () => {
+  const barriers = withRead("1.a");
+  barriers.answered(askedBy(barriers)[0]!, 9);
+  barriers.restart();
+  for (const context of askedBy(barriers)) barriers.answered(context, 5);
+  expect(barriers.confirmed(5)).toEqual([1]);
+  expect(barriers.confirmed(9)).toEqual([]);
+});
