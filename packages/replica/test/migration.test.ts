@@ -55,3 +55,14 @@ it.each([false, true])("a restored state has no sessions (saved during a move: %
   expect(beginAnew({ tree, place: { index: 1, term: 1 } }, "new")).toBe(1);
   expect(tree.sessions.size).toBe(0);
 });
+
+it("copies again in a new term, and ignores the copy of the earlier one", () => {
+  const { tree, coordinator, copies, decided, migration } = coordinating();
+  tree.ensemble = { version: 2, migration: { to: "etcd" } };
+  migration.look();
+  coordinator.term = 3;
+  migration.look();
+  copies[0]!("old");
+  copies[1]!("new");
+  expect(decided).toEqual([{ version: 2, migration: { to: "etcd", ticket: "new" } }]);
+});
