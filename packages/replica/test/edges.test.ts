@@ -145,3 +145,10 @@ it("repeats nothing while a slow link delivers many entries in one frame", () =>
   feed.followed(20, 20);
   expect(pass(600_000)).toEqual([]);
 });
+
+it("sends a silent edge one window, and more for each acknowledgement", () => {
+  const { feed, pass } = feeding(Array(12).fill(1_048_576));
+  expect(pass(1_000)).toHaveLength(8);
+  feed.followed(2, 2);
+  expect(pass(1_000)).toEqual([9, 10]);
+});

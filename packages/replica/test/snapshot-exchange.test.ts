@@ -1,6 +1,6 @@
 /** A half of a snapshot is kept only while it is needed. */
 import { SnapshotStore } from "@copse/log";
-import { emptyConfiguration } from "@copse/raft";
+import { emptyConfiguration, message } from "@copse/raft";
 import { expect, it } from "vitest";
 import { memoryDisk } from "../../../test/support/memory-disk.ts";
 import { settled } from "../../../test/support/settled.ts";
@@ -50,4 +50,17 @@ it.each([2, 3])("accepts an older snapshot from member %i after a link is lost",
   exchange.lost(from);
   exchange.receive(from, older, 0);
   expect(sent.at(-1)).toEqual({ kind: "wanted", index: older.index, number: 0 });
+});
+
+it("stores a snapshot only with all pieces of its own sender", async () => {
+  const { disk, exchange } = begin();
+  const isStoredAfterPieceOf = async (from: number): Promise<boolean> => {
+    exchange.receive(from, { kind: "piece", index, number: 1, text: "T" }, 0);
+    await settled();
+    exchange.receive(2, { kind: "end", index, number: 2, message: message("snapshot", {}) }, 0);
+    await settled();
+    return disk.list().some((name) => name.endsWith(".snap"));
+  };
+  expect(await isStoredAfterPieceOf(3)).toBe(false);
+  expect(await isStoredAfterPieceOf(2)).toBe(true);
 });
