@@ -129,7 +129,7 @@ export function failuresOf({ copse, urls, members, workers, turns }) {
     return `Started ${names}${hadMajority ? " in" : ". Writes continue after"} ${time}.`;
   }
 
-  /** That is a write. The demo's own client would add the pause that it makes after a long outage. */
+  /** That is a write. The demo's own client would add its backoff after a long outage. */
   async function openSession() {
     const client = await connect(urls, { name: "demo", connectTimeoutMs: attemptMs });
     void client.close();

@@ -46,6 +46,7 @@ const logged: Record<string, readonly string[]> = {
 
 const swallowed: Record<string, readonly string[]> = {
   "cli/serving/log-stream": ["the process is exiting", "the log is written in another way"],
+  "etcd/etcd": ["shown: the first call to etcd fails too"],
   "etcd/etcd-order": ["a message of a newer build", retried, etcd],
   "etcd/freshness": [etcd],
   "etcd/lease": [etcd, "the lease expires by itself"],

@@ -391,7 +391,12 @@ it("[I5] changes are complete only since the last snapshot that the member has l
   const stats = { op: "stats", changes: 0 };
   const { index, time } = member.member.tree;
   expect((await member.call(1, stats))["changesSince"]).toBeLessThan(time);
-  const event = { kind: "restored", index: index + 1, term: member.member.term, install: 0 } as const;
+  const event = {
+    kind: "restored",
+    index: index + 1,
+    term: member.member.term,
+    install: 0,
+  } as const;
   await member.give(0, { kind: "ordered", event });
   await member.give(0, { kind: "opened", connection: 2, address: "127.0.0.1" });
   await member.call(2, { op: "connect", readOnly: true });

@@ -4,7 +4,6 @@ import { describe, expect, it } from "vitest";
 import { startHub } from "../support/hub.ts";
 import { type Message, RawClient } from "../support/raw-client.ts";
 import { RecordedMember } from "../support/recorded-member.ts";
-import { RecordedMember } from "../support/recorded-member.ts";
 
 interface Case {
   readonly value: number;

@@ -666,21 +666,27 @@ it("[U4] [U6] the reply to another client waits for one piece of a long state", 
   expect(member.sent.filter((line) => line.includes('"nodes"'))).toHaveLength(1);
 });
 
-it.each(["/a", "/copse/history/a", "/copse/quota/a"])("[P5] new rules hide and show %s", async (path) => {
-  const rulesFor = (...paths: string[]): Message => {
-    const allow = [{ perms: ["read"], scheme: "world", id: "anyone" }];
-    const rules = paths.map((path) => ({ path, allow }));
-    return { path: "/copse/rules", data: JSON.stringify({ version: 1, otherwise: "deny", rules }) };
-  };
-  const admin = { auth: [{ scheme: "super", credential: "super" }] };
-  const member = await new RecordedMember().withClients(admin, {});
-  await member.call(1, { op: "create", path, data: "{}", parents: true });
-  await member.call(2, { op: "subscribe", path, scope: "node" });
-  await member.call(1, { op: "create", ...rulesFor("/b") });
-  expect(member.received(2).at(-1)).toMatchObject({ reset: true, denied: true });
-  await member.call(1, { op: "set", path, data: "{ }" }, { op: "set", ...rulesFor("/a") });
-  expect(member.received(2).at(-1)).toMatchObject({ reset: true, nodes: [{ data: "{ }" }] });
-});
+it.each(["/a", "/copse/history/a", "/copse/quota/a"])(
+  "[P5] new rules hide and show %s",
+  async (path) => {
+    const rulesFor = (...paths: string[]): Message => {
+      const allow = [{ perms: ["read"], scheme: "world", id: "anyone" }];
+      const rules = paths.map((path) => ({ path, allow }));
+      return {
+        path: "/copse/rules",
+        data: JSON.stringify({ version: 1, otherwise: "deny", rules }),
+      };
+    };
+    const admin = { auth: [{ scheme: "super", credential: "super" }] };
+    const member = await new RecordedMember().withClients(admin, {});
+    await member.call(1, { op: "create", path, data: "{}", parents: true });
+    await member.call(2, { op: "subscribe", path, scope: "node" });
+    await member.call(1, { op: "create", ...rulesFor("/b") });
+    expect(member.received(2).at(-1)).toMatchObject({ reset: true, denied: true });
+    await member.call(1, { op: "set", path, data: "{ }" }, { op: "set", ...rulesFor("/a") });
+    expect(member.received(2).at(-1)).toMatchObject({ reset: true, nodes: [{ data: "{ }" }] });
+  },
+);
 
 it.each([
   ["/copse/rollout/%2Fa", 0],
@@ -710,7 +716,13 @@ it("[C13] only a long state waits while others have too many unsent bytes", asyn
   const member = await withLargeFolder(new RecordedMember(0, ["1"], { budgets }));
   const subscribe = (scope: string) => ({ op: "subscribe", path: "/large", scope });
   member.member.submit(asked(2, { id: 100, ...subscribe("tree") }));
-  await member.give(0, asked(3, ["node", "tree"].map((scope, at) => ({ id: 100 + at, ...subscribe(scope) }))));
+  await member.give(
+    0,
+    asked(
+      3,
+      ["node", "tree"].map((scope, at) => ({ id: 100 + at, ...subscribe(scope) })),
+    ),
+  );
   const replyTo = (id: number) => member.sent.find((line) => line.startsWith(`3 {"id":${id},`));
   expect(replyTo(100)).toContain('"path":"/large"');
   expect(replyTo(101)).toContain('"nodes":[]');

@@ -37,7 +37,7 @@ function followQueue(copse, id, path, first, others) {
   return render;
 }
 
-/** Without a quorum, the hub can't delete a place, so only the workers know that they have stopped. */
+/** Without a quorum, the hub can't delete a place, so only a worker knows that it stopped. */
 async function followStops(onChange) {
   try {
     const reported = await (await fetch("/stopped.json")).text();

@@ -1,6 +1,6 @@
 /**
- * Advice for the command names and flags of other tools. Commander suggests by spelling, which offers `elect`
- * for `delete`, and for `mv` the command that changes the consensus engine.
+ * Advice for the command names and flags of other tools. Commander suggests by spelling, which
+ * offers `elect` for `delete`, and for `mv` the command that changes the consensus engine.
  */
 import type { Command } from "commander";
 

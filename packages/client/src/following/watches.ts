@@ -83,7 +83,7 @@ export class Watches {
     const since = Math.max(seenZxid, from.zxid - 1);
     const restoring = { from, repeated: new Map(since < from.zxid ? from.heard : []), missing: 0 };
     this.#restoring = restoring;
-    // The hub sends an event once for each request, and each event reaches the watches of both modes.
+    // The hub sends an event once for each request, and it reaches the watches of both modes.
     const all = (["persistent", "recursive"] as const).flatMap((mode) =>
       [...this.#listeners[mode].keys()].map((path) => [mode, path] as const),
     );

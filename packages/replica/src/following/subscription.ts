@@ -54,7 +54,10 @@ export function wantsData(
 }
 
 /** True if a long state must wait: too many bytes are unsent. */
-export function isTooMuch({ connection, withData, path, scope }: Subscription, tree: Tree): boolean {
+export function isTooMuch(
+  { connection, withData, path, scope }: Subscription,
+  tree: Tree,
+): boolean {
   if (!withData || connection.hasRoomFor(Number.POSITIVE_INFINITY)) return false;
   const top = tree.find(path);
   return !connection.hasRoomFor((scope === "node" ? top?.dataLength : top?.subtreeBytes) ?? 0);

@@ -228,8 +228,8 @@ export class Subscriptions {
 
   /** Drops all subscriptions at once; they restart in slices. */
   #resetAll(): void {
+    // Other reserved znodes, such as policies, are as visible as the path that they concern.
     for (const subscription of this.#followers)
-      // Other reserved znodes, such as policies, are as visible as the path that they concern.
       if (subscription.path !== rulesPath && subscription.path !== configPath)
         this.#drop(subscription);
   }
