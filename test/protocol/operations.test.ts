@@ -647,3 +647,15 @@ describe("access control", () => {
     }
   });
 });
+
+it("long data that is almost UTF-8 keeps all its bytes", async () => {
+  const writer = await RawClient.connect(hub.url);
+  const text = `${"a".repeat(43_007)}😀`;
+  for (const stray of [[], [0x80]]) {
+    const path = `/stray${stray.length}`;
+    const data64 = Buffer.concat([Buffer.from(text), Buffer.from(stray)]).toString("base64");
+    await writer.ask({ op: "create", path, data64 });
+    const read = await writer.ask({ op: "get", path });
+    expect(stray.length === 0 ? read["data"] === text : read["data64"] === data64).toBe(true);
+  }
+});

@@ -36,7 +36,9 @@ function unitsAt(json: string, from: number): Uint16Array | null {
   // Reading a substring takes twice as long as reading a copy.
   const bytes = base64Decode(copied(json.slice(from, end)));
   let first = 0;
-  while (from > 1 && first < bytes.length && isContinuation(bytes[first]!)) first++;
+  // The part before has checked only three bytes of this one.
+  const checked = from > 1 ? Math.min(3, bytes.length) : 0;
+  while (first < checked && isContinuation(bytes[first]!)) first++;
   let last = Math.min(bytes.length, (partDigits / 4) * 3);
   while (last < bytes.length && isContinuation(bytes[last]!)) last++;
   return utf8Decode(bytes.subarray(first, last));
