@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Hub, startHub } from "../support/hub.ts";
 import { memoryDisk } from "../support/memory-disk.ts";
 import { type Message, RawClient } from "../support/raw-client.ts";
-import { RecordedMember } from "../support/recorded-member.ts";
+import { asked, RecordedMember } from "../support/recorded-member.ts";
 
 let hub: Hub;
 let other: RawClient;
@@ -457,4 +457,23 @@ it("[O18] ephemerals has the prefix itself after an earlier path", async () => {
   const list = { id: 3, op: "ephemerals", prefix: "/b" };
   expect((await member.ask(1, { ...list, after: "/b" }))["paths"]).toEqual([]);
   expect((await member.ask(1, { ...list, after: "/a" }))["paths"]).toEqual(["/b"]);
+});
+
+it.each([
+  ["session", true],
+  ["deny", false],
+] as const)("a resume of a session that is not applied yet obeys %s", async (anonymous, isLetIn) => {
+  const recorded = await RecordedMember.serving({ policy: { ...openPolicy, anonymous } });
+  const session = { id: "i".repeat(22), secret: "s".repeat(22) };
+  const opened = { kind: "opened", address: "127.0.0.1" } as const;
+  await recorded.give(0, { ...opened, connection: 1, isTrusted: true, newSession: session });
+  await recorded.give(0, { ...opened, connection: 2 });
+  recorded.member.submit(asked(1, { id: 1, op: "connect" }));
+  const requests = [
+    { id: 1, op: "connect", session },
+    { id: 2, op: "get", path: "/" },
+  ];
+  await recorded.give(0, asked(2, requests));
+  await recorded.pass(500);
+  expect(recorded.sent.some((line) => line.startsWith('2 {"id":2,'))).toBe(isLetIn);
 });

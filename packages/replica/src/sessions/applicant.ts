@@ -111,6 +111,12 @@ export class Applicant {
     return policy.admits(this.#proved.all, isReadOnly) ? null : notLetIn(policy.anonymous);
   }
 
+  /** For a session that this member has come to know only since the connect. */
+  get lateRefusal(): Refusal | null {
+    if (this.#sessionIdentities !== null) return null;
+    return new Applicant(this.#connection, this.#connect, this.#proofs, this.#state).refusal;
+  }
+
   get holder(): Holder {
     const { holders, visibility } = this.#state;
     const { address, addressAccount, isTrusted } = this.#connection;

@@ -103,7 +103,7 @@ export class Openings {
     proposals.add(
       txn,
       (applied) => {
-        const outcome = this.#onSessionOpen(connection, session, txn, applied);
+        const outcome = this.#onSessionOpen(connection, applicant, session, txn, applied);
         if (outcome !== null) done(outcome);
       },
       () => connection.phase.kind !== "closed",
@@ -145,6 +145,7 @@ export class Openings {
 
   #onSessionOpen(
     connection: Connection,
+    applicant: Applicant,
     session: SessionKey,
     txn: OpenTxn,
     { code, outcome }: TxnResult,
@@ -170,6 +171,8 @@ export class Openings {
       connection.close(closeCode.sessionMoved, "the session moved to a newer connection");
       return null;
     }
+    const refusal = applicant.lateRefusal;
+    if (refusal !== null) return { refusal, closes: closeCode.authenticationFailed };
     const { generation, lastId } = opened;
     const rates = connection.isTrusted ? null : budgets.ratesOf(session.id, clock.now());
     connection.admit(opened.held, rates, { ...session, generation, lastId });
