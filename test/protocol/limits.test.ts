@@ -196,3 +196,13 @@ it("[C6] [C7] writes that have waited for an auth count once, also over several 
   expect(await member.call(1, auth, ...sets(99))).toMatchObject({ stat: { version: 198 } });
   await expect(member.call(1, auth, ...sets(100))).rejects.toThrow("closed with 4429");
 });
+
+it("a reader over the limit of identities may renew them, but add none", async () => {
+  const member = await RecordedMember.serving({ limits: { ...defaultLimits, identities: 1 } });
+  const token = { scheme: "token", credential: "ada" };
+  const password = { scheme: "digest", credential: "ada:1" };
+  await member.connect(1, { readOnly: true, auth: [token, password] });
+  expect(await member.ask(1, { id: 2, op: "auth", ...token })).toHaveProperty("identities");
+  const added = await member.ask(1, { id: 3, op: "auth", ...password, credential: "bob:1" });
+  expect(added["error"].code).toBe("QUOTA_EXCEEDED");
+});

@@ -141,7 +141,7 @@ export class Authentication {
       plain,
       more.map((proof) => ({ ...proof, provedAt })),
     );
-    if (held.all.length > limits.identities) {
+    if (held.all.length > Math.max(connection.identities.held.all.length, limits.identities)) {
       return this.#state.answers.refusal(
         connection,
         refuse("QUOTA_EXCEEDED", `a connection may have at most ${limits.identities} identities`),
