@@ -70,6 +70,13 @@ describe.each(transports)("/v1/znodes by %s", (transport) => {
   });
   afterAll(() => hub.destroy());
 
+  it("[N4] only creates with a repeated If-None-Match: *", async () => {
+    const twice = { "If-None-Match": "*, *" };
+    expect((await put("/starred", "a", twice)).status).toBe(201);
+    expect((await put("/starred", "b", twice)).status).toBe(412);
+    expect(await statusOf("GET", "/starred", { "If-None-Match": '"*"' })).toBe(200);
+  });
+
   it("[N4] takes ?version as a condition of a write", async () => {
     expect((await put("/versioned?version=0", "a")).status).toBe(412);
     await put("/versioned?version=-1", "a");

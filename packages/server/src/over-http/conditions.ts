@@ -105,8 +105,9 @@ export class Conditions {
  */
 function tagsOf(header: string | undefined): Tags | null {
   if (header === undefined) return null;
-  if (header.trim() === "*") return "*";
   const tags = header.match(/(?:W\/)?"[^"]*"|[^\s,]+/g) ?? [];
+  // A header that was set twice arrives as a list.
+  if (tags.some((tag) => tag === "*")) return "*";
   return tags.map((tag) => tag.replace(/^W\/|"/g, ""));
 }
 
