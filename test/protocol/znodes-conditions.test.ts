@@ -77,6 +77,17 @@ describe.each(transports)("/v1/znodes by %s", (transport) => {
     expect(await statusOf("GET", "/starred", { "If-None-Match": '"*"' })).toBe(200);
   });
 
+  it("[N2] syncs before a wait only if the tag is ahead of the member", async () => {
+    const { zxid } = await client.ask({ op: "create", path: "/tag-ahead" });
+    const syncs = (): number => hub.member.tally.requestCounts.get("sync") ?? 0;
+    const before = syncs();
+    for (const known of [zxid - 1, zxid + 1_000]) {
+      const headers = { "If-None-Match": `"${known}-a"` };
+      expect(await statusOf("GET", "/tag-ahead?wait=5s", headers)).toBe(200);
+      expect(syncs() - before).toBe(known > zxid ? 1 : 0);
+    }
+  });
+
   it("[N4] takes ?version as a condition of a write", async () => {
     expect((await put("/versioned?version=0", "a")).status).toBe(412);
     await put("/versioned?version=-1", "a");

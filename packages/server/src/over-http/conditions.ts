@@ -78,6 +78,12 @@ export class Conditions {
     return this.#ifNoneMatch !== null;
   }
 
+  /** True if `If-None-Match` names data that was written after this zxid. */
+  knowsNewerThan(zxid: number): boolean {
+    const tags = this.#ifNoneMatch;
+    return tags !== null && tags !== "*" && tags.some((tag) => Number(tag.split("-")[0]) > zxid);
+  }
+
   get #demandsState(): boolean {
     return this.#ifMatch !== null || this.#unmodifiedSince !== null;
   }

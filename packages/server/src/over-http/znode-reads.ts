@@ -64,6 +64,11 @@ export class ZnodeReads {
     const { path, after, conditions } = call;
     const waitMs = after?.waitMs ?? call.waitMs;
     if (waitMs > 0) exchange.delay(waitMs, () => client.close());
+    // Either this member lags, or the tag is from another cluster.
+    if (call.waitMs > 0 && !call.isChildren && conditions.knowsNewerThan(client.zxid)) {
+      const synced = await client.ask("sync", {});
+      if (synced.error !== undefined) return synced.error;
+    }
     if (call.waitMs > 0) await waitForNews(call, client);
     if (call.isChildren) {
       const list = await listOf(path, client, false);
