@@ -477,3 +477,14 @@ it.each([
   await recorded.pass(500);
   expect(recorded.sent.some((line) => line.startsWith('2 {"id":2,'))).toBe(isLetIn);
 });
+
+it("[A7] an admin who opens the root of an exposed hub can close it again", async () => {
+  const member = await RecordedMember.serving({ policy: { ...openPolicy, isTrusting: false } });
+  await member.connect(1, { auth: [{ scheme: "token", credential: "ada" }] });
+  const own = { scheme: "token", id: "test:ada" };
+  let id = 1;
+  for (const whom of [own, { scheme: "world", id: "anyone" }, own]) {
+    await member.ask(1, { id: ++id, op: "setAcl", path: "/", acl: [{ ...whom, perms: ["admin"] }] });
+    expect((await member.ask(1, { id: ++id, op: "whoami" }))["admin"]).toBe(whom === own);
+  }
+});
