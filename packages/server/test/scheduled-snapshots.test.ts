@@ -1,4 +1,5 @@
 import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { describeSnapshot } from "@copse/server";
 import { pino } from "pino";
 import { expect, it } from "vitest";
 import { startHub, temporaryFolder } from "../../../test/support/hub.ts";
@@ -56,4 +57,13 @@ it("a file from a clock that was ahead doesn't displace the newest snapshot", as
   await hub.destroy();
   expect(readdirSync(folder)).not.toContain(ahead);
   expect(readdirSync(folder)).toContainEqual(expect.stringMatching(/\.snap$/));
+});
+
+it.runIf(process.platform === "linux")("reading a snapshot leaves no descriptor open", async () => {
+  const file = `${temporaryFolder("scheduled")}/damaged.snap`;
+  writeFileSync(file, "damaged");
+  const open = (): number => readdirSync("/proc/self/fd").length;
+  const before = open();
+  for (let count = 0; count < 10; count++) expect(() => describeSnapshot(file)).toThrow();
+  await expect.poll(open).toBeLessThan(before + 16);
 });

@@ -40,8 +40,7 @@ export interface NewBeginning {
  * @example console.log((await describeSnapshot("nightly.snap")).zxid);
  */
 export function describeSnapshot(file: string): SnapshotSummary {
-  const { disk, name } = openSnapshotFile(file);
-  const { tree, place } = readSnapshot(disk, name);
+  const { tree, place } = readSnapshotFile(file);
   const { ensemble, zxid, time, root, sessions } = tree;
   return {
     cluster: ensemble.cluster,
@@ -50,7 +49,7 @@ export function describeSnapshot(file: string): SnapshotSummary {
     time,
     znodes: root.descendants + 1,
     sessions: sessions.size,
-    bytes: disk.size(name),
+    bytes: fs.statSync(file).size,
   };
 }
 
@@ -85,8 +84,7 @@ export async function restoreSnapshot(
   member: string,
   ensemble: RestoredEnsemble | null = null,
 ): Promise<NewBeginning> {
-  const { disk, name } = openSnapshotFile(file);
-  const state = readSnapshot(disk, name);
+  const state = readSnapshotFile(file);
   const path = resolve(directory);
   const other = otherEntryIn(path, file);
   if (other !== undefined) throw new ConfigError(`data: ${path} is not empty: it has ${other}`);
@@ -133,8 +131,7 @@ export interface MovedState {
 
 /** @throws ConfigError if the file is missing; Error if it is damaged */
 export function movedState(file: string): MovedState {
-  const { disk, name } = openSnapshotFile(file);
-  const state = readSnapshot(disk, name);
+  const state = readSnapshotFile(file);
   const cluster = systemRandom.token();
   const raisedBy = zxidStepAt(state, Date.now());
   const sessionsEnded = beginAnew(state, cluster, [], raisedBy);
@@ -198,8 +195,13 @@ export async function written(
   }
 }
 
-function openSnapshotFile(file: string): { readonly disk: FileDisk; readonly name: string } {
+function readSnapshotFile(file: string): ReturnType<typeof readSnapshot> {
   const path = resolve(file);
   if (!fs.existsSync(path)) throw new ConfigError(`${join(file)} does not exist`);
-  return { disk: new FileDisk(dirname(path)), name: basename(path) };
+  const disk = new FileDisk(dirname(path));
+  try {
+    return readSnapshot(disk, basename(path));
+  } finally {
+    void disk.close();
+  }
 }
