@@ -118,6 +118,8 @@ export class ScheduledSnapshots {
       await handle.close();
     }
     await fs.rename(`${saved}.part`, saved);
+    // Windows and some network file systems can't sync a folder.
+    await syncFolder(folder).catch(() => {});
     this.savedAt = now.getTime();
     this.faults = [];
     this.#logger.info({ file: saved, zxid }, "saved a snapshot");
@@ -157,6 +159,11 @@ export class ScheduledSnapshots {
       return isOwn && (part !== undefined) === isPart ? [{ file: join(folder, one), id }] : [];
     });
   }
+}
+
+async function syncFolder(folder: string): Promise<void> {
+  const handle = await fs.open(folder, "r");
+  await handle.sync().finally(() => handle.close());
 }
 
 function timeOf(file: string): number {
