@@ -288,3 +288,9 @@ describe("writes", () => {
     );
   });
 });
+
+it("[M6] a subscribe takes a null known as absent", () => {
+  const subscribe = { op: "subscribe", path: "/a", scope: "node", knownTime: null };
+  expect(codeOf({ ...subscribe, known: 1 })).toBe("BAD_ARGUMENTS");
+  expect(codeOf({ ...subscribe, known: null })).toBeNull();
+});

@@ -113,7 +113,7 @@ export function decodeFollow(reader: FieldReader): Follow {
         ...(reader.flag("brief") && { isBrief: true }),
         since: reader.optionalInteger("since", 0),
         known:
-          reader.message["known"] === undefined
+          reader.optional("known") === null
             ? null
             : {
                 mzxid: reader.integer("known", null, 0),
