@@ -17,3 +17,8 @@ it.each([
 ] as const)("the subscriptions of an %s client are limited by %s", (kind, setting) => {
   expect(settingOfLimit("the connection may have at most 500 subscriptions", kind)).toBe(setting);
 });
+
+it("a deeply nested targeting is a fault like any other", () => {
+  const targeting: unknown = JSON.parse("[".repeat(20_000) + "]".repeat(20_000));
+  expect(flagFaultOf({ share: 1, on: 1, off: 0, targeting })?.kind).toBe("foreign");
+});

@@ -19,9 +19,8 @@ export function flagFaultOf(flag: unknown): FlagFault | null {
   const saysNo = typeof disabled === "string" && /^(?:false|no|off|0)$/i.test(disabled);
   if (disabled && !saysNo) return { kind: "disabled" };
   // Tools for flagd write an empty rule for a flag without one.
-  const key = restrictingKeys.find(
-    (one) => one in flag && !(one === "targeting" && JSON.stringify(flag[one]) === "{}"),
-  );
+  const isEmpty = isFields(flag["targeting"]) && Object.keys(flag["targeting"]).length === 0;
+  const key = restrictingKeys.find((one) => one in flag && !(one === "targeting" && isEmpty));
   if (key !== undefined) return { kind: "foreign", key };
   if (kind === "variants") {
     const isKnown =
