@@ -279,3 +279,9 @@ describe("the schemas of a policy", () => {
     expect(codeOf(await client.ask({ op: "set", path, data: misfit }))).toBe("SCHEMA");
   });
 });
+
+test("[V22] counts in a row can't expand a new pattern without limit", async () => {
+  await bound({ ".": { pattern: "^(?:[a-z]{1,63}-){2,127}.{0,2048}$" } });
+  const reply = await setSchema("/expanded", { ".": { pattern: "a{70000}".repeat(8) } });
+  expect(codeOf(reply)).toBe("BAD_ARGUMENTS");
+});

@@ -1,5 +1,5 @@
 /** The validator of JSON Schemas (SPEC.md, V22) behind the port `SchemaCompiler`. */
-import { compileSchema, finished, sentenceOf, violationIn } from "@copse/schemas";
+import { compileSchema, finished, type PatternTotal, sentenceOf, violationIn } from "@copse/schemas";
 import type { SchemaCheckInSteps, SchemaCompiler } from "./ports.ts";
 import type { Steps } from "./steps.ts";
 
@@ -11,8 +11,8 @@ export const jsonSchemas: SchemaCompiler = {
   compileInSteps,
 };
 
-function* compileInSteps(schema: object): Steps<SchemaCheckInSteps | string> {
-  const root = yield* compileSchema(schema);
+function* compileInSteps(schema: object, total?: PatternTotal): Steps<SchemaCheckInSteps | string> {
+  const root = yield* compileSchema(schema, total);
   if (typeof root === "string") return root;
   return function* (value, effort) {
     const violation = yield* violationIn(root, value, effort);

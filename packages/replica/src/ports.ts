@@ -4,7 +4,7 @@
  */
 import type { SnapshotReading } from "@copse/log";
 import type { Chunk, Credential, EngineName, Identity, Piece } from "@copse/protocol";
-import type { SchemaEffort } from "@copse/schemas";
+import type { PatternTotal, SchemaEffort } from "@copse/schemas";
 import type { PeerMessage } from "./peers/peer-message.ts";
 import type { Steps } from "./steps.ts";
 
@@ -54,7 +54,7 @@ export interface SchemaCompiler {
   /** Returns the fault in the schema if it has no check. */
   compile(schema: object): SchemaCheck | string;
   /** The same with pauses. Without it, a check must be short enough for one turn. */
-  compileInSteps?(schema: object): Steps<SchemaCheckInSteps | string>;
+  compileInSteps?(schema: object, total?: PatternTotal): Steps<SchemaCheckInSteps | string>;
 }
 
 /** The connections to clients. Calls never throw. */

@@ -17,6 +17,7 @@ import {
   SchemaPart,
 } from "./part.ts";
 import { compilePattern } from "./pattern.ts";
+import { atomsOf } from "./pattern-syntax.ts";
 import {
   partsOfUri,
   SchemaFault,
@@ -29,11 +30,19 @@ import type { Pausing } from "./task.ts";
 /** Parts that apply to one value, with references expanded. */
 const partsMax = 10_000;
 const partsPerPause = 64;
+/** One pattern is compiled without a pause, and all those of a policy stay in memory. */
+const patternAtomsMax = 300_000;
+const policyAtomsMax = 2_000_000;
+
+/** Counts and limits the patterns of a new policy. A stored one must work whatever its size. */
+export interface PatternTotal {
+  atoms: number;
+}
 
 /** Returns the root, or the fault with its place in the schema. */
-export function* compileSchema(schema: object): Pausing<SchemaPart | string> {
+export function* compileSchema(schema: object, total?: PatternTotal): Pausing<SchemaPart | string> {
   try {
-    return yield* new Compilation().of(schema);
+    return yield* new Compilation(total).of(schema);
   } catch (error) {
     if (error instanceof SchemaFault) return error.message;
     throw error;
@@ -46,6 +55,11 @@ class Compilation {
   readonly #parts = new Map<string, readonly [SchemaPart, Subschema]>();
   readonly #anchors = new Map<SchemaResource, ReadonlyMap<string, SchemaPart>>();
   readonly #patterns = new Map<string, Pattern>();
+  readonly #total: PatternTotal | undefined;
+
+  constructor(total: PatternTotal | undefined) {
+    this.#total = total;
+  }
 
   *of(schema: object): Pausing<SchemaPart> {
     const root = this.#partOf(yield* this.#resources.read(schema));
@@ -187,6 +201,14 @@ class Compilation {
   }
 
   *#pattern(keywords: Keywords, below: string, source: string): Pausing<Pattern> {
+    if (this.#total !== undefined && !this.#patterns.has(source)) {
+      const atoms = atomsOf(source);
+      this.#total.atoms += atoms;
+      if (!(atoms <= patternAtomsMax && this.#total.atoms <= policyAtomsMax)) {
+        const most = `${patternAtomsMax} characters, or ${policyAtomsMax} in the policy`;
+        throw keywords.fault(below, `has counts that expand to over ${most}: use maxLength`);
+      }
+    }
     const pattern = this.#patterns.get(source) ?? (yield* compilePattern(source));
     if (typeof pattern === "string") throw keywords.fault(below, pattern);
     this.#patterns.set(source, pattern);

@@ -52,6 +52,24 @@ export function splitLookAheads(source: string): (readonly [source: string, isWa
   return [...pieces, [pieces.length === 0 ? source : `^(?:${source.slice(rest)})`, true]];
 }
 
+/** The characters and classes of a pattern once its counts are written out. */
+export function atomsOf(source: string): number {
+  const groupStarts: number[] = [];
+  let [atoms, last] = [0, 0];
+  for (const { text, isInClass } of tokensOf(source)) {
+    if (isInClass) continue;
+    const count = /^\{(\d+),?(\d*)\}/.exec(text);
+    if (count !== null) atoms += last * Math.max(0, Number(count[2] || count[1]) - 1);
+    else if (text.startsWith("(")) groupStarts.push(atoms);
+    else if (text === ")") last = Math.max(1, atoms - (groupStarts.pop() ?? 0));
+    else if (!"?*+".includes(text)) {
+      last = text.startsWith("\\Q") ? text.length : 1;
+      atoms += last;
+    }
+  }
+  return atoms;
+}
+
 export function* inRe2Syntax(
   source: string,
 ): Pausing<{ readonly source: string } | { readonly fault: string }> {

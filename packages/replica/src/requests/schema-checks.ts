@@ -9,7 +9,7 @@
  * A check runs in slices between the work for other clients. It reads the tree only when it begins.
  */
 import { documentIn, type Refusal, refuse, type SingleWrite, type Value } from "@copse/protocol";
-import type { SchemaEffort } from "@copse/schemas";
+import type { PatternTotal, SchemaEffort } from "@copse/schemas";
 import {
   type CheckedSchemas,
   isPolicyPath,
@@ -145,9 +145,10 @@ export class SchemaChecks {
     }
     const policy = policyOf(value);
     if (policy === null || typeof policy === "string") return null;
+    const total: PatternTotal = { atoms: 0 };
     for (const [name, schema] of Object.entries(policy.schema ?? {})) {
       yield;
-      const check = typeof schema === "boolean" ? null : yield* this.#checkOf(schema);
+      const check = typeof schema === "boolean" ? null : yield* this.#checkOf(schema, total);
       if (typeof check === "string")
         return refuse("BAD_ARGUMENTS", `schema of ${name}: ${shortened(check)}`, path);
     }
@@ -173,9 +174,9 @@ export class SchemaChecks {
     return yield* check(document, effort);
   }
 
-  *#checkOf(schema: object): Steps<SchemaCheckInSteps | string> {
-    const check = this.#compiled.get(schema) ?? (yield* compiled(this.#state.schemas, schema));
-    this.#compiled.set(schema, check);
+  *#checkOf(schema: object, total?: PatternTotal): Steps<SchemaCheckInSteps | string> {
+    const check = this.#compiled.get(schema) ?? (yield* compiled(this.#state.schemas, schema, total));
+    if (total === undefined || typeof check !== "string") this.#compiled.set(schema, check);
     return check;
   }
 }
@@ -207,9 +208,10 @@ function governedOf(
 function* compiled(
   compiler: SchemaCompiler | null,
   schema: object,
+  total: PatternTotal | undefined,
 ): Steps<SchemaCheckInSteps | string> {
   if (compiler === null) return "this member has no validator";
-  if (compiler.compileInSteps !== undefined) return yield* compiler.compileInSteps(schema);
+  if (compiler.compileInSteps !== undefined) return yield* compiler.compileInSteps(schema, total);
   const check = compiler.compile(schema);
   if (typeof check === "string") return check;
   return function* (value) {
