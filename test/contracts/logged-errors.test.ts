@@ -56,6 +56,7 @@ const swallowed: Record<string, readonly string[]> = {
   "replica/snapshots/snapshot-receiving": ["shown: the member lags until a transfer succeeds"],
   "server/backup/scheduled-snapshots": [
     "shown: the first save fails too",
+    "some file systems can't sync a folder",
     retried,
     retried,
     retried,

@@ -462,21 +462,24 @@ it("[O18] ephemerals has the prefix itself after an earlier path", async () => {
 it.each([
   ["session", true],
   ["deny", false],
-] as const)("a resume of a session that is not applied yet obeys %s", async (anonymous, isLetIn) => {
-  const recorded = await RecordedMember.serving({ policy: { ...openPolicy, anonymous } });
-  const session = { id: "i".repeat(22), secret: "s".repeat(22) };
-  const opened = { kind: "opened", address: "127.0.0.1" } as const;
-  await recorded.give(0, { ...opened, connection: 1, isTrusted: true, newSession: session });
-  await recorded.give(0, { ...opened, connection: 2 });
-  recorded.member.submit(asked(1, { id: 1, op: "connect" }));
-  const requests = [
-    { id: 1, op: "connect", session },
-    { id: 2, op: "get", path: "/" },
-  ];
-  await recorded.give(0, asked(2, requests));
-  await recorded.pass(500);
-  expect(recorded.sent.some((line) => line.startsWith('2 {"id":2,'))).toBe(isLetIn);
-});
+] as const)(
+  "a resume of a session that is not applied yet obeys %s",
+  async (anonymous, isLetIn) => {
+    const recorded = await RecordedMember.serving({ policy: { ...openPolicy, anonymous } });
+    const session = { id: "i".repeat(22), secret: "s".repeat(22) };
+    const opened = { kind: "opened", address: "127.0.0.1" } as const;
+    await recorded.give(0, { ...opened, connection: 1, isTrusted: true, newSession: session });
+    await recorded.give(0, { ...opened, connection: 2 });
+    recorded.member.submit(asked(1, { id: 1, op: "connect" }));
+    const requests = [
+      { id: 1, op: "connect", session },
+      { id: 2, op: "get", path: "/" },
+    ];
+    await recorded.give(0, asked(2, requests));
+    await recorded.pass(500);
+    expect(recorded.sent.some((line) => line.startsWith('2 {"id":2,'))).toBe(isLetIn);
+  },
+);
 
 it("[A7] an admin who opens the root of an exposed hub can close it again", async () => {
   const member = await RecordedMember.serving({ policy: { ...openPolicy, isTrusting: false } });
@@ -484,7 +487,12 @@ it("[A7] an admin who opens the root of an exposed hub can close it again", asyn
   const own = { scheme: "token", id: "test:ada" };
   let id = 1;
   for (const whom of [own, { scheme: "world", id: "anyone" }, own]) {
-    await member.ask(1, { id: ++id, op: "setAcl", path: "/", acl: [{ ...whom, perms: ["admin"] }] });
+    await member.ask(1, {
+      id: ++id,
+      op: "setAcl",
+      path: "/",
+      acl: [{ ...whom, perms: ["admin"] }],
+    });
     expect((await member.ask(1, { id: ++id, op: "whoami" }))["admin"]).toBe(whom === own);
   }
 });

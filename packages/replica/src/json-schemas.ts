@@ -1,5 +1,11 @@
 /** The validator of JSON Schemas (SPEC.md, V22) behind the port `SchemaCompiler`. */
-import { compileSchema, finished, type PatternTotal, sentenceOf, violationIn } from "@copse/schemas";
+import {
+  compileSchema,
+  finished,
+  type PatternTotal,
+  sentenceOf,
+  violationIn,
+} from "@copse/schemas";
 import type { SchemaCheckInSteps, SchemaCompiler } from "./ports.ts";
 import type { Steps } from "./steps.ts";
 

@@ -175,7 +175,8 @@ export class SchemaChecks {
   }
 
   *#checkOf(schema: object, total?: PatternTotal): Steps<SchemaCheckInSteps | string> {
-    const check = this.#compiled.get(schema) ?? (yield* compiled(this.#state.schemas, schema, total));
+    const check =
+      this.#compiled.get(schema) ?? (yield* compiled(this.#state.schemas, schema, total));
     if (total === undefined || typeof check !== "string") this.#compiled.set(schema, check);
     return check;
   }
