@@ -70,9 +70,10 @@ export async function planUndo(copse: Copse, listed: readonly HistoryChange[]): 
     return znodes === 1 ? "The change was undone." : `Undone: ${znodes} znodes have been reverted.`;
   };
   const action = { title: "Undo the change", why: `undid ${name}`, run };
+  const withAcl = full.filter(hidesAcl).map((one) => one.path);
   return {
     title,
-    note: null,
+    note: withAcl.length === 0 ? null : `The ACL of ${withAcl.join(", ")} is restored, too.`,
     writes: full.map(reversed),
     others: changes.length - full.length,
     action,
@@ -101,7 +102,8 @@ async function planLateUndo(
   if (merged === null || merged.hasConflict || isAclLeft) {
     const note =
       "A later change concerns the same place, so this one can't be undone alone. You can go back to the state before it, which also undoes all later changes.";
-    return { ...(await planRestore(copse, change, "was")), note };
+    const plan = await planRestore(copse, change, "was");
+    return { ...plan, note: plan.note === null ? note : `${note} ${plan.note}` };
   }
   const { stat } = await copse.get(path);
   const guard = { path, czxid: stat.czxid };
@@ -138,12 +140,7 @@ export async function planRestore(
     );
     return `Restored: ${name}.`;
   };
-  const isAclToo =
-    wanted &&
-    newest.is &&
-    textOf(wanted) !== textOf(newest.is) &&
-    aclOf(wanted) !== aclOf(newest.is);
-  const note = isAclToo ? "Its ACL is restored, too." : null;
+  const note = hidesAcl({ ...newest, was: wanted }) ? "Its ACL is restored, too." : null;
   return {
     title,
     note,
@@ -163,6 +160,11 @@ async function newestOf(copse: Copse, path: string): Promise<HistoryChange> {
   const [newest] = (await history(copse, path, { limit: 1 })).changes;
   if (newest === undefined) throw "The history no longer has this change.";
   return newest;
+}
+
+/** If both differ, a write shows only the data. */
+function hidesAcl({ was, is }: HistoryChange): boolean {
+  return was !== null && is !== null && textOf(was) !== textOf(is) && aclOf(was) !== aclOf(is);
 }
 
 function reversed({ path, was, is }: HistoryChange): ReversalWrite {
