@@ -491,3 +491,23 @@ describe("the connection", () => {
     await page.close();
   });
 });
+
+describe("turning a history on", () => {
+  it("works above another history and beside a schema", { tags: "slow" }, async () => {
+    const client = await connect(hub.url);
+    const schema = { "*": { type: "object" } };
+    await client.create("/copse/history/upper/inner", "{}", { parents: true });
+    await client.create("/copse/history/typed", JSON.stringify({ versions: 0, schema }));
+    const { page } = await open();
+    for (const [path, policy] of Object.entries({ "/bare": {}, "/upper": {}, "/typed": { schema } })) {
+      await client.create(path);
+      await page.goto(`${hub.page}/#/n${path}?tab=history`);
+      await page.getByRole("heading", { name: path }).waitFor();
+      await page.getByRole("button", { name: "Keep the history" }).click();
+      expect(await page.locator("copse-history .notice").innerText()).toBe("The history is on.");
+      expect((await client.get(`/copse/history${path}`)).data).toBe(JSON.stringify(policy));
+    }
+    await page.close();
+    await client.close();
+  });
+});

@@ -3,7 +3,7 @@ import "./affected-view.ts";
 import { history } from "@copse/client/history";
 import { joinPath, parentOf } from "@copse/client/path";
 import { html, nothing, type TemplateResult } from "lit";
-import { policyPathOf } from "../model/policies.ts";
+import { isHistoryOn, turnHistoryOn } from "../changes/history-policy.ts";
 import { dialogStyles } from "../parts/form-styles.ts";
 import { spelledOut } from "../parts/names.ts";
 import { PageElement, reactive } from "../parts/page-element.ts";
@@ -148,7 +148,7 @@ export class ActionDialog extends PageElement {
     await copse.create(path, String(fields.get("data")) || null, { parents: true });
     if (fields.has("history")) {
       const { policy } = await history(copse, path, { limit: 1, data: false });
-      if (policy === null) await copse.create(policyPathOf(path), "{}", { parents: true });
+      if (!(await isHistoryOn(copse, policy))) await turnHistoryOn(copse, path);
     }
     // The first screen goes on with the new value.
     if (this.asked === "value") this.emit("choose", path);

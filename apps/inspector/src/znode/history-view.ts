@@ -4,7 +4,7 @@ import { type HistoryChange, history } from "@copse/client/history";
 import { css, html, nothing, type TemplateResult } from "lit";
 import "../changes/change-list.ts";
 import { entriesOfHistory, type ListedChange } from "../changes/entries.ts";
-import { policyPathOf } from "../model/policies.ts";
+import { isHistoryOn, turnHistoryOn } from "../changes/history-policy.ts";
 import { notice, waiting } from "../parts/notice.ts";
 import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { sentence } from "../parts/sentence.ts";
@@ -55,7 +55,7 @@ export class HistoryView extends PageElement {
       noteHubTime(time);
       const listed = entriesOfHistory(changes).map((entry) => ({ entry, count: 1 }));
       this.found =
-        policy === null && changes.length === 0
+        changes.length === 0 && !(await isHistoryOn(this.model.copse, policy))
           ? { kind: "off" }
           : { kind: "on", versions: changes, listed, hasMore: after !== undefined };
     } catch (error) {
@@ -99,7 +99,7 @@ export class HistoryView extends PageElement {
   }
 
   async #turnOn(): Promise<string> {
-    await this.model.copse.create(policyPathOf(this.path), "{}", { parents: true });
+    await turnHistoryOn(this.model.copse, this.path);
     await this.#load();
     return "The history is on.";
   }
