@@ -1,6 +1,7 @@
 /** Operators can read and change the tree in the inspector, with a real hub. */
 import { join } from "node:path";
 import { connect } from "@copse/client";
+import { formatSubtree } from "@copse/client/subtree-text";
 import type { Browser, Page } from "playwright";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { expectNoComplaints, launch, openPage, type WatchedPage } from "../support/chromium.ts";
@@ -506,6 +507,30 @@ describe("turning a history on", () => {
       await page.getByRole("button", { name: "Keep the history" }).click();
       expect(await page.locator("copse-history .notice").innerText()).toBe("The history is on.");
       expect((await client.get(`/copse/history${path}`)).data).toBe(JSON.stringify(policy));
+    }
+    await page.close();
+    await client.close();
+  });
+});
+
+describe("an import", () => {
+  it("refuses an ACL with a password of another cluster", { tags: "slow" }, async () => {
+    const client = await connect(hub.url);
+    const acl = [{ scheme: "scrypt", id: `ann:${"A".repeat(43)}=`, perms: ["read"] }] as const;
+    const znodes = [{ path: "secret", data: "x", kind: { acl } }];
+    const { page } = await open((await client.create("/salted")).path);
+    const dialog = page.getByRole("dialog");
+    for (const [salt, answer] of [
+      [(await client.ensemble()).salt!, "1 to create"],
+      ["foreign", "a password of another cluster"],
+    ] as const) {
+      await page.getByText("More", { exact: true }).click();
+      await page.getByRole("button", { name: "Import" }).click();
+      const buffer = Buffer.from([...formatSubtree(znodes, salt)].join("\n"));
+      await dialog.getByLabel("File").setInputFiles({ name: "a.txt", mimeType: "text/plain", buffer });
+      await dialog.getByRole("button", { name: "Dry run" }).click();
+      expect(await dialog.locator("p, .notice").innerText()).toContain(answer);
+      await dialog.getByRole("button", { name: "Cancel" }).click();
     }
     await page.close();
     await client.close();

@@ -18,7 +18,13 @@ import {
   withAcls,
   writeSubtree,
 } from "@copse/client/subtree";
-import { decodeText, formatSubtree, parseSubtree } from "@copse/client/subtree-text";
+import {
+  decodeText,
+  formatSubtree,
+  isSalted,
+  parseSubtree,
+  type SubtreeText,
+} from "@copse/client/subtree-text";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { onlyFirstClick } from "../parts/clicks.ts";
 import { dialogStyles } from "../parts/form-styles.ts";
@@ -205,7 +211,14 @@ export class TransferDialog extends PageElement {
     const { copse } = this.model;
     if (what === "import") {
       const bytes = await (fields.get("file") as File).arrayBuffer();
-      const znodes = znodesOf(decodeText(new Uint8Array(bytes)));
+      const { znodes, salt } = subtreeIn(decodeText(new Uint8Array(bytes)));
+      const salted = znodes.find(({ kind, defaultAcl = [] }) =>
+        [...(kind?.acl ?? []), ...defaultAcl].some(isSalted),
+      );
+      if (salted !== undefined && salt !== null && salt !== ((await copse.ensemble()).salt ?? salt))
+        throw new Error(
+          `The ACL of ${absolutePath(path, salted.path)} names a password of another cluster, which no client could prove here. Use copse import --no-acls, and set the ACLs again.`,
+        );
       if (znodes.length === 0) throw new Error("There is no znode in this file.");
       const plan = await planSubtree(copse, path, znodes);
       // The target always exists. It takes the data of the file's top only if nothing is lost.
@@ -293,11 +306,11 @@ function changedMeanwhile(): Error {
   );
 }
 
-function znodesOf(text: string): readonly CarriedZnode[] {
+function subtreeIn(text: string): SubtreeText {
   try {
     return parseSubtree(text.split(/\r\n?|\n/), {
       isUnchecked: !text.slice(0, 200).includes('{"copse":"subtree"'),
-    }).znodes;
+    });
   } catch (error) {
     const { message } = error as Error;
     throw new Error(`${message.charAt(0).toUpperCase()}${message.slice(1)}.`);
