@@ -26,8 +26,7 @@ let last: { model: Model; readonly identities: string } | undefined;
 /** Returns the drafts to a user who logs in again without a logout. */
 function confirmUser(user: string, model: Model): void {
   const identities = JSON.stringify(model.copse.identities.get());
-  if (login.user === user && last?.identities === identities)
-    for (const [path, edit] of last.model.edits) model.edits.set(path, edit);
+  if (login.user === user && last?.identities === identities) model.takeDrafts(last.model);
   last = { model, identities };
   login.user = user;
 }

@@ -60,6 +60,13 @@ export class DrivenRollouts {
     return this.#byPath.get(path);
   }
 
+  /** The edits that were not promoted. */
+  get unsaved(): readonly Edit[] {
+    return [...this.#byPath.values()]
+      .filter((one) => one.kind !== "ended" || one.result.outcome !== "promoted")
+      .map(({ edit }) => edit);
+  }
+
   dismiss(path: string): void {
     this.#byPath.delete(path);
     this.#changed();

@@ -89,9 +89,15 @@ export class Model {
     this.select("/");
   }
 
+  /** A rollout ends with its connection, so its edit becomes a draft again. */
+  takeDrafts(before: Model): void {
+    for (const edit of [...before.rollouts.unsaved, ...before.edits.values()])
+      this.edits.set(edit.path, edit);
+  }
+
   /** From another connection of the same user. */
   continue(before: Model): void {
-    for (const [path, edit] of before.edits) this.edits.set(path, edit);
+    this.takeDrafts(before);
     for (const path of before.#lists.keys()) this.expand(path);
     this.select(before.selectedPath);
   }
