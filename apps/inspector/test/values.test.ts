@@ -89,3 +89,20 @@ describe("a merge", () => {
     expect(merge(base, `first\n${base}`, `${base}last`).text === `first\n${base}last`).toBe(true);
   });
 });
+
+describe("the difference of a flag that is off", () => {
+  const flags = (fields: object): string =>
+    JSON.stringify({ f: { variants: { on: 1, off: 0, beta: 2 }, ...fields } });
+  const wordsOf = (was: object, is: object): unknown =>
+    differencesOf(flags(was), flags(is))?.map(Object.values);
+
+  it("names no variant that it does not get", () => {
+    expect(wordsOf({ defaultVariant: "on" }, { defaultVariant: "off" })).toEqual([["f", "on", "off"]]);
+    expect(wordsOf({ defaultVariant: "beta" }, { defaultVariant: "off" })).toContainEqual(["f.defaultVariant", "beta", '"off"']);
+  });
+
+  it("shows that it is disabled, also beside another change", () => {
+    const was = { defaultVariant: "off", state: "ENABLED", description: "old" };
+    expect(wordsOf(was, { ...was, state: "DISABLED", description: "new" })).toContainEqual(["f.state", "ENABLED", "DISABLED"]);
+  });
+});

@@ -89,6 +89,11 @@ function flagChanges(place: string, was?: string, is?: string): readonly Differe
   const [old, fresh] = [switchedOn(was!), switchedOn(is!)];
   const [from, to] = [JSON.parse(old), JSON.parse(fresh)];
   const isSwitched = isSwitchedOn(before) !== isSwitchedOn(after);
+  // Variants park nothing, so switching them on would only hide a state or invent a variant.
+  if (flagKindOf(from) === "variants" && flagKindOf(to) === "variants") {
+    const hasOff = [before, after].some(({ defaultVariant }) => defaultVariant === "off");
+    if (!isSwitched || (hasOff && from.defaultVariant !== to.defaultVariant)) return null;
+  }
   const found: Difference[] = isSwitched
     ? [{ place, was: onOrOff(before), is: onOrOff(after) }]
     : [];
