@@ -78,3 +78,15 @@ it("keeps an older change when a series exceeds what the page remembers", async 
   }
   expect(await rows()).toContain("changed /app");
 });
+
+it("does not call a znode that was replaced a change of access", async () => {
+  const path = "/app/limit";
+  await copse.create(path, "1");
+  await copse.multi([
+    { op: "delete", path },
+    { op: "create", path, data: "2" },
+  ]);
+  expect((await rows())[0]).toBe("changed /app/limit");
+  await copse.setAcl(path, [{ scheme: "world", id: "anyone", perms: ["read", "write", "admin"] }]);
+  expect((await rows())[0]).toBe("acl /app/limit");
+});

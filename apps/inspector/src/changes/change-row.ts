@@ -17,7 +17,7 @@ import { summaryOf, wordStyles } from "../values/difference-view.ts";
 import { burstPrefixOf } from "./bursts.ts";
 import { changeStyles } from "./change-styles.ts";
 import { type ChangeEntry, mainPartsOf } from "./entries.ts";
-import { aclOf, textOf, withData } from "./past-data.ts";
+import { aclOf, isOfAccess, textOf, withData } from "./past-data.ts";
 
 /** The page may know only a part of a larger burst. */
 const countedMax = 100;
@@ -120,8 +120,9 @@ export class ChangeRow extends PageElement {
   #details(): TemplateResult {
     const { loaded, other, entry } = this;
     const { zxid, time, by, kept } = entry;
-    const difference = ({ path, was, is }: HistoryChange): TemplateResult => {
-      const show = other === null && was && is && was.version === is.version ? aclOf : textOf;
+    const difference = (change: HistoryChange): TemplateResult => {
+      const { path, was, is } = change;
+      const show = other === null && isOfAccess(change) ? aclOf : textOf;
       return html`${kept.length > 1 ? html`<b>${path}</b>` : nothing}
         <copse-difference .byLines=${true} .was=${show(other === null ? was : other.is)} .is=${show(is)}></copse-difference>`;
     };
@@ -164,8 +165,9 @@ export class ChangeRow extends PageElement {
   }
 }
 
-function summaryFor({ was, is }: HistoryChange): unknown {
-  if (was === null || is === null || was.version === is.version) return undefined;
+function summaryFor(change: HistoryChange): unknown {
+  const { was, is } = change;
+  if (was === null || is === null || isOfAccess(change)) return undefined;
   if (was.forgotten || is.forgotten) return "Changed, and the data was forgotten";
   if (was.data64 !== undefined || is.data64 !== undefined) return "Binary data changed";
   const state = parsed(textOf(is));

@@ -5,6 +5,7 @@ import { parentOf } from "@copse/client/path";
 import type { LoggedChange } from "../model/change-log.ts";
 import { identityOf, identityText, pageName, personOf } from "../parts/people.ts";
 import { shortId } from "../parts/wording.ts";
+import { isOfAccess } from "./past-data.ts";
 
 export interface ChangeAuthor {
   /** "" if the hub does not name the author to this user. */
@@ -83,9 +84,10 @@ function authorOf(
   return { person, details: known.filter(Boolean).join(", ") || person, usedPage };
 }
 
-function kindOf({ was, is }: HistoryChange): LoggedChange["kind"] {
+function kindOf(change: HistoryChange): LoggedChange["kind"] {
+  const { was, is } = change;
   if (was === null || is === null) return is === null ? "deleted" : "created";
-  return was.version === is.version ? "acl" : "changed";
+  return isOfAccess(change) ? "acl" : "changed";
 }
 
 function byTxn<Change extends { readonly zxid: number }>(changes: readonly Change[]): Change[][] {

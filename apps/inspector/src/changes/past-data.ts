@@ -17,6 +17,12 @@ export function textOf(znode: Omit<PastZnode, "acl" | "version"> | null): string
   return znode?.data ?? (znode?.data64 === undefined ? "" : `base64 ${znode.data64}`);
 }
 
+/** A znode that a multi deletes and creates again may keep its version, too. */
+export function isOfAccess({ op, was, is }: HistoryChange): boolean {
+  if (was === null || was.version !== is?.version || textOf(was) !== textOf(is)) return false;
+  return op !== "multi" || aclOf(was) !== aclOf(is);
+}
+
 export function aclOf(znode: PastZnode | null): string {
   const line = ({ perms, all, ...own }: PastZnode["acl"][number]): string =>
     `${(all ?? [own]).map(({ scheme, id }) => `${scheme}:${id}`).join(" + ")}: ${perms.join(", ")}\n`;
