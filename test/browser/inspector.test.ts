@@ -536,3 +536,21 @@ describe("an import", () => {
     await client.close();
   });
 });
+
+describe("the dialog that deletes", () => {
+  it("still describes its own znode after Back", { tags: "slow" }, async () => {
+    const client = await connect(hub.url);
+    await client.create("/doomed/leaf", "of the leaf", { parents: true });
+    const { page } = await open("/doomed/leaf");
+    await row(page, "/doomed").click();
+    await page.getByText("· 1 child").waitFor();
+    await page.getByText("More", { exact: true }).click();
+    await page.getByRole("button", { name: "Delete" }).click();
+    await page.getByText("The znode has one child").waitFor();
+    await page.goBack();
+    await page.locator("copse-znode pre").getByText("of the leaf").waitFor();
+    expect(await page.getByRole("dialog").innerText()).toContain("The znode has one child");
+    await page.close();
+    await client.close();
+  });
+});

@@ -23,6 +23,7 @@ export class ActionDialog extends PageElement {
   /** Null while it is unknown. */
   below: number | null = null;
   #path = "/";
+  #children = 0;
   #isBusy = false;
 
   open(dialogKind: ZnodeAction): void {
@@ -101,8 +102,11 @@ export class ActionDialog extends PageElement {
   }
 
   #delete(): TemplateResult {
-    const { selected } = this.model;
-    const below = selected.kind === "present" ? selected.znode.stat.numChildren : 0;
+    const { selected, selectedPath } = this.model;
+    // The browser's Back selects another znode behind the dialog.
+    if (selectedPath === this.#path)
+      this.#children = selected.kind === "present" ? selected.znode.stat.numChildren : 0;
+    const below = this.#children;
     return html`<form method="dialog" @submit=${(event: SubmitEvent) => this.#submit(event)}>
       <h2 id="title">Delete ${spelledOut(this.#path)}</h2>
       ${
