@@ -554,3 +554,19 @@ describe("the dialog that deletes", () => {
     await client.close();
   });
 });
+
+describe("checking access", () => {
+  it("keeps the commas of a certificate's subject", { tags: "slow" }, async () => {
+    const client = await connect(hub.url);
+    const acl = [
+      { scheme: "world", id: "anyone", perms: ["read"] },
+      { scheme: "x509", id: "CN=ann,O=Acme", perms: ["write"] },
+    ] as const;
+    await client.create("/certified", null, { acl });
+    const text = encodeURIComponent("token acme:ada, x509 CN=ann,O=Acme");
+    const { page } = await open(`/certified?tab=who&text=${text}`);
+    expect(await page.locator("copse-who").locator("table, .notice").innerText()).toMatch(/write\s+yes/);
+    await page.close();
+    await client.close();
+  });
+});

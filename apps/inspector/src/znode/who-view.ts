@@ -74,7 +74,8 @@ export class WhoView extends PageElement {
 
   async #checkAccess(who: string): Promise<void> {
     const path = this.path;
-    const as = who.split(",").flatMap((one) => one.trim() || []);
+    // The subject of a certificate has commas too, each before a name with "=".
+    const as = who.split(/(?<!\\),(?![\w.]+=)/).flatMap((one) => one.trim() || []);
     const options = as.length === 0 ? {} : { as };
     try {
       const requests = permissions.map(
