@@ -106,3 +106,10 @@ describe("the difference of a flag that is off", () => {
     expect(wordsOf(was, { ...was, state: "DISABLED", description: "new" })).toContainEqual(["f.state", "ENABLED", "DISABLED"]);
   });
 });
+
+describe("a key that occurs twice", () => {
+  it("is removed whole, so its earlier value does not return", () => {
+    expect(withValue('{"a":true,"b":1,"a":false}', ["a"], null)).toBe('{"b":1}');
+    expect(withValue("[1,1]", [0], null)).toBe("[1]");
+  });
+});

@@ -68,8 +68,12 @@ export function withValue(text: string, place: JsonPlace, json: string | null): 
       ? text
       : withValue(withValue(text, above, isIndex ? "[]" : "{}"), place, json);
   const node = entriesOf(parent).get(key);
-  if (json === null)
-    return node === undefined ? text : without(text, parent, isIndex ? node : node.parent!);
+  if (json === null) {
+    if (node === undefined) return text;
+    if (isIndex) return without(text, parent, node);
+    // An earlier copy of the key would take its place.
+    return withValue(without(text, parent, node.parent!), place, null);
+  }
   if (node !== undefined) return spliced(text, node.offset, endOf(node), json);
   return appended(text, parent, isIndex ? json : [JSON.stringify(key), json].join(": "));
 }
