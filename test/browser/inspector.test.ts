@@ -500,12 +500,16 @@ describe("turning a history on", () => {
     await client.create("/copse/history/upper/inner", "{}", { parents: true });
     await client.create("/copse/history/typed", JSON.stringify({ versions: 0, schema }));
     const { page } = await open();
-    for (const [path, policy] of Object.entries({ "/bare": {}, "/upper": {}, "/typed": { schema } })) {
+    for (const [path, policy] of Object.entries({
+      "/bare": {},
+      "/upper": {},
+      "/typed": { schema },
+    })) {
       await client.create(path);
       await page.goto(`${hub.page}/#/n${path}?tab=history`);
       await page.getByRole("heading", { name: path }).waitFor();
       await page.getByRole("button", { name: "Keep the history" }).click();
-      expect(await page.locator("copse-history .notice").innerText()).toBe("The history is on.");
+      expect(await page.locator("copse-history .notice").textContent()).toBe("The history is on.");
       expect((await client.get(`/copse/history${path}`)).data).toBe(JSON.stringify(policy));
     }
     await page.close();
@@ -527,9 +531,11 @@ describe("an import", () => {
       await page.getByText("More", { exact: true }).click();
       await page.getByRole("button", { name: "Import" }).click();
       const buffer = Buffer.from([...formatSubtree(znodes, salt)].join("\n"));
-      await dialog.getByLabel("File").setInputFiles({ name: "a.txt", mimeType: "text/plain", buffer });
+      await dialog
+        .getByLabel("File")
+        .setInputFiles({ name: "a.txt", mimeType: "text/plain", buffer });
       await dialog.getByRole("button", { name: "Dry run" }).click();
-      expect(await dialog.locator("p, .notice").innerText()).toContain(answer);
+      expect(await dialog.locator("p, .notice").textContent()).toContain(answer);
       await dialog.getByRole("button", { name: "Cancel" }).click();
     }
     await page.close();
@@ -549,7 +555,7 @@ describe("the dialog that deletes", () => {
     await page.getByText("The znode has one child").waitFor();
     await page.goBack();
     await page.locator("copse-znode pre").getByText("of the leaf").waitFor();
-    expect(await page.getByRole("dialog").innerText()).toContain("The znode has one child");
+    expect(await page.getByRole("dialog").textContent()).toContain("The znode has one child");
     await page.close();
     await client.close();
   });
@@ -565,7 +571,9 @@ describe("checking access", () => {
     await client.create("/certified", null, { acl });
     const text = encodeURIComponent("token acme:ada, x509 CN=ann,O=Acme");
     const { page } = await open(`/certified?tab=who&text=${text}`);
-    expect(await page.locator("copse-who").locator("table, .notice").innerText()).toMatch(/write\s+yes/);
+    expect(await page.locator("copse-who").locator("table, .notice").textContent()).toMatch(
+      /write\s*yes/,
+    );
     await page.close();
     await client.close();
   });

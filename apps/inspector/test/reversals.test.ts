@@ -12,7 +12,10 @@ it.each(["never", "with the data", "later"])("tells of an ACL that changed %s", 
   await copse.create("/copse/history/app", "{}", { parents: true });
   await copse.create(path, "one");
   const narrowing = { op: "setAcl", path, acl } as const;
-  await copse.multi([{ op: "set", path, data: "two" }, ...(when === "with the data" ? [narrowing] : [])]);
+  await copse.multi([
+    { op: "set", path, data: "two" },
+    ...(when === "with the data" ? [narrowing] : []),
+  ]);
   const { changes } = await history(copse, path, { limit: 1 });
   if (when === "later") await copse.multi([{ op: "set", path, data: "three" }, narrowing]);
   const { note, action } = await planUndo(copse, changes);

@@ -97,13 +97,23 @@ describe("the difference of a flag that is off", () => {
     differencesOf(flags(was), flags(is))?.map(Object.values);
 
   it("names no variant that it does not get", () => {
-    expect(wordsOf({ defaultVariant: "on" }, { defaultVariant: "off" })).toEqual([["f", "on", "off"]]);
-    expect(wordsOf({ defaultVariant: "beta" }, { defaultVariant: "off" })).toContainEqual(["f.defaultVariant", "beta", '"off"']);
+    expect(wordsOf({ defaultVariant: "on" }, { defaultVariant: "off" })).toEqual([
+      ["f", "on", "off"],
+    ]);
+    expect(wordsOf({ defaultVariant: "beta" }, { defaultVariant: "off" })).toContainEqual([
+      "f.defaultVariant",
+      "beta",
+      '"off"',
+    ]);
   });
 
   it("shows that it is disabled, also beside another change", () => {
     const was = { defaultVariant: "off", state: "ENABLED", description: "old" };
-    expect(wordsOf(was, { ...was, state: "DISABLED", description: "new" })).toContainEqual(["f.state", "ENABLED", "DISABLED"]);
+    expect(wordsOf(was, { ...was, state: "DISABLED", description: "new" })).toContainEqual([
+      "f.state",
+      "ENABLED",
+      "DISABLED",
+    ]);
   });
 });
 
