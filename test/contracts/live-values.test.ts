@@ -1,4 +1,5 @@
 /** Values for rendering on a server come from memory, whatever happens to the hub. */
+import { AsyncLocalStorage } from "node:async_hooks";
 import { type ClientPorts, type Copse, type Credential, connect, defineNode } from "@copse/client";
 import { type LiveValues, liveValues } from "@copse/client/server";
 import { subscribers } from "@copse/client/subscribers";
@@ -288,4 +289,20 @@ it("an `auth` that reads the present user never gets an earlier user's client", 
     seen.push(await read(liveValues(url, { name: "present", auth, onError, ports })));
   }
   expect(seen).toEqual(["secret", "", "secret"]);
+});
+
+it("requests that begin together share a client only with their own user", async () => {
+  const { ensemble } = await tokensOfAnn("together");
+  const ports = (await ensemble.connect()).clock as ClientPorts;
+  const request = new AsyncLocalStorage<string>();
+  const sign = () => JSON.stringify({ sub: request.getStore(), iat: 1e12, exp: 1.001e12 });
+  const render = async (): Promise<string> => {
+    const auth = (): Credential[] => [{ scheme: "token", credential: sign() }];
+    const own = liveValues(url, { name: "together", auth, onError, ports });
+    return (await own.read("/private")).value;
+  };
+  const before = ensemble.connections;
+  const pages = ["ann", "bob", "ann"].map((user) => request.run(user, render));
+  expect(await ensemble.until(Promise.all(pages))).toEqual(["secret", "", "secret"]);
+  expect(ensemble.connections - before).toBe(2);
 });

@@ -77,9 +77,24 @@ export function sharedValues<T>(
   const values =
     same?.[0] ?? make({ withSameCredentials, serving }, { auth: (ask) => (used = auth(ask)) });
   byAuth.set(auth, values);
-  if (same === undefined && originals.size < originalsMax)
-    originals.set(values, (ask) => used ?? auth(ask));
+  if (same === undefined && originals.size < originalsMax) {
+    const bound = boundToRequest(auth);
+    originals.set(values, (ask) => used ?? bound(ask));
+  }
   return values;
+}
+
+interface AsyncHooks {
+  readonly AsyncLocalStorage?: { bind<F>(run: F): F };
+}
+
+/** Servers keep the present request in an `AsyncLocalStorage`, which is a global on some edges. */
+function boundToRequest<F>(run: F): F {
+  const host = globalThis as { process?: { getBuiltinModule?(name: string): unknown } };
+  const hooks = (
+    "AsyncLocalStorage" in globalThis ? host : host.process?.getBuiltinModule?.("node:async_hooks")
+  ) as AsyncHooks | undefined;
+  return hooks?.AsyncLocalStorage?.bind(run) ?? run;
 }
 
 function objectsFor<T>(
