@@ -58,3 +58,15 @@ it("a refused participant enters with its next user", async () => {
   show(() => hooks.usePresence("/room", { user: "ann" }).status);
   await shows("live");
 });
+
+it.each([
+  ["/private", "denied"],
+  ["/no//path", "failed"],
+])("a suspended hook of %s renders only as %s", async (path, status) => {
+  const { copse, show, shows } = await page();
+  const acl = [{ scheme: "world", id: "anyone", perms: ["write"] }] as const;
+  await copse.create("/private", "", { acl });
+  const seen = new Set<string>();
+  show(() => seen.add(hooks.useNode(path, { suspense: true, whenDenied: "drop" }).status));
+  await shows(new Set([status]));
+});

@@ -110,8 +110,9 @@ export function useNode(
       if (suspense !== true || isAnswered) return store;
       const key = `${originOf(store)?.place.user} ${typeof node} ${path}`;
       const awaited = whenReady(copse, key, store);
-      // That store may have another definition, so it serves only a client that can't catch up.
-      return originOf(store)?.catchUp ? store : awaited;
+      // That store may have another definition, so it serves only where this one can't catch up.
+      const missesRefusal = store.status === "waiting" && awaited.stat === null;
+      return originOf(store)?.catchUp && !missesRefusal ? store : awaited;
     },
     copse,
     path,
