@@ -101,3 +101,10 @@ it("a store shows each new value, and keeps the last good one", async () => {
 it("a text keeps its byte-order mark", async () => {
   expect(await secrets.open(path, await secrets.seal(path, "\ufeffa"))).toBe("\ufeffa");
 });
+
+it("an object is sealed only if it has a text of its own", async () => {
+  for (const given of [Buffer.from("pg://db/a"), new URL("pg://db/a")])
+    expect(await secrets.open(path, await secrets.seal(path, given as never))).toBe("pg://db/a");
+  for (const given of [undefined, null, {}, Promise.resolve("a"), Buffer.from([255])])
+    await expect(secrets.seal(path, given as never)).rejects.toThrow(TypeError);
+});

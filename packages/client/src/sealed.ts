@@ -49,8 +49,8 @@ export class Sealed {
 
   /** Encrypts a string for the znode at `path`. */
   async seal(path: string, text: string): Promise<string> {
-    // The encoder would make "" or "[object Object]" of it.
-    if (text === undefined || typeof text === "object")
+    // The encoder would make "" or "[object Object]" of it. A Buffer or a URL has its own text.
+    if (text == null || (typeof text === "object" && /\[object |\ufffd/.test(String(text))))
       throw new TypeError("only a string can be sealed");
     const { id, key } = this.#keys[0]!;
     const iv = crypto.getRandomValues(new Uint8Array(12));
