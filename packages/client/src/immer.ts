@@ -38,5 +38,7 @@ function replacementOf(value: unknown, result: unknown, parameters: number): unk
   if (typeof result !== "object") return undefined;
   if (result !== null && !isDraft(result) && Array.isArray(result) === Array.isArray(value))
     return result;
-  throw new TypeError("edit can't tell if its function's result is the new value: use { braces }");
+  throw new TypeError(
+    "edit can't tell if its function's result is the new value: use { braces } without return, or update without edit",
+  );
 }
