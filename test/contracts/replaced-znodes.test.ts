@@ -86,3 +86,12 @@ it("a restore continues the sequence numbers of a znode that exists", async () =
   await restoreSubtree(copse, "/top", await planRestore(copse, "/top", znodes, { counters: true }));
   expect((await copse.create("/top/n-", "", { sequential: true })).path).toBe("/top/n-0000000002");
 });
+
+it("a restore succeeds although a sequence can't be continued", async () => {
+  const copse = await new TestEnsemble().connect();
+  const acl = [{ scheme: "world", id: "anyone", perms: ["read", "write", "create"] }] as const;
+  await copse.create("/top", "old", { acl });
+  const znodes = [{ path: ".", data: "new", counter: 3 }];
+  await restoreSubtree(copse, "/top", await planRestore(copse, "/top", znodes, { counters: true }));
+  expect((await copse.get("/top")).data).toBe("new");
+});

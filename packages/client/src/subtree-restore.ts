@@ -119,7 +119,11 @@ export async function restoreSubtree(
   { ops, counters = {} }: RestorePlan,
 ): Promise<void> {
   if (ops.length > 0) await commit(copse, top, ops);
-  for (const [path, counter] of Object.entries(counters)) await raiseCounter(copse, path, counter);
+  for (const [path, counter] of Object.entries(counters))
+    // The data is restored, and an error would say that nothing was written.
+    await raiseCounter(copse, path, counter).catch((error: unknown) =>
+      console.warn(`copse: sequential names in ${path} may be used again: ${error}`),
+    );
 }
 
 async function commit(copse: Copse, top: string, ops: readonly MultiOp[]): Promise<void> {
