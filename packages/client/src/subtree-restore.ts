@@ -119,8 +119,8 @@ export async function restoreSubtree(
   { ops, counters = {} }: RestorePlan,
 ): Promise<void> {
   if (ops.length > 0) await commit(copse, top, ops);
+  // The data is restored, and an error would say that nothing was written.
   for (const [path, counter] of Object.entries(counters))
-    // The data is restored, and an error would say that nothing was written.
     await raiseCounter(copse, path, counter).catch((error: unknown) =>
       console.warn(`copse: sequential names in ${path} may be used again: ${error}`),
     );
