@@ -97,15 +97,12 @@ it("the log of npm start tells a ZooKeeper client's user which port it needs", a
 it("create warns about a TTL that looks like seconds, and keeps its meaning", async () => {
   const { url } = await serve(temporaryFolder("mistakes"), await freePort());
   const runs = await Promise.all(
-    ["60", "60ms", "60000"].map((ttl) =>
-      copse(url, "create", `/${ttl}`, "--ttl", ttl, "-o", "json"),
+    ["60", "60ms", "60000", "60 -o json"].map((words, at) =>
+      copse(url, "create", `/${at}`, "--ttl", ...words.split(" ")),
     ),
   );
-  expect(runs.map(({ out, err }) => [JSON.parse(out).stat.ttl, err])).toEqual([
-    [60, expect.stringContaining("write --ttl 60s")],
-    [60, ""],
-    [60_000, ""],
-  ]);
+  expect(runs.map(({ err }) => err)).toEqual([expect.stringContaining("--ttl 60s"), "", "", ""]);
+  expect(JSON.parse(runs[3]!.out).stat.ttl).toBe(60);
 });
 
 it("setacl takes the last default and a plus in a user, and a backup ignores a leftover", async () => {

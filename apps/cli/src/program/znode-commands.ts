@@ -36,7 +36,7 @@ export function addZnodeCommands(program: Command, shared: FlagSource): void {
     .option(
       "--ttl <ms>",
       "remove it this long after its last change, while it has no children: milliseconds, or 10m",
-      ttlOf,
+      (text) => ttlOf(text, program.getOptionValue("output") === "json"),
     )
     .option("--parents", "create missing ancestors too")
     .addOption(whyOption())
@@ -101,8 +101,10 @@ export function addZnodeCommands(program: Command, shared: FlagSource): void {
 }
 
 /** Redis and etcd count a TTL in seconds, so 60 or 3600 without a unit is probably a mistake. */
-function ttlOf(text: string): number {
+function ttlOf(text: string, isJson: boolean): number {
   const ms = duration(text);
+  // A script parses standard error.
+  if (isJson) return ms;
   if (/^[1-9]\d*$/.test(text) && (ms < 1_000 || (ms % 60 === 0 && ms % 500 !== 0)))
     note(`warning: --ttl ${ms} means ${ms} ms. For seconds, write --ttl ${ms}s`);
   return ms;
