@@ -235,10 +235,11 @@ test("the identity file is read again on SIGHUP; a bad one changes nothing", asy
   await other.stop();
 });
 
-test("rules that expect a version aren't set if there are none", async () => {
+test("rules that expect a version above 0 aren't set if there are none", async () => {
   await run("rules", "remove");
-  const set = ["rules", "set", "/dev/null", "--allow-empty", "--version", "7"];
-  expect((await copse(hub.url, "--token-file", operator, ...set)).code).toBe(3);
+  const set = ["rules", "set", "/dev/null", "--allow-empty", "--version"];
+  expect((await copse(hub.url, "--token-file", operator, ...set, "7")).code).toBe(3);
+  await run(...set, "0");
 });
 
 test("a revocation refuses a time without a year", async () => {

@@ -44,7 +44,8 @@ export async function setRules(
     await copse
       .set(rulesPath, text, version === undefined ? {} : { version })
       .catch(async (error: unknown) => {
-        if (!isCopseError(error, "NO_NODE") || (version ?? -1) !== -1) throw error;
+        // Version 0 means "never changed", which also holds for missing rules.
+        if (!isCopseError(error, "NO_NODE") || (version ?? 0) > 0) throw error;
         await copse.create(rulesPath, text);
       });
     if (shared.output === "text") print("the rules hold from now on");
