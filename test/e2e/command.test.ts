@@ -529,3 +529,10 @@ it("help serve lists the settings", async () => {
   const asked = new Process(process.execPath, [command, "help", "serve"]);
   expect([await asked.exited, asked.out]).toEqual([0, expect.stringContaining("--listen")]);
 });
+
+it("set --create --version 0 writes a default, but not over a change", async () => {
+  const seed = ["set", "/seeded", "1", "--create", "--version", "0"];
+  expect((await copse(hub.url, ...seed)).code).toBe(0);
+  await copse(hub.url, "set", "/seeded", "2");
+  expect((await copse(hub.url, ...seed)).code).toBe(4);
+});

@@ -58,8 +58,8 @@ export async function set(
 ): Promise<void> {
   const value = dataOf(data, options);
   const version = options.version === undefined ? {} : { version: options.version };
-  // A missing znode has no version, so it meets no such condition.
-  const isConditional = (options.version ?? -1) !== -1;
+  // Version 0 means "never changed", which also holds for a missing znode.
+  const isConditional = (options.version ?? 0) > 0;
   const mayCreate = options.create === true && !isConditional;
   const text = canaryText(value);
   if (options.rollout === true && text === null)
@@ -86,6 +86,7 @@ export async function set(
       } catch (refusal) {
         // Another client has created it meanwhile, so a rollout would need a canary.
         if (!isCopseError(refusal, "NODE_EXISTS") || options.rollout === true) throw refusal;
+        if (options.version === 0) throw refusal;
         return copse.set(path, value);
       }
     });
