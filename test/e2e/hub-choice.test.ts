@@ -39,7 +39,7 @@ it("--config wins over the environment of another hub", async () => {
   );
 });
 
-it("--config takes loopback for its member only where that member's data is", async () => {
+it("--config takes loopback for its member only with its data or its token", async () => {
   const top = join(temporaryFolder("copy"), "hub");
   await copseOffline("init", top, "--advertise", "wss://copse.example.com");
   const flags = { url: "", output: "json", waitMs: 1, credentials: [] } as const;
@@ -47,6 +47,12 @@ it("--config takes loopback for its member only where that member's data is", as
     (await accessTo(join(top, "copse.json"), flags, { ...flags, url, isUrlGiven: true })).url;
   for (const url of ["ws://127.0.0.1:7181", "ws://copse.example.com"])
     expect(await chosen(url)).toBe("wss://copse.example.com");
+  const config = join(top, "copse.json");
+  const credential = await (await accessTo(config, flags, flags)).newToken!();
+  const credentials = [{ scheme: "token", credential }] as const;
+  const tunnel = { ...flags, url: "ws://127.0.0.1:7181", isUrlGiven: true, credentials };
+  expect(await accessTo(config, flags, tunnel)).toEqual(tunnel);
+  expect((await accessTo(config, { ...flags, credentials }, tunnel)).url).toContain("example.com");
   mkdirSync(join(top, "data"));
   expect(await chosen("ws://127.0.0.1:7181")).toBe("ws://127.0.0.1:7181");
 });

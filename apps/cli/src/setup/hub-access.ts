@@ -35,18 +35,21 @@ export async function accessTo(
   all: SharedFlags,
 ): Promise<SharedFlags> {
   const settings = readConfigFile(config);
+  const identity = settings.identity === undefined ? null : resolve(settings.identity);
+  const isSignedHere =
+    identity === null || hasCredential(flags)
+      ? null
+      : await isOwnToken(identity, ownIssuer, tokenOf(all)).catch(withoutOwnKey);
+  // A token that was exported with the URL goes there anyway, and another hub refuses it.
+  const mayTunnel = isSignedHere === true;
   const isUrlOwn =
-    all.isUrlGiven === true && (flags.isUrlGiven === true || isOfHub(all.url, config, settings));
+    all.isUrlGiven === true &&
+    (flags.isUrlGiven === true || isOfHub(all.url, config, settings, mayTunnel));
   const isUrlForeign = all.isUrlGiven === true && !isUrlOwn;
   const url = isUrlOwn ? all.url : urlOf(settings);
   if (isUrlForeign && flags.output === "text")
     note(`using ${url} of ${config}, not COPSE_URL; --url overrides both`);
   if (hasCredential(flags)) return { ...flags, url };
-  const identity = settings.identity === undefined ? null : resolve(settings.identity);
-  const isSignedHere =
-    identity === null
-      ? null
-      : await isOwnToken(identity, ownIssuer, tokenOf(all)).catch(withoutOwnKey);
   if (identity !== null && isSignedHere === null && !hasCredential(all) && flags.output === "text")
     noteIfUnusable(identity);
   if (isSignedHere === null) return { ...(isUrlForeign ? flags : all), url };
@@ -112,9 +115,15 @@ export function urlOf({
   return advertise ?? `${tlsCert === undefined ? "ws" : "wss"}://${address}`;
 }
 
-function isOfHub(urls: string, config: string, settings: GivenSettings): boolean {
+function isOfHub(
+  urls: string,
+  config: string,
+  settings: GivenSettings,
+  mayTunnel: boolean,
+): boolean {
   const members = settings.identity === undefined ? [] : new WrittenHub(config).members;
-  return areAmong(urls, [urlOf(settings), ...members.flatMap(directUrlsOf)]);
+  const direct = members.flatMap((member) => directUrlsOf(member, mayTunnel));
+  return areAmong(urls, [urlOf(settings), ...direct]);
 }
 
 /** A URL without TLS doesn't count for a URL with TLS, because the token would be readable. */

@@ -130,13 +130,16 @@ export function clientAddressesOf(member: WrittenMember): readonly string[] {
 /**
  * The URLs that lead from this machine to a member. Loopback does only if the member's data is
  * here: beside a copy of the folder, another hub may listen on that port.
+ * @param mayTunnel loopback also counts without the data
  */
-export function directUrlsOf(member: WrittenMember): readonly string[] {
+export function directUrlsOf(member: WrittenMember, mayTunnel = false): readonly string[] {
   const { tlsCert, data = settingTable.data.default } = member.settings;
   return clientAddressesOf(member)
     .filter(
       (address) =>
-        !/^(127\.|localhost:|0\.0\.0\.0:|\[::1?\]:)/.test(address) || fs.existsSync(data),
+        !/^(127\.|localhost:|0\.0\.0\.0:|\[::1?\]:)/.test(address) ||
+        mayTunnel ||
+        fs.existsSync(data),
     )
     .map((address) => `${tlsCert === undefined ? "ws" : "wss"}://${address}`);
 }
