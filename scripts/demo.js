@@ -23,7 +23,7 @@ for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"])
   process.on(signal, () => killAll().then(() => process.exit(0)));
 
 // 7181 stays free for `npm start`, also while a member is down.
-const firstPort = Number(process.env.COPSE_DEMO_PORT ?? 7281);
+const firstPort = Number(process.env.COPSE_DEMO_PORT ?? 7581);
 const pagePort = await freePort(Number(process.env.COPSE_DEMO_PAGE_PORT ?? 7182));
 /** @param {number[]} offsets */
 const addresses = (...offsets) =>
