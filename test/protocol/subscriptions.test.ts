@@ -766,3 +766,15 @@ it.each([
   const reply = await member.call(1, { op: "subscribe", path: "/a/b", scope: "node", since });
   expect(reply).toMatchObject({ resumed });
 });
+
+it("[U6] a long state that the writes have outrun arrives at its second attempt", async () => {
+  const member = await withLargeFolder();
+  const subscribe = { id: 100, op: "subscribe", path: "/large", scope: "tree" };
+  member.member.submit(asked(2, subscribe));
+  for (let id = 100; id < 160; id++) {
+    const data = `${id}`.repeat(50_000);
+    member.member.submit(asked(1, { id, ack: id - 20, op: "set", path: "/", data }));
+    await new Promise(setImmediate);
+  }
+  expect(member.sent.filter((line) => line.includes('"reset":true')).length).toBe(1);
+});

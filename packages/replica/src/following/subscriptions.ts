@@ -85,6 +85,8 @@ export class Subscriptions {
   readonly #followers: Followers = new Followers();
   readonly #formerValues: FormerValues = new FormerValues();
   readonly #unsettled: Unsettled = new Unsettled();
+  /** Their state took so long that the changes since were lost. The same pace would fail again. */
+  readonly #outrun: WeakSet<Subscription> = new WeakSet();
   readonly #list: () => void;
 
   constructor(state: SubscriptionsState) {
@@ -258,7 +260,7 @@ export class Subscriptions {
       if (state.kind !== "streaming" || state.reader.isOverrun) this.#stream(subscription, true);
       this.#sendPiece(subscription);
       // That was a full piece. Replies leave only after this pass, and a write needs several.
-      if (subscription.state.kind !== "live") return;
+      if (subscription.state.kind !== "live" && !this.#outrun.has(subscription)) return;
     }
   }
 
@@ -385,8 +387,9 @@ export class Subscriptions {
     if (zxid === this.#state.tree.zxid) return;
     // A change of identities would have restarted it.
     const missed = missedBy(subscription, zxid, false, this.#state);
-    if (missed === null) this.#reset(subscription);
-    else this.#replay(subscription, missed);
+    if (missed !== null) return this.#replay(subscription, missed);
+    this.#outrun.add(subscription);
+    this.#reset(subscription);
   }
 
   #replay(subscription: Subscription, missed: readonly TxnChanges[]): void {
