@@ -402,3 +402,15 @@ it("[I5] changes are complete only since the last snapshot that the member has l
   await member.call(2, { op: "connect", readOnly: true });
   expect((await member.call(2, stats))["changesSince"]).toBe(time);
 });
+
+it("[I8] a comparison holds back no write, and is no slow request", async () => {
+  const member = await RecordedMember.serving();
+  const { tree, tally } = member.member;
+  await member.connect(1);
+  await member.ask(1, { id: 2, op: "ensemble", compare: true });
+  await member.ask(1, { id: 3, op: "create", path: "/a" });
+  expect(tree.find("/a")).toBeDefined();
+  await member.pass(1_000);
+  expect(member.received(1).map((reply) => reply["id"])).toEqual([1, 2, 3]);
+  expect(tally.requests.get("ensemble")!.sumMs).toBe(0);
+});

@@ -40,6 +40,8 @@ export interface AnswerConditions {
   readonly barrier: ReadBarrier | null;
   /** True if its answer had no room. */
   readonly isCrowded?: boolean;
+  /** It may take minutes on a healthy hub, so it holds back no writes, and `later` doesn't time it. */
+  readonly isLong?: boolean;
 }
 
 /** The answer comes by `Connection.answer`. */
@@ -97,7 +99,7 @@ export class Answers {
     connection: Connection,
     id: number,
     op: Op,
-    { atLeast, barrier, isCrowded = false }: AnswerConditions,
+    { atLeast, barrier, isCrowded = false, isLong = false }: AnswerConditions,
     give: (mayWait: boolean, slot: Slot) => Answer | Later | typeof crowded | typeof promised,
   ): void {
     const { waits, tree } = this.#state;
@@ -105,7 +107,7 @@ export class Answers {
     const isOver = (zxid: number): boolean =>
       zxid >= atLeast && (barrier === null || barrier.isConfirmed);
     const hasRoom = (): boolean => connection.hasRoomFor(Number.POSITIVE_INFINITY);
-    const holdsWrites = isCrowded || atLeast > 0 || barrier !== null || !isQuick(op);
+    const holdsWrites = isCrowded || atLeast > 0 || barrier !== null || !(isLong || isQuick(op));
     let deadline: number | null = null;
     const run = (slot: Slot): ReturnType<SlotRun> => {
       let answer: ReturnType<typeof give> | null;
@@ -161,7 +163,7 @@ export class Answers {
         } catch (error) {
           body = this.refusal(connection, this.failure(connection, op, error));
         }
-        this.answered(op, { heardAt, traceparent });
+        if (conditions.isLong !== true) this.answered(op, { heardAt, traceparent });
         if (isOvertaken) connection.reply(id, body);
         else connection.answer(slot, { body });
       });

@@ -108,7 +108,7 @@ export class LongReads {
     start: (answer: (result: Results[O] | Refusal) => void) => void,
   ): void {
     const { visibility, denied, tree, answers } = this.#state;
-    answers.later(connection, id, op, waits, (give) => {
+    answers.later(connection, id, op, { ...waits, isLong: true }, (give) => {
       const { replies } = connection;
       const answer = (result: Results[O] | Refusal): void =>
         give(() =>
