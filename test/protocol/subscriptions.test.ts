@@ -656,9 +656,20 @@ it("[U6] a state is not read any further for a connection that is closed", async
   expect(member.member.tree.views).toBe(0);
 });
 
-it("[U4] [U6] the reply to another client waits for one piece of a long state", async () => {
+const subscribing = (length: number) =>
+  asked(
+    2,
+    Array.from({ length }, (_, at) => ({
+      id: 100 + at,
+      op: "subscribe",
+      path: "/large",
+      scope: "tree",
+    })),
+  );
+
+it("[U4] [U6] the reply to another client waits for one piece of many long states", async () => {
   const member = await withLargeFolder();
-  await member.give(0, asked(2, { id: 100, op: "subscribe", path: "/large", scope: "tree" }));
+  await member.give(0, subscribing(9));
   member.sent.length = 0;
   member.member.submit(asked(3, { id: 100, op: "exists", path: "/" }));
   await new Promise(setImmediate);
@@ -767,14 +778,19 @@ it.each([
   expect(reply).toMatchObject({ resumed });
 });
 
-it("[U6] a long state that the writes have outrun arrives at its second attempt", async () => {
-  const member = await withLargeFolder();
-  const subscribe = { id: 100, op: "subscribe", path: "/large", scope: "tree" };
-  member.member.submit(asked(2, subscribe));
-  for (let id = 100; id < 160; id++) {
-    const data = `${id}`.repeat(50_000);
-    member.member.submit(asked(1, { id, ack: id - 20, op: "set", path: "/", data }));
-    await new Promise(setImmediate);
-  }
-  expect(member.sent.filter((line) => line.includes('"reset":true')).length).toBe(1);
-});
+it.each([
+  { states: 1, units: 150_000, writes: 60, resets: 0 },
+  { states: 8, units: 21_000, writes: 400, resets: 8 },
+])(
+  "[U6] $states long states arrive under heavy writes",
+  async ({ states, units, writes, resets }) => {
+    const member = await withLargeFolder();
+    member.member.submit(subscribing(states));
+    for (let id = 100; id < 100 + writes; id++) {
+      const data = `${id}`.repeat(units / 3);
+      member.member.submit(asked(1, { id, ack: id - 20, op: "set", path: "/", data }));
+      await new Promise(setImmediate);
+    }
+    expect(member.sent.filter((line) => line.includes('"reset":true')).length).toBe(resets);
+  },
+);

@@ -259,8 +259,9 @@ export class Subscriptions {
       if (state.kind === "dropped" && !this.#hasRoom) this.#makeRoom();
       if (state.kind !== "streaming" || state.reader.isOverrun) this.#stream(subscription, true);
       this.#sendPiece(subscription);
-      // That was a full piece. Replies leave only after this pass, and a write needs several.
-      if (subscription.state.kind !== "live" && !this.#outrun.has(subscription)) return;
+      // Replies leave only after this pass, so a client that wants many states gets one full piece.
+      const wantsMany = !this.#unsettled.mayStream(subscription.connection);
+      if (wantsMany && !this.#outrun.has(subscription)) return;
     }
   }
 
