@@ -39,3 +39,20 @@ it("keeps the znodes that existed when the source deletes its top", async () => 
   await Promise.all([from.close(), to.close()]);
   await target.destroy();
 });
+
+it("keeps the hub's own znode when the source deletes its parent", async () => {
+  const [[source, port], target] = await Promise.all([hubWith(), startHub()]);
+  const [from, to] = await Promise.all([connect(source.url), connect(target.url)]);
+  for (const name of "ab") await from.create(`/app/${name}/theirs`, "1", { parents: true });
+  await to.create("/app/a/ours", "1", { parents: true });
+  const line = `import /app --from zookeeper://127.0.0.1:${port}/app --conflict overwrite --follow --url ${target.url}`;
+  const following = new Process(process.execPath, [command, ...line.split(" ")]);
+  await following.printed(/following the changes/);
+  await from.delete("/app", { recursive: true });
+  following.child.kill("SIGINT");
+  expect(await following.exited, following.err).toBe(0);
+  expect((await to.children("/app")).children).toEqual(["a"]);
+  expect((await to.children("/app/a")).children).toEqual(["ours"]);
+  await Promise.all([from.close(), to.close()]);
+  await target.destroy();
+});

@@ -121,6 +121,8 @@ class FollowedCopy {
   readonly #copied: Map<string, string> = new Map();
   readonly #touched: Set<string> = new Set();
   readonly #skipped: Set<string> = new Set();
+  /** The ancestors of the hub's own znodes, which their deletion would take along. */
+  readonly #aboveKept: Set<string> = new Set();
   #count = 0;
 
   constructor(source: ZookeeperSource, following: Following, top: string) {
@@ -176,6 +178,8 @@ class FollowedCopy {
       if (isCopy || !this.#copied.has(parentOf(at))) continue;
       if (czxid < oldest || deletions.get(parentOf(at))! <= 0) {
         kept++;
+        for (let below = at; below !== this.#top; below = parentOf(below))
+          this.#aboveKept.add(parentOf(below));
         note(`kept ${this.#target(at)}, which ZooKeeper does not have`);
       } else {
         await this.#delete(copse, at);
@@ -240,6 +244,7 @@ class FollowedCopy {
 
   /** A top without data is not skipped, but its deletion would take the skipped znodes along. */
   #mustStay(at: string): boolean {
+    if (this.#aboveKept.has(at)) return true;
     return at === this.#top ? this.#skipped.size > 0 : this.#skipped.has(at);
   }
 
