@@ -273,3 +273,9 @@ it("diff --to alone shows the last change up to then", async () => {
   expect((await run("diff", "/upto", "--to", "v1")).out).toContain("- 0\n+ 1\n");
   expect((await run("diff", "/upto", "--to", "0s")).out).toContain("- 2\n+ 3\n");
 });
+
+it("history off refuses to delete only some changes", async () => {
+  await run("history", "on", "/filtered");
+  expect((await run("history", "off", "/filtered", "--contains", "secret")).code).toBe(2);
+  expect((await run("history", "off", "/filtered")).code).toBe(0);
+});

@@ -42,6 +42,8 @@ export async function showHistory(
   if (given === undefined || words.length > 2 || !isSwitch)
     throw new UsageError("expected: history PATH, history on PATH, or history off PATH");
   if (given === "") throw new UsageError("the path is empty; the root is /");
+  if (first === "off" && contains !== undefined)
+    throw new UsageError("history off deletes all changes: for a secret, see copse forget");
   const path = pathOf(given);
   await withClient(shared, {}, async (copse) => {
     if (first === "on") await turnHistoryOn(copse, path, { versions, bytes });
