@@ -253,3 +253,13 @@ it("revoke --lift says that it takes no time", async () => {
   const { code, err } = await onFolder("revoke", "nobody", "--lift", "--before", "2020-01-01");
   expect([code, err]).toEqual([0, expect.stringContaining("ignores --before")]);
 });
+
+it("member add adds no member whose files it can't copy", async () => {
+  const [peer, listen, hubPeer] = [await address(), await address(), await address()];
+  const places = ["--peer", peer, "--listen", listen, "--hub-peer", hubPeer];
+  fs.renameSync(join(top, "rules.json"), join(top, "moved.json"));
+  const { err } = await onFolder("member", "add", "77", "--observer", ...places);
+  fs.renameSync(join(top, "moved.json"), join(top, "rules.json"));
+  expect(err).toContain("rules.json");
+  expect((await onFolder("member", "list")).out).not.toMatch(/^77 /m);
+});

@@ -5,7 +5,7 @@ import { join, resolve } from "node:path";
 import { type GivenSettings, isLoopback } from "@copse/server";
 import { UsageError } from "../exit-code.ts";
 import { settingOf } from "../settings/settings.ts";
-import { jsonIn, textOf } from "../text-files.ts";
+import { bytesOf, jsonIn, textOf } from "../text-files.ts";
 import { serviceOf } from "./host-files.ts";
 import {
   jsonOf,
@@ -71,6 +71,10 @@ export function joiningMemberOf(
     throw new UsageError(
       `${path} is the folder of member ${taken.id}: move it away, or use that id`,
     );
+  // The files are copied after the ensemble has changed, which is too late to fail.
+  const model = same ?? hub.own;
+  for (const name of filesOf(hub, model).map((file) => pathWithin(model.folder, file)))
+    if (name !== null) bytesOf(join(model.folder, name));
   const bound = planned!.listen.replace(/:\d+$/, "");
   const peerPlace = { address: peer, listen: same?.settings.peerListen ?? `${bound}:${port}` };
   // Clients may have another network than peers. A proxy can't dial another machine's loopback.
