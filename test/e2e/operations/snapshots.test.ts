@@ -547,3 +547,9 @@ it("an empty --data does not mean the working directory", async () => {
   const run = new Process(process.execPath, args);
   expect([await run.exited, run.err]).toEqual([2, expect.stringContaining("--data is empty")]);
 });
+
+it("snapshot restore takes --order raft, where --cluster has no effect", async () => {
+  const line = "snapshot restore file --order raft --cluster a";
+  const { err } = await copse("ws://127.0.0.1:1", ...line.split(" "));
+  expect(err).toMatch(/--cluster is ignored.*needs --data/s);
+});

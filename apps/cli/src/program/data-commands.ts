@@ -1,6 +1,7 @@
 /** Commands for snapshots and data directories. */
 import type { Command } from "commander";
 import type { SourceFlags } from "../imported/zookeeper-tree.ts";
+import { note } from "../terminal.ts";
 import type { FlagSource } from "./common-options.ts";
 
 type SnapshotModule = typeof import("../commands/snapshot.ts");
@@ -65,7 +66,10 @@ export function addDataCommands(program: Command, shared: FlagSource): void {
     .option("--etcd-user-file <file>", "file with NAME:PASSWORD of the etcd user")
     .action(async (file: string, flags: RestoreCommandFlags) => {
       const { restore, restoreToEtcd } = await snapshots();
-      return (flags.order === undefined ? restore : restoreToEtcd)(file, flags, shared());
+      if ((flags.order ?? "raft") !== "raft") return restoreToEtcd(file, flags, shared());
+      if (flags.cluster !== undefined)
+        note("warning: --cluster is ignored without etcd. Did you mean --cluster-id?");
+      return restore(file, flags, shared());
     });
   program
     .command("recover")
