@@ -434,3 +434,8 @@ it("follow does not load a first file whose check was cut short", async () => {
   await stop(again);
   expect([again.out, textOf("first.txt")]).toEqual(["", ""]);
 });
+
+it("services takes a path with a last slash", async () => {
+  await admin.create("/slashed");
+  expect((await run("admin", "services", "/slashed/")).code).toBe(0);
+});

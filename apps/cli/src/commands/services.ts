@@ -4,6 +4,7 @@ import { nameOf } from "@copse/client/path";
 import { listService, type ServiceListing, setDrained } from "@copse/recipes/service";
 import { UsageError } from "../exit-code.ts";
 import { inBatches } from "../in-batches.ts";
+import { pathOf } from "../settings/flags.ts";
 import { note, print, printTable, type SharedFlags, shellWord, withClient } from "../terminal.ts";
 
 interface InstanceRow {
@@ -20,7 +21,7 @@ const root = "/services";
 
 export function servicePathOf(name: string): string {
   if (name === "") throw new UsageError("the name of the service is empty");
-  return name.startsWith("/") ? name : `${root}/${name}`;
+  return pathOf(name.startsWith("/") ? name : `${root}/${name}`);
 }
 
 export async function showServices(name: string | undefined, shared: SharedFlags): Promise<void> {
