@@ -439,3 +439,9 @@ it("services takes a path with a last slash", async () => {
   await admin.create("/slashed");
   expect((await run("admin", "services", "/slashed/")).code).toBe(0);
 });
+
+it("register says that it outlasts --reconnect-timeout", async () => {
+  const line = `register patient ${url} --reconnect-timeout 1s -- true`;
+  const { code, err } = await run("admin", ...line.split(" "));
+  expect([code, err]).toEqual([0, expect.stringContaining("ignores --reconnect-timeout")]);
+});

@@ -163,6 +163,8 @@ export async function withClient(
 /** For a command that holds no lock and so can wait for a hub, even for a restored one. */
 export function openLasting(shared: SharedFlags, command: string, options: ConnectOptions): Copse {
   checkUrls(shared.url);
+  if (shared.reconnectMs !== undefined && shared.output === "text")
+    note(`warning: ${command} ignores --reconnect-timeout: it always waits for the hub`);
   const name = `copse ${command} on ${hostname()} (pid ${process.pid})`;
   return open(shared.url.split(","), {
     name,
