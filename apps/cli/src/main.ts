@@ -95,7 +95,8 @@ export async function main(argv: readonly string[]): Promise<void> {
   // As an option of the program, it would hide the commands' own --version.
   if (argv.length === 3 && argv[2] === "--version") return print(version);
   handleClosedOutput(program);
-  const isJson = /(^| )(-o ?|--output[ =])json( |$)/.test(argv.slice(2).join(" "));
+  const own = argv.slice(2, argv.includes("--") ? argv.indexOf("--") : undefined);
+  const isJson = /(^| )(-o ?|--output[ =])json( |$)/.test(own.join(" "));
   if (isJson)
     for (const one of withSubcommands(program)) one.configureOutput({ writeErr: () => {} });
   try {
