@@ -1,5 +1,6 @@
 /** perf: measures the hub's speed. */
 import { randomBytes } from "node:crypto";
+import { UsageError } from "../exit-code.ts";
 import { print, printTable, type SharedFlags, withClient } from "../terminal.ts";
 
 export interface PerfFlags {
@@ -19,6 +20,7 @@ export async function measure(
   { seconds, outstanding, bytes }: PerfFlags,
   shared: SharedFlags,
 ): Promise<void> {
+  if (bytes < 0) throw new UsageError("--bytes must not be negative");
   await withClient(shared, {}, async (client) => {
     const { path } = await client.create("/perf-", "", { sequential: true, ephemeral: true });
     const node = `${path}-n`;
