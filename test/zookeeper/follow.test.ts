@@ -56,3 +56,25 @@ it("keeps the hub's own znode when the source deletes its parent", async () => {
   await Promise.all([from.close(), to.close()]);
   await target.destroy();
 });
+
+it("refuses a later znode whose digests the source hides", async () => {
+  const [[source, port], target] = await Promise.all([hubWith(), startHub()]);
+  const [from, to] = await Promise.all([connect(source.url), connect(target.url)]);
+  await from.create("/app");
+  const line = `import /app --from zookeeper://127.0.0.1:${port}/app --conflict overwrite --follow --url ${target.url}`;
+  const following = new Process(process.execPath, [command, ...line.split(" ")]);
+  await following.printed(/following the changes/);
+  await from.create("/app/ann", "1", {
+    acl: [
+      { scheme: "world", id: "anyone", perms: ["read"] },
+      { scheme: "digest", id: `ann:${"A".repeat(27)}=`, perms: ["admin"] },
+    ],
+  });
+  following.child.kill("SIGINT");
+  expect([await following.exited, following.err]).toEqual([
+    1,
+    expect.stringContaining("ZOOKEEPER_AUTH=ann:"),
+  ]);
+  await Promise.all([from.close(), to.close()]);
+  await target.destroy();
+});

@@ -8,6 +8,7 @@ import { absolutePath, parentOf, relativePath } from "@copse/client/path";
 import { type CarriedZnode, raiseCounter, readSubtree, writeSubtree } from "@copse/client/subtree";
 import type { SourceZnode, ZookeeperSource } from "@copse/zookeeper";
 import { exitCode, UsageError } from "../exit-code.ts";
+import { refuseMaskedDigests } from "../imported/masked-digests.ts";
 import {
   isSystemPath,
   noteUnimported,
@@ -212,6 +213,7 @@ class FollowedCopy {
         this.#touched.add(at);
         if (this.#skipped.has(at)) continue;
         const carried = toCarriedZnode(znode, this.#top);
+        if (this.#following.acls) refuseMaskedDigests(this.#target(at), carried.kind?.acl ?? []);
         znodes.push(this.#following.acls ? carried : withoutAcls(carried));
       } else if (this.#copied.delete(at) && !this.#mustStay(at)) await this.#delete(copse, at);
     }
