@@ -116,3 +116,13 @@ it("a room gets ready at a later call, when the budget of subscriptions is free"
     await hub.destroy();
   }
 });
+
+it("a member or instance at its other path has that name as its id", async () => {
+  const ids: string[] = [];
+  for (const copse of await clientsOf(new TestEnsemble(), 2)) {
+    ids.push((await group(copse, "/g").join(null, { id: "a", otherPath: "/g/b" })).id);
+    const options = { id: "a", otherPath: "/services/s/b" };
+    ids.push((await services(copse).register("s", { url: "u" }, options)).id);
+  }
+  expect(ids).toEqual(["a", "a", "b", "b"]);
+});

@@ -53,7 +53,12 @@ export function group(copse: Copse, path: string): Group {
       data: znode.data,
       token: znode.stat.czxid,
     })),
-    join: async (data = null, { id = newId(copse), ...options } = {}) =>
-      Object.assign(await persistentEphemeral(copse, childPath(path, id), data, options), { id }),
+    join: async (data = null, { id = newId(copse), ...options } = {}) => {
+      const wanted = childPath(path, id);
+      const kept = await persistentEphemeral(copse, wanted, data, options);
+      // It may move to `otherPath`, also in a later session.
+      const get = (): string => (kept.path === wanted ? id : nameOf(kept.path));
+      return Object.defineProperty(Object.assign(kept, { id }), "id", { get });
+    },
   };
 }

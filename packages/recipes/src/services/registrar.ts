@@ -17,6 +17,7 @@ import { childPath } from "../waiting/arguments.ts";
 import { Backoff } from "../waiting/backoff.ts";
 import { awaitCallback } from "../waiting/callback.ts";
 import { ignoreFailure } from "../waiting/own-znode.ts";
+import { nameOf } from "../waiting/paths.ts";
 import { warn } from "../waiting/report.ts";
 import { pause } from "../waiting/retries.ts";
 import { Tentative } from "../waiting/tentative.ts";
@@ -119,8 +120,11 @@ export class Registrar {
 
   #handle(kept: PersistentEphemeral): ServiceRegistration {
     let left: Promise<void> | undefined;
+    const [id, wanted] = [this.#id, `${this.#folder}/${this.#id}`];
     return {
-      id: this.#id,
+      get id() {
+        return kept.path === wanted ? id : nameOf(kept.path);
+      },
       signal: kept.signal,
       get path() {
         return kept.path;
