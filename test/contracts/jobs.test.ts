@@ -353,3 +353,12 @@ describe("a work queue", () => {
     expect(ghosts(hub, "/shared")).toEqual([]);
   });
 });
+
+it("overlapping calls of done both succeed", async () => {
+  const jobs = workQueue(await new TestEnsemble().connect(), "/q");
+  await jobs.put("a");
+  const job = await jobs.take();
+  await Promise.all([job.done(), job.done()]);
+  expect(await jobs.size()).toBe(0);
+  await expect(job.done()).rejects.toMatchObject({ code: "CLOSED" });
+});

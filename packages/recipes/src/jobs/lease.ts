@@ -70,6 +70,8 @@ export class JobLease {
   #own: { readonly guard: Guard; readonly session: AbortSignal } | null = null;
   #job: ExtendableJob | null = null;
   #released: Promise<void> | undefined;
+  /** A `done` that is under way. A second deletion would fail as if the lease were lost. */
+  #finishing: Promise<void> | undefined;
   /** The znode that holds the error of this attempt. */
   #storedError: Guard | null = null;
 
@@ -107,7 +109,10 @@ export class JobLease {
         return tenure.signal;
       },
       extend: tenure.extend.bind(tenure),
-      done: () => this.#done(),
+      done: () => {
+        this.#finishing ??= this.#done().finally(() => (this.#finishing = undefined));
+        return this.#finishing;
+      },
       close,
       [Symbol.asyncDispose]: close,
     };
