@@ -206,3 +206,21 @@ it.each([
     expect(minutes).toEqual(late);
   },
 );
+
+it("a schedule that stops while it reads its state leaves a due run to the next", async () => {
+  const hub = new TestEnsemble();
+  const [copse, other] = [await hub.connect(), await hub.connect()];
+  const ended = new Date(copse.clock.now()).toISOString();
+  await copse.create("/c", JSON.stringify({ ended, begun: ended, attempt: 1 }));
+  await hub.advance(21_000 - (copse.clock.now() % 20_000));
+  const stopping = new AbortController();
+  const get = copse.get.bind(copse);
+  Object.assign(copse, { get: (path: string) => get(path).finally(() => stopping.abort()) });
+  const runs: string[] = [];
+  const options = { missed: "skip", signal: stopping.signal } as const;
+  schedule(copse, "/c", "*/20 * * * * *", () => runs.push("stopped"), options);
+  await hub.advance(1_000);
+  schedule(other, "/c", "*/20 * * * * *", () => runs.push("next"), { missed: "skip" });
+  await hub.advance(1_000);
+  expect(runs).toEqual(["next"]);
+});

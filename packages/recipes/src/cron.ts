@@ -345,6 +345,7 @@ class Scheduler implements Schedule {
     const isSkipping = this.#options.missed === "skip";
     const after = Math.max(Date.parse(isSkipping ? begun : ended), Date.parse(from));
     for (;;) {
+      signal.throwIfAborted();
       const now = wallNow(clock);
       const latest = latestOf(this.#times, now);
       const isLate = isSkipping && now - Number(latest) > lateMsMax;
