@@ -3,7 +3,7 @@ import { once } from "node:events";
 import type { Copse, MemberStats } from "@copse/client";
 import { schedule } from "@copse/recipes/cron";
 import { election } from "@copse/recipes/election";
-import { diagnose, gatherFacts, spareOf } from "@copse/recipes/internal";
+import { diagnose, gatherFacts, holdingsOf, spareOf } from "@copse/recipes/internal";
 import { lock, tryLock } from "@copse/recipes/lock";
 import { own } from "@copse/recipes/own";
 import { readLock, writeLock } from "@copse/recipes/read-write-lock";
@@ -399,4 +399,15 @@ it("finds a silent holder behind a thousand held locks", { tags: "slow" }, async
   expect(await problems()).toEqual(silent);
   await hub.until(Promise.all(Array.from({ length: 1_000 }, (_, at) => lock(a, `/a/${at}`))));
   expect(await problems()).toEqual(silent);
+});
+
+it("the first waiter of a semaphore holds nothing", async () => {
+  const { hub, a, b } = await start();
+  await semaphore(a, "/s", { permits: 1 });
+  await lock(b, "/plain/queue");
+  semaphore(b, "/s", { permits: 1 }).catch(ignore);
+  await hub.advance(100);
+  const held = holdingsOf((await a.queues()).queues);
+  expect(held.get(a.sessionId!)).toEqual(["/s/leases"]);
+  expect(held.get(b.sessionId!)).toEqual(["/plain/queue"]);
 });

@@ -153,7 +153,7 @@ export function clientOf({ client, session }: ShownPlace): string {
 /** The locks that each session holds, and the elections that it has won. */
 export function holdingsOf(queues: readonly ShownQueue[]): ReadonlyMap<string, readonly string[]> {
   const paths = new Map<string, string[]>();
-  for (const queue of queues)
+  for (const queue of queues.filter((one) => leasesAwaitedBy(one, queues) === undefined))
     for (const { session } of holdersOf(queue))
       paths.set(session, [...(paths.get(session) ?? []), queue.path]);
   return paths;
