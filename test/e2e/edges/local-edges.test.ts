@@ -31,3 +31,14 @@ it("an edge stops in order with its member", { tags: "slow" }, async () => {
   expect(await hub.process.exited).toBe(0);
   expect(hub.process.err).not.toContain("fatal error");
 });
+
+it("an edge stops in order after a second SIGTERM", { tags: "slow" }, async () => {
+  const twice = `import cluster from "node:cluster";
+    if (cluster.isWorker)
+      process.once("SIGTERM", () => process.nextTick(() => process.kill(process.pid)));`;
+  const node = ["--import", `data:text/javascript,${encodeURIComponent(twice)}`];
+  const hub = await serveBy(node, temporaryFolder("edge"), await freePort(), "--edges", "1");
+  hub.process.child.kill("SIGTERM");
+  expect(await hub.process.exited).toBe(0);
+  expect(hub.process.err).toMatch(/"member":"edge-m1-1".*"msg":"stopped"/);
+});

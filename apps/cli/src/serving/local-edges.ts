@@ -232,6 +232,8 @@ const checkMs = 10;
 const checksMax = 100;
 
 export function reportServing(server: Server, logger: Logger): void {
+  // Both systemd and the member send it, and the second must not cut the shutdown short.
+  process.on("SIGTERM", () => {});
   process.on("message", (message) => {
     if (typeof message === "object" && message !== null && "level" in message)
       logger.level = String(message.level);
