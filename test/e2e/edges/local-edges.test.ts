@@ -1,4 +1,5 @@
 /** The edges that a member starts can't take it down. */
+import { connect } from "@copse/client";
 import { afterEach, expect, it } from "vitest";
 import { temporaryFolder } from "../../support/hub.ts";
 import { freePort, killAll, serve, serveBy } from "../../support/processes.ts";
@@ -41,4 +42,20 @@ it("an edge stops in order after a second SIGTERM", { tags: "slow" }, async () =
   hub.process.child.kill("SIGTERM");
   expect(await hub.process.exited).toBe(0);
   expect(hub.process.err).toMatch(/"member":"edge-m1-1".*"msg":"stopped"/);
+});
+
+it("the metrics include an edge, also while it is late", { tags: "slow" }, async () => {
+  const [port, admin] = [await freePort(), `127.0.0.1:${await freePort()}`];
+  const hub = await serve(temporaryFolder("edge"), port, "--edges", "1", "--admin-listen", admin);
+  const scrape = async (): Promise<string> => (await fetch(`http://${admin}/metrics`)).text();
+  const copse = await connect(`ws://127.0.0.1:${port}`);
+  await copse.exists("/");
+  const counted = 'copse_requests_total{op="exists"} 1';
+  await expect.poll(scrape).toContain(counted);
+  await copse.close();
+  const serving = /"pid":(\d+),"msg":"an edge is serving"/;
+  await hub.process.printed(serving);
+  const edge = Number(serving.exec(hub.process.err)![1]);
+  process.kill(edge, "SIGSTOP");
+  expect(await scrape().finally(() => process.kill(edge, "SIGCONT"))).toContain(counted);
 });

@@ -51,6 +51,8 @@ export class LocalEdges {
   readonly #onGivenUp: (error: Error) => void;
   readonly #workers: Map<number, Worker> = new Map();
   readonly #serving: Set<Worker> = new Set();
+  /** For an edge that is late. If a counter fell, Prometheus would count all of it again. */
+  readonly #lastMetrics: WeakMap<Worker, MetricList> = new WeakMap();
   /** Null before the first reload. */
   #level: string | null = null;
   #reloads = 0;
@@ -99,12 +101,13 @@ export class LocalEdges {
         const done = (list: MetricList): void => {
           worker.off("message", receive);
           clearTimeout(timer);
+          this.#lastMetrics.set(worker, list);
           resolve(list);
         };
         const receive = (message: { readonly added?: MetricList }): void => {
           if (message.added !== undefined) done(message.added);
         };
-        const timer = setTimeout(() => done([]), answerMs);
+        const timer = setTimeout(() => done(this.#lastMetrics.get(worker) ?? []), answerMs);
         worker.on("message", receive);
         if (worker.isConnected()) worker.send("added");
       });
