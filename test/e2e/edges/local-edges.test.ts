@@ -52,6 +52,7 @@ it("the metrics include an edge, also while it is late", { tags: "slow" }, async
   await copse.exists("/");
   const counted = 'copse_requests_total{op="exists"} 1';
   await expect.poll(scrape).toContain(counted);
+  expect.soft(await scrape()).toMatch(/used_ratio\{budget="budgets.connections"\} 0\.0/);
   await copse.close();
   const serving = /"pid":(\d+),"msg":"an edge is serving"/;
   await hub.process.printed(serving);

@@ -38,8 +38,9 @@ export type MetricKind = "gauge" | "counter";
 /**
  * What a member with `--edges` shows. "summed" adds the figures of its edge processes: right for
  * whatever clients cause. "own" is for what is absent in an edge, or the same in every process.
+ * "highest" is for limits that each process has for itself.
  */
-export type MetricScope = "summed" | "own";
+export type MetricScope = "summed" | "highest" | "own";
 export type NumberRow = readonly [
   kind: MetricKind,
   name: string,
@@ -455,7 +456,7 @@ export const numberRows: readonly NumberRow[] = [
   [
     "gauge",
     "heap_pressed",
-    "own",
+    "highest",
     "1 if the heap is nearly full and requests that need memory are refused",
     ({ heap }) => flag(heap.isPressed),
   ],
@@ -595,7 +596,7 @@ export const labelledRows: readonly LabelledRow[] = [
   [
     "gauge",
     "budget_used_ratio",
-    "own",
+    "highest",
     "The largest share of a budget or quota that one of its users has",
     "budget",
     ({ member }) => member.budgetShares(),

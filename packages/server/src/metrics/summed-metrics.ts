@@ -13,7 +13,12 @@ const ofProcess = [
   "copse_process_resident_memory_bytes",
 ];
 
+const highest: readonly string[] = [...numberRows, ...labelledRows]
+  .filter(([, , scope]) => scope === "highest")
+  .map(([kind, name]) => fullName(kind, name));
+
 const added: ReadonlySet<string> = new Set([
+  ...highest,
   ...[...numberRows, ...labelledRows]
     .filter(([, , scope]) => scope === "summed")
     .map(([kind, name]) => fullName(kind, name)),
@@ -32,7 +37,11 @@ export function summedMetrics(
   others: () => Promise<readonly MetricList[]>,
 ): ServerMetrics {
   const metrics = async (): Promise<string> => {
-    const all = [await own.getMetricsAsJSON(), ...(await others())];
+    // The first list decides how the values of a metric are combined.
+    const first = (await own.getMetricsAsJSON()).map((metric) =>
+      highest.includes(metric.name) ? { ...metric, aggregator: "max" } : metric,
+    );
+    const all = [first, ...(await others())];
     return AggregatorRegistry.aggregate(all as object[][] as never).metrics();
   };
   return { metrics, contentType: own.contentType };
