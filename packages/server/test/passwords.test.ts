@@ -79,3 +79,11 @@ it("[C13] super passwords that arrive together share the limit of wrong ones", a
   const outcomes = await Promise.all(["a", "b", "c"].map(ask));
   expect(outcomes.filter((one) => one !== "throttled")).toEqual([{ wrong: "refused" }]);
 });
+
+it("two passwords of one user keep their identities at a resume", async () => {
+  const prover = new PasswordProver(null, limits);
+  const both = (before: readonly object[] | null): Promise<unknown[]> =>
+    Promise.all(["ann:old", "ann:new"].map((one) => proved(prover, one, before)));
+  const first = (await both(null)) as { proofs: { identities: object[] }[] }[];
+  expect(await both(first.flatMap(({ proofs }) => proofs[0]!.identities))).toEqual(first);
+});

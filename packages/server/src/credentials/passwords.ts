@@ -232,8 +232,9 @@ function provedBefore(
     !proved.some(({ scheme, id }) => scheme === "digest" && id === digest.id)
   )
     return null;
-  const derived = proved.find(
+  const [derived, other] = proved.filter(
     ({ scheme, id }) => scheme === "scrypt" && id.slice(0, id.lastIndexOf(":")) === user,
   );
-  return derived === undefined ? null : [digest, derived];
+  // With two passwords of one user, nothing says which identity belongs to this one.
+  return derived === undefined || other !== undefined ? null : [digest, derived];
 }
