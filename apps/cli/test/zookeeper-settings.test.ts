@@ -59,6 +59,19 @@ describe("in a zoo.cfg", () => {
     expect(converted(`sessionRequireClientSASLAuth=${value}`).notes).toContain(advice);
   });
 
+  it.each([
+    ["ruok, mntr", "ruok,mntr,srvr"],
+    ["*", "*"],
+  ])("the whitelist %s includes srvr", (list, words) => {
+    const { settings } = converted(`4lw.commands.whitelist=${list}`);
+    expect(settings).toHaveProperty("zookeeperWords", words);
+  });
+
+  it("unlimited connections get a note", () => {
+    expect(converted("maxClientCnxns=60").notes).not.toContain("connectionsPerAddress");
+    expect(converted("maxClientCnxns=0").notes).toContain("connectionsPerAddress");
+  });
+
   it("jute.maxbuffer becomes a limit only if it is a number of bytes", () => {
     expect(converted("jute.maxbuffer=0x1000").settings).toHaveProperty("limits.dataBytes", 4_096);
     expect(converted("").notes).not.toContain("jute");

@@ -139,11 +139,13 @@ function portsOf(lines: ZooLines, own: Pick<ZooServer, "client"> & Partial<ZooSe
   const [, at = "", port] = /^(.*):(\d+)$/.exec(own.client ?? "") ?? [];
   const shown = everywhere.test(at) ? own.host : at;
   const isListed = port !== undefined && shown !== undefined && !everywhere.test(shown);
+  const words = lines.take("4lw.commands.whitelist")?.replace(/\s/g, "");
   return {
     zookeeperListen: listen,
     zookeeperTlsListen: tlsListen,
     zookeeperAdvertise: isListed ? `${shown}:${port}` : undefined,
-    zookeeperWords: lines.take("4lw.commands.whitelist")?.replace(/\s/g, ""),
+    // ZooKeeper always answers srvr.
+    zookeeperWords: words === undefined || /\*|srvr/.test(words) ? words : `${words},srvr`,
   };
 }
 
@@ -154,6 +156,8 @@ function limitsOf(lines: ZooLines): Settings {
   const most = lines.positive("maxSessionTimeout") ?? inTicks(ticksMax);
   if (least !== undefined && most !== undefined && least > most)
     throw lines.fault("minSessionTimeout", `${least} exceeds the maximum, ${most}`);
+  if (lines.unused.get("maxClientCnxns") === "0")
+    note("maxClientCnxns=0 is left out: check that budgets.connectionsPerAddress is high enough");
   const connections = lines.positive("maxClientCnxns");
   // One limit alone could contradict copse's default for the other.
   const isSet = least !== undefined || most !== undefined;
