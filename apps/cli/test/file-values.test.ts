@@ -206,3 +206,12 @@ it("keeps the comment after a changed value of a .env file", () => {
   const written = contentFor('{"A":"2","B":"y"}', { file: "a.env", ending: ".env" }, former);
   expect(String(written)).toBe("A=2 # why\nB=y\n");
 });
+
+it.each([
+  [".yaml", "# why\r\na: 1\r\n", '{"a":2}', "# why\r\na: 2\r\n"],
+  [".env", "A=1\r\n", '{"A":"2"}', "A=2\r\n"],
+  [".env", "A=1\n", '{"A":"2"}', "A=2\n"],
+  [".txt", "a\r\n", "a\nb", "a\nb\n"],
+] as const)("%s keeps the line ends of %j if the value allows", (ending, former, data, wanted) => {
+  expect(String(contentFor(data, { file: "a", ending }, Buffer.from(former)))).toBe(wanted);
+});

@@ -65,9 +65,12 @@ export function contentFor(data: FileData, place: ValueFile, former: Buffer | nu
     }
   };
   if (former !== null && holds(former)) return former;
-  for (const content of contentsOf(data, place.ending, former?.toString() ?? "")) {
-    const bytes = Buffer.from(content);
-    if (holds(bytes)) return bytes;
+  const text = former?.toString() ?? "";
+  const hasCrlf = text.includes("\r\n") && !/(?<!\r)\n/.test(text);
+  for (const content of contentsOf(data, place.ending, text)) {
+    const alike = hasCrlf && typeof content === "string" ? [content.replace(/\r?\n/g, "\r\n")] : [];
+    const bytes = [...alike, content].map((one) => Buffer.from(one)).find(holds);
+    if (bytes !== undefined) return bytes;
   }
   return null;
 }
