@@ -170,7 +170,7 @@ async function listen(
   if (!URL.canParse(shown)) throw new ConfigError(`advertise: ${shown} is not a URL`);
   // To a client, a wildcard means its own machine.
   startup.advertised = config.advertise === null && isWildcard(host) ? "" : shown;
-  return { port, shown };
+  return { port, shown: shown.replace(/\/$/, "") };
 }
 
 function createMember(
