@@ -261,8 +261,10 @@ it("jobs --retry all accepts a queue in which no job has failed", async () => {
   expect((await Promise.all(runs)).map(({ code }) => code)).toEqual([0, 3]);
 });
 
-it("jobs --discard all deletes nothing if it is given a limit", async () => {
+it("jobs --discard all deletes nothing if there are more jobs than its limit", async () => {
   await client.create("/limited/failed/job-0000000000", "1", { parents: true });
   expect((await run("jobs", "/limited", "--discard", "all", "--limit", "0")).code).toBe(2);
   expect((await client.children("/limited/failed")).children).toHaveLength(1);
+  expect((await run("jobs", "/limited", "--discard", "all", "--limit", "1")).code).toBe(0);
+  expect((await client.children("/limited/failed")).children).toHaveLength(0);
 });

@@ -14,6 +14,7 @@ import {
   type JobCounts,
   retryJob,
 } from "@copse/recipes/work-queue";
+import { UsageError } from "../exit-code.ts";
 import { inBatches } from "../in-batches.ts";
 import { note, print, printTable, type SharedFlags, shellWord, withClient } from "../terminal.ts";
 
@@ -110,10 +111,18 @@ export async function cancelOne(path: string, which: string, shared: SharedFlags
   });
 }
 
-export async function clearQueue(path: string, shared: SharedFlags): Promise<void> {
+export async function clearQueue(
+  path: string,
+  limit: number | undefined,
+  shared: SharedFlags,
+): Promise<void> {
   await withClient(shared, {}, async (copse) => {
     if ((await copse.exists(`${path}/jobs`)) === null)
       throw new CopseError("NO_NODE", "no job was ever put here", { path });
+    if (limit !== undefined) {
+      const { waiting, retrying, delayed } = await countJobs(copse, path);
+      checkLimit(waiting + retrying + delayed, limit);
+    }
     const cleared = await clearJobs(copse, path);
     const text = `cleared ${cleared} job${cleared === 1 ? "" : "s"} of ${path}`;
     print(shared.output === "json" ? JSON.stringify({ cleared }) : text);
@@ -127,6 +136,7 @@ export async function resolveJobs(
   path: string,
   action: "retry" | "discard",
   which: string,
+  limit: number | undefined,
   shared: SharedFlags,
 ): Promise<void> {
   await withClient(shared, {}, async (copse) => {
@@ -145,9 +155,11 @@ export async function resolveJobs(
         });
     // Another queue may lie below this one, and its jobs have the same names.
     const isOwnPath = which.startsWith(`${path}/`) && parentOf(parentOf(which)) === path;
+    const names = which === "all" ? await failedNames(copse, path) : [];
+    if (limit !== undefined) checkLimit(names.length, limit);
     const jobs =
       which === "all"
-        ? (await inBatches(await failedNames(copse, path), tryOne)).flatMap((job) => job ?? [])
+        ? (await inBatches(names, tryOne)).flatMap((job) => job ?? [])
         : [await act(isOwnPath ? nameOf(which) : which)];
     const count = `${jobs.length} job${jobs.length === 1 ? "" : "s"}`;
     const text =
@@ -157,6 +169,14 @@ export async function resolveJobs(
     note(`the hub has refused ${refusals.length} more, the first with:`);
     throw refusals[0];
   });
+}
+
+/** `--limit` selects no jobs, but a user who passes it expects no more to be changed. */
+function checkLimit(count: number, limit: number): void {
+  if (count > limit)
+    throw new UsageError(
+      `there are more jobs than --limit, so none was changed: name one job, or raise it to ${count}`,
+    );
 }
 
 /** All names are read first, because a job that is put back may fail again meanwhile. */

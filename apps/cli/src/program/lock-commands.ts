@@ -131,12 +131,10 @@ export function addLockCommands(program: Command, shared: FlagSource): void {
     .addOption(whyOption())
     .action((path: string, { retry, discard, cancel, clear, limit }: JobFlags) => {
       if (limit !== undefined && limit < 0) throw new UsageError("--limit must not be negative");
-      if (limit !== undefined && (clear || (retry ?? discard) === "all"))
-        throw new UsageError("--limit only shortens the list: name one job, or leave it out");
-      if (retry !== undefined) return resolveJobs(path, "retry", retry, shared());
-      if (discard !== undefined) return resolveJobs(path, "discard", discard, shared());
+      if (retry !== undefined) return resolveJobs(path, "retry", retry, limit, shared());
+      if (discard !== undefined) return resolveJobs(path, "discard", discard, limit, shared());
       if (cancel !== undefined) return cancelOne(path, cancel, shared());
-      if (clear) return clearQueue(path, shared());
+      if (clear) return clearQueue(path, limit, shared());
       return showJobs(path, limit, shared());
     });
   program
