@@ -26,3 +26,20 @@ it.each([true, false])("names holders and leaders, but no waiter (admin: %s)", a
   expect(await at("/a/g")).toEqual([]);
   expect(await at("/")).toHaveLength(3);
 });
+
+it("doesn't count a folder whose rule has a fixed depth, which the hub would refuse", async () => {
+  const counted: string[] = [];
+  const copse = {
+    // The rules are /flat, /flat/* and /deep/**.
+    explain: async (path: string, perm: string) => ({
+      allowed: perm === "read",
+      rules: [{ index: path === "/flat" ? 0 : path.startsWith("/flat/") ? 1 : 2, granted: true }],
+    }),
+    count: async (path: string) => {
+      counted.push(path);
+      return Number.POSITIVE_INFINITY;
+    },
+  };
+  for (const path of ["/flat", "/deep"]) await holdersWithin(copse as never, path);
+  expect(counted).toEqual(["/deep"]);
+});

@@ -37,8 +37,16 @@ export async function holdersWithin(copse: Copse, path: string): Promise<string[
 /** Asks for its rights first, because a refused read would be in the audit log. */
 async function queuesAround(copse: Copse, folder: string): Promise<ShownQueue[] | null> {
   if ((await copse.explain("/", "admin")).allowed) return listedQueues(copse, folder);
-  if (!(await copse.explain(folder, "read")).allowed) return null;
+  if (!(await mayCount(copse, folder))) return null;
   return (await copse.count(folder)) > readZnodesMax ? null : readQueues(copse, folder);
+}
+
+/** `count` needs a rule that ends in `**`, and only such a rule also matches a child. */
+async function mayCount(copse: Copse, folder: string): Promise<boolean> {
+  const { allowed, rules = [] } = await copse.explain(folder, "read");
+  if (!allowed || rules.length === 0) return allowed;
+  const { rules: below = [] } = await copse.explain(joinPath(folder, "child"), "read");
+  return rules.some(({ index, granted }) => granted && below.some((one) => one.index === index));
 }
 
 async function listedQueues(copse: Copse, folder: string): Promise<ShownQueue[] | null> {
