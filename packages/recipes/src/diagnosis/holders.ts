@@ -1,7 +1,7 @@
 /**
  * The holders of locks and the leaders that a deletion would remove.
  *
- * Invariant: the answer is empty only if the whole subtree was examined.
+ * Invariant: the answer is empty only if all that the caller may see there was examined.
  */
 import type { Copse, ShownQueue } from "@copse/client";
 import { joinPath, nameOf, parentOf, standingOf } from "@copse/client/path";
