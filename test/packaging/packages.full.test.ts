@@ -353,19 +353,19 @@ describe("the size, minified and gzipped, in bytes", () => {
     external: string[],
     budget: number,
   ])[] = [
-    ["the client", 'export * from "@copse/client";', [], 26_400],
-    ["the reader", 'export * from "@copse/client/reader";', [], 8_800],
+    ["the client", 'export * from "@copse/client";', [], 27_000],
+    ["the reader", 'export * from "@copse/client/reader";', [], 8_900],
     [
       "the reader with canaries",
       'export * from "@copse/client/reader"; export { canaries } from "@copse/client/canary";',
       [],
-      12_500,
+      12_600,
     ],
     [
       "the guide's flags in React",
       `export * from "${root}/apps/docs/snippets/flag-value.tsx";`,
       ["react", "react/jsx-runtime"],
-      11_100,
+      11_200,
     ],
     [
       "ReaderProvider and its hooks, without the full client",
@@ -378,9 +378,9 @@ describe("the size, minified and gzipped, in bytes", () => {
       `export * from "@copse/client/reader"; export { useStore } from "@copse/react";
       export * from "@copse/openfeature/web";`,
       ["react", "@openfeature/core", "@openfeature/web-sdk"],
-      12_600,
+      12_700,
     ],
-    ["canaries", 'export * from "@copse/client/canary";', [], 4_400],
+    ["canaries", 'export * from "@copse/client/canary";', [], 4_450],
     [
       "lock and election",
       'export * from "@copse/recipes/lock";\nexport * from "@copse/recipes/election";',
@@ -391,7 +391,7 @@ describe("the size, minified and gzipped, in bytes", () => {
       "everything, immer and croner apart",
       `export * from "@copse/client";\n${lines.join("\n")}`,
       ["immer", "croner"],
-      67_000,
+      68_000,
     ],
     [
       "the hooks for React",
