@@ -120,6 +120,8 @@ export function openMesh(config: ServerConfig & FilelessConfig, startup: Startup
     if (peerSecret !== null) return { ...secretsOf(peerSecret), aliases };
     return tls === null ? ownSecret() : null;
   };
+  // A founder is useless without its peers, so an unusable secret ends its start.
+  if (config.peers.length > 1) secrets();
   return started(startup, new PeerMesh({ member, logger, secrets, tls }));
 }
 
