@@ -2,9 +2,6 @@
 import type { Command } from "commander";
 import { Option } from "commander";
 import { campaign, holdLock } from "../commands/holding.ts";
-import { cancelOne, clearQueue, resolveJobs, showJobs } from "../commands/jobs.ts";
-import { showOwners, showSchedules } from "../commands/owners.ts";
-import { pruneLocks } from "../commands/prune-locks.ts";
 import { UsageError } from "../exit-code.ts";
 import { duration, integer } from "../settings/flags.ts";
 import { endOrphans, guardCommand } from "../supervision.ts";
@@ -80,6 +77,7 @@ export function addLockCommands(program: Command, shared: FlagSource): void {
           return (await import("../commands/locks.ts")).listLocks(path ?? "/", shared());
         if (path === undefined || path === "/")
           throw new UsageError("--prune needs the path below which your locks are, such as /locks");
+        const { pruneLocks } = await import("../commands/prune-locks.ts");
         return pruneLocks(path, yes === true, shared());
       },
     );
@@ -129,8 +127,9 @@ export function addLockCommands(program: Command, shared: FlagSource): void {
       integer,
     )
     .addOption(whyOption())
-    .action((path: string, { retry, discard, cancel, clear, limit }: JobFlags) => {
+    .action(async (path: string, { retry, discard, cancel, clear, limit }: JobFlags) => {
       if (limit !== undefined && limit < 0) throw new UsageError("--limit must not be negative");
+      const { cancelOne, clearQueue, resolveJobs, showJobs } = await import("../commands/jobs.ts");
       if (retry !== undefined) return resolveJobs(path, "retry", retry, limit, shared());
       if (discard !== undefined) return resolveJobs(path, "discard", discard, limit, shared());
       if (cancel !== undefined) return cancelOne(path, cancel, shared());
@@ -140,11 +139,13 @@ export function addLockCommands(program: Command, shared: FlagSource): void {
   program
     .command("owners <path>")
     .description("list the workers that own the keys of a path, and the keys without an owner")
-    .action((path: string) => showOwners(path, shared()));
+    .action(async (path: string) =>
+      (await import("../commands/owners.ts")).showOwners(path, shared()),
+    );
   program
     .command("cron")
     .description("list the cron jobs, those that have failed or are overdue first (admins)")
-    .action(() => showSchedules(shared()));
+    .action(async () => (await import("../commands/owners.ts")).showSchedules(shared()));
   program
     .command(`${guardCommand} <mark> <ms>`, { hidden: true })
     .action((mark: string, ms: string) => endOrphans(mark, Number(ms)));
