@@ -13,6 +13,7 @@ import { hubName } from "./parts/hub-name.ts";
 import { icon } from "./parts/icons.ts";
 import { type Markup, PageElement, reactive } from "./parts/page-element.ts";
 import { pageStyles } from "./parts/page-styles.ts";
+import "./parts/splitter.ts";
 import "./views/alerts-view.ts";
 import "./views/tree-view.ts";
 import "./znode/znode-view.ts";
@@ -23,7 +24,7 @@ const views: Readonly<
   Record<ViewName, { readonly title: string; readonly load?: () => Promise<unknown> }>
 > = {
   overview: { title: "Overview", load: () => import("./views/overview-view.ts") },
-  tree: { title: "Tree", load: () => import("./parts/splitter.ts") },
+  tree: { title: "Tree" },
   changes: { title: "Changes", load: () => import("./views/changes-view.ts") },
   sessions: { title: "Sessions", load: () => import("./views/sessions-view.ts") },
   locks: { title: "Jobs & locks", load: () => import("./views/locks-view.ts") },
