@@ -7,7 +7,7 @@ import { killAll, Process, root } from "../support/processes.ts";
 const newest = otherNodes.at(-1)!;
 const parts = [
   ...["packages/server", "packages/buffers", "test/protocol", "test/exactly-once"],
-  ...["ensemble", "durability.quick", "certificates", "init"].map(
+  ...["ensemble.quick", "durability.quick", "certificates", "init"].map(
     (name) => `test/e2e/${name}.test.ts`,
   ),
 ];

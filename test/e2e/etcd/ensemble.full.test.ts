@@ -4,5 +4,5 @@ import { hasEtcd } from "../../support/etcd.ts";
 process.env["COPSE_ORDER"] = "etcd";
 
 // The query makes it another module, because a worker may have loaded it before.
-const suite = "../ensemble.test.ts?on-etcd";
+const suite = "../ensemble.quick.test.ts?on-etcd";
 if (hasEtcd("an ensemble on etcd")) await import(suite);
