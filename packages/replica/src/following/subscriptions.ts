@@ -260,8 +260,10 @@ export class Subscriptions {
       if (state.kind !== "streaming" || state.reader.isOverrun) this.#stream(subscription, true);
       this.#sendPiece(subscription);
       // Replies leave only after this pass, so a client that wants many states gets one full piece.
-      const wantsMany = !this.#unsettled.mayStream(subscription.connection);
-      if (wantsMany && !this.#outrun.has(subscription)) return;
+      const wantsMany = this.#unsettled.wantsMany(subscription.connection);
+      // A short state is complete with its first piece, and costs little.
+      if (wantsMany && subscription.state.kind !== "live" && !this.#outrun.has(subscription))
+        return;
     }
   }
 

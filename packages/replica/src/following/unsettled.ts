@@ -26,6 +26,12 @@ export class Unsettled {
     return (this.#lines.get(connection)?.streaming.size ?? 0) < streamsMax;
   }
 
+  /** True if it waits for as many states as it may receive at a time, or for more. */
+  wantsMany(connection: Connection): boolean {
+    const lines = this.#lines.get(connection);
+    return lines !== undefined && lines.streaming.size + lines.dropped.size >= streamsMax;
+  }
+
   /** Puts it at the end of the line for its present state. A live one is in no line. */
   place(subscription: Subscription): void {
     const { connection, state } = subscription;
