@@ -116,7 +116,7 @@ export class RecordedMember {
     return JSON.parse(reply?.slice(reply.indexOf(" ")) ?? "{}");
   }
 
-  /** Waits until it leads, then opens the connections 1, 2, … with these fields in their connects. */
+  /** Once it leads, opens the connections 1, 2, … with these fields in their connects. */
   async withClients(...clients: Message[]): Promise<this> {
     for (let ticks = 1; ticks < 30; ticks++) await this.give(ticks * 100, { kind: "tick" });
     for (const [at, fields] of clients.entries()) {

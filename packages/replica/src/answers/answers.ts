@@ -40,7 +40,7 @@ export interface AnswerConditions {
   readonly barrier: ReadBarrier | null;
   /** True if its answer had no room. */
   readonly isCrowded?: boolean;
-  /** It may take minutes on a healthy hub, so it holds back no writes, and `later` doesn't time it. */
+  /** It may take minutes on a healthy hub, so it holds back no writes, and isn't timed. */
   readonly isLong?: boolean;
 }
 
