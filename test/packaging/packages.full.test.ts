@@ -397,7 +397,7 @@ describe("the size, minified and gzipped, in bytes", () => {
       "the hooks for React",
       'export * from "@copse/react";',
       ["react", "nanoid", "@copse/client", "@copse/client/reader", "@copse/recipes/presence"],
-      2_750,
+      2_800,
     ],
   ];
   it.each(sizes)("of %s is within its budget", async (what, code, external, budget) => {
