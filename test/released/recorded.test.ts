@@ -1,7 +1,7 @@
 /** This build keeps what the record of each release holds, except for listed differences. */
 import { spawnSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { extname, join } from "node:path";
 import { connect, hostPorts, textNode } from "@copse/client";
 import { undo } from "@copse/client/history";
 import { sealed } from "@copse/client/sealed";
@@ -127,7 +127,11 @@ it.each(releases())("a data directory of %s opens whole, and its state goes on",
 
 it("the samples for the next record open whole too", { tags: "slow" }, async () => {
   const samples = await storeSamples(command, root);
-  expect(samples.features).toContain("rooms");
+  expect(samples.features).toContain("undo");
+  const withLogSamples = Object.entries(samples.files)
+    .filter(([, bytes]) => Buffer.from(bytes, "base64").includes("/log/kept"))
+    .map(([name]) => extname(name));
+  expect(withLogSamples).toEqual([".wal"]);
   await expectWhole(samples);
 });
 

@@ -2,7 +2,7 @@
  * Fills a data directory with one sample of each thing that a release can store, with that
  * release's hub and client. The hub is killed, so the directory has a snapshot and a log after it.
  */
-import { existsSync, readdirSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { temporaryFolder } from "../../support/hub.ts";
@@ -14,7 +14,8 @@ import { serveBuild } from "./surface.ts";
 export interface StoredSamples {
   /**
    * Of the release: "defaults", "history" (with schemas, cron, sealed values), "jobs", "notes",
-   * "waiters" (with the limit of returns), "rooms" (with grants to `sasl`).
+   * "waiters" (with the limit of returns), "rooms" (with grants to `sasl`), "undo" (with `forget`,
+   * and the rest of entry format 21).
    */
   readonly features: readonly string[];
   /** A session that is still open, with a write whose reply it has not acknowledged. */
@@ -62,18 +63,39 @@ export async function storeSamples(
       path: "/copse/rules",
       data: JSON.stringify({ version: 1, otherwise: "allow", rules }),
     });
+    const formats = readFileSync(join(build, "packages/tree/src/formats.ts"), "utf8");
+    if (formats.includes("revisedHistory")) features.push("undo");
   }
+  const fill = async (top: string): Promise<void> => {
+    for (const request of writesBelow(top, features)) await done(request);
+    if (features.includes("undo")) await undoAndReap(top, done);
+  };
 
-  for (const request of writesBelow("/snapshot", features)) await done(request);
+  await fill("/snapshot");
   const snapshots = (): string[] =>
     readdirSync(data, { recursive: true, encoding: "utf8" }).filter((name) =>
       name.endsWith(".snap"),
     );
-  const before = snapshots();
-  await done({ op: "create", path: "/filler", data: "x".repeat(100_000) });
-  await done({ op: "set", path: "/filler", data: "" });
-  await until(async () => snapshots().some((name) => !before.includes(name)));
-  for (const request of writesBelow("/log", features)) await done(request);
+  const snapshotAfter = async (...requests: Message[]): Promise<void> => {
+    const before = snapshots();
+    for (const request of requests) await done(request);
+    await until(async () => snapshots().some((name) => !before.includes(name)));
+  };
+  await snapshotAfter(
+    { op: "create", path: "/filler", data: "x".repeat(100_000) },
+    { op: "set", path: "/filler", data: "" },
+  );
+  // A `forget` causes a snapshot, so it can't be among the samples of the log.
+  if (features.includes("undo")) {
+    const path = "/snapshot/kept/secret";
+    const { zxid } = await done({ op: "create", path, data: "leaked" });
+    await snapshotAfter(
+      { op: "setAcl", path, acl: hers },
+      { op: "set", path, data: "replaced" },
+      { op: "forget", path, until: zxid },
+    );
+  }
+  await fill("/log");
   if (features.includes("history")) await useClient(build, hub.url);
   if (features.includes("waiters")) await skipWaiter(hub.url, done);
   if (features.includes("rooms"))
@@ -172,6 +194,22 @@ function writesBelow(top: string, features: readonly string[]): Message[] {
         ]
       : []),
   ];
+}
+
+/** An undo and a reap, both of which have another effect before entry format 21. */
+async function undoAndReap(
+  top: string,
+  done: (request: Message) => Promise<Message>,
+): Promise<void> {
+  const [queue, room] = [`${top}/kept/undone`, `${top}/checked/room`];
+  const { path, zxid } = await done({ op: "putJob", path: queue });
+  await done({ op: "takeJob", path: queue });
+  for (const op of ["tryUndo", "undo"]) await done({ op, path, since: zxid - 1, until: zxid });
+
+  await done({ op: "create", path: `/copse/history${top}/checked`, data: '{"versions":0}' });
+  await done({ op: "create", path: room, room: true, parents: true });
+  for (const op of ["create", "delete"]) await done({ op, path: `${room}/visitor` });
+  await until(async () => (await done({ op: "exists", path: room }))["stat"] === null);
 }
 
 /** A waiter for a permit, and a job whose eleventh return is a crash in entry format 18. */
