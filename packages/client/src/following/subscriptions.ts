@@ -59,7 +59,7 @@ export type ChangeItem = Change;
 export interface Observer {
   /**
    * Receives all znodes, at first and after a gap. The map stays up to date; don't change it.
-   * @param isHidden the znode exists, but may not be seen
+   * @param isHidden the znode may not be seen, so an empty map does not mean that it is missing
    */
   state(znodes: ReadonlyMap<string, LiveZnode>, zxid: number, isHidden: boolean): void;
   /** Receives the changes of one transaction, which the map already includes. */
@@ -281,7 +281,7 @@ export class ClientSubscriptions {
 
   #applyPiece(
     feed: ServerSubscription,
-    { nodes, zxid, more, denied }: SubscriptionPiece,
+    { nodes, zxid, more, denied, forbidden }: SubscriptionPiece,
     isFirst: boolean,
   ): void {
     if (isFirst || feed.arriving === null) {
@@ -296,7 +296,7 @@ export class ClientSubscriptions {
     }
     if (more === true) return;
     feed.znodes = feed.arriving;
-    feed.isHidden = denied === true;
+    feed.isHidden = !!(denied || forbidden);
     feed.arriving = null;
     this.#showState(feed, zxid);
   }

@@ -97,6 +97,8 @@ export interface SubscriptionPiece {
   readonly reset?: boolean;
   /** The znode at the subscription's own path is hidden. */
   readonly denied?: boolean;
+  /** The rules hide the subscription's own path and everything else in its scope. */
+  readonly forbidden?: boolean;
 }
 
 /** Null for no data; "unasked" if the subscription omits data. */
@@ -120,12 +122,21 @@ export function encodePiece(piece: {
   readonly zxid: number;
   readonly nodes: readonly Text[];
   readonly isHidden: boolean;
+  readonly isForbidden?: boolean;
   readonly isLast: boolean;
 }): Text {
-  const { sub, isReset, zxid, nodes, isHidden, isLast } = piece;
+  const { sub, isReset, zxid, nodes, isLast } = piece;
   const head = `{"sub":${sub}${isReset ? ',"reset":true' : ""},"zxid":${zxid},"nodes":[`;
-  const rest = `]${isHidden ? ',"denied":true' : ""}${isLast ? "}" : ',"more":true}'}`;
+  const rest = `]${denialMember(piece)}${isLast ? "}" : ',"more":true}'}`;
   return joinTexts(head, nodes, rest);
+}
+
+/** `forbidden` is a field of its own, because `denied` would make an older client's `ready()` throw. */
+export function denialMember(state: {
+  readonly isHidden: boolean;
+  readonly isForbidden?: boolean;
+}): string {
+  return state.isHidden ? ',"denied":true' : state.isForbidden ? ',"forbidden":true' : "";
 }
 
 /** Without the subscription's number and `more`, so that several share it. */

@@ -1,4 +1,5 @@
 /** A wire format for replies. Frequent ops are written from stored literals and stats. */
+
 import { literal } from "../text/literal.ts";
 import {
   enclose,
@@ -11,6 +12,7 @@ import {
 } from "../text/long-text.ts";
 import { readData, type Value } from "../text/value.ts";
 import type { Refusal } from "./error-code.ts";
+import { denialMember } from "./event.ts";
 import {
   encodeBody,
   encodeFields,
@@ -54,6 +56,7 @@ export interface ReplyWriter {
     state: {
       readonly nodes: readonly Text[];
       readonly isHidden: boolean;
+      readonly isForbidden?: boolean;
       readonly isLast: boolean;
     } | null,
   ): Fields;
@@ -216,8 +219,8 @@ export const jsonReplies: ReplyWriter = {
   page: (name) => new JsonPage(name),
   subscribed: (sub, state) => {
     if (state === null) return `,"sub":${sub},"resumed":true`;
-    const { nodes, isHidden, isLast } = state;
-    const rest = `]${isHidden ? ',"denied":true' : ""}${isLast ? "" : ',"more":true'}`;
+    const { nodes, isLast } = state;
+    const rest = `]${denialMember(state)}${isLast ? "" : ',"more":true'}`;
     return joinTexts(`,"sub":${sub},"resumed":false,"nodes":[`, nodes, rest);
   },
   body: (zxid, fields) =>

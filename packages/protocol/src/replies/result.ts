@@ -181,6 +181,7 @@ export interface Results extends WriteResults {
     readonly resumed: boolean;
     readonly nodes?: readonly SubscribedZnode[];
     readonly denied?: true;
+    readonly forbidden?: true;
     readonly more?: true;
   };
   addWatch: Nothing;

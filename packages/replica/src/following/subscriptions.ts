@@ -166,9 +166,10 @@ export class Subscriptions {
     const body = replies.body(zxid, replies.subscribed(number, null));
     if (missed !== null) return { body, after: () => this.#replay(subscription, missed) };
     const isHidden = this.#isHidden(subscription);
+    const isForbidden = this.#isForbidden(subscription);
     if (this.#mustWait(subscription)) {
       this.#settle(subscription, { kind: "dropped" });
-      const none = { nodes: [], isHidden, isLast: false };
+      const none = { nodes: [], isHidden, isForbidden, isLast: false };
       return { body: replies.body(zxid, replies.subscribed(number, none)) };
     }
     this.#stream(subscription, false);
@@ -176,7 +177,7 @@ export class Subscriptions {
       kind: "subscription",
       body: replies.body(
         zxid,
-        replies.subscribed(number, { ...this.#piece(subscription), isHidden }),
+        replies.subscribed(number, { ...this.#piece(subscription), isHidden, isForbidden }),
       ),
     };
   }
@@ -295,9 +296,10 @@ export class Subscriptions {
     const isReset = state.isReset && state.isFirstPiece;
     const { zxid } = state.reader;
     const isHidden = this.#isHidden(subscription);
+    const isForbidden = this.#isForbidden(subscription);
     const { nodes, isLast } = this.#piece(subscription);
     const { connection, number: sub } = subscription;
-    const piece = encodePiece({ sub, isReset, zxid, nodes, isHidden, isLast });
+    const piece = encodePiece({ sub, isReset, zxid, nodes, isHidden, isForbidden, isLast });
     connection.sendMessage(piece, "subscription");
     if (isLast) this.#catchUp(subscription, zxid);
     this.#unsettled.endTurnOf(subscription);
@@ -313,6 +315,13 @@ export class Subscriptions {
       this.#state.visibility.of(path, znode.acl, znode.parent?.acl ?? null, connection.caller) ===
         "nothing"
     );
+  }
+
+  /** True if the rules can show nothing of a folder. It does not depend on which znodes exist. */
+  #isForbidden({ path, scope, connection: { caller } }: Subscription): boolean {
+    const { rules } = this.#state.tree;
+    if (rules === null || scope === "node" || rules.grants(path, "read", caller)) return false;
+    return !rules.grantsAnyReadBelow(path, levelsOf[scope], caller);
   }
 
   /** Returns false if the subscription gets the resulting state instead. */

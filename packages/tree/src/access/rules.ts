@@ -8,7 +8,7 @@
  * - Rules do not apply at or below `/copse`, except that a quota has the rules of the path that it
  *   limits.
  */
-import { isReserved, type Permission } from "@copse/protocol";
+import { demanded, isReserved, type Permission } from "@copse/protocol";
 import { governedBy, isQuotaPath } from "../quota-paths.ts";
 import { Acl, type Caller, mayDo, mayDoByName, passesAll } from "./acl.ts";
 import { ResultCache } from "./result-cache.ts";
@@ -111,6 +111,30 @@ export class Rules {
       if (isDeep && mayDo(aclOf([rule], segments, false), "read", caller)) isCovered = true;
     });
     return isCovered;
+  }
+
+  /**
+   * True if the caller may read some possible znode below the path.
+   * @param levels how far below
+   */
+  grantsAnyReadBelow(path: string, levels: number, caller: Caller): boolean {
+    // The root has `/copse` below it.
+    if (path === "/" || isReserved(path) || passesAll(caller)) return true;
+    const names = path.slice(1).split("/");
+    const reaching = this.#document.rules.filter(
+      ({ segments, isDeep }) =>
+        (isDeep || segments.length > names.length) &&
+        segments.length <= names.length + levels &&
+        segments.every(
+          (one, at) => at >= names.length || one.kind === "any" || one.name === names[at],
+        ),
+    );
+    if (this.otherwise === "allow" && !coversAll(reaching, names.length, levels)) return true;
+    return reaching.some((rule) =>
+      rule.hasVariables
+        ? rule.grants.some((grant) => mayReadSomewhere(grant, names, caller))
+        : mayDo(this.#aclOf([rule], names, false), "read", caller),
+    );
   }
 
   explain(
@@ -221,6 +245,38 @@ function aclOf(rules: readonly Rule[], segments: readonly string[], isUnconditio
     );
   });
   return new Acl(items);
+}
+
+/** True if these rules, which reach below a path of this depth, leave no name there unmatched. */
+function coversAll(rules: readonly Rule[], depth: number, levels: number): boolean {
+  const general = rules.filter(({ segments }) =>
+    segments.every(({ kind }, at) => at < depth || kind === "any"),
+  );
+  for (let length = depth + 1; length <= depth + levels; length++) {
+    if (general.some(({ isDeep, segments }) => isDeep && segments.length <= length)) return true;
+    if (!general.some(({ segments }) => segments.length === length)) return false;
+  }
+  return true;
+}
+
+/** A variable beyond `names` may have any value that the caller has proved. */
+function mayReadSomewhere(grant: RuleGrant, names: readonly string[], caller: Caller): boolean {
+  const values = new Map<number, readonly string[]>();
+  const segments = [...names];
+  for (const [at, { scheme, id }] of demanded(grant.item).entries()) {
+    const segment = grant.variables[at];
+    if (segment == null) continue;
+    const prefix = id.slice(0, id.indexOf("{"));
+    const allowed = segment < names.length ? [names[segment]] : values.get(segment);
+    const proved = caller.identities
+      .filter((one) => one.scheme === scheme && one.id.startsWith(prefix))
+      .map((one) => one.id.slice(prefix.length))
+      .filter((value) => allowed?.includes(value) ?? true);
+    if (proved.length === 0) return false;
+    values.set(segment, proved);
+    segments[segment] = proved[0]!;
+  }
+  return mayDo(new Acl([grantedTo(grant, segments)]), "read", caller);
 }
 
 function ownBytes({ grants, hasVariables }: Rule): number {
