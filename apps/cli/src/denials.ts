@@ -14,10 +14,13 @@ export function adviceFor(error: CopseError, token: () => string | undefined): s
   return `to see why: copse explain ${permission ?? "write"} ${shellWord(path)}`;
 }
 
+export const unsignedNote =
+  "COPSE_HUB_SECRET has signed no token, because COPSE_URL may be another hub. If it is the same hub, pass --url, or set COPSE_HUB_ADVERTISE to that URL";
+
 /** Returns null unless the command was refused after it had declined to use the hub's secret. */
 export function unsignedAdvice({ code }: CopseError, shared: () => SharedFlags): string | null {
   return ["AUTH_FAILED", "NO_AUTH", "READ_ONLY"].includes(code) && shared().isSecretUnused
-    ? "COPSE_HUB_SECRET has signed no token, because COPSE_URL may be another hub. If it is the same hub, pass --url, or set COPSE_HUB_ADVERTISE to that URL"
+    ? unsignedNote
     : null;
 }
 

@@ -82,7 +82,7 @@ const presentShown = 5;
 
 /**
  * Reads a subtree as of one moment, parents first.
- * @throws CopseError NO_NODE
+ * @throws CopseError NO_NODE, NO_AUTH
  * @example const znodes = await readSubtree(copse, "/config", { data: false });
  */
 export function readSubtree(
@@ -98,8 +98,10 @@ export function readSubtree(
       {
         state: (znodes) => {
           stop();
-          if (znodes.size > 0) resolve([...znodes.values()]);
-          else reject(new CopseError("NO_NODE", "the znode does not exist", { path }));
+          if (znodes.size > 0) return resolve([...znodes.values()]);
+          const missing = new CopseError("NO_NODE", "the znode does not exist", { path });
+          // An empty state may be a hidden folder, which only a read refuses.
+          copse.exists(path).then(() => reject(missing), reject);
         },
         changes: () => {},
         failed: reject,

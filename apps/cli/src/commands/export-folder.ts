@@ -1,9 +1,11 @@
 /** export --dir: a subtree as a folder of files, for apply. */
+
 import { carrySubtree } from "@copse/client/subtree";
 import { listFolder } from "../folders/folder-listing.ts";
 import { writeFolder } from "../folders/folder-writing.ts";
 import { lostChangesOf } from "../folders/lost-changes.ts";
 import { note, type SharedFlags, withClient } from "../terminal.ts";
+import { refusePartialExport } from "../unsigned-export.ts";
 
 export async function exportFolder(
   path: string,
@@ -11,6 +13,7 @@ export async function exportFolder(
   shared: SharedFlags,
 ): Promise<void> {
   await withClient(shared, { readOnly: true }, async (copse) => {
+    await refusePartialExport(copse, path, shared);
     const { znodes, ephemerals } = await carrySubtree(copse, path);
     const kept = znodes.filter(({ kind }) => kind?.ttl === undefined && kind?.container !== true);
     const lost = await lostChangesOf(copse, path, folder, kept);

@@ -18,8 +18,11 @@ export async function showOwners(path: string, shared: SharedFlags): Promise<voi
     const znodes = await readSubtree(copse, path);
     const folder = childrenIn(znodes);
     const group = znodes.find((znode) => znode.path === `${path}/workers`);
-    if (group === undefined)
+    if (group === undefined) {
+      // It throws if the folder is only hidden.
+      await copse.exists(`${path}/workers`);
       throw new CopseError("NO_NODE", "no worker has ever owned keys here", { path });
+    }
     const partitions = fleetIn(jsonIn(group.data))?.partitions;
     const keys =
       partitions !== undefined

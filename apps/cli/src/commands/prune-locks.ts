@@ -81,7 +81,7 @@ async function settingsOf(copse: Copse): Promise<Set<string>> {
   const paths = new Set<string>();
   for (const root of ["/copse/quota", "/copse/history"]) {
     const znodes = await readSubtree(copse, root, { data: false }).catch((error: unknown) => {
-      if (isCopseError(error, "NO_NODE")) return [];
+      if (isCopseError(error, "NO_NODE") || isCopseError(error, "NO_AUTH")) return [];
       throw error;
     });
     for (const { path, stat } of znodes)

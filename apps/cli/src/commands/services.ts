@@ -105,7 +105,11 @@ async function readService(copse: Copse, path: string): Promise<ServiceListing> 
           if (isHidden || found.get(path)?.isDenied)
             reject(new CopseError("NO_AUTH", "needs the permission to read", { path }));
           else if (found.has(path)) resolve([...found.values()]);
-          else reject(new CopseError("NO_NODE", "unknown service", { path }));
+          // The read is refused if the folder is only hidden.
+          else
+            copse
+              .exists(path)
+              .then(() => reject(new CopseError("NO_NODE", "unknown service", { path })), reject);
         },
         changes: () => {},
         failed: reject,

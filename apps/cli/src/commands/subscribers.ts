@@ -1,5 +1,7 @@
 /** subscribers, rollouts and withdraw. */
+
 import { setTimeout as after } from "node:timers/promises";
+import { type Copse, CopseError, isCopseError } from "@copse/client";
 import {
   type RolloutAuthor,
   type RunningRollout,
@@ -102,6 +104,9 @@ function troubleOf(group: Pick<ShownCanary, "rejected" | "failed" | "lost">): st
 export async function listRollouts(shared: SharedFlags): Promise<void> {
   await withClient(shared, { readOnly: true }, async (copse) => {
     const running = await rollouts(copse);
+    const refusal = await refusalOfOthers(copse, running);
+    if (refusal !== null && running.length === 0) throw refusal;
+    if (refusal !== null) note(`warning: the list is incomplete: ${refusal.message}`);
     if (shared.output === "json") return print(JSON.stringify(running));
     if (running.length === 0) return note("no rollout runs");
     const rows = running.map(({ path, startedAt, canary, author, ...hold }) => [
@@ -118,6 +123,28 @@ export async function listRollouts(shared: SharedFlags): Promise<void> {
     const heads = ["path", "share", "showing", "trouble", "others", "since", "left", "by", "why"];
     printTable([heads, ...rows]);
   });
+}
+
+/** Returns why the caller may not see all rollouts, or null. */
+async function refusalOfOthers(
+  copse: Copse,
+  shown: readonly RunningRollout[],
+): Promise<CopseError | null> {
+  try {
+    const { children, stat } = await copse.children("/copse/rollout");
+    for (const path of children.map(decodeURIComponent))
+      if (!shown.some((one) => one.path === path))
+        await copse.calls.read({ op: "subscribers", path, ask: false }, {});
+    if (children.length === stat.numChildren) return null;
+    return new CopseError(
+      "NO_AUTH",
+      "needs the permissions to read and to write the znode of a rollout",
+    );
+  } catch (error) {
+    if (isCopseError(error, "NO_NODE")) return null;
+    if (isCopseError(error, "NO_AUTH")) return error;
+    throw error;
+  }
 }
 
 export function nameOf({ identities, name }: RolloutAuthor): string {

@@ -33,6 +33,7 @@ import {
   withClient,
 } from "../terminal.ts";
 import { decodeFile, inWords } from "../text-files.ts";
+import { refusePartialExport } from "../unsigned-export.ts";
 import { withoutAcls } from "./acls.ts";
 
 export interface ExportFlags {
@@ -51,6 +52,7 @@ export async function exportTree(
   const isPlain = format === "1";
   const file = given === "-" ? undefined : given;
   await withClient(shared, { readOnly: true }, async (copse) => {
+    await refusePartialExport(copse, path, shared);
     const carried = await carrySubtree(copse, path, { ephemerals });
     const znodes = acls && !isPlain ? await withAcls(copse, path, carried.znodes) : carried.znodes;
     const salt = isPlain ? null : ((await copse.ensemble()).salt ?? "");

@@ -20,6 +20,7 @@ import {
   note,
   print,
   type SharedFlags,
+  shellWord,
   shownDataOf,
   withClient,
 } from "../terminal.ts";
@@ -284,6 +285,10 @@ export async function watch(
     try {
       for await (const change of changes) {
         print(shared.output === "json" ? JSON.stringify(change) : changeLine(change));
+        if (change.kind === "denied" && change.path === path && shared.output === "text")
+          note(
+            `copse: NO_AUTH: needs the permission to read (${path}); to see why: copse explain read ${shellWord(path)}`,
+          );
         if (--left <= 0) return;
       }
     } catch (error) {

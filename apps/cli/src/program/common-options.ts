@@ -1,6 +1,7 @@
 /** The options that all commands share. */
 
 import { type Command, Option } from "commander";
+import { unsignedNote } from "../denials.ts";
 import { findDevHub } from "../dev-address.ts";
 import { UsageError } from "../exit-code.ts";
 import { duration } from "../settings/flags.ts";
@@ -131,6 +132,11 @@ export function addCommonOptions(program: Command): FlagSource {
   let why: string | undefined;
   let hubFlags: readonly string[] = [];
   let ofConfig: SharedFlags | undefined;
+  const noteUnsigned = (output: SharedFlags["output"]): void => {
+    if (ofConfig?.isSecretUnused && ofConfig.output === output) note(`warning: ${unsignedNote}`);
+  };
+  // With JSON, a failure is the only line on standard error, and has this as its advice.
+  program.hook("postAction", () => noteUnsigned("json"));
   program.hook("preAction", async (_, command) => {
     why = command.opts<{ why?: string }>().why;
     const { config } = command.optsWithGlobals<{ config?: string }>();
@@ -145,6 +151,7 @@ export function addCommonOptions(program: Command): FlagSource {
     if (config === undefined && !preferDevHub(program, command) && usesHubVariables(command)) {
       const { accessByVariables } = await import("../setup/variable-access.ts");
       ofConfig = await accessByVariables(flagsFrom(["cli", "env"]));
+      noteUnsigned("text");
     }
     if (config === undefined || !takesHubConfig(command)) return;
     // Lazy: it loads the code of a server.
