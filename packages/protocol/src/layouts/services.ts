@@ -48,6 +48,8 @@ export interface RegisteredInstance {
 }
 
 export const servicesRoot = "/services";
+/** The URL of an instance that leaves, if its quota has no room for `isDraining`. */
+export const leftUrl = "-";
 const markPrefix = "drained:";
 
 /** Why callers skip this registration, or null. */
@@ -92,8 +94,8 @@ export function withStates<Found extends RegisteredInstance>(
   });
 }
 
-function ownStateOf({ weight, isDraining, drainedBy }: ServiceInstance): InstanceState {
-  if (weight === 0) return "draining";
+function ownStateOf({ url, weight, isDraining, drainedBy }: ServiceInstance): InstanceState {
+  if (weight === 0 || url === leftUrl) return "draining";
   if (!isDraining) return "healthy";
   return drainedBy === "check" ? "unhealthy" : drainedBy === "operator" ? "drained" : "draining";
 }

@@ -170,7 +170,12 @@ export class JobLease {
   release(): Promise<void> {
     this.end("the job was released");
     if (this.#own !== null)
-      this.#released ??= removeOwn(this.#queue.copse, this.#own.guard, this.#own.session);
+      this.#released ??= removeOwn(this.#queue.copse, this.#own.guard, this.#own.session).catch(
+        (error: unknown) => {
+          this.#released = undefined;
+          throw error;
+        },
+      );
     return this.#released ?? Promise.resolve();
   }
 

@@ -11,6 +11,7 @@ import {
   type ShownSubscribers,
   type ShownTrial,
 } from "@copse/client/subscribers";
+import { isGone, repeatCleanUp } from "../waiting/own-znode.ts";
 import { withRetries } from "../waiting/retries.ts";
 
 /** A new value for `rollout`. */
@@ -131,16 +132,19 @@ export class Canaries {
     });
   }
 
-  /** A canary that can't be withdrawn is gone already, or goes with the session. */
+  /** It never throws. A refused withdrawal is repeated while the session lives. */
   async withdraw(why: string): Promise<void> {
     const begun = this.#begun.splice(0);
     const timeoutMs = this.#copse.sessionTimeoutMs;
-    const calls = begun.map(({ path, guard }) =>
-      withRetries(this.#copse, this.#copse.sessionSignal, () =>
-        this.#copse.calls.write({ op: "withdraw", path }, { guard, why, timeoutMs }),
-      ),
-    );
-    await Promise.allSettled(calls);
+    const [copse, session] = [this.#copse, this.#copse.sessionSignal];
+    const calls = begun.map(({ path, guard }) => {
+      const attempt = (): Promise<unknown> =>
+        copse.calls.write({ op: "withdraw", path }, { guard, why, timeoutMs });
+      return withRetries(copse, session, attempt).catch((error: unknown) => {
+        if (!isGone(error)) void repeatCleanUp(copse, session, attempt);
+      });
+    });
+    await Promise.all(calls);
   }
 
   /** Returns who has withdrawn one of them, if a member remembers it. */

@@ -6,16 +6,12 @@
  * - The znode says that it is draining before it is deleted, because callers keep an address that
  *   merely vanishes.
  */
-import { type Copse, isCopseError } from "@copse/client";
-import { markPathOf } from "../layouts.ts";
-import {
-  type KeepOptions,
-  type PersistentEphemeral,
-  persistentEphemeral,
-} from "../persistent-ephemeral.ts";
+import { type Copse, type Data, isCopseError } from "@copse/client";
+import { leftUrl, markPathOf } from "../layouts.ts";
 import { childPath } from "../waiting/arguments.ts";
 import { Backoff } from "../waiting/backoff.ts";
 import { awaitCallback } from "../waiting/callback.ts";
+import { type KeepOptions, keepEphemeral, type PersistentEphemeral } from "../waiting/keeper.ts";
 import { ignoreFailure } from "../waiting/own-znode.ts";
 import { nameOf } from "../waiting/paths.ts";
 import { warn } from "../waiting/report.ts";
@@ -99,12 +95,13 @@ export class Registrar {
     await this.#health.once(signal);
     const create = (): Promise<PersistentEphemeral> => {
       this.#text = this.#wanted();
-      return persistentEphemeral(this.#copse, path, this.#text, {
+      return keepEphemeral(this.#copse, path, this.#text, {
         signal,
         acl,
         onError,
         otherPath,
         takesOver: true,
+        lastData: (stored) => this.#drainingForms(stored),
       });
     };
     const kept = await create().catch((error: unknown) => {
@@ -284,9 +281,21 @@ export class Registrar {
     await awaitCallback(clock, AbortSignal.abort(), closeMsMax, () => this.#close());
   }
 
+  /** A full quota accepts only data that does not grow, so each form is shorter than the last. */
+  #drainingForms(stored: Data): readonly string[] {
+    const forms = [
+      { ...this.#offer, isDraining: true },
+      { url: this.#offer.url, isDraining: true },
+      // Older callers know only the weight.
+      { url: leftUrl, weight: 0 },
+      { url: leftUrl },
+    ].map((form) => JSON.stringify(form));
+    return forms.some((form) => form === stored) ? [] : forms;
+  }
+
   #close(): Promise<void> {
     this.#isLeaving = true;
-    // The hub applies a client's writes in order, so the delete need not wait for this one.
+    // It is sent at once, because the client may be closed in this tick.
     if (!this.#kept.signal.aborted && this.#text !== this.#wanted())
       this.#write().catch(ignoreFailure);
     return this.#kept.close();

@@ -21,7 +21,7 @@ export interface Handle {
    * @throws the signal's reason
    */
   run<T>(work: (signal: AbortSignal) => T | Promise<T>): Promise<T>;
-  /** Releases the lock. Calling it again has no effect. */
+  /** Releases the lock. If the hub refuses, it rejects, and the client keeps trying. */
   close(): Promise<void>;
   /** Calls `close()` at the end of an `await using` block. */
   [Symbol.asyncDispose](): Promise<void>;

@@ -55,6 +55,11 @@ export interface KeepOptions extends OwnedOptions, OutageOptions {
   readonly takesOver?: boolean | undefined;
 }
 
+interface KeeperOptions extends KeepOptions {
+  /** Returns the data that the znode should have when it is deleted. The first accepted form counts. */
+  readonly lastData?: (stored: Data) => readonly Data[];
+}
+
 /** If a program keeps deleting the znode sooner than this, it is created again after a pause. */
 const healthyMs = 1_000;
 const quickRepairsMax = 3;
@@ -66,7 +71,7 @@ export async function keepEphemeral(
   copse: Copse,
   path: string,
   data: Data,
-  { signal, ...options }: KeepOptions,
+  { signal, ...options }: KeeperOptions,
   create: typeof createOwned = createOwned,
 ): Promise<PersistentEphemeral> {
   signal?.throwIfAborted();
@@ -109,7 +114,7 @@ class Keeper implements PersistentEphemeral {
     copse: Copse,
     path: string,
     data: Data,
-    { acl, otherPath, onError, takesOver }: KeepOptions,
+    { acl, otherPath, onError, takesOver, lastData }: KeeperOptions,
     create: typeof createOwned,
   ) {
     this.#createOwned = create;
@@ -125,7 +130,7 @@ class Keeper implements PersistentEphemeral {
       this.#isFirst = (error) => (error === undefined ? resolve() : reject(error));
     });
     this.#outages = reportOutages(copse, `the ephemeral ${path}`, onError);
-    this.#kept = this.#keep().finally(this.#outages.close);
+    this.#kept = this.#keep(lastData).finally(this.#outages.close);
   }
 
   get token(): number {
@@ -174,7 +179,7 @@ class Keeper implements PersistentEphemeral {
     this.#isFirst(reason);
   }
 
-  async #keep(): Promise<void> {
+  async #keep(lastData: KeeperOptions["lastData"]): Promise<void> {
     const { signal } = this.#ended;
     const copse = this.#copse;
     const backoff = new Backoff(copse);
@@ -200,8 +205,25 @@ class Keeper implements PersistentEphemeral {
         await backoff.wait(signal);
       }
     }
-    if (this.#czxid !== 0) await removeOwn(copse, this.guard, this.#session).catch(ignoreFailure);
+    const { guard } = this;
+    const prepare = lastData && (() => this.#writeLast(guard, lastData));
+    if (this.#czxid !== 0)
+      await removeOwn(copse, guard, this.#session, prepare).catch(ignoreFailure);
     this.#czxid = 0;
+  }
+
+  /** Only an error that passes delays the deletion. */
+  async #writeLast(guard: Guard, lastData: (stored: Data) => readonly Data[]): Promise<void> {
+    await this.#newestSet.catch(ignoreFailure);
+    for (const data of lastData(this.#stored))
+      try {
+        await this.#copse.set(guard.path, data, { guard, signal: this.#session });
+        this.#stored = data;
+        return;
+      } catch (error) {
+        if (isPassing(error)) throw error;
+        if (!isCopseError(error, "QUOTA_EXCEEDED")) return;
+      }
   }
 
   /** Waits until the znode is deleted. */

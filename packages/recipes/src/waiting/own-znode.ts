@@ -4,6 +4,7 @@
  * Invariant: a znode is recognized by its czxid, because another one may get its path.
  */
 import { type Copse, CopseError, type Guard, isCopseError, type Stat } from "@copse/client";
+import { Backoff } from "./backoff.ts";
 import { pause, withRetries } from "./retries.ts";
 
 const goneCodes = ["NO_NODE", "GUARD_FAILED", "SESSION_EXPIRED", "CLOSED"] as const;
@@ -38,23 +39,69 @@ export function vanished(
   });
 }
 
-export async function removeOwn(copse: Copse, guard: Guard, session: AbortSignal): Promise<void> {
+/** The znodes whose deletion the hub has refused. */
+const refused: WeakSet<Guard> = new WeakSet();
+
+/**
+ * If the hub refuses, this throws, and repeats the deletion while the session lives.
+ * @param prepare runs before each attempt
+ */
+export async function removeOwn(
+  copse: Copse,
+  guard: Guard,
+  session: AbortSignal,
+  prepare?: () => Promise<void>,
+): Promise<void> {
+  const attempt = (): Promise<void> => remove(copse, guard, session, prepare);
+  try {
+    await attempt();
+  } catch (error) {
+    if (!refused.has(guard)) void repeatCleanUp(copse, session, attempt);
+    refused.add(guard);
+    throw error;
+  }
+}
+
+/** Repeats a refused write until it succeeds, or its znode or its session is gone. */
+export async function repeatCleanUp(
+  copse: Copse,
+  session: AbortSignal,
+  attempt: () => Promise<unknown>,
+): Promise<void> {
+  const backoff = new Backoff(copse);
+  do await backoff.wait(session);
+  while (!session.aborted && !(await attempt().then(() => true, isGone)));
+}
+
+export function isGone(error: unknown): boolean {
+  return goneCodes.some((code) => isCopseError(error, code));
+}
+
+async function remove(
+  copse: Copse,
+  guard: Guard,
+  session: AbortSignal,
+  prepare: (() => Promise<void>) | undefined,
+): Promise<void> {
   const { path } = guard;
   let condition: Guard | undefined = guard;
   while (!session.aborted) {
     try {
+      if (prepare) await prepare();
+      if (session.aborted) return;
       if (condition === undefined && !(await copse.ephemerals(path)).includes(path)) return;
       await copse.delete(path, { guard: condition });
       return;
     } catch (error) {
-      if (goneCodes.some((code) => isCopseError(error, code))) return;
+      if (isGone(error)) return;
       // A guard needs the permission to read. Without it, the znode must not block others either.
-      if (condition && isCopseError(error, "NO_AUTH")) condition = undefined;
+      // A later attempt keeps the guard, because the session may have another znode there by then.
+      if (condition && !refused.has(guard) && isCopseError(error, "NO_AUTH")) condition = undefined;
       else if (!isCopseError(error) || !error.retryable) throw error;
       await pause(copse, removeRetryMs);
     }
   }
 }
 
-/** The znode is then deleted with its session. */
+/** The znode is then deleted later, at the latest with its session. */
 export function ignoreFailure(): void {}

@@ -259,7 +259,10 @@ export class Place {
     const own = this.#own;
     this.tenure.fail("CLOSED", "the lock was released", own?.guard.path ?? this.#queue);
     if (own === null) return Promise.resolve();
-    this.#removed ??= removeOwn(this.#copse, own.guard, own.session);
+    this.#removed ??= removeOwn(this.#copse, own.guard, own.session).catch((error: unknown) => {
+      this.#removed = undefined;
+      throw error;
+    });
     return this.#removed;
   }
 
