@@ -122,7 +122,10 @@ export class Copse extends Operations {
     this.#session = new ClientSession(session, this.#ports, this.#endpoints, this.#outbox, {
       state: (state) => this.#onStateChange(state),
       status: () => this.dispatchEvent(new SessionEvent("status", this.#session.status)),
-      identities: (hasLostAny) => {
+      identities: (hasLostAny, hasGainedAny) => {
+        const { facts, isWelcoming } = this.#session;
+        if (hasLostAny || (isWelcoming && facts.seenZxid > 0)) this.#watches.mayHaveMissed = true;
+        if (hasGainedAny) this.#watches.loggedIn(facts.zxid);
         if (hasLostAny) {
           this.#place.user++;
           this.#subscriptions.userChanged();

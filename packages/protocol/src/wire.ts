@@ -1,7 +1,9 @@
 /** The protocol of a connection. Only JSON has subscriptions. */
+import type { Identity } from "./acl.ts";
 import { type Chunk, chunk, type DecodedFrame } from "./frame.ts";
 import {
   encodeAuthEvent,
+  encodeRevokedEvent,
   encodeWatchEvent,
   expiredEvent,
   freshEvent,
@@ -32,6 +34,7 @@ export interface EventWriter {
   report?(path: string): Chunk;
   /** @param expiresAt ms since the epoch */
   identityEnds(identity: string, expiresAt: number): Chunk | null;
+  revoked?(left: readonly Identity[], endsAt: number): Chunk;
 }
 
 export interface Wire {
@@ -52,5 +55,6 @@ export const jsonWire: Wire = {
     report: (path) => chunk(JSON.stringify({ event: "report", path })),
     expired: () => chunk(expiredEvent),
     identityEnds: (identity, expiresAt) => chunk(encodeAuthEvent(identity, expiresAt)),
+    revoked: (left, endsAt) => chunk(encodeRevokedEvent(left, endsAt)),
   },
 };

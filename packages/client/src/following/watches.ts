@@ -31,6 +31,8 @@ interface WatchPosition {
 }
 
 export class Watches {
+  /** True after a logout or a reconnect, because the hub may not report what it has withheld. */
+  mayHaveMissed = false;
   readonly #listeners: Record<WatchMode, Map<string, Set<WatchListener>>> = {
     persistent: new Map(),
     recursive: new Map(),
@@ -108,6 +110,15 @@ export class Watches {
     for (const mode of ["persistent", "recursive"] as const) {
       for (const path of this.#listeners[mode].keys()) this.#setAgain(mode, path);
     }
+  }
+
+  /** The client has a new identity, which may show changes that were hidden. */
+  loggedIn(zxid: number): void {
+    if (!this.mayHaveMissed) return;
+    for (const mode of ["persistent", "recursive"] as const)
+      for (const path of this.#listeners[mode].keys())
+        if (this.#position.zxid !== zxid || !this.#position.heard.has(`resync ${path}`))
+          this.#notifyListeners(mode, path, { event: "resync", path, zxid });
   }
 
   /** False if it was delivered before. */

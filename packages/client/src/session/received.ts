@@ -220,6 +220,7 @@ function fits(message: unknown): message is UncheckedMessage {
   }
   if (watchEvents.has(event)) return isPath(path) && zxid !== undefined;
   if (event === "queue") return isPath(path);
+  if (event === "revoked") return areProved(message);
   if (event === "alive") return zxid !== undefined;
   if (event === "auth") return isText(message["identity"]) && isCount(message["expiresAt"]);
   return isText(event);

@@ -46,6 +46,8 @@ export class Renewal {
   #isRenewing = false;
   #heldRequest: PendingRequest | null = null;
   #refusals = 0;
+  /** Above 0 while the connection goes on after its token was revoked: the pause between calls of `auth`. */
+  #revokedMs = 0;
   refusal: CopseError | null = null;
   #cancel: () => void = () => {};
   #resolve: (credentials: readonly Credential[]) => void = () => {};
@@ -81,6 +83,7 @@ export class Renewal {
   }
 
   forConnect(): Promise<readonly Credential[]> | null {
+    this.#revokedMs = 0;
     return this.#getCredentials === undefined
       ? null
       : this.#requestCredentials(this.#refusals > 0 ? "refused" : "connect");
@@ -106,7 +109,7 @@ export class Renewal {
     readonly time?: number;
   }): void {
     const now = this.#ports.wallNow?.() ?? 0;
-    this.#refusals = 0;
+    this.#refusals = this.#revokedMs = 0;
     this.error = undefined;
     this.refusal = null;
     if (time !== undefined) this.#offsetMs = time - now;
@@ -115,15 +118,22 @@ export class Renewal {
     if (expiresAt !== null && now + this.#offsetMs >= expiresAt)
       this.#offsetMs = expiresAt - now - unknownMs;
     this.#endsAt = expiresAt;
-    const hasLostAny = this.#identities.some(
-      (old) => !identities.some(({ scheme, id }) => scheme === old.scheme && id === old.id),
-    );
+    const before = this.#identities;
     this.#identities = Object.freeze([...identities]);
-    this.#events.changed(hasLostAny);
+    this.#events.changed(hasOthers(before, identities), hasOthers(identities, before));
   }
 
   refused(error: CopseError): void {
     if (++this.#refusals > 1) this.refusal = error;
+  }
+
+  /** A revocation has left the connection open, with these identities. */
+  revoked(left: Parameters<Renewal["proved"]>[0]): void {
+    const hadToken = this.#identities.some(isToken);
+    this.proved(left);
+    if (!hadToken || this.#identities.some(isToken) || !this.#getCredentials) return;
+    this.#revokedMs = 250;
+    this.expiring();
   }
 
   expiring(): void {
@@ -150,6 +160,7 @@ export class Renewal {
   }
 
   end(): void {
+    this.#revokedMs = 0;
     this.#cancel();
     this.#resolve([]);
   }
@@ -187,8 +198,13 @@ export class Renewal {
   async #renew(heldRequest: PendingRequest | null): Promise<void> {
     let credential: Credential | undefined;
     try {
-      const credentials = await this.#requestCredentials("expiring");
-      credential = credentials.find(({ scheme }) => scheme === "token");
+      const credentials = await this.#requestCredentials(this.#revokedMs ? "refused" : "expiring");
+      credential = credentials.find(isToken);
+      // The user has logged out.
+      if (!credential) this.#revokedMs = 0;
+      // The hub would close the connection, which still follows the public values.
+      if (this.#revokedMs && credential?.credential === this.sent.find(isToken)?.credential)
+        credential = undefined;
       if (this.isOtherUser(credentials)) {
         this.#settle(heldRequest);
         return this.#events.otherUser();
@@ -197,8 +213,14 @@ export class Renewal {
     } catch {
       // Without renewal, the identities expire.
     }
-    if (credential === undefined) this.#settle(heldRequest);
-    else {
+    if (credential === undefined) {
+      this.#settle(heldRequest);
+      this.#revokedMs = Math.min(2 * this.#revokedMs, refusedMsMax);
+      this.#cancel();
+      if (this.#revokedMs)
+        this.#cancel = this.#ports.after(this.#revokedMs, () => this.#revokedMs && this.expiring());
+    } else {
+      this.#revokedMs = 0;
       this.#heldRequest = null;
       if (heldRequest !== null) Object.assign(heldRequest.message, credential);
       else
@@ -224,13 +246,23 @@ export class Renewal {
 }
 
 export interface RenewalEvents {
-  readonly changed: (hasLostAny: boolean) => void;
+  readonly changed: (hasLostAny: boolean, hasGainedAny: boolean) => void;
   readonly flush: () => void;
   readonly otherUser: () => void;
 }
 
+function isToken({ scheme }: Credential | Identity): boolean {
+  return scheme === "token";
+}
+
+function hasOthers(identities: readonly Identity[], known: readonly Identity[]): boolean {
+  return identities.some(
+    (one) => !known.some(({ scheme, id }) => scheme === one.scheme && id === one.id),
+  );
+}
+
 function subjectOf(credentials: readonly Credential[]): string | null {
-  const token = credentials.find(({ scheme }) => scheme === "token");
+  const token = credentials.find(isToken);
   try {
     const payload = token!.credential.split(".")[1]!.replace(/-/g, "+").replace(/_/g, "/");
     const { iss, sub } = JSON.parse(atob(payload)) as { iss: unknown; sub: unknown };

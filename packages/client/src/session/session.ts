@@ -423,6 +423,7 @@ export class ClientSession {
     if (message["event"] === "ping") this.#sendPing();
     else if (message["event"] === "alive") this.#onAlive(message["zxid"] as number);
     else if (message["event"] === "auth") this.renewal.expiring();
+    else if (message["event"] === "revoked") this.renewal.revoked(message);
     else if (message["event"] === "session") this.expire("the session has expired");
     else if (message["event"] === "fresh") {
       this.#attempts.isStale = false;

@@ -246,6 +246,8 @@ export class Relay {
     for (const message of [JSON.parse(text)].flat() as RelayMessage[]) {
       const { id, sub, event } = message;
       if (event === "fresh") this.#welcome &&= { ...this.#welcome, stale: undefined };
+      if (event === "revoked")
+        this.#welcome &&= { ...this.#welcome, expiresAt: undefined, ...message, event: undefined };
       if (id !== undefined) {
         const receive = this.#pendingReplies.get(id as number);
         this.#pendingReplies.delete(id as number);

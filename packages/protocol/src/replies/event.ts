@@ -1,5 +1,6 @@
 /** Messages from the server that are no replies. */
 
+import type { Identity } from "../acl.ts";
 import { type Chunk, chunksOf } from "../frame.ts";
 import { literal } from "../text/literal.ts";
 import {
@@ -44,6 +45,12 @@ export const expiredEvent = '{"event":"session","state":"expired"}';
  */
 export function encodeAuthEvent(identity: string, expiresAt: number): string {
   return `{"event":"auth","identity":${JSON.stringify(identity)},"expiresAt":${expiresAt}}`;
+}
+
+/** @param endsAt Infinity if none of the remaining identities expires */
+export function encodeRevokedEvent(identities: readonly Identity[], endsAt: number): string {
+  const expiresAt = Number.isFinite(endsAt) ? endsAt : undefined;
+  return JSON.stringify({ event: "revoked", identities, expiresAt });
 }
 
 /** Tells a watch that a znode has changed, without its data. */

@@ -7,7 +7,7 @@
  * - A ping is answered only after it has restarted the timer.
  */
 import { closeCode, type Revoke } from "@copse/protocol";
-import type { Session, Tree, Txn, TxnResult, WriteTxn } from "@copse/tree";
+import type { Identities, Session, Tree, Txn, TxnResult, WriteTxn } from "@copse/tree";
 import type { Budgets } from "../connections/budgets.ts";
 import type { Connection } from "../connections/connection.ts";
 import type { Turn } from "../connections/turn.ts";
@@ -228,15 +228,26 @@ export class Sessions {
           held !== connection.identities.held &&
           this.#bySession.get(connection.session.id) === connection
         )
-          identityExpiry.identified(connection, held);
+          this.#takeIdentities(connection, held);
       } else {
         const held = connection.identities.held.without(
           identity,
           before ?? Number.POSITIVE_INFINITY,
         );
-        if (held !== connection.identities.held) identityExpiry.identified(connection, held);
+        if (held !== connection.identities.held) this.#takeIdentities(connection, held);
       }
     }
+  }
+
+  /** Tells the client what a revocation has left, unless its session ends anyway. */
+  #takeIdentities(connection: Connection, held: Identities): void {
+    const { identityExpiry, tree } = this.#state;
+    const { session, identities } = connection;
+    const before = identities.held.all.length;
+    identityExpiry.identified(connection, held);
+    const { all, endsAt } = identities.held;
+    if (all.length < before && !(session && tree.sessions.get(session.id)?.isRevoked))
+      connection.sendEvent((events) => events.revoked?.(all, endsAt) ?? null);
   }
 
   /** Restarts the timers that a lost member had. */
