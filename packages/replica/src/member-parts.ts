@@ -207,7 +207,7 @@ export function connectedParts(
     ensemble,
   });
   const applicants = new Applicants({ ...given, holders, visibility, policy, roster });
-  const openings = new Openings({ ...given, budgets, holders, proposals });
+  const openings = new Openings({ ...given, budgets, holders, proposals, sessions });
   const admission = new Admission(options, {
     ...given,
     availability,

@@ -6,6 +6,7 @@ import type { Stat } from "@copse/protocol";
 import type { Copse } from "../client.ts";
 import type { Observer } from "../following/subscriptions.ts";
 import type { ReaderSources, SourceEvent } from "../reader/sources.ts";
+import { pauseMs } from "../reader/timing.ts";
 import type { ClientPorts } from "../transport/transport.ts";
 
 /**
@@ -42,7 +43,7 @@ export function rolloutClientOf(owner: object): RolloutClient {
 function ofClient(copse: Copse): RolloutClient {
   return {
     clock: copse.clock as ClientPorts,
-    observe: (path, observer) => copse.observe(path, {}, observer),
+    observe: (path, observer) => observeDespiteBudgets(copse, path, observer),
     read: (request) => copse.calls.read(request, {}) as Promise<RolloutReply>,
     on: (event, listener) => {
       copse.addEventListener(event, listener);
@@ -53,6 +54,37 @@ function ofClient(copse: Copse): RolloutClient {
         if (state === "closed") listener("closed");
         else listener(state === "connected" && !isStale ? "current" : "none");
       }),
+  };
+}
+
+/** The store may have got the last subscription that a budget or a limit allows. */
+function observeDespiteBudgets(copse: Copse, path: string, observer: Observer): () => void {
+  let refusals = 0;
+  const observe = (): (() => void) =>
+    copse.observe(
+      path,
+      {},
+      {
+        ...observer,
+        failed: (error) => {
+          if (error.code === "QUOTA_EXCEEDED" && copse.state !== "closed")
+            stop = copse.clock.after(pauseMs(refusals++, copse.clock as ClientPorts), () => {
+              stop = observe();
+            });
+          observer.failed(error);
+        },
+        state: (...given) => {
+          refusals = 0;
+          observer.state(...given);
+        },
+      },
+    );
+  let stop = observe();
+  // A timer would keep the process alive.
+  const off = copse.onState((state) => state === "closed" && refusals > 0 && stop());
+  return () => {
+    off();
+    stop();
   };
 }
 

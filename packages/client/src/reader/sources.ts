@@ -18,7 +18,7 @@ import { type PollHost, ZnodePoll } from "./poll.ts";
 import { RequestPool } from "./request-pool.ts";
 import { ReaderStatus } from "./status.ts";
 import { LinkSubscription } from "./subscription.ts";
-import { StateTimer } from "./timing.ts";
+import { pauseMs, StateTimer } from "./timing.ts";
 
 /** The options of a reader that select its connections. */
 export interface SourceOptions {
@@ -126,6 +126,7 @@ export class ReaderSources implements PollHost {
 
   /** Ends the wait for a first GET, and forgets a znode that nobody observes. */
   #review(znode: FollowedZnode): void {
+    if (znode.route === "socket") this.#refusedBy.delete(znode);
     znode.endFirstGet();
     if (znode.observers.size === 0) {
       znode.stopSource();
@@ -155,6 +156,9 @@ export class ReaderSources implements PollHost {
     if (maySubscribe) {
       znode.source ??= new LinkSubscription(znode, link, () => {
         this.#refusedBy.set(znode, link);
+        // No poll stands in for this subscription, so it asks again.
+        if (znode.route === "socket")
+          znode.timer.set(pauseMs(3, this.ports), () => this.#review(znode));
         if (this.dialer.link === link) this.#arrange();
       });
     } else if (znode.route === "any") {

@@ -231,6 +231,9 @@ export class Intake {
     const isNew = message.id > connection.lastWriteId && op !== "close" && op !== "connect";
     if (!isNew || ++connection.throttledInARow > throttledMax)
       return connection.close(closeCode.tooMuch, "the rate limit is exceeded", isNew);
+    // They free what the client has forgotten, so it would never ask again.
+    if (op === "unsubscribe" || op === "removeWatch")
+      return this.#handlers!.requests.answer(connection, message);
     this.#handlers!.requests.throttle(connection, message.id);
   }
 

@@ -111,6 +111,11 @@ export class Applicant {
     return policy.admits(this.#proved.all, isReadOnly) ? null : notLetIn(policy.anonymous);
   }
 
+  /** The session that it resumes, if it has the secret. */
+  get resumed(): string | undefined {
+    return this.#sessionIdentities === null ? undefined : this.#connect.session?.id;
+  }
+
   /** For a session that this member has come to know only since the connect. */
   get lateRefusal(): Refusal | null {
     if (this.#sessionIdentities !== null) return null;

@@ -15,6 +15,7 @@ import { authFailed } from "../connections/proof.ts";
 import type { Proposals } from "../order/proposals.ts";
 import type { Clock, Random } from "../ports.ts";
 import type { Applicant } from "./applicant.ts";
+import type { Sessions } from "./sessions.ts";
 
 export interface OpeningsState {
   readonly tree: Tree;
@@ -23,6 +24,7 @@ export interface OpeningsState {
   readonly budgets: Budgets;
   readonly holders: Pick<Holders, "hold">;
   readonly proposals: Proposals;
+  readonly sessions: Pick<Sessions, "connectionOf">;
 }
 
 export interface Opening {
@@ -114,7 +116,9 @@ export class Openings {
     const { budgets } = this.#state;
     const { refusal } = applicant;
     if (refusal !== null) return { refusal, closes: closeCode.authenticationFailed };
-    const full = applicant.holder.refusal("connections", 1);
+    const { holder, resumed } = applicant;
+    const replaced = resumed === undefined ? undefined : this.#state.sessions.connectionOf(resumed);
+    const full = holder.refusal("connections", replaced?.holder === holder ? 0 : 1);
     if (full !== null) {
       budgets.refused("connectionsPerIdentity");
       return { refusal: full, closes: closeCode.tooMuch };

@@ -273,6 +273,8 @@ export class Sessions {
     if (older === undefined) return;
     this.#bySession.delete(session);
     older.close(closeCode.sessionMoved, "the session moved to a newer connection");
+    // A dead peer never answers the close, and the newer connection needs its share of the budgets.
+    this.#state.identityExpiry.forget(older);
   }
 
   forget(connection: Connection): void {
