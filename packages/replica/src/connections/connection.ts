@@ -76,6 +76,8 @@ export class Connection {
   #session: SessionClaim | null = null;
   /** The client reads without a quorum, and knows it. */
   isStale = false;
+  /** Its session is known to have had this address and certificate from this zxid on. */
+  routeZxid = 0;
   readonly identities: ProvedIdentities;
   /** The session's secret, which identifies a repeated credential. */
   #secret = "";

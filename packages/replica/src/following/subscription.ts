@@ -24,7 +24,7 @@ export interface Subscription {
   readonly scope: Scope;
   readonly withData: boolean;
   readonly isBrief: boolean;
-  /** Data that the client has already, until its first state is sent. */
+  /** Data that the client has already, until its first state is sent or it has resumed. */
   known: Subscribe["known"];
   state: SubscriptionState;
 }
@@ -102,7 +102,7 @@ export function missedBy(
   sawLess: boolean,
   { tree, buffer }: { readonly tree: Tree; readonly buffer: ChangeBuffer },
 ): readonly TxnChanges[] | null {
-  const { caller } = subscription.connection;
+  const { caller, routeZxid } = subscription.connection;
   const happened = buffer.since(since);
   if (happened === null || since < tree.rulesZxid) return null;
   const concerns = ({ path }: Change): boolean => decidesVisibility(subscription, path);
@@ -111,6 +111,15 @@ export function missedBy(
       changes.every((change) => !concerns(change) || wasOpen(change)),
     );
   if (sawLess && (tree.hides || !wereAllOpen())) return null;
+  // Another address or certificate may have seen other znodes.
+  const wasByConnection = ({ acl, before }: Change): boolean => (before ?? acl).dependsOnConnection;
+  if (
+    routeZxid > since &&
+    (tree.acls.dependsOnConnection ||
+      tree.rules?.dependsOnConnection ||
+      happened.some(({ changes }) => changes.some((one) => concerns(one) && wasByConnection(one))))
+  )
+    return null;
   const hides = happened.some(({ changes }) =>
     changes.some((change) => concerns(change) && changesVisibility(change, caller)),
   );

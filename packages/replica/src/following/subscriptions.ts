@@ -164,7 +164,11 @@ export class Subscriptions {
     const { replies } = connection;
     const { zxid } = this.#state.tree;
     const body = replies.body(zxid, replies.subscribed(number, null));
-    if (missed !== null) return { body, after: () => this.#replay(subscription, missed) };
+    if (missed !== null) {
+      // Tabs that never had this data may share the subscription when it is reset.
+      subscription.known = null;
+      return { body, after: () => this.#replay(subscription, missed) };
+    }
     const isHidden = this.#isHidden(subscription);
     const isForbidden = this.#isForbidden(subscription);
     if (this.#mustWait(subscription)) {

@@ -43,6 +43,13 @@ export interface SessionsState {
   readonly trace: Trace | null;
 }
 
+/** The address and certificate of a session's last connection to this member. */
+interface SessionRoute {
+  readonly route: string;
+  readonly generation: number;
+  readonly zxid: number;
+}
+
 /** Milliseconds of a pause that restarts all timers. */
 const pauseMs = 1_000;
 
@@ -52,6 +59,7 @@ export class Sessions {
   readonly #bySession: Map<string, Connection> = new Map();
   /** Only a hub for development notes it. */
   readonly #sidePingedAt: WeakMap<Session, number> = new WeakMap();
+  readonly #routes: WeakMap<Session, SessionRoute> = new WeakMap();
   #tickedAt: number;
 
   constructor(state: SessionsState) {
@@ -70,10 +78,21 @@ export class Sessions {
     if (connection.session !== null) {
       this.#bySession.set(connection.session.id, connection);
       this.#state.lost.delete(connection.session.id);
+      this.#noteRoute(connection, this.#state.tree.sessions.get(connection.session.id)!);
       if (this.#state.lostSessionMs !== undefined) this.#goOn(connection.session.id);
     }
     trace?.tell({ kind: "client-connected", ...connection.who, isResumed });
     identityExpiry.admitted(connection);
+  }
+
+  #noteRoute(connection: Connection, session: Session): void {
+    const { address, identities } = connection;
+    const { generation } = session;
+    const route = JSON.stringify([address, identities.certificate?.identities]);
+    const last = this.#routes.get(session);
+    const isSame = last?.route === route && last.generation === generation - 1;
+    connection.routeZxid = isSame ? last.zxid : this.#state.tree.zxid;
+    this.#routes.set(session, { route, generation, zxid: connection.routeZxid });
   }
 
   /** Returns false if it was too late. */

@@ -11,6 +11,7 @@ export class AclTable {
   readonly #held: Map<string, { readonly acl: Acl; count: number }> = new Map();
   #bytes = 0;
   #defaults = 0;
+  #byConnection = 0;
 
   get size(): number {
     return this.#held.size;
@@ -18,6 +19,10 @@ export class AclTable {
 
   get bytes(): number {
     return this.#bytes;
+  }
+
+  get dependsOnConnection(): boolean {
+    return this.#byConnection > 0;
   }
 
   get hasDefaults(): boolean {
@@ -41,6 +46,7 @@ export class AclTable {
       this.#held.set(acl.key, { acl, count: 1 });
       this.#bytes += acl.bytes;
       if (acl.defaultItems !== null) this.#defaults++;
+      if (acl.dependsOnConnection) this.#byConnection++;
       return;
     }
     held.count += delta;
@@ -48,5 +54,6 @@ export class AclTable {
     this.#held.delete(acl.key);
     this.#bytes -= acl.bytes;
     if (acl.defaultItems !== null) this.#defaults--;
+    if (acl.dependsOnConnection) this.#byConnection--;
   }
 }

@@ -73,6 +73,10 @@ export class Acl {
     return this.#bytes;
   }
 
+  get dependsOnConnection(): boolean {
+    return this.items.some(namesConnection);
+  }
+
   get grants(): readonly Grant[] {
     this.#grants ??= this.items.flatMap((item): Grant[] => {
       const named = demanded(item).filter((identity) => !isWorld(identity));
@@ -132,6 +136,11 @@ function namedGrants(acl: Acl, caller: Caller): number {
 
 export function isSasl({ scheme }: Identity): boolean {
   return scheme === "sasl";
+}
+
+/** True for a grant to an address or a certificate, which belong to a connection. */
+export function namesConnection(item: AclItem): boolean {
+  return demanded(item).some(({ scheme }) => scheme === "ip" || scheme === "x509");
 }
 
 export function namesSasl(item: AclItem): boolean {

@@ -10,7 +10,7 @@
  */
 import { demanded, isReserved, type Permission } from "@copse/protocol";
 import { governedBy, isQuotaPath } from "../quota-paths.ts";
-import { Acl, type Caller, mayDo, mayDoByName, passesAll } from "./acl.ts";
+import { Acl, type Caller, mayDo, mayDoByName, namesConnection, passesAll } from "./acl.ts";
 import { ResultCache } from "./result-cache.ts";
 import { grantedTo, type Rule, type RuleGrant, type RulesDocument } from "./rules-document.ts";
 
@@ -42,6 +42,7 @@ const matchedBytes = 64;
 const itemBytes = 256;
 
 export class Rules {
+  readonly dependsOnConnection: boolean;
   readonly #top: RuleNode = place();
   readonly #document: RulesDocument;
   readonly #found: ResultCache<PathRules> = new ResultCache(rememberedBytesMax);
@@ -50,6 +51,9 @@ export class Rules {
 
   constructor(document: RulesDocument) {
     this.#document = document;
+    this.dependsOnConnection = document.rules.some(({ grants }) =>
+      grants.some(({ item }) => namesConnection(item)),
+    );
     for (const rule of document.rules) {
       let at = this.#top;
       for (const segment of rule.segments)
