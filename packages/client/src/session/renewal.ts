@@ -197,8 +197,11 @@ export class Renewal {
 
   async #renew(heldRequest: PendingRequest | null): Promise<void> {
     let credential: Credential | undefined;
+    const wasRevoked = this.#revokedMs > 0;
     try {
-      const credentials = await this.#requestCredentials(this.#revokedMs ? "refused" : "expiring");
+      const credentials = await this.#requestCredentials(wasRevoked ? "refused" : "expiring");
+      // A connect, a login or a logout has come first.
+      if (wasRevoked && !this.#revokedMs) return this.#settle(heldRequest);
       credential = credentials.find(isToken);
       // The user has logged out.
       if (!credential) this.#revokedMs = 0;
