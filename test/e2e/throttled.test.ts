@@ -7,6 +7,7 @@ import { election } from "@copse/recipes/election";
 import { lock } from "@copse/recipes/lock";
 import { persistentEphemeral } from "@copse/recipes/persistent-ephemeral";
 import { writeLock } from "@copse/recipes/read-write-lock";
+import { services } from "@copse/recipes/service";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type Hub, startHub, temporaryFolder } from "../support/hub.ts";
 import { Issuer } from "../support/issuer.ts";
@@ -41,6 +42,16 @@ it("a holder of a lock notices that its znode is deleted", async () => {
   Object.assign(busy, { children });
   await other.delete(held.path);
   await expect.poll(() => held.signal.aborted).toBe(true);
+});
+
+it("[D7] callers forget an instance that closes", async () => {
+  const self = await services(busy).register("pay", { url: "http://a" });
+  const found = services(other).discover("pay");
+  await found.ready();
+  void flood();
+  await self.close();
+  await other.sync();
+  await expect(found.call(({ url }) => url)).rejects.toThrow("none is registered");
 });
 
 it("a kept ephemeral gets its new data", async () => {

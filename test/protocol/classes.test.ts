@@ -198,3 +198,20 @@ test("[A17] a connect over the budget of sessions closes with 4429", async () =>
     expect(code((await as("many")).session)).toBe("done");
   expect((await (await as("many")).closed).code).toBe(4429);
 });
+
+test("[A17] a resume takes the place of its own dead connection, and no other place", async () => {
+  let last = await as("ada");
+  const { session } = last.session;
+  for (const _ of [1, 2]) await as("ada", { readOnly: true });
+  const dead: RawClient[] = [];
+  for (const _ of [1, 2]) {
+    last.socket.pause();
+    dead.push(last);
+    last = await as("ada", { session });
+    expect(last.session["resumed"]).toBe(true);
+    expect(code(await last.ask({ op: "subscribe", path: "/", scope: "node" }))).toBe("done");
+  }
+  for (const { socket } of dead) socket.terminate();
+  for (const members of [{}, { session: { ...session, secret: "wrong" } }])
+    expect(code((await as("ada", members)).session)).toBe("QUOTA_EXCEEDED");
+});

@@ -501,3 +501,55 @@ test("[P7] explain answers for another address", async () => {
     false,
   ]);
 });
+
+test("[P4] a subscription is forbidden exactly if no rule can show anything in its scope", async () => {
+  const reads = (path: string, scheme: string, id: string): Message => ({
+    path,
+    allow: [{ perms: ["read"], scheme, id }],
+  });
+  const rules = [
+    reads("/rooms/{room}/*", "world", "anyone"),
+    reads("/users/{user}/**", "token", "acme:{user}"),
+    reads("/tenants/{tenant}/*", "claim", "acme:tenant={tenant}"),
+    reads("/roles/{role}", "claim", "acme:role={role}"),
+    reads("/bob/**", "token", "acme:bob"),
+    reads("/flat", "token", "acme:bob"),
+    reads("/flat/*", "token", "acme:bob"),
+  ];
+  const expectForbidden = async (isForbidden: boolean, ...wanted: string[]): Promise<void> => {
+    for (const words of wanted) {
+      const [path, scope = "children"] = words.split(" ");
+      const { forbidden = false, denied } = await ada.ask({ op: "subscribe", path, scope });
+      // With `denied`, the `ready()` of a released client would throw.
+      expect([forbidden, denied], words).toEqual([isForbidden, undefined]);
+    }
+  };
+  await root.ask({ op: "create", path: "/bob" });
+  await rule(...rules);
+  await expectForbidden(
+    true,
+    "/bob",
+    "/none tree",
+    "/rooms",
+    "/users/bob",
+    "/tenants/t2",
+    "/roles",
+  );
+  await expectForbidden(
+    false,
+    "/",
+    "/rooms/a",
+    "/rooms tree",
+    "/users",
+    "/tenants/t1",
+    "/tenants tree",
+  );
+  const data = JSON.stringify({
+    version: 1,
+    otherwise: "allow",
+    rules: [...rules, { path: "/", allow: [operator] }],
+  });
+  await root.ask({ op: "set", path: "/copse/rules", data });
+  await expectForbidden(true, "/bob tree", "/flat");
+  await expectForbidden(false, "/flat tree", "/none");
+});

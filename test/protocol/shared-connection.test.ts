@@ -315,3 +315,31 @@ it("a new tab has its identity after the logout of another tab", async () => {
   await expect(first.get("/ann")).rejects.toMatchObject({ code: "NO_AUTH" });
   expect((await (await openTab({ token })).get("/ann")).data).toBe("private");
 });
+
+it("[U9] a tab that shares a resumed subscription keeps its value at the first rules", async () => {
+  const { hub, writer, openTab } = await simulatedTabs();
+  await writer.create("/title", "value");
+  const follow = async () => {
+    const store = (await openTab()).store("/title");
+    store.subscribe(() => {});
+    await hub.advance(100);
+    return store;
+  };
+  const first = await follow();
+  hub.dropConnections();
+  await hub.advance(5_000);
+  const second = await follow();
+  await writer.create("/copse/rules", '{"version":1,"otherwise":"allow","rules":[]}');
+  await hub.advance(100);
+  expect([first.get(), second.get()]).toEqual(["value", "value"]);
+});
+
+it("[A20] no tab names a user whose token was revoked", async () => {
+  const { hub, writer, openTab } = await simulatedTabs();
+  const token = JSON.stringify({ sub: "ann", iat: 1e12, exp: 2e12 });
+  const first = await openTab({ token });
+  await writer.revoke("token sim:ann", { before: 1e12 + 1 });
+  await hub.advance(100);
+  for (const tab of [first, await openTab({ token })])
+    expect([tab.state, tab.identities.get()]).toEqual(["connected", []]);
+});

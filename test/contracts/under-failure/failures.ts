@@ -5,6 +5,7 @@ import { nonsense } from "../../support/nonsense.ts";
 import { ghosts } from "../../support/recipe-clients.ts";
 import { aborted } from "../../support/worker-clients.ts";
 import { type AppProcess, type Fault, never, type Rig, timeoutMs } from "./rig.ts";
+import { grantOnly } from "./rules.ts";
 
 const broken = new Error("the database is down");
 const throwing: Fault = () => Promise.reject(broken);
@@ -183,6 +184,14 @@ export const failures: Record<string, Record<string, (rig: Rig) => Promise<void>
         },
         () => rig.issueToken(),
       ),
+    "are revoked, and the connection stays": async (rig) => {
+      await grantOnly(rig.admin, "app");
+      const process = await rig.working();
+      await rig.admin.revoke("token sim:app", { before: rig.wall + 1, keepSessions: true });
+      await rig.isPaced(30_000);
+      rig.issueToken();
+      await rig.recovers(process);
+    },
     "do not allow the path": (rig) =>
       outage(
         rig,
@@ -191,6 +200,26 @@ export const failures: Record<string, Record<string, (rig: Rig) => Promise<void>
         () => allow(rig, "token", "sim:other").then(() => rig.endSessions()),
         () => allow(rig, "world", "anyone"),
       ),
+  },
+  "a wrong rule": {
+    "is in force for a while": async (rig) => {
+      const process = await rig.working();
+      for (const ms of [1_000, 3_000, 30_000]) {
+        await grantOnly(rig.admin, "other");
+        await rig.isPaced(ms);
+        await grantOnly(rig.admin, "app");
+        await rig.recovers(process);
+      }
+    },
+    "is in force during the close": async (rig) => {
+      const process = await rig.working();
+      await grantOnly(rig.admin, "other");
+      await rig.hub.until(process.recipe.close());
+      await rig.isPaced(30_000);
+      await grantOnly(rig.admin, "app");
+      await rig.hub.advance(11_000);
+      expect(ghosts(rig.hub, "/app"), "X12: nothing is left").toEqual([]);
+    },
   },
   "the hub": {
     "is down at the start": async (rig) => {

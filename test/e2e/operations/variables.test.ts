@@ -1,6 +1,6 @@
 /** Settings from variables, and the secret that stands in for the folder of `init`. */
 import { spawnSync } from "node:child_process";
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "@copse/client";
 import { lock } from "@copse/recipes/lock";
@@ -246,6 +246,13 @@ it("a command says why it has not signed for COPSE_URL", async () => {
   for (const refused of [run("create", "/a"), run("ls", "/locks")])
     await refused.printed(/has signed no token.*pass --url/);
   expect(await run("create", "/a", "--url", url).exited).toBe(0);
+  const file = join(temporaryFolder("export"), "backup");
+  writeFileSync(file, "old");
+  const partial = run("export", "/", "--file", file, "-o", "json");
+  expect([await partial.exited, readFileSync(file, "utf8")]).toEqual([6, "old"]);
+  expect(JSON.parse(partial.err).error.advice).toContain("--url");
+  const whole = run("export", "/config", "--file", file);
+  expect([await whole.exited, whole.err]).toEqual([0, expect.stringContaining("signed no token")]);
 });
 
 it("[A10] an old token locks out no other client that counts as a proxy", async () => {
