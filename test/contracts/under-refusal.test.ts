@@ -43,7 +43,7 @@ const followers: Record<string, (copse: Copse) => Store<unknown>> = {
 };
 
 it.each(Object.entries(followers))(
-  "[X11] %s is denied by a rule, and recovers",
+  "X11: %s is denied by a rule, and recovers",
   async (_, follow) => {
     const { hub, admin, copse, grant } = await world();
     const held = await lock(admin, "/app/owners/key", { data: '{"url":"a"}' });
@@ -81,7 +81,7 @@ const holders: Record<string, (copse: Copse) => Promise<{ close(): Promise<void>
       .then(() => workQueue(copse, "/app/a").take()),
 };
 
-it.each(Object.entries(holders))("[X12] %s repeats a refused release", async (_, hold) => {
+it.each(Object.entries(holders))("X12: %s repeats a refused release", async (_, hold) => {
   const { hub, copse, grant } = await world();
   const held = await hub.until(hold(copse));
   await grant("other");
@@ -92,7 +92,7 @@ it.each(Object.entries(holders))("[X12] %s repeats a refused release", async (_,
   await hub.until(held.close());
 });
 
-it("[X12] a waiter and a rollout that end during a refusal leave nothing", async () => {
+it("X12: a waiter and a rollout that end during a refusal leave nothing", async () => {
   const { hub, admin, copse, grant } = await world();
   const held = await lock(admin, "/app/a");
   const stop = new AbortController();
@@ -107,7 +107,7 @@ it("[X12] a waiter and a rollout that end during a refusal leave nothing", async
   expect(ghosts(hub, "/app").concat(ghosts(hub, "/copse"))).toEqual([held.path]);
 });
 
-it("[X2] a waiter whose turn comes during a refusal gets the lock", async () => {
+it("X2: a waiter whose turn comes during a refusal gets the lock", async () => {
   const { hub, admin, copse, grant } = await world();
   const held = await lock(admin, "/app/a");
   const next = peek(lock(copse, "/app/a"));
@@ -118,7 +118,7 @@ it("[X2] a waiter whose turn comes during a refusal gets the lock", async () => 
   expect(next()?.isHeld).toBe(true);
 });
 
-it("[X12] a repeated deletion spares a successor of the same session", async () => {
+it("X12: a repeated deletion spares a successor of the same session", async () => {
   const { hub, admin, copse, grant } = await world();
   const first = await persistentEphemeral(copse, "/app/a");
   await grant("other");
@@ -133,7 +133,7 @@ it("[X12] a repeated deletion spares a successor of the same session", async () 
 });
 
 it.each(["quota http://a", "quota http://10.0.0.7:80", "rule http://a", "abort http://a"])(
-  "[D7] callers forget an instance that ends: %s",
+  "D7: callers forget an instance that ends: %s",
   async (words) => {
     const [cause, url] = words.split(" ") as [string, string];
     const { hub, admin, copse, grant } = await world();
@@ -174,6 +174,19 @@ it.each([true, false])(
     expect([store.get(), signals.some(({ aborted }) => aborted)]).toEqual(["new", false]);
   },
 );
+
+it("[A20] a kept session has its lock while its new tokens are refused too", async () => {
+  const { hub, admin } = await world();
+  const auth = () => [{ scheme: "token", credential: tokenAt(1e12 + Math.floor(hub.now())) }];
+  const copse = await hub.connect({ auth });
+  const held = await lock(copse, "/app/a", { policy: "connection" });
+  await admin.revoke("token sim:app", { before: 1e12 + 60_000, keepSessions: true });
+  await hub.advance(50_000);
+  expect(await copse.whoami()).not.toContainEqual({ scheme: "token", id: "sim:app" });
+  await hub.advance(50_000);
+  expect(await copse.whoami()).toContainEqual({ scheme: "token", id: "sim:app" });
+  expect(held.isHeld).toBe(true);
+});
 
 it.each(["reconnect", "auth", "auth below a hidden path"])(
   "[P6] a watch hears of a change during a logout: %s",

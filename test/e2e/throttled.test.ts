@@ -44,7 +44,7 @@ it("a holder of a lock notices that its znode is deleted", async () => {
   await expect.poll(() => held.signal.aborted).toBe(true);
 });
 
-it("[D7] callers forget an instance that closes", async () => {
+it("D7: callers forget an instance that closes", async () => {
   const self = await services(busy).register("pay", { url: "http://a" });
   const found = services(other).discover("pay");
   await found.ready();

@@ -46,8 +46,9 @@ export class Renewal {
   #isRenewing = false;
   #heldRequest: PendingRequest | null = null;
   #refusals = 0;
-  /** Above 0 while the connection goes on after its token was revoked: the pause between calls of `auth`. */
+  /** The pause between calls of `auth` after this connection's token was revoked; else 0. */
   #revokedMs = 0;
+  #revokedToken: string | undefined;
   refusal: CopseError | null = null;
   #cancel: () => void = () => {};
   #resolve: (credentials: readonly Credential[]) => void = () => {};
@@ -133,6 +134,7 @@ export class Renewal {
     this.proved(left);
     if (!hadToken || this.#identities.some(isToken) || !this.#getCredentials) return;
     this.#revokedMs = 250;
+    this.#revokedToken = this.sent.find(isToken)?.credential;
     this.expiring();
   }
 
@@ -206,8 +208,7 @@ export class Renewal {
       // The user has logged out.
       if (!credential) this.#revokedMs = 0;
       // The hub would close the connection, which still follows the public values.
-      if (this.#revokedMs && credential?.credential === this.sent.find(isToken)?.credential)
-        credential = undefined;
+      if (this.#revokedMs && credential?.credential === this.#revokedToken) credential = undefined;
       if (this.isOtherUser(credentials)) {
         this.#settle(heldRequest);
         return this.#events.otherUser();
@@ -218,17 +219,15 @@ export class Renewal {
     }
     if (credential === undefined) {
       this.#settle(heldRequest);
-      this.#revokedMs = Math.min(2 * this.#revokedMs, refusedMsMax);
-      this.#cancel();
-      if (this.#revokedMs)
-        this.#cancel = this.#ports.after(this.#revokedMs, () => this.#revokedMs && this.expiring());
+      this.#askAgainIfRevoked();
     } else {
-      this.#revokedMs = 0;
       this.#heldRequest = null;
       if (heldRequest !== null) Object.assign(heldRequest.message, credential);
       else
-        this.#outbox.add({ op: "auth", ...credential }, "write", (reply) =>
-          this.#onAuthReply(reply),
+        this.#outbox.add(
+          { op: "auth", ...credential, try: wasRevoked || undefined },
+          "write",
+          (reply) => this.#onAuthReply(reply),
         );
     }
     this.#events.flush();
@@ -244,7 +243,16 @@ export class Renewal {
     this.#isRenewing = false;
     const { code } = (("error" in reply && reply.error) || reply) as Partial<CopseError>;
     if (code === "THROTTLED") this.#cancel = this.#ports.after(againMs, () => this.expiring());
-    if (code === "AUTH_FAILED") this.#refusals++;
+    if (code !== "AUTH_FAILED") return;
+    if (this.#revokedMs) this.#askAgainIfRevoked();
+    else this.#refusals++;
+  }
+
+  #askAgainIfRevoked(): void {
+    if (!this.#revokedMs) return;
+    this.#revokedMs = Math.min(2 * this.#revokedMs, refusedMsMax);
+    this.#cancel();
+    this.#cancel = this.#ports.after(this.#revokedMs, () => this.#revokedMs && this.expiring());
   }
 }
 

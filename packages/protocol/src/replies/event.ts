@@ -138,7 +138,7 @@ export function encodePiece(piece: {
   return joinTexts(head, nodes, rest);
 }
 
-/** `forbidden` is a field of its own, because `denied` would make an older client's `ready()` throw. */
+/** `forbidden` is separate, because `denied` would make an older client's `ready()` throw. */
 export function denialMember(state: {
   readonly isHidden: boolean;
   readonly isForbidden?: boolean;

@@ -20,7 +20,7 @@ type JobBody = AtPath<AclBody> & TextFields<"name">;
 type UndoBody = AtPath<TextFields<"scope">> & NumberFields<"since" | "until">;
 
 interface FieldsByOp {
-  auth: TextFields<"scheme" | "credential">;
+  auth: TextFields<"scheme" | "credential"> & { readonly try?: boolean | undefined };
   create: AtPath<
     DataBody &
       AclBody &

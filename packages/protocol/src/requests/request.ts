@@ -26,7 +26,13 @@ export type Request = RequestNumber &
         /** The place that it creates may be skipped (SPEC.md, L23). Only this member needs that. */
         readonly requeues?: true;
       }
-    | { readonly kind: "auth"; readonly credential: Credential; readonly guards: readonly Guard[] }
+    | {
+        readonly kind: "auth";
+        readonly credential: Credential;
+        readonly guards: readonly Guard[];
+        /** A revoked token leaves a session's connection open (SPEC.md, A20). */
+        readonly isTry?: true;
+      }
     | {
         readonly kind: "read";
         readonly read: Read;
@@ -138,7 +144,16 @@ function authRequest(reader: FieldReader, id: number, ack: number): Request | Re
   const credential = decodeCredential(reader.message);
   if (credential === null) return refuse("BAD_ARGUMENTS", "scheme and credential must be strings");
   const guards = decodeGuards(reader.message, reader.limits);
-  return isRefusal(guards) ? guards : { kind: "auth", id, ack, credential, guards };
+  return isRefusal(guards)
+    ? guards
+    : {
+        kind: "auth",
+        id,
+        ack,
+        credential,
+        guards,
+        ...(reader.message["try"] === true && { isTry: true }),
+      };
 }
 
 function readRequest(reader: FieldReader, id: number, ack: number): Request | Refusal {

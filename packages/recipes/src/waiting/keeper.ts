@@ -56,7 +56,7 @@ export interface KeepOptions extends OwnedOptions, OutageOptions {
 }
 
 interface KeeperOptions extends KeepOptions {
-  /** Returns the data that the znode should have when it is deleted. The first accepted form counts. */
+  /** Returns the data to write before the deletion. The first accepted form counts. */
   readonly lastData?: (stored: Data) => readonly Data[];
 }
 

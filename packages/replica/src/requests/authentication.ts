@@ -119,6 +119,11 @@ export class Authentication {
     request: AuthRequest,
     proofs: readonly Proof[],
   ): void {
+    const { tree, answers, audit } = this.#state;
+    if (request.isTry && proofs.some((proof) => tree.revocations.refuses(proof))) {
+      audit?.(authFailure(connection, tree.zxid));
+      return connection.answer(slot, { body: answers.refusal(connection, authFailed("refused")) });
+    }
     const { plain, more } = split(proofs);
     this.#state.writes.propose(connection, slot, request, {
       op: "auth",
