@@ -57,6 +57,21 @@ it.each(isFull ? proxies : proxies.slice(0, 1))(
   },
 );
 
+it("after a frame has reached another member, the client reconnects and keeps its lock", async () => {
+  const { proxy, url } = await behind({ upgrades: "refuse" });
+  const copse = await connect(url, { sessionTimeoutMs: 10_000 });
+  await copse.create("/stray");
+  await withLock(copse, "/stray-lock", {}, async ({ guard }) => {
+    proxy.strays = 1;
+    await Promise.all(["1", "2", "3"].map((value) => copse.set("/stray", value, { guard })));
+  });
+  expect(await copse.get("/stray")).toMatchObject({ data: "3", stat: { version: 3 } });
+  expect(proxy.strays).toBe(0);
+  expect(proxy.urls.length).toBeLessThan(30);
+  await copse.close();
+  proxy.close();
+});
+
 long("a new client does not wait for WebSockets that an earlier one had", async () => {
   const { proxy, url } = await behind({});
   await (await connect(url)).close();

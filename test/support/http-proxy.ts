@@ -19,6 +19,8 @@ export class HttpProxy {
   /** Requests to answer with 502, and those answered so. */
   failures = 0;
   failed = 0;
+  /** Frames that reach a member without their connection. */
+  strays = 0;
   /** Of all plain requests. */
   readonly urls: string[] = [];
   /** Requests that open a connection over HTTP. */
@@ -73,6 +75,10 @@ export class HttpProxy {
     const { method, headers, url: path } = request;
     this.urls.push(path!);
     if (method === "POST" && !path!.includes("n=")) this.opened++;
+    else if (method === "POST" && this.strays > 0) {
+      this.strays--;
+      headers["copse-connection"] = "of-another-member";
+    }
     if (this.failures > 0) {
       this.failures--;
       this.failed++;

@@ -2,7 +2,8 @@
  * The protocol over HTTP, for networks that block WebSockets (SPEC.md, part H).
  *
  * Frames come as lines of an open response or, if a proxy buffers it, by long polls. A failed
- * request is repeated with the same number, so that each frame is processed once.
+ * request is repeated with the same number, so that each frame is processed once. No frame
+ * follows one that has reached another member: the client connects again instead.
  */
 import type { Socket, SocketEvents } from "./transport.ts";
 import { httpUrl, withQuery } from "./urls.ts";
@@ -10,6 +11,8 @@ import { httpUrl, withQuery } from "./urls.ts";
 /** A later first byte indicates a buffering proxy. */
 const firstByteMs = 500;
 const holdsStreams: Set<string> = new Set();
+/** The endpoints that a page reaches by HTTP/1.1. It keeps only its first 250 timings. */
+const sharesConnections: Set<string> = new Set();
 /** Browsers limit the requests of closed pages to 64 KiB in total. */
 const lastWordUnitsMax = 4_096;
 const attemptsMax = 3;
@@ -17,6 +20,7 @@ const retryMs = 300;
 const badGateway = 502;
 /** The connection has ended, or an earlier frame is missing. */
 const [gone, gap] = [410, 409];
+const unknown = "the server has lost the connection";
 /**
  * The time for an open response, and the pause after it: all tabs share six HTTP/1.1 connections.
  */
@@ -38,6 +42,7 @@ export function httpTransport(
 }
 
 class HttpClientSocket {
+  readonly #endpoint: string;
   readonly #url: string;
   readonly #events: SocketEvents;
   #isOver = false;
@@ -56,7 +61,9 @@ class HttpClientSocket {
   #nextProbe: ReturnType<typeof setTimeout> | undefined;
 
   constructor(url: string, events: SocketEvents, failure: string, probe: Probe) {
-    this.#url = httpUrl(url, "/http");
+    this.#endpoint = url;
+    // A proxy can choose the member by it, so that a new connection escapes a frozen member.
+    this.#url = withQuery(httpUrl(url, "/http"), `route=${Math.random().toString(36).slice(2, 8)}`);
     this.#events = events;
     this.#failure = failure;
     this.#probe = probe;
@@ -91,10 +98,11 @@ class HttpClientSocket {
   }
 
   async #read(): Promise<void> {
-    const isShared = performance
-      .getEntriesByName?.(this.#url)
-      .some((entry) => (entry as PerformanceResourceTiming).nextHopProtocol === "http/1.1");
-    const isStream = !isShared && !holdsStreams.has(this.#url);
+    const timings = performance.getEntriesByName?.(this.#url) as PerformanceResourceTiming[];
+    if (timings?.some(({ nextHopProtocol }) => nextHopProtocol === "http/1.1"))
+      sharesConnections.add(this.#endpoint);
+    const isShared = sharesConnections.has(this.#endpoint);
+    const isStream = !isShared && !holdsStreams.has(this.#endpoint);
     this.#reading = new AbortController();
     const { signal } = this.#reading;
     const firstByteTimer = isStream ? setTimeout(() => this.#streamHeld(), firstByteMs) : undefined;
@@ -102,8 +110,7 @@ class HttpClientSocket {
       const how = isStream ? "stream=1&" : isShared ? `wait=${shareMs}&` : "";
       const query = `${how}after=${this.#received}`;
       const answer = await this.#request(query, this.#reading);
-      if (answer.status === gone)
-        return this.#reportClose(1006, "the server has lost the connection");
+      if (answer.status === gone) return this.#reportClose(1006, unknown);
       let rest = "";
       for await (const text of textsOf(answer)) {
         clearTimeout(firstByteTimer);
@@ -120,7 +127,7 @@ class HttpClientSocket {
   }
 
   #streamHeld(): void {
-    holdsStreams.add(this.#url);
+    holdsStreams.add(this.#endpoint);
     this.#reading.abort();
   }
 
@@ -158,10 +165,17 @@ class HttpClientSocket {
     }
   }
 
-  #put(n: number, body: string): Promise<Response> {
+  async #put(n: number, body: string): Promise<Response> {
     this.#sending = new AbortController();
     const init = { method: "POST", body, keepalive: body.length < lastWordUnitsMax };
-    return this.#request(`n=${n}`, this.#sending, init);
+    const answer = await this.#request(`n=${n}`, this.#sending, init);
+    // A member that has closed the connection says so, and the open response brings its last frames.
+    if (answer.status === gone && !(await answer.text().catch(() => "")).includes('"close"')) {
+      // Those may also be on their way. But if another member has answered, they never come.
+      await new Promise((resolve) => setTimeout(resolve, retryMs));
+      this.#reportClose(1006, unknown);
+    }
+    return answer;
   }
 
   /** The network may have failed. If the same happens again, a proxy refuses the frame. */
