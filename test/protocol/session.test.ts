@@ -1,5 +1,6 @@
 import { openPolicy } from "@copse/replica";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { WebSocket } from "ws";
 import { type Hub, startHub } from "../support/hub.ts";
 import { memoryDisk } from "../support/memory-disk.ts";
 import { type Message, RawClient } from "../support/raw-client.ts";
@@ -252,6 +253,23 @@ describe("the life of a session", () => {
     const ids = client.received.slice(-3).map((message) => message["id"] ?? message["event"]);
     expect(ids).toEqual([before, "deleted", close]);
     expect(await exists("/closing")).toBe(false);
+  });
+
+  it.each([
+    ["a write", [], "small"],
+    ["a large write", [], "x".repeat(300_000)],
+    ["a write that waits for a read", [{ op: "multi", ops: [] }, { op: "sync" }], "late"],
+  ])("[S10] also behind %s, if the client then hangs up", async (_, before, data) => {
+    const path = `/hung-up-${data.length}`;
+    const socket = new WebSocket(hub.url);
+    const client = await RawClient.over(socket);
+    await client.ask({ op: "connect", timeout: 120_000 });
+    await client.ask({ op: "create", path, ephemeral: true });
+    client.sendAll([...before, { op: "create", path: `${path}-saved`, data }]);
+    client.sendAll([{ op: "close" }]);
+    socket.close();
+    await expect.poll(() => exists(path), { timeout: 10_000 }).toBe(false);
+    expect(await exists(`${path}-saved`)).toBe(true);
   });
 });
 

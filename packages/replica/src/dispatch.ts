@@ -71,6 +71,7 @@ export class Dispatch {
         const connection = parts.connections.get(input.connection);
         if (input.overLimit !== undefined && connection?.isClosed === false)
           this.#host.tally.refusedClients.overLimit(connection, input.overLimit);
+        else if (connection !== undefined && parts.connections.linger(connection)) return;
         return this.#onConnectionClose(input.connection);
       }
       case "drained":
@@ -155,6 +156,7 @@ export class Dispatch {
     parts.notices.tick();
     parts.aliveEvents.tick(now);
     parts.connections.closeUnconnected();
+    for (const { number } of parts.connections.takeLingered()) this.#onConnectionClose(number);
     this.#host.dataLoss.look();
     parts.paces.look();
     parts.placement.look();

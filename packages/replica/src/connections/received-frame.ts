@@ -13,6 +13,7 @@ import {
   kindOf,
   type RawMessage,
 } from "@copse/protocol";
+import { longFrameUnits } from "@copse/protocol/internal";
 
 /** Bytes added to those of the text. */
 const frameBytesEach = 256;
@@ -60,6 +61,12 @@ export class ReceivedFrame {
   /** The message that `next` will return. */
   get following(): RawMessage | null {
     return this.#decode().messages[this.#given] ?? null;
+  }
+
+  /** False for a long frame that waits to be decoded, because that would take a whole turn. */
+  get endsWithClose(): boolean {
+    if (this.isUnread && this.bytes > longFrameUnits) return false;
+    return this.#decode().messages.at(-1)?.members["op"] === "close";
   }
 
   /** The remaining writes that are not counted yet. They are answered in a later turn. */
