@@ -10,9 +10,10 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { unitOf } from "../../apps/cli/src/setup/host-files.ts";
+import { proxyFileOf, unitOf } from "../../apps/cli/src/setup/host-files.ts";
 import { planOf } from "../../apps/cli/src/setup/hub-plan.ts";
 import { withMembers } from "../../apps/cli/src/setup/proxy-members.ts";
+import { restoreInitSamples } from "../released/record/init.ts";
 import { CertificateAuthority } from "../support/certificates.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { mayUse, run } from "../support/machine.ts";
@@ -28,6 +29,12 @@ it("the guide has the block of init, and apps/operations its unit", async () => 
   const top = temporaryFolder("host-files");
   await copseOffline("init", top, ...exposed, "--members", "10.0.0.1,10.0.0.2,10.0.0.3");
   expect(textOf(root, "apps/docs/operating/deploying.md")).toContain(textOf(top, "nginx.conf"));
+  const caddy = planOf({
+    advertise: exposed[1],
+    proxy: "caddy",
+    members: "10.0.0.1,10.0.0.2,10.0.0.3",
+  });
+  expect(textOf(root, "apps/docs/operating/deploying.md")).toContain(proxyFileOf(caddy)!.text);
   await expect(unitOf({ name: null, needsLowPort: false, layout: "etc" })).toMatchFileSnapshot(
     join(root, "apps/operations/systemd/copse.service"),
   );
@@ -100,6 +107,27 @@ it("init --update keeps what an operator has added to nginx's members", async ()
   writeFileSync(join(top, "nginx.conf"), edited);
   await copseOffline("init", top, "--update");
   expect(textOf(top, "nginx.conf")).toBe(edited.replace("weight=3", "weight=3 max_fails=0"));
+});
+
+it("nginx's block of 0.11 becomes today's, and an operator's own timeout stays", () => {
+  const old = textOf(restoreInitSamples("5c61c02e").top, "members/nginx.conf");
+  const updated = (text: string) => withMembers(text, (all) => all)!;
+  const plan = planOf({ advertise: exposed[1], members: "10.0.0.1,10.0.0.2,10.0.0.3" });
+  expect(updated(old)).toBe(proxyFileOf(plan)!.text);
+  expect(updated(old.replace("timeout 2s", "timeout 1s"))).toBe(
+    updated(old).replace("250ms", "1s"),
+  );
+  const undone = updated(old).replace("250ms", "2s").replace("hash $copse_affinity", "ip_hash");
+  expect(updated(undone)).toBe(undone);
+});
+
+it("a Caddyfile keeps an operator's own policy and checks", () => {
+  const { text } = proxyFileOf(planOf({ advertise: exposed[1], proxy: "caddy", members: "a,b" }))!;
+  expect(withMembers(text, (all) => all)).toBe(text);
+  const edited = text.replace("250ms", "400ms").replace("header Copse-Affinity", "least_conn");
+  expect(withMembers(edited, (all) => all)!.match(/(lb_policy|health_interval) .*/g)).toEqual(
+    Array(2).fill(["lb_policy least_conn", "health_interval 400ms"]).flat(),
+  );
 });
 
 it("a Caddyfile gets a member after caddy fmt, and keeps its format and its own lines", async () => {

@@ -13,6 +13,7 @@ import { CertificateAuthority } from "../support/certificates.ts";
 import { startHub, temporaryFolder } from "../support/hub.ts";
 import { mayUse } from "../support/machine.ts";
 import { command, copse, freePort, killAll, Process, until } from "../support/processes.ts";
+import { proxyCommand } from "../support/proxy-programs.ts";
 import { RawClient } from "../support/raw-client.ts";
 import { long } from "../support/sizes.ts";
 import { forVisitors } from "../support/visitors.ts";
@@ -22,25 +23,8 @@ const { cert, key, ca: caFile } = new CertificateAuthority().sign("localhost", "
 const ca = readFileSync(caFile);
 
 function startProxy(proxy: string, top: string): Process {
-  if (proxy === "caddy") {
-    const file = join(top, "Caddyfile");
-    const quiet = "{\n  admin off\n  auto_https disable_redirects\n  default_bind 127.0.0.1\n}\n";
-    writeFileSync(file, quiet + readFileSync(file, "utf8"));
-    return new Process("caddy", ["run", "--config", file], { env: { ...process.env, HOME: top } });
-  }
-  const block = readFileSync(join(top, "nginx.conf"), "utf8").replace(
-    "listen ",
-    "listen 127.0.0.1:",
-  );
-  const folders = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"].map(
-    (name) => `${name}_temp_path ${top}/${name};`,
-  );
-  const main = `daemon off; master_process off; pid ${top}/pid; error_log stderr; events {}`;
-  writeFileSync(
-    join(top, "all"),
-    `${main} http { access_log off; ${folders.join(" ")}\n${block} }`,
-  );
-  return new Process("nginx", ["-e", "stderr", "-c", join(top, "all")]);
+  const [program, ...args] = proxyCommand(proxy, top, { cert, key, ca: caFile });
+  return new Process(program!, args);
 }
 
 it.runIf(isHere).each(["nginx", "caddy"])("%s serves an ensemble under a path", async (proxy) => {

@@ -6,7 +6,8 @@ import { WebSocket } from "ws";
 import { CertificateAuthority } from "../support/certificates.ts";
 import { type Hub, nativeUws, startHub, temporaryFolder } from "../support/hub.ts";
 import { mayUse } from "../support/machine.ts";
-import { freePort, killAll, Process, root, until } from "../support/processes.ts";
+import { freePort, killAll, Process, until } from "../support/processes.ts";
+import { guideBlockOf } from "../support/proxy-programs.ts";
 import { RawClient } from "../support/raw-client.ts";
 import { transports } from "../support/transports.ts";
 
@@ -17,15 +18,9 @@ const isHere = mayUse(
   ["openssl", "openssl"],
 );
 
-function blockBelow(heading: string): string {
-  const page = readFileSync(join(root, "apps/docs/operating/deploying.md"), "utf8");
-  return page.split(`\n## ${heading}\n`)[1]!.split("```text\n")[1]!.split("```")[0]!;
-}
-
 function withHub(block: string, port: number): string {
   return block
-    .replace(/server \w+ 10\.0\.0\.1:7181.*/, `server a 127.0.0.1:${port}`)
-    .replace("server 10.0.0.1:7181", `server 127.0.0.1:${port}`)
+    .replaceAll("10.0.0.1:7181", `127.0.0.1:${port}`)
     .replace(/.*server (\w+ )?10\.0\.0\.[23]:7181.*\n/g, "");
 }
 
@@ -35,7 +30,7 @@ const proxies = {
     const own = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"]
       .map((kind) => `${kind}_temp_path ${folder}/${kind};`)
       .join("\n");
-    const block = withHub(blockBelow("Behind nginx"), hub)
+    const block = withHub(guideBlockOf("nginx"), hub)
       .replace("listen 443", `listen 127.0.0.1:${outer}`)
       .replace(/\S+fullchain\.pem/, cert)
       .replace(/\S+privkey\.pem/, key);
@@ -51,7 +46,7 @@ const proxies = {
     const { cert, key } = new CertificateAuthority().sign("localhost");
     const pair = join(folder, "copse.pem");
     writeFileSync(pair, readFileSync(cert, "utf8") + readFileSync(key, "utf8"));
-    const block = withHub(blockBelow("Behind HAProxy"), hub)
+    const block = withHub(guideBlockOf("HAProxy"), hub)
       .replace("bind :443", `bind 127.0.0.1:${outer}`)
       .replace("/etc/haproxy/copse.pem", pair);
     const file = join(folder, "haproxy.cfg");

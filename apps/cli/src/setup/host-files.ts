@@ -1,6 +1,6 @@
 /**
- * The files of other programs that a hub needs: of its proxy, and of systemd. The guide's block for
- * nginx and the unit in apps/operations come from here too; tests compare them.
+ * The files of other programs that a hub needs: of its proxy, and of systemd. The guide's blocks
+ * and the unit in apps/operations come from here too; tests compare them.
  */
 
 import { prefixOf } from "../settings/hub-prefix.ts";
@@ -25,7 +25,7 @@ export function proxyFileOf(
 }
 
 /**
- * Clients without WebSockets need `ip_hash`, `http2` and the size of bodies: their connection is
+ * Clients without WebSockets need an affinity, `http2` and the size of bodies: their connection is
  * several requests, which must reach one member at the same time.
  */
 function nginxBlockOf({ name, url, certificate }: HubPlan): string {
