@@ -15,14 +15,7 @@ import { CertificateAuthority } from "../support/certificates.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { Issuer } from "../support/issuer.ts";
 import { missing } from "../support/missing.ts";
-import {
-  freePort,
-  killAll,
-  type Process,
-  type ServedHub,
-  serve,
-  until,
-} from "../support/processes.ts";
+import { freePort, killAll, Process, type ServedHub, serve, until } from "../support/processes.ts";
 import { Relay } from "../support/relay.ts";
 
 const soon = { waitMs: 30_000 };
@@ -230,4 +223,38 @@ it("X10: the watchdog has neither the worker's secrets nor its streams", async (
   for (const file of ["environ", "cmdline"])
     expect(readFileSync(join(folder, file)).includes("sesame"), file).toBe(false);
   for (const stream of [1, 2]) expect(readlinkSync(`${folder}/fd/${stream}`)).toBe("/dev/null");
+});
+
+it("X10: a standby keeps the session that a killed worker has stored with keep", async () => {
+  const [worker, plain] = await Promise.all([holder({ keep: true }), holder()]);
+  await worker.does("key");
+  const key = JSON.parse((await worker.printed(/key (\{.*)\n/))[1]!);
+  worker.child.kill("SIGSTOP");
+  const standby = await connect(hub.url, { keep: { load: () => key, save: () => {} } });
+  await worker.kill9();
+  // Another death shows how long a watchdog would need.
+  await plain.kill9();
+  await lock(other, plain.path, soon);
+  expect([await tryLock(other, worker.path), standby.sessionId]).toEqual([null, key.id]);
+  expect(worker.err).toContain("the option keep");
+  await standby.close();
+});
+
+it("X10: a thread that has closed its client leaves no zombie", async () => {
+  const job = `
+    const copse = await (await import("@copse/client")).connect("${hub.url}");
+    await (await import("@copse/client/process")).bindToProcess(copse, { watchdog: true });
+    await copse.close();
+    process.exit();`;
+  const program = `
+    import { once } from "node:events";
+    import { Worker } from "node:worker_threads";
+    for (const _ of "jobs") await once(new Worker(${JSON.stringify(job)}, { eval: true }), "exit");
+    console.log("done");
+    process.stdin.resume();`;
+  const words = ["--input-type=module", "-e", program];
+  const pool = new Process(process.execPath, words, { cwd: import.meta.dirname });
+  await pool.printed(/^done/);
+  const parents = execFileSync("ps", ["-A", "-o", "ppid="], { encoding: "utf8" }).split(/\s+/);
+  expect(parents).not.toContain(String(pool.child.pid));
 });

@@ -7,13 +7,20 @@ import { command, freePort, Process, root } from "./processes.ts";
 export const workerSource = join(root, "test/support/bound-worker.js");
 let locks = 0;
 
-export async function startHolder(options: object, { program = workerSource, env = {} } = {}) {
+export async function startHolder(
+  options: object,
+  { program = workerSource, env = {}, node = [process.execPath] } = {},
+) {
   const path = `/locks/${++locks}`;
   // Reading the machine's certificates would double the time of each start.
   const { NODE_EXTRA_CA_CERTS: _, ...inherited } = process.env;
-  const worker = new Process(process.execPath, [program, JSON.stringify({ path, ...options })], {
-    env: { ...inherited, ...env },
-  });
+  const worker = new Process(
+    node[0]!,
+    [...node.slice(1), program, JSON.stringify({ path, ...options })],
+    {
+      env: { ...inherited, ...env },
+    },
+  );
   const begin = (line: string) => {
     worker.out = "";
     worker.child.stdin!.write(`${line}\n`);

@@ -12,10 +12,12 @@ if (tokens)
   options.auth = () => [
     { scheme: "token", credential: tokens.length > 1 ? tokens.shift() : tokens[0] },
   ];
+if (options.keep) options.keep = { load: () => null, save: (saved) => (key = saved) };
 if (execPath) process.execPath = execPath;
 const copse = open(urls, options);
 const say = (line) => writeSync(1, `${line}\n`);
 let held;
+let key;
 let thread;
 process.on("worker", (started) => (thread = started));
 
@@ -43,6 +45,7 @@ const actions = {
   idle: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
   suspended: () =>
     new Promise((resolve) => copse.onState((state) => state === "suspended" && resolve())),
+  key: () => say(`key ${JSON.stringify(key)}`),
   mark: () => say("marked"),
   chunks: async (ms) => {
     for (let chunk = 0; chunk < 8; chunk++) {

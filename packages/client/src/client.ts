@@ -488,6 +488,7 @@ export class Copse extends Operations {
       await closed.catch(ignoreAnswer);
     }
     this.#end();
+    if (standIn) await standIn.ended;
   }
 
   /** Calls `close()` at the end of an `await using` block. */

@@ -18,7 +18,9 @@ import { type Copse, sessionOf } from "./client.ts";
 import { closedError } from "./errors.ts";
 import { BoundClient } from "./process/bound-client.ts";
 import { afterExitHandlers } from "./process/last-exit.ts";
+import { type NodeSettings, nodeSettings } from "./process/node-settings.ts";
 import { blockedShare, cells, runThread } from "./process/thread.ts";
+import { runTrials, TrialPing } from "./process/trial-ping.ts";
 import { Watchdog } from "./process/watchdog.ts";
 import { hostPorts } from "./transport/host-ports.ts";
 
@@ -33,7 +35,8 @@ export interface BindOptions {
   /**
    * Starts a small `sh` process that ends the session at once if this process is killed. Don't use
    * it if child processes work under your locks, because they can outlive this process. Where it
-   * can't run, as on Windows, it prints one warning. Default: false, or an earlier call's value.
+   * can't run, as on Windows, and for a client with `keep`, it only prints a warning. Default: false,
+   * or an earlier call's value.
    */
   readonly watchdog?: boolean | undefined;
 }
@@ -46,11 +49,7 @@ interface SharedThread {
 /** How long an exit waits for the hub. After that, the sessions expire as usual. */
 const exitMsMax = 1_000;
 
-const needsFlag = Number.parseInt(process.versions.node, 10) < 22;
-/** For the thread and for the watchdog, which both use the global WebSocket. */
-const execArgv = ["--no-warnings", ...(needsFlag ? ["--experimental-websocket"] : [])];
-
-const sharedWatchdog = new Watchdog(execArgv);
+const sharedWatchdog = new Watchdog();
 /** By session, because a client may have wrappers. */
 const bindings: Map<object, BoundClient> = new Map();
 let thread: SharedThread | null = null;
@@ -60,7 +59,7 @@ let isHooked = false;
  * Keeps the client's session, and so its locks, alive while the event loop is blocked, and ends the
  * session when the process exits or throws, after its exit handlers. It also serves the client's
  * later sessions. A frozen process loses its locks after the session timeout, and so does a
- * killed process without the option `watchdog`.
+ * killed process without the option `watchdog`. If its thread can't reach the hub, it warns.
  * @throws CopseError CLOSED; RangeError; TypeError; the runtime's error if it can't start a thread
  * @example await bindToProcess(copse, { watchdog: true });
  */
@@ -84,14 +83,20 @@ async function bind(copse: Copse, options: BindOptions): Promise<void> {
   thread ??= startThread();
   const { worker, ready } = thread;
   if (!bindings.has(session)) {
-    bindings.set(session, new BoundClient(session, worker, blockedMsMax));
+    const trial = new TrialPing(session, worker, () => copse.whoami());
+    bindings.set(session, new BoundClient(session, worker, trial, blockedMsMax));
     copse.onState((state) => state === "closed" && unbind(session));
   }
   const binding = bindings.get(session)!;
   binding.blockedMsMax = blockedMsMax;
   binding.watchdog = sharedWatchdog;
   if (watchdog === false) sharedWatchdog.remove(binding);
-  const watching = watchdog && sharedWatchdog.add(binding);
+  const isKept = session.facts.keep !== undefined;
+  if (watchdog && isKept)
+    console.warn(
+      "copse: the watchdog leaves a session with the option keep to its timeout, because another process may resume it",
+    );
+  const watching = watchdog && !isKept && sharedWatchdog.add(binding);
   binding.update(copse.state === "connected");
   await Promise.all([ready, watching]);
   // The thread sets its clock by the beat, which was older by the time of its start.
@@ -99,10 +104,7 @@ async function bind(copse: Copse, options: BindOptions): Promise<void> {
 }
 
 function startThread(): SharedThread {
-  // The program's preloads, such as a loader or a tracer, must not start again in the thread.
-  const { NODE_OPTIONS: _, ...env } = process.env;
-  const code = `(${runThread})(globalThis, ${JSON.stringify(cells)}, ${blockedShare})`;
-  const worker = new Worker(code, { eval: true, env, execArgv });
+  const worker = newWorker(nodeSettings());
   const fail = (why: unknown): void => {
     if (thread?.worker !== worker) return;
     console.error(`copse: the thread of bindToProcess has failed, so no client is bound: ${why}`);
@@ -113,6 +115,20 @@ function startThread(): SharedThread {
   isHooked = true;
   const started = Promise.race([once(worker, "message"), once(worker, "exit")]);
   return { worker, ready: started.then(() => worker.unref()) };
+}
+
+function newWorker(settings: NodeSettings): Worker {
+  const { flags, variables, proxy } = settings;
+  const { NODE_OPTIONS: _, ...env } = { ...process.env, ...variables, ...proxy };
+  const code = `(${runTrials})(globalThis); (${runThread})(globalThis, ${JSON.stringify(cells)}, ${blockedShare})`;
+  try {
+    return new Worker(code, { eval: true, env, execArgv: [...flags] });
+  } catch (error) {
+    // Node names the flags that apply to the whole process anyway. They differ by version.
+    const others = flags.filter((flag) => !String(error).includes(flag));
+    if (others.length === flags.length) throw error;
+    return newWorker({ ...settings, flags: others });
+  }
 }
 
 function unbind(session: object): void {

@@ -12,6 +12,7 @@ import type { ClientSession } from "../session/session.ts";
 import type { SessionStandIn } from "../session/session-events.ts";
 import { Releases } from "./releases.ts";
 import { blockedShare, cells, type ThreadTerms } from "./thread.ts";
+import type { TrialPing } from "./trial-ping.ts";
 import type { Watchdog } from "./watchdog.ts";
 
 const beatMs = 100;
@@ -24,7 +25,9 @@ export class BoundClient implements SessionStandIn {
   readonly #session: ClientSession;
   readonly #thread: Worker;
   readonly #timer: NodeJS.Timeout;
+  readonly #trial: TrialPing;
   blockedMsMax: number;
+  ended: Promise<unknown> | undefined;
   watchdog: Watchdog | undefined;
   /** Null without a session. */
   #terms: ThreadTerms | null = null;
@@ -37,7 +40,8 @@ export class BoundClient implements SessionStandIn {
   /** The oldest release, and since when it has waited for a connection. */
   #release: { readonly request: PendingRequest; readonly at: number } | null = null;
 
-  constructor(session: ClientSession, thread: Worker, blockedMsMax: number) {
+  constructor(session: ClientSession, thread: Worker, trial: TrialPing, blockedMsMax: number) {
+    this.#trial = trial;
     this.#session = session;
     this.#thread = thread;
     this.blockedMsMax = blockedMsMax;
@@ -73,6 +77,7 @@ export class BoundClient implements SessionStandIn {
     this.#thread.postMessage(this.#terms);
     const { urls, greeting } = this.#terms;
     this.watchdog?.update(this, { cluster, urls, greeting });
+    if (isConnected) this.#trial.look();
   }
 
   look(): void {
@@ -123,7 +128,7 @@ export class BoundClient implements SessionStandIn {
   end(): void {
     clearInterval(this.#timer);
     this.#session.standIn = undefined;
-    this.watchdog?.remove(this);
+    this.ended = this.watchdog?.remove(this);
     this.#logBlock();
     this.#endSession();
   }
@@ -143,6 +148,7 @@ export class BoundClient implements SessionStandIn {
     this.#beatOf = this.#terms?.id;
     this.#write(cells.beatAt, this.#beatAt);
     this.#timeRelease();
+    if (this.#read(cells.isConnected) > 0) this.#trial.look();
   }
 
   /** Only an answer ends the wait, because a new connection may be dead before it is used. */

@@ -7,6 +7,7 @@
  * - It exits after `lifeMsMax` at the latest. Sessions that are left expire as usual.
  * - It runs as the text of `closeOrphans`, with the restrictions that `thread.ts` lists.
  */
+import type { NodeSettings } from "./node-settings.ts";
 
 export interface OrphanSession {
   readonly cluster: string | null;
@@ -14,6 +15,11 @@ export interface OrphanSession {
   readonly urls: readonly string[];
   /** The connect that resumes the session, with the id 1. */
   readonly greeting: string;
+}
+
+export interface OrphanTerms {
+  readonly sessions: readonly OrphanSession[];
+  readonly proxy: NodeSettings["proxy"];
 }
 
 interface OrphanClosing {
@@ -29,8 +35,9 @@ export function closeOrphans(host: typeof globalThis): void {
   /** How long a dial, and then a resume, may take before the next member is tried beside it. */
   const dialMs = 250;
   const resumeMs = 1_500;
-  const line = host.process.getBuiltinModule("node:fs").readFileSync(0, "utf8");
-  const sessions: OrphanSession[] = JSON.parse(host.Buffer.from(line, "base64").toString());
+  const { Worker, workerData } = host.process.getBuiltinModule("node:worker_threads");
+  const line = workerData || host.process.getBuiltinModule("node:fs").readFileSync(0, "utf8");
+  const { sessions, proxy }: OrphanTerms = JSON.parse(host.Buffer.from(line, "base64").toString());
   const left = new Set(sessions);
   const steps = {
     dialAfter(closing: OrphanClosing, ms: number): void {
@@ -77,4 +84,12 @@ export function closeOrphans(host: typeof globalThis): void {
   };
   setTimeout(() => host.process.exit(1), lifeMsMax);
   for (const session of sessions) steps.dial({ session, dials: 0, resuming: null });
+  if (workerData || proxy === null) return;
+  // The client may have used either way, so a thread runs this program through the proxy. Unlike
+  // those of a process, its variables are invisible to others.
+  const env = Object.assign({}, host.process.env, proxy);
+  new Worker(env["CLOSE_ORPHANS"]!, { eval: true, env, workerData: line })
+    // The direct way may still work.
+    .on("error", () => {})
+    .on("exit", (code) => code === 0 && host.process.exit(0));
 }

@@ -10,6 +10,7 @@
  *   function uses no name from outside, and no syntax that a bundler replaces with a helper: no
  *   class, async function, spread or named function.
  */
+import type { TrialTerms } from "./trial-ping.ts";
 
 /** The cells of the memory that both threads share for one session. Times are in milliseconds. */
 export const cells = {
@@ -260,7 +261,8 @@ export function runThread(host: typeof globalThis, cell: typeof cells, share: nu
     },
   };
 
-  port.on("message", (terms: ThreadTerms) => {
+  port.on("message", (terms: ThreadTerms | TrialTerms) => {
+    if ("outcome" in terms) return;
     const kept: KeptSession = sessions.get(terms.id) || {
       terms,
       timer: setInterval(() => steps.tick(kept), Math.min(tickMsMax, terms.timeoutMs / 32)),

@@ -10,9 +10,9 @@
  */
 import { spawn } from "node:child_process";
 import type { Socket } from "node:net";
-import { resolve } from "node:path";
 import process from "node:process";
-import { closeOrphans, type OrphanSession } from "./orphans.ts";
+import { type NodeSettings, nodeSettings } from "./node-settings.ts";
+import { closeOrphans, type OrphanSession, type OrphanTerms } from "./orphans.ts";
 
 /**
  * It closes its output to say that it is ready.
@@ -27,24 +27,16 @@ const script = [
   'for try in 1 2; do echo "$last" | "$@" -e "$CLOSE_ORPHANS"; [ $? -gt 128 ] || break; done',
 ].join("; ");
 
-/** What Node needs to start and to trust the hub. Other settings may be secrets or preloads. */
-const plainVariables = /^(PATH|LD_LIBRARY_PATH|NODE_TLS_REJECT_UNAUTHORIZED|NODE_USE_SYSTEM_CA)$/;
-const pathVariables = /^(NODE_EXTRA_CA_CERTS|SSL_CERT_FILE|SSL_CERT_DIR|OPENSSL_CONF)$/;
-const trustFlags = /^--use-(openssl|system)-ca$/;
-
 export class Watchdog {
-  readonly #nodeFlags: readonly string[];
   /** By client; null while a client has no session. */
   readonly #sessions: Map<object, OrphanSession | null> = new Map();
   /** Null while no shell runs. */
   #pipe: Socket | null = null;
   #ready: Promise<void> = Promise.resolve();
+  #stopShell: (() => Promise<unknown>) | undefined;
+  #proxy: NodeSettings["proxy"] = null;
   #sentLine = "";
   #hasWarned = false;
-
-  constructor(nodeFlags: readonly string[]) {
-    this.#nodeFlags = nodeFlags;
-  }
 
   /** Resolves when the shell ignores signals, or has failed. */
   add(client: object): Promise<void> {
@@ -60,22 +52,24 @@ export class Watchdog {
     this.#send();
   }
 
-  remove(client: object): void {
+  /** For the last client, it resolves when the shell has exited. */
+  remove(client: object): Promise<unknown> | undefined {
     if (!this.#sessions.delete(client)) return;
-    if (this.#sessions.size > 0) return this.#send();
+    if (this.#sessions.size > 0) return void this.#send();
     this.#pipe?.end("\n");
     this.#pipe = null;
+    return this.#stopShell?.();
   }
 
   async #start(): Promise<void> {
     if (process.platform === "win32") throw new Error("it doesn't support Windows");
     if (!isPlainNode()) throw new Error(`${process.execPath} is not the node command`);
-    const flags = [...process.execArgv, ...(process.env["NODE_OPTIONS"] ?? "").split(" ")];
-    const node = [process.execPath, ...this.#nodeFlags, ...flags.filter((f) => trustFlags.test(f))];
+    const { flags, variables, proxy } = nodeSettings();
+    const node = [process.execPath, ...flags];
     const shell = spawn("sh", ["-c", script, "copse-watchdog", ...node], {
       // A deploy may delete the worker's directory.
       cwd: "/",
-      env: { ...inheritedVariables(), CLOSE_ORPHANS: `(${closeOrphans})(globalThis)` },
+      env: { ...variables, CLOSE_ORPHANS: `(${closeOrphans})(globalThis)` },
       detached: true,
       stdio: ["pipe", "pipe", "ignore"],
     });
@@ -88,6 +82,12 @@ export class Watchdog {
     const pipe = (shell.stdin as Socket).on("error", () => {}).unref();
     shell.unref();
     this.#pipe = pipe;
+    this.#proxy = proxy;
+    // Only the thread that has started the shell can reap it, so that thread must not end before.
+    this.#stopShell = () => {
+      shell.ref();
+      return shell.kill("SIGKILL") ? ended : Promise.resolve();
+    };
     this.#sentLine = "";
     void ended.then((error) => {
       if (this.#pipe !== pipe) return;
@@ -101,9 +101,9 @@ export class Watchdog {
   #send(): void {
     if (this.#pipe === null || this.#pipe.writableLength > 0) return;
     const sessions = [...this.#sessions.values()].filter((session) => session !== null);
+    const terms: OrphanTerms = { sessions, proxy: this.#proxy };
     // Some shells' `echo` would interpret the backslashes of JSON.
-    const line =
-      sessions.length === 0 ? "" : Buffer.from(JSON.stringify(sessions)).toString("base64");
+    const line = sessions.length === 0 ? "" : Buffer.from(JSON.stringify(terms)).toString("base64");
     if (line === this.#sentLine) return;
     this.#sentLine = line;
     this.#pipe.write(`${line}\n`, () => this.#send());
@@ -122,13 +122,4 @@ export class Watchdog {
 function isPlainNode(): boolean {
   const isOther = ["bun", "deno", "electron", "pkg"].some((name) => name in process.versions);
   return !isOther && !process.getBuiltinModule("node:sea").isSea();
-}
-
-function inheritedVariables(): Record<string, string> {
-  const inherited: Record<string, string> = {};
-  for (const [name, value = ""] of Object.entries(process.env)) {
-    if (plainVariables.test(name)) inherited[name] = value;
-    else if (pathVariables.test(name) && value !== "") inherited[name] = resolve(value);
-  }
-  return inherited;
 }

@@ -13,7 +13,7 @@ export class SessionFacts {
   #credentials: ResumeKey | null = null;
   /** The previous page's, until a server answers. */
   #kept: ResumeKey | null;
-  readonly #keep: SessionOptions["keep"];
+  readonly keep: SessionOptions["keep"];
   cluster: string | null = null;
   /** The watches and subscriptions belong to this cluster. */
   #restored: string | null = null;
@@ -26,7 +26,7 @@ export class SessionFacts {
   seenZxid = 0;
 
   constructor({ timeoutMs, isReadOnly, keep }: SessionOptions) {
-    this.#keep = keep;
+    this.keep = keep;
     const kept = keep?.load();
     // It comes from storage. The server would refuse the client for good.
     const fits = (text: unknown): boolean => typeof text === "string" && text.length <= keyUnitsMax;
@@ -44,7 +44,7 @@ export class SessionFacts {
     this.#credentials = session;
     this.#kept = null;
     try {
-      this.#keep?.save(session);
+      this.keep?.save(session);
     } catch (error) {
       console.warn(`copse: keep.save threw: ${error}`);
     }

@@ -52,6 +52,8 @@ export interface SessionStandIn {
   readonly hasResumed: boolean;
   /** True if it has lately reached the hub, so the client's next connection is a moment away. */
   readonly isStandingIn: boolean;
+  /** Once the client is closed: resolves when its child processes have exited. */
+  readonly ended: Promise<unknown> | undefined;
   /** The session, its state or its URLs have changed. */
   update(isConnected: boolean): void;
   /** Tells the session what has happened since the last look. */

@@ -104,9 +104,9 @@ export class Sessions {
   }
 
   /** Like `touch`, for a ping that comes on another connection. */
-  touchFromSide(id: string): boolean {
+  touchFromSide(id: string, isTrial: boolean): boolean {
     if (!this.#expiry.touch(id, this.#state.turn.time)) return false;
-    if (!this.isForDevelopment) return true;
+    if (!this.isForDevelopment || isTrial) return true;
     this.#sidePingedAt.set(this.#state.tree.sessions.get(id)!, this.#state.clock.now());
     this.#goOn(id);
     return true;

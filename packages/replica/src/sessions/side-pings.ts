@@ -50,6 +50,8 @@ interface SidePing {
   readonly connection: Connection;
   readonly id: number;
   readonly key: NonNullable<Connect["session"]>;
+  /** The client isn't blocked, and only checks that its thread can reach the hub. */
+  readonly isTrial: boolean;
 }
 
 const elsewhere: TurnedAway = {
@@ -71,7 +73,7 @@ export class SidePings {
     if (isRefusal(decoded) || decoded.session === null)
       return connection.close(closeCode.malformed, "the first message must be connect");
     connection.hold("connect");
-    const ping = { connection, id, key: decoded.session };
+    const ping = { connection, id, key: decoded.session, isTrial: members["trial"] === true };
     const refusal = availability.refusal(false);
     if (refusal !== null) this.#refuse(ping, { refusal, closes: closeCode.unavailable });
     else if (this.#sessionOf(ping) !== undefined) this.#count(ping);
@@ -84,7 +86,7 @@ export class SidePings {
     const refused = this.#judge(ping);
     if (refused !== null) return this.#refuse(ping, refused);
     // Its expiry is proposed, but may still fail.
-    if (!sessions.touchFromSide(ping.key.id)) return this.#refuse(ping, unconfirmed);
+    if (!sessions.touchFromSide(ping.key.id, ping.isTrial)) return this.#refuse(ping, unconfirmed);
     this.#after(ping, waits.ping(ping.key.id), () => this.#confirm(ping));
   }
 
