@@ -59,6 +59,40 @@ test("[A17] limits connections and sessions, without an effect on other identiti
   one.socket.close();
 });
 
+test("[A17] limits sessions that get their token after the connect, but no renewal", async () => {
+  const file = join(temporaryFolder("classes"), "identity.json");
+  const admins = ["token acme:root"];
+  writeFileSync(
+    file,
+    JSON.stringify({ issuers: [issuer.settings()], admins, anonymous: "session" }),
+  );
+  const own = await startHub({
+    identityFile: file,
+    trustProxy: ["127.0.0.9"],
+    classes: { authenticated: { sessions: 1 } },
+  });
+  const tokenOf = async (sub: string) => ({
+    scheme: "token",
+    credential: await issuer.token({ sub }),
+  });
+  const logIn = async (client: RawClient, sub = "ada") =>
+    code(await client.ask({ op: "auth", ...(await tokenOf(sub)) }));
+  const anonymous = () => RawClient.connect(own.url);
+  const [one, two] = [await anonymous(), await anonymous()];
+  expect([await logIn(one), await logIn(one), await logIn(two)]).toEqual([
+    "done",
+    "done",
+    "QUOTA_EXCEEDED",
+  ]);
+  const resume = { session: two.session["session"], auth: [await tokenOf("ada")] };
+  expect(code((await RawClient.connect(own.url, resume)).session)).toBe("QUOTA_EXCEEDED");
+  await one.ask({ op: "close" });
+  expect(await logIn(two)).toBe("done");
+  for (const admin of [await anonymous(), await anonymous()])
+    expect(await logIn(admin, "root")).toBe("done");
+  await own.destroy();
+});
+
 test("[A17] limits connections that begin at the same time", async () => {
   const own = await startHub({ identityFile, classes: { authenticated: { connections: 3 } } });
   const credential = await issuer.token({ sub: "ada" });

@@ -405,3 +405,19 @@ test("[V14] a new schema for an excluded subtree does not block an undo above it
   await ann.ask({ op: "set", path: `/copse/history${top}/off`, data });
   expect(codeOf(await ann.ask(undo))).toBeUndefined();
 });
+
+test.each(["the folder", "only its child"])(
+  "[F1] a folder that was created again continues its sequence after an undo of %s",
+  async (what) => {
+    const path = `${await kept()}/folder`;
+    const next = () =>
+      ann.ask({ op: "create", path: `${path}/n-`, sequential: true, parents: true });
+    await ann.ask({ op: "delete", path: (await next())["path"] });
+    const { zxid: since, path: child } = await next();
+    await ann.ask({ op: "delete", path, recursive: true });
+    const { zxid: until } = await ann.ask({ op: "create", path });
+    const range = { path: what === "the folder" ? path : child, scope: "tree", since, until };
+    expect(codeOf(await ann.ask({ op: "undo", ...range }))).toBeUndefined();
+    expect(await next()).toMatchObject({ path: `${path}/n-0000000002` });
+  },
+);

@@ -236,7 +236,7 @@ export function connectedParts(
   // Requests.
   const writes = new Writes({
     ...given,
-    txns: new WriteTxns({ ...given, policy, roster }),
+    txns: new WriteTxns({ ...given, policy, roster, visibility }),
     host: { ...given, turn, budgets, schemaChecks, notices },
     proposals,
     sessions,

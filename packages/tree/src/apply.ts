@@ -32,7 +32,7 @@ import type { Change } from "./operations/change.ts";
 import { showConfig } from "./operations/reconfigure.ts";
 import { recordHistory } from "./operations/record-history.ts";
 import { Work } from "./operations/work.ts";
-import { identified, removeSession } from "./operations/write-identities.ts";
+import { identified, removeSession, sessionsRefusal } from "./operations/write-identities.ts";
 import type { QueuedZnode } from "./queues.ts";
 import { isKeptRoom } from "./rooms.ts";
 import { Session } from "./session-table.ts";
@@ -283,16 +283,8 @@ function openSession(tree: Tree, txn: OpenTxn, time: number): TxnResult {
       ? new Identities(identities)
       : identified(tree, nothing, txn, format, judgedAt(txn, time));
   if ("code" in held) return refused(tree, held);
-  const { sessionsMax } = txn;
-  if (
-    sessionsMax !== undefined &&
-    held.subject !== null &&
-    tree.sessionsOf(held.subject) >= sessionsMax
-  )
-    return refused(
-      tree,
-      refuse("QUOTA_EXCEEDED", `an identity has at most ${sessionsMax} sessions`),
-    );
+  const full = sessionsRefusal(tree, null, held, txn.sessionsMax);
+  if (full !== null) return refused(tree, full);
   const work = new Work(tree);
   const born = { id, secretHash, timeoutMs, held };
   tree.addSession(new Session({ ...born, identitiesZxid: work.zxid, connection }));
@@ -308,6 +300,8 @@ function moveSession(tree: Tree, txn: OpenTxn, time: number): TxnResult {
   const kept = { held: session.held.at(at), subject: session.subject };
   const held = identified(tree, kept, txn, txn.format ?? txnFormat.first, at);
   if ("code" in held) return refused(tree, held);
+  const full = sessionsRefusal(tree, session.subject, held, txn.sessionsMax);
+  if (full !== null) return refused(tree, full);
   const work = new Work(tree);
   tree.keepSession(session);
   session.generation++;

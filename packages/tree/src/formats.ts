@@ -57,6 +57,10 @@ export const txnFormat = {
   unrecordedRooms: 21,
   /** Of the same release: equal ACLs of a history have one number in a snapshot. */
   equalAcls: 21,
+  /** An undo continues the sequence numbers of a folder that was deleted and created again. */
+  restoredCounters: 22,
+  /** Of the same release: the limit of a subject's sessions, for a login after the connect. */
+  lateLogins: 22,
 } as const;
 
 export const fewGuardsMax = 16;

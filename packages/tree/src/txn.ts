@@ -61,12 +61,13 @@ export interface OpenTxn {
   readonly connection: string;
   readonly proofs?: readonly Proof[];
   readonly wall?: number;
-  /** Of one token subject. */
+  /** Of one token subject. A move has it only with the format `lateLogins`. */
   readonly sessionsMax?: number;
   readonly format?:
     | typeof txnFormat.stricterChecks
     | typeof txnFormat.identities
-    | typeof txnFormat.logins;
+    | typeof txnFormat.logins
+    | typeof txnFormat.lateLogins;
 }
 
 export interface EndTxn {
@@ -237,6 +238,7 @@ function copyTerms(from: WriteTxn, to: DraftTxn): void {
   if (from.certificate !== undefined) to.certificate = from.certificate;
   if (from.budget !== undefined) to.budget = from.budget;
   if (from.retentionMs !== undefined) to.retentionMs = from.retentionMs;
+  if (from.sessionsMax !== undefined) to.sessionsMax = from.sessionsMax;
   if (from.isWorldAdmin !== undefined) to.isWorldAdmin = from.isWorldAdmin;
   if (from.schemas !== undefined) to.schemas = from.schemas;
 }

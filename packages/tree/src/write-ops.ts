@@ -347,7 +347,8 @@ const writeOps: { readonly [Op in AnyWrite["op"]]: WriteOp<Extract<AnyWrite, { o
     named: (write) => [jobsCheckOf(write)],
   }),
   auth: stateOp({
-    apply: (work, write, { session, at }) => authenticate(work, write, session, at),
+    apply: (work, write, { session, at, txn }) =>
+      authenticate(work, write, session, at, txn.sessionsMax),
     formatNeeded: ({ proofs }) => (proofs === undefined ? txnFormat.first : txnFormat.identities),
     grantedBy: "credential",
   }),

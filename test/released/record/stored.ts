@@ -15,7 +15,7 @@ export interface StoredSamples {
   /**
    * Of the release: "defaults", "history" (with schemas, cron, sealed values), "jobs", "notes",
    * "waiters" (with the limit of returns), "rooms" (with grants to `sasl`), "undo" (with `forget`,
-   * and the rest of entry format 21).
+   * and the rest of entry format 21), "counters" (of a restored folder).
    */
   readonly features: readonly string[];
   /** A session that is still open, with a write whose reply it has not acknowledged. */
@@ -65,10 +65,12 @@ export async function storeSamples(
     });
     const formats = readFileSync(join(build, "packages/tree/src/formats.ts"), "utf8");
     if (formats.includes("revisedHistory")) features.push("undo");
+    if (formats.includes("restoredCounters")) features.push("counters");
   }
   const fill = async (top: string): Promise<void> => {
     for (const request of writesBelow(top, features)) await done(request);
     if (features.includes("undo")) await undoAndReap(top, done);
+    if (features.includes("counters")) await restoreFolder(`${top}/kept/counted`, done);
   };
 
   await fill("/snapshot");
@@ -194,6 +196,17 @@ function writesBelow(top: string, features: readonly string[]): Message[] {
         ]
       : []),
   ];
+}
+
+/** Before entry format 22, its last create would fail. */
+async function restoreFolder(path: string, done: (request: Message) => Promise<Message>) {
+  const next = () => done({ op: "create", path: `${path}/n-`, sequential: true, parents: true });
+  await done({ op: "delete", path: (await next())["path"] });
+  const { zxid: since } = await next();
+  await done({ op: "delete", path, recursive: true });
+  const { zxid: until } = await done({ op: "create", path });
+  await done({ op: "undo", path, scope: "tree", since, until });
+  await next();
 }
 
 /** An undo and a reap, both of which have another effect before entry format 21. */

@@ -25,6 +25,8 @@ export interface LoggedWrite {
   readonly budget?: object;
   /** With revoke: the longest life of a refused credential. */
   readonly retentionMs?: number;
+  /** With the auth that gives a session its token subject: the limit of that subject. */
+  readonly sessionsMax?: number;
   /** For ops of admins: true if grants to `world` on the root make everyone an admin. */
   readonly isWorldAdmin?: boolean;
   readonly schemas?: object;
@@ -58,7 +60,7 @@ export function beginLoggedWrite(write: LoggedWrite, writer: ByteWriter): void {
 
 function optionalMembers(write: LoggedWrite): string {
   const { guards, format, wall, certificate, budget } = write;
-  const { retentionMs, isWorldAdmin, schemas, why, name } = write;
+  const { retentionMs, sessionsMax, isWorldAdmin, schemas, why, name } = write;
   let text = "";
   if (guards.length > 0) text += `,"guard":${JSON.stringify(guards)}`;
   if (format !== undefined) text += `,"format":${format}`;
@@ -66,6 +68,7 @@ function optionalMembers(write: LoggedWrite): string {
   if (certificate !== undefined) text += `,"certificate":${JSON.stringify(certificate)}`;
   if (budget !== undefined) text += `,"budget":${JSON.stringify(budget)}`;
   if (retentionMs !== undefined) text += `,"retentionMs":${retentionMs}`;
+  if (sessionsMax !== undefined) text += `,"sessionsMax":${sessionsMax}`;
   if (isWorldAdmin !== undefined) text += `,"isWorldAdmin":${isWorldAdmin}`;
   if (schemas !== undefined) text += `,"schemas":${JSON.stringify(schemas)}`;
   if (why !== undefined) text += `,"why":${JSON.stringify(why)}`;

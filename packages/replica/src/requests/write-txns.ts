@@ -38,9 +38,12 @@ import {
   txnFormat,
 } from "@copse/tree/internal";
 import type { Connection } from "../connections/connection.ts";
+import type { ClassBudgets } from "../connections/holders.ts";
 import type { Roster } from "../ensemble/roster.ts";
+import type { VisibilityCheck } from "../following/visibility.ts";
 import type { Clock, Hash } from "../ports.ts";
 import { formatOfCrash, formatOfReturn } from "../sessions/crash-format.ts";
+import { isLateLogin } from "../sessions/late-login.ts";
 import type { AccessPolicy } from "../sessions/policy.ts";
 import { grantsToSasl, hasNewOwners, isOfLogin } from "./login-format.ts";
 import { olderPrints } from "./older-prints.ts";
@@ -52,6 +55,8 @@ export interface WriteTxnsState {
   readonly clock: Clock;
   readonly hash: Hash;
   readonly policy: AccessPolicy;
+  readonly visibility: Pick<VisibilityCheck, "isAdmin">;
+  readonly classes: ClassBudgets;
   readonly roster: Pick<Roster, "canUse">;
 }
 
@@ -129,6 +134,7 @@ export class WriteTxns {
       write: plain,
     };
     this.#addTerms(txn, connection, needed);
+    if (write.op === "auth") this.#limitSessions(txn, write, connection);
     this.#addReason(txn, connection, request);
     connection.propose(id);
     const isWritten = plain === write && write.op !== "auth" && !isLarge(write);
@@ -181,12 +187,28 @@ export class WriteTxns {
     return withUniqueAcls(write);
   }
 
-  /** The ops of the history were revised twice. Their rows have the first revision. */
+  /** The rows of the history's ops have their first revision. */
   #formatWanted(write: Write | Authenticate): TxnFormat {
+    const { roster } = this.#state;
+    if (write.op === "undo" && roster.canUse(txnFormat.restoredCounters))
+      return txnFormat.restoredCounters;
     const isOfHistory = write.op === "undo" || write.op === "tryUndo" || write.op === "forget";
-    return isOfHistory && this.#state.roster.canUse(txnFormat.revisedHistory)
+    return isOfHistory && roster.canUse(txnFormat.revisedHistory)
       ? txnFormat.revisedHistory
       : opOf(write).formatWanted(write);
+  }
+
+  /** The limit is that of the class which the session will have after the auth. */
+  #limitSessions(txn: DraftTxn, { proofs = [] }: Authenticate, connection: Connection): void {
+    if (!isLateLogin(this.#state, txn.session, proofs)) return;
+    const { visibility, classes } = this.#state;
+    const { caller, isTrusted } = connection;
+    const identities = [...caller.identities, ...proofs.flatMap((proof) => proof.identities)];
+    const isAdmin = isTrusted || visibility.isAdmin({ address: caller.address, identities });
+    const { sessions } = isAdmin ? classes.admin : classes.authenticated;
+    if (sessions === Number.POSITIVE_INFINITY) return;
+    txn.sessionsMax = sessions;
+    txn.format = txnFormat.lateLogins;
   }
 
   /** Older members ignore these fields. */

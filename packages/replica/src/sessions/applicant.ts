@@ -26,6 +26,7 @@ import {
 import type { Roster } from "../ensemble/roster.ts";
 import type { VisibilityCheck } from "../following/visibility.ts";
 import type { Clock, Hash, Random } from "../ports.ts";
+import { isLateLogin } from "./late-login.ts";
 import { type AccessPolicy, holderKeyOf } from "./policy.ts";
 import { connectionName } from "./timing.ts";
 
@@ -150,7 +151,10 @@ export class Applicant {
     const isResumed = this.#connect.session !== null;
     const { plain, more } = split(this.#proofs);
     const { sessions } = this.holder.limits;
-    const isBounded = !isResumed && sessions < Number.POSITIVE_INFINITY;
+    const isLimited = sessions < Number.POSITIVE_INFINITY;
+    const isLate = isResumed && isLimited && isLateLogin(this.#state, session.id, more);
+    const isBounded = isLimited && (!isResumed || isLate);
+    const format = this.#logsIn ? txnFormat.logins : txnFormat.identities;
     const usesProofs =
       more.length > 0 ||
       (this.#sessionIdentities !== null && this.#sessionIdentities.proofs.length > 0);
@@ -166,7 +170,7 @@ export class Applicant {
             proofs: more,
             wall: this.#wall,
             ...(isBounded ? { sessionsMax: sessions } : {}),
-            format: this.#logsIn ? txnFormat.logins : txnFormat.identities,
+            format: isLate ? txnFormat.lateLogins : format,
           }
         : plain.length > 0 && roster.canUse(txnFormat.stricterChecks)
           ? { format: txnFormat.stricterChecks }

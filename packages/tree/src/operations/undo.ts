@@ -10,6 +10,7 @@ import {
   isRefusal,
   isSameValue,
   isWithin,
+  parentOf,
   type Refusal,
   refuse,
   type SingleWrite,
@@ -98,9 +99,33 @@ export function undo(
       if (isRefusal(result)) refusal = result;
       if (refusal !== null) return false;
     }
+    if (work.format >= txnFormat.restoredCounters) continueSequences(tree, found, write.since);
     return isKept;
   });
   return refusal ?? { znodes: found.size };
+}
+
+/**
+ * A folder that was created again counts from 0, so it would reach the names of restored children.
+ * Its history has the counter of its predecessor.
+ */
+function continueSequences(
+  tree: Tree,
+  found: ReadonlyMap<ZnodeHistory, ZnodeRevert>,
+  since: number,
+): void {
+  const restored = [...found].flatMap(([{ path }, { to }]) =>
+    to === null || path === "/" ? [] : [path, parentOf(path)],
+  );
+  for (const path of new Set(restored)) {
+    const folder = tree.find(path);
+    if (folder === undefined || folder.czxid <= since) continue;
+    tree.history.visit({ path, isTree: false, since, until: folder.czxid }, ({ was, isKept }) => {
+      if (isKept && was !== null && was.creations > folder.creations)
+        tree.raiseCounter(folder, was.creations);
+      return true;
+    });
+  }
 }
 
 function newestOf(found: ReadonlyMap<ZnodeHistory, ZnodeRevert>): number {

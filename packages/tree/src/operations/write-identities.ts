@@ -75,15 +75,30 @@ export function identified(
     : held;
 }
 
+/** A session counts for a subject from its first token on. @param before its subject until now */
+export function sessionsRefusal(
+  tree: Tree,
+  before: string | null,
+  { subject }: Session["held"],
+  sessionsMax: number = Number.POSITIVE_INFINITY,
+): Refusal | null {
+  return before === null && subject !== null && tree.sessionsOf(subject) >= sessionsMax
+    ? refuse("QUOTA_EXCEEDED", `an identity has at most ${sessionsMax} sessions`)
+    : null;
+}
+
 /** @param at decides validity, in ms since the epoch */
 export function authenticate(
   work: Work,
   write: Authenticate,
   session: Session,
   at: number,
+  sessionsMax?: number,
 ): Results["auth"] | Refusal {
   const held = identified(work.tree, session, write, work.format, at);
   if ("code" in held) return held;
+  const full = sessionsRefusal(work.tree, session.subject, held, sessionsMax);
+  if (full !== null) return full;
   work.tree.identify(session, held, work.zxid);
   if (work.format < txnFormat.identities) return {};
   return {
