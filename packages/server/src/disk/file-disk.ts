@@ -130,10 +130,11 @@ export class FileDisk implements Disk {
     return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString("base64");
   }
 
+  /** With links, even broken ones: a log without its newest segment would look whole. */
   list(): readonly string[] {
     return fs
       .readdirSync(this.#directory, { withFileTypes: true })
-      .filter((entry) => entry.isFile())
+      .filter((entry) => entry.isFile() || entry.isSymbolicLink())
       .map((entry) => entry.name)
       .sort();
   }
