@@ -106,6 +106,12 @@ it.each([0, 1, 141, 255])("a script that exits with %i keeps its daemon", async 
   expect(wrapper.out).toContain(`${living()[0]} ready`);
 });
 
+it("a killed command's child ends, although it has an environment of its own", async () => {
+  const script = "env -i sleep 100 >/dev/null 2>&1 & sleep 2; echo $! ready; kill -9 $$";
+  const { wrapper, living } = await wrap("lock /own-environment", script);
+  expect([await wrapper.exited, living()]).toEqual([137, []]);
+});
+
 it("a command can use its terminal", async () => {
   mayUse("a terminal", ["script", "bsdutils"]);
   const line = `'${process.execPath}' '${command}' --url ${direct} lock /tty -- sh -c 'echo ready; read word </dev/tty; echo got $word'`;

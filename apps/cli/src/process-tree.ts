@@ -3,6 +3,7 @@
  *
  * The command shares the process group of its wrapper, because it would lose the terminal in its
  * own. So its processes are found by their parents, and on Linux also by an inherited variable.
+ * An orphan may have replaced its environment, so the descendants are also noted while it runs.
  */
 import { spawnSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
@@ -19,6 +20,7 @@ export interface RunningProcess {
 }
 
 const lookMs = 50;
+const trackMsMax = 1_000;
 /** Holds the marks of all wrappers above a process. */
 export const marksVariable = "COPSE_WRAPPERS";
 
@@ -46,6 +48,8 @@ export class ProcessFamily {
   readonly #ownGroup: number | undefined = processOf(process.pid)?.group;
   /** Null before the first look. */
   #known: readonly RunningProcess[] | null = null;
+  /** When each descendant that `track` has seen began. They count as having the mark. */
+  #tracked: ReadonlyMap<number, string> = new Map();
   /** Null until `force`. */
   #killAt: number | null = null;
   readonly #terminated: Set<number> = new Set();
@@ -55,6 +59,23 @@ export class ProcessFamily {
   constructor(root: number | undefined, mark?: string) {
     this.#root = root;
     this.#mark = mark;
+  }
+
+  /** Notes the descendants until `exited` settles. Most start early, so the pauses grow. */
+  track(exited: Promise<unknown>): void {
+    let timer: NodeJS.Timeout;
+    const after = (ms: number): void => {
+      timer = setTimeout(() => {
+        const found = withDescendants(
+          ({ pid, begun }) => pid === this.#root || this.#tracked.get(pid) === begun,
+        );
+        this.#tracked = new Map(found.map(({ pid, begun }) => [pid, begun]));
+        after(Math.min(1.2 * ms, trackMsMax));
+      }, ms).unref();
+    };
+    after(lookMs);
+    const stop = (): void => clearTimeout(timer);
+    exited.then(stop, stop);
   }
 
   /** Notes a signal that our process group got, so that its receivers get no SIGTERM on top. */
@@ -119,7 +140,8 @@ export class ProcessFamily {
     this.#known = withDescendants(({ pid, begun, group }) => {
       if (pid === root || known.get(pid) === begun) return true;
       // A daemon has left both its parent and our group.
-      return (group === this.#ownGroup || this.#killAt !== null) && hasMark(pid, this.#mark);
+      if (group !== this.#ownGroup && this.#killAt === null) return false;
+      return this.#tracked.get(pid) === begun || hasMark(pid, this.#mark);
     });
     return this.#known;
   }

@@ -87,7 +87,9 @@ export function supervise(
     );
     child.once("exit", (code, killed) => resolve(code ?? exitCodeOf(killed!)));
   });
-  const ending = new CommandEnding(child, new ProcessFamily(child.pid, mark), witness, graceMs);
+  const family = new ProcessFamily(child.pid, mark);
+  family.track(exited);
+  const ending = new CommandEnding(child, family, witness, graceMs);
   return {
     ended: ending.after(exited).finally(() => guard?.end("over\n")),
     stop: () => ending.stop(),
