@@ -166,3 +166,9 @@ it("no member gets the port of another for its peers", () => {
   expect(planOf({ members: "127.0.0.1:7100,127.0.0.2:7200" }).members).toHaveLength(2);
   expect(() => planOf({ members: "127.0.0.1:7100,127.0.0.1:7200" })).toThrow("for its peers");
 });
+
+it("members on one machine get admin ports of their own", () => {
+  const { members } = planOf({ members: "127.0.0.1,127.0.0.2,127.0.0.3" });
+  expect(new Set(members.map(({ adminListen }) => adminListen)).size).toBe(3);
+  expect(() => planOf({ members: "127.0.0.1:7181,127.0.0.1:9181" })).toThrow("admin port");
+});

@@ -6,6 +6,8 @@ import { join } from "node:path";
 import type { Copse } from "@copse/client";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { accessTo } from "../../apps/cli/src/setup/hub-access.ts";
+import { joiningMemberOf, writeJoiningMember } from "../../apps/cli/src/setup/member-folders.ts";
+import { WrittenHub } from "../../apps/cli/src/setup/written-hub.ts";
 import { restoreInitSamples } from "../released/record/init.ts";
 import { CertificateAuthority } from "../support/certificates.ts";
 import { temporaryFolder } from "../support/hub.ts";
@@ -262,4 +264,23 @@ it("member add adds no member whose files it can't copy", async () => {
   fs.renameSync(join(top, "moved.json"), join(top, "rules.json"));
   expect(err).toContain("rules.json");
   expect((await onFolder("member", "list")).out).not.toMatch(/^77 /m);
+});
+
+it("member add copies the key of a second issuer, and forgets the folder of a corrected address", async () => {
+  const folder = join(temporaryFolder("issuers"), "hub");
+  await copseOffline("init", folder);
+  const identity = join(folder, "identity.json");
+  const app = { name: "app", issuer: "app", audience: "copse", keys: { secretFiles: ["app-key"] } };
+  change(identity, { issuers: [...settingsIn(identity).issuers, app] });
+  writeFileSync(join(folder, "app-key"), "k".repeat(43));
+  const peers = new Map([["1", "10.0.0.1:7281"]]);
+  const add = (id: string, peer: string) => {
+    const hub = new WrittenHub(join(folder, "copse.json"));
+    return writeJoiningMember(hub, joiningMemberOf(hub, id, peer), peers.set(id, peer));
+  };
+  add("2", "10.0.0.22:7281");
+  add("2", "10.0.0.2:7281");
+  const steps = add("3", "10.0.0.3:7281").filter((step) => step.includes("to member 2"));
+  expect.soft(steps).toEqual([expect.stringContaining("10.0.0.2/copse.json")]);
+  expect(textOf(folder, "10.0.0.3/app-key")).toBe(textOf(folder, "app-key"));
 });

@@ -22,7 +22,7 @@ export {
 } from "./backup/stopped-directory.ts";
 export { findUws, type UwsModule } from "./clients/uws.ts";
 export { ConfigError, InUseError, UnknownRoleError } from "./config-error.ts";
-export { checkIdentityFile } from "./credentials/identity-source.ts";
+export { checkIdentityFile, keyFilesOf } from "./credentials/identity-source.ts";
 export { isOwnToken, type OwnKey, ownKeysOf, signToken } from "./credentials/own-tokens.ts";
 export { hashPassword } from "./credentials/passwords.ts";
 export { FileDisk } from "./disk/file-disk.ts";

@@ -165,7 +165,11 @@ export function membersOf(list: string, portIfNone: number): readonly PlannedMem
       folder: text.trim().replace(/[[\]]/g, "").replaceAll(":", "-"),
       address: `${host}:${port}`,
       listen: `${bound}:${port}`,
-      adminListen: adminListenOf(port),
+      // Members on loopback share a machine, and may differ only in their address.
+      adminListen: adminListenOf(
+        port,
+        bound.startsWith("127.") || bound === "[::1]" ? bound : undefined,
+      ),
       peer: { address: `${host}:${peerPort}`, listen: `${bound}:${peerPort}` },
     };
   });
@@ -177,13 +181,19 @@ export function membersOf(list: string, portIfNone: number): readonly PlannedMem
     throw new UsageError(
       `--members: ${taker.address} needs ${taker.peer!.address} for its peers: choose another port`,
     );
+  const taken = members.flatMap(({ listen, peer }) => [listen, peer!.listen]);
+  const admin = members.find(({ adminListen }) => taken.includes(adminListen));
+  if (admin !== undefined)
+    throw new UsageError(
+      `--members: ${admin.address} needs ${admin.adminListen} as its admin port: choose another port`,
+    );
   if (members.length === 1 && /^\d+$/.test(list))
     throw new UsageError("--members: name the machines, as in 10.0.0.1,10.0.0.2,10.0.0.3");
   return members;
 }
 
-function adminListenOf(port: number): string {
-  return `127.0.0.1:${besidePort(port, toAdminPort)}`;
+function adminListenOf(port: number, host: string = "127.0.0.1"): string {
+  return `${host}:${besidePort(port, toAdminPort)}`;
 }
 
 function besidePort(port: number, distance: number): number {

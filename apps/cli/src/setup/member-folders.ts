@@ -22,7 +22,7 @@ import {
   privateNetworks,
   toPeerPort,
 } from "./hub-plan.ts";
-import { currentMembers, recordRemoval, recordReturn } from "./removed-members.ts";
+import { currentMembers, recordJoining, recordRemoval } from "./removed-members.ts";
 import {
   clientAddressesOf,
   completeGitignore,
@@ -140,7 +140,7 @@ export function writeJoiningMember(
   }
   completeGitignore(path);
   replaceFile(join(path, settingsFile), jsonOf(settings));
-  recordReturn(hub, id, path);
+  recordJoining(hub, id, path);
   const former = addressesOf(hub, id);
   const proxy = hub.changeProxy((all) =>
     all.includes(address) ? all : [...all.filter((one) => !former.includes(one)), address],
@@ -194,7 +194,7 @@ function filesOf(hub: WrittenHub, model: WrittenMember): readonly string[] {
     settingOf(name)?.value === "<file>" && name !== "auditFile" ? [String(file)] : [],
   );
   const beside = [unitFile, ".gitignore"].filter((name) => existsSync(join(model.folder, name)));
-  return [...named, ...hub.keysOf(model).map(({ file }) => file), ...beside];
+  return [...named, ...hub.keyFilesOf(model), ...beside];
 }
 
 /** The addresses that a proxy may have for the members with this id. */

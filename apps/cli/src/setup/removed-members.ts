@@ -26,13 +26,16 @@ export function recordRemoval(hub: WrittenHub, id: string): void {
   });
 }
 
-export function recordReturn(hub: WrittenHub, id: string, folder: string): void {
-  if (!existsSync(join(hub.top, recordFile))) return;
-  const { ids, folders } = readRemoved(hub);
-  writeRemoved(hub, {
-    ids: ids.filter((other) => other !== id),
-    folders: folders.filter((other) => other !== relative(hub.top, folder)),
-  });
+/** Any other folder with this id is of a former address, and counts as removed. */
+export function recordJoining(hub: WrittenHub, id: string, folder: string): void {
+  const own = relative(hub.top, folder);
+  const former = currentMembers(hub)
+    .filter((member) => member.id === id)
+    .map((member) => relative(hub.top, member.folder));
+  const removed = readRemoved(hub);
+  const folders = [...removed.folders, ...former].filter((other) => other !== own);
+  if (folders.length > 0 || existsSync(join(hub.top, recordFile)))
+    writeRemoved(hub, { ids: removed.ids.filter((other) => other !== id), folders });
 }
 
 export function currentMembers(hub: WrittenHub): readonly WrittenMember[] {

@@ -10,6 +10,7 @@ import { basename, dirname, join, resolve } from "node:path";
 import {
   ConfigError,
   type GivenSettings,
+  keyFilesOf,
   type OwnKey,
   ownKeysOf,
   settingTable,
@@ -68,6 +69,15 @@ export class WrittenHub {
   keysOf({ identity }: WrittenMember = this.own): readonly OwnKey[] {
     try {
       return ownKeysOf(identity, ownIssuer);
+    } catch (error) {
+      throw usageErrorOf(error);
+    }
+  }
+
+  /** Of all issuers. @throws UsageError */
+  keyFilesOf({ identity }: WrittenMember): readonly string[] {
+    try {
+      return keyFilesOf(identity);
     } catch (error) {
       throw usageErrorOf(error);
     }

@@ -142,9 +142,7 @@ export class IdentitySource {
   #read(): void {
     const settings = readIdentityFile(this.#file!);
     // Also those that are still missing: a key may be copied after the file that names it.
-    const keyFiles = settings.issuers.flatMap(({ keys }) =>
-      "secretFiles" in keys ? keys.secretFiles : "jwksFile" in keys ? [keys.jwksFile] : [],
-    );
+    const keyFiles = keyFilesIn(settings);
     const places = (name: string): string[] => [resolve(name), resolve(dirname(this.#file!), name)];
     this.#files.watch([this.#file!, ...keyFiles.flatMap(places)]);
     this.#become(settings);
@@ -191,4 +189,15 @@ export function readIdentityFile(file: string | GivenIdentity): IdentitySettings
 
 export function checkIdentityFile(file: string): void {
   new TokenProver(readIdentityFile(file).issuers);
+}
+
+/** The files with the keys of all issuers. @throws ConfigError */
+export function keyFilesOf(identityFile: string): readonly string[] {
+  return keyFilesIn(readIdentityFile(identityFile));
+}
+
+function keyFilesIn({ issuers }: IdentitySettings): readonly string[] {
+  return issuers.flatMap(({ keys }) =>
+    "secretFiles" in keys ? keys.secretFiles : "jwksFile" in keys ? [keys.jwksFile] : [],
+  );
 }
