@@ -54,7 +54,9 @@ describe.concurrent("X9: the client", () => {
   });
 
   it("warns if it needs a client certificate", async () => {
-    const { port } = await startHub(...tls, "--tls-client-ca", ca);
+    const identity = join(temporaryFolder("identity"), "identity.json");
+    writeFileSync(identity, JSON.stringify({ anonymous: "deny", admins: ["x509 CN=worker"] }));
+    const { port } = await startHub(...tls, "--tls-client-ca", ca, "--identity", identity);
     const own = authority.sign("worker");
     const preload = preloading(`
       const tls = require("tls"), { connect } = tls;
