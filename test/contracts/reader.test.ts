@@ -408,6 +408,14 @@ describe("[Y25] in a rollout", () => {
     expect(page.urls.filter((url) => !url.includes("/znodes/a?"))).toEqual([]);
   });
 
+  it("with only HTTP left, it drops the canary, whose withdrawal it would miss", async () => {
+    const { hub, writer, page, shown } = await onTrial();
+    page.isMute = true;
+    await hub.until(withdraw(writer, "/a"));
+    await hub.advance(120_000);
+    expect(shown).toEqual(["", "old", "new", "old"]);
+  });
+
   it.each(["hidden", "left", "closed"])("a page that is %s says goodbye", async (how) => {
     const { hub, writer, page, reader, shown, counts } = await onTrial();
     page.isHidden = true;
@@ -545,4 +553,20 @@ it("a reader's status names no member that is down", async () => {
   hub.kill("1");
   await hub.advance(10_000);
   for (const { status } of readers) expect(status.get().endpoint).toMatch(/member-[23]/);
+});
+
+it("readers leave a member without a quorum for one that hears of changes", async () => {
+  const hub = new TestEnsemble({ members: 3 });
+  const [alone, ...others] = hub.members;
+  const writer = await hub.connect({ member: others });
+  await hub.until(writer.create("/a", "old"));
+  hub.partition([alone!], others);
+  await hub.advance(30_000);
+  const stores = Array.from({ length: 12 }, () => hub.openReader().store("/a"));
+  for (const store of stores) store.subscribe(() => {});
+  await hub.advance(10_000);
+  await hub.until(writer.set("/a", "new"));
+  await hub.advance(1_000);
+  expect(stores.map((store) => store.get())).toEqual(stores.map(() => "new"));
+  await hub.close();
 });

@@ -153,3 +153,20 @@ it("a release that the hub forbids is not repeated", async () => {
   await expect(here.release("a", ann)).rejects.toMatchObject({ code: "NO_AUTH" });
   expect(deletes).toHaveBeenCalledOnce();
 });
+
+it("E8: a member that lags never reports a former owner", async () => {
+  const hub = new TestEnsemble({ members: 3 });
+  onTestFinished(() => hub.close());
+  await hub.elected();
+  const [lagging, other] = hub.members.filter((id) => id !== hub.leader) as [string, string];
+  const here = reservations(await hub.connect({ member: hub.leader! }), "/r");
+  const there = reservations(await hub.connect({ member: lagging }), "/r");
+  await hub.until(here.take("a", { ...ann, ttlMs: 600_000 }));
+  hub.partition([lagging], [hub.leader!, other]);
+  await hub.until(here.release("a", ann));
+  await hub.until(here.take("a", { ...bob, ttlMs: 600_000 }));
+  const found = there.get("a");
+  await hub.advance(100);
+  hub.heal();
+  expect(await hub.until(found)).toMatchObject(bob);
+});

@@ -184,3 +184,15 @@ it("[O6] an empty room is deleted below a policy that keeps no versions", async 
   await hub.advance(5_000);
   expect((await copse.children("/p")).children).toEqual(["a"]);
 });
+
+it("[L3] the create of a room turns on no notices of queues", async () => {
+  const hub = await startHub();
+  onTestFinished(() => hub.destroy());
+  const [page, other] = [await RawClient.connect(hub.url), await RawClient.connect(hub.url)];
+  await page.ask({ op: "create", path: "/room", room: true });
+  const place = { path: "/lock/lock-", ephemeral: true, sequential: true, parents: true };
+  const { path } = await page.ask({ op: "create", ...place });
+  expect(await other.ask({ op: "delete", path })).not.toHaveProperty("error");
+  await page.ask({ op: "sync" });
+  expect(page.events).toEqual([]);
+});

@@ -391,3 +391,19 @@ it("[Z23] the trust in a certificate ends when it expires", async () => {
   );
   expect(Date.now()).toBeGreaterThan(Date.parse(new X509Certificate(brief).validTo) - 1_000);
 });
+
+it("[Z18] addauth x509 fails without a certificate", async () => {
+  const raw = await patientSession((await hubWith())[1]);
+  expect((await raw.ask(op.auth, credential("ip", ""), -4)).error).toBe(0);
+  expect((await raw.ask(op.auth, credential("x509", "CN=ann"), -4)).error).toBe(-115);
+});
+
+it("[F1] a session that opens with a SASL login has format 20", async () => {
+  const [data, port] = [temporaryFolder("logins"), await freePort()];
+  const flags = ["--zookeeper-listen", `127.0.0.1:${port}`, ...securing(), ...exposing];
+  const hub = await serve(data, await freePort(), ...flags);
+  expect(await logIn(port, "ann", "a")).toBe(0);
+  await hub.process.kill9();
+  const { out } = await copse(hub.url, "log", data);
+  expect(/"kind":"open".*?"format":(\d+)/.exec(out)?.[1]).toBe("20");
+});
