@@ -7,14 +7,15 @@ export function isSame(one: unknown, other: unknown): boolean {
   const [a, b] = [membersOf(one), membersOf(other)];
   return (
     isSame(one.constructor ?? Object, other.constructor ?? Object) &&
-    Object.keys({ ...a, ...b }).every((name) => isSame(a[name], b[name]))
+    Object.keys(a).every((name) => isSame(a[name], b[name])) &&
+    Object.keys(b).every((name) => Object.hasOwn(a, name) || isSame(a[name], b[name]))
   );
 }
 
 /** A Date, a URL and a RegExp have no members that hold their state. */
 function membersOf(value: Record<string, unknown>): Record<string, unknown> {
   if (Symbol.iterator in value) return [...(value as unknown as Iterable<unknown>)] as never;
-  return value["toJSON"] || value instanceof RegExp
+  return typeof value["toJSON"] === "function" || value instanceof RegExp
     ? ([JSON.stringify(value) + value] as never)
     : value;
 }

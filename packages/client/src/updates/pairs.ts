@@ -41,11 +41,11 @@ export function pairs(from: readonly unknown[], to: readonly unknown[]): number[
 function traitsOf(item: unknown): Map<string, number> {
   const traits = new Map([[lookOf(item), 1]]);
   const add = ([key, value]: [string, unknown]): void => {
-    if (isObject(value) && !value["toJSON"]) return Object.entries(value).forEach(add);
+    if (isObject(value) && typeof value["toJSON"] !== "function")
+      return Object.entries(value).forEach(add);
     const weight = typeof value === "string" ? 16 : typeof value === "number" ? 4 : 1;
-    traits
-      .set(`${key}:${gistOf(value)}`, key === "id" ? 256 : weight)
-      .set(`:${gistOf(value)}`, weight);
+    const gist = gistOf(value);
+    traits.set(`${key}:${gist}`, key === "id" ? 256 : weight).set(`:${gist}`, weight);
   };
   add(["", item]);
   return traits;
@@ -60,7 +60,12 @@ export function gistOf(value: unknown): string {
 
 /** A text that equal values share. */
 export function lookOf(value: unknown): string {
-  return `${JSON.stringify(value, (_, part) => (typeof part === "bigint" ? `${part}` : part))}`;
+  try {
+    return `${JSON.stringify(value)}`;
+  } catch {
+    // Only a bigint needs a replacer, which is several times slower.
+    return JSON.stringify(value, (_, part) => (typeof part === "bigint" ? `${part}` : part));
+  }
 }
 
 export function addTo<Key, Item>(groups: Map<Key, Item[]>, key: Key, item: Item): void {

@@ -64,7 +64,9 @@ function show(part: JsonPart, value: unknown): void {
       else show(member, shown);
     }
   } else if (items && Array.isArray(value)) {
-    const found = pairs(stored as unknown[], value).map((at) => items[at]!);
+    const found = isPartOf(value, stored)
+      ? items
+      : pairs(stored as unknown[], value).map((at) => items[at]!);
     const shown = found.every(Boolean) ? found : items;
     part.isOpaque = shown.length !== value.length;
     if (part.isOpaque) return flatten(part);
@@ -73,6 +75,18 @@ function show(part: JsonPart, value: unknown): void {
     for (const [at, item] of shown.entries()) show(item, value[at]);
     part.shown = shown;
   } else flatten(part);
+}
+
+/** True if the schema has only left out fields. That is usual, and saves the search for pairs. */
+function isPartOf(value: unknown, stored: unknown): boolean {
+  if (Array.isArray(value) && Array.isArray(stored))
+    return value.length === stored.length && value.every((item, at) => isPartOf(item, stored[at]));
+  if (value === stored) return true;
+  return (
+    isRecord(value) &&
+    isRecord(stored) &&
+    Object.keys(value).every((name) => isPartOf(value[name], stored[name]))
+  );
 }
 
 function hide(part: JsonPart): void {
@@ -90,10 +104,11 @@ export function flatten(part: JsonPart): void {
 export function jsonOf({ json, members, items }: JsonPart): string | undefined {
   if (items) return `[${items.map((item) => jsonOf(item) ?? "null")}]`;
   if (!members) return json;
-  const texts = [...members].flatMap(([name, member]) => {
+  const texts: string[] = [];
+  for (const [name, member] of members) {
     const text = jsonOf(member);
-    return text ? `${JSON.stringify(name)}:${text}` : [];
-  });
+    if (text) texts.push(`${JSON.stringify(name)}:${text}`);
+  }
   return `{${texts}}`;
 }
 
