@@ -115,6 +115,50 @@ it("each shows the value and each change, and reports an error without rejecting
   await hub.destroy();
 });
 
+it("shared state follows a value after its first component is gone", async () => {
+  const hub = await startHub();
+  const copse = await connect(hub.url);
+  onTestFinished(() => copse.close().then(hub.destroy));
+  await copse.create("/config/web", '{"theme":"on"}', { parents: true });
+  const script = `
+    import { openReader } from "@copse/client/reader";
+    import { createPinia, defineStore } from "pinia";
+    import { createRoot, from } from "solid-js";
+    import { derived } from "svelte/store";
+    import { createApp, h } from "vue";
+    import { createMemoryHistory, createRouter, RouterView } from "vue-router";
+    import { useStore } from "${snippets}/vue.ts";
+    import { webConfig } from "${snippets}/web-config.ts";
+    const reader = openReader("${hub.url}");
+    const useShared = defineStore("web", () => ({ web: useStore(webConfig(reader)) }));
+    const routes = ["/", "/next"].map((path) => ({ path, component: { setup() {
+      const shared = useShared();
+      useStore(reader.store(path));
+      return () => h("p", path + " " + shared.web.theme);
+    } } }));
+    let guarded, svelte;
+    window.router = createRouter({ history: createMemoryHistory(), routes });
+    router.beforeEach(() => void (guarded ??= useStore(webConfig(reader))));
+    createApp(RouterView).use(createPinia()).use(router).mount("main");
+    const solid = createRoot(() => from(webConfig(reader)));
+    const theme = derived(webConfig(reader), (web) => web.theme);
+    theme.subscribe(() => {})();
+    theme.subscribe((next) => (svelte = next));
+    window.others = () => [guarded.value.theme, solid().theme, svelte];`;
+  const served = await serveBundledPage(join(root, "apps/docs"), script, { body: "<main></main>" });
+  const browser = await launch();
+  onTestFinished(() => browser.close().then(served.close));
+  const opened = await openPage(browser, served.url);
+  await opened.page.getByText("/ on").waitFor();
+  await opened.page.evaluate('router.push("/next")');
+  await copse.set("/config/web", '{"theme":"off"}');
+  await opened.page.getByText("/next off").waitFor();
+  expect(await opened.page.evaluate("others()")).toEqual(["off", "off", "off"]);
+  // The first page's own store has ended with it.
+  await expect.poll(() => hub.member.figures.subscriptions).toBe(2);
+  expectNoComplaints(opened);
+});
+
 long("Angular and a page that a server has rendered show each change to a visitor", async () => {
   const hub = await startHub(forVisitors);
   const copse = await connect(hub.url, asSuper);
@@ -122,7 +166,7 @@ long("Angular and a page that a server has rendered show each change to a visito
   const { data, stat } = await copse.get("/config/web");
   const script = `
     import "@angular/compiler";
-    import { Component, ErrorHandler, provideBrowserGlobalErrorListeners, provideZonelessChangeDetection } from "@angular/core";
+    import { Component, ErrorHandler, InjectionToken, createComponent, inject, provideBrowserGlobalErrorListeners, provideZonelessChangeDetection } from "@angular/core";
     import { bootstrapApplication } from "@angular/platform-browser";
     import { createElement } from "react";
     import { createRoot } from "react-dom/client";
@@ -139,7 +183,10 @@ long("Angular and a page that a server has rendered show each change to a visito
       app.injector.get(ErrorHandler).handleError(new Error("409"));
       return heard;
     };
-    window.app = await bootstrapApplication(Theme, { providers });`;
+    window.app = await bootstrapApplication(Theme, { providers });
+    const SHARED = new InjectionToken("shared", { factory: injectWebConfig });
+    const Gone = Component({ template: "" })(class { web = (window.shared = inject(SHARED)); });
+    createComponent(Gone, { environmentInjector: app.injector }).destroy();`;
   const body = "<main></main><my-theme></my-theme>";
   const served = await serveBundledPage(join(root, "apps/docs"), script, { body });
   const browser = await launch();
@@ -148,6 +195,7 @@ long("Angular and a page that a server has rendered show each change to a visito
   await copse.set("/config/web", '{"theme":"dark","limit":7}');
   for (const text of ["dark", "7"]) await opened.page.getByText(text, { exact: true }).waitFor();
   expectNoComplaints(opened);
+  expect(await opened.page.evaluate("shared().theme")).toBe("dark");
   // Angular's own listener passes a reported error to the ErrorHandler again.
   expect(await opened.page.evaluate("fail()")).toEqual(["409"]);
   await opened.page.evaluate("app.destroy()");

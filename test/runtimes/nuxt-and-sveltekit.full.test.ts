@@ -34,13 +34,25 @@ const failingClick = 'function order() { throw new Error("409"); }\n</script>';
 /** Each app gets a button that fails, and a heading that throws unless the banner is a string. */
 const nuxt = {
   example: "nuxt",
-  packages: ["nuxt@4"],
+  packages: ["nuxt@4", "@pinia/nuxt@0.11", "pinia@3"],
   build: "nuxt",
   server: ".output/server/index.mjs",
   reason: /TypeError/,
   prepare: (): void => {
     cpSync(join(root, "apps/docs/snippets/vue.ts"), join(app, "app/composables/store.ts"));
     edit("nuxt.config.ts", "runtimeConfig", 'nitro: { prerender: { routes: ["/built"] } }, $&');
+    // The heading shows only while a Pinia store agrees, which a route's middleware has created.
+    edit("nuxt.config.ts", "runtimeConfig", 'modules: ["@pinia/nuxt"], $&');
+    save(
+      "app/stores/shop.ts",
+      `export const useShop = defineStore("shop", () => ({ shop: useStore(useNuxtApp().$shop) }));`,
+    );
+    save(
+      "app/middleware/shop.global.ts",
+      "export default defineNuxtRouteMiddleware(() => void useShop());",
+    );
+    edit("app/app.vue", "</script>", "const shared = useShop();\n$&");
+    edit("app/app.vue", "<h1>", '<h1 v-if="shared.shop.banner === shop.banner">');
     edit("app/app.vue", "</script>", failingClick);
     edit("app/app.vue", " }}</h1>", '.trim() }}</h1><button @click="order">Order</button>');
   },

@@ -1,17 +1,16 @@
-/** Vue: a shallow ref that follows the store for as long as the component is mounted. */
+/** Vue: a shallow ref that follows the store for as long as its caller's scope lives. */
 import type { NodeStore } from "copse/client";
-import { defineComponent, getCurrentInstance, h, onMounted, onScopeDispose, shallowRef } from "vue";
+import { defineComponent, getCurrentInstance, h, onScopeDispose, shallowRef } from "vue";
 import type { WebConfig } from "./web-config.ts";
 
 export function useStore<T>(store: NodeStore<T>) {
   const value = shallowRef(store.get());
-  const { config } = getCurrentInstance()!.appContext;
-  // A server mounts nothing, so it doesn't subscribe.
-  onMounted(() => {
-    // If your app has its own errorHandler, call reportError there.
-    config.errorHandler ??= (error) => reportError(error);
-    onScopeDispose(store.subscribe((next) => (value.value = next)));
-  });
+  // A server never ends a scope, so it doesn't subscribe.
+  if (typeof window === "undefined") return value;
+  const stop = store.subscribe((next) => (value.value = next));
+  onScopeDispose(stop, true); // true: a route's guard has no scope, and that's fine
+  const config = getCurrentInstance()?.appContext.config;
+  if (config) config.errorHandler ??= (error) => reportError(error);
   return value;
 }
 
