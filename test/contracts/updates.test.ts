@@ -154,6 +154,66 @@ describe("the unknown fields of members", () => {
   });
 });
 
+describe("a merge of two objects", () => {
+  const stored = { live: bob, draft: eve };
+  const merged = { live: { ...bob, ...eve }, draft: eve };
+  const merge = (old: Any) => ({ live: { ...old.live, ...old.draft } });
+  check(z.object({ live: user, draft: user, list: z.array(user) }).partial(), [
+    ["keeps the fields of its place", stored, (old) => ({ ...old, ...merge(old) }), merged],
+    ["also in a draft", stored, edit((d: Any) => void Object.assign(d.live, d.draft)), merged],
+    ["is refused if it would lose the other's fields", { live: bob, draft: cy }, merge, "SCHEMA"],
+    [
+      "can give defaults to items",
+      { draft: { ...cy, age: 9 }, list: [bob] },
+      (old) => ({ ...old, list: old.list.map((item: Any) => ({ ...old.draft, ...item })) }),
+      { draft: { ...cy, age: 9 }, list: [older] },
+    ],
+  ]);
+});
+
+describe("an item with unknown fields", () => {
+  const list = z.array(z.object({ id: z.number(), on: z.boolean() }));
+  const [one, two, three, four] = [1, 2, 3, 4].map((id) => ({ id, on: true }));
+  const admin = { ...one, role: "admin" };
+  check(
+    list.transform((all) => all.filter(({ on }) => on)),
+    [
+      ["leaves them to no other id", [admin], () => [three], "SCHEMA"],
+      ["nor in a new list of equal length", [admin, two], () => [three, four], "SCHEMA"],
+      ["isn't deleted by a filter", [admin, two], ([a, b]) => [{ ...a, on: false }, b], "SCHEMA"],
+    ],
+  );
+});
+
+it("rounds a large record in a few parses, and still notices an ignored change", async () => {
+  let parses = 0;
+  const prices = z.record(z.string(), z.number().transform(Math.round));
+  const fixed = z.object({ fee: z.unknown().transform(() => 1) });
+  const schema = z.object({ prices, fixed }).refine(() => ++parses);
+  const shop = (price: number, fee = 1) => ({
+    prices: Object.fromEntries(Array.from({ length: sized(300, 3_000) }, (_, at) => [at, price])),
+    fixed: { fee },
+  });
+  expect(await updated(schema, shop(1), () => shop(2.2))).toBe(json(shop(2)));
+  expect(parses).toBeLessThan(30);
+  expect(await updated(schema, shop(1), () => shop(2.2, 5))).toBe("SCHEMA");
+});
+
+it("a version and a guard are conditions of an update", async () => {
+  const { path, stat } = await copse.create("/conditional", "a");
+  const append = (text = "") => `${text}b`;
+  const overtaken = () => copse.set(path, "other").then(() => "mine");
+  await copse.update(path, append, { version: 0, guard: { path, czxid: stat.czxid } });
+  for (const [update, code] of [
+    [() => copse.update(path, append, { version: 0 }), "BAD_VERSION"],
+    [() => copse.update(path, overtaken, { version: 1 }), "BAD_VERSION"],
+    [() => copse.update("/missing", append, { version: 0 }), "NO_NODE"],
+    [() => copse.update(path, append, { guard: { path: "/missing", czxid: 1 } }), "GUARD_FAILED"],
+  ] as const)
+    await expect(update()).rejects.toMatchObject({ code });
+  expect((await copse.update(path, append, { version: -1 })).value).toBe("otherb");
+});
+
 describe("beside a history", () => {
   const list = z.array(user.extend({ id: z.number().optional() }));
   const [one, two] = [
@@ -282,6 +342,12 @@ describe("without a schema", () => {
       '{"b":1,"2":1,"__proto__":{"constructor":{}}}',
       (old) => ({ ...old, b: 2 }),
       '{"b":2,"2":1,"__proto__":{"constructor":{}}}',
+    ],
+    [
+      "keys may be named like methods",
+      '{"toJSON":1,"toString":2}',
+      (old) => ({ ...old, toString: 3 }),
+      '{"toJSON":1,"toString":3}',
     ],
     ["a Date is a string", {}, () => ({ at: new Date(0) }), { at: new Date(0) }],
     ["NaN is refused", {}, (old) => ({ count: old.count + 1 }), "SCHEMA"],

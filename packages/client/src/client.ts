@@ -6,7 +6,7 @@ import { expectListeners } from "#web-socket";
 import { acrossCopies } from "./across-copies.ts";
 import { checkLoop } from "./calls/arguments.ts";
 import { bounded } from "./calls/bounded.ts";
-import type { CallOptions, UpdateResult } from "./calls/call.ts";
+import type { CallOptions, UpdateOptions, UpdateResult } from "./calls/call.ts";
 import { Operations } from "./calls/operations.ts";
 import { updateNode } from "./calls/update.ts";
 import { CopseError, closedError, settle } from "./errors.ts";
@@ -392,7 +392,7 @@ export class Copse extends Operations {
   async update(
     path: string,
     change: (value: string) => string | Promise<string>,
-    options: CallOptions & {
+    options: UpdateOptions & {
       /** The value that `change` gets if the znode is missing. */
       initial: string;
     },
@@ -401,7 +401,7 @@ export class Copse extends Operations {
   async update(
     path: string,
     change: (value: string | undefined) => string | Promise<string>,
-    options?: CallOptions & {
+    options?: UpdateOptions & {
       /** The value that `change` gets if the znode is missing. */
       initial?: string;
     },
@@ -410,7 +410,7 @@ export class Copse extends Operations {
   async update<T, const Next extends T | Literal<T> = T>(
     node: NodeDefinition<T>,
     change: (value: Defined<T>) => Next | Promise<Next>,
-    options: CallOptions & {
+    options: UpdateOptions & {
       /** The value that `change` gets if the znode is missing. */
       initial: Defined<T>;
     },
@@ -419,7 +419,7 @@ export class Copse extends Operations {
   async update<T>(
     node: NodeDefinition<T>,
     change: (value: T) => T | Promise<T>,
-    options: CallOptions & {
+    options: UpdateOptions & {
       /** The value that `change` gets if the znode is missing. */
       initial: T;
     },
@@ -428,7 +428,7 @@ export class Copse extends Operations {
   async update<T, const Next extends T | Literal<T> = T>(
     node: NodeDefinition<T>,
     change: (value: Defined<T> | undefined) => Next | Promise<Next>,
-    options?: CallOptions & {
+    options?: UpdateOptions & {
       /** The value that `change` gets if the znode is missing. */
       initial?: Defined<T>;
     },
@@ -437,7 +437,7 @@ export class Copse extends Operations {
   async update<T>(
     node: NodeDefinition<T>,
     change: (value: T | undefined) => T | Promise<T>,
-    options?: CallOptions & {
+    options?: UpdateOptions & {
       /** The value that `change` gets if the znode is missing. */
       initial?: T;
     },
@@ -446,7 +446,7 @@ export class Copse extends Operations {
   async update(
     path: string,
     change: (value: string) => string | Promise<string>,
-    options?: CallOptions & {
+    options?: UpdateOptions & {
       /** The value that `change` gets if the znode is missing. */
       initial?: string;
     },
@@ -455,7 +455,7 @@ export class Copse extends Operations {
   async update<T>(
     node: NodeDefinition<T>,
     change: (value: T) => T | Promise<T>,
-    options?: CallOptions & {
+    options?: UpdateOptions & {
       /** The value that `change` gets if the znode is missing. */
       initial?: T;
     },
@@ -463,7 +463,7 @@ export class Copse extends Operations {
   async update<T>(
     node: string | NodeDefinition<T>,
     change: (value: T) => T | Promise<T>,
-    options: CallOptions & { initial?: T } = {},
+    options: UpdateOptions & { initial?: T } = {},
   ): Promise<UpdateResult<T>> {
     const definition = (typeof node === "string" ? textNode(node) : node) as NodeDefinition<T>;
     return updateNode(this, definition, change, options, (ms) => this.#pause(ms));

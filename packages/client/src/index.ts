@@ -34,6 +34,7 @@ export type {
   ReadOp,
   ReadOptions,
   Updated,
+  UpdateOptions,
   UpdateResult,
   WriteOptions,
   Znode,

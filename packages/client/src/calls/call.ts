@@ -39,6 +39,15 @@ export interface WriteOptions extends CallOptions {
   readonly why?: string | undefined;
 }
 
+/** The options of `update`. */
+export interface UpdateOptions extends WriteOptions {
+  /**
+   * Fails with BAD_VERSION unless the znode has this version, and with NO_NODE if it is missing.
+   * The update is then not retried. Default: any.
+   */
+  readonly version?: number | null | undefined;
+}
+
 /** The options of a read. */
 export interface ReadOptions extends CallOptions {
   /**
