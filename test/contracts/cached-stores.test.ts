@@ -39,6 +39,23 @@ describe.each(storeClients)("with %s", (_name, storesOf) => {
     },
   );
 
+  it("a second store doesn't cache a value on which a listener has thrown", async () => {
+    const hub = new TestEnsemble();
+    const copse = await hub.connect();
+    await copse.create("/a", "bad");
+    const [stores, cache] = [storesOf(copse), cacheOf(await copse.get("/a"))];
+    const first = stores.store("/a", { cache });
+    first.subscribe(() => {});
+    await hub.advance(1_100);
+    expect(() => first.subscribe((text) => JSON.parse(text))).toThrow();
+    stores.store("/a", { cache }).subscribe(() => {});
+    await hub.advance(1_100);
+    expect(cache.kept).toBeNull();
+    await copse.set("/a", "1");
+    await hub.advance(1_100);
+    expect(cache.kept?.data).toBe("1");
+  });
+
   it.each([["7"], [-1], [0.5], [2 ** 60], [null], [{}], [true]])(
     "a stat with %j for a number does not end the store",
     async (wrong) => {

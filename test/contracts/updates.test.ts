@@ -189,7 +189,7 @@ it("rounds a large record in a few parses, and still notices an ignored change",
   let parses = 0;
   const prices = z.record(z.string(), z.number().transform(Math.round));
   const fixed = z.object({ fee: z.unknown().transform(() => 1) });
-  const schema = z.object({ prices, fixed }).refine(() => ++parses);
+  const schema = z.preprocess((value) => ++parses && value, z.object({ prices, fixed }));
   const shop = (price: number, fee = 1) => ({
     prices: Object.fromEntries(Array.from({ length: sized(300, 3_000) }, (_, at) => [at, price])),
     fixed: { fee },

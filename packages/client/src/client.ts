@@ -1,7 +1,7 @@
 /** The client. */
 /// <reference lib="esnext.disposable" preserve="true" />
 
-import type { Identity, Reply, ReplyOf, Scope, WatchEvent } from "@copse/protocol";
+import type { Credential, Identity, Reply, ReplyOf, Scope, WatchEvent } from "@copse/protocol";
 import { expectListeners } from "#web-socket";
 import { acrossCopies } from "./across-copies.ts";
 import { checkLoop } from "./calls/arguments.ts";
@@ -10,6 +10,7 @@ import type { CallOptions, UpdateOptions, UpdateResult } from "./calls/call.ts";
 import { Operations } from "./calls/operations.ts";
 import { updateNode } from "./calls/update.ts";
 import { CopseError, closedError, settle } from "./errors.ts";
+import { CacheOwner } from "./following/cache-owner.ts";
 import { changesObserver, nothing } from "./following/changes.ts";
 import type { Defined, Literal } from "./following/fitting.ts";
 import type { NodeStore } from "./following/live-store.ts";
@@ -25,6 +26,7 @@ import {
   type ValueCache,
 } from "./following/store.ts";
 import { Stream, Streams } from "./following/stream.ts";
+import { watchCredentials } from "./following/subjects.ts";
 import {
   type CachedValue,
   type Change,
@@ -67,7 +69,7 @@ export class Copse extends Operations {
   /** Each cancels a timer, which would keep the process alive after the close. */
   readonly #retries: Set<() => void> = new Set();
   #refusal: CopseError | null = null;
-  readonly #place: Required<StorePlace>;
+  readonly #place: Required<StorePlace> & { readonly owner: CacheOwner };
   /** By the stat of a `hydrated` value: the `user` for whom a store first got it. */
   readonly #hydratedFor: WeakMap<object, number> = new WeakMap();
   /** True while this client aborts the signals of its locks, ahead of a request that ends them. */
@@ -90,11 +92,11 @@ export class Copse extends Operations {
     };
     const reports = new StoreReports(requestHere);
     reportsOf.set(this.status, reports);
+    const owner = new CacheOwner(!!(options.auth || options.token));
     this.#place = {
       url: String(urls),
-      hasAuth: !!(options.auth || options.token),
+      owner,
       reports,
-      hasLoggedIn: false,
       user: 0,
       isWithheld: (path) => this.#subscriptions.isWithheld(path),
     };
@@ -116,13 +118,19 @@ export class Copse extends Operations {
       requestHere,
       later,
     });
-    const session = sessionOptions(options, this.#ports);
+    const watched = watchCredentials(options, (credentials) => owner.claimed(credentials));
+    const session = sessionOptions(watched, this.#ports);
     this.#endpoints = new Endpoints(urls, this.#ports.random);
     this.#endpoints.mayMove = () => this.#outbox.isEmpty && !this.#outbox.hasEphemerals;
     this.#session = new ClientSession(session, this.#ports, this.#endpoints, this.#outbox, {
       state: (state) => this.#onStateChange(state),
-      status: () => this.dispatchEvent(new SessionEvent("status", this.#session.status)),
+      status: () => {
+        const { status } = this.#session;
+        owner.failed(status.reason);
+        this.dispatchEvent(new SessionEvent("status", status));
+      },
       identities: (hasLostAny, hasGainedAny) => {
+        owner.accepted(this.#session.renewal.sent);
         const { facts, isWelcoming } = this.#session;
         if (hasLostAny || (isWelcoming && facts.seenZxid > 0)) this.#watches.mayHaveMissed = true;
         if (hasGainedAny) this.#watches.loggedIn(facts.zxid);
@@ -141,6 +149,7 @@ export class Copse extends Operations {
       },
       refused: (error) => {
         this.#refusal = error;
+        owner.failed(error.code);
         this.#end();
       },
     });
@@ -594,7 +603,7 @@ export class Copse extends Operations {
     isWrite = false,
   ): Promise<Reply> {
     if (this.state === "closed") return Promise.reject(this.#why);
-    if (message["op"] === "auth") this.#place.hasLoggedIn = true;
+    if (message["op"] === "auth") this.#place.owner.loggedIn(message as unknown as Credential);
     let terms = options;
     if (isWrite && options.signal?.aborted !== true) {
       this.#announcing(() => this.#announce(message));

@@ -14,7 +14,7 @@ const format = 1;
 
 /**
  * Keeps values in a folder, for stores, `liveValues`, flags and `discover`.
- * @param user keeps the values of clients with different credentials apart in one folder
+ * @param user the owner of the values. Default: the subject of each client's `token` or `auth`
  * @example
  * const title = copse.store("/config/title", { cache: fileCache(".cache/copse") });
  * console.log(title.get());

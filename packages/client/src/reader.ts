@@ -80,7 +80,7 @@ export function openReader(
   checkOptions(options, readerOptions);
   const ports = options.ports ?? { ...hostClock, transport: plainWebSocket };
   const sources = new ReaderSources(givenUrls(urlList(urls)), ports, options);
-  const place = { url: `${urlList(urls)}`, hasAuth: false, reports: sources.reports };
+  const place = { url: `${urlList(urls)}`, reports: sources.reports };
   const store = (node: string | NodeDefinition<unknown>, given: StoreOptions<unknown> = {}) => {
     checkOptions(given, storeOptions);
     if (given.rollout && options.transport === "http")

@@ -6,27 +6,36 @@
  * - Nothing connects before the first read, so a build needs no hub.
  * - Only a pending `read` or `close`, or a client that the program has, keeps the process alive.
  * - Callers with different identities never share a client.
+ * - It reads as the server: values outlast outages and refusals, but not a change of the subject.
  * - A read never fails and never hangs because of the hub. It waits only if its path is not yet
  *   followed. After one such wait in vain, no read waits until the hub is back.
  */
 
-import type { Identity, Stat } from "@copse/protocol";
+import type { Credential, Identity, Stat } from "@copse/protocol";
 import type { Copse } from "./client.ts";
 import { open } from "./connect.ts";
 import { CopseError } from "./errors.ts";
+import { type ClientPool, type PooledClient, poolOf } from "./following/client-pool.ts";
 import type { Defined } from "./following/fitting.ts";
 import { GoodValues } from "./following/good-values.ts";
 import { mend, type NodeDefinition, textNode } from "./following/node-schema.ts";
 import { type EarlierValues, sharedValues } from "./following/shared-values.ts";
 import type { ValueCache } from "./following/store.ts";
+import { claimedSubject, watchCredentials } from "./following/subjects.ts";
 import { type SlotClaim, SubscriptionSlots } from "./following/subscription-slots.ts";
 import type { LiveZnode } from "./following/subscriptions.ts";
 import { type OutageOptions, type Outages, reportOutages } from "./outages.ts";
 import type { ConnectOptions } from "./session/connect-options.ts";
 import { backgroundPorts, hold } from "./transport/background-ports.ts";
+import { urlList } from "./transport/urls.ts";
 
 /** The options of `liveValues`. */
 export interface LiveValuesOptions extends ConnectOptions, OutageOptions {
+  /**
+   * Returns the server's own credentials. It must not read the present request: all callers of one
+   * function share one client, so everyone would read as the first user.
+   */
+  readonly auth?: NonNullable<ConnectOptions["auth"]>;
   /** How long `read` waits for the first value of a path. Default: 800 ms. */
   readonly waitMs?: number;
   /** Serves values if the hub has not answered within `waitMs`: `fileCache(dir)`. Default: none. */
@@ -55,9 +64,13 @@ interface FollowedPath {
   /** Null while the path is not being followed. */
   stop: (() => void) | null;
   /** Tells the slots that the path was read. */
-  use?: () => void;
-  /** True if it has lost its subscription to another path. Its next read then waits. */
-  isDisplaced: boolean;
+  use?: (() => void) | undefined;
+  /** Ends the wait of `first`. */
+  answered?: (() => void) | undefined;
+  /** What took its subscription: another path, or the pool. Its next read then waits. */
+  displacedBy: "path" | "pool" | null;
+  /** False while its values are from the cache. */
+  isConfirmed: boolean;
   /** Why the value is not current, apart from the connection. */
   problem?: unknown;
   failedAt?: number;
@@ -67,10 +80,13 @@ interface FollowedPath {
 const pathsMax = 1_000;
 /** After a refusal by the hub. */
 const retryMs = 5_000;
+/** A client that had to reopen counts as regular for this long after a read. */
+const regularMs = 60_000;
 
 /**
  * Returns the live values of a hub. Calls with the same URLs, credentials and name share one client
  * in a process, also after a hot reload and from different bundles; the options of the first apply.
+ * Call it once, with the server's own credentials, because values outlast a refusal by the hub.
  * @example
  * const { liveValues } = await import("@copse/client/server");
  * const values = liveValues(url);
@@ -132,6 +148,13 @@ class ServerValues implements LiveValues {
   #isClientShown = false;
   /** The client's list of identities, once the hub has taken one of them away. */
   #revoked: readonly Identity[] | null = null;
+  /** Undefined until there are credentials; null if none of them have named anybody. */
+  #subject: string | null | undefined;
+  readonly #pool: ClientPool;
+  readonly #pooled: PooledClient = { usage: () => this.#usage, rest: () => this.#rest() };
+  #hasRested = false;
+  #readAt = 0;
+  #waitingReads = 0;
 
   constructor(
     urls: string | readonly string[],
@@ -141,6 +164,47 @@ class ServerValues implements LiveValues {
     this.#earlier = earlier;
     this.#urls = urls;
     this.#options = options;
+    this.#pool = poolOf(urls, options.ports);
+  }
+
+  get hasClient(): boolean {
+    return this.#client !== null;
+  }
+
+  get #usage(): ReturnType<PooledClient["usage"]> {
+    const client = this.#client!;
+    if (this.#waitingReads > 0 || this.#shown.has(client)) return "busy";
+    return this.#hasRested && client.clock.now() < this.#readAt + regularMs ? "regular" : "idle";
+  }
+
+  #rest(): void {
+    this.#hasRested = true;
+    for (const followed of this.#paths.values()) followed.displacedBy = "pool";
+    void this.#detach()?.close();
+  }
+
+  /** Returns the client, which the caller closes. */
+  #detach(): Copse | null {
+    this.#pool.remove(this.#pooled);
+    this.#outages?.close();
+    const client = this.#client;
+    this.#client = this.#outages = this.#slots = null;
+    for (const { stop } of this.#paths.values()) stop?.();
+    return client;
+  }
+
+  #noteSubject(credentials: readonly Credential[]): void {
+    const [before, subject] = [this.#subject ?? null, claimedSubject(credentials)];
+    // An `auth` may return nothing useful while its issuer is down, and the values must last then.
+    this.#subject = subject ?? before;
+    if (subject === null || subject === before) return;
+    if (before === null) return this.#pool.count(subject, this.#options.auth !== undefined);
+    this.#pool.warn("otherSubject");
+    for (const followed of this.#paths.values()) {
+      followed.values = new GoodValues();
+      followed.stop?.();
+    }
+    this.#paths.clear();
   }
 
   get client(): Copse {
@@ -220,8 +284,14 @@ class ServerValues implements LiveValues {
     const { waitMs: _waitMs, cache: _cache, onError: _onError, ...options } = this.#options;
     let client: Copse;
     const ports = options.ports ?? backgroundPorts(() => this.#shown.has(client));
-    client = open(this.#urls, { readOnly: true, ...options, ports });
+    const watched = watchCredentials(options, (credentials) => this.#noteSubject(credentials));
+    client = open(this.#urls, { readOnly: true, ...watched, ports });
     this.#client = client;
+    this.#pool.use(this.#pooled);
+    client.status.subscribe(() => {
+      if (this.#client !== client || !this.#isUnreachable) return;
+      for (const { isConfirmed, answered } of this.#paths.values()) if (isConfirmed) answered?.();
+    });
     this.#isSilent = false;
     const slots = new SubscriptionSlots(() => client.state === "connected");
     this.#slots = slots;
@@ -243,6 +313,13 @@ class ServerValues implements LiveValues {
     if (known?.refusal) client.onState((state) => state === "connected" && follow());
     else follow();
     return client;
+  }
+
+  /** True once each URL has failed. A path with a last value then waits no longer. */
+  get #isUnreachable(): boolean {
+    const { state, attempt, nextTryMs } = this.#client!.status.get();
+    const failures = nextTryMs === null ? attempt - 1 : attempt;
+    return state !== "connected" && failures >= urlList(this.#urls).length;
   }
 
   /** Reports the problems of each path by themselves. */
@@ -274,7 +351,16 @@ class ServerValues implements LiveValues {
       }
     }
     const followed = this.#followed(node);
-    if (followed.first !== null) await followed.first.then(() => this.#joinPeer());
+    this.#readAt = this.#client!.clock.now();
+    this.#pool.use(this.#pooled);
+    if (followed.first !== null) {
+      this.#waitingReads++;
+      await followed.first;
+      this.#joinPeer();
+      // This client is spared, because a page often reads several paths in a row.
+      this.#pool.trim();
+      this.#waitingReads--;
+    }
     const { good, error } = followed.values.choiceOf(node) ?? {};
     if (error) this.#note(followed, error);
     if (good) return { value: good.value as never, ...good.from };
@@ -285,10 +371,7 @@ class ServerValues implements LiveValues {
     if (this.#twin !== null) return this.#twin.close();
     // The peer's client belongs to another caller.
     this.#peer = null;
-    this.#outages?.close();
-    const client = this.#client;
-    this.#client = null;
-    for (const { stop } of this.#paths.values()) stop?.();
+    const client = this.#detach();
     this.#paths.clear();
     await client?.close().finally(this.#hold());
   }
@@ -299,7 +382,8 @@ class ServerValues implements LiveValues {
       values: new GoodValues(),
       first: null,
       stop: null,
-      isDisplaced: false,
+      displacedBy: null,
+      isConfirmed: false,
     };
     followed.node = node;
     const { failedAt } = followed;
@@ -319,9 +403,11 @@ class ServerValues implements LiveValues {
   #follow(followed: FollowedPath): void {
     const client = this.#opened;
     const slots = this.#slots!;
-    const isNew = followed.use === undefined;
-    const waits = isNew || (followed.isDisplaced && client.state === "connected");
-    followed.isDisplaced = false;
+    const { displacedBy } = followed;
+    const isReopening = displacedBy === "pool" && !this.#isUnreachable;
+    const isNew = !this.#paths.has(followed.node.path);
+    const waits = isNew || isReopening || (displacedBy !== null && client.state === "connected");
+    followed.displacedBy = null;
     const { path } = followed.node;
     let answered = (): void => {};
     if (waits)
@@ -339,9 +425,20 @@ class ServerValues implements LiveValues {
         });
       });
     const { cache } = this.#options;
-    let isUnconfirmed = isNew;
-    void Promise.resolve(client.cacheSlot(cache, path)?.read()).then((cached) => {
-      if (isUnconfirmed && cached) followed.values.add(cached);
+    const dropCached = (): void => {
+      if (!followed.isConfirmed) followed.values = new GoodValues();
+    };
+    const slot = followed.isConfirmed ? undefined : client.cacheSlot(cache, path);
+    // The cache waits for the first result of `auth`, which may never come.
+    if (
+      this.#isSilent &&
+      this.#options.auth &&
+      this.#subject === undefined &&
+      cache?.user === undefined
+    )
+      answered();
+    void Promise.resolve(slot?.read(dropCached)).then((cached) => {
+      if (!followed.isConfirmed && cached) followed.values.add(cached);
       if (this.#isSilent) answered();
     });
     const take = (znode: LiveZnode | null | undefined, isHidden = false): void => {
@@ -351,8 +448,8 @@ class ServerValues implements LiveValues {
         void this.#checkIdentities(client).then(answered);
       else answered();
       // A cached value may have been read with other permissions.
-      if (isUnconfirmed && isDenied) followed.values = new GoodValues();
-      isUnconfirmed = false;
+      if (isDenied) dropCached();
+      followed.isConfirmed = true;
       // Like a store, it keeps the last value if it may no longer read the znode.
       if (isDenied)
         return this.#note(
@@ -400,15 +497,18 @@ class ServerValues implements LiveValues {
     const claim: SlotClaim = {
       subscribe,
       displaced: () => {
-        followed.isDisplaced = true;
+        followed.displacedBy = "path";
         followed.stop?.();
       },
     };
     followed.stop = () => {
       followed.stop = null;
+      // They would keep a closed client in memory.
+      followed.use = followed.answered = undefined;
       answered();
       slots.release(claim);
     };
+    followed.answered = answered;
     followed.use = () => slots.use(claim);
     followed.use();
   }

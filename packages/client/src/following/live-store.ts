@@ -144,6 +144,13 @@ export class LiveStore<T> implements NodeStore<T> {
     this.#become("cached", deepFreeze(value), null, stat);
   }
 
+  /** Takes back what `remember` has shown. */
+  forget(): void {
+    [this.#value, this.stat] = this.#good = [this.#initial, null];
+    this.status = this.#reported = "waiting";
+    this.#notifyListeners();
+  }
+
   /**
    * Takes the state of another store, with the value to which a rejection returns.
    * @param convert returns a value of that store as a value of this store, or throws

@@ -20,6 +20,11 @@ interface SharedObjects<T> {
   readonly originals: Map<T, NonNullable<AuthSource>>;
 }
 
+interface SharedObject {
+  /** The objects of older releases lack it. */
+  readonly hasClient?: boolean;
+}
+
 export interface EarlierValues<T> {
   /** Compares credentials which are not known synchronously. */
   withSameCredentials(): Promise<T | null>;
@@ -31,9 +36,11 @@ const everyCopy = Symbol.for("copse shared live values");
 /** A new function is compared with this many, because each comparison calls one. */
 const originalsMax = 16;
 const identitiesMax = 1_000;
+/** Beyond it, the unconnected object that was asked for longest ago is forgotten. */
+const objectsMax = 2_000;
 const compareMsMax = 500;
 
-export function sharedValues<T>(
+export function sharedValues<T extends SharedObject>(
   urls: string | readonly string[],
   options: ConnectOptions,
   make: (earlier: EarlierValues<T>, options?: ConnectOptions) => T,
@@ -97,7 +104,7 @@ function boundToRequest<F>(run: F): F {
   return hooks?.AsyncLocalStorage?.bind(run) ?? run;
 }
 
-function objectsFor<T>(
+function objectsFor<T extends SharedObject>(
   urls: string | readonly string[],
   { token, name, ports }: ConnectOptions,
 ): SharedObjects<T> {
@@ -105,11 +112,21 @@ function objectsFor<T>(
   host[everyCopy] ??= new Map();
   const key = JSON.stringify([urls, token, name]);
   const all = host[everyCopy].get(key) ?? [];
+  host[everyCopy].delete(key);
+  forgetOldest(host[everyCopy]);
   host[everyCopy].set(key, all);
   const transport = ports?.transport === hostPorts.transport ? undefined : ports?.transport;
   if (!all.some((one) => one.transport === transport))
     all.push({ transport, byAuth: new WeakMap(), originals: new Map() });
   return all.find((one) => one.transport === transport)!;
+}
+
+function forgetOldest<T extends SharedObject>(byKey: Map<string, SharedObjects<T>[]>): void {
+  for (const [key, all] of byKey) {
+    if (byKey.size < objectsMax) return;
+    if (all.every(({ plain, originals }) => plain?.hasClient === false && originals.size === 0))
+      byKey.delete(key);
+  }
 }
 
 /** Null if `auth` fails. The client reports that when it connects. */

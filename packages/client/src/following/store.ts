@@ -88,9 +88,8 @@ export interface Rollout<T> {
 
 export interface StorePlace {
   readonly url: string;
-  readonly hasAuth: boolean;
-  /** The program has called the client's `auth`. */
-  hasLoggedIn?: boolean;
+  /** Guards the caches that name no `user`. A reader has no credentials, and so needs no owner. */
+  readonly owner?: { slot(cache: ValueCache, key: string): CacheSlot | undefined };
   readonly reports: StoreReports;
   /** Counts how often the client has lost an identity, as at a logout. A reader has none. */
   user?: number;
@@ -99,8 +98,11 @@ export interface StorePlace {
 
 /** The entry of one path in a cache. */
 export interface CacheSlot {
-  /** Returns the cached value, or null. */
-  read(): ReturnType<ValueCache["read"]>;
+  /**
+   * Returns the cached value, or null.
+   * @param withdraw called if the hub refuses the new token for which the value was returned
+   */
+  read(withdraw?: () => void): ReturnType<ValueCache["read"]>;
   /** Stores a value, or deletes it for null. */
   write(value: CachedValue | null): void;
 }
@@ -110,16 +112,10 @@ export function cacheSlot(
   path: string,
   place: StorePlace,
 ): CacheSlot | undefined {
-  const { url, hasAuth } = place;
-  const lacksUser = hasAuth && cache?.user === undefined;
-  if (!cache || (lacksUser && !cache.isPrivate)) return undefined;
-  // An anonymous client of the same program must not read what needs credentials.
-  const key = `${lacksUser ? "auth " : ""}${url} ${path}`;
-  const isPublic = cache.user === undefined && !cache.isPrivate;
-  return {
-    read: () => cache.read(key),
-    write: (value) => cache.write(key, isPublic && place.hasLoggedIn ? null : value),
-  };
+  if (!cache) return undefined;
+  const key = `${place.url} ${path}`;
+  if (place.owner && cache.user === undefined) return place.owner.slot(cache, key);
+  return { read: () => cache.read(key), write: (value) => cache.write(key, value) };
 }
 
 /** No change has this data, so its stat must not make the hub leave out the stored data. */
@@ -182,6 +178,12 @@ export function createStore<T>(
       for (const one of [reporter, ...reports.of(path)]) one.revert(rejection);
     },
   };
+  /** Another store of the path may share the cache, and its listener may have thrown already. */
+  const keep = (value: CachedValue | null): void => {
+    const hasThrown = (other: Reporter): unknown =>
+      other !== reporter && other.mzxid() === mzxid && other.reason() && !other.shown?.store.error;
+    cache?.write(reports.of(path).some(hasThrown) ? null : value);
+  };
   const follow = (sink: StoreSink<T>): (() => void) => {
     const accept = (znode: LiveZnode | null, isHidden = false): void => {
       const isShown = znode !== null && !isHidden && !znode.isDenied;
@@ -206,11 +208,11 @@ export function createStore<T>(
         if (mended) {
           const kept = mendedValue(definition, mended.value, znode.stat);
           dataOf.set(znode.stat, kept.data);
-          cache?.write(kept);
+          keep(kept);
           return store.showMended(mended.value, mended.error, znode.stat);
         }
         dataOf.set(znode.stat, znode.data);
-        cache?.write(znode.bytes === null ? { data: znode.data, stat: znode.stat } : null);
+        keep(znode.bytes === null ? { data: znode.data, stat: znode.stat } : null);
         sink.live(parsed.value, znode.stat);
       } catch (error) {
         sink.invalid(
@@ -295,7 +297,7 @@ export function createStore<T>(
   };
   const rendered = { value: store.get(), stat: store.stat };
   setOrigin(store, { place, path, isAwaited: false, ...rendered, catchUp, stable: store });
-  const cached = hydrated?.stat ? null : (cache?.read() ?? null);
+  const cached = hydrated?.stat ? null : (cache?.read(() => store.forget()) ?? null);
   if (cached instanceof Promise) void cached.then(show, () => {});
   else show(cached);
   return store;
