@@ -131,3 +131,21 @@ async function choices(
     copse.update(node, (old) => old, { initial: own }),
   ];
 }
+
+/** Each error must be on the line of the wrong argument, and not on that of the path. */
+function wrongArgumentsOfSet(): void {
+  void copse.set(
+    "/config/web",
+    // @ts-expect-error: data is text or bytes
+    { theme: "dark" },
+  );
+  void copse.set("/config/web", "dark", {
+    // @ts-expect-error: a misspelt option
+    versoin: 1,
+  });
+}
+
+it("set blames its wrong argument, and keeps the parameters of released versions", () => {
+  expectTypeOf(wrongArgumentsOfSet).toBeFunction();
+  expectTypeOf<Parameters<Copse["set"]>[0]>().toEqualTypeOf<NodeDefinition<unknown>>();
+});

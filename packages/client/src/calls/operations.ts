@@ -158,6 +158,17 @@ export class Operations extends OperatorCalls {
       version?: number;
     },
   ): Promise<Stat>;
+  // The compiler reports only why the last overload fails, so this one takes both kinds of node.
+  // Without its type arguments, as in `Parameters`, it equals the one above.
+  /** Replaces the data of a znode. With a definition, its schema checks the value first. */
+  async set<Path, T, const Value>(
+    node: Path extends string ? Path : NodeDefinition<T>,
+    value: [Path] extends [string] ? Data : Value & Defined<Plausible<T, Value>>,
+    options?: WriteOptions & {
+      /** Fails with BAD_VERSION unless the znode has this version. Default: any. */
+      version?: number;
+    },
+  ): Promise<Stat>;
   async set(
     node: string | NodeDefinition<unknown>,
     data: unknown,
