@@ -48,7 +48,7 @@ describe.runIf(isHere).each(proxies)("behind %s", (proxy) => {
         bound: site.holders({ kind: "bound", count: 2, member }),
       });
       const other = othersOf(member)[0]!;
-      await site.copse(other, "member", "hand-over", process.env["LEAD"] ? member : other);
+      await site.copse(other, "member", "hand-over", other);
       for (const [, holders] of all) await holders.printed(/ready/);
       for (const [, holders] of all) holders.child.stdin!.write("\n");
       await fail(site, member);

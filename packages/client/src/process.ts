@@ -35,8 +35,8 @@ export interface BindOptions {
   /**
    * Starts a small `sh` process that ends the session at once if this process is killed. Don't use
    * it if child processes work under your locks, because they can outlive this process. Where it
-   * can't run, as on Windows, and for a client with `keep`, it only prints a warning. Default: false,
-   * or an earlier call's value.
+   * can't run, as on Windows, and for a client with `keep`, it only prints a warning.
+   * Default: false, or an earlier call's value.
    */
   readonly watchdog?: boolean | undefined;
 }
@@ -83,13 +83,13 @@ async function bind(copse: Copse, options: BindOptions): Promise<void> {
   thread ??= startThread();
   const { worker, ready } = thread;
   if (!bindings.has(session)) {
-    const trial = new TrialPing(session, worker, () => copse.whoami());
-    bindings.set(session, new BoundClient(session, worker, trial, blockedMsMax));
+    bindings.set(session, new BoundClient(session, worker, blockedMsMax));
     copse.onState((state) => state === "closed" && unbind(session));
   }
   const binding = bindings.get(session)!;
   binding.blockedMsMax = blockedMsMax;
   binding.watchdog = sharedWatchdog;
+  binding.trial ??= new TrialPing(session, worker, () => copse.whoami());
   if (watchdog === false) sharedWatchdog.remove(binding);
   const isKept = session.facts.keep !== undefined;
   if (watchdog && isKept)

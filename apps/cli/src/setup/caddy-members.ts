@@ -1,6 +1,6 @@
 /**
- * The members in a Caddyfile. Caddy checks them by itself, quickly enough for a worker to resume its
- * session. If all checks fail, a request waits for a member, because they may only be busy.
+ * The members in a Caddyfile. Caddy checks them by itself, quickly enough for a worker to resume
+ * its session. If all checks fail, a request waits for a member, because they may only be busy.
  */
 import {
   type BracedLines,

@@ -25,10 +25,10 @@ export class BoundClient implements SessionStandIn {
   readonly #session: ClientSession;
   readonly #thread: Worker;
   readonly #timer: NodeJS.Timeout;
-  readonly #trial: TrialPing;
   blockedMsMax: number;
   ended: Promise<unknown> | undefined;
   watchdog: Watchdog | undefined;
+  trial: TrialPing | undefined;
   /** Null without a session. */
   #terms: ThreadTerms | null = null;
   #seenResumes = 0;
@@ -40,8 +40,7 @@ export class BoundClient implements SessionStandIn {
   /** The oldest release, and since when it has waited for a connection. */
   #release: { readonly request: PendingRequest; readonly at: number } | null = null;
 
-  constructor(session: ClientSession, thread: Worker, trial: TrialPing, blockedMsMax: number) {
-    this.#trial = trial;
+  constructor(session: ClientSession, thread: Worker, blockedMsMax: number) {
     this.#session = session;
     this.#thread = thread;
     this.blockedMsMax = blockedMsMax;
@@ -77,7 +76,7 @@ export class BoundClient implements SessionStandIn {
     this.#thread.postMessage(this.#terms);
     const { urls, greeting } = this.#terms;
     this.watchdog?.update(this, { cluster, urls, greeting });
-    if (isConnected) this.#trial.look();
+    if (isConnected) this.trial?.look();
   }
 
   look(): void {
@@ -148,7 +147,7 @@ export class BoundClient implements SessionStandIn {
     this.#beatOf = this.#terms?.id;
     this.#write(cells.beatAt, this.#beatAt);
     this.#timeRelease();
-    if (this.#read(cells.isConnected) > 0) this.#trial.look();
+    if (this.#read(cells.isConnected) > 0) this.trial?.look();
   }
 
   /** Only an answer ends the wait, because a new connection may be dead before it is used. */

@@ -169,7 +169,7 @@ class HttpClientSocket {
     this.#sending = new AbortController();
     const init = { method: "POST", body, keepalive: body.length < lastWordUnitsMax };
     const answer = await this.#request(`n=${n}`, this.#sending, init);
-    // A member that has closed the connection says so, and the open response brings its last frames.
+    // A member that has closed the connection says so. The open response brings its last frames.
     if (answer.status === gone && !(await answer.text().catch(() => "")).includes('"close"')) {
       // Those may also be on their way. But if another member has answered, they never come.
       await new Promise((resolve) => setTimeout(resolve, retryMs));
