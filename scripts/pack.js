@@ -6,6 +6,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { pnpm, prepare, root, run } from "./bootstrap.js";
+import { linkHelp } from "./help-link.js";
 import { bundle, packOthers } from "./packed-dependencies.js";
 import { writeShortNames } from "./short-names.js";
 
@@ -35,6 +36,7 @@ for (const name of packages) {
     bundle(source, join(folder, `copse-${name}-${version}.tgz`));
   }
 }
+if (packages.includes("client")) linkHelpOfClient();
 packShortNames();
 console.log(`In any project: npm install --offline ${join(folder, "*.tgz")}`);
 
@@ -43,5 +45,15 @@ function packShortNames() {
   const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
   writeShortNames(join(staged, "package"));
   run("tar", ["-czf", join(folder, `copse-${version}.tgz`), "-C", staged, "package"]);
+  rmSync(staged, { recursive: true });
+}
+
+function linkHelpOfClient() {
+  const staged = mkdtempSync(join(tmpdir(), "copse-pack-"));
+  const { version } = JSON.parse(readFileSync(join(root, "packages/client/package.json"), "utf8"));
+  const tarball = join(folder, `copse-client-${version}.tgz`);
+  run("tar", ["-xzf", tarball, "-C", staged]);
+  linkHelp(join(staged, "package/dist"), "file:node_modules/@copse/client/dist");
+  run("tar", ["-czf", tarball, "-C", staged, "package"]);
   rmSync(staged, { recursive: true });
 }

@@ -21,6 +21,7 @@ import {
 import { tmpdir } from "node:os";
 import { basename, dirname, isAbsolute, join, relative, sep } from "node:path";
 import { prepare, root, run, showProgressOn } from "./bootstrap.js";
+import { linkHelp } from "./help-link.js";
 import { exported, writeModules } from "./short-names.js";
 
 /** The packages that the exported ones import. */
@@ -35,6 +36,7 @@ if (isPacked || resolved !== undefined) {
 if (isPacked) {
   rmSync(join(root, "dist"), { recursive: true, force: true });
   for (const name of [...exported, ...imported]) copyPackage(name);
+  linkHelp(join(root, "dist/client"), "file:node_modules/copse/dist/client");
   writeModules(join(root, "dist/modules"), ({ name, file, at }) =>
     importOf(dirname(at), join(root, "dist", name, relative("dist", file))),
   );

@@ -12,6 +12,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { prepare, root, run } from "./bootstrap.js";
+import { linkHelp } from "./help-link.js";
 
 const manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
 const {
@@ -55,12 +56,6 @@ function packWhole() {
   for (const ofClone of ["private", "scripts", "config", "devDependencies", "packageManager"])
     delete published[ofClone];
   writeFileSync(join(folder, "package.json"), `${JSON.stringify(published, null, 2)}\n`);
-  // The link in each error must lead into the package that the user has installed.
-  const errors = join(folder, "dist/client/errors.js");
-  const link = `unpkg.com/${name}@${version}/dist/client/`;
-  writeFileSync(
-    errors,
-    readFileSync(errors, "utf8").replace("unpkg.com/@copse/client/dist/", link),
-  );
+  linkHelp(join(folder, "dist/client"), `https://unpkg.com/${name}@${version}/dist/client`);
   run("npm", ["pack", folder, "--pack-destination", tarballs], { quiet: true });
 }

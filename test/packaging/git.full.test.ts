@@ -10,7 +10,7 @@ import { temporaryFolder } from "../support/hub.ts";
 import { serveFolder } from "../support/module-page.ts";
 import { checksInSuite, documentedLine, useNpm12 } from "../support/packs.ts";
 import { freePort, killAll, Process, root } from "../support/processes.ts";
-import { userEnv as env, runIn, gitUrl as url } from "../support/user-project.ts";
+import { userEnv as env, helpPageIn, runIn, gitUrl as url } from "../support/user-project.ts";
 
 const modules = ["client", "recipes", "react", "openfeature", "testing", "hub"].flatMap((name) => {
   const manifest = readFileSync(join(root, "packages", name, "package.json"), "utf8");
@@ -69,6 +69,10 @@ describe.each(installers)("installed from git by %s", (name, script) => {
     ];
     writeFileSync(join(app, "run.js"), lines.join("\n"));
     expect(await run(process.execPath, "run.js", hubUrl)).toBe(String(checksInSuite));
+  });
+
+  it("has the page that errors refer to", async () => {
+    expect(await helpPageIn(app)).toContain("### NO_NODE");
   });
 
   it("all modules have types", async () => {

@@ -16,7 +16,6 @@ import {
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { checkPackage, createPackageFromTarballData } from "@arethetypeswrong/core";
-import { CopseError } from "@copse/client";
 import { publint } from "publint";
 import { formatMessage } from "publint/utils";
 import { build } from "vite";
@@ -30,6 +29,7 @@ import { serveFolder, serveModulePage } from "../support/module-page.ts";
 import { checksInSuite, installPacks, packInto } from "../support/packs.ts";
 import { freePort, killAll, Process, root, type ServedHub } from "../support/processes.ts";
 import { recipeModules } from "../support/recipe-modules.ts";
+import { helpPageIn } from "../support/user-project.ts";
 
 const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
 const names = [
@@ -213,15 +213,8 @@ describe("installed in an empty folder", () => {
     }
   });
 
-  it("contains the page that errors refer to", () => {
-    const { help } = new CopseError("NO_NODE", "x");
-    expect(help).toMatch(/^https:\/\/unpkg\.com\/@copse\/client\//);
-    const file = join(
-      installed,
-      "node_modules/@copse/client",
-      new URL(help).pathname.replace("/@copse/client/", ""),
-    );
-    expect(readFileSync(file, "utf8")).toContain("### NO_NODE");
+  it("contains the page that errors refer to", async () => {
+    expect(await helpPageIn(installed)).toContain("### NO_NODE");
   });
 
   it.each(otherNodes)("the command runs on Node %s, and knows its heap limit", async (version) => {

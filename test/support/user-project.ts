@@ -30,3 +30,10 @@ export async function runIn(
   expect(await ran.exited, ran.out + ran.err).toBe(0);
   return ran.out.trim();
 }
+
+/** The text that the `help` of an error leads to. */
+export function helpPageIn(project: string): Promise<string> {
+  const code = `import { readFileSync } from "node:fs"; import { CopseError } from "copse/client";
+    console.log(readFileSync(new URL(new CopseError("NO_NODE", "").help, import.meta.url), "utf8"));`;
+  return runIn(project, process.execPath, "--input-type=module", "--eval", code);
+}
