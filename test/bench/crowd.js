@@ -19,6 +19,8 @@ const path = "/shown";
 const pingMs = 10_000;
 /** Two pings, or about two events `alive`, for each page. */
 const idleMs = 2 * pingMs;
+/** They are spread over `idleMs`, so that some meet the events `alive`. */
+const timedChanges = 10;
 const returnMsMax = 110_000;
 /** The process of the pages can't make more handshakes at once within a client's 10 s. */
 const securedReturnsMax = 4_000;
@@ -58,7 +60,7 @@ export function startPages(settings) {
     child.kill("SIGKILL");
     return ended;
   };
-  return { call, end };
+  return { call, end, pid: child.pid };
 }
 
 /** Returns a certificate, the flags of a hub with it, and a function that signs tokens. */
@@ -98,6 +100,7 @@ export const writers = {
 
 /**
  * @param system "copse", "nats" or "bare"
+ * @param page the kind of page in `pages.js`; by default that of the system
  * @param isSecure with TLS, and an address and a token for each page. NATS gets no tokens
  * @param around is called with the name of each phase and the server's pid, and runs the phase
  */
@@ -114,12 +117,20 @@ export async function measureCrowd({ system, command, port, pages, ...more }) {
   let server = await start();
   const url = `${isSecure ? "wss" : "ws"}://127.0.0.1:${port + 1}`;
   const client = command && join(command, "../../../../packages/client/dist/index.js");
-  const { call, end } = startPages({ system, client, url, isReadOnly, isApart: isSecure });
+  const {
+    call,
+    end,
+    pid: load,
+  } = startPages({ system: more.page ?? system, client, url, isReadOnly, isApart: isSecure });
   const measure = async (phase, run) => {
     const [pid] = server.pids;
-    const from = { us: cpuUs(pid), ms: performance.now() };
+    const from = { us: cpuUs(pid), loadUs: cpuUs(load), ms: performance.now() };
     await around(phase, pid, run);
-    return { us: cpuUs(pid) - from.us, ms: performance.now() - from.ms };
+    return {
+      us: cpuUs(pid) - from.us,
+      loadUs: cpuUs(load) - from.loadUs,
+      ms: performance.now() - from.ms,
+    };
   };
   const token = await security?.sign("admin");
   const tokens = [];
@@ -142,9 +153,22 @@ export async function measureCrowd({ system, command, port, pages, ...more }) {
     figures.idlePercent = Math.round(idle.us / idle.ms) / 10;
     if (system === "bare") return figures;
     await change();
-    const changed = await measure("change", change);
-    figures.changeUs = Math.round(changed.us / pages);
-    figures.changeMs = Math.round(changed.ms);
+    const changed = [];
+    while (changed.length < timedChanges) {
+      await after(idleMs / timedChanges);
+      changed.push(await measure("change", change));
+    }
+    if (process.env.SHOW)
+      console.log(
+        changed.map((c) => `${c.ms | 0}/${(c.us / 1e3) | 0}/${(c.loadUs / 1e3) | 0}`).join(" "),
+      );
+    const usual = mediansOf(changed);
+    const worst = changed.reduce((one, other) => (other.ms > one.ms ? other : one));
+    figures.changeUs = Math.round(usual.us / pages);
+    figures.changeMs = Math.round(usual.ms);
+    figures.worstMs = Math.round(worst.ms);
+    figures.worstServerMs = Math.round(worst.us / 1_000);
+    figures.worstLoadMs = Math.round(worst.loadUs / 1_000);
     if (system === "nats" || !isKilled) return figures;
     const killedAt = performance.now();
     await server.stop();
@@ -184,6 +208,8 @@ export async function measureCrowds({ builds, hasBare, isAlone, names, rounds, .
     sessions: { ...copse, isReadOnly: false, isKilled: false },
     TLS: { ...copse, isSecure: true, isKilled: mayReturn },
     RSA: mayReturn && { ...copse, isSecure: true, keyType: "rsa" },
+    sockets: { ...copse, page: "sockets", isKilled: false },
+    "sockets-TLS": { ...copse, page: "sockets", isSecure: true, isKilled: false },
     NATS: hasPeer && { system: "nats" },
     "NATS-TLS": hasPeer && { system: "nats", isSecure: true },
   };
@@ -210,7 +236,10 @@ export function linesOfCrowds(pages, figures) {
     idlePercent: "all are idle, % of a core",
     bytesEach: "bytes of the process for each",
     changeUs: "1 KiB to each, µs",
-    changeMs: "  ms until all have it",
+    changeMs: "  ms until all have it, median of ten",
+    worstMs: "  the worst of ten, ms",
+    worstServerMs: "    CPU of the server in it, ms",
+    worstLoadMs: "    CPU of the pages in it, ms",
     returnUs: "kill -9 and start, µs for each",
     returnMs: "  ms until all are back",
   };

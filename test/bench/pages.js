@@ -2,8 +2,9 @@
  * The pages of a crowd, in a process of their own. Each follows one value. The parent sends
  * `{ call, … }`, and gets the result when all pages are done.
  *
- * A page of copse is a client of its build's client package, with a store. A page of NATS only
- * subscribes to a subject, and one of the bare server opens its WebSocket and pings.
+ * A page of copse is a client of its build's client package, with a store. A page of NATS is
+ * only a socket that subscribes, and `sockets` is the same for copse. A page of the bare server
+ * opens its WebSocket and pings.
  */
 import { pageSocket } from "./page-socket.js";
 
@@ -46,6 +47,19 @@ const pageOf = {
       ready();
       heard(at, value);
     });
+  },
+  sockets: (at, ready, token) => {
+    const auth = token && [{ scheme: "token", credential: token }];
+    const opened = () => {
+      socket.send(JSON.stringify({ id: 1, op: "connect", readOnly: true, alive: true, auth }));
+      socket.send(JSON.stringify({ id: 2, op: "subscribe", path }));
+    };
+    const received = (text) => {
+      if (!text.includes('"data"')) return;
+      ready();
+      heard(at, text);
+    };
+    const socket = dial(at, `${url}/v1`, { opened, received });
   },
   nats: (at, ready) => {
     const received = (text) => {

@@ -307,7 +307,7 @@ if (after("--order") === "etcd" && hasEtcd(given.includes("--install")))
   measured("on-etcd", { port: port + 600, writes: isQuick ? 1_000 : 10_000 }, "a hub on etcd");
 if (given.includes("--page")) measured("page", { root, port: port + 300 });
 if (given.includes("--failover"))
-  measured("failover", { firstPort: port + 310, rounds: isQuick ? 3 : 10 });
+  measured("failover", { firstPort: port + 310, rounds: isQuick ? 3 : 50 });
 if (given.includes("--rules")) {
   report.rules = await runRules({ begin });
   printFigures("rules", report.rules);
