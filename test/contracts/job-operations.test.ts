@@ -283,3 +283,26 @@ it("[L16] one failed job costs a quota only its own two znodes", async () => {
   await Promise.allSettled(Array.from({ length: 1_000 }, () => jobs.put("x")));
   expect((await copse.calls.read({ op: "quotas" }, {})).quotas[0]!.used.count).toBe(1_000);
 });
+
+it.each(["is done", "fails", "is cancelled", "is cleared"])(
+  "a job with children %s",
+  async (how) => {
+    const { copse, jobs, failAll } = await queue();
+    const path = await jobs.put("");
+    await copse.create(`${path}/progress/page`, "", { parents: true });
+    if (how === "is done") await (await jobs.take()).done();
+    else if (how === "fails") await failAll();
+    else await (how === "is cleared" ? clearJobs(copse, "/q") : cancelJob(copse, "/q", path));
+    expect(await copse.exists(path)).toBeNull();
+    expect((await countJobs(copse, "/q")).failed).toBe(how === "fails" ? 1 : 0);
+  },
+);
+
+it("J7: done of a cancelled job is GUARD_FAILED", async () => {
+  const { hub, jobs } = await queue();
+  const path = await jobs.put("");
+  const job = await jobs.take();
+  await cancelJob(await hub.connect(), "/q", path);
+  await aborted(job.signal);
+  await expect(job.done()).rejects.toMatchObject({ code: "GUARD_FAILED" });
+});

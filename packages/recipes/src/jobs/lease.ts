@@ -5,7 +5,7 @@
  * can't finish the job or declare it failed.
  */
 /// <reference lib="esnext.disposable" preserve="true" />
-import { type Guard, isCopseError } from "@copse/client";
+import { CopseError, type Guard, isCopseError } from "@copse/client";
 import { type JobNote, jobErrorName } from "../layouts.ts";
 import { OwnNotices } from "../waiting/own-notices.ts";
 import { ignoreFailure, removeOwn } from "../waiting/own-znode.ts";
@@ -32,8 +32,9 @@ export interface Job {
   /** Pass it to a write, which then succeeds only while this worker has the job. */
   readonly guard: Guard;
   /**
-   * Marks the job as finished, which deletes it. `work` does that when your function returns.
-   * @throws CopseError GUARD_FAILED if the lease was lost
+   * Marks the job as finished, which deletes it with any children. `work` does that when your
+   * function returns.
+   * @throws CopseError GUARD_FAILED if the job or its lease was deleted; else the signal's reason
    */
   done(): Promise<void>;
   /** Returns the job to the queue. In a running `work`, it gets the delay of a retry. */
@@ -216,9 +217,13 @@ export class JobLease {
     const { session } = this.#own!;
     this.end("the job has failed");
     session.throwIfAborted();
-    const moved = await this.#write({ op: "failJob", error }, "queues");
+    const moved = await this.#evenWithChildren(() =>
+      this.#write({ op: "failJob", error }, "queues"),
+    );
     if (moved === undefined)
-      await withRetries(this.#queue.copse, session, () => this.#failByMulti(error));
+      await withRetries(this.#queue.copse, session, () =>
+        this.#evenWithChildren(() => this.#failByMulti(error)),
+      );
     else this.#storedError = { path: `${moved.path}/${jobErrorName}`, czxid: moved.zxid };
     this.#released = Promise.resolve();
   }
@@ -236,6 +241,23 @@ export class JobLease {
     await copse.multi(ops, { guard });
   }
 
+  /** A job's function may have created children of its znode, which would keep it for ever. */
+  async #evenWithChildren<T>(remove: () => Promise<T>): Promise<T> {
+    try {
+      return await remove();
+    } catch (error) {
+      if (!isCopseError(error, "NOT_EMPTY")) throw error;
+    }
+    const { copse } = this.#queue;
+    const { path, guard } = this.job;
+    const { session: signal } = this.#own!;
+    await withRetries(copse, signal, async () => {
+      for (const name of (await copse.children(path, { signal })).children)
+        await copse.delete(`${path}/${name}`, { recursive: true, guard });
+    });
+    return remove();
+  }
+
   get #deletions(): readonly { readonly op: "delete"; readonly path: string }[] {
     return [
       { op: "delete", path: this.job.path },
@@ -245,14 +267,24 @@ export class JobLease {
 
   async #done(): Promise<void> {
     const { copse } = this.#queue;
-    this.tenure.check();
-    await withRetries(copse, this.#own!.session, () => {
+    const { session } = this.#own!;
+    try {
+      this.tenure.check();
+    } catch (error) {
+      // The same code as if the hub's notice had not arrived yet.
+      if (session.aborted || !isCopseError(error, "SESSION_EXPIRED")) throw error;
+      throw new CopseError("GUARD_FAILED", "the job or its lease was deleted", {
+        path: this.job.path,
+      });
+    }
+    const remove = (): Promise<unknown> => {
       // Don't abort the signal yet: if the delete fails, we still own the job.
       this.notices.isDeleting = true;
       const deleted = copse.multi(this.#deletions, { guard: this.#own!.guard });
       this.notices.isDeleting = false;
       return deleted;
-    });
+    };
+    await withRetries(copse, session, () => this.#evenWithChildren(remove));
     this.#released = Promise.resolve();
     this.end("the job is done");
   }

@@ -134,12 +134,14 @@ function deleteJob(
   mayRun: boolean,
 ): Promise<boolean> {
   const { czxid, version } = stat;
+  // Its function may have created children. A subtree with another name is not ours to delete.
+  const withChildren = stat.numChildren > 0 && /^job-\d{10}/.test(name) && { recursive: true };
   const [path, lease] = [`${queue}/jobs/${name}`, `${queue}/leases/${name}`];
   return withRetries(copse, undefined, async () => {
     const held = await copse.exists(lease);
     if (!mayRun && held !== null && isRunning(held)) return false;
     const ops = [
-      { op: "delete", path, version } as const,
+      { op: "delete", path, version, ...withChildren } as const,
       ...(held === null ? [] : [{ op: "delete", path: lease } as const]),
     ];
     try {
