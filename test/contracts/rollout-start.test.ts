@@ -1,5 +1,6 @@
 /** A rollout's canaries begin one after the other, and a write in between is not lost. */
 import { connect } from "@copse/client";
+import { canaries } from "@copse/client/canary";
 import { rollout } from "@copse/recipes/rollout";
 import { TestEnsemble } from "@copse/testing";
 import { expect, it, onTestFinished } from "vitest";
@@ -46,4 +47,17 @@ it.each(["withdrawn", "promoted"])("a rollout is %s while it is throttled", asyn
     .poll(async () => (canaries = (await copse.children("/copse/rollout")).children))
     .toBeDefined();
   expect([result.outcome, canaries]).toEqual([outcome, []]);
+});
+
+it("min: 0 doesn't promote a canary on which all workers close", async () => {
+  const hub = new TestEnsemble();
+  const copse = await hub.connect();
+  await copse.create("/a", "old");
+  for (const worker of [await hub.connect(), await hub.connect()])
+    worker
+      .store("/a", { rollout: canaries() })
+      .subscribe((text) => text === "new" && worker.close());
+  await hub.advance(1_000);
+  const trial = rollout(copse, [{ path: "/a", data: "new" }], { min: 0, holdMs: 5_000 });
+  expect(await hub.until(trial)).toMatchObject({ outcome: "withdrawn" });
 });

@@ -129,7 +129,8 @@ export class ZnodeTrial {
   }
 
   beginHold(): void {
-    this.#min = minOf(this.evidence, this.#givenMin);
+    // Participants that have all left may have done so because of the canary, so 0 is no excuse.
+    this.#min = Math.max(minOf(this.evidence, this.#givenMin), Math.min(this.#min, 1));
     this.#healthyMs = 0;
     this.#lostBefore = this.#lost;
     this.gone = undefined;
