@@ -126,7 +126,10 @@ export function schedule(
     "onError",
   ]);
   checkHold(options);
-  const { timeZone: timezone = "UTC" } = options;
+  // For the library, an empty zone is that of the machine, which differs between workers.
+  const timezone = options.timeZone || "UTC";
+  if (options.timeZone === "")
+    console.warn(`copse: the timeZone of ${path} is empty, so it is UTC`);
   const checked = Cron.validate(expression, { timezone });
   if (!checked.valid) throw new CopseError("BAD_ARGUMENTS", checked.message, { path });
   return new Scheduler(copse, path, { expression, timeZone: timezone }, job, options);
