@@ -144,3 +144,16 @@ it("a leave that times out before the hub's first answer holds nobody back", asy
   await hub.until(patient.leave({ waitMs: 1_000 }));
   expect(ghosts(hub, "/db")).toEqual([]);
 });
+
+it("leave keeps its waitMs if the link stalls at its delete", async () => {
+  const hub = new TestEnsemble();
+  const link = await linkTo(hub);
+  const inside = await doubleBarrier(link.copse, "/db", { count: 1 });
+  link.sent.push = (op) => {
+    if (op === "delete") link.holdReplies();
+    return 0;
+  };
+  const left = peek(inside.leave({ waitMs: 1_000 }).catch((error) => error));
+  await hub.advance(1_100);
+  expect(left()).toMatchObject({ code: "TIMEOUT" });
+});

@@ -67,7 +67,7 @@ export async function doubleBarrier(
       try {
         await whileNone([signal, session], async (ended) => {
           if ((await round.look(ended)).participants.length >= count)
-            await round.advance(gathering);
+            await unlessAborted(ended, round.advance(gathering));
           await round.passed(gathering, ended);
         });
       } catch (error) {
@@ -109,12 +109,13 @@ function inside(
             const [lowest] = participants;
             // The first participant leaves last and closes the round. All others wait only for it.
             if (lowest === undefined || (participants.length === 1 && lowest === own.path)) {
-              await removeOwn(copse, own, session);
-              return round.advance(version);
+              const left = removeOwn(copse, own, session).then(() => round.advance(version));
+              return unlessAborted(ended, left);
             }
             if (lowest === own.path) await vanished(copse, participants.at(-1)!, ended);
             else {
-              if (participants.includes(own.path)) await removeOwn(copse, own, session);
+              if (participants.includes(own.path))
+                await unlessAborted(ended, removeOwn(copse, own, session));
               await vanished(copse, lowest, ended);
             }
           }
@@ -155,7 +156,7 @@ class Round {
     return untilSeen(this.#copse, [this.#round, this.#inside], signal, async () => {
       const { version, participants } = await this.look(signal);
       if (version % 2 === 0) return version;
-      if (participants.length === 0) await this.advance(version);
+      if (participants.length === 0) await unlessAborted(signal, this.advance(version));
       return null;
     });
   }

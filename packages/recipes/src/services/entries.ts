@@ -105,7 +105,17 @@ export function parseInstance(data: string | null, id: string): ServiceInstance 
 }
 
 export function checkOffer(offer: ServiceOffer, path: string): ServiceOffer {
-  const fault = offerFault(offer);
+  const fault = offerFault(offer) ?? httpFault(offer.url);
   if (fault !== null) throw new CopseError("SCHEMA", fault, { path });
   return offer;
+}
+
+/** Other kinds of addresses are up to their callers. */
+function httpFault(url: string): string | null {
+  try {
+    if (/^https?:\/\//i.test(url)) new URL(url);
+    return null;
+  } catch {
+    return "the url is invalid: check its port, and put an IPv6 address in brackets";
+  }
 }

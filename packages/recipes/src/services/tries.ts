@@ -128,7 +128,13 @@ function tryOnce<T>(
     };
     const cancel = tryMs > timerMsMax ? undefined : copse.clock.after(tryMs, abandon);
     const stopListening = onAbort(signal ?? undefined, abandon);
-    (async () => run(controller))().then(
+    // An own property, so that `{ ...context }` has it.
+    const context = {
+      get signal() {
+        return controller.signal;
+      },
+    };
+    (async () => run(context))().then(
       (value) => end({ kind: "returned", value }),
       (error: unknown) => end({ kind: "threw", error }),
     );
