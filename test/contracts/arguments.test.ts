@@ -149,6 +149,11 @@ it.each<[string, (copse: Copse) => unknown]>([
   expect(sent).toEqual(["sync"]);
 });
 
+function openOffline(urls: string, clock: Copse["clock"]): Promise<void> {
+  const transport = () => ({ send() {}, close() {} });
+  return open(urls, { ports: { ...(clock as ClientPorts), transport } }).close();
+}
+
 it.each<[string | null, (copse: Copse) => unknown]>([
   ['"ttlMs". Did you mean ttl?', (copse) => copse.create("/a", "", untyped({ ttlMs: 5 }))],
   ["Did you mean ttl?", (copse) => copse.multi([untyped({ op: "create", path: "/a", ttlMs: 5 })])],
@@ -158,6 +163,10 @@ it.each<[string | null, (copse: Copse) => unknown]>([
     ({ clock }) =>
       open("ws://member-1", untyped({ sessionTimeout: 1, ports: clock as ClientPorts })),
   ],
+  [null, (copse) => copse.create("/a", "", { ttl: Number.POSITIVE_INFINITY })],
+  [null, ({ clock }) => openOffline("ws://a/copse,ws://b/copse", clock)],
+  [null, ({ clock }) => openOffline("ws://a,ws://b/v1", clock)],
+  ["no chroot", ({ clock }) => openOffline("ws://a,ws://b/staging", clock)],
   ["It never waits", (copse) => tryLock(copse, "/l", untyped({ timeout: 5 }))],
   ["It never waits", (copse) => tryLock(copse, "/l", untyped({ waitMs: 5 }))],
   ["connect has", (copse) => lock(copse, "/l", untyped({ sessionTimeoutMs: 5 }))],
@@ -278,4 +287,20 @@ it("a credential may have an id of its own", async () => {
   const credential = { id: "ann", scheme: "super", credential: "secret" } as const;
   await hub.until(copse.auth(credential, { timeoutMs: 500 }));
   expect(hub.connections).toBe(1);
+});
+
+it("NaN is refused where it would mean no condition or no limit", async () => {
+  const copse = await new TestEnsemble().connect();
+  await copse.create("/a", "old");
+  const version = Number.NaN;
+  for (const call of [
+    () => copse.set("/a", "new", { version }),
+    () => copse.delete("/a", { version }),
+    () => copse.multi([{ op: "check", path: "/a", version }]),
+    () => copse.create("/b", "", { ttl: Number.NaN }),
+  ])
+    await expect(call()).rejects.toMatchObject({ code: "BAD_ARGUMENTS" });
+  await expect(copse.update("/a", () => "new", { version })).rejects.toThrow();
+  expect((await copse.get("/a")).data).toBe("old");
+  expect(() => open("ws://a", { sessionTimeoutMs: Number.NaN })).toThrow("sessionTimeoutMs");
 });

@@ -1,11 +1,12 @@
 /** Creates clients. */
-import { checkOptions } from "./calls/arguments.ts";
+import { checkOptions, warnOnce } from "./calls/arguments.ts";
 import { Copse } from "./client.ts";
 import { isCopseError } from "./errors.ts";
 import type { ConnectOptions } from "./session/connect-options.ts";
 import { urlList } from "./transport/urls.ts";
 
 const connectMsDefault = 15_000;
+const withPath = /^[^/]*\/\/[^/?]+\/(?!v1\b)[^?]/;
 const known =
   "sessionTimeoutMs connectTimeoutMs name readOnly subscriber token auth acl why signal allowClusterChange keep ports";
 
@@ -19,7 +20,14 @@ const known =
 export function open(urls: string | readonly string[], options: ConnectOptions = {}): Copse {
   // Its deprecated name still works, but is no advice.
   checkOptions("connect", { ...options, timeoutMs: undefined }, known.split(" "));
-  return new Copse(urlList(urls), options);
+  const list = urlList(urls);
+  const client = new Copse(list, options);
+  if (list.length > 1 && list.findIndex((url) => withPath.test(url)) === list.length - 1)
+    warnOnce(
+      "only the last URL has a path",
+      "It is no chroot: znode paths still begin at the root",
+    );
+  return client;
 }
 
 /**

@@ -22,7 +22,10 @@ export function checkOptions(
   advise?: (name: string) => string | undefined,
 ): void {
   if (typeof options !== "object")
-    return warnOnce(`${call} ignores a ${typeof options} in place of its options`, known);
+    return warnOnce(
+      `${call} ignores a ${typeof options} in place of its options`,
+      known.includes("version") ? "For a condition, pass { version }" : listOf(known),
+    );
   const given = options as Readonly<Record<string, unknown>>;
   for (const name in given) {
     const value = given[name];
@@ -35,18 +38,22 @@ export function checkOptions(
     if ("isHeld" in given || ("guard" in given && "token" in given)) continue;
     const meant = known.find((one) => stemOf(one) === stemOf(name));
     const advice = meant ? `Did you mean ${meant}?` : advise?.(name);
-    warnOnce(`${call} ignores the unknown option ${JSON.stringify(name)}`, known, advice);
+    warnOnce(`${call} ignores the unknown option ${JSON.stringify(name)}`, advice ?? listOf(known));
   }
+}
+
+function listOf(known: readonly string[]): string {
+  return `It has ${known.join(", ")}`;
 }
 
 function stemOf(name: string): string {
   return name.toLowerCase().replace(/_|max|m?s$/g, "");
 }
 
-function warnOnce(problem: string, known: readonly string[], advice?: string): void {
+export function warnOnce(problem: string, advice: string): void {
   if (warned.has(problem) || warned.size >= warningsMax) return;
   warned.add(problem);
-  console.warn(`copse: ${problem}. ${advice ?? `It has ${known.join(", ")}`}`);
+  console.warn(`copse: ${problem}. ${advice}`);
 }
 
 /** @throws CopseError BAD_ARGUMENTS, as the hub would, unless the path is sent as a string */
@@ -60,4 +67,12 @@ export function checkLoop(call: string, options: object, known: readonly string[
   if (typeof options === "function")
     throw new TypeError(`${call} takes no function: for await (const one of copse.${call}(path))`);
   checkOptions(call, options, known);
+}
+
+/** JSON sends these numbers as null, which means "none". @throws CopseError BAD_ARGUMENTS */
+export function checkNumbers({ version, ttl, ops }: Readonly<Record<string, unknown>>): void {
+  if (typeof version === "number" && !Number.isFinite(version))
+    throw new CopseError("BAD_ARGUMENTS", `version is ${version}`);
+  if (Number.isNaN(ttl)) throw new CopseError("BAD_ARGUMENTS", "ttl is NaN");
+  if (Array.isArray(ops)) for (const op of ops) checkNumbers(op ?? {});
 }

@@ -5,7 +5,7 @@ import type { ExactRequest } from "@copse/protocol/internal";
 import { type CopseError, isCopseError } from "../errors.ts";
 import { QueueListeners } from "../following/queue-notices.ts";
 import type { AclItem } from "./acl.ts";
-import { checkPath } from "./arguments.ts";
+import { checkNumbers, checkPath } from "./arguments.ts";
 import { type Data, decodeData, encodeData } from "./data.ts";
 
 export type { Data };
@@ -249,6 +249,7 @@ const pathOps: ReadonlySet<Op> = new Set(["create", "set", "delete", "get", "exi
 export function callsOf(call: Call, whyDefault: string | undefined): Calls {
   const traced: Call = async (message, options, isWrite) => {
     if (pathOps.has(message.op)) checkPath(message.op, message["path"]);
+    if (isWrite) checkNumbers(message);
     try {
       return await call(message, options, isWrite);
     } catch (error) {

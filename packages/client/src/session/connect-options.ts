@@ -64,8 +64,10 @@ export function sessionOptions(options: ConnectOptions, ports: ClientPorts): Ses
     throw new TypeError("auth must be a function. For a fixed token: connect(url, { token })");
   const auth =
     options.auth ?? (token ? () => [{ scheme: "token", credential: token.trim() }] : undefined);
+  const timeoutMs = options.sessionTimeoutMs ?? options.timeoutMs ?? 30_000;
+  if (Number.isNaN(timeoutMs)) throw new RangeError("sessionTimeoutMs is NaN");
   return {
-    timeoutMs: options.sessionTimeoutMs ?? options.timeoutMs ?? 30_000,
+    timeoutMs,
     isReadOnly: options.readOnly ?? false,
     isSubscriber: options.subscriber ?? true,
     name: options.name ?? ports.name?.(),
