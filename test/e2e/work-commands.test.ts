@@ -82,6 +82,8 @@ it("locks --prune lists the folders that older clients left, and removes them on
   await client.create("/old/own/acl", null, { acl, parents: true });
   for (const path of ["a", "user/42/cart", "data", "quota", "own/acl", "q/jobs", "q/leases"])
     await left(path);
+  await left("owned/keys/eu");
+  await client.create("/old/owned/workers", '{"recipe":"own"}');
   await client.set("/old/data", "mine");
   await client.create("/old/marker");
   await client.create("/copse/quota/old/quota", '{"count":5}', { parents: true });

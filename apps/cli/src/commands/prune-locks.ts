@@ -70,10 +70,17 @@ function isInUse(path: string, znodes: ReadonlyMap<string, LiveZnode>): boolean 
   const beside = (name: string): LiveZnode | undefined =>
     znodes.get(joinPath(parentOf(path), name));
   const name = nameOf(path);
+  if (isOfOwners(path, znodes) || isOfOwners(parentOf(path), znodes)) return true;
   if (["jobs", "leases", "takers", "failed"].includes(name) && beside("jobs") !== undefined)
     return name !== "jobs" || beside("leases") !== undefined;
   if (name === "participants") return beside("round") !== undefined;
   return name === "leases" && (beside("queue")?.stat.numChildren ?? 0) > 0;
+}
+
+/** True for the folder with the keys of `own`. At the top, its `workers` are out of sight. */
+function isOfOwners(path: string, znodes: ReadonlyMap<string, LiveZnode>): boolean {
+  if (nameOf(path) !== "keys") return false;
+  return !znodes.has(path) || znodes.has(joinPath(parentOf(path), "workers"));
 }
 
 /** The paths that have a quota or a policy. */

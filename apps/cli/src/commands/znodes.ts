@@ -1,6 +1,7 @@
 /** get, set, create, rm, ls, stat, tree, watch. */
 
 import { readFileSync, writeFileSync } from "node:fs";
+import type { CreateOptions } from "@copse/client";
 import {
   type Change,
   type Copse,
@@ -148,16 +149,16 @@ export interface CreateFlags extends DataFlags {
 export async function create(
   path: string,
   data: string | undefined,
-  { file, exact, ...flags }: CreateFlags,
+  { file, exact, ephemeral, sequential, container, ttl, parents }: CreateFlags,
   shared: SharedFlags,
 ): Promise<void> {
   const value = data === undefined && file === undefined ? null : dataOf(data, { file, exact });
   await withClient(shared, {}, async (copse) => {
     const created = await copse
-      .create(path, value, flags)
+      .create(path, value, { ephemeral, sequential, container, ttl, parents } as CreateOptions)
       .catch(hint("NO_NODE", "--parents creates it"));
     print(shared.output === "json" ? JSON.stringify(created) : created.path);
-    if (flags.ephemeral !== true) return;
+    if (ephemeral !== true) return;
     const signal = interruptSignal();
     if (process.stderr.isTTY) process.stderr.write("held until Ctrl-C\n");
     await new Promise<void>((resolve, reject) => {
