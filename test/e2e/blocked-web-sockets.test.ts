@@ -62,7 +62,7 @@ it("after a frame has reached another member, the client reconnects and keeps it
   const copse = await connect(url, { sessionTimeoutMs: 10_000 });
   await copse.create("/stray");
   await withLock(copse, "/stray-lock", {}, async ({ guard }) => {
-    proxy.strays = 1;
+    proxy.strays = 2;
     await Promise.all(["1", "2", "3"].map((value) => copse.set("/stray", value, { guard })));
   });
   expect(await copse.get("/stray")).toMatchObject({ data: "3", stat: { version: 3 } });
