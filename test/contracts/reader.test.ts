@@ -570,3 +570,15 @@ it("readers leave a member without a quorum for one that hears of changes", asyn
   expect(stores.map((store) => store.get())).toEqual(stores.map(() => "new"));
   await hub.close();
 });
+
+it("[N15] a sleeping page gets a first value that takes 3.5 s", async () => {
+  const { hub, write, origin, pause, page, follow } = await start();
+  await write("slow");
+  page.isHidden = true;
+  page.wake();
+  await hub.advance(30_000);
+  page.proxy = (url) => pause(3_500).then(() => origin(url));
+  const shown = follow();
+  await hub.advance(60_000);
+  expect([shown, page.urls.length]).toEqual([["", "slow"], 1]);
+});

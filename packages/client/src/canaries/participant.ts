@@ -85,6 +85,8 @@ const unloadMs = 2_000;
 const lingerMs = 3_000;
 /** Stores of one path that wait like this. Beyond it, the store that has waited longest leaves. */
 const lingeringMax = 16;
+/** Beyond this many keys of one client, those without a listener are forgotten. */
+const keysMax = 1_000;
 const leftAtOnce =
   "the page stopped reading the value as soon as it had it: a render has thrown, or the value removes its own reader";
 
@@ -121,9 +123,20 @@ export function participantOf(owner: object, path: string, key?: string): Rollou
   owners.set(owner, known);
   const own = key ?? known.key;
   const byPath: Map<string, RolloutParticipant> = known.byKey.get(own) ?? new Map();
+  forgetIdle(known.byKey);
   known.byKey.set(own, byPath);
   if (!byPath.has(path)) byPath.set(path, new RolloutParticipant(client, path, own, byPath));
   return byPath.get(path)!;
+}
+
+/** Looks at the two oldest keys for each new store, so the idle keys can't accumulate. */
+function forgetIdle(byKey: Map<string, Map<string, RolloutParticipant>>): void {
+  if (byKey.size < keysMax) return;
+  const [first, second] = byKey;
+  for (const [key, byPath] of [first!, second!]) {
+    byKey.delete(key);
+    if ([...byPath.values()].some(({ isSeated }) => isSeated)) byKey.set(key, byPath);
+  }
 }
 
 export class RolloutParticipant {
@@ -168,6 +181,10 @@ export class RolloutParticipant {
   get shown(): CanaryData | undefined {
     for (const seat of this.#seats) if (seat.shown()) return seat.shown();
     return undefined;
+  }
+
+  get isSeated(): boolean {
+    return this.#seats.size > 0;
   }
 
   join(seat: TrialSeat): void {

@@ -127,7 +127,8 @@ export class ReaderSources implements PollHost {
   /** Ends the wait for a first GET, and forgets a znode that nobody observes. */
   #review(znode: FollowedZnode): void {
     if (znode.route === "socket") this.#refusedBy.delete(znode);
-    znode.endFirstGet();
+    // A sleeping page has no other source.
+    if (this.#state !== "asleep") znode.endFirstGet();
     if (znode.observers.size === 0) {
       znode.stopSource();
       znode.access = "unknown";
