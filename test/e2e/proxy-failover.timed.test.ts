@@ -30,7 +30,7 @@ const failures = {
   freezes: (site, id) => site.members.get(id)!.child.kill("SIGSTOP"),
   "loses its machine": (site, id) => site.ip(id, "link set eth0 down"),
 } satisfies Record<string, (site: ProxiedSite, id: string) => unknown>;
-const inCi = { nginx: "freezes", caddy: "is cut off from its peers", haproxy: "is killed" };
+const inCi = { nginx: "freezes", caddy: "freezes", haproxy: "is killed" };
 
 describe.runIf(isHere).each(proxies)("behind %s", (proxy) => {
   it.each(Object.entries(failures).filter(([name]) => isFull || name === inCi[proxy]))(

@@ -50,7 +50,7 @@ async function startHolder(at) {
       if (kind === "bound") await bindToProcess(copse);
       const held = await lock(copse, `/locks/${kind}-${at}`);
       held.signal.addEventListener("abort", settle);
-      return () => settled.then(() => copse.multi([], { guard: held.guard }));
+      return () => settled.then(() => copse.multi([], { guard: held.guard, signal: held.signal }));
     }
     await copse.close();
   }
