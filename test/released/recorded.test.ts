@@ -34,6 +34,7 @@ it("all releases have a record", () => {
       "1b29ff18",
       "ccf28274",
       "3f6d8fce",
+      "5c61c02e",
     ]),
   );
 });
