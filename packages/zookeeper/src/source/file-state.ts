@@ -152,7 +152,10 @@ export class FileState {
     above.counter = Math.max(above.counter, creations < 0 ? above.counter + 1 : creations);
     above.stat.pzxid = Math.max(above.stat.pzxid, zxid);
     // The snapshot may have a later state of this path, which the next txns build again.
-    if (this.#znodes.has(path)) this.#delete(path, { session, zxid, time });
+    // Its children stay, so its counter must too: those txns may be missing.
+    const later = this.#znodes.get(path);
+    const counter = later !== undefined && later.stat.czxid >= zxid ? later.counter : 0;
+    if (later !== undefined) this.#delete(path, { session, zxid, time });
     const owner =
       type === txn.createContainer
         ? containerOwner
@@ -163,7 +166,7 @@ export class FileState {
             : 0n;
     const zxids = { czxid: zxid, mzxid: zxid, pzxid: zxid };
     const stat = { ...zxids, ctime: time, mtime: time, version: 0, aversion: 0 };
-    this.#add(path, { data, acl, stat, owner, counter: 0 });
+    this.#add(path, { data, acl, stat, owner, counter });
   }
 
   #delete(path: string, { zxid }: TxnHead): void {
