@@ -538,3 +538,29 @@ it("an HTTP address that nobody can dial is refused, and a spread context has it
   const spread = await all.discover("a").call((_, context) => ({ ...context }));
   expect(spread.signal).toBeInstanceOf(AbortSignal);
 });
+
+it.each([false, true])(
+  "an instance returns after too large an update without a session, draining: %s",
+  async (isDraining) => {
+    const hub = new TestEnsemble({ limits: { dataBytes: 1_000 } });
+    const copse = await hub.connect();
+    const errors: unknown[] = [];
+    const self = await services(copse).register(
+      "pay",
+      { url: "http://a", zone: "a" },
+      { onError: (one) => errors.push(one) },
+    );
+    const stored = async () => JSON.parse((await copse.get(self.path)).data!);
+    hub.cutOff(copse);
+    await hub.advance(2 * copse.sessionTimeoutMs);
+    await self.update({ zone: "x".repeat(2_000) });
+    await self.update({ url: "http://b", isDraining });
+    errors.length = 0;
+    hub.heal();
+    await hub.advance(30_000);
+    expect(await stored()).toEqual({ url: "http://b", zone: "a", isDraining });
+    expect(errors).toMatchObject([{ code: "TOO_LARGE" }]);
+    await hub.until(self.drain());
+    expect(await stored()).toMatchObject({ isDraining: true });
+  },
+);

@@ -60,7 +60,7 @@ export class Registrar {
   readonly #options: RegisterOptions;
   readonly #health: HealthCheck;
   /** With a refused offer, the hub would refuse each later change of the health too. */
-  readonly #offers: Tentative<ServiceOffer>;
+  #offers: Tentative<ServiceOffer>;
   #kept!: PersistentEphemeral;
   /** What `#kept` has been given. */
   #text = "";
@@ -102,6 +102,7 @@ export class Registrar {
         otherPath,
         takesOver: true,
         lastData: (stored) => this.#drainingForms(stored),
+        fallbackData: (stored, refusal) => this.#takeBack(stored, refusal),
       });
     };
     const kept = await create().catch((error: unknown) => {
@@ -191,6 +192,19 @@ export class Registrar {
   async #update(change: Partial<ServiceOffer>): Promise<void> {
     const offer = checkOffer({ ...this.#offer, ...change }, this.#kept.path);
     await this.#offers.change(offer, () => this.#write());
+  }
+
+  /** Returns to the stored offer, but never to a former address, and ends no drain. */
+  #takeBack(stored: Data, refusal: unknown): string {
+    if (!this.#isRaw.value && typeof stored === "string" && parseInstance(stored, this.#id)) {
+      const { drainedBy: _by, reason: _reason, ...former } = JSON.parse(stored);
+      const { url, isDraining } = this.#offer;
+      this.#offers = new Tentative({ ...former, url, isDraining });
+    }
+    this.#isRaw = new Tentative(false);
+    if (this.#text !== this.#wanted()) warn(this.#options.onError, refusal);
+    this.#text = this.#wanted();
+    return this.#text;
   }
 
   async #healthChanged(): Promise<void> {

@@ -58,6 +58,8 @@ export interface KeepOptions extends OwnedOptions, OutageOptions {
 interface KeeperOptions extends KeepOptions {
   /** Returns the data to write before the deletion. The first accepted form counts. */
   readonly lastData?: (stored: Data) => readonly Data[];
+  /** Returns what replaces data that was set while the znode was missing, and is then refused. */
+  readonly fallbackData?: (stored: Data, refusal: unknown) => Data;
 }
 
 /** If a program keeps deleting the znode sooner than this, it is created again after a pause. */
@@ -95,6 +97,7 @@ class Keeper implements PersistentEphemeral {
   readonly #kept: Promise<void>;
   readonly #createOwned: typeof createOwned;
   readonly #acl: OwnedOptions["acl"];
+  readonly #fallbackData: KeeperOptions["fallbackData"];
   #isFirst: (error?: unknown) => void = () => {};
   readonly #outages: Outages;
   /** Without refused data, which a later session could not create either. */
@@ -114,7 +117,7 @@ class Keeper implements PersistentEphemeral {
     copse: Copse,
     path: string,
     data: Data,
-    { acl, otherPath, onError, takesOver, lastData }: KeeperOptions,
+    { acl, otherPath, onError, takesOver, lastData, fallbackData }: KeeperOptions,
     create: typeof createOwned,
   ) {
     this.#createOwned = create;
@@ -122,6 +125,7 @@ class Keeper implements PersistentEphemeral {
     this.path = path;
     this.#otherPath = otherPath;
     this.#acl = acl;
+    this.#fallbackData = fallbackData;
     this.#copse = copse;
     this.#session = copse.sessionSignal;
     this.#data = new Tentative(data);
@@ -278,8 +282,14 @@ class Keeper implements PersistentEphemeral {
     try {
       const { stat } = await this.#create(written).catch((error: unknown) => {
         const isBadData = isCopseError(error, "TOO_LARGE") || isCopseError(error, "SCHEMA");
-        // An instance, which takes over, would be listed without being able to change its health.
-        if (!isBadData || written === this.#stored || this.#ownSessions !== null) throw error;
+        if (!isBadData || written === this.#stored) throw error;
+        if (this.#fallbackData !== undefined) {
+          // Newer data gets its own try.
+          if (written === this.#data.value)
+            this.#data = new Tentative(this.#fallbackData(this.#stored, error));
+          written = this.#data.value;
+          return this.#create(written);
+        }
         // No hub has seen what was set while the znode was missing. The `set` below reports it.
         written = this.#stored;
         return this.#create(written);
