@@ -411,3 +411,17 @@ it("the first waiter of a semaphore holds nothing", async () => {
   expect(held.get(a.sessionId!)).toEqual(["/s/leases"]);
   expect(held.get(b.sessionId!)).toEqual(["/plain/queue"]);
 });
+
+it("[I2] finds a silent holder behind a thousand sessions", { tags: "slow" }, async () => {
+  const { hub, problems } = await start();
+  const all: Copse[] = [];
+  for (let at = 0; at <= 1_000; at++) {
+    all.push(await hub.connect({ name: "worker" }));
+    await all[at]!.create(`/e${at}`, null, { ephemeral: true });
+  }
+  const last = all.reduce((one, other) => (one.sessionId! > other.sessionId! ? one : other));
+  await lock(last, "/z");
+  hub.cutOff(last);
+  await hub.advance(22_000);
+  expect(await problems()).toEqual([expect.stringMatching(/^worker holds .*\/z/)]);
+});

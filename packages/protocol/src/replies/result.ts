@@ -138,6 +138,8 @@ export interface Results extends WriteResults {
     Missing & {
       readonly sessions: readonly ShownSession[];
       readonly readers?: readonly ShownReader[];
+      /** With `notable` and `more`: where the next page begins. */
+      readonly after?: string;
     };
   queues: PageFields & { readonly queues: readonly ShownQueue[] };
   work: ShownWork;

@@ -10,6 +10,8 @@ import { findWork, type WorkRows } from "./work-rows.ts";
 
 /** Queues that are searched for the locks of silent sessions. */
 const silentQueuesMax = 20_000;
+/** A page covers 1 000 sessions that have ephemerals. */
+const sessionPagesMax = 20;
 
 export type MembersAndEdges = Pick<Awaited<ReturnType<Copse["ensemble"]>>, "members" | "edges">;
 
@@ -67,7 +69,14 @@ export async function gatherFacts(copse: Copse): Promise<HubFacts> {
 }
 
 async function findSilent(copse: Copse): Promise<SilentSessions> {
-  const { sessions } = await copse.calls.read({ op: "sessions", notable: true }, {});
+  const sessions: ShownSession[] = [];
+  let after: string | undefined;
+  for (let pages = 0; pages < sessionPagesMax; pages++) {
+    const page = await copse.calls.read({ op: "sessions", notable: true, after }, {});
+    sessions.push(...page.sessions);
+    after = page.after;
+    if (after === undefined) break;
+  }
   const queues: ShownQueue[] = [];
   for (let more = sessions.some(({ ephemerals }) => ephemerals > 0); more; ) {
     const page = await copse.queues(queues.length === 0 ? {} : { after: queues.at(-1)!.path });

@@ -200,6 +200,7 @@ export class GatheredReads {
               ...(readers.length === 0 ? {} : { readers }),
               total,
               ...more,
+              ...(read.isNotable && more.more ? { after: items.at(-1)!.id } : {}),
               ...named(missing),
             };
           },
