@@ -22,6 +22,8 @@ export interface CarriedZnode {
   readonly kind?: Pick<CreateKind, "acl" | "ttl" | "container">;
   /** The ACL of descendants that are created without an ACL. */
   readonly defaultAcl?: readonly AclItem[];
+  /** True if its source has no default ACLs, as ZooKeeper: `writeSubtree` then removes none. */
+  readonly keepsDefaultAcl?: boolean;
   /** The number of its next sequential child. */
   readonly counter?: number;
   /** True if it belonged to a session. */
@@ -57,7 +59,7 @@ export interface SubtreePlan {
 export interface WriteSubtreeOptions {
   /** What to do with a znode that already exists. Default: "fail". */
   readonly conflict?: Conflict;
-  /** Whether a znode that is overwritten also gets the copy's ACL. */
+  /** Whether a znode that is overwritten also gets the copy's ACL, and its default ACL or none. */
   readonly overwritesAcls?: boolean;
   /** Continues sequence numbers; for admins. */
   readonly counters?: boolean;
@@ -419,7 +421,7 @@ async function changesOf(
       ]);
     else if (path === "/" || conflict === "skip") continue;
     else if (conflict === "overwrite") {
-      const acls = overwritesAcls ? aclChange(path, kind?.acl, defaultAcl) : [];
+      const acls = overwritesAcls ? aclChange(path, batch[at]!) : [];
       changes.push([{ op: "set", path, data }, ...acls]);
     } else throw new CopseError("NODE_EXISTS", "the znode exists", { path });
   }
@@ -428,8 +430,7 @@ async function changesOf(
 
 function aclChange(
   path: string,
-  acl: readonly AclItem[] | undefined,
-  defaultAcl: readonly AclItem[] | undefined,
+  { kind: { acl } = {}, defaultAcl, keepsDefaultAcl }: CarriedZnode,
 ): readonly MultiOp[] {
   if (acl === undefined && defaultAcl === undefined) return [];
   return [
@@ -437,7 +438,7 @@ function aclChange(
       op: "setAcl",
       path,
       ...(acl === undefined ? {} : { acl }),
-      ...(defaultAcl === undefined ? {} : { default: defaultAcl }),
+      ...(keepsDefaultAcl ? {} : { default: defaultAcl ?? [] }),
     },
   ];
 }
