@@ -86,7 +86,8 @@ it("exits with the command's code, and leaves every other hub alone", async () =
 });
 
 it("skips the backups of editors", async () => {
-  for (const name of ["shop.yaml", "shop.yaml~", "#shop.yaml#", "c#"]) save(name, "n: 1");
+  for (const name of ["shop.yaml", "shop.yaml~", "#shop.yaml#", "motd~", "#motd#", "c#"])
+    save(name, "n: 1");
   const [, url] = await dev([]).printed(/serves (\S+),/);
   const client = await connect(url!);
   expect((await client.children("/config")).children).toEqual(["c#", "shop"]);

@@ -436,3 +436,21 @@ it("says that --dir writes no --file", async () => {
   );
   expect([code, err]).toEqual([0, expect.stringContaining("all is not written")]);
 });
+
+it("names a YAML key that the hub has in another spelling, once", async () => {
+  await client.create("/spelled/a", '{"1":"x"}', { parents: true });
+  const apply = ["apply", folderOf({ "a.yaml": "01: x\n02: y\n" }), "--to", "/spelled"];
+  expect((await run(...apply)).err).toMatch(/^warning: .*the key 01 .* hub's key 1\..*\n$/);
+  expect((await run(...apply)).err).not.toContain("warning");
+});
+
+it("says how to accept a deletion", { tags: "slow" }, async () => {
+  await run("history", "on", "/accepted");
+  const folder = folderOf({ "a.txt": "1" });
+  await run("apply", folder, "--to", "/accepted");
+  await client.delete("/accepted/a");
+  expect((await run("apply", folder, "--to", "/accepted", "--on-drift", "fail")).err).toContain(
+    "delete the znode's file",
+  );
+  expect((await run("export", "/accepted", "--dir", folder)).err).toContain("delete it");
+});

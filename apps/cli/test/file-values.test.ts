@@ -215,3 +215,9 @@ it.each([
 ] as const)("%s keeps the line ends of %j if the value allows", (ending, former, data, wanted) => {
   expect(String(contentFor(data, { file: "a", ending }, Buffer.from(former)))).toBe(wanted);
 });
+
+it("takes a key that looks like a huge number as a name", () => {
+  expect(outcomeOf("123e456: a")).toEqual({ json: '{"123e456":"a"}' });
+  for (const text of ["a: 123e456", "&k 123e456: *k"])
+    expect(outcomeOf(text)).toHaveProperty("refusal");
+});

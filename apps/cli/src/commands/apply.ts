@@ -19,6 +19,7 @@ import { isReordered, isSameValue } from "../folders/file-values.ts";
 import {
   type FolderContent,
   type GivenSchema,
+  noteRenamedKeys,
   readFolder,
   valuesFor,
 } from "../folders/folder-reading.ts";
@@ -140,6 +141,7 @@ async function planFolder(
       note(
         `${absolutePath(to, path)} stays as it is: ${given!.file} differs only in the order of keys`,
       );
+    if (!isSame && typeof was === "string") noteRenamedKeys(given, was);
     if (!isSame && path === "." && to === "/")
       throw new UsageError(`${given.file} would be the data of /, which apply does not write`);
     wanted.set(path, { ...now, path, data: isSame ? was : given.data });
@@ -168,6 +170,8 @@ async function settleDrift(
   if (drifted.length === 0) return planned.plan;
   for (const { words } of drifted) note(words);
   const them = drifted.length === 1 ? "this change" : `these ${drifted.length} changes`;
+  if (drifted.some(({ isDeleted }) => isDeleted))
+    note("to accept a deletion, delete the znode's file: an export keeps it");
   if (onDrift === "fail")
     throw new HeldError(
       `nothing was applied. Commit ${them} (copse export ${planned.to} --dir ${planned.folder}), or pass --on-drift overwrite or keep`,

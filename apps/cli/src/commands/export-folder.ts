@@ -1,6 +1,7 @@
 /** export --dir: a subtree as a folder of files, for apply. */
 
 import { carrySubtree } from "@copse/client/subtree";
+import { UsageError } from "../exit-code.ts";
 import { listFolder } from "../folders/folder-listing.ts";
 import { writeFolder } from "../folders/folder-writing.ts";
 import { lostChangesOf } from "../folders/lost-changes.ts";
@@ -12,6 +13,7 @@ export async function exportFolder(
   folder: string,
   shared: SharedFlags,
 ): Promise<void> {
+  if (folder === "") throw new UsageError("--dir is empty: name a folder");
   await withClient(shared, { readOnly: true }, async (copse) => {
     await refusePartialExport(copse, path, shared);
     const { znodes, ephemerals } = await carrySubtree(copse, path);
@@ -27,6 +29,7 @@ export async function exportFolder(
     const names = new Set(znodes.map((znode) => znode.path));
     const { files, folders } = listFolder(folder, names);
     for (const [name, file] of [...folders, ...[...files].map(([at, one]) => [at, one.file])])
-      if (!names.has(name!)) note(`${file} has no matching znode in ${path}`);
+      if (!names.has(name!))
+        note(`${file} has no matching znode in ${path}: delete it, or apply creates one`);
   });
 }

@@ -21,6 +21,8 @@ export interface FileValue {
   readonly data: FileData;
   /** What the user may not expect. */
   readonly remarks: readonly string[];
+  /** The names that release 0.10 gave to YAML keys, where they differ: `1` for `01`. */
+  readonly formerKeys?: ReadonlyMap<string, string>;
 }
 
 /** @throws UsageError */

@@ -8,7 +8,7 @@
  */
 import { createHash } from "node:crypto";
 import { readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import { absolutePath } from "@copse/client/path";
@@ -29,7 +29,7 @@ type FolderLook = ReadonlyMap<string, string> | string;
 const top = "/config";
 const recordFile = "applied.json";
 /** Editors put `flags.yaml~` and `#flags.yaml#` beside the file that is open. */
-const backupName = /\.\w+[~#]$/;
+const backupName = /~$|^#.+#$|\.\w+#$/;
 const format = 1;
 const lookMs = 100;
 /** A large folder is looked at less often: the pause is this many times as long as a look. */
@@ -103,7 +103,7 @@ export class SavedFiles {
     const changed = new Map<string, string>();
     for (const path of folders.keys()) if (!this.#applied.has(path)) changed.set(path, "");
     for (const [path, { file, ending }] of files) {
-      if (backupName.test(file)) continue;
+      if (backupName.test(basename(file))) continue;
       const hash = createHash("sha256").update(ending).update(bytesIn(file)).digest("base64url");
       if (hash !== this.#applied.get(path) || wasSaved(file)) changed.set(path, hash);
     }

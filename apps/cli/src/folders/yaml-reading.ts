@@ -50,7 +50,11 @@ export function parseYaml(text: string): Document.Parsed[] {
 export function readYaml(
   given: string,
   file: string,
-): { readonly data: string; readonly remarks: readonly string[] } {
+): {
+  readonly data: string;
+  readonly remarks: readonly string[];
+  readonly formerKeys?: ReadonlyMap<string, string>;
+} {
   // The library does not know CR as the end of a line.
   const text = given.replace(/\r\n?/g, "\n");
   const parsed = parseYaml(text);
@@ -65,9 +69,10 @@ export function readYaml(
   const remarks = reader.doubt === null ? [] : [reader.doubt];
   if (values.length <= 1 && isEmpty(documents[0]?.contents ?? null))
     return { data: "null", remarks: [`${file} is empty: its value is null`] };
-  if (values.length === 1) return { data: values[0]!, remarks };
+  const keys = reader.formerKeys.size > 0 && { formerKeys: reader.formerKeys };
+  if (values.length === 1) return { data: values[0]!, remarks, ...keys };
   const several = `${file} has ${values.length} documents: its value is a list of them`;
-  return { data: `[${values.join(",")}]`, remarks: [several, ...remarks] };
+  return { data: `[${values.join(",")}]`, remarks: [several, ...remarks], ...keys };
 }
 
 /** The library accepts two versions, and directives without a document. */
@@ -92,6 +97,7 @@ function isEmpty(node: ParsedNode | null): boolean {
 class YamlReader {
   /** The first value that tools for YAML 1.1 read differently. */
   doubt: string | null = null;
+  readonly formerKeys: Map<string, string> = new Map();
   readonly #text: string;
   readonly #file: string;
   /** Null while its node is read. */
@@ -148,8 +154,11 @@ class YamlReader {
     const value = isWholeFloat ? Number(source) : node.value;
     if (typeof value === "string" && tag !== undefined && !/^!$|:(str|merge)$/.test(tag))
       throw this.#refusal(node, `the value does not fit the tag ${shortTag(tag)}`);
-    if (typeof value === "number" && !Number.isFinite(value))
+    if (typeof value === "number" && !Number.isFinite(value)) {
+      // Through its anchor, a key can become a value.
+      if (isKey && node.anchor === undefined) return JSON.stringify(source);
       throw this.#refusal(node, `JSON cannot hold the number ${source}`);
+    }
     // With the directive %YAML 1.1, the library also has times and a symbol for `<<`.
     const isOther = typeof value === "symbol" || value instanceof Date;
     const json = typeof value === "bigint" ? `${value}` : JSON.stringify(isOther ? source : value);
@@ -203,9 +212,10 @@ class YamlReader {
 
   /** A key is a name, so it stays as written: `3.10` is not `3.1`. */
   #nameOf(key: ParsedNode): string {
-    const { name } = this.#convert(key, true);
+    const { name, json } = this.#convert(key, true);
     if (name === undefined || isEmpty(key))
       throw this.#refusal(key, "JSON cannot hold a key that is empty, a list or a mapping");
+    if (json !== name && !json.startsWith('"')) this.formerKeys.set(name, json);
     return name;
   }
 
