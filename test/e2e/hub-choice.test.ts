@@ -56,3 +56,14 @@ it("--config takes loopback for its member only with its data or its token", asy
   mkdirSync(join(top, "data"));
   expect(await chosen("ws://127.0.0.1:7181")).toBe("ws://127.0.0.1:7181");
 });
+
+it("--config needs a missing token file only if it comes with the hub's own URL", async () => {
+  const top = join(temporaryFolder("missing"), "hub");
+  await copseOffline("init", top, "--advertise", "wss://copse.example.com");
+  const flags = { url: "", output: "json", waitMs: 1, credentials: [] } as const;
+  const tokenFile = join(top, "none");
+  const beside = (url: string) =>
+    accessTo(join(top, "copse.json"), flags, { ...flags, url, isUrlGiven: true, tokenFile });
+  expect(await beside("wss://other.example.com")).toHaveProperty("newToken");
+  expect(await beside("wss://copse.example.com")).toMatchObject({ tokenFile });
+});

@@ -29,7 +29,7 @@ import { WsListener } from "./listeners/ws-listener.ts";
 import type { EdgeChannel } from "./peers/edge-channel.ts";
 import { PeerMesh } from "./peers/peer-mesh.ts";
 import { ownSecret, type PeerSecrets, secretsOf } from "./peers/peer-secret.ts";
-import { budgetsOf, classBudgetsOf } from "./settings/budgets.ts";
+import { budgetsOf, classBudgetsOf, idleRates } from "./settings/budgets.ts";
 import { anonymousOf, isTrusting, type ServerConfig, trustsLoopback } from "./settings/config.ts";
 import type { FilelessConfig } from "./settings/fileless.ts";
 import { wrongPortLog } from "./zookeeper/wrong-port.ts";
@@ -97,6 +97,7 @@ export function openAccess(config: ServerConfig & FilelessConfig, startup: Start
   const isUnbounded = trusts && anonymous === "session";
   const budgets = budgetsOf(config.budgets, isUnbounded);
   const classes = classBudgetsOf(config.classes, isUnbounded);
+  if (config.shared === null) for (const rate of idleRates(budgets, classes)) logger.warn(rate);
   const connections = connectionsWithin(budgets.connections, openFilesMax());
   const { connectionsPerAddress } = budgets;
   const entrance = new Entrance({ connections, connectionsPerAddress, handshakes });

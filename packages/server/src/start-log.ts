@@ -6,6 +6,10 @@ import { backlogMax } from "./listeners/ws-listener.ts";
 import { exposureOf, type ServerConfig } from "./settings/config.ts";
 import type { FilelessConfig } from "./settings/fileless.ts";
 
+/** Well-known domains under which anyone can publish a site. */
+const publicSites =
+  /\/\/\*\.((vercel|netlify|web)\.app|(pages|fly)\.dev|git(hub|lab)\.io|(herokuapp|onrender)\.com)\/?$/i;
+
 export function logAccess(
   config: ServerConfig & FilelessConfig,
   advertised: string,
@@ -17,6 +21,8 @@ export function logAccess(
       "this member advertises no address, and no page may connect: set `advertise`, or `origin` for pages",
     );
   if (config.shared !== null) return;
+  for (const origin of config.origins.filter((one) => publicSites.test(one)))
+    logger.warn(`origin: ${origin} admits everyone's sites: give previews a domain of your own`);
   if (config.tls !== null && config.uws === null)
     logger.info(
       { waitingMax: backlogMax.tls },

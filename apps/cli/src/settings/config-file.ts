@@ -1,5 +1,5 @@
 /** The file of `--config`. An ignored setting would do harm, so all faults are errors. */
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { decodeText } from "@copse/client/subtree-text";
 import { type GivenSettings, ownershipAdvice, settingTable } from "@copse/server";
@@ -16,6 +16,10 @@ import { noteLines } from "../terminal.ts";
 import { settingOf, settings } from "./settings.ts";
 
 const remarks = ["$schema", "$comment"];
+/** A pipe, as of `<(…)`, is empty after its first reading. */
+const piped = new Map<string, Buffer>();
+/** A command reads its file several times. */
+const warned = new Set<string>();
 
 /** @throws UsageError with all errors */
 export function readConfigFile(file: string): GivenSettings {
@@ -29,6 +33,12 @@ export function readConfigFile(file: string): GivenSettings {
     const value = settingOf(name)?.fromFile(getNodeValue(children[1]!));
     const fault = values.has(name) ? "is set twice" : faultOf(name, value);
     values.set(name, value);
+    // Only a warning, because released builds start with such a file.
+    for (const key of repeatedKeys(children[1]!)) {
+      const warning = `warning: ${place(file, text, key.offset)}: ${name}: ${key.value} is set twice, and the last value counts`;
+      if (!warned.has(warning)) noteLines(warning);
+      warned.add(warning);
+    }
     if (fault !== null) faults.push(`${place(file, text, offset)}: ${name}: ${fault}`);
     else if (!isDecoded && JSON.stringify(getNodeValue(children[1]!)).includes("\ufffd"))
       guessed.push(
@@ -44,6 +54,16 @@ export function readConfigFile(file: string): GivenSettings {
     for (const [name, value] of values)
       if (isPath(name) && value !== "") values.set(name, resolve(dirname(file), value as string));
   return Object.fromEntries(values);
+}
+
+function* repeatedKeys({ type, children: properties = [] }: Node): Generator<Node> {
+  if (type !== "object") return;
+  const seen = new Set<string>();
+  for (const { children: [key, value] = [] } of properties) {
+    if (seen.has(key!.value)) yield key!;
+    seen.add(key!.value);
+    yield* repeatedKeys(value!);
+  }
 }
 
 function isPath(name: string): boolean {
@@ -90,7 +110,9 @@ function parseConfigFile(file: string): ConfigText {
 
 function bytesOf(file: string): Buffer {
   try {
-    return readFileSync(file);
+    const bytes = piped.get(file) ?? readFileSync(file);
+    if (!statSync(file).isFile()) piped.set(file, bytes);
+    return bytes;
   } catch (thrown) {
     const error = thrown as NodeJS.ErrnoException;
     if (error.code === "EISDIR")

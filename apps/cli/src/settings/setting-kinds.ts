@@ -72,6 +72,12 @@ export const kindRules: Readonly<Record<SettingKind, KindRules>> = {
     fromFlag: integer,
     schema: integerSchema,
   },
+  count: {
+    wanted: "a positive integer, or 0",
+    fromFile: (value) => (value === 0 ? 0 : positiveInteger(value)),
+    fromFlag: integer,
+    schema: { ...integerSchema, minimum: 0 },
+  },
   duration: {
     wanted: "milliseconds, or a time such as 5s or 10m",
     fromFile: (value) => positiveInteger(isText(value) ? millisecondsOf(value) : value),

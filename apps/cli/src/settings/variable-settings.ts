@@ -45,17 +45,13 @@ export function variableSettings(kind: ServerKind, flags: GivenSettings = {}): G
 }
 
 /** Returns undefined for a wrong value. */
-function parsed(
-  { name, kind, fromFile, meanings, default: usual }: Setting,
-  text: string,
-): unknown {
+function parsed({ name, kind, fromFile, meanings }: Setting, text: string): unknown {
   if (kind === "flag") return switchOf(text);
   // The subject of a certificate has commas of its own.
   const separator =
     name === "zookeeperSuperUser" ? /,(?=\s*(?:\w+:|,|$))|(?<=(?:^|,)\s*sasl:[^,]*),/ : ",";
   if (kind === "texts") return text.split(separator).flatMap((one) => one.trim() || []);
-  // A file has only positive numbers, but a variable must be able to restore a default of 0.
-  if (kind === "number") return text === usual ? Number(text) : fromFile(Number(text));
+  if (kind === "number" || kind === "count") return fromFile(Number(text));
   if (meanings === undefined) return fromFile(text);
   try {
     return fromFile(JSON.parse(text));

@@ -102,8 +102,14 @@ export function hasCredential({ credentials, tokenFile }: SharedFlags): boolean 
 }
 
 function tokenOf({ credentials, tokenFile }: SharedFlags): string {
-  if (tokenFile !== undefined) return tokenIn(tokenFile);
-  return credentials.find(({ scheme }) => scheme === "token")?.credential ?? "";
+  if (tokenFile === undefined)
+    return credentials.find(({ scheme }) => scheme === "token")?.credential ?? "";
+  try {
+    return tokenIn(tokenFile);
+  } catch {
+    // It may be another hub's. If it is chosen for this one, the connect reports it.
+    return "";
+  }
 }
 
 export function urlOf({

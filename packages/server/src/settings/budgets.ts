@@ -115,6 +115,15 @@ export function budgetsOf(given: Partial<ServerBudgets>, isTrusting: boolean): S
   return { ...(isTrusting ? trusting : defaultBudgets), ...given };
 }
 
+/** On loopback, a burst has no limit by default, so a rate alone never refuses anything. */
+export function* idleRates(budgets: ServerBudgets, classes: ClassBudgets): Generator<string> {
+  const byClass = Object.entries(classes).map(([kind, one]) => [`classes.${kind}`, one] as const);
+  for (const [name, limits] of [["budgets", budgets] as const, ...byClass])
+    for (const unit of ["requests", "bytes"] as const)
+      if (Number.isFinite(limits[`${unit}PerSecond`]) && !Number.isFinite(limits[`${unit}Burst`]))
+        yield `${name}.${unit}PerSecond has no effect: set ${name}.${unit}Burst too`;
+}
+
 export function shownBudgets(
   budgets: ServerBudgets,
   classes: ClassBudgets,

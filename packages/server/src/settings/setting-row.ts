@@ -17,6 +17,8 @@ export interface SettingValues {
   readonly texts: readonly string[];
   readonly flag: boolean;
   readonly number: number;
+  /** It may be 0. */
+  readonly count: number;
   /** Milliseconds. */
   readonly duration: number;
   readonly limits: Partial<Limits>;

@@ -77,7 +77,7 @@ export const settingTable = {
   },
   proxyHops: {
     group: "place",
-    kind: "number",
+    kind: "count",
     value: "<n>",
     words:
       "how many proxies a request passes, or 0 for any number; set it if clients have addresses within --trust-proxy, because they would count as proxies",
