@@ -38,6 +38,8 @@ export async function showHistory(
 ): Promise<void> {
   const [first = "", given] = words;
   const isSwitch = first === "on" || first === "off";
+  if (first !== "on" && (versions ?? bytes) !== undefined && shared.output === "text")
+    note("warning: --versions and --bytes have an effect only with history on");
   if (given === undefined && !isSwitch) return list(pathOf(first), { tree, contains }, shared);
   if (given === undefined || words.length > 2 || !isSwitch)
     throw new UsageError("expected: history PATH, history on PATH, or history off PATH");
@@ -48,6 +50,7 @@ export async function showHistory(
   await withClient(shared, {}, async (copse) => {
     if (first === "on") await turnHistoryOn(copse, path, { versions, bytes });
     else await turnHistoryOff(copse, path);
+    if (shared.output === "json") return print(JSON.stringify({ path, history: first }));
     print(first === "on" ? `${path} has a history` : `the history of ${path} is deleted`);
   });
 }
@@ -152,17 +155,21 @@ function printDiff(
   is: PastZnode | null,
   { output }: Pick<SharedFlags, "output">,
 ): void {
-  const isSame =
-    was?.data === is?.data &&
-    was?.data64 === is?.data64 &&
-    JSON.stringify(was?.acl) === JSON.stringify(is?.acl);
-  if (isSame) return;
+  if (isSame(was, is)) return;
   if (output === "json") return print(JSON.stringify({ path, was, is }));
   const titleOf = (znode: PastZnode | null): string =>
     znode === null ? "nothing" : `${path} v${znode.version}`;
   printDifference(
     { title: titleOf(was), lines: linesOf(was) },
     { title: titleOf(is), lines: linesOf(is) },
+  );
+}
+
+function isSame(was: PastZnode | null, is: PastZnode | null): boolean {
+  return (
+    was?.data === is?.data &&
+    was?.data64 === is?.data64 &&
+    JSON.stringify(was?.acl) === JSON.stringify(is?.acl)
   );
 }
 
@@ -248,6 +255,7 @@ function printReverted(
   const newest = new Map([...changes].reverse().map((change) => [change.path, change]));
   for (const [path, { was }] of [...oldest].sort(([one], [other]) => (one < other ? -1 : 1)))
     printDiff(path, newest.get(path)!.is, was, shared);
-  const count = `${oldest.size} znode${oldest.size === 1 ? "" : "s"}`;
+  const { length } = [...oldest].filter(([path, { was }]) => !isSame(newest.get(path)!.is, was));
+  const count = `${length} znode${length === 1 ? "" : "s"}`;
   print(dryRun ? `would revert ${count}` : `reverted ${count}`);
 }

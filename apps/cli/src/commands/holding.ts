@@ -107,6 +107,8 @@ function heldEnvironment(env: NodeJS.ProcessEnv, path: string, token: number): N
     ...others,
     ...(credential === undefined ? {} : { COPSE_CREDENTIAL: credential }),
     COPSE_TOKEN: String(token),
+    // A nested command, such as `register`, gives COPSE_TOKEN back to the credential.
+    COPSE_FENCING_TOKEN: String(token),
     COPSE_ZNODE: path,
   };
 }

@@ -176,7 +176,7 @@ export async function recover(
   show(
     { ...beginning, warning: lost },
     shared,
-    `recovered ${data}: ${describeBeginning(beginning)}\n${lost}\nWhat was there before is in ${beginning.before}.\n\n${next(beginning, data)}`,
+    `recovered ${data}: ${describeBeginning(beginning)}\n${lost}\nWhat was there before is in ${beginning.before}.\n\n${next(beginning, data, keepCluster)}`,
   );
 }
 
@@ -227,10 +227,13 @@ function describeBeginning({
   return `${znodes} znodes, cluster ${cluster}, zxid ${zxid} (raised by ${raisedBy}), ${sessionsEnded} sessions ended with their ephemerals`;
 }
 
-function next({ member }: NewBeginning, data: string): string {
+function next({ member }: NewBeginning, data: string, keepsCluster = false): string {
+  const clients = keepsCluster
+    ? "The cluster keeps its id, so running clients continue"
+    : "It is a new cluster: restart the clients, too";
   return (
     `Start it with its usual settings (listen, advertise, peer-listen, secret, certificates): copse serve --id ${member} --data ${data} …\n` +
-    "It is a new cluster: restart the clients, too. Then add the other members anew, each with an empty data directory:\n" +
+    `${clients}. Then add the other members anew, each with an empty data directory:\n` +
     "copse member add ID --peer HOST:PORT"
   );
 }

@@ -24,6 +24,9 @@ export interface SubscribersFlags {
 const waitMsDefault = 30_000;
 /** The hub answers questions within one second from one round of reports. */
 const againMs = 1_000;
+/** For the question at the end of `--wait`. The hub itself waits for silent clients and members. */
+const lastAnswerMs = 5_000;
+const timerMsMax = 2_147_483_647;
 
 export async function showSubscribers(
   path: string,
@@ -33,10 +36,19 @@ export async function showSubscribers(
   if (until === undefined && wait !== undefined) throw new UsageError("--wait needs --until");
   await withClient(shared, { readOnly: true }, async (copse) => {
     const end = performance.now() + (wait ?? waitMsDefault);
-    let shown = await subscribers(copse, path);
+    const ask = (): Promise<ShownSubscribers> => {
+      if (until === undefined) return subscribers(copse, path);
+      const leftMs = Math.max(0, end - performance.now());
+      const timeoutMs = Math.min(timerMsMax, Math.ceil(leftMs + lastAnswerMs));
+      return subscribers(copse, path, { timeoutMs }).catch((error: unknown) => {
+        if (!isCopseError(error, "TIMEOUT")) throw error;
+        throw new CopseError("UNAVAILABLE", "the hub has not answered within --wait", { path });
+      });
+    };
+    let shown = await ask();
     while (until !== undefined && shortfall(shown, until) !== null && performance.now() < end) {
       await after(Math.min(againMs, end - performance.now()));
-      shown = await subscribers(copse, path);
+      shown = await ask();
     }
     if (shared.output === "json") print(JSON.stringify(shown));
     else printSubscribers(shown);

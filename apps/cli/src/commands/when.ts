@@ -50,7 +50,8 @@ export async function momentOf(copse: Copse, path: string, text: string): Promis
   if (version !== undefined) return zxidOfVersion(copse, path, Number(version));
   // JavaScript reads a date without a time as UTC, and every other time as local.
   const time = new Date(/^\d{4}-\d\d-\d\d$/.test(text) ? `${text}T00:00` : text);
-  if (Number.isNaN(time.getTime()))
+  // JavaScript reads "1.5" as a day in 2001.
+  if (Number.isNaN(time.getTime()) || Number.isFinite(Number(text)))
     throw new UsageError(`${text} is not a point in history: expected ${wanted}`);
   const hasWholeSeconds = /\d:\d\d:\d\d(?![.\d])/.test(text);
   return hasWholeSeconds ? new Date(time.getTime() + secondMs - 1) : time;

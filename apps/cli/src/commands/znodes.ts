@@ -254,7 +254,8 @@ export async function tree(
     for (const znode of znodes) {
       const depth = depthOf(znode.path) - top;
       if (options.depth !== undefined && depth > options.depth) continue;
-      if (shared.output === "json") print(JSON.stringify(znode));
+      if (shared.output === "json")
+        print(JSON.stringify({ ...znode, ...shownDataOf(null, znode.bytes) }));
       else
         print(
           `${"  ".repeat(depth)}${depth === 0 ? znode.path : nameOf(znode.path)}${headOf(znode)}`,

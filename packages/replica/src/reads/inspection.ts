@@ -242,7 +242,8 @@ function shownChanges(
       };
       return { ...change, ...optional, identities: shown };
     });
-  return { changes, changesSince: recent.since(!isPersistentOnly, hasJobs) };
+  const cutAt = shown.length > changes.length ? changes[0]!.time : 0;
+  return { changes, changesSince: Math.max(cutAt, recent.since(!isPersistentOnly, hasJobs)) };
 }
 
 /** Omits a password's hash. Ids of tokens are complete. */

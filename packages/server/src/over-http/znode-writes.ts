@@ -50,6 +50,8 @@ export function deleteZnode(
   return conditionally(call, client, async (binding) => {
     if (binding === null) return refuse("NO_NODE", "the znode does not exist", path);
     const reply = await client.ask("delete", { path, why, recursive, ...binding });
+    if (reply.error?.code === "NOT_EMPTY" && !recursive)
+      return { ...reply.error, message: `${reply.error.message}; ?recursive deletes them too` };
     return reply.error ?? answers.of(204, null);
   });
 }
