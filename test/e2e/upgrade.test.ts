@@ -1,7 +1,7 @@
 /** A rolling upgrade from the last release, one member at a time. */
 
-import { connect } from "@copse/client";
-import { history, undo } from "@copse/client/history";
+import { type Copse, connect } from "@copse/client";
+import { history, restore, undo } from "@copse/client/history";
 import { lock } from "@copse/recipes/lock";
 import { workQueue } from "@copse/recipes/work-queue";
 import { pino } from "pino";
@@ -23,6 +23,15 @@ async function tokenOn({ url }: Hub): Promise<number> {
   const { token } = await lock(client, "/locks/a");
   await client.close();
   return token;
+}
+
+async function expectEqualTrees(client: Copse): Promise<void> {
+  // A hash is lost if the restarted member has no link to the other follower yet.
+  const members = await until(async () => {
+    const all = (await client.ensemble({ compare: true })).members;
+    return all.every(({ hash }) => hash) && all;
+  });
+  expect(members.map(({ hash }) => hash)).toEqual(Array(3).fill(members[0]!.hash));
 }
 
 it.each(isFull ? [previousCommit(), beforeQueues] : [previousCommit()])(
@@ -53,12 +62,7 @@ it.each(isFull ? [previousCommit(), beforeQueues] : [previousCommit()])(
         await (await lock(reader, `/locks/${round}`)).close();
         await reader.close();
       }
-      // A hash is lost if the restarted member has no link to the other follower yet.
-      const members = await until(async () => {
-        const all = (await client.ensemble({ compare: true })).members;
-        return all.every(({ hash }) => hash) && all;
-      });
-      expect(members.map(({ hash }) => hash)).toEqual(Array(3).fill(members[0]!.hash));
+      await expectEqualTrees(client);
     }
     // Locks have worked throughout, and leave no folder once all members are new.
     await (await lock(client, "/locks/new")).close();
@@ -82,6 +86,37 @@ long(
     // A downgrade works until a new format was used, as by a lock that begins after the upgrade.
     await expectRollingRestart(ensemble, [command, older]);
     expect((await client.get("/written-before", { linearizable: true })).data).toBe("kept");
+    await client.close();
+  },
+);
+
+long(
+  "[F1] members that are held at format 21 return to 0.11 after an undo, and then leave it",
+  async () => {
+    if (!hasCommit("a held downgrade", "5c61c02e")) return;
+    const older = await bundleCommit("5c61c02e");
+    const ensemble = await EnsembleProcesses.start(3, { command: older });
+    const client = await connect(ensemble.urls);
+    await client.create("/copse/history/app", "{}", { parents: true });
+    const { guard } = await lock(client, "/locks/held");
+    const counters: number[] = [];
+    for (const [build, ...flags] of [[command, "--hold-format", "21"], [older], [command]])
+      for (const member of ensemble.members) {
+        Object.assign(ensemble, { command: build, flagsOf: () => flags });
+        member.process.child.kill("SIGTERM");
+        await member.process.exited;
+        await ensemble.restart(member);
+        await expectEqualTrees(client);
+        const path = `/app/${counters.length}`;
+        await client.create(path, null, { counter: 7, parents: true, guard });
+        const { zxid } = client;
+        await client.delete(path);
+        await client.create(path);
+        await restore(client, path, zxid);
+        counters.push((await client.getAcl(path)).counter);
+      }
+    await expectEqualTrees(client);
+    expect(counters).toEqual([...Array(8).fill(0), 7]);
     await client.close();
   },
 );

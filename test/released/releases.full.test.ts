@@ -54,8 +54,8 @@ const differences: Readonly<Record<string, Readonly<Record<string, string>>>> = 
 const programDifferences: Readonly<Record<string, string>> = {
   "no document and no output has a command that could download the npm package copse":
     "it reads the repository's own documents, which are not copied",
-  "writes only what an update has changed, also if the schema transforms or omits members":
-    "it expects a changed item to lose a field that the schema omits",
+  "the guide has the block of init, and apps/operations its unit":
+    "it compares today's block with the guide of that release",
 };
 /** Its tests that use only what programs use, by the start of their paths. */
 const ofPrograms = [
