@@ -100,3 +100,19 @@ it("a provider whose kept flags are denied has the status ERROR", async () => {
   await copse.setAcl("/flags", [{ scheme: "world", id: "anyone", perms: ["read"] }]);
   expect(await later()).toEqual(["READY", true]);
 });
+
+it("an object flag keeps its identity until it changes itself", async () => {
+  await using hub = new TestEnsemble();
+  const copse = await hub.connect();
+  await copse.create("/flags", "{}");
+  const store = copse.store(defineFlags("/flags"));
+  store.subscribe(() => {});
+  const themeAfter = async (colour: string, beta: boolean) => {
+    await copse.set("/flags", JSON.stringify({ theme: { colour }, beta }));
+    await hub.advance(100);
+    return flagValue(store.get(), "theme", {});
+  };
+  const first = await themeAfter("red", false);
+  expect(await themeAfter("red", true)).toBe(first);
+  expect(await themeAfter("blue", true)).toEqual({ colour: "blue" });
+});

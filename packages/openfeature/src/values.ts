@@ -61,10 +61,35 @@ export function flagValue(
   context: EvaluationContext = {},
 ): JsonValue {
   try {
-    return valueOrStable(flags ?? {}, (set) => evaluate(set, name, otherwise, context).value);
+    return valueOrStable(flags ?? {}, (set) => {
+      const { value, variant } = evaluate(set, name, otherwise, context);
+      return value === otherwise ? value : withIdentity(value, name, variant);
+    });
   } catch {
     return otherwise; // As in OpenFeature, a flag never breaks its caller.
   }
+}
+
+const lastObjectsMax = 1_000;
+/** By flag and variant. */
+const lastObjects: Map<string, JsonValue> = new Map();
+const identities: WeakMap<object, JsonValue> = new WeakMap();
+
+/**
+ * Returns the flag's earlier object if it is equal, so that a change of another flag runs no
+ * effect again. Only frozen objects, as stores give them, are safe to share.
+ */
+function withIdentity(value: JsonValue, name: string, variant = ""): JsonValue {
+  if (typeof value !== "object" || value === null || !Object.isFrozen(value)) return value;
+  if (!identities.has(value)) {
+    const key = `${name} ${variant}`;
+    if (JSON.stringify(lastObjects.get(key)) !== JSON.stringify(value)) {
+      if (lastObjects.size >= lastObjectsMax) lastObjects.clear();
+      lastObjects.set(key, value);
+    }
+    identities.set(value, lastObjects.get(key)!);
+  }
+  return identities.get(value)!;
 }
 
 /**
