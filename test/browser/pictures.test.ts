@@ -108,6 +108,12 @@ seldom("show the wall of shops when two have rejected a canary", async () => {
   const file = join(folder, "rollout-light.png");
   await page.screenshot({ path: file });
   expect(statSync(file).size).toBeLessThan(150_000);
+  const good = rollout(copse, [{ path, data: '{"locale":"en-US","currency":"USD"}' }], {
+    steps: [0.001],
+    holdMs: 2_000,
+  });
+  await page.getByText("are trying a new value").waitFor();
+  expect((await good).outcome).toBe("promoted");
   await page.close();
   await served.close();
 });

@@ -14,6 +14,9 @@ const goods = [
 ];
 const wall = document.getElementById("wall");
 
+/** For each shop that shows a rejection, a function that removes the mark. */
+const rejections = new Map();
+
 function summarize() {
   const count = (state) => wall.querySelectorAll(`[data-state="${state}"]`).length;
   const [stable, trial, rejected] = ["stable", "trial", "rejected"].map(count);
@@ -30,6 +33,10 @@ for (const [at, name] of goods.entries()) {
   shop.querySelector("h3").textContent = name;
   wall.append(shop);
   const mark = (state, note) => {
+    rejections.delete(shop);
+    if (state === "rejected") rejections.set(shop, () => mark("stable", noteOf(store)));
+    // A value that works is on trial, so the rejections belong to an earlier rollout.
+    if (state === "trial") for (const clear of rejections.values()) clear();
     shop.dataset.state = state;
     shop.querySelector(".note").textContent = note;
     summarize();
@@ -57,5 +64,5 @@ for (const [at, name] of goods.entries()) {
 }
 
 function noteOf(store) {
-  return `${store.get().locale}${store.isCanary ? ", on trial" : ""}`;
+  return `${store.get()?.locale}${store.isCanary ? ", on trial" : ""}`;
 }
