@@ -34,9 +34,11 @@ it("the page of a member without a quorum shows its data, and can write again wh
   }
   await late.locator("copse-znode").getByText("known before").waitFor();
   await late.getByRole("button", { name: "Edit" }).waitFor({ state: "detached" });
+  await open.getByRole("textbox", { name: "Data" }).fill("a draft, continued");
+  expect(await open.getByRole("button", { name: "Save", exact: true }).isDisabled()).toBe(true);
   for (const member of others) await ensemble.restart(member);
   await late.getByRole("button", { name: "Edit" }).waitFor();
-  await open.getByRole("textbox", { name: "Data" }).getByText("a draft").waitFor();
+  await open.getByRole("textbox", { name: "Data" }).getByText("a draft, continued").waitFor();
   await open.getByRole("button", { name: "Save", exact: true }).click();
   await open.getByText("Saved as version 1.").waitFor();
   await copse.close();

@@ -92,6 +92,16 @@ function considerOffer(): void {
   else view.renderRoot.querySelector<LitElement>("copse-alerts")?.requestUpdate();
 }
 
+// Over a number field that has the focus, the wheel would change the number as it scrolls.
+addEventListener(
+  "wheel",
+  (event) => {
+    const [target] = event.composedPath();
+    if (target instanceof HTMLInputElement && target.type === "number") target.blur();
+  },
+  true,
+);
+
 const login = new Login(page, () => show("session", false));
 // A link that is pasted into an open tab loads nothing.
 addEventListener("hashchange", () => login.takeOffer() && considerOffer());

@@ -2,7 +2,9 @@
 
 /** Preserves numbers and strings exactly. */
 export function onOneLine(text: string): string {
-  return jsonFault(text) === null ? text.replace(/("[^"\\]*(?:\\.[^"\\]*)*")|\s+/g, "$1") : text;
+  return jsonFault(text) === null
+    ? text.replace(/("[^"\\]*(?:\\.[^"\\]*)*")|[ \t\r\n]+/g, "$1")
+    : text;
 }
 
 export function jsonFault(text: string): string | null {

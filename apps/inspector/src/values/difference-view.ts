@@ -4,12 +4,14 @@ import { pretty } from "../parts/data-forms.ts";
 import { jsonUnitsMax } from "../parts/kinds.ts";
 import { PageElement, reactive } from "../parts/page-element.ts";
 import { countOf, numberOf } from "../parts/wording.ts";
-import { type Difference, differencesOf, excerpt, firstDifference } from "./differences.ts";
+import { byteOrderMarkChanges, type Difference, differencesOf } from "./differences.ts";
 import { type Hunk, hunksOf } from "./hunks.ts";
+import { type MarkedSides, markedSides } from "./marked-text.ts";
 
 const differencesMax = 50;
 const linesMax = 300;
-const lineUnitsMax = 400;
+/** Each click adds this many lines. */
+const moreLines = 5_000;
 const contextLines = 2;
 
 /** A line through the old value would hide what differs in "de-DE" and "de_DE". */
@@ -29,17 +31,26 @@ export const wordStyles: CSSResult = css`
   ins {
     background: var(--flash-created);
   }
+  mark {
+    border-block-end: 2px solid;
+    background: none;
+    color: inherit;
+    font-weight: 700;
+  }
   .one {
     display: inline-block;
     margin-inline-end: var(--s2);
   }
 `;
 
-export function inWords({ place, was, is }: Difference): TemplateResult {
+function inWords(
+  { place, was, is }: Difference,
+  sides: MarkedSides = markedSides(was ?? "", is ?? "", false),
+): TemplateResult {
   const name = place === "" ? nothing : html`<b>${place}</b>: `;
-  if (was === null) return html`${name}added <ins>${is}</ins>`;
-  if (is === null) return html`${name}removed <del>${was}</del>`;
-  return html`${name}<del>${was}</del> → <ins>${is}</ins>`;
+  if (was === null) return html`${name}added <ins>${sides.is}</ins>`;
+  if (is === null) return html`${name}removed <del>${sides.was}</del>`;
+  return html`${name}<del>${sides.was}</del> → <ins>${sides.is}</ins>`;
 }
 
 function linesOf(text: string): readonly string[] {
@@ -65,13 +76,16 @@ export function summaryOf(was: string, is: string): TemplateResult {
 }
 
 export class DifferenceView extends PageElement {
-  static override properties = reactive("was", "is", "byLines");
+  static override properties = reactive("was", "is", "byLines", "openings");
   static override styles = [
     wordStyles,
     css`
       :host {
         gap: var(--s2);
         font-size: var(--small);
+      }
+      button {
+        align-self: flex-start;
       }
       li {
         padding-block: 2px;
@@ -87,6 +101,7 @@ export class DifferenceView extends PageElement {
       }
       pre > * {
         display: block;
+        min-height: 1.65em;
         padding: 0 var(--s2) 0 1.5rem;
         border-radius: 0;
       }
@@ -111,6 +126,9 @@ export class DifferenceView extends PageElement {
   is = "";
   /** Shows lines even if words would do. */
   byLines = false;
+  /** How often the user has asked for what was left out. */
+  openings = 0;
+  #isShortened = false;
 
   /** A comparison is too slow for each change of the model. */
   protected override shouldUpdate(changed: PropertyValues): boolean {
@@ -118,11 +136,27 @@ export class DifferenceView extends PageElement {
   }
 
   override render(): TemplateResult {
+    this.#isShortened = false;
+    const difference = this.#difference();
+    const open = (): void => {
+      this.openings++;
+      this.find("ul, pre")?.focus();
+    };
+    return html`${difference}${this.#isShortened ? html`<button class="plain" @click=${open}>Open the shortened text</button>` : nothing}`;
+  }
+
+  #marked(was?: string | null, is?: string | null): MarkedSides {
+    const sides = markedSides(was ?? "", is ?? "", this.openings > 0);
+    this.#isShortened ||= sides.isShortened;
+    return sides;
+  }
+
+  #difference(): TemplateResult {
     if (this.was === this.is) return html`<p class="empty">There is no difference.</p>`;
     const found = differencesOf(this.was, this.is);
     if (found?.length === 0) return html`<p>Only the layout or the order of keys differs.</p>`;
     if (found === null || this.byLines || found.length > differencesMax) return this.#lines();
-    return html`<ul aria-label="Difference">${found.map((one) => html`<li>${inWords(one)}</li>`)}</ul>`;
+    return html`<ul tabindex="-1" aria-label="Difference">${found.map((one) => html`<li>${inWords(one, this.#marked(one.was, one.is))}</li>`)}</ul>`;
   }
 
   #lines(): TemplateResult {
@@ -131,10 +165,10 @@ export class DifferenceView extends PageElement {
     const rows: TemplateResult[] = [];
     let [done, left] = [0, 0];
     const add = (row: () => TemplateResult): unknown =>
-      rows.length < linesMax ? rows.push(row()) : left++;
-    const shown = (line: string, at = 0): string => excerpt(line, at, lineUnitsMax) || " ";
+      rows.length < linesMax + this.openings * moreLines ? rows.push(row()) : left++;
     const keep = (to: number): void => {
-      for (; done < to; done++) add(() => html`<span>${shown(lines[done]!)}</span>`);
+      for (; done < to; done++)
+        add(() => html`<span>${this.#marked(lines[done], lines[done]).is}</span>`);
     };
     const skip = (to: number): void => {
       if (to - done < 2) return;
@@ -142,12 +176,11 @@ export class DifferenceView extends PageElement {
       done = to;
     };
     const change = ({ from, to, lines: fresh }: Hunk): void => {
-      const column = (at: number): number =>
-        firstDifference(from + at < to ? lines[from + at]! : null, fresh[at] ?? null);
-      for (let at = 0; at < to - from; at++)
-        add(() => html`<del>${shown(lines[from + at]!, column(at))}</del>`);
-      for (const [at, line] of fresh.entries())
-        add(() => html`<ins>${shown(line, column(at))}</ins>`);
+      const pairs: MarkedSides[] = [];
+      const pair = (at: number): MarkedSides =>
+        (pairs[at] ??= this.#marked(from + at < to ? lines[from + at] : null, fresh[at]));
+      for (let at = 0; at < to - from; at++) add(() => html`<del>${pair(at).was}</del>`);
+      for (const at of fresh.keys()) add(() => html`<ins>${pair(at).is}</ins>`);
       done = to;
     };
     for (const [at, hunk] of hunks.entries()) {
@@ -158,7 +191,9 @@ export class DifferenceView extends PageElement {
     }
     skip(lines.length);
     keep(lines.length);
-    return html`<pre tabindex="0" role="group" aria-label="Difference">${rows}</pre>
+    this.#isShortened ||= left > 0;
+    return html`${byteOrderMarkChanges(this.was, this.is).map((one) => html`<p>${inWords(one)}</p>`)}
+      <pre tabindex="0" role="group" aria-label="Difference">${rows}</pre>
       ${left === 0 ? nothing : html`<p class="empty">${countOf(left, "more line")} are not shown.</p>`}`;
   }
 }

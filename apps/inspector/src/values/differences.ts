@@ -2,10 +2,11 @@
  * The difference between two values in words: "locale: de-DE → de_DE".
  *
  * Invariant: two sides that differ never read the same. So a string keeps its quotes if it could be
- * taken for another type, and a long one is cut around the first place that differs.
+ * taken for another type. Sides are whole: only their view shortens them.
  */
 
 import { formatJson } from "@copse/client/subtree-text";
+import { flagFaultOf } from "@copse/protocol/layouts";
 import { flagKindOf, type JsonFields } from "../parts/kinds.ts";
 import { isSwitchedOn, switchedOn, withShare } from "./flag-switch.ts";
 import { effectOf, listedIn } from "./flag-words.ts";
@@ -13,7 +14,6 @@ import { hunksOf } from "./hunks.ts";
 import { entriesOf, type JsonNode, sourceOf, treeOf, withValue } from "./json-text.ts";
 
 const sideUnitsMax = 72;
-const flagUnitsMax = 400;
 /** Deeper values are compared as a whole. */
 const depthMax = 16;
 
@@ -26,10 +26,22 @@ export interface Difference {
 }
 
 /** Null for texts that are better compared by lines. Empty if only layout or order differ. */
-export function differencesOf(
+export function differencesOf(was: string, is: string): readonly Difference[] | null {
+  const found = contentDifferences(was.replace(/^\ufeff/, ""), is.replace(/^\ufeff/, ""), true);
+  return found && [...byteOrderMarkChanges(was, is), ...found];
+}
+
+/** The mark is invisible, but `JSON.parse` refuses it. */
+export function byteOrderMarkChanges(was: string, is: string): readonly Difference[] {
+  const markOf = (text: string): string | null =>
+    text.startsWith("\ufeff") ? "a byte order mark" : null;
+  return markOf(was) === markOf(is) ? [] : [{ place: "", was: markOf(was), is: markOf(is) }];
+}
+
+function contentDifferences(
   was: string,
   is: string,
-  seesFlags = true,
+  seesFlags: boolean,
 ): readonly Difference[] | null {
   const [from, to] = [treeOf(was), treeOf(is)];
   if (from === null || to === null) {
@@ -70,9 +82,7 @@ export function differencesOf(
     } else if (type === "boolean") {
       found.push({ place, was: one!.value ? "on" : "off", is: other!.value ? "on" : "off" });
     } else if (type !== "string" || one!.value !== other!.value) {
-      const sides = [wordsOf(one, old), wordsOf(other, fresh)] as const;
-      const [left, right] = sides.map((side) => side && excerpt(side, firstDifference(...sides)));
-      found.push({ place, was: left ?? null, is: right ?? null });
+      found.push({ place, was: wordsOf(one, old), is: wordsOf(other, fresh) });
     }
   };
   compare("", 0, from, to);
@@ -97,7 +107,10 @@ function flagChanges(place: string, was?: string, is?: string): readonly Differe
   const found: Difference[] = isSwitched
     ? [{ place, was: onOrOff(before), is: onOrOff(after) }]
     : [];
-  const told = isSwitched ? ["state", "disabled"] : [];
+  const told =
+    isSwitched && flagFaultOf(before) === null && flagFaultOf(after) === null
+      ? ["state", "disabled"]
+      : [];
   if (flagKindOf(from) !== flagKindOf(to)) {
     found.splice(0, 1, {
       place,
@@ -116,7 +129,7 @@ function flagChanges(place: string, was?: string, is?: string): readonly Differe
       (left, key) => withValue(left, [key], null),
       told.includes("share") ? (withShare(text) ?? text) : text,
     );
-  for (const one of differencesOf(rest(old), rest(fresh), false)!)
+  for (const one of contentDifferences(rest(old), rest(fresh), false)!)
     found.push({ ...one, place: `${place}.${one.place}` });
   return found.length === 0 ? null : found;
 }
@@ -125,13 +138,9 @@ function flagChanges(place: string, was?: string, is?: string): readonly Differe
 function onlyIn(flag: JsonFields, other: JsonFields): string | null {
   const known = new Set(listedIn(other));
   return (
-    excerpt(
-      listedIn(flag)
-        .filter((entry) => !known.has(entry))
-        .join(", "),
-      0,
-      flagUnitsMax,
-    ) || null
+    listedIn(flag)
+      .filter((entry) => !known.has(entry))
+      .join(", ") || null
   );
 }
 
@@ -139,9 +148,9 @@ function flagInWords(source: string | undefined): string | null {
   if (source === undefined) return null;
   const flag = JSON.parse(source);
   if (typeof flag === "boolean") return flag ? "on" : "off";
-  if (flagKindOf(flag) === null) return excerpt(formatJson(source, 0), 0);
+  if (flagKindOf(flag) === null) return formatJson(source, 0);
   const about = typeof flag.description === "string" ? `: ${flag.description}` : "";
-  return excerpt(`a flag that is ${effectOf(flag)}${about}`, 0, flagUnitsMax);
+  return `a flag that is ${effectOf(flag)}${about}`;
 }
 
 function onOrOff(flag: JsonFields): string {
@@ -160,18 +169,4 @@ function wordsOf(node: JsonNode | undefined, source: string | undefined): string
   const text = node.value as string;
   const isClear = /^[^\s"[{]+(?: \S+)*$/.test(text) && !/\p{C}/u.test(text);
   return isClear && !/^(-?[\d.]+(e[+-]?\d+)?|true|false|null|on|off)$/i.test(text) ? text : source;
-}
-
-export function firstDifference(one: string | null, other: string | null): number {
-  if (one === null || other === null) return 0;
-  let at = 0;
-  while (at < one.length && one[at] === other[at]) at++;
-  return at;
-}
-
-/** The part of a long text around a position. */
-export function excerpt(text: string, at: number, unitsMax: number = sideUnitsMax): string {
-  const from = at < unitsMax * 0.75 ? 0 : at - unitsMax / 4;
-  const to = from + unitsMax;
-  return `${from > 0 ? "…" : ""}${text.slice(from, to)}${to < text.length ? "…" : ""}`;
 }

@@ -10,6 +10,15 @@ export const fieldStyles: CSSResult = css`
     padding: 0;
     container-type: inline-size;
   }
+  fieldset.terms {
+    display: contents;
+    container-type: normal;
+  }
+  .kept {
+    display: inline-flex;
+    align-items: center;
+    margin-inline-end: var(--s2);
+  }
   .tools > input {
     flex: 1;
     min-width: 0;
@@ -112,7 +121,7 @@ export const fieldStyles: CSSResult = css`
     gap: var(--s1);
     font-weight: 400;
   }
-  details .more {
+  :is(details, .adder) .more {
     margin-block-start: var(--s2);
   }
   .state {
@@ -158,6 +167,7 @@ export const fieldStyles: CSSResult = css`
     font-weight: 600;
   }
   button.delete {
+    position: relative;
     margin-inline-end: calc(-1 * var(--s2));
     padding-inline: var(--s2);
     color: var(--muted);

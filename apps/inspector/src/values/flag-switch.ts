@@ -6,7 +6,7 @@
  * such a flag is written as variants, and its share and lists wait in `metadata`.
  */
 
-import { isDisabled } from "@copse/protocol/layouts";
+import { flagFaultOf, isDisabled } from "@copse/protocol/layouts";
 import { flagKindOf, isFields, type JsonFields } from "../parts/kinds.ts";
 import { nodeAt, sourceOf, treeOf, withValue } from "./json-text.ts";
 
@@ -54,7 +54,11 @@ export function switchedOff(source: string): string {
     for (const side of sides) text = moved(text, [side], ["variants", side]);
     for (const key of remembered) text = moved(text, [key], ["metadata", key]);
   }
-  return withValue(text, ["defaultVariant"], '"off"');
+  text = withValue(text, ["defaultVariant"], '"off"');
+  // Programs keep the last valid form of a flag with a typo, and that form may be on.
+  for (const [key, json] of Object.entries({ state: '"ENABLED"', disabled: "false" }))
+    if (flagFaultOf(JSON.parse(text))?.kind === key) text = withValue(text, [key], json);
+  return text;
 }
 
 export function switchedOn(source: string): string {

@@ -43,11 +43,28 @@ export function effectOf(flag: JsonFields): string {
 /** The word beside the switch. Only a flag that everyone gets is "On". */
 export function stateOf(flag: JsonFields): string {
   const { share, defaultVariant } = flag;
-  if (!isSwitchedOn(flag)) return "Off";
   if (faultOf(flag) !== null) return "Invalid";
+  if (!isSwitchedOn(flag)) return "Off";
   if (flagKindOf(flag) === "variants") return typeof defaultVariant === "string" ? "On" : "Nobody";
   if (share === 0) return listedIn(flag).length === 0 ? "Nobody" : "Listed only";
   return share === 100 ? "On" : `${share} %`;
+}
+
+/** What programs will get from changed flags, where the difference suggests something else. */
+export function flagWarnings(was: unknown, is: unknown): readonly string[] {
+  if (!isFields(was) || !isFields(is)) return [];
+  const isDefinition = (flag: unknown): flag is JsonFields => flagKindOf(flag) !== null;
+  const saved = Object.values(was);
+  const mayBeReadPlainly =
+    saved.some((flag) => typeof flag === "boolean") || !saved.some(isDefinition);
+  return Object.entries(is).flatMap(([name, flag]) => {
+    if (!isDefinition(flag)) return [];
+    if (faultOf(flag) !== null && JSON.stringify(flag) !== JSON.stringify(was[name]))
+      return `“${name}” will be ${effectOf(flag)}.`;
+    return mayBeReadPlainly && !isDefinition(was[name])
+      ? `“${name}” will be an object. Code that reads it as a plain boolean takes it for true, even while it is off. Read it with flagValue or OpenFeature.`
+      : [];
+  });
 }
 
 function faultOf(flag: JsonFields): string | null {

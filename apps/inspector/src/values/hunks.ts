@@ -2,7 +2,7 @@
 import { diffArrays } from "diff";
 
 /** The search costs the square of this. Beyond it, all between the equal ends is one hunk. */
-const editsMax = 1_000;
+const lineEditsMax = 1_000;
 
 /** The lines from `from` up to `to` are replaced. */
 export interface Hunk {
@@ -11,7 +11,11 @@ export interface Hunk {
   readonly lines: readonly string[];
 }
 
-export function hunksOf(was: readonly string[], is: readonly string[]): readonly Hunk[] {
+export function hunksOf(
+  was: readonly string[],
+  is: readonly string[],
+  editsMax: number = lineEditsMax,
+): readonly Hunk[] {
   const shorter = Math.min(was.length, is.length);
   let [head, tail] = [0, 0];
   while (head < shorter && was[head] === is[head]) head++;

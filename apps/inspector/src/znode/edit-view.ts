@@ -25,6 +25,7 @@ import { bytesOfHex, jsonFault, onOneLine } from "../parts/typed-data.ts";
 import { audienceOf, outsidersOf } from "../values/audience.ts";
 import "../values/difference-view.ts";
 import type { DraftCheck, DraftViolation } from "../values/draft-check.ts";
+import { flagWarnings } from "../values/flag-words.ts";
 import { editStyles } from "./edit-styles.ts";
 
 export class EditView extends PageElement {
@@ -166,6 +167,7 @@ export class EditView extends PageElement {
         </div>
         <div class="findings stack" tabindex="0" role="group" aria-label="What will change">
           ${this.#warning(edit, theirs)} ${this.#fault(edit)}
+          ${flagWarnings(parsed(edit.base), parsed(edit.text)).map((text) => notice("warn", text))}
           <copse-difference .was=${theirs === null ? edit.base : editable(theirs)} .is=${edit.text}></copse-difference>
         </div>
         <label class="why">Why<input name="why" maxlength="1000" autocomplete="off"
@@ -238,8 +240,12 @@ export class EditView extends PageElement {
   }
 
   #isJson({ base, text, isHex }: Edit): boolean {
-    const isExpected = looksLikeJson(base) || this.#schema !== null;
-    return !isHex && isExpected && Math.max(base.length, text.length) <= jsonUnitsMax;
+    if (isHex || Math.max(base.length, text.length) > jsonUnitsMax) return false;
+    // A section of an INI or TOML file begins with a bracket, too.
+    const beginsAsJson = /^\s*(\{|\[\s*["{])/.test(base);
+    return (
+      this.#schema !== null || beginsAsJson || (looksLikeJson(base) && jsonFault(base) === null)
+    );
   }
 
   override updated(): void {

@@ -187,7 +187,7 @@ export class ZnodeView extends PageElement {
       this.tab === "data" &&
       !isDenied &&
       (binaryOf(znode)?.length ?? 0) <= hexBytesMax &&
-      // A form without a schema can't add a key, so the text stays one click away.
+      // A form without a schema only guesses the types, so the text stays one click away.
       !(this.#isForm(znode) && this.#hasOwnForm(znode));
     const isFolder = stat.dataLength === 0 && (stat.numChildren > 0 || path === "/");
     const begin = (): void => {
