@@ -556,6 +556,9 @@ describe("the dialog that deletes", () => {
     await page.goBack();
     await page.locator("copse-znode pre").getByText("of the leaf").waitFor();
     expect(await page.getByRole("dialog").textContent()).toContain("The znode has one child");
+    await page.getByLabel("to go on").fill("/doomed");
+    await page.keyboard.press("Enter");
+    await expect.poll(() => client.exists("/doomed")).toBeNull();
     await page.close();
     await client.close();
   });

@@ -33,11 +33,16 @@ it("shows children as a table, with a column for each common key, and a lock's q
   const { page } = opened;
   const children = page.getByRole("region", { name: "Children" });
   await expect
-    .poll(() => children.getByRole("row").allInnerTexts())
-    .toEqual(["Name\ton\towner", "checkout\tfalse\tweb", "search\ttrue\tweb"]);
+    .poll(() => children.locator(":is(th, td):not(.pick, :last-child)").allInnerTexts())
+    .toEqual(["Name", "on", "owner", "checkout", "false", "web", "search", "true", "web"]);
   await row(page, "/users").click();
-  await children.getByRole("row", { name: /^ann is here \d+ s ago/ }).waitFor();
-  expect((await children.getByRole("row").allInnerTexts())[0]).toBe("Name\tValue\tChanged\tOwner");
+  await children.getByRole("row", { name: / ann is here \d+ s ago/ }).waitFor();
+  expect(await children.locator("th").allTextContents()).toEqual([
+    "Name",
+    "Value",
+    "Changed",
+    "Owner",
+  ]);
   await row(page, "/locks").locator(".twist").click();
   await row(page, "/locks/billing-run").click();
   await page

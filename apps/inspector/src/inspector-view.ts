@@ -1,7 +1,7 @@
 /** The whole page. The URL contains the view and the selected znode. */
 import { isCopseError, type ShownMember } from "@copse/client";
 import { html, nothing, type TemplateResult } from "lit";
-import type { DialogKind } from "./dialogs/dialogs.ts";
+import type { ChildSelection, DialogKind } from "./dialogs/dialogs.ts";
 import "./login/account-menu.ts";
 import type { Login } from "./login/login.ts";
 import { Poll } from "./model/poll.ts";
@@ -19,6 +19,7 @@ import "./views/tree-view.ts";
 import "./znode/znode-view.ts";
 import type { Diagnosis } from "./model/diagnosis.ts";
 import { countOf } from "./parts/wording.ts";
+import type { SearchView } from "./views/search-view.ts";
 
 const views: Readonly<
   Record<ViewName, { readonly title: string; readonly load?: () => Promise<unknown> }>
@@ -71,9 +72,10 @@ export class InspectorView extends PageElement {
     const { signal } = this.#leaving;
     addEventListener("hashchange", () => this.#follow(), { signal });
     addEventListener("keydown", (event) => this.#key(event), { signal });
-    const { copse, edits } = this.model;
+    const { copse, edits, aclDrafts } = this.model;
     const keepDrafts = (event: Event): void => {
-      if ([...edits.values()].some(({ text, base }) => text !== base)) event.preventDefault();
+      if (aclDrafts.size > 0 || [...edits.values()].some(({ text, base }) => text !== base))
+        event.preventDefault();
     };
     addEventListener("beforeunload", keepDrafts, { signal });
     // A login may be refused immediately, or expire later.
@@ -129,6 +131,7 @@ export class InspectorView extends PageElement {
       </header>
       <copse-alerts .login=${this.login} .isAsking=${isAsking} .members=${this.members} .view=${route.view}></copse-alerts>
       <main class="${screen} ${isStale ? "stale" : ""}" @choose=${this.#choose} @follow=${this.#turnTo} @ask=${this.#openDialog}
+        @delete=${({ detail }: CustomEvent<ChildSelection>) => this.#open("delete", detail)}
         @diagnosis=${this.#onDiagnosis} @members=${this.#onMembers}>
         ${this.feedbackNotice}${isAsking ? this.#login() : this.#view()}
       </main>
@@ -146,7 +149,8 @@ export class InspectorView extends PageElement {
       html`<a href=${viewHash(name, model.selectedPath)}
         aria-current=${name === view ? "page" : nothing}>${icon(name)}${views[name].title}${name === "overview" ? this.#badge() : nothing}</a>`;
     return html`<nav aria-label="Views">${linked.filter((name) => this.#offers(name)).map(link)}</nav>
-      <copse-find .text=${sought} .hasHits=${view === "search"} @hits=${() => this.find("copse-search")?.focus()}></copse-find>
+      <copse-find .text=${sought} .hasHits=${view === "search"} @hits=${() => this.find("copse-search")?.focus()}
+        @again=${() => this.find<SearchView>("copse-search")?.begin?.()}></copse-find>
       <div class="own"><span class="state" role="status">${this.#state()}</span>
       <a class="button quiet guide" href=${viewHash("guide")} aria-label="Guide" title="Guide">${icon("guide")}</a>
       <copse-account .login=${this.login}></copse-account></div>`;
@@ -270,7 +274,7 @@ export class InspectorView extends PageElement {
     void this.#open(detail);
   }
 
-  async #open(kind: DialogKind): Promise<void> {
+  async #open(kind: DialogKind, selection?: ChildSelection): Promise<void> {
     const { renderRoot } = this;
     await (renderRoot.querySelector("copse-znode") ?? this).attempt(async () => {
       if (kind === "keys") {
@@ -279,7 +283,7 @@ export class InspectorView extends PageElement {
       }
       if (kind === "create" || kind === "value" || kind === "first" || kind === "delete") {
         await import("./dialogs/dialogs.ts");
-        return renderRoot.querySelector("copse-dialog")!.open(kind);
+        return renderRoot.querySelector("copse-dialog")!.open(kind, selection);
       }
       await import("./dialogs/transfer-dialog.ts");
       const transfer = renderRoot.querySelector("copse-transfer")!;

@@ -3,12 +3,21 @@ import { type Copse, isCopseError } from "@copse/client";
 import { policyPathOf } from "../model/policies.ts";
 import { isFields, type JsonFields, parsed } from "../parts/kinds.ts";
 
+const defaultBytes = 16_777_216;
+
 /**
  * A policy may only hold schemas, or exclude a subtree. One that may not be read counts as on.
  * @param policy as the history of a znode names it
  */
 export async function isHistoryOn(copse: Copse, policy: string | null): Promise<boolean> {
   return policy !== null && (await policyAt(copse, policy))?.settings["versions"] !== 0;
+}
+
+/** The size of the largest txn that the policy keeps (SPEC.md, V5). 0 if it keeps none. */
+export async function historyBytesOf(copse: Copse, policy: string | null): Promise<number> {
+  if (policy === null) return 0;
+  const { versions, bytes = defaultBytes } = (await policyAt(copse, policy))?.settings ?? {};
+  return versions === 0 ? 0 : Number(bytes);
 }
 
 /** The policy's znode may exist, with schemas or as the parent of other policies. */

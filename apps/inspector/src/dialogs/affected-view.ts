@@ -1,5 +1,5 @@
 /**
- * The holders that lose their lock, and the subscribers that lose their value, if a subtree is
+ * The holders that lose their lock, and the subscribers that lose their value, if subtrees are
  * moved or deleted.
  *
  * Invariant: it says that there are none only if every znode and every member was asked.
@@ -24,29 +24,41 @@ const holdersMs = 3_000;
 export class AffectedView extends PageElement {
   static override properties = reactive("counted");
 
-  declare path: string;
+  declare paths: readonly string[];
+  /** The paths that may contain a lock, if the others are known not to. */
+  declare lockPaths: readonly string[] | undefined;
   counted: {
     readonly totals: readonly (readonly [string, number])[];
     readonly isWhole: boolean;
   } | null = null;
-  readonly #holders: Poll<{ readonly lines: readonly string[] | null }> = new Poll(
-    this,
-    async () => ({ lines: await holdersWithin(this.model.copse, this.path) }),
-    holdersMs,
-  );
+  readonly #holders: Poll<{ readonly lines: readonly string[]; readonly isWhole: boolean }> =
+    new Poll(
+      this,
+      async () => {
+        const paths = this.lockPaths ?? this.paths;
+        const found = await Promise.all(
+          paths.slice(0, askedMax).map((path) => holdersWithin(this.model.copse, path)),
+        );
+        return {
+          lines: found.flatMap((lines) => lines ?? []),
+          isWhole: paths.length <= askedMax && !found.includes(null),
+        };
+      },
+      holdersMs,
+    );
 
   override firstUpdated(): void {
     void this.#count();
   }
 
   override render(): TemplateResult {
-    return html`${this.#locks()}${this.#subscribers()}`;
+    const isPartial = this.#holders.value?.isWhole === false;
+    return html`${this.#locks()}${isPartial ? notice("note", "Held locks could not be listed in full.") : nothing}${this.#subscribers()}`;
   }
 
   #locks(): Markup {
     const lines = this.#holders.value?.lines;
     if (lines === undefined) return html`<p class="empty">Looking for held locks …</p>`;
-    if (lines === null) return notice("note", "Held locks could not be listed.");
     if (lines.length === 0) return nothing;
     return notice(
       "warn",
@@ -59,7 +71,7 @@ export class AffectedView extends PageElement {
     if (this.counted === null) return html`<p class="empty">Counting subscribers …</p>`;
     const { totals, isWhole } = this.counted;
     if (totals.length === 0 && isWhole)
-      return this.#holders.value?.lines?.length === 0
+      return this.#holders.value?.isWhole && this.#holders.value.lines.length === 0
         ? html`<p class="empty">It has no subscriber now.</p>`
         : nothing;
     const lines = totals
@@ -79,7 +91,7 @@ export class AffectedView extends PageElement {
   async #count(): Promise<void> {
     const { copse } = this.model;
     const totals: [string, number][] = [];
-    const paths = [this.path];
+    const paths = [...this.paths];
     let isWhole = true;
     const failed = (): void => {
       isWhole = false;

@@ -1,45 +1,89 @@
-/** The dialogs that create a znode and delete one. */
+/** The dialogs that create a znode and delete one, or a selection. */
 import "./affected-view.ts";
 import { history } from "@copse/client/history";
 import { joinPath, parentOf } from "@copse/client/path";
-import { html, nothing, type TemplateResult } from "lit";
+import { css, html, nothing, type TemplateResult } from "lit";
+import { guard } from "lit/directives/guard.js";
 import { isHistoryOn, turnHistoryOn } from "../changes/history-policy.ts";
+import { onlyFirstClick } from "../parts/clicks.ts";
 import { dialogStyles } from "../parts/form-styles.ts";
 import { spelledOut } from "../parts/names.ts";
+import { compareNaturally } from "../parts/natural-order.ts";
+import { notice, waiting } from "../parts/notice.ts";
 import { PageElement, reactive } from "../parts/page-element.ts";
+import { countOf } from "../parts/wording.ts";
+import { type DeletionPlan, deletePlanned, planDeletion, subtreeOutlook } from "./deletion.ts";
 
 /** `create` makes a child, `value` asks for a whole path, and `first` also suggests a flag. */
 type ZnodeAction = "create" | "value" | "first" | "delete";
 export type DialogKind = ZnodeAction | "export" | "import" | "copy" | "move" | "keys";
 
+export interface ChildSelection {
+  readonly paths: readonly string[];
+  onDeleted(): void;
+}
+
 const suggested = { path: "/config/flags", data: JSON.stringify({ "new-checkout": false }) };
 
 export class ActionDialog extends PageElement {
-  static override properties = reactive("asked", "kind", "below");
-  static override styles = dialogStyles;
+  static override properties = reactive("asked", "kind", "below", "outlook", "plan");
+  static override styles = [
+    dialogStyles,
+    css`
+      pre {
+        max-height: 11rem;
+      }
+    `,
+  ];
 
   asked: ZnodeAction | null = null;
   kind: string = "persistent";
   /** Null while it is unknown. */
   below: number | null = null;
+  outlook = "";
+  /** Undefined while it is being made, and null if the selection is too large. */
+  plan: DeletionPlan | null | undefined;
+  #selection: ChildSelection | undefined;
+  /** Counts the openings, so that a late answer never describes another znode. */
+  #openings = 0;
   #path = "/";
   #children = 0;
   #isBusy = false;
 
-  open(dialogKind: ZnodeAction): void {
+  open(dialogKind: ZnodeAction, selection?: ChildSelection): void {
+    this.#openings++;
+    this.#selection = selection;
+    this.outlook = "";
     this.asked = dialogKind;
     this.feedback = null;
     this.#path = this.model.selectedPath;
     this.kind = "persistent";
     this.below = null;
     this.#isBusy = false;
-    // On failure, the number of children is shown.
-    if (dialogKind === "delete")
-      void this.model.copse.count(this.#path).then(
-        (count) => (this.below = count),
-        () => {},
-      );
+    if (selection !== undefined) void this.#planSelection(selection);
+    else if (dialogKind === "delete") void this.#describe();
     void this.updateComplete.then(() => this.renderRoot.querySelector("dialog")?.showModal());
+  }
+
+  async #describe(): Promise<void> {
+    const [{ copse }, opening] = [this.model, this.#openings];
+    // On failure, the number of children is shown, and nothing is promised.
+    const found = await Promise.all([
+      copse.count(this.#path).catch(() => null),
+      subtreeOutlook(copse, this.#path).catch(() => ""),
+    ]);
+    if (opening === this.#openings) [this.below, this.outlook] = found;
+  }
+
+  async #planSelection(selection: ChildSelection): Promise<void> {
+    if (selection !== this.#selection) return;
+    this.plan = undefined;
+    try {
+      const plan = await planDeletion(this.model.copse, selection.paths);
+      if (selection === this.#selection) this.plan = plan;
+    } catch (error) {
+      if (selection === this.#selection) this.fail(error);
+    }
   }
 
   override render(): TemplateResult {
@@ -101,7 +145,42 @@ export class ActionDialog extends PageElement {
     </form>`;
   }
 
+  #planned({ znodes, refused, outlook }: DeletionPlan): TemplateResult {
+    const list = (label: string, paths: readonly string[]): TemplateResult =>
+      html`<pre tabindex="0" role="group" aria-label=${label}>${guard([this.plan], () => paths.toSorted(compareNaturally).map(spelledOut).join("\n"))}</pre>`;
+    const staying =
+      refused.length === 0
+        ? nothing
+        : html`${notice("warn", `${countOf(refused.length, "selected znode")} will stay, because you lack the permission:`)}${list("Not deleted", refused)}`;
+    if (znodes.length === 0) return html`${staying}<p>There is nothing to delete.</p>`;
+    const tops = znodes.filter(({ path, top }) => path === top);
+    const locks = tops.filter(({ stat }) => stat.numChildren > 0 || stat.ephemeralOwner !== null);
+    return html`${staying}<p>This deletes ${countOf(znodes.length, "znode")} in one transaction. ${outlook}</p>
+      ${list(
+        "To delete",
+        znodes.map(({ path }) => path),
+      )}
+      ${tops.length < znodes.length ? this.#confirmation() : nothing}
+      <copse-affected .paths=${tops.map(({ path }) => path)} .lockPaths=${locks.map(({ path }) => path)}></copse-affected>`;
+  }
+
+  #confirmation(): TemplateResult {
+    return html`<label><span>Type <code>${this.#path}</code> to go on</span><input name="confirm" autocomplete="off" autofocus /></label>`;
+  }
+
+  #deleteSelection(): TemplateResult {
+    const { plan } = this;
+    const tooLarge =
+      "This selection is too large for one transaction, so one Undo could not restore it. Select fewer children, or delete a large child from its own page.";
+    return html`<form method="dialog" @submit=${this.#submit}>
+      <h2 id="title">Delete the selection in ${spelledOut(this.#path)}</h2>
+      ${plan === undefined ? waiting : plan === null ? notice("warn", tooLarge) : this.#planned(plan)}
+      ${this.#buttons("Delete", "danger", !plan?.znodes.length)}
+    </form>`;
+  }
+
   #delete(): TemplateResult {
+    if (this.#selection !== undefined) return this.#deleteSelection();
     const { selected, selectedPath } = this.model;
     // The browser's Back selects another znode behind the dialog.
     if (selectedPath === this.#path)
@@ -111,22 +190,22 @@ export class ActionDialog extends PageElement {
       <h2 id="title">Delete ${spelledOut(this.#path)}</h2>
       ${
         below === 0
-          ? html`<p>The znode and its data are permanently deleted.</p>`
-          : html`<p>The znode has ${below === 1 ? "one child" : `${below.toLocaleString("en")} children`}. All descendants are permanently deleted with it, in one transaction${
+          ? html`<p>The znode and its data are deleted. ${this.outlook}</p>`
+          : html`<p>The znode has ${below === 1 ? "one child" : `${below.toLocaleString("en")} children`}. All descendants are deleted with it, in one transaction${
               this.below === null ? "" : `: ${(this.below + 1).toLocaleString("en")} znodes`
-            }.</p>
-            <label><span>Type <code>${this.#path}</code> to go on</span><input name="confirm" autocomplete="off" autofocus /></label>`
+            }. ${this.outlook}</p>
+            ${this.#confirmation()}`
       }
-      <copse-affected .path=${this.#path}></copse-affected>
+      <copse-affected .paths=${[this.#path]}></copse-affected>
       ${this.#buttons("Delete", "danger")}
     </form>`;
   }
 
-  #buttons(label: string, kind: string): TemplateResult {
+  #buttons(label: string, kind: string, isDisabled = false): TemplateResult {
     return html`${this.feedbackNotice}
       <div class="row">
         <button type="button" @click=${() => this.#close()}>Cancel</button>
-        <button class=${kind}>${label}</button>
+        <button class=${kind} ?disabled=${isDisabled} @click=${onlyFirstClick}>${label}</button>
       </div>`;
   }
 
@@ -178,6 +257,15 @@ export class ActionDialog extends PageElement {
     const path = this.#path;
     const confirm = fields.get("confirm");
     if (confirm !== null && confirm !== path) throw "This is not the path.";
+    const selection = this.#selection;
+    if (selection !== undefined)
+      return deletePlanned(this.model.copse, this.plan!).then(
+        selection.onDeleted,
+        (error: unknown) => {
+          void this.#planSelection(selection);
+          throw error;
+        },
+      );
     await this.model.copse.delete(path, { recursive: confirm !== null });
     this.emit("choose", parentOf(path));
   }

@@ -16,6 +16,9 @@ const keys: readonly (readonly [string, string])[] = [
   ["*", "Expand all siblings"],
   ["Home End", "The first and the last row"],
   ["a … z", "The next name that begins with what you type"],
+  ["Space", "In the table of children: select a row"],
+  ["Shift+↑ ↓", "Extend the selection"],
+  ["Delete", "Delete the selection, after a question"],
 ];
 
 export class KeysDialog extends PageElement {

@@ -129,7 +129,7 @@ export class TransferDialog extends PageElement {
             ?readonly=${this.prepared !== null}
             .value=${`${this.#path}-${what === "move" ? "moved" : "copy"}`} /></label>`
       }
-      ${what === "move" && this.result === null ? html`<copse-affected .path=${this.#path}></copse-affected>` : nothing}
+      ${what === "move" && this.result === null ? html`<copse-affected .paths=${[this.#path]}></copse-affected>` : nothing}
       ${this.prepared === null ? nothing : this.#plan(what, this.prepared)}
       ${
         this.done === null || this.prepared === null

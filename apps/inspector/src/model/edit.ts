@@ -15,6 +15,13 @@ export interface Edit {
   why: string;
 }
 
+/** An ACL as JSON that is not saved yet. */
+export interface AclDraft {
+  text: string;
+  aversion: number;
+  readonly czxid: number;
+}
+
 export interface SavedEdit {
   readonly path: string;
   readonly stat: Stat;

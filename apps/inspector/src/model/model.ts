@@ -11,7 +11,7 @@ import { ChildList, type FlashKind } from "./child-list.ts";
 import type { Child } from "./child-rows.ts";
 import { Clients } from "./clients.ts";
 import { DrivenRollouts } from "./driven-rollouts.ts";
-import type { Edit } from "./edit.ts";
+import type { AclDraft, Edit } from "./edit.ts";
 import { observePaced } from "./paced.ts";
 import { Permissions } from "./permissions.ts";
 import { Policies } from "./policies.ts";
@@ -63,6 +63,7 @@ export class Model {
   #pausedAt: number | null = null;
   /** Kept when another znode is selected. */
   readonly edits: Map<string, Edit> = new Map();
+  readonly aclDrafts: Map<string, AclDraft> = new Map();
   selectedPath = "/";
   selected: Selection = { kind: "loading" };
   /** Null until the hub has answered. */
@@ -93,6 +94,7 @@ export class Model {
   takeDrafts(before: Model): void {
     for (const edit of [...before.rollouts.unsaved, ...before.edits.values()])
       this.edits.set(edit.path, edit);
+    for (const [path, draft] of before.aclDrafts) this.aclDrafts.set(path, draft);
   }
 
   /** From another connection of the same user. */

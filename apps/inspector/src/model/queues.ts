@@ -48,10 +48,15 @@ export async function pageOfQueues(copse: Copse, prefix: string, after = ""): Pr
 export async function findQueue(
   copse: Copse,
   path: string,
-  [first = ""]: readonly string[],
+  names: readonly string[],
 ): Promise<QueueRow | null> {
   // Only admins may see queues.
-  return placeName.test(first) ? queueAt(copse, path).catch(() => null) : null;
+  return names.some((name) => placeName.test(name)) ? queueAt(copse, path).catch(() => null) : null;
+}
+
+/** The hub lists only the first places of a long queue, so the others are known by their names. */
+export function isPlaceOf({ places, size }: QueueRow, name: string): boolean {
+  return (size > places.length && placeName.test(name)) || places.some((one) => one.name === name);
 }
 
 export async function queueAt(copse: Copse, path: string): Promise<QueueRow | null> {

@@ -82,7 +82,8 @@ export class FindBox extends PageElement {
     // Whoever enters the path that is open already wants to know where it is used.
     const isPath =
       wanted.startsWith("/") && location.hash !== znodeHash(path) && (await this.#mayExist(path));
-    location.hash = isPath ? znodeHash(path) : searchHash(wanted);
+    if (!isPath && this.hasHits && wanted === this.text) this.emit("again");
+    else location.hash = isPath ? znodeHash(path) : searchHash(wanted);
   }
 
   #mayExist(path: string): Promise<boolean> {

@@ -6,6 +6,9 @@ import { sessionHash, type TabName, znodeHash } from "../model/route.ts";
 
 const wholeCharactersMax = 20;
 const tailCharacters = 11;
+/** In a narrow tree, a name of medium length is cut too, and has less room for its end. */
+const shortCharactersMax = 12;
+const mediumTailCharacters = 4;
 
 /** Joiners are left alone, because emoji and some scripts need them. */
 const invisible = /(?![ \u200c]|\u200d)[\p{Z}\p{Cc}\p{Cf}]/gu;
@@ -23,9 +26,10 @@ export function spelledOut(path: string): string {
 export function cut(given: string): TemplateResult {
   const name = spelledOut(given);
   const characters = [...name];
-  if (characters.length <= wholeCharactersMax)
+  if (characters.length <= shortCharactersMax)
     return html`<span class="cut"><span>${name}</span></span>`;
-  const tail = characters.splice(-tailCharacters).join("");
+  const kept = characters.length > wholeCharactersMax ? tailCharacters : mediumTailCharacters;
+  const tail = characters.splice(-kept).join("");
   return html`<span class="cut" title=${name}><span>${characters.join("")}</span><span>${tail}</span></span>`;
 }
 

@@ -15,6 +15,10 @@ export class Pager<Cursor> {
     return this.#starts.at(-1);
   }
 
+  rewind(): void {
+    this.#turn([]);
+  }
+
   field(label: string): Markup {
     const onInput = ({ target }: Event): void => {
       this.filter = (target as HTMLInputElement).value.trim();

@@ -2,12 +2,18 @@
 import "./moved-actions.ts";
 import { type CSSResult, css, html, type TemplateResult } from "lit";
 
-/** @param heads those of numbers end with ` #`, and that of buttons is empty */
-export function table(label: string, heads: readonly string[], rows: unknown): TemplateResult {
-  const cell = (head: string): TemplateResult =>
-    head === ""
-      ? html`<td class="action"></td>`
-      : html`<th class=${head.endsWith(" #") ? "number" : ""}>${head.replace(/ #$/, "")}</th>`;
+/** @param heads whole cells, or titles: with ` #` at the end for numbers, and empty for buttons */
+export function table(
+  label: string,
+  heads: readonly (string | TemplateResult)[],
+  rows: unknown,
+): TemplateResult {
+  const cell = (head: string | TemplateResult): TemplateResult =>
+    typeof head !== "string"
+      ? head
+      : head === ""
+        ? html`<td class="action"></td>`
+        : html`<th class=${head.endsWith(" #") ? "number" : ""}>${head.replace(/ #$/, "")}</th>`;
   return html`<div class="scrolls" tabindex="0" role="region" aria-label=${label}>
     <table><thead><tr>${heads.map(cell)}</tr></thead><tbody>${rows}</tbody></table>
   </div>`;

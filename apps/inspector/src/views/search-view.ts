@@ -65,7 +65,7 @@ export class SearchView extends PageElement {
   }
 
   override willUpdate(changed: PropertyValues): void {
-    if (changed.has("text") && this.text !== "") this.#begin();
+    if (changed.has("text") && this.text !== "") this.begin();
   }
 
   override render(): TemplateResult {
@@ -120,7 +120,7 @@ export class SearchView extends PageElement {
     if (this.text === "") return nothing;
     return this.state.kind === "running" || this.#values.state.kind === "running"
       ? html`<div class="row"><button @click=${() => this.#stop()}>Stop</button></div>`
-      : html`<div class="row"><button @click=${() => this.#begin()}>Search again</button></div>`;
+      : html`<div class="row"><button @click=${() => this.begin()}>Search again</button></div>`;
   }
 
   #summary(
@@ -162,7 +162,7 @@ export class SearchView extends PageElement {
       : html`${text.slice(0, at)}<mark>${text.slice(at, end)}</mark>${text.slice(end)}`;
   }
 
-  #begin(): void {
+  begin(): void {
     this.#run?.abort();
     this.#run = new AbortController();
     this.#paths = [];

@@ -21,8 +21,9 @@ import { includesText } from "../model/finding.ts";
 import { observePaced } from "../model/paced.ts";
 import { Poll } from "../model/poll.ts";
 import { icon } from "../parts/icons.ts";
-import { textIn } from "../parts/kinds.ts";
+import { isFields, parsed, textIn } from "../parts/kinds.ts";
 import { sessionLink, znodeLink } from "../parts/names.ts";
+import { compareNaturally } from "../parts/natural-order.ts";
 import { waiting } from "../parts/notice.ts";
 import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { Pager } from "../parts/pager.ts";
@@ -38,6 +39,10 @@ interface ServiceRows extends ServiceListing {
   readonly path: string;
   readonly healthy: number;
   readonly unhealthy: number;
+  /** Registrations in the format of another program, such as Curator. Their health is unknown. */
+  readonly foreign: readonly { readonly path: string; readonly address: string }[];
+  /** It has only such registrations, so the hub raises no alarm for it either. */
+  readonly isForeign: boolean;
 }
 
 export class ServicesView extends PageElement {
@@ -136,7 +141,7 @@ export class ServicesView extends PageElement {
     const ready = page.filter(
       ({ path }) => this.#drainable.value?.has(path) || this.#drainable.problem,
     );
-    const down = all.filter(({ healthy }) => healthy === 0).length;
+    const down = all.filter(isDown).length;
     const unhealthy = all.reduce((sum, service) => sum + service.unhealthy, 0);
     return html`<div class="row apart">
         <p class="empty">${countOf(all.length, "service")} · ${down} without a healthy instance · ${countOf(unhealthy, "failing check")}</p>
@@ -151,21 +156,25 @@ export class ServicesView extends PageElement {
   }
 
   #service(service: ServiceRows): Markup {
-    const { path, entries, drained, invalid, healthy } = service;
+    const { path, entries, drained, invalid, healthy, foreign, isForeign } = service;
     const absent = [...drained].filter((one) => !entries.some(({ address }) => address === one));
     const rows = [
       ...entries.map((entry) => ({ address: entry.address, entry })),
       ...absent.map((address) => ({ address, entry: undefined })),
-    ];
+    ].sort(byAddress);
     const body = repeat(
       rows,
       ({ address, entry }) => `${entry?.instance.id}/${address}`,
       ({ address, entry }) => this.#row(service, address, entry),
     );
-    return html`<div class="row apart"><h3>${znodeLink(path)} · ${healthy} of ${entries.length} healthy</h3>
-      ${healthy > 0 ? nothing : html`<span class="state down" role="status">${icon("warn")}No instance is healthy.</span>`}</div>
-      ${rows.length === 0 ? nothing : table(`Instances of ${path}`, ["Address", "State", "Zone", "Meta", "Process", ""], body)}
-      ${invalid.length === 0 ? nothing : html`<p class="empty">Ignored: ${countOf(invalid.length, "invalid registration")}.</p>`}`;
+    const others = foreign.map(
+      (one) => html`<tr><td class="words mono">${znodeLink(one.path, one.address)}</td>
+      <td colspan="5"><span class="state">${icon("note")}registered in another format, so its health is unknown</span></td></tr>`,
+    );
+    return html`<div class="row apart"><h3>${znodeLink(path)} · ${isForeign ? countOf(foreign.length, "registration") : `${healthy} of ${entries.length} healthy`}</h3>
+      ${!isDown(service) ? nothing : html`<span class="state down" role="status">${icon("warn")}No instance is healthy.</span>`}</div>
+      ${rows.length + others.length === 0 ? nothing : table(`Instances of ${path}`, ["Address", "State", "Zone", "Meta", "Process", ""], [body, others])}
+      ${invalid.length === foreign.length ? nothing : html`<p class="empty">Ignored: ${countOf(invalid.length - foreign.length, "invalid registration")}.</p>`}`;
   }
 
   #row(service: ServiceRows, address: string, entry?: ServiceEntry): Markup {
@@ -209,13 +218,40 @@ function servicesIn(znodes: ReadonlyMap<string, LiveZnode>): readonly ServiceRow
     const listing = listService(path, own);
     const count = (state: string): number =>
       listing.entries.filter((one) => one.state === state).length;
-    return { ...listing, path, healthy: count("healthy"), unhealthy: count("unhealthy") };
+    const foreign = listing.invalid.flatMap((one) => foreignIn(znodes.get(one)!)).sort(byAddress);
+    const isForeign =
+      foreign.length > 0 && foreign.length === listing.entries.length + listing.invalid.length;
+    return {
+      ...listing,
+      path,
+      foreign,
+      isForeign,
+      healthy: count("healthy"),
+      unhealthy: count("unhealthy"),
+    };
   });
-  const rankOf = ({ healthy, unhealthy }: ServiceRows): number =>
-    healthy === 0 ? 0 : unhealthy > 0 ? 1 : 2;
+  const rankOf = (service: ServiceRows): number =>
+    isDown(service) ? 0 : service.unhealthy > 0 ? 1 : 2;
   return services.sort(
-    (one, other) => rankOf(one) - rankOf(other) || (one.path < other.path ? -1 : 1),
+    (one, other) => rankOf(one) - rankOf(other) || compareNaturally(one.path, other.path),
   );
+}
+
+/** Empty for a faulty registration in our own format. */
+function foreignIn({ path, data }: LiveZnode): ServiceRows["foreign"] {
+  const value = parsed(data);
+  const { url, address, port, sslPort } = isFields(value) ? value : {};
+  if (typeof url === "string") return [];
+  const place = [address, port ?? sslPort].map(textIn).filter(Boolean).join(":");
+  return [{ path, address: place.slice(0, cellUnitsMax) || nameOf(path) }];
+}
+
+function isDown({ healthy, isForeign }: ServiceRows): boolean {
+  return healthy === 0 && !isForeign;
+}
+
+function byAddress(one: { address: string }, other: { address: string }): number {
+  return compareNaturally(one.address, other.address);
 }
 
 customElements.define("copse-services", ServicesView);

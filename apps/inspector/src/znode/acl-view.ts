@@ -3,6 +3,7 @@
 import { type AclItem, isCopseError, type Stat } from "@copse/client";
 import { css, html, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { type EffectiveAccess, effectiveAccess } from "../model/access.ts";
+import type { AclDraft } from "../model/edit.ts";
 import { waiting } from "../parts/notice.ts";
 import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { permissions } from "../parts/permissions.ts";
@@ -11,7 +12,7 @@ import { table, tableStyles } from "../parts/table.ts";
 import { jsonFault } from "../parts/typed-data.ts";
 
 export class AclView extends PageElement {
-  static override properties = reactive("path", "stat", "shown", "text");
+  static override properties = reactive("path", "stat", "shown");
   static override styles = [
     tableStyles,
     css`
@@ -28,8 +29,8 @@ export class AclView extends PageElement {
   declare path: string;
   declare stat: Stat;
   shown: { readonly acl: readonly AclItem[]; readonly aversion: number } | null = null;
-  text: string | null = null;
-  #base = 0;
+  /** The view was opened with a draft, which must not be folded away. */
+  #hadDraft = false;
   #access: EffectiveAccess | null = null;
 
   override willUpdate(changed: PropertyValues): void {
@@ -37,7 +38,9 @@ export class AclView extends PageElement {
     const isOther = changed.has("path") || before.czxid !== this.stat.czxid;
     if (isOther) {
       this.shown = null;
-      this.text = null;
+      const { aclDrafts } = this.model;
+      this.#hadDraft = aclDrafts.get(this.path)?.czxid === this.stat.czxid;
+      if (!this.#hadDraft) aclDrafts.delete(this.path);
       this.feedback = null;
     }
     if (isOther || (changed.has("stat") && this.stat.aversion !== this.shown?.aversion))
@@ -47,7 +50,8 @@ export class AclView extends PageElement {
   override render(): TemplateResult {
     const { shown } = this;
     if (shown === null) return html`${this.feedback === null ? waiting : this.feedbackNotice}`;
-    const own = html`${this.#table(shown.acl)}${this.text === null ? this.#begin() : this.#editor(this.text)}`;
+    const draft = this.model.aclDrafts.get(this.path);
+    const own = html`${this.#table(shown.acl)}${draft === undefined ? this.#begin() : this.#editor(draft)}`;
     if (this.#access === null) return html`${this.feedbackNotice}${own}`;
     const rows = this.#access.rows.map(
       ({ who, verdicts }) =>
@@ -56,7 +60,7 @@ export class AclView extends PageElement {
     return html`${this.feedbackNotice}
       ${table("Effective access", ["Who", ...permissions], rows)}
       <p class="empty">${this.#access.remark} Create and delete apply to children.</p>
-      <details><summary>The znode’s ACL, before the hub’s rules narrow it</summary>${own}</details>`;
+      <details ?open=${this.#hadDraft}><summary>The znode’s ACL, before the hub’s rules narrow it</summary>${own}</details>`;
   }
 
   #table(acl: readonly AclItem[]): TemplateResult {
@@ -84,27 +88,41 @@ export class AclView extends PageElement {
     )
       return nothing;
     const edit = (): void => {
-      this.#base = shown.aversion;
-      this.text = JSON.stringify(shown.acl, null, 2);
+      const text = JSON.stringify(shown.acl, null, 2);
+      this.model.aclDrafts.set(this.path, {
+        text,
+        aversion: shown.aversion,
+        czxid: this.stat.czxid,
+      });
+      this.requestUpdate();
     };
     const whyNot = this.model.permissions.refusal("admin");
     return html`<div class="row"><button ?disabled=${this.isOff || whyNot !== null}
       title=${whyNot ?? nothing} @click=${edit}>Edit ACL</button></div>`;
   }
 
-  #editor(text: string): TemplateResult {
+  #editor(draft: AclDraft): TemplateResult {
+    const { text } = draft;
+    const onInput = ({ target }: Event): void => {
+      draft.text = (target as HTMLTextAreaElement).value;
+      this.requestUpdate();
+    };
+    const cancel = (): void => {
+      this.model.aclDrafts.delete(this.path);
+      this.requestUpdate();
+    };
     const fault = jsonFault(text);
     const isOff = fault !== null || this.isOff;
     return html`<textarea
         aria-label="ACL as JSON"
         spellcheck="false"
         .value=${text}
-        @input=${(event: InputEvent) => (this.text = (event.target as HTMLTextAreaElement).value)}
+        @input=${onInput}
       ></textarea>
       ${fault === null ? nothing : html`<p class="empty">Not JSON yet: ${fault}</p>`}
       <div class="row">
-        <button class="primary" ?disabled=${isOff} @click=${() => void this.#save(text)}>Save ACL</button>
-        <button @click=${() => (this.text = null)}>Cancel</button>
+        <button class="primary" ?disabled=${isOff} @click=${() => void this.#save(draft)}>Save ACL</button>
+        <button @click=${cancel}>Cancel</button>
       </div>`;
   }
 
@@ -123,13 +141,13 @@ export class AclView extends PageElement {
     }
   }
 
-  async #save(text: string): Promise<void> {
+  async #save(draft: AclDraft): Promise<void> {
     const { path } = this;
-    const options = { version: this.#base, guard: { path, czxid: this.stat.czxid } };
+    const options = { version: draft.aversion, guard: { path, czxid: this.stat.czxid } };
     try {
-      await this.model.copse.setAcl(path, JSON.parse(text) as AclItem[], options);
+      await this.model.copse.setAcl(path, JSON.parse(draft.text) as AclItem[], options);
+      this.model.aclDrafts.delete(path);
       if (path !== this.path) return;
-      this.text = null;
       this.feedback = null;
       await this.#load();
     } catch (error) {
@@ -141,7 +159,7 @@ export class AclView extends PageElement {
         "Not saved: another client has changed the ACL since you began. It is shown above.",
       );
       // The next save replaces the version that is then shown.
-      this.#base = error.stat?.aversion ?? this.#base;
+      draft.aversion = error.stat?.aversion ?? draft.aversion;
       await this.#load();
     }
   }

@@ -1,45 +1,38 @@
 /**
- * A page of a znode's children, with a column for each JSON key if all have the same.
+ * A page of a znode's children, with a column for each JSON key if all have the same. Its
+ * columns sort the folder, and its rows can be selected and deleted.
  */
 
-import type { Stat } from "@copse/client";
 import { joinPath } from "@copse/client/path";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
-import { childPage } from "../model/finding.ts";
+import type { ChildSelection } from "../dialogs/dialogs.ts";
+import {
+  type ChildCursor,
+  type ChildOrder,
+  type ChildRow,
+  type ChildrenPage,
+  ChildTable,
+  sortedMax,
+} from "../model/child-table.ts";
 import { Poll } from "../model/poll.ts";
-import { findQueue, type QueueRow } from "../model/queues.ts";
 import { lineOf } from "../model/values.ts";
+import { icon } from "../parts/icons.ts";
 import { isFields, parsed } from "../parts/kinds.ts";
 import { sessionLink, znodeLink } from "../parts/names.ts";
-import { PageElement, reactive } from "../parts/page-element.ts";
+import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { Pager } from "../parts/pager.ts";
+import { RowSelection } from "../parts/row-selection.ts";
 import { table, tableStyles } from "../parts/table.ts";
-import { ageOf, bytesOf } from "../parts/wording.ts";
+import { ageOf, bytesOf, numberOf } from "../parts/wording.ts";
 import { fieldTextsOf } from "../values/json-text.ts";
 import "../views/queue-view.ts";
 
-const childrenMax = 50;
 const unfilteredMax = 10;
 const columnsMax = 8;
-const valueBytesMax = 1_024;
 const pauseMs = 2_000;
 
 type FieldTexts = ReadonlyMap<string, string>;
-
-interface ChildRow {
-  readonly name: string;
-  readonly stat: Stat;
-  /** Null if it is too long, binary, or may not be read. */
-  readonly value: string | null;
-}
-
-interface ChildrenPage {
-  readonly children: readonly ChildRow[];
-  readonly total: number;
-  readonly next?: string | undefined;
-  readonly queue: QueueRow | null;
-}
 
 export class ChildrenView extends PageElement {
   static override properties = reactive("path");
@@ -51,64 +44,131 @@ export class ChildrenView extends PageElement {
         overflow: hidden;
         text-overflow: ellipsis;
       }
+      th button.plain {
+        font: inherit;
+        text-decoration: none;
+      }
+      th .icon {
+        width: 0.875rem;
+        rotate: 90deg;
+        opacity: 0.35;
+      }
+      th[aria-sort],
+      th[aria-sort] .icon {
+        color: var(--text);
+        opacity: 1;
+      }
+      th[aria-sort="ascending"] .icon {
+        rotate: -90deg;
+      }
+      td.pick {
+        width: 0;
+        padding: 0;
+        user-select: none;
+      }
+      .pick + * {
+        padding-inline-start: 0;
+      }
+      .pick label {
+        display: flex;
+        padding: var(--s2) var(--s3);
+      }
+      .pick input {
+        flex: none;
+        width: 1rem;
+        min-height: 1.5rem;
+        margin: 0;
+        scroll-margin-block-end: 7rem;
+      }
+      tbody tr:has(:checked) {
+        background: var(--selected);
+      }
+      /* Below the table, so that no row moves when it appears. */
+      .selection {
+        position: sticky;
+        inset-block-end: 0;
+        padding: var(--s2) var(--s3);
+        border-color: var(--accent);
+        box-shadow: var(--float);
+        font-size: var(--small);
+      }
+      .selection b {
+        flex: auto;
+      }
     `,
   ];
 
   declare path: string;
 
-  readonly #pager: Pager<string> = new Pager(() => this.#poll.hurry());
+  #order: ChildOrder = { by: "name", isDescending: false };
+  #source: ChildTable | undefined;
+  readonly #selection = new RowSelection(() => this.requestUpdate());
+  readonly #pager: Pager<ChildCursor> = new Pager(() => this.#poll.hurry());
   readonly #poll: Poll<ChildrenPage> = new Poll(this, () => this.#fetchRows(), pauseMs);
 
-  async #fetchRows(): Promise<ChildrenPage> {
-    const { path, model } = this;
-    const { copse } = model;
-    const { filter, start } = this.#pager;
-    const { children, total, next } = await childPage(copse, path, filter, start, childrenMax);
-    const names = children.map(({ name }) => name);
-    const queue = await findQueue(copse, path, names);
-    if (queue !== null) return { children: [], total, queue };
-    const short = names.filter((_, at) => children[at]!.stat.dataLength <= valueBytesMax);
-    const ops = short.map((name) => ({ op: "get", path: joinPath(path, name) }) as const);
-    const read = ops.length === 0 ? [] : await copse.read(ops);
-    const values = new Map(
-      read.map((znode, at) => [short[at], znode instanceof Error ? null : znode.data]),
-    );
-    return {
-      children: children.map((child) => ({ ...child, value: values.get(child.name) ?? null })),
-      total,
-      next,
-      queue,
-    };
+  #fetchRows(): Promise<ChildrenPage> {
+    this.#source ??= new ChildTable(this.model.copse, this.path);
+    return this.#source.read(this.#order, this.#pager.filter, this.#pager.start);
   }
 
   override render(): TemplateResult {
-    return this.#poll.show("The children are shown as soon as they can be listed.", (found) => {
-      const { children, total, queue, next } = found;
-      if (queue !== null) return html`<h3>Queue</h3><copse-queue .queue=${queue}></copse-queue>`;
-      const hasFilter = total > unfilteredMax || this.#pager.filter !== "";
-      const records = recordsOf(children);
-      return html`<div class="row apart"><h3>Children</h3>${hasFilter ? this.#pager.field("Filter children by name") : nothing}</div>
-        ${children.length === 0 ? html`<p class="empty">No children to show.</p>` : records === null ? this.#plain(children) : this.#recordTable(children, records)}
-        ${this.#pager.buttons(next)}`;
+    return this.#poll.show("The children are shown as soon as they can be listed.", (page) => {
+      const { queue, total, sorted } = page;
+      const hasOthers = sorted === null ? total !== queue?.size : page.children.length > 0;
+      const isListed =
+        queue === null || hasOthers || this.#pager.filter !== "" || this.#pager.start !== undefined;
+      return html`${queue === null ? nothing : html`<h3>Queue</h3><copse-queue .queue=${queue}></copse-queue>`}
+        ${isListed ? this.#children(page) : nothing}`;
     });
   }
 
-  #plain(children: readonly ChildRow[]): TemplateResult {
+  #children(page: ChildrenPage): TemplateResult {
+    const { children, total, next, sorted } = page;
+    const hasFilter = total > unfilteredMax || this.#pager.filter !== "";
+    return html`<div class="row apart"><h3>Children</h3>${hasFilter ? this.#pager.field("Filter children by name") : nothing}</div>
+      ${sorted === null ? html`<p class="empty">This folder is too large to sort: it has over ${numberOf(sortedMax)} children. Names are listed character by character, so 10 precedes 2.</p>` : nothing}
+      ${children.length === 0 ? html`<p class="empty">No children to show.</p>` : html`<div @keydown=${this.#key}>${this.#table(page)}</div>`}
+      ${this.#pager.buttons(next)}${this.#selectionBar(page)}`;
+  }
+
+  #table({ children, sorted }: ChildrenPage): TemplateResult {
+    const order = sorted?.order;
+    // The sorted column stays, whatever the values on this page have in common.
+    const records = order?.by === "value" && order.key === undefined ? null : recordsOf(children);
+    const keys = [
+      ...new Set([
+        ...(records?.[0]?.keys() ?? []),
+        ...(order?.key === undefined ? [] : [order.key]),
+      ]),
+    ];
+    const names = children.map(({ name }) => name);
     const hasOwners = children.some(({ stat }) => stat.ephemeralOwner !== null);
-    const row = ({ name, stat, value }: ChildRow): TemplateResult => {
+    const maySelect = !this.model.copse.isReadOnly && !`${this.path}/`.startsWith("/copse/");
+    const row = ({ name, stat, value }: ChildRow, at: number): TemplateResult => {
       const { ephemeralOwner: owner, dataLength, mtime } = stat;
+      const cells = keys.map((key) =>
+        textOf((records?.[at] ?? fieldTextsOf(value ?? ""))?.get(key) ?? ""),
+      );
+      if (records === null)
+        cells.push(
+          value === null ? (dataLength === 0 ? "" : bytesOf(dataLength)) : previewOf(value),
+        );
       return html`<tr>
-        <td>${this.#link(name)}</td>
-        <td class="mono">${value === null ? (dataLength === 0 ? "" : bytesOf(dataLength)) : previewOf(value)}</td>
+        ${maySelect ? this.#selection.cell(names, at) : nothing}
+        <td>${znodeLink(joinPath(this.path, name), name)}</td>
+        ${cells.map((cell) => html`<td class="mono">${cell}</td>`)}
         <td>${mtime === 0 ? "" : `${ageOf(mtime)} ago`}</td>
-        ${
-          hasOwners
-            ? html`<td>${owner === null ? "" : sessionLink(this.model, owner)}</td>`
-            : nothing
-        }
+        ${hasOwners ? html`<td>${owner === null ? "" : sessionLink(this.model, owner)}</td>` : nothing}
       </tr>`;
     };
-    const heads = ["Name", "Value", "Changed", ...(hasOwners ? ["Owner"] : [])];
+    const heads = [
+      ...(maySelect ? [this.#selection.headCell(names)] : []),
+      this.#head("Name", { by: "name" }, order),
+      ...keys.map((key) => this.#head(key, { by: "value", key }, order)),
+      ...(records === null ? [this.#head("Value", { by: "value" }, order)] : []),
+      this.#head("Changed", { by: "time" }, order),
+      ...(hasOwners ? ["Owner"] : []),
+    ];
     return table(
       "Children",
       heads,
@@ -116,19 +176,48 @@ export class ChildrenView extends PageElement {
     );
   }
 
-  #recordTable(children: readonly ChildRow[], records: readonly FieldTexts[]): TemplateResult {
-    const keys = [...records[0]!.keys()];
-    const row = ({ name }: ChildRow, at: number): TemplateResult =>
-      html`<tr><td>${this.#link(name)}</td>${keys.map((key) => html`<td class="mono">${textOf(records[at]!.get(key)!)}</td>`)}</tr>`;
-    return table(
-      "Children",
-      ["Name", ...keys],
-      repeat(children, ({ name }) => name, row),
-    );
+  /** @param shown the order of the rows, which follows a click only when they have arrived */
+  #head(title: string, column: Pick<ChildOrder, "by" | "key">, shown?: ChildOrder): TemplateResult {
+    if (shown === undefined) return html`<th>${title}</th>`;
+    const isOwn = ({ by, key }: ChildOrder): boolean => by === column.by && key === column.key;
+    const sort = (): void =>
+      this.#sort({
+        ...column,
+        isDescending: isOwn(this.#order) ? !this.#order.isDescending : column.by === "time",
+      });
+    const direction = shown.isDescending ? "descending" : "ascending";
+    return html`<th aria-sort=${isOwn(shown) ? direction : nothing}><button class="plain" @click=${sort}>${title}${icon("next")}</button></th>`;
   }
 
-  #link(name: string): TemplateResult {
-    return znodeLink(joinPath(this.path, name), name);
+  #sort(order: ChildOrder): void {
+    this.#order = order;
+    this.#pager.rewind();
+  }
+
+  #selectionBar({ sorted }: ChildrenPage): Markup {
+    const { names } = this.#selection;
+    if (names.size === 0) return nothing;
+    const all = sorted?.names ?? [];
+    return html`<div class="row card selection"><b role="status">${numberOf(names.size)} selected</b>
+      ${all.every((name) => names.has(name)) ? nothing : html`<button class="quiet" @click=${() => this.#selection.set(all, true)}>Select all ${numberOf(all.length)}</button>`}
+      <button class="quiet" @click=${() => this.#selection.set(names, false)}>Clear</button>
+      <button class="danger" ?disabled=${this.isOff} @click=${this.#delete}>Delete selected …</button></div>`;
+  }
+
+  #key({ key }: KeyboardEvent): void {
+    const { names } = this.#selection;
+    if (key === "Escape") this.#selection.set(names, false);
+    else if (key === "Delete" && names.size > 0 && !this.isOff) this.#delete();
+  }
+
+  #delete(): void {
+    const { names } = this.#selection;
+    const onDeleted = (): void => {
+      this.#selection.set(names, false);
+      this.#sort({ ...this.#order });
+    };
+    const paths = [...names].map((name) => joinPath(this.path, name));
+    this.emit("delete", { paths, onDeleted } satisfies ChildSelection);
   }
 }
 
