@@ -5,6 +5,7 @@ import { type ClientPorts, type Credential, connect, open, textNode } from "@cop
 import { fileCache } from "@copse/client/file-cache";
 import { type LiveValuesOptions, liveValues } from "@copse/client/server";
 import { TestEnsemble } from "@copse/testing";
+import { build } from "esbuild";
 import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { readAsUser } from "../../apps/docs/snippets/read-as-user.ts";
 import { startHub, temporaryFolder } from "../support/hub.ts";
@@ -119,6 +120,32 @@ it("B4: a wrong password gets nothing from the cache", async () => {
     hub.client({ auth: () => [{ scheme: "super", credential }] }).store("/private", { cache });
   await hub.until(storeOf("secret").ready());
   expect([storeOf("secret").get(), storeOf("wrong").get()]).toEqual(["secret", ""]);
+});
+
+it("B4: while auth fails, only a cache with a user serves, and the other warns once", async () => {
+  const { hub, sign, cache } = await simulated();
+  const shown = [];
+  for (const one of [fileCache(temporaryFolder("cache"), { user: "ann" }), cache]) {
+    const storeOf = (auth: () => Promise<Credential[]>) =>
+      hub.client({ auth }).store("/private", { cache: one });
+    await hub.until(storeOf(async () => asToken(sign("ann"))).ready());
+    const store = storeOf(() => Promise.reject(new Error("the issuer is down")));
+    await hub.advance(10_000);
+    shown.push(store.get(), warnings.filter((line) => line.includes("{ user }")).length);
+  }
+  expect(shown).toEqual(["secret", 0, "", 1]);
+});
+
+it("a client without a private cache needs no BigInt, in its syntax or at run time", async () => {
+  const { warnings: ofBundler } = await build({
+    stdin: { contents: 'export * from "@copse/client"', resolveDir: import.meta.dirname },
+    ...{ bundle: true, write: false, format: "esm", target: "es2017" },
+  });
+  expect(ofBundler).toEqual([]);
+  const { hub, sign } = await simulated();
+  vi.stubGlobal("BigInt", undefined);
+  onTestFinished(() => void vi.unstubAllGlobals());
+  expect((await hub.connect({ token: sign("ann") })).state).toBe("connected");
 });
 
 it("B4: after auth(), a cache without a user keeps nothing and warns, except for a renewal", async () => {

@@ -239,7 +239,7 @@ class ServerValues implements LiveValues {
     return names.length === 0 ? null : JSON.stringify([readOnly, names.sort()]);
   }
 
-  /** A read-only client is not told of a revocation, and must not serve newer tokens after one. */
+  /** An older hub doesn't tell of a revocation, and its client must not serve newer tokens. */
   async #checkIdentities(client: Copse): Promise<void> {
     const proved = client.identities.get();
     // If the connection is lost, the next one proves them again.

@@ -18,7 +18,7 @@ interface OwnedValue extends CachedValue {
 
 interface OwnerClaim {
   readonly subject: string | null;
-  /** Fingerprints. Each password is an identity of its own, so it is part of the key. */
+  /** Only their fingerprints are stored. A password is an identity, so it is part of the key. */
   readonly passwords: string;
   readonly tokens: string;
 }
@@ -37,6 +37,7 @@ export class CacheOwner {
   #isRefused = false;
   #hasLoggedIn = false;
   #hasWarned = false;
+  #hasPrivateCache = false;
   /** One for each value that is shown on a claim alone, until the hub's first verdict. */
   #withdrawals: (() => void)[] = [];
 
@@ -57,6 +58,8 @@ export class CacheOwner {
 
   /** @param reason why the last connect has failed */
   failed(reason: string | null): void {
+    if (reason?.startsWith("auth threw") && this.#hasPrivateCache && !this.#claimed)
+      this.#warn("while auth fails, a cache serves");
     if (!refusals.test(reason ?? "")) return;
     this.#isRefused = true;
     for (const withdraw of this.#withdrawals.splice(0)) withdraw();
@@ -76,10 +79,11 @@ export class CacheOwner {
         write: (value) => cache.write(key, this.#storable(value)),
       };
     if (!cache.isPrivate) return undefined;
+    this.#hasPrivateCache = true;
     // Releases up to 0.11 had this one entry for all subjects. The first write removes it.
     const sharedKey = `auth ${key}`;
     const keyOf = ({ subject, passwords }: OwnerClaim): string =>
-      `auth ${subject} ${passwords} ${key}`;
+      `auth ${subject} ${fingerprintOf(passwords)} ${key}`;
     const read: CacheSlot["read"] = (withdraw) => {
       const claim = this.#claimed;
       if (!claim) return this.#firstClaim.then(() => read(withdraw));
@@ -93,7 +97,8 @@ export class CacheOwner {
       const claim = this.#accepted ?? (value ? undefined : this.#claimed);
       if (!claim) return;
       cache.write(sharedKey, null);
-      cache.write(keyOf(claim), this.#storable(value && { ...value, readWith: claim.tokens }));
+      const readWith = fingerprintOf(claim.tokens);
+      cache.write(keyOf(claim), this.#storable(value && { ...value, readWith }));
     };
     return { read, write };
   }
@@ -101,7 +106,7 @@ export class CacheOwner {
   #admit(entry: OwnedValue | null, claim: OwnerClaim, withdraw = () => {}): CachedValue | null {
     if (!entry) return null;
     const { readWith, ...value } = entry;
-    if (readWith === claim.tokens) return value;
+    if (readWith === fingerprintOf(claim.tokens)) return value;
     if (this.#isRefused) {
       withdraw();
       return null;
@@ -112,10 +117,13 @@ export class CacheOwner {
 
   #storable(value: OwnedValue | null): OwnedValue | null {
     if (!this.#hasLoggedIn) return value;
-    if (!this.#hasWarned)
-      console.warn("copse: after auth(), a cache keeps nothing unless you give it a { user }");
-    this.#hasWarned = true;
+    this.#warn("after auth(), a cache keeps");
     return null;
+  }
+
+  #warn(start: string): void {
+    if (!this.#hasWarned) console.warn(`copse: ${start} nothing unless you give it a { user }`);
+    this.#hasWarned = true;
   }
 }
 
@@ -134,16 +142,18 @@ function claimOf(credentials: readonly Credential[]): OwnerClaim {
   // A token that names nobody counts as a password.
   const tokens = credentials.filter(({ scheme }) => scheme === "token" && subject !== null);
   const passwords = credentials.filter((one) => !tokens.includes(one));
-  return { subject, passwords: fingerprintOf(passwords), tokens: fingerprintOf(tokens) };
+  const textOf = (some: Credential[]): string => some.map(({ credential }) => credential).join();
+  return { subject, passwords: textOf(passwords), tokens: textOf(tokens) };
 }
 
 /**
  * FNV-1a with 64 bits, because Web Crypto is asynchronous. To match a fingerprint, a forger would
- * have to read the cache, which holds the values anyway.
+ * have to read the cache, which holds the values anyway. It has no BigInt literal, because a
+ * bundler can't translate one for an older target.
  */
-function fingerprintOf(credentials: readonly Credential[]): string {
-  let hash = 0xcbf29ce484222325n;
-  for (const character of credentials.map(({ credential }) => credential).join())
-    hash = BigInt.asUintN(64, (hash ^ BigInt(character.codePointAt(0)!)) * 0x100000001b3n);
+function fingerprintOf(text: string): string {
+  let hash = BigInt("0xcbf29ce484222325");
+  for (const character of text)
+    hash = BigInt.asUintN(64, (hash ^ BigInt(character.codePointAt(0)!)) * BigInt(0x100000001b3));
   return hash.toString(36);
 }
