@@ -1,6 +1,8 @@
 /** Followers and calls while the hub refuses them, and afterwards. No session is ended to help. */
 import type { Copse, Store } from "@copse/client";
 import { canaries } from "@copse/client/canary";
+import { carrySubtree } from "@copse/client/subtree";
+import { planRestore, restoreSubtree } from "@copse/client/subtree-restore";
 import { doubleBarrier } from "@copse/recipes/double-barrier";
 import { group } from "@copse/recipes/group";
 import { lock } from "@copse/recipes/lock";
@@ -229,3 +231,16 @@ it.each(["client", "reader"])(
     expect([store.get(), store.isCanary]).toEqual(["new", true]);
   },
 );
+
+it("a client that may only create restores a subtree, but not over a hidden one", async () => {
+  const { admin, copse } = await world();
+  const { znodes } = await carrySubtree(admin, "/app");
+  const allow = [{ scheme: "token", id: "sim:app", perms: ["create"] }];
+  const rules = [{ path: "/app/**", allow }];
+  await admin.create("/copse/rules", JSON.stringify({ version: 1, otherwise: "deny", rules }));
+  const restore = async (): Promise<void> =>
+    restoreSubtree(copse, "/app/copy", await planRestore(copse, "/app/copy", znodes));
+  await restore();
+  expect((await admin.get("/app/copy")).data).toBe("old");
+  await expect(restore()).rejects.toMatchObject({ code: "NODE_EXISTS" });
+});

@@ -171,7 +171,8 @@ async function present(copse: Copse, top: string): Promise<ReadonlyMap<string, L
         .map((znode) => [znode.path, znode]),
     );
   } catch (error) {
-    if (isCopseError(error, "NO_NODE")) return new Map();
+    // A client may create what it may not read. If the znodes exist, the restore fails whole.
+    if (isCopseError(error, "NO_NODE") || isCopseError(error, "NO_AUTH")) return new Map();
     throw error;
   }
 }
