@@ -454,3 +454,30 @@ it("a change in place inside a default is stored, and leaves the default alone",
   expect(await updated(schema, {}, (old) => old)).toBe("{}");
   expect(schema.parse({})).toEqual({ o: { l: [] } });
 });
+
+describe("a part with omitted fields that becomes the whole value", () => {
+  const plain = z.object({ n: z.number() });
+  const part = { n: 1, hidden: 1 };
+  const stored = { n: 2, hidden: 2, part };
+  const merged = (old: Any) => ({ ...old, ...old.part });
+  check(plain.extend({ part: plain.optional() }), [
+    ["a return to an earlier state", stored, (old) => old.part, part],
+    ["a preset that stays", stored, merged, { ...stored, n: 1 }],
+    ["a preset keeps its fields to itself", { n: 2, part }, merged, { n: 1, part }],
+    ["a merge that removes it", stored, (old) => ({ ...merged(old), part: undefined }), "SCHEMA"],
+  ]);
+});
+
+describe("a schema that keeps only the newest active items", () => {
+  const items = z.array(z.object({ id: z.number(), state: z.object({ on: z.boolean() }) }));
+  const stored = [1, 2].map((id) => ({ id, state: { on: true }, hidden: id }));
+  const added = { id: 3, state: { on: true } };
+  const turnOff = (old: Any) => [{ ...old[0], state: { on: false } }, old[1]];
+  check(
+    items.transform((all) => all.filter(({ state }) => state.on).slice(-2)),
+    [
+      ["drops the oldest item", stored, (old) => [...old, added], [stored[1], added]],
+      ["doesn't drop a changed item", stored, turnOff, "SCHEMA"],
+    ],
+  );
+});
