@@ -1,5 +1,7 @@
 /** The table of children: its order, and the deletion of a selection. */
+import { diagnose, gatherFacts } from "@copse/recipes/internal";
 import { lock } from "@copse/recipes/lock";
+import { workQueue } from "@copse/recipes/work-queue";
 import type { Page } from "playwright";
 import { beforeAll, expect, it } from "vitest";
 import { button, end, inspect, open, team, useTeamPage, visit } from "../support/team-page.ts";
@@ -144,6 +146,30 @@ it("shows a held lock's other children, the end of its places, and Curator's reg
   await expect
     .poll(() => own.locator("tbody td:first-child").allTextContents())
     .toEqual(["10.0.0.7:8080", "http://10.0.0.9", "http://10.0.0.10"]);
+  const problems = diagnose(await gatherFacts(team.admin));
+  expect(JSON.stringify(problems)).not.toContain("/services/java");
   await inspect(own, "services");
+  await end(opened);
+});
+
+it("takes no selection to another folder, and says which values it could not sort", async () => {
+  await fill("/config/left", 2);
+  await box("t-1").click();
+  await fill("/config/right", 3, (at) => (at === 1 ? "0".repeat(2_000) : String(at)));
+  await beginsWith("t-1", "t-2", "t-3");
+  expect(await box("t-1").isChecked()).toBe(false);
+  await press("Value");
+  await beginsWith("t-2", "t-3", "t-1");
+  expect(await page.getByText("Not sorted, and listed last: 1 value").count()).toBe(1);
+});
+
+it("discards a waiting job with the children that its function has created", async () => {
+  await workQueue(team.admin, "/jobs/steps").put("resize");
+  const [job] = await namesIn("/jobs/steps/jobs");
+  await team.admin.create(`/jobs/steps/jobs/${job}/progress`);
+  const opened = await open("locks", "admin");
+  for (const name of ["Jobs", `Discard ${job}`, `Really discard ${job}`])
+    await button(opened.page, name).click();
+  await expect.poll(() => namesIn("/jobs/steps/jobs")).toEqual([]);
   await end(opened);
 });

@@ -36,6 +36,12 @@ export interface ChildRow {
 /** A position in a sorted folder, or the name after which a page of a larger folder begins. */
 export type ChildCursor = number | string;
 
+interface SortedNames {
+  readonly names: readonly string[];
+  /** The number of values that the order needed, but that were not read. */
+  readonly unread: number;
+}
+
 export interface ChildrenPage {
   /** Without the places of the queue. */
   readonly children: readonly ChildRow[];
@@ -43,7 +49,7 @@ export interface ChildrenPage {
   readonly next: ChildCursor | undefined;
   readonly queue: QueueRow | null;
   /** With the names that pass the filter, on all pages. Null if the folder is too large. */
-  readonly sorted: { readonly order: ChildOrder; readonly names: readonly string[] } | null;
+  readonly sorted: (SortedNames & { readonly order: ChildOrder }) | null;
 }
 
 type UnreadChild = Omit<ChildRow, "value">;
@@ -52,8 +58,7 @@ export class ChildTable {
   readonly #copse: Copse;
   readonly #path: string;
   readonly #values: Map<string, { mzxid: number; value: string | null }> = new Map();
-  #kept: { order: ChildOrder; pzxid: number; until: number; names: readonly string[] } | null =
-    null;
+  #kept: { order: ChildOrder; pzxid: number; until: number; sorted: SortedNames } | null = null;
 
   constructor(copse: Copse, path: string) {
     this.#copse = copse;
@@ -65,7 +70,7 @@ export class ChildTable {
     const { stat } = await this.#copse.children(this.#path, { limit: 1 });
     const total = stat.numChildren;
     if (total > sortedMax) return this.#unsorted(filter, start);
-    const all = await this.#names(order, stat);
+    const { names: all, unread } = await this.#names(order, stat);
     const queue = await findQueue(this.#copse, this.#path, all);
     const names = all.filter(
       (name) => includesText(name, filter) && !(queue && isPlaceOf(queue, name)),
@@ -78,7 +83,7 @@ export class ChildTable {
       total,
       queue,
       next: to < names.length ? to : undefined,
-      sorted: { order, names },
+      sorted: { order, names, unread },
     };
   }
 
@@ -94,40 +99,41 @@ export class ChildTable {
     return { ...page, children: await this.#withValues(others), queue, sorted: null };
   }
 
-  async #names(order: ChildOrder, { pzxid, numChildren }: Stat): Promise<readonly string[]> {
+  async #names(order: ChildOrder, { pzxid, numChildren }: Stat): Promise<SortedNames> {
     const kept = this.#kept;
     const isCurrent = order.by === "name" && kept?.pzxid === pzxid;
-    if (kept?.order === order && (isCurrent || performance.now() < kept.until)) return kept.names;
-    const names = await this.#sort(order);
+    if (kept?.order === order && (isCurrent || performance.now() < kept.until)) return kept.sorted;
+    const sorted = await this.#sort(order);
     this.#kept = {
       order,
       pzxid,
-      names,
+      sorted,
       until: performance.now() + numChildren * keptMsPerChild[order.by],
     };
-    return names;
+    return sorted;
   }
 
-  async #sort({ by, key, isDescending }: ChildOrder): Promise<readonly string[]> {
+  async #sort({ by, key, isDescending }: ChildOrder): Promise<SortedNames> {
     const sign = isDescending ? -1 : 1;
     if (by === "name") {
       const { children } = await this.#copse.children(this.#path);
-      return children.toSorted((one, other) => sign * compareNaturally(one, other));
+      const names = children.toSorted((one, other) => sign * compareNaturally(one, other));
+      return { names, unread: 0 };
     }
     const { children } = await this.#copse.childrenWithStats(this.#path);
+    const rows = by === "time" ? [] : await this.#withValues(children);
+    const unread = rows.filter(({ stat, value }) => value === null && stat.dataLength > 0).length;
     const ranked =
       by === "time"
         ? children.map(({ name, stat }) => ({ name, rank: stat.mzxid }))
-        : (await this.#withValues(children)).map(({ name, value }) => ({
-            name,
-            rank: rankOf(value, key),
-          }));
-    return ranked
+        : rows.map(({ name, value }) => ({ name, rank: rankOf(value, key) }));
+    const names = ranked
       .sort(
         (one, other) =>
           compareRanks(one.rank, other.rank, sign) || compareNaturally(one.name, other.name),
       )
       .map(({ name }) => name);
+    return { names, unread };
   }
 
   async #withStats(names: readonly string[]): Promise<readonly UnreadChild[]> {

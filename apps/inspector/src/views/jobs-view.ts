@@ -173,6 +173,17 @@ export class JobsView extends PageElement {
       ${isAsked ? html`<button @click=${() => (this.asked = null)}>Cancel</button>` : nothing}`;
   }
 
+  /** A worker that takes the job raises its version, and keeps it. */
+  async #delete(job: JobRow): Promise<void> {
+    const { copse } = this.model;
+    const [path, version] = [this.#pathOf(job), job.attempts];
+    await copse.delete(path, { version }).catch((error: unknown) => {
+      // As in `cancelJob`, children go only with a znode that has a job's name.
+      if (!isCopseError(error, "NOT_EMPTY") || !/^job-\d{10}/.test(job.name)) throw error;
+      return copse.multi([{ op: "delete", path, version, recursive: true }]);
+    });
+  }
+
   async #act(list: () => Promise<readonly JobRow[]>, isRetry: boolean): Promise<void> {
     const {
       path,
@@ -183,8 +194,7 @@ export class JobsView extends PageElement {
     const handle = async (job: JobRow): Promise<void> => {
       try {
         if (state === "failed") await (isRetry ? retryJob : discardJob)(copse, path, job.name);
-        // A worker that takes the job raises its version, and keeps it.
-        else await copse.delete(this.#pathOf(job), { version: job.attempts });
+        else await this.#delete(job);
         done++;
       } catch (error) {
         if (!isCopseError(error, "NO_NODE") && !isCopseError(error, "BAD_VERSION")) throw error;

@@ -24,7 +24,7 @@ import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import { Pager } from "../parts/pager.ts";
 import { RowSelection } from "../parts/row-selection.ts";
 import { table, tableStyles } from "../parts/table.ts";
-import { ageOf, bytesOf, numberOf } from "../parts/wording.ts";
+import { ageOf, bytesOf, countOf, numberOf } from "../parts/wording.ts";
 import { fieldTextsOf } from "../values/json-text.ts";
 import "../views/queue-view.ts";
 
@@ -127,6 +127,7 @@ export class ChildrenView extends PageElement {
     const hasFilter = total > unfilteredMax || this.#pager.filter !== "";
     return html`<div class="row apart"><h3>Children</h3>${hasFilter ? this.#pager.field("Filter children by name") : nothing}</div>
       ${sorted === null ? html`<p class="empty">This folder is too large to sort: it has over ${numberOf(sortedMax)} children. Names are listed character by character, so 10 precedes 2.</p>` : nothing}
+      ${sorted?.unread ? html`<p class="empty">Not sorted, and listed last: ${countOf(sorted.unread, "value")} (over 1 KiB, binary or not readable).</p>` : nothing}
       ${children.length === 0 ? html`<p class="empty">No children to show.</p>` : html`<div @keydown=${this.#key}>${this.#table(page)}</div>`}
       ${this.#pager.buttons(next)}${this.#selectionBar(page)}`;
   }
