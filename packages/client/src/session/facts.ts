@@ -67,6 +67,7 @@ export class SessionFacts {
       timeout: options.timeoutMs,
       name: options.name,
       deltas: true,
+      revocations: true,
       reports: options.isSubscriber,
       ...(credentials && { session: credentials }),
       ...(cluster !== null && { cluster, lastZxid: zxid }),

@@ -21,6 +21,8 @@ export interface Connect {
   readonly isReadOnly: boolean;
   /** Accepts changes of long data as differences. */
   readonly takesDeltas: boolean;
+  /** The client understands the event `revoked`. */
+  readonly hearsRevocations?: boolean;
   /** Asks for the event `alive`. */
   readonly wantsAlive?: boolean;
   /** True if it answers the event `report`; false if it is no subscriber; null if it can't. */
@@ -45,6 +47,7 @@ export function decodeConnect(message: Record<string, unknown>, limits: Limits):
   const cluster = reader.optionalText("cluster");
   const isReadOnly = reader.flag("readOnly");
   const takesDeltas = reader.flag("deltas");
+  const hearsRevocations = reader.flag("revocations");
   const name = reader.optionalText("name") ?? "";
   // Operators' terminals would interpret control characters.
   if (name.length > clientNameLengthMax || /\p{Cc}/u.test(name) || !name.isWellFormed()) {
@@ -82,7 +85,7 @@ export function decodeConnect(message: Record<string, unknown>, limits: Limits):
   }
   const reports = reader.optional("reports") === null ? null : reader.flag("reports");
   const wantsAlive = reader.flag("alive");
-  const flags = { isReadOnly, takesDeltas, wantsAlive, reports };
+  const flags = { isReadOnly, takesDeltas, hearsRevocations, wantsAlive, reports };
   return reader.fault ?? { timeoutMs, session, lastZxid, cluster, auth, ...flags, name };
 }
 

@@ -89,6 +89,8 @@ export class Connection {
   askedAt = 0;
   /** It has sent an op of queues, so it understands their notices. */
   hearsQueues = false;
+  /** Its connect has asked for the event `revoked`. */
+  hearsRevocations = false;
   watches = 0;
   subscriptions = 0;
   holder: Holder | null = null;

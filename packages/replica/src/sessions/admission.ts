@@ -115,6 +115,7 @@ export class Admission {
     if (isRefusal(connect))
       return this.#turnAway(connection, id, { refusal: connect, closes: closeCode.malformed });
     this.#connecting.set(connection, { id, connect });
+    connection.hearsRevocations = connect.hearsRevocations === true;
     connection.agree({
       isReadOnly: connect.isReadOnly,
       takesDeltas: connect.takesDeltas,

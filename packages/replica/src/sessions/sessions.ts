@@ -264,6 +264,7 @@ export class Sessions {
     const { session, identities } = connection;
     const before = identities.held.all.length;
     identityExpiry.identified(connection, held);
+    if (!connection.hearsRevocations) return;
     const { all, endsAt } = identities.held;
     if (all.length < before && !(session && tree.sessions.get(session.id)?.isRevoked))
       connection.sendEvent((events) => events.revoked?.(all, endsAt) ?? null);
