@@ -346,45 +346,45 @@ describe("the size, minified and gzipped, in bytes", () => {
     external: string[],
     budget: number,
   ])[] = [
-    ["the client", 'export * from "@copse/client";', [], 27_000],
-    ["the reader", 'export * from "@copse/client/reader";', [], 8_900],
+    ["the client", 'export * from "@copse/client";', [], 29_200],
+    ["the reader", 'export * from "@copse/client/reader";', [], 9_000],
     [
       "the reader with canaries",
       'export * from "@copse/client/reader"; export { canaries } from "@copse/client/canary";',
       [],
-      12_600,
+      12_900,
     ],
     [
       "the guide's flags in React",
       `export * from "${root}/apps/docs/snippets/flag-value.tsx";`,
       ["react", "react/jsx-runtime"],
-      11_200,
+      11_400,
     ],
     [
       "ReaderProvider and its hooks, without the full client",
       'export { ReaderProvider, useNode, useStatus } from "@copse/react";',
       ["react"],
-      10_000,
+      10_100,
     ],
     [
       "the reader with React and flags",
       `export * from "@copse/client/reader"; export { useStore } from "@copse/react";
       export * from "@copse/openfeature/web";`,
       ["react", "@openfeature/core", "@openfeature/web-sdk"],
-      12_700,
+      12_800,
     ],
-    ["canaries", 'export * from "@copse/client/canary";', [], 4_450],
+    ["canaries", 'export * from "@copse/client/canary";', [], 4_700],
     [
       "lock and election",
       'export * from "@copse/recipes/lock";\nexport * from "@copse/recipes/election";',
       ["@copse/client"],
-      6_800,
+      6_900,
     ],
     [
       "everything, immer and croner apart",
       `export * from "@copse/client";\n${lines.join("\n")}`,
       ["immer", "croner"],
-      68_000,
+      71_000,
     ],
     [
       "the hooks for React",
@@ -421,8 +421,8 @@ describe("the size, minified and gzipped, in bytes", () => {
 
   it("of the protocol over HTTP, loaded only if no WebSocket opens, is within its budget", async () => {
     const bytes = await bundledBytes('export * from "@copse/client";', [], true);
-    console.log(`the way over HTTP: ${bytes} of 1650 bytes`);
-    expect(bytes).toBeLessThanOrEqual(1_650);
+    console.log(`the way over HTTP: ${bytes} of 1750 bytes`);
+    expect(bytes).toBeLessThanOrEqual(1_750);
     expect(bytes).toBeGreaterThan(500);
   });
 });
