@@ -8,6 +8,7 @@ import { CertificateAuthority } from "../support/certificates.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { mayUse } from "../support/machine.ts";
 import { command, copse, freePort, killAll, Process, until } from "../support/processes.ts";
+import { RawClient } from "../support/raw-client.ts";
 import { long } from "../support/sizes.ts";
 
 afterAll(killAll);
@@ -23,6 +24,21 @@ async function serveFolder(folder: string): Promise<Process> {
   await hub.printed(/copse serves/);
   return hub;
 }
+
+it("[A18] a worker that dials while a new hub starts finds its first rules", async () => {
+  const [folder, address] = [newFolder(), `127.0.0.1:${await freePort()}`];
+  await offline("init", folder, "--listen", address);
+  const credential = (await tokenOf(folder, "early", "--role", "worker")).trim();
+  const started = serveFolder(folder);
+  let client: RawClient | null = null;
+  while (client === null) client = await RawClient.open(`ws://${address}/v1`).catch(() => null);
+  const [, create] = client.sendAll([
+    { op: "connect", auth: [{ scheme: "token", credential }] },
+    { op: "create", path: "/locks/early" },
+  ]);
+  expect(await client.reply(create!)).not.toHaveProperty("error");
+  await (await started).kill9();
+});
 
 async function tokenOf(folder: string, ...args: string[]): Promise<string> {
   const made = await offline("token", "create", "--config", join(folder, "copse.json"), ...args);

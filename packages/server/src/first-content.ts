@@ -34,6 +34,7 @@ import type { Lockout } from "./zookeeper/lockout.ts";
 
 const lookMs = 20;
 const retryMs = 1_000;
+const heldMsMax = 2_000;
 const why = "the first start";
 
 type FirstSettings = Pick<ServerConfig, "firstRules" | "firstHistory" | "limits"> & FilelessConfig;
@@ -124,6 +125,15 @@ export class FirstContent {
         await after(retryMs);
       }
     }
+  }
+
+  /**
+   * Delays a login, for `heldMsMax` at most. A client that was already dialling would otherwise
+   * find no rules, and an admin's first create would make the hub count as used.
+   */
+  afterwards(run: () => void, leftMs: number = heldMsMax): void {
+    if (!this.isPending || this.#failure !== null || this.#isStopped || leftMs <= 0) run();
+    else setTimeout(() => this.afterwards(run, leftMs - lookMs), lookMs);
   }
 
   get faults(): readonly MemberFault[] {

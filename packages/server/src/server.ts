@@ -106,6 +106,7 @@ async function serve(
   const founding = foundingOf(config, storage.identity);
   const first = started(startup, new FirstContent(config));
   const access = openAccess(config, startup);
+  access.prover.schedule = (check) => first.afterwards(check);
   const mesh = openMesh(config, startup);
   const alarms = openAlarms(config, startup, storage, mesh);
   const listeners = openListeners(config, startup, access, alarms.health);

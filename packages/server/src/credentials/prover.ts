@@ -36,6 +36,8 @@ export class CredentialProver {
   readonly #failures: Failures;
   /** Tokens that were throttled because their address has sent too many wrong ones. */
   throttled = 0;
+  /** Runs a check at once, or when a new hub has its first rules. */
+  schedule: (check: () => void) => void = (check) => check();
 
   constructor(
     superHash: string | null,
@@ -75,7 +77,7 @@ export class CredentialProver {
         next(at + 1);
       });
     };
-    next(0);
+    this.schedule(() => next(0));
   }
 
   /** A wrong invitation counts against its address like any wrong token. */
