@@ -158,10 +158,6 @@ export async function measureCrowd({ system, command, port, pages, ...more }) {
       await after(idleMs / timedChanges);
       changed.push(await measure("change", change));
     }
-    if (process.env.SHOW)
-      console.log(
-        changed.map((c) => `${c.ms | 0}/${(c.us / 1e3) | 0}/${(c.loadUs / 1e3) | 0}`).join(" "),
-      );
     const usual = mediansOf(changed);
     const worst = changed.reduce((one, other) => (other.ms > one.ms ? other : one));
     figures.changeUs = Math.round(usual.us / pages);
@@ -209,7 +205,6 @@ export async function measureCrowds({ builds, hasBare, isAlone, names, rounds, .
     TLS: { ...copse, isSecure: true, isKilled: mayReturn },
     RSA: mayReturn && { ...copse, isSecure: true, keyType: "rsa" },
     sockets: { ...copse, page: "sockets", isKilled: false },
-    "sockets-TLS": { ...copse, page: "sockets", isSecure: true, isKilled: false },
     NATS: hasPeer && { system: "nats" },
     "NATS-TLS": hasPeer && { system: "nats", isSecure: true },
   };

@@ -52,7 +52,7 @@ const pageOf = {
     const auth = token && [{ scheme: "token", credential: token }];
     const opened = () => {
       socket.send(JSON.stringify({ id: 1, op: "connect", readOnly: true, alive: true, auth }));
-      socket.send(JSON.stringify({ id: 2, op: "subscribe", path }));
+      socket.send(JSON.stringify({ id: 2, op: "subscribe", path, scope: "node" }));
     };
     const received = (text) => {
       if (!text.includes('"data"')) return;
