@@ -530,11 +530,15 @@ it("D9: a refused set does not end the repairs, and an accepted one stays", asyn
   expect((await copse.get(self.path)).data).toBe('{"url":"raw"}');
 });
 
-it("an HTTP address that nobody can dial is refused, and a spread context has its signal", async () => {
+it("an HTTP address that nobody can dial gets a warning, and a spread context has its signal", async () => {
   const all = services(await new TestEnsemble().connect());
-  for (const url of ["http://:::8080", "http://host:undefined"])
-    await expect(all.register("a", { url })).rejects.toMatchObject({ code: "SCHEMA" });
-  await all.register("a", { url: "http://[::1]:8080" });
+  const warned = vi.spyOn(console, "warn").mockImplementation(() => {});
+  onTestFinished(() => warned.mockRestore());
+  for (const url of ["http://:::8080", "http://host:undefined", "http://[::1]:8080", "db:5432"])
+    await all.register("a", { url });
+  expect(warned.mock.calls.flat()).toEqual(
+    Array(2).fill(expect.stringContaining("url is invalid")),
+  );
   const spread = await all.discover("a").call((_, context) => ({ ...context }));
   expect(spread.signal).toBeInstanceOf(AbortSignal);
 });

@@ -105,17 +105,18 @@ export function parseInstance(data: string | null, id: string): ServiceInstance 
 }
 
 export function checkOffer(offer: ServiceOffer, path: string): ServiceOffer {
-  const fault = offerFault(offer) ?? httpFault(offer.url);
+  const fault = offerFault(offer);
   if (fault !== null) throw new CopseError("SCHEMA", fault, { path });
   return offer;
 }
 
-/** Other kinds of addresses are up to their callers. */
-function httpFault(url: string): string | null {
+/** Released programs may register such a URL. Other kinds of addresses are up to their callers. */
+export function warnOfInvalidUrl(url: string, path: string): void {
   try {
     if (/^https?:\/\//i.test(url)) new URL(url);
-    return null;
   } catch {
-    return "the url is invalid: check its port, and put an IPv6 address in brackets";
+    console.warn(
+      `copse: no caller can reach ${path}, because its url is invalid: check its port, and put an IPv6 address in brackets`,
+    );
   }
 }
