@@ -462,6 +462,7 @@ describe("a part with omitted fields that becomes the whole value", () => {
   const merged = (old: Any) => ({ ...old, ...old.part });
   check(plain.extend({ part: plain.optional() }), [
     ["a return to an earlier state", stored, (old) => old.part, part],
+    ["a return through a spread", stored, (old) => ({ ...old.part, n: 5 }), { ...part, n: 5 }],
     ["a preset that stays", stored, merged, { ...stored, n: 1 }],
     ["a preset keeps its fields to itself", { n: 2, part }, merged, { n: 1, part }],
     ["a merge that removes it", stored, (old) => ({ ...merged(old), part: undefined }), "SCHEMA"],
