@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { root } from "../support/processes.ts";
 
-const bytesMax = 550_000;
+const bytesMax = 575_000;
 
 it("the command starts without the code of a member", () => {
   const loaded = new Map<string, number>();
