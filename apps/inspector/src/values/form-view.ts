@@ -56,6 +56,14 @@ export class FormView extends PageElement implements FormState {
     return changed.size > 0;
   }
 
+  /** A row can move when it gets its first value, and the browser then takes its focus away. */
+  protected override update(changed: PropertyValues): void {
+    const focused = this.shadowRoot!.activeElement as HTMLElement | null;
+    super.update(changed);
+    if (focused?.isConnected && this.shadowRoot!.activeElement === null)
+      focused.focus({ preventScroll: true });
+  }
+
   override render(): TemplateResult {
     this.baseRoot = treeOf(this.base);
     this.fields = 0;
