@@ -142,7 +142,7 @@ describe("with unusual input", { tags: "slow" }, () => {
     expect(out).toMatch(/^\d+$/m);
   });
 
-  it("an import removes a default ACL that its source could have had", async () => {
+  it("an overwriting import keeps a default ACL, and --replace removes it", async () => {
     const acl = [{ scheme: "world", id: "anyone", perms: ["read"] }] as const;
     await client.create("/source", "1");
     await client.create("/copy");
@@ -152,7 +152,10 @@ describe("with unusual input", { tags: "slow" }, () => {
       await run(...overwrite, "--from", `zookeeper://${zookeeperListen}/source`),
     ).toMatchObject({ code: 0 });
     expect((await client.getAcl("/copy")).default).toEqual(acl);
-    await copseWith((await run("export", "/source")).out, hub.url, ...overwrite);
+    const { out: exported } = await run("export", "/source");
+    expect(await copseWith(exported, hub.url, ...overwrite)).toMatchObject({ code: 0 });
+    expect((await client.getAcl("/copy")).default).toEqual(acl);
+    await copseWith(exported, hub.url, "import", "/copy", "--replace");
     expect((await client.getAcl("/copy")).default).toBeUndefined();
   });
 

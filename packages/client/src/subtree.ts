@@ -22,8 +22,6 @@ export interface CarriedZnode {
   readonly kind?: Pick<CreateKind, "acl" | "ttl" | "container">;
   /** The ACL of descendants that are created without an ACL. */
   readonly defaultAcl?: readonly AclItem[];
-  /** True if its source has no default ACLs, as ZooKeeper: `writeSubtree` then removes none. */
-  readonly keepsDefaultAcl?: boolean;
   /** The number of its next sequential child. */
   readonly counter?: number;
   /** True if it belonged to a session. */
@@ -59,7 +57,10 @@ export interface SubtreePlan {
 export interface WriteSubtreeOptions {
   /** What to do with a znode that already exists. Default: "fail". */
   readonly conflict?: Conflict;
-  /** Whether a znode that is overwritten also gets the copy's ACL, and its default ACL or none. */
+  /**
+   * Whether a znode that is overwritten also gets the copy's ACL. It keeps its default ACL if the
+   * copy has none, because new children would otherwise be open to everyone.
+   */
   readonly overwritesAcls?: boolean;
   /** Continues sequence numbers; for admins. */
   readonly counters?: boolean;
@@ -421,7 +422,7 @@ async function changesOf(
       ]);
     else if (path === "/" || conflict === "skip") continue;
     else if (conflict === "overwrite") {
-      const acls = overwritesAcls ? aclChange(path, batch[at]!) : [];
+      const acls = overwritesAcls ? aclChange(path, kind?.acl, defaultAcl) : [];
       changes.push([{ op: "set", path, data }, ...acls]);
     } else throw new CopseError("NODE_EXISTS", "the znode exists", { path });
   }
@@ -430,7 +431,8 @@ async function changesOf(
 
 function aclChange(
   path: string,
-  { kind: { acl } = {}, defaultAcl, keepsDefaultAcl }: CarriedZnode,
+  acl: readonly AclItem[] | undefined,
+  defaultAcl: readonly AclItem[] | undefined,
 ): readonly MultiOp[] {
   if (acl === undefined && defaultAcl === undefined) return [];
   return [
@@ -438,7 +440,7 @@ function aclChange(
       op: "setAcl",
       path,
       ...(acl === undefined ? {} : { acl }),
-      ...(keepsDefaultAcl ? {} : { default: defaultAcl ?? [] }),
+      ...(defaultAcl === undefined ? {} : { default: defaultAcl }),
     },
   ];
 }

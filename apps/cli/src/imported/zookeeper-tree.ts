@@ -179,7 +179,6 @@ export function toCarriedZnode(
 ): CarriedZnode {
   const lasting = isContainer === true ? { container: true } : ttl === undefined ? {} : { ttl };
   return {
-    keepsDefaultAcl: true,
     path: relativePath(top, path),
     data: data === null || !isUtf8(data) ? data : data.toString("utf8"),
     // The root's ACL belongs to the hub.
