@@ -82,10 +82,11 @@ describe("with unusual input", { tags: "slow" }, () => {
       });
   });
 
-  it("history on prints JSON", async () => {
-    expect(JSON.parse((await run("history", "on", "/j", "-o", "json")).out)).toEqual({
-      path: "/j",
-      history: "on",
+  it("history on keeps its sentence with -o json, and warns", async () => {
+    expect(await run("history", "on", "/j", "-o", "json")).toMatchObject({
+      code: 0,
+      out: "/j has a history\n",
+      err: expect.stringContaining("has no output in JSON"),
     });
   });
 

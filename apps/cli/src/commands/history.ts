@@ -50,7 +50,8 @@ export async function showHistory(
   await withClient(shared, {}, async (copse) => {
     if (first === "on") await turnHistoryOn(copse, path, { versions, bytes });
     else await turnHistoryOff(copse, path);
-    if (shared.output === "json") return print(JSON.stringify({ path, history: first }));
+    // Scripts of released builds read this sentence.
+    if (shared.output === "json") note(`warning: history ${first} has no output in JSON`);
     print(first === "on" ? `${path} has a history` : `the history of ${path} is deleted`);
   });
 }
