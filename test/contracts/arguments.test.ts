@@ -164,6 +164,7 @@ it.each<[string | null, (copse: Copse) => unknown]>([
       open("ws://member-1", untyped({ sessionTimeout: 1, ports: clock as ClientPorts })),
   ],
   [null, (copse) => copse.create("/a", "", { ttl: Number.POSITIVE_INFINITY })],
+  ["ttl is NaN", (copse) => copse.create("/a", "", { ttl: Number.NaN })],
   [null, ({ clock }) => openOffline("ws://a/copse,ws://b/copse", clock)],
   [null, ({ clock }) => openOffline("ws://a,ws://b/v1", clock)],
   ["no chroot", ({ clock }) => openOffline("ws://a,ws://b/staging", clock)],
@@ -297,7 +298,6 @@ it("NaN is refused where it would mean no condition or no limit", async () => {
     () => copse.set("/a", "new", { version }),
     () => copse.delete("/a", { version }),
     () => copse.multi([{ op: "check", path: "/a", version }]),
-    () => copse.create("/b", "", { ttl: Number.NaN }),
   ])
     await expect(call()).rejects.toMatchObject({ code: "BAD_ARGUMENTS" });
   await expect(copse.update("/a", () => "new", { version })).rejects.toThrow();

@@ -73,6 +73,7 @@ export function checkLoop(call: string, options: object, known: readonly string[
 export function checkNumbers({ version, ttl, ops }: Readonly<Record<string, unknown>>): void {
   if (typeof version === "number" && !Number.isFinite(version))
     throw new CopseError("BAD_ARGUMENTS", `version is ${version}`);
-  if (Number.isNaN(ttl)) throw new CopseError("BAD_ARGUMENTS", "ttl is NaN");
+  // Programs pass `Number(undefined)` for a TTL that isn't configured, and no data is lost by it.
+  if (Number.isNaN(ttl)) warnOnce("ttl is NaN", "The znode does not expire");
   if (Array.isArray(ops)) for (const op of ops) checkNumbers(op ?? {});
 }
