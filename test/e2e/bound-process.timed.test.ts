@@ -82,7 +82,9 @@ describe.concurrent("X8: a batch that outlasts blockedMsMax", () => {
 
   async function runBatch(cell: (typeof sample)[number]): Promise<void> {
     const { stepMs, pauseMs, releases, posts, isReset } = cell;
-    const blockedMsMax = stepMs + 1_500;
+    // Node sometimes ends a pause of 1 ms before it has run sockets or older timers.
+    const missedMs = pauseMs === 1 ? stepMs : 0;
+    const blockedMsMax = stepMs + missedMs + 1_500;
     const options = { sessionTimeoutMs, binding: { blockedMsMax } };
     const worker = await holderBehindRelay(hub.port, options);
     const steps = (count: number) => `steps ${count} ${stepMs} ${pauseMs}`;
@@ -96,8 +98,6 @@ describe.concurrent("X8: a batch that outlasts blockedMsMax", () => {
     if (isReset) worker.reset();
     if (releases) {
       const expiryMs = isReset ? stepMs + blockedMsMax + sessionTimeoutMs : 0;
-      // A timer of 1 ms is sometimes due at once, and then its pause has no turn for sockets.
-      const missedMs = pauseMs === 1 ? stepMs : 0;
       await lock(other, worker.path, { waitMs: stepMs + missedMs + expiryMs + 5_000 });
     } else {
       expect(await worker.outcome()).toBe("held");
