@@ -194,6 +194,7 @@ it("the record has each op that the release wrote", () => {
   // No release has these.
   expect(missing.map(([op]) => op)).toEqual([
     "tryUndo",
+    "raiseCounter",
     "rollout",
     "rolloutStep",
     "withdraw",

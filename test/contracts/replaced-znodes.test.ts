@@ -91,21 +91,25 @@ it("a restore succeeds although a sequence can't be continued", async () => {
   const copse = await new TestEnsemble().connect();
   const acl = [{ scheme: "world", id: "anyone", perms: ["read", "write", "create"] }] as const;
   await copse.create("/top", "old", { acl });
-  const znodes = [
-    { path: ".", data: "new", counter: 3 },
-    { path: "n-0000000000", data: null },
-  ];
+  const znodes = [{ path: ".", data: "new", counter: 3 }];
   await restoreSubtree(copse, "/top", await planRestore(copse, "/top", znodes, { counters: true }));
   expect((await copse.get("/top")).data).toBe("new");
 });
 
-it("a restore creates no phantom children in a folder without sequential children", async () => {
-  const copse = await new TestEnsemble().connect();
-  await copse.create("/top/a", null, { parents: true });
-  const znodes = [
-    { path: ".", data: null, counter: 20_000 },
-    { path: "a", data: null },
-  ];
-  await restoreSubtree(copse, "/top", await planRestore(copse, "/top", znodes, { counters: true }));
-  expect(await copse.exists("/top")).toMatchObject({ cversion: 1 });
-});
+it.each([[[]], [["a"]]])(
+  "a restore continues the sequence of a folder with the children %j, without phantom children",
+  async (names) => {
+    const copse = await new TestEnsemble().connect();
+    await copse.create("/top");
+    const children = names.map((path) => ({ path, data: null }));
+    const znodes = [{ path: ".", data: null, counter: 20_000 }, ...children];
+    await restoreSubtree(
+      copse,
+      "/top",
+      await planRestore(copse, "/top", znodes, { counters: true }),
+    );
+    expect(await copse.exists("/top")).toMatchObject({ cversion: names.length });
+    const { path } = await copse.create("/top/id-", "", { sequential: true });
+    expect(path).toBe("/top/id-0000020000");
+  },
+);

@@ -34,8 +34,7 @@ const guardsMax = 16;
 
 /**
  * Plans the changes that make the subtree at `top` equal to `znodes`.
- * @param options.counters continues sequence numbers, in an existing znode only if it has or gets
- * sequential children; for admins
+ * @param options.counters continues sequence numbers; for admins
  * @param options.deletes false keeps znodes that are not in `znodes`
  * @throws CopseError NO_AUTH; BAD_ARGUMENTS if a znode has another kind, or an ephemeral would lose
  * its parent
@@ -63,12 +62,6 @@ export async function planRestore(
   const created: string[] = [];
   const changed: string[] = [];
   const ops: MultiOp[] = [];
-  // Watchers see each step of a raise, so it is only for folders that use their numbers.
-  const numbering = new Set(
-    [...znodes.map(({ path }) => absolutePath(top, path)), ...there.keys()]
-      .filter((path) => /\d{10}[^/]*$/.test(path))
-      .map(parentOf),
-  );
   const raised: Record<string, number> = {};
   for (const [path, znode] of wanted) {
     const now = there.get(path);
@@ -81,7 +74,7 @@ export async function planRestore(
       continue;
     }
     checkKind(path, znode, now);
-    if (znode.counter && numbering.has(path)) raised[path] = znode.counter;
+    if (znode.counter) raised[path] = znode.counter;
     const changes = await changesOf(copse, path, znode, now);
     if (changes.length > 0) changed.push(path);
     ops.push(...changes);

@@ -33,6 +33,7 @@ export {
   type HistoryScope,
   isMessage,
   type Multi,
+  type RaiseCounter,
   type SetAcl,
   type SetValue,
   type SingleWrite,

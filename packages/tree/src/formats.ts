@@ -61,6 +61,8 @@ export const txnFormat = {
   restoredCounters: 22,
   /** Of the same release: the limit of a subject's sessions, for a login after the connect. */
   lateLogins: 22,
+  /** Of the same release: the op `raiseCounter`. */
+  raisedCounters: 22,
 } as const;
 
 export const fewGuardsMax = 16;

@@ -40,6 +40,7 @@ import {
 } from "./operations/jobs.ts";
 import { operateAll } from "./operations/multi.ts";
 import { operate } from "./operations/operation.ts";
+import { raiseCounter } from "./operations/raise-counter.ts";
 import { reconfigure } from "./operations/reconfigure.ts";
 import { stepTime } from "./operations/step-time.ts";
 import { tryUndo, undo, undoingWrites, undoRuleRefusal } from "./operations/undo.ts";
@@ -365,6 +366,11 @@ const writeOps: { readonly [Op in AnyWrite["op"]]: WriteOp<Extract<AnyWrite, { o
   endSession: stateOp({
     apply: (work, write, { caller }) => endAnySession(work, write, caller, work.isWorldAdmin),
     formatNeeded: () => txnFormat.identities,
+    grantedBy: "root",
+  }),
+  raiseCounter: stateOp({
+    apply: (work, write, { caller }) => raiseCounter(work, write, caller),
+    formatNeeded: () => txnFormat.raisedCounters,
     grantedBy: "root",
   }),
   stepTime: stateOp({

@@ -15,7 +15,7 @@ export interface StoredSamples {
   /**
    * Of the release: "defaults", "history" (with schemas, cron, sealed values), "jobs", "notes",
    * "waiters" (with the limit of returns), "rooms" (with grants to `sasl`), "undo" (with `forget`,
-   * and the rest of entry format 21), "counters" (of a restored folder).
+   * and the rest of entry format 21), "counters" (of a restored folder, and `raiseCounter`).
    */
   readonly features: readonly string[];
   /** A session that is still open, with a write whose reply it has not acknowledged. */
@@ -206,6 +206,8 @@ async function restoreFolder(path: string, done: (request: Message) => Promise<M
   await done({ op: "delete", path, recursive: true });
   const { zxid: until } = await done({ op: "create", path });
   await done({ op: "undo", path, scope: "tree", since, until });
+  await next();
+  await done({ op: "raiseCounter", path, counter: 1_000 });
   await next();
 }
 

@@ -34,6 +34,7 @@ interface FieldsByOp {
   undo: UndoBody;
   tryUndo: UndoBody;
   forget: AtPath<NumberFields<"until">>;
+  raiseCounter: AtPath<{ readonly counter: number }>;
   rollout: AtPath<DataBody & NumberFields<"version"> & TextFields<"salt">>;
   rolloutStep: AtPath<NumberFields<"share" | "holdMs">>;
   withdraw: AtPath;

@@ -96,6 +96,12 @@ export interface Forget {
   readonly until: number | null;
 }
 
+export interface RaiseCounter {
+  readonly op: "raiseCounter";
+  readonly path: string;
+  readonly counter: number;
+}
+
 export type HistoryScope = "node" | "tree";
 
 export type SingleWrite = Create | SetValue | Delete | SetAcl | Check;
@@ -108,6 +114,7 @@ export type Write =
   | Undo
   | TryUndo
   | Forget
+  | RaiseCounter
   | CanaryWrite
   | QueueWrite;
 
@@ -127,6 +134,7 @@ export interface WriteResults extends QueueResults {
   undo: { readonly znodes: number };
   tryUndo: { readonly znodes: number };
   forget: NoFields;
+  raiseCounter: NoFields;
   /** The stat of the child of `/copse/rollout`. */
   rollout: { readonly stat: Stat };
   rolloutStep: { readonly stat: Stat };
@@ -166,6 +174,7 @@ export const writeCodecs: {
   undo: { decode: decodeUndo, encode: JSON.stringify, isQuick: false },
   tryUndo: { decode: decodeTryUndo, encode: JSON.stringify, isQuick: false },
   forget: { decode: decodeForget, encode: JSON.stringify, isQuick: false },
+  raiseCounter: { decode: decodeRaiseCounter, encode: JSON.stringify, isQuick: false },
   rollout: ofCanaries,
   rolloutStep: ofCanaries,
   withdraw: ofCanaries,
@@ -352,6 +361,16 @@ function decodeForget(message: Record<string, unknown>, limits: Limits): Forget 
   const path = reader.path();
   const until = reader.optionalInteger("until", 0);
   return reader.fault ?? { op: "forget", path, until };
+}
+
+function decodeRaiseCounter(
+  message: Record<string, unknown>,
+  limits: Limits,
+): RaiseCounter | Refusal {
+  const reader = new FieldReader(message, limits);
+  const path = reader.path();
+  const counter = reader.integer("counter", null, 0, counterMax);
+  return reader.fault ?? { op: "raiseCounter", path, counter };
 }
 
 export function decodeHistoryScope(reader: FieldReader): HistoryScope {

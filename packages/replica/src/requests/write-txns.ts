@@ -108,7 +108,8 @@ export class WriteTxns {
       const isApplied = this.#keptPrint(connection, request.id) !== undefined;
       if (!isApplied && !this.#state.roster.canUse(needed))
         return isOfLogin(write, connection) ? unread : unknownToSome;
-      connection.hearsQueues ||= own >= txnFormat.queues && own !== txnFormat.rooms;
+      connection.hearsQueues ||=
+        own >= txnFormat.queues && own !== txnFormat.rooms && own !== txnFormat.raisedCounters;
     } else if (needed > txnFormat.first && !this.#state.roster.canUse(needed)) return unread;
     const plain = this.#plain(write);
     const { id, ack, guards } = request;
