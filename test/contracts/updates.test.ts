@@ -161,7 +161,38 @@ describe("a merge of two objects", () => {
   check(z.object({ live: user, draft: user, list: z.array(user) }).partial(), [
     ["keeps the fields of its place", stored, (old) => ({ ...old, ...merge(old) }), merged],
     ["also in a draft", stored, edit((d: Any) => void Object.assign(d.live, d.draft)), merged],
-    ["is refused if it would lose the other's fields", { live: bob, draft: cy }, merge, "SCHEMA"],
+    [
+      "is refused if it would lose the other's fields",
+      { live: bob, draft: { ...eve, team: "a" } },
+      merge,
+      "SCHEMA",
+    ],
+    ["takes the fields of the last", { live: ann, draft: cy }, merge, { live: cy }],
+    ["lets the last overwrite fields", { live: bob, draft: cy }, merge, { live: cy }],
+    [
+      "also if the last stays",
+      { live: bob, draft: cy },
+      (old) => ({ ...old, ...merge(old) }),
+      { live: cy, draft: cy },
+    ],
+    [
+      "also if the last stays and changes",
+      { live: bob, draft: cy },
+      (old) => ({ ...merge(old), draft: { ...old.draft, age: 9 } }),
+      { live: cy, draft: { ...cy, age: 9 } },
+    ],
+    [
+      "also if the last was spread before",
+      { live: bob, draft: cy },
+      (old) => ({ live: { ...old.live, ...old.draft, ...old.live } }),
+      { live: bob },
+    ],
+    [
+      "also if the last has the place",
+      { live: bob, draft: cy },
+      (old) => ({ live: { ...old.draft, ...old.live } }),
+      { live: bob },
+    ],
     [
       "can give defaults to items",
       { draft: { ...cy, age: 9 }, list: [bob] },
@@ -460,12 +491,14 @@ describe("a part with omitted fields that becomes the whole value", () => {
   const part = { n: 1, hidden: 1 };
   const stored = { n: 2, hidden: 2, part };
   const merged = (old: Any) => ({ ...old, ...old.part });
+  const removed = (old: Any) => ({ ...merged(old), part: undefined });
   check(plain.extend({ part: plain.optional() }), [
     ["a return to an earlier state", stored, (old) => old.part, part],
     ["a return through a spread", stored, (old) => ({ ...old.part, n: 5 }), { ...part, n: 5 }],
     ["a preset that stays", stored, merged, { ...stored, n: 1 }],
     ["a preset keeps its fields to itself", { n: 2, part }, merged, { n: 1, part }],
-    ["a merge that removes it", stored, (old) => ({ ...merged(old), part: undefined }), "SCHEMA"],
+    ["a merge that overwrites all fields", stored, removed, part],
+    ["a merge that would lose a field", { ...stored, other: 1 }, removed, "SCHEMA"],
   ]);
 });
 
@@ -479,6 +512,12 @@ describe("a schema that keeps only the newest active items", () => {
     [
       ["drops the oldest item", stored, (old) => [...old, added], [stored[1], added]],
       ["doesn't drop a changed item", stored, turnOff, "SCHEMA"],
+      [
+        "unless it is dropped anyway",
+        stored,
+        (old) => [...turnOff(old), added],
+        [stored[1], added],
+      ],
     ],
   );
 });

@@ -25,6 +25,8 @@ export interface JsonPart {
   isChanged?: boolean;
   /** The update has added it. */
   isAdded?: boolean;
+  /** The stored part that it came from. */
+  source?: JsonPart | undefined;
   /** The stored text that a changed leaf replaces. */
   replaced?: string | undefined;
 }

@@ -13,7 +13,7 @@ export function revised(source: JsonPart | undefined, value: unknown, origins: O
   const isChanged = !source || !isSame(source.value, value);
   if (!isChanged && !source.members && !source.items) return { ...source };
   if (source?.isOpaque && value !== undefined) origins.refuseGuess();
-  const part = { value, isChanged, isAdded: !source, replaced: source?.json };
+  const part = { value, isChanged, isAdded: !source, source, replaced: source?.json };
   if (Array.isArray(value)) return { ...part, ...revisedItems(source, [...value], origins) };
   if (isRecord(value)) return { ...part, members: revisedMembers(source, value, origins) };
   return { ...part, json: origins.digitsOf(value) ?? JSON.stringify(value) };
