@@ -521,3 +521,28 @@ describe("a schema that keeps only the newest active items", () => {
     ],
   );
 });
+
+it("an update parses the value equally often, however many lists a cap shortens", async () => {
+  const recent = z.array(z.object({ isRead: z.boolean() })).transform((all) => all.slice(-1));
+  const parsesFor = async (length: number) => {
+    let parses = 0;
+    const schema = z.array(recent).refine(() => ++parses > 0);
+    const stored = Array(length).fill([{ isRead: false, hidden: 1 }]);
+    const change = (old: Any) =>
+      old.map(([first]: Any) => [{ ...first, isRead: true }, { isRead: false }]);
+    expect(await updated(schema, stored, change)).toBe(
+      json(Array(length).fill([{ isRead: false }])),
+    );
+    return parses;
+  };
+  expect(await parsesFor(40)).toBe(await parsesFor(2));
+});
+
+it("the values under an object's symbols can be cloned", async () => {
+  const change = (old: Any) => {
+    structuredClone(Reflect.ownKeys(old.user).map((key) => old.user[key]));
+    return { user: { ...old.user, n: 2 } };
+  };
+  const schema = z.object({ user: z.object({ n: z.number() }) });
+  expect(await updated(schema, { user: { n: 1, h: 1 } }, change)).toBe('{"user":{"n":2,"h":1}}');
+});
