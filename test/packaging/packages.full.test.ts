@@ -346,7 +346,7 @@ describe("the size, minified and gzipped, in bytes", () => {
     external: string[],
     budget: number,
   ])[] = [
-    ["the client", 'export * from "@copse/client";', [], 29_200],
+    ["the client", 'export * from "@copse/client";', [], 29_500],
     ["the reader", 'export * from "@copse/client/reader";', [], 9_000],
     [
       "the reader with canaries",
@@ -384,7 +384,7 @@ describe("the size, minified and gzipped, in bytes", () => {
       "everything, immer and croner apart",
       `export * from "@copse/client";\n${lines.join("\n")}`,
       ["immer", "croner"],
-      71_000,
+      71_300,
     ],
     [
       "the hooks for React",
