@@ -193,6 +193,8 @@ it("each button kills or starts real processes, and only the demo's page can pre
       .first()
       .waitFor();
   }
+  // The heading can appear before the tree has this row, and a key would then go to another row.
+  await inspector.locator('[data-path="/locks/counter"].active[aria-expanded]').waitFor();
   await inspector.getByRole("tree").press("ArrowRight");
   await inspector.getByRole("treeitem", { name: /lock-/ }).first().waitFor();
   await inspector.getByText("holds", { exact: true }).click();
