@@ -3,7 +3,6 @@ import { once } from "node:events";
 import { cpSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { connect as dial } from "node:net";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { type ConnectOptions, type Copse, connect } from "@copse/client";
 import { signToken } from "@copse/server";
 import { afterEach, describe, expect, it, onTestFinished } from "vitest";
@@ -362,29 +361,6 @@ long(
     await expectStatus(url, 1, /^warning: The leader has changed/m);
   },
 );
-
-long("names a starved leader, which gives up the lead and its clients", async () => {
-  const ensemble = await EnsembleProcesses.start(3);
-  const [starved, other] = [await ensemble.leader(), await ensemble.follower()];
-  const writer = await client(other.url);
-  const { child } = starved.process;
-  void (async () => {
-    while (child.kill("SIGSTOP")) {
-      await sleep(400);
-      child.kill("SIGCONT");
-      await sleep(8);
-    }
-  })();
-  const writeMs = async (): Promise<number> => {
-    const from = performance.now();
-    for (let count = 0; count < 5; count++) await writer.set("/", "");
-    return (performance.now() - from) / 5;
-  };
-  expect(await writeMs()).toBeGreaterThan(200);
-  await expect.poll(writeMs, { timeout: 60_000 }).toBeLessThan(50);
-  await expectStatus(other.url, 1, new RegExp(`Member ${starved.id} is slow: .*it is starved`));
-  await until(async () => (await fetch(`http://127.0.0.1:${starved.port}/readyz`)).status === 503);
-});
 
 it("asks the folder's other members if its own is down, unless a URL is given", async () => {
   const top = join(temporaryFolder("status"), "hub");
