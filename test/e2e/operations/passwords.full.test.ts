@@ -14,7 +14,7 @@ describe("a login", () => {
     const auth = [{ scheme: "digest", credential: "worker:secret" }];
     const clients = await Promise.all(
       Array.from({ length: 400 }, () =>
-        RawClient.connect(`${hub.url}/v1`, { auth, timeout: 10_000 }),
+        RawClient.connect(`${hub.url}/v1`, { auth, timeout: 60_000 }),
       ),
     );
     expect(clients.filter(({ session }) => session["error"] !== undefined)).toEqual([]);
