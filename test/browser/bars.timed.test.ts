@@ -145,12 +145,13 @@ describe("the page", () => {
     await expect
       .poll(() => tree.getAttribute("aria-activedescendant"))
       .toBe(`row-${encodeURIComponent("/focus/a9")}`);
-    await copse.set("/focus/b", "y");
     const flashing = page.locator('[role=treeitem].changed[data-path="/focus/b"]');
-    await flashing.waitFor();
-    expect(await flashing.evaluate((element) => getComputedStyle(element).animationName)).toBe(
-      "none",
-    );
+    // The mark lasts for 1.6 s, which a busy page can miss, so each look has a new change.
+    const animations = async () => {
+      await copse.set("/focus/b", "y");
+      return flashing.evaluateAll((rows) => rows.map((one) => getComputedStyle(one).animationName));
+    };
+    await expect.poll(animations).toEqual(["none"]);
     await context.close();
   });
 });
