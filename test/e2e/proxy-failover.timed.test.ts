@@ -77,6 +77,8 @@ describe.runIf(isHere).each(proxies)("behind %s", (proxy) => {
     await failures["is killed"](site, "1");
     failures["loses its machine"](site, "2");
     await site.untilUnready("3");
+    // The proxy's checks can notice the lost machine later than member 3 does.
+    await expect.poll(visit).toEqual(new Set(["200"]));
     expect(await visit()).toEqual(new Set(["200"]));
   });
 });
