@@ -546,3 +546,22 @@ it("the values under an object's symbols can be cloned", async () => {
   const schema = z.object({ user: z.object({ n: z.number() }) });
   expect(await updated(schema, { user: { n: 1, h: 1 } }, change)).toBe('{"user":{"n":2,"h":1}}');
 });
+
+it("omitted fields follow their object if a deep copy changes the numbers under its symbols", async () => {
+  const schema = z.array(z.object({ n: z.number() }));
+  const stored = [
+    { n: 5, h: "a" },
+    { n: 6, h: "b" },
+  ];
+  const flipped = (item: Any) =>
+    Object.fromEntries(
+      Reflect.ownKeys(item).map((key) => [
+        key,
+        typeof item[key] === "number" ? 1 - item[key] : item[key],
+      ]),
+    );
+  expect(await updated(schema, stored, (old: Any) => old.map(flipped))).toBe(
+    '[{"n":-4,"h":"a"},{"n":-5,"h":"b"}]',
+  );
+  expect(await updated(schema, stored, (old: Any) => [flipped(old[0])])).toBe('[{"n":-4,"h":"a"}]');
+});
