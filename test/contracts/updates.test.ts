@@ -565,3 +565,31 @@ it("omitted fields follow their object if a deep copy changes the numbers under 
   );
   expect(await updated(schema, stored, (old: Any) => [flipped(old[0])])).toBe('[{"n":-4,"h":"a"}]');
 });
+
+describe("an update that shortens two lists", () => {
+  const messages = z.array(z.object({ isRead: z.boolean() }));
+  const stored = { a: [{ isRead: false, h: 1 }], b: [{ isRead: false, h: 2 }] };
+  const answered = ([first]: Any) => [{ ...first, isRead: true }, { isRead: false }];
+  const change = (old: Any) => ({ a: answered(old.a), b: answered(old.b) });
+
+  it("is stored under a rule that spans both", async () => {
+    const schema = z
+      .object({ a: messages, b: messages })
+      .refine(({ a, b }) => [...a, ...b].filter(({ isRead }) => !isRead).length <= 3)
+      .transform(({ a, b }) => ({ a: a.slice(-1), b: b.slice(-1) }));
+    expect(await updated(schema, stored, change)).toBe(
+      json({ a: [{ isRead: false }], b: [{ isRead: false }] }),
+    );
+  });
+
+  it("is refused with the name of the list that would lose an item", async () => {
+    const schema = z.object({
+      a: messages.transform((all) => all.slice(-1)),
+      b: messages.transform((all) => all.filter(({ isRead }) => !isRead)),
+    });
+    const { path } = await copse.create("/two-lists", json(stored));
+    await expect(copse.update(defineNode(path, schema), change)).rejects.toThrow(
+      "value.b would not be read",
+    );
+  });
+});
