@@ -593,3 +593,9 @@ describe("an update that shortens two lists", () => {
     );
   });
 });
+
+it("omitted fields follow a copy that has their object as its prototype", async () => {
+  const schema = z.record(z.string(), z.object({ n: z.number() }));
+  const change = (old: Any) => ({ b: Object.assign(Object.create(old.a), { n: 2 }) });
+  expect(await updated(schema, { a: { n: 1, h: 1 } }, change)).toBe('{"b":{"n":2,"h":1}}');
+});
