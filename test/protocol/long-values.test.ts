@@ -145,10 +145,10 @@ it("long values are the same on all members, for subscribers and after a restart
 
   // The first values are in a snapshot after these, and the last ones in the log.
   await writer.create("/filler", "f".repeat(500_000));
+  const sizeOf = (name: string) =>
+    statSync(join(follower.data, name), { throwIfNoEntry: false })?.size ?? 0;
   await until(async () =>
-    readdirSync(follower.data).some(
-      (name) => name.endsWith(".snap") && statSync(join(follower.data, name)).size > 500_000,
-    ),
+    readdirSync(follower.data).some((name) => name.endsWith(".snap") && sizeOf(name) > 500_000),
   );
   await Promise.all(entries.map(([name, data]) => writer.create(`/${name}`, data)));
   await writer.close();

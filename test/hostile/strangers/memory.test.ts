@@ -254,9 +254,10 @@ describe("ACLs", () => {
     await world.witness.ask({ op: "set", path: "/witness", data: "here" });
     await expect.poll(() => metric(world.port, "copse_snapshots_total")).toBeGreaterThan(1);
     const snapshots = readdirSync(world.data).filter((name) => name.endsWith(".snap"));
-    expect(
-      Math.max(...snapshots.map((name) => statSync(join(world.data, name)).size)),
-    ).toBeLessThan(8 * MiB);
+    const sizes = snapshots.flatMap(
+      (name) => statSync(join(world.data, name), { throwIfNoEntry: false })?.size ?? [],
+    );
+    expect(Math.max(...sizes)).toBeLessThan(8 * MiB);
     await world.hub.process.kill9();
     const again = await serve(world.data, world.port, "--log-level", "error");
     const client = await RawClient.connect(`${again.url}/v1`);

@@ -1,6 +1,6 @@
 /** Members accept peers only with the secret, and bad messages of a peer stop no member. */
 import { createHmac } from "node:crypto";
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { connect as dial, type Socket } from "node:net";
 import { join } from "node:path";
 import { connect } from "@copse/client";
@@ -310,9 +310,9 @@ describe("files", () => {
       .toBeGreaterThan(0);
     expect(statSync(folder).mode & 0o777).toBe(0o700);
     for (const name of readdirSync(folder)) {
-      const file = join(folder, name);
-      if (existsSync(file) && statSync(file).isFile())
-        expect([name, statSync(file).mode & 0o077]).toEqual([name, 0]);
+      // The hub may delete an old snapshot at any moment.
+      const stat = statSync(join(folder, name), { throwIfNoEntry: false });
+      if (stat?.isFile()) expect([name, stat.mode & 0o077]).toEqual([name, 0]);
     }
   });
 });
