@@ -603,3 +603,38 @@ it("omitted fields follow a copy that has their object as its prototype", async 
   const change = (old: Any) => ({ b: Object.assign(Object.create(old.a), { n: 2 }) });
   expect(await updated(schema, { a: { n: 1, h: 1 } }, change)).toBe('{"b":{"n":2,"h":1}}');
 });
+
+it("a merge ends with the same object if a deep copy changes the numbers under its symbols", async () => {
+  const schema = z.record(z.string(), z.object({ n: z.number() }));
+  const stored = { a: { n: 5, h: "a" }, b: { n: 6, h: "b" } };
+  const change = (old: Any) => {
+    const merge = { ...old.a, ...old.b, ...old.a };
+    const raised = Reflect.ownKeys(merge).map((key) => [key, merge[key] + 10]);
+    return { a: Object.fromEntries(raised) };
+  };
+  expect(await updated(schema, stored, change)).toBe('{"a":{"n":15,"h":"a"}}');
+});
+
+describe("an update that shortens forty lists", () => {
+  const lists = z.array(z.array(z.object({ isRead: z.boolean() })));
+  const stored = Array(40).fill([{ isRead: false, h: 1 }]);
+  const change = (old: Any) =>
+    old.map(([first]: Any) => [{ ...first, isRead: true }, { isRead: false }]);
+
+  it("is stored under a rule that spans them", async () => {
+    const schema = lists
+      .refine((all) => all.flat().filter(({ isRead }) => !isRead).length <= 41)
+      .transform((all) => all.map((list) => list.slice(-1)));
+    expect(await updated(schema, stored, change)).toBe(json(Array(40).fill([{ isRead: false }])));
+  });
+
+  it("is refused with the name of the list that would lose an item", async () => {
+    const schema = lists.transform((all) =>
+      all.map((list, at) => (at === 33 ? list.filter(({ isRead }) => !isRead) : list.slice(-1))),
+    );
+    const { path } = await copse.create("/forty-lists", json(stored));
+    await expect(copse.update(defineNode(path, schema), change)).rejects.toThrow(
+      "value[33] would not be read",
+    );
+  });
+});
