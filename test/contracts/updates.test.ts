@@ -615,24 +615,41 @@ it("a merge ends with the same object if a deep copy changes the numbers under i
   expect(await updated(schema, stored, change)).toBe('{"a":{"n":15,"h":"a"}}');
 });
 
-describe("an update that shortens forty lists", () => {
+it("omitted fields follow a copy that leaves out all falsy values", async () => {
+  const schema = z.record(z.string(), z.object({ n: z.number() }));
+  const change = (old: Any) => {
+    const entries = Reflect.ownKeys(old.a).map((key) => [key, old.a[key]]);
+    return { b: Object.fromEntries(entries.filter(([, value]) => value)) };
+  };
+  expect(await updated(schema, { a: { n: 1, h: 1 } }, change)).toBe('{"b":{"n":1,"h":1}}');
+});
+
+describe("an update that shortens many lists", () => {
   const lists = z.array(z.array(z.object({ isRead: z.boolean() })));
-  const stored = Array(40).fill([{ isRead: false, h: 1 }]);
+  const unread = (length: number) => Array(length).fill([{ isRead: false, h: 1 }]);
   const change = (old: Any) =>
     old.map(([first]: Any) => [{ ...first, isRead: true }, { isRead: false }]);
 
-  it("is stored under a rule that spans them", async () => {
-    const schema = lists
-      .refine((all) => all.flat().filter(({ isRead }) => !isRead).length <= 41)
-      .transform((all) => all.map((list) => list.slice(-1)));
-    expect(await updated(schema, stored, change)).toBe(json(Array(40).fill([{ isRead: false }])));
+  it("is stored under a rule that spans them, with a limited number of parses", async () => {
+    const parsesFor = async (length: number) => {
+      let parses = 0;
+      const schema = lists
+        .refine(() => ++parses > 0)
+        .refine((all) => all.flat().filter(({ isRead }) => !isRead).length <= length + 1)
+        .transform((all) => all.map((list) => list.slice(-1)));
+      expect(await updated(schema, unread(length), change)).toBe(
+        json(Array(length).fill([{ isRead: false }])),
+      );
+      return parses;
+    };
+    expect(await parsesFor(80)).toBe(await parsesFor(40));
   });
 
   it("is refused with the name of the list that would lose an item", async () => {
     const schema = lists.transform((all) =>
       all.map((list, at) => (at === 33 ? list.filter(({ isRead }) => !isRead) : list.slice(-1))),
     );
-    const { path } = await copse.create("/forty-lists", json(stored));
+    const { path } = await copse.create("/forty-lists", json(unread(40)));
     await expect(copse.update(defineNode(path, schema), change)).rejects.toThrow(
       "value[33] would not be read",
     );
