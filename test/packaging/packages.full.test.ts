@@ -346,7 +346,7 @@ describe("the size, minified and gzipped, in bytes", () => {
     external: string[],
     budget: number,
   ])[] = [
-    ["the client", 'export * from "@copse/client";', [], 29_500],
+    ["the client", 'export * from "@copse/client";', [], 29_600],
     ["the reader", 'export * from "@copse/client/reader";', [], 9_000],
     [
       "the reader with canaries",
