@@ -390,7 +390,8 @@ describe("large states and slow readers", () => {
     await writer.ask({ op: "set", path: top, data: "x".repeat(1_000_000) });
     // It sends no ping, so its session has to last until it has read 120 MB.
     await reader.cut();
-    reader = await RawClient.connect(hub.url, { timeoutMs: 60_000 });
+    reader = await RawClient.connect(hub.url, { timeout: 60_000 });
+    expect(reader.session["session"].timeout).toBe(60_000);
     reader.socket.pause();
     reader.sendAll(Array.from({ length: 120 }, () => ({ op: "get", path: top })));
     const before = process.memoryUsage().rss;
