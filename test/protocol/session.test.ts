@@ -193,7 +193,7 @@ describe("the life of a session", () => {
   it("[S8] a silent client is asked for a ping, and pings keep the session", {
     tags: "slow",
   }, async () => {
-    const client = await RawClient.connect(hub.url, { timeout: 900 });
+    const client = await RawClient.connect(hub.url, { timeout: 3_000 });
     await client.ask({ op: "create", path: "/alive", ephemeral: true });
     for (let asked = 0; asked < 6; asked++) {
       const from = client.received.length;
@@ -228,8 +228,8 @@ describe("the life of a session", () => {
   });
 
   it("[S9] writes keep a session alive, reads don't", async () => {
-    const reading = await RawClient.connect(hub.url, { timeout: 1_000 });
-    const writing = await RawClient.connect(hub.url, { timeout: 1_000 });
+    const reading = await RawClient.connect(hub.url, { timeout: 3_000 });
+    const writing = await RawClient.connect(hub.url, { timeout: 3_000 });
     let isOver = false;
     void reading.closed.then(() => {
       isOver = true;

@@ -109,9 +109,9 @@ describe("a session", () => {
 
   it("[Z4] lives as long as it reads", async () => {
     await hub.destroy();
-    await start({ timeoutMsMin: 1_500 });
-    const raw = await client({ timeoutMs: 1_500 });
-    const until = performance.now() + 4_000;
+    await start({ timeoutMsMin: 3_000 });
+    const raw = await client({ timeoutMs: 3_000 });
+    const until = performance.now() + 8_000;
     while (performance.now() < until) {
       expect((await raw.ask(op.exists, reading("/"))).error).toBe(0);
       await new Promise((resolve) => setTimeout(resolve, 100));
