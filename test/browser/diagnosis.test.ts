@@ -158,11 +158,9 @@ async function hangDisk(): Promise<void> {
 async function fillDisk(): Promise<void> {
   await members[2]!.kill9();
   await page.getByRole("link", { name: "Member 3 is down" }).waitFor();
-  expect(
-    await page
-      .getByRole("link", { name: "2 of 3 members" })
-      .getAttribute("class", { timeout: 500 }),
-  ).toBe("bad");
+  // The header must agree with the overview at once, and `evaluateAll` doesn't wait.
+  const count = page.getByRole("link", { name: "2 of 3 members" });
+  expect(await count.evaluateAll((links) => links.map((link) => link.className))).toEqual(["bad"]);
   change(configs[2]!, { diskReserveBytes: 2 ** 50 });
   members[2] = await serveFolder(configs[2]!);
   await expectProblem(/The disk of member 3 is nearly full/, /ensemble/);

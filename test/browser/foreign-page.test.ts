@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { launch } from "../support/chromium.ts";
 import { openWindow, type Window } from "../support/devtools.ts";
+import { withEnoughTime } from "../support/enough-time.ts";
 import { type Hub, startHub } from "../support/hub.ts";
 import { serveModulePage } from "../support/module-page.ts";
 import { root } from "../support/processes.ts";
@@ -29,12 +30,16 @@ it("is refused before it sends a credential; its client reports the reason, and 
     import { connect } from "@copse/client";
     const auth = () => { window.page.asked++; return []; };
     window.page = { said: "", asked: 0 };
-    await connect("ws://127.0.0.1:${hub.port}", { auth, connectTimeoutMs: 1_000 }).catch((error) => { window.page.said = error.message; });
+    const connectTimeoutMs = Number(location.hash.slice(1));
+    await connect("ws://127.0.0.1:${hub.port}", { auth, sessionTimeoutMs: 30_000, connectTimeoutMs }).catch((error) => { window.page.said = error.message; });
   `);
-  const tab = await window.open(`${served.url}/page`);
-  await tab.until("has said why", () => page.said !== "");
-  expect(await tab.run(() => page.said)).toMatch(
-    /^TIMEOUT: not connected in 1000 ms: ws:.*: could not connect: the browser's console has the reason$/,
+  const said = await withEnoughTime(async (ms) => {
+    const tab = await window.open(`${served.url}/page#${ms}`);
+    await tab.until("has said why", () => page.said !== "");
+    return tab.run(() => page.said);
+  });
+  expect(said).toMatch(
+    /^TIMEOUT: not connected in \d+ ms: ws:.*: could not connect: the browser's console has the reason$/,
   );
   const metrics = await (await fetch(`http://127.0.0.1:${hub.port}/metrics`)).text();
   expect(

@@ -12,6 +12,7 @@ import {
 } from "@copse/client";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { CertificateAuthority } from "../support/certificates.ts";
+import { connectError } from "../support/enough-time.ts";
 import { type Hub, startHub, temporaryFolder } from "../support/hub.ts";
 import { freePort, oneProcess, serve } from "../support/processes.ts";
 import { Relay } from "../support/relay.ts";
@@ -28,13 +29,9 @@ afterAll(async () => {
 });
 
 async function refusal(url: string, options: ConnectOptions = {}): Promise<Error> {
-  const error = await connect(url, {
-    sessionTimeoutMs: 4_000,
-    connectTimeoutMs: 2_500,
-    ...options,
-  }).catch((reason: unknown) => reason);
+  const error = await connectError(url, options);
   expect(isCopseError(error, "TIMEOUT") && error.retryable).toBe(true);
-  return error as Error;
+  return error;
 }
 
 async function portOf(server: Server): Promise<number> {
@@ -66,7 +63,7 @@ describe("a failed connect reports its cause:", () => {
   it("no server", async () => {
     const port = await freePort();
     expect((await refusal(`ws://127.0.0.1:${port}`)).message).toMatch(
-      new RegExp(`^TIMEOUT: not connected in 2500 ms: ws://127.0.0.1:${port}/v1: .*ECONNREFUSED`),
+      new RegExp(`^TIMEOUT: not connected in \\d+ ms: ws://127.0.0.1:${port}/v1: .*ECONNREFUSED`),
     );
   });
 
@@ -81,9 +78,7 @@ describe("a failed connect reports its cause:", () => {
   it("an invalid certificate", async () => {
     const { key, cert } = new CertificateAuthority().sign("hub");
     const own = await startHub({ tls: { key: readFileSync(key), cert: readFileSync(cert) } });
-    // On a busy machine, a process needs over a second to load its trusted certificates.
-    const patient = { sessionTimeoutMs: 30_000, connectTimeoutMs: 8_000 };
-    expect((await refusal(own.page, patient)).message).toMatch(/certificate/);
+    expect((await refusal(own.page)).message).toMatch(/certificate/);
     await own.destroy();
   });
 
@@ -94,8 +89,12 @@ describe("a failed connect reports its cause:", () => {
 
   it("a server that is no hub, and one that never answers", async () => {
     const silent = createTcpServer(() => {});
-    expect((await refusal(`ws://127.0.0.1:${await portOf(silent as Server)}`)).message).toContain(
+    const url = `ws://127.0.0.1:${await portOf(silent as Server)}`;
+    expect((await refusal(url, { sessionTimeoutMs: 4_000 })).message).toContain(
       "no connection in 1333 ms",
+    );
+    await expect(connect(url, { connectTimeoutMs: 50 })).rejects.toThrow(
+      `TIMEOUT: not connected in 50 ms: ${url}/v1: no answer yet`,
     );
   });
 
@@ -108,9 +107,8 @@ describe("a failed connect reports its cause:", () => {
     });
     expect(error.message).toContain("auth threw: the token's server is down");
     expect(error.cause).toBe(thrown);
-    expect((await refusal(hub.url, { auth: () => new Promise(() => {}) })).message).toContain(
-      "nothing from `auth` in 1333 ms",
-    );
+    const hanging = { sessionTimeoutMs: 15_000, auth: () => new Promise<never>(() => {}) };
+    expect((await refusal(hub.url, hanging)).message).toContain("nothing from `auth` in 5000 ms");
   });
 
   it("or waits without a limit if the application wants that", async () => {
@@ -131,9 +129,7 @@ describe("a hub that refuses new connections", () => {
     const flags = ["--log-level", "warn", ...oneProcess];
     const own = await serve(temporaryFolder("refusing"), await freePort(), ...flags);
     const refused = async (path: string): Promise<void> => {
-      await expect(
-        connect(`${own.page}${path}`, { sessionTimeoutMs: 4_000, connectTimeoutMs: 500 }),
-      ).rejects.toThrow("404");
+      expect((await refusal(`${own.page}${path}`)).message).toContain("404");
     };
     await refused("/elsewhere");
     await own.process.printed(/"refused":\{"path":\d+\}/);

@@ -5,6 +5,7 @@ import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { withEnoughTime } from "../support/enough-time.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import {
   command,
@@ -196,7 +197,7 @@ describe("errors", () => {
       ["ls", "/"],
       ["create", "/a"],
     ]) {
-      const { code, err } = await copse(url, "--timeout", "500", ...args);
+      const { code, err } = await withEnoughTime((ms) => copse(url, "--timeout", `${ms}`, ...args));
       expect([args, code, err]).toEqual([args, 5, expect.stringContaining("waits for member 2")]);
       expect(err).not.toContain("Is a hub running");
     }

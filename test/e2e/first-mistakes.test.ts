@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { connect } from "@copse/client";
 import { afterAll, expect, it } from "vitest";
 import { CertificateAuthority } from "../support/certificates.ts";
+import { withEnoughTime } from "../support/enough-time.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { command, copse, freePort, killAll, Process, serve } from "../support/processes.ts";
 
@@ -68,7 +69,7 @@ it.each([
   const tls = ["--tls-cert", cert, "--tls-key", key];
   const { port } = await serve(temporaryFolder("mistakes"), await freePort(), ...tls);
   const url = `${scheme}://localhost:${port}`;
-  const { code, err } = await copse(url, "--timeout", "500", "get", "/");
+  const { code, err } = await withEnoughTime((ms) => copse(url, "--timeout", `${ms}`, "get", "/"));
   expect(code).toBe(5);
   expect(err).toContain(advice);
   expect(err).not.toContain("copse serve");

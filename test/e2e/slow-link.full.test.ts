@@ -5,6 +5,7 @@
 import { connect, hostPorts } from "@copse/client";
 import { afterEach, expect, it } from "vitest";
 import { startEdge } from "../support/edge.ts";
+import { connectError } from "../support/enough-time.ts";
 import { EtcdProcesses, hasEtcd } from "../support/etcd.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { freePort, killAll, type ServedHub, serve, until } from "../support/processes.ts";
@@ -71,7 +72,7 @@ async function expectReport(quick: ServedHub, slow: { readonly port: number }): 
     console.log(`values were ${unreadyAtMs} ms old when unready, ${ageMs()} ms when marked stale`);
     expect(reader.status.get().isStale).toBe(true);
     const ports = { ...hostPorts, transport };
-    await expect(connect(url, { ports, connectTimeoutMs: 1_000 })).rejects.toThrow("behind");
+    expect((await connectError(url, { ports })).message).toContain("behind");
     expect(await readiness(quick.port)).toMatch(/^200/);
 
     for (const relay of relays) relay.downloadBytesPerSecond = Number.POSITIVE_INFINITY;

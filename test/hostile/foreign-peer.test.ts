@@ -3,6 +3,7 @@
 import { type Copse, connect, isCopseError } from "@copse/client";
 import { Prng } from "@copse/testing/simulation";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { connectError } from "../support/enough-time.ts";
 import { type Hub, startHub } from "../support/hub.ts";
 import type { Message } from "../support/raw-client.ts";
 import { Relay } from "../support/relay.ts";
@@ -115,11 +116,9 @@ describe("a client of a foreign server", () => {
     const peer = await ForeignPeer.start(hub.url, ({ id }) => [
       JSON.stringify({ id, zxid: 1, error: { code: "EINVAL", message } }),
     ]);
-    const error = await connect(peer.url, { connectTimeoutMs: 500 }).catch(
-      (reason: unknown) => reason as Error,
-    );
-    expect((error as Error).message).toContain("EINVAL: nono");
-    expect((error as Error).message.length).toBeLessThan(1_000);
+    const error = await connectError(peer.url);
+    expect(error.message).toContain("EINVAL: nono");
+    expect(error.message.length).toBeLessThan(1_000);
     await peer.stop();
   });
 

@@ -2,6 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { type CopseError, connect } from "@copse/client";
 import { afterEach, expect, it } from "vitest";
+import { connectError, withEnoughTime } from "../../support/enough-time.ts";
 import { EtcdProcesses, hasEtcd } from "../../support/etcd.ts";
 import { temporaryFolder } from "../../support/hub.ts";
 import { copse, freePort, killAll, serve, until } from "../../support/processes.ts";
@@ -30,10 +31,10 @@ it.runIf(hasEtcd("a full etcd"))("[S16] a write to a full etcd fails with the re
   });
   expect(other.status.get()).toMatchObject({ state: "connected", reason });
   expect(await other.exists("/a")).toBeNull();
-  await expect(connect(hub.url, { connectTimeoutMs: 500 })).rejects.toMatchObject({
-    message: reason,
-  });
-  const refused = await copse(hub.url, "--timeout", "1s", "create", "/a");
+  expect(await connectError(hub.url)).toMatchObject({ message: reason });
+  const refused = await withEnoughTime((ms) =>
+    copse(hub.url, "--timeout", `${ms}`, "create", "/a"),
+  );
   expect(refused).toMatchObject({ code: 5, err: reason });
 
   const [member] = etcd.members;

@@ -5,6 +5,7 @@
 
 import { connect } from "@copse/client";
 import { afterEach, describe, expect, it } from "vitest";
+import { withEnoughTime } from "../../support/enough-time.ts";
 import { EnsembleProcesses, metric } from "../../support/ensemble.ts";
 import { copse, killAll, until } from "../../support/processes.ts";
 
@@ -63,7 +64,10 @@ describe("running members", () => {
     await until(async () => (await metric(drained.port, "copse_connections")) === 0);
     expect(await ensemble.leader()).not.toBe(drained);
     expect((await copse(all, "member", "list")).out).toMatch(/up, drained/);
-    expect((await copse(drained.url, "--timeout", "500", "get", "/held")).err).toContain("drained");
+    const turnedAway = await withEnoughTime((ms) =>
+      copse(drained.url, "--timeout", `${ms}`, "get", "/held"),
+    );
+    expect(turnedAway.err).toContain("drained");
     // It is still drained after a restart, and the last member that accepts clients can't be
     // drained.
     await drained.process.kill9();

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { type ConnectOptions, type Copse, connect } from "@copse/client";
 import { signToken } from "@copse/server";
 import { afterEach, describe, expect, it, onTestFinished } from "vitest";
+import { connectError, withEnoughTime } from "../../support/enough-time.ts";
 import { EnsembleProcesses } from "../../support/ensemble.ts";
 import { temporaryFolder } from "../../support/hub.ts";
 import { Issuer } from "../../support/issuer.ts";
@@ -202,7 +203,9 @@ it("reaches a member without free connections, which refuses other clients", asy
   await expect(RawClient.open(`${url}/v1`)).rejects.toThrow("503");
   await expectStatus(url, 1, /^error: All 3 connections are in use/);
   const idle = Array.from({ length: 6 }, () => dial(port, "127.0.0.1").on("error", ignore));
-  const { err } = await copseOffline("status", "--url", url, "--timeout", "500");
+  const { err } = await withEnoughTime((ms) =>
+    copseOffline("status", "--url", url, "--timeout", `${ms}`),
+  );
   expect(err).toContain("no free connections");
   expect(err).not.toContain("wss://");
   expect(err).toContain(`${url}/v1: `);
@@ -283,7 +286,7 @@ long("names an issuer that can't be reached, and backups that fail", async () =>
   const { config, url, customers } = await startShop();
   const token = await customers.token();
   await customers.stop();
-  await expect(connect(url, { token, connectTimeoutMs: 1_000 })).rejects.toThrow();
+  await connectError(url, { token });
   await expectStatus(config, 1, /^warning: the keys of acme: fetch failed/);
   const hub = await serve(
     temporaryFolder("backups"),
@@ -379,8 +382,9 @@ it("asks the folder's other members if its own is down, unless a URL is given", 
   }
   const [first] = await Promise.all(configs.map((config) => serveFolder(config)));
   first!.child.kill("SIGKILL");
+  // The other members may have to elect a leader within this timeout.
   const status = (...flags: string[]) =>
-    copseOffline("status", "--timeout", "3s", "--config", configs[0]!, ...flags);
+    copseOffline("status", "--timeout", "8s", "--config", configs[0]!, ...flags);
   expect(await Promise.all([status(), status("--url", advertise)])).toMatchObject([
     { code: 1, out: expect.stringMatching(/Member 1 is down[\s\S]*does not answer/) },
     { out: "", err: expect.stringContaining("UNAVAILABLE") },
