@@ -197,7 +197,10 @@ describe("errors", () => {
       ["ls", "/"],
       ["create", "/a"],
     ]) {
-      const { code, err } = await withEnoughTime((ms) => copse(url, "--timeout", `${ms}`, ...args));
+      const { code, err } = await withEnoughTime(
+        (ms) => copse(url, "--timeout", `${ms}`, ...args),
+        /Is a hub running/,
+      );
       expect([args, code, err]).toEqual([args, 5, expect.stringContaining("waits for member 2")]);
       expect(err).not.toContain("Is a hub running");
     }

@@ -69,7 +69,12 @@ it.each([
   const tls = ["--tls-cert", cert, "--tls-key", key];
   const { port } = await serve(temporaryFolder("mistakes"), await freePort(), ...tls);
   const url = `${scheme}://localhost:${port}`;
-  const { code, err } = await withEnoughTime((ms) => copse(url, "--timeout", `${ms}`, "get", "/"));
+  // The advice comes from probes of the port, which give these words if they time out.
+  const unanswered = /Is a hub running|no free connections/;
+  const { code, err } = await withEnoughTime(
+    (ms) => copse(url, "--timeout", `${ms}`, "get", "/"),
+    unanswered,
+  );
   expect(code).toBe(5);
   expect(err).toContain(advice);
   expect(err).not.toContain("copse serve");

@@ -2,19 +2,22 @@
  * For tests of the reason that a timeout reports. They wait for the whole timeout, so it should be
  * short, but on a busy machine a short one can expire before the reason arrives.
  *
- * Invariant: only an attempt that got no answer is repeated. A wrong reason fails at once.
+ * Invariant: an attempt is repeated only if its words can mean that no answer came. The command
+ * also says "Is a hub running" for errors that it doesn't know, so that mistake fails a test only
+ * if it lasts. Other wrong reasons fail at once.
  */
 import { type ConnectOptions, connect } from "@copse/client";
 
 type Outcome = string | Error | { readonly err: string };
 
 const timeoutsMs = [500, 2_000, 6_000, 18_000];
-/** The words of the client, and of the command if its own probe of the hub got no answer. */
-const unanswered = /no answer yet|Is a hub running/;
+/** The words of the client, and of the command if its probe of the hub got no answer in a second. */
+const unansweredDefault = /no answer yet|Is a hub running/;
 
 /** Repeats `attempt` with longer timeouts until the server has answered, and returns the last. */
 export async function withEnoughTime<T extends Outcome>(
   attempt: (timeoutMs: number) => Promise<T>,
+  unanswered: RegExp = unansweredDefault,
 ): Promise<T> {
   for (const timeoutMs of timeoutsMs.slice(0, -1)) {
     const outcome = await attempt(timeoutMs);

@@ -108,6 +108,8 @@ describe("a deleted data directory", () => {
           ),
         );
         expect((await fetch(`${hub.page}/readyz`)).status).toBe(503);
+        // A write that was only slow also ends the loop.
+        await expect(writer.create("/late", "", { timeoutMs: 1_000 })).rejects.toThrow();
         const [file, restored] = [join(top, "rescue.snap"), join(top, "restored")];
         expect(await copse(hub.url, "snapshot", "save", file)).toMatchObject({ code: 0 });
         hub.process.child.kill("SIGTERM");
@@ -202,14 +204,15 @@ it("reaches a member without free connections, which refuses other clients", asy
   const leaked = [await client(url), await client(url), await client(url)];
   await expect(RawClient.open(`${url}/v1`)).rejects.toThrow("503");
   await expectStatus(url, 1, /^error: All 3 connections are in use/);
-  const idle = Array.from({ length: 6 }, () => dial(port, "127.0.0.1").on("error", ignore));
-  const { err } = await withEnoughTime((ms) =>
-    copseOffline("status", "--url", url, "--timeout", `${ms}`),
-  );
+  const { err } = await withEnoughTime(async (ms) => {
+    const idle = Array.from({ length: 6 }, () => dial(port, "127.0.0.1").on("error", ignore));
+    const result = await copseOffline("status", "--url", url, "--timeout", `${ms}`);
+    for (const socket of idle) socket.destroy();
+    return result;
+  });
   expect(err).toContain("no free connections");
   expect(err).not.toContain("wss://");
   expect(err).toContain(`${url}/v1: `);
-  for (const socket of idle) socket.destroy();
   await Promise.all(leaked.map((one) => one.close()));
   await expectStatus(url, 0, /1 member/);
 });
