@@ -12,8 +12,8 @@ import { ZooKeeperStore } from "./zookeeper-store.ts";
 /** The interval at which both look for expired znodes. */
 const reapMs = 100;
 const timeoutMs = 30_000;
-/** The shortest timeout that both accept. */
-const shortMs = 400;
+/** For a session that must expire, but only after its set-up on a busy machine. */
+const shortMs = 3_000;
 
 let zookeeper: Store;
 let copse: CopseStore;

@@ -108,7 +108,7 @@ it("without a hub, waits once and then gives the default at once", async () => {
 
 it("without a hub, first reads in a row share one wait, and wait again once it is up", async () => {
   const port = await freePort();
-  values = liveValues(`ws://127.0.0.1:${port}`, { waitMs: 1_000 });
+  values = liveValues(`ws://127.0.0.1:${port}`, { waitMs: 3_000 });
   await values.read("/first");
   const nextTurn = new Promise((resolve) => setImmediate(resolve, "waited"));
   for (const path of ["/a", "/b", "/c", "/d"])

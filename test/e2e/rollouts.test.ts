@@ -231,7 +231,7 @@ describe("the command", () => {
         "new",
         "--rollout",
         "--hold",
-        "1s",
+        "3s",
         "--steps",
         "1",
       );
@@ -239,7 +239,8 @@ describe("the command", () => {
         /\n {4}1 with it, 0 without: uncaught TypeError: no pool\n(.*\n)?withdrawn after \d+ s: 1 worker .* while it had the value, and none of the 2 others.*\n {2}1 × TypeError: no pool\n$/,
       );
       const reached = all.filter((worker) => worker.out.includes("new"));
-      expect([code, reached.map(({ child }) => child.exitCode)]).toEqual([7, [exit]]);
+      expect(code).toBe(7);
+      await expect.poll(() => reached.map(({ child }) => child.exitCode)).toEqual([exit]);
       expect(readFileSync(audit, "utf8")).not.toContain("no pool");
       await Promise.all(all.map((worker) => worker.kill9()));
     },

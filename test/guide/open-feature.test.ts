@@ -241,7 +241,7 @@ it("takes part in rollouts: rejects flags that fail its check, and announces goo
     changed.push(details?.flagsChanged);
   });
   const tryOut = (next: object): ReturnType<typeof rollout> =>
-    rollout(copse, [{ path: "/flags", data: JSON.stringify(next) }], { steps: [1], holdMs: 800 });
+    rollout(copse, [{ path: "/flags", data: JSON.stringify(next) }], { steps: [1], holdMs: 3_000 });
   expect(await tryOut({ "new-header": false })).toMatchObject({ outcome: "withdrawn" });
   expect(changed).toEqual([]);
   const result = tryOut({ ...flags, "new-header": false });

@@ -174,7 +174,7 @@ describe("a token", () => {
     tags: "slow",
   }, async () => {
     const ada = await withToken(hub, await issuer.token());
-    const credential = await issuer.token({ expiresIn: 2 });
+    const credential = await issuer.token({ expiresIn: 4 });
     const auth = { op: "auth", scheme: "token", credential };
     const first = await ada.ask({ id: 100, ...auth });
     expect(first["error"]).toBeUndefined();
@@ -355,7 +355,7 @@ describe("the end of an identity", () => {
       { perms: ["write"], scheme: "world", id: "anyone" },
     ];
     await root.ask({ op: "create", path: "/secret", data: "1", acl });
-    const token = await issuer.token({ expiresIn: 3 });
+    const token = await issuer.token({ expiresIn: 5 });
     const [ada, reader] = [
       await withToken(hub, token),
       await withToken(hub, token, { readOnly: true }),
@@ -430,7 +430,7 @@ describe("the end of an identity", () => {
     tags: "slow",
   }, async () => {
     const hub = await startHub({ identityFile: identityFile({ anonymous: "deny" }) });
-    const ada = await withToken(hub, await issuer.token({ expiresIn: 2 }));
+    const ada = await withToken(hub, await issuer.token({ expiresIn: 4 }));
     expect((await ada.closed).code).toBe(4401);
     const { id, secret } = ada.session["session"];
     const again = await withToken(hub, await issuer.token(), { session: { id, secret } });

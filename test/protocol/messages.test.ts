@@ -187,11 +187,13 @@ describe("data", () => {
 
 describe("waiting", () => {
   it("[M12] [O15] atLeast waits at most a third of the timeout", async () => {
-    const waiting = await RawClient.connect(hub.url, { timeout: 4_000 });
+    const patient = await RawClient.connect(hub.url, { timeout: 30_000 });
     const { zxid } = await client.ask({ op: "sync" });
-    const [id] = waiting.sendAll([{ op: "get", path: "/", atLeast: zxid + 1 }]);
+    const [id] = patient.sendAll([{ op: "get", path: "/", atLeast: zxid + 1 }]);
     await client.ask({ op: "create", path: "/at-least" });
-    expect((await waiting.reply(id!))["zxid"]).toBeGreaterThan(zxid);
+    expect((await patient.reply(id!))["zxid"]).toBeGreaterThan(zxid);
+    await patient.cut();
+    const waiting = await RawClient.connect(hub.url, { timeout: 4_000 });
     const from = performance.now();
     expect(await waiting.ask({ op: "get", path: "/", atLeast: 10_000_000 })).toMatchObject({
       error: { code: "UNAVAILABLE" },

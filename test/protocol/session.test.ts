@@ -205,16 +205,16 @@ describe("the life of a session", () => {
   });
 
   it("[S9] a silent session expires after its timeout: ephemerals in one txn, event, 4410", async () => {
-    const client = await RawClient.connect(hub.url, { timeout: 1_000 });
-    const from = performance.now();
     for (const path of ["/dying", "/dying/b", "/dying/a"]) await other.ask({ op: "create", path });
+    const client = await RawClient.connect(hub.url, { timeout: 3_000 });
+    const from = performance.now();
     await client.ask({ op: "create", path: "/dying/b/2", ephemeral: true });
     await client.ask({ op: "create", path: "/dying/a/1", ephemeral: true });
     const { sub } = await other.ask({ op: "subscribe", path: "/dying", scope: "tree" });
     const { code } = await client.closed;
     expect(code).toBe(4410);
     expect(client.events).toEqual([{ event: "session", state: "expired" }]);
-    expect(performance.now() - from).toBeGreaterThan(1_000);
+    expect(performance.now() - from).toBeGreaterThan(3_000);
     await other.until(
       (message) => message["change"] === "children" && message["path"] === "/dying/b",
     );

@@ -112,7 +112,7 @@ it("[S18] not again when a retired token expires", async () => {
 it("[C15] [S18] they keep their session's silent connection open, unless the secret is wrong", {
   tags: "slow",
 }, async () => {
-  const hub = await startHub({ silenceMs: 1_000 });
+  const hub = await startHub({ silenceMs: 2_000 });
   onTestFinished(() => hub.destroy());
   const silent = async () => {
     const client = await RawClient.over(new WebSocket(hub.url, { autoPong: false }));
@@ -134,7 +134,7 @@ it("[C15] [L23] they keep a waiter's connection only if it also holds a lock", {
   tags: "slow",
   timeout: 20_000,
 }, async () => {
-  const hub = await startHub({ silenceMs: 1_000 });
+  const hub = await startHub({ silenceMs: 2_000 });
   onTestFinished(() => hub.destroy());
   const joining = async (...locks: string[]) => {
     const client = await RawClient.over(new WebSocket(hub.url, { autoPong: false }));

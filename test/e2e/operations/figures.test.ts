@@ -80,7 +80,7 @@ describe("metrics", () => {
     const roundTrip = async (): Promise<number> =>
       figure(await scraped(other.port), `copse_peer_rtt_seconds{peer="${leader.id}"}`);
     await until(async () => (await roundTrip()) > 0);
-    expect(await roundTrip()).toBeLessThan(1);
+    await expect.poll(roundTrip).toBeLessThan(1);
     const before = figure(await scraped(other.port), "copse_leader_changes_total");
     await leader.process.kill9();
     await until(

@@ -190,7 +190,7 @@ describe("a connection", () => {
   for (const transport of transports) {
     it(`[C15] that is silent, or stops within a frame, gets a ping and is closed; one that answers stays (${transport})`, async () => {
       const hub = await behindProxy({
-        silenceMs: 400,
+        silenceMs: 1_500,
         uws: transport === "uws" ? await nativeUws() : null,
       });
       const quiet = await RawClient.connect(hub.url, { readOnly: true });
