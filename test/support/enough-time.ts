@@ -11,7 +11,7 @@ import { type ConnectOptions, connect } from "@copse/client";
 type Outcome = string | Error | { readonly err: string };
 
 const timeoutsMs = [500, 2_000, 6_000, 18_000];
-/** The words of the client, and of the command if its probe of the hub got no answer in a second. */
+/** The words of the client, and of the command if its probe got no answer in a second. */
 const unansweredDefault = /no answer yet|Is a hub running/;
 
 /** Repeats `attempt` with longer timeouts until the server has answered, and returns the last. */
