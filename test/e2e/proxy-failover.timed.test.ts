@@ -52,12 +52,12 @@ describe.runIf(isHere).each(proxies)("behind %s", (proxy) => {
       for (const [, holders] of all) await holders.printed(/ready/);
       for (const [, holders] of all) holders.child.stdin!.write("\n");
       await fail(site, member);
-      const lost: Record<string, number> = {};
+      const lost: Record<string, string[]> = {};
       for (const [kind, holders] of all) {
         holders.child.stdin!.write("\n");
-        lost[kind] = Number((await holders.printed(/lost (\d+)\n/))[1]);
+        lost[kind] = JSON.parse((await holders.printed(/lost (.*)\n/))[1]!);
       }
-      expect(lost).toEqual({ fallback: 0, idle: 0, bound: 0 });
+      expect(lost).toEqual({ fallback: [], idle: [], bound: [] });
       await site.copse(other, "set", "/config", "changed");
       await idle.printed(/reads changed/, 120_000);
     },
@@ -76,9 +76,12 @@ describe.runIf(isHere).each(proxies)("behind %s", (proxy) => {
     for (const one of visits) expect(await one).toEqual(new Set(["200"]));
     await failures["is killed"](site, "1");
     failures["loses its machine"](site, "2");
+    // Some of these use the proxy's kept connections to the lost machine, and must still end.
+    const early = visit();
     await site.untilUnready("3");
     // The proxy's checks can notice the lost machine later than member 3 does.
     await expect.poll(visit).toEqual(new Set(["200"]));
     expect(await visit()).toEqual(new Set(["200"]));
+    for (const status of await early) expect(status).toMatch(/^(200|50[234])$/);
   });
 });

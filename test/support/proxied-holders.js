@@ -1,6 +1,6 @@
 /**
  * Clients of one kind that hold locks at one member behind a proxy. A first line of input announces
- * that member's failure. After a second, they report how many locks they have lost.
+ * that member's failure. After a second, they report the error of each lost lock.
  */
 import { writeSync } from "node:fs";
 import https from "node:https";
@@ -81,4 +81,7 @@ await lines.next();
 if (kind === "bound") Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 8_000);
 await lines.next();
 const outcomes = await Promise.allSettled(checks.map((check) => check()));
-say(`lost ${outcomes.filter(({ status }) => status === "rejected").length}`);
+const reasons = outcomes
+  .filter(({ status }) => status === "rejected")
+  .map((one) => `${one.reason}`);
+say(`lost ${JSON.stringify(reasons)}`);

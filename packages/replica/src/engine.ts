@@ -33,6 +33,11 @@ export interface Engine extends Order, Consensus {
   readonly term: number;
   readonly committed: number;
   readonly coordinates: boolean;
+  /**
+   * True after an election timeout without a message from a leader or, as the leader, from a
+   * quorum. Absent if the engine has no heartbeats that are frequent enough to tell.
+   */
+  readonly isCutOff?: boolean;
   readonly unreadable: number;
   readonly syncTimes: SyncTimes;
   /** Null without a log. */

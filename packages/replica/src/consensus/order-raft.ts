@@ -38,6 +38,7 @@ import { slowSyncMs } from "../trace.ts";
 import { Configurations } from "./configurations.ts";
 import { EarlyElection } from "./early-election.ts";
 import { LeaderCount } from "./leader-count.ts";
+import { QuorumContact } from "./quorum-contact.ts";
 import { type RaftOrderOptions, type RaftOrderState, raftOptions } from "./raft-settings.ts";
 import { Refusals } from "./refusals.ts";
 import { RepeatedAcks } from "./repeated-acks.ts";
@@ -68,6 +69,7 @@ export class RaftOrder implements Engine {
   readonly #leaders: LeaderCount;
   readonly #exchange: SnapshotExchange;
   readonly #earlyElection: EarlyElection;
+  readonly #contact: QuorumContact;
   /** The linked members whose build knows early commit. */
   readonly #takingOffers: Set<MemberId> = new Set();
   #withheld: readonly MemberId[] = [];
@@ -99,6 +101,7 @@ export class RaftOrder implements Engine {
       start,
     );
     this.#raft = raft;
+    this.#contact = new QuorumContact(raft);
     this.#exchange = new SnapshotExchange({
       ...state,
       onSent: (to, isTaken) => raft.reportSnapshot(to, isTaken),
@@ -149,6 +152,10 @@ export class RaftOrder implements Engine {
    */
   get coordinates(): boolean {
     return this.#raft.role === "leader" && this.#raft.log.term(this.#given) === this.#raft.term;
+  }
+
+  get isCutOff(): boolean {
+    return this.#contact.silentTicks >= this.#options.times.electionTicks;
   }
 
   get unsynced(): Unsynced {
@@ -245,6 +252,7 @@ export class RaftOrder implements Engine {
     const ack = this.#acks.release();
     if (ack !== null) this.#send(ack);
     this.#ticks++;
+    this.#contact.tick();
     const slowdown = this.#electionSlowdown;
     if (this.#ticks % Math.ceil(slowdown / timeoutToEarly) === 0) this.#raft.tick();
     if (!this.#stores.isFull && this.#raft.transferee === nobody)
@@ -280,6 +288,7 @@ export class RaftOrder implements Engine {
 
   receive(peer: string, received: PeerMessage): void {
     const from = Number(peer);
+    this.#contact.heard(from);
     if (received.kind === "status")
       return this.#refusals.heard(from, received.refusals, from === this.#raft.lead);
     if (received.kind !== "raft")
@@ -298,6 +307,7 @@ export class RaftOrder implements Engine {
   lost(peer: string): void {
     const member = Number(peer);
     this.#takingOffers.delete(member);
+    this.#contact.lost(member);
     this.#exchange.lost(member);
     this.#raft.reportUnreachable(member);
     if (this.#raft.lead !== member || this.#raft.role !== "follower") return;

@@ -9,6 +9,7 @@ import { closeCode, type Refusal, refuse } from "@copse/protocol";
 import type { Tree } from "@copse/tree";
 import type { Connection } from "../connections/connection.ts";
 import { type DataLoss, dataLossText } from "../data-loss.ts";
+import type { Engine } from "../engine.ts";
 import type { Ensemble } from "../ensemble/ensemble.ts";
 import type { EngineMove } from "../ensemble/migration.ts";
 import type { Coordinator } from "../order/coordinator.ts";
@@ -29,6 +30,7 @@ export interface AvailabilityState {
   readonly dataLoss: Pick<DataLoss, "hasHappened">;
   readonly clock: Clock;
   readonly coordinator: Coordinator;
+  readonly order: Pick<Engine, "isCutOff">;
   readonly proposals: Pick<Proposals, "forget">;
   readonly connections: Iterable<Connection>;
   readonly ensemble: Pick<Ensemble, "isRemoved" | "isDrained" | "limping" | "waitsFor">;
@@ -116,8 +118,13 @@ export class Availability {
     return this.refusal(isReadOnly) ?? (stall === null ? null : refuse("UNAVAILABLE", stall));
   }
 
-  /** Call it once for each attempt to resume a session. */
+  /**
+   * Call it once for each attempt to resume a session. Its client may have only a sixth of the
+   * timeout left, so it can't wait for `orphanMs` at a member that is cut off. The refusal comes
+   * before the move is proposed: a late move would take the session from its next connection.
+   */
   resumeRefusal(session: string): Refusal | null {
+    if (this.#state.order.isCutOff === true) return noCoordinator;
     return this.#referrals.refuses(session) ? this.draining : null;
   }
 
