@@ -130,6 +130,14 @@ it("a Caddyfile keeps an operator's own policy and checks", () => {
   );
 });
 
+it("a Caddyfile gets a timeout for answers, unless it has its own", () => {
+  const { text } = proxyFileOf(planOf({ advertise: exposed[1], proxy: "caddy", members: "a,b" }))!;
+  expect(text.match(/response_header_timeout 60s/g)).toHaveLength(2);
+  expect(withMembers(text.replace(/.*response_header_timeout.*\n/g, ""), (all) => all)).toBe(text);
+  const edited = text.replaceAll("timeout 60s", "timeout 5m");
+  expect(withMembers(edited, (all) => all)).toBe(edited);
+});
+
 it("a Caddyfile gets a member after caddy fmt, and keeps its format and its own lines", async () => {
   if (!mayUse("caddy fmt", ["caddy", "caddy"])) return;
   const top = temporaryFolder("host-files");

@@ -22,6 +22,12 @@ const affinity = [
   "@copse_http not header Sec-WebSocket-Version *",
   "request_header @copse_http Copse-Affinity {remote_host}",
 ];
+/**
+ * Caddy has no default, so a request on a kept connection to a lost machine would wait until TCP
+ * gives up. The hub's longest wait is 55 s.
+ */
+const answerTimeout = "response_header_timeout 60s";
+const poolSize = `keepalive_idle_conns_per_host ${idleConnectionsMax}`;
 const fallbackMatcher = "@no_ready_member";
 /** Only errors before a member has seen the request, so that no write is repeated. */
 const unsentErrors = '`{err.message}.matches("^(no upstreams|dial )")`';
@@ -45,22 +51,22 @@ export function changeCaddy(lines: string[], change: MembersChange): boolean {
   const step = indent.slice(outerIndent.length);
   const transport = inner.some((line) => /^transport\s/.test(codeOf(line)))
     ? []
-    : [
-        "transport http {",
-        `${step}keepalive ${idleTimeout}`,
-        `${step}keepalive_idle_conns_per_host ${idleConnectionsMax}`,
-        "}",
-      ];
+    : ["transport http {", `${step}keepalive ${idleTimeout}`, step + poolSize, "}"];
   const [from, to] = addresses.length > 1 ? ["ip_hash", byHeader] : [byHeader, "ip_hash"];
   const kept = inner
     .filter((line) => !ownChecks.test(codeOf(line)))
     .map((line) => (codeOf(line) === `lb_policy ${from}` ? line.replace(from, to) : line));
   const isUnset = (setting: string): boolean =>
     !kept.some((line) => codeOf(line).split(/\s/)[0] === setting.split(" ")[0]);
+  const common = [...kept, ...transport.map((line) => indent + line)];
+  // Only in the transport that copse has written.
+  const pool = common.findIndex((line) => codeOf(line) === poolSize);
+  if (pool >= 0 && isUnset(answerTimeout))
+    common.splice(pool + 1, 0, indent + step + answerTimeout);
   const blockOf = (first: readonly string[], settings: readonly string[]): string[] => [
     `${outerIndent}${["reverse_proxy", ...first, ...addresses].join(" ")} {`,
-    ...kept,
-    ...[...transport, ...settings.filter(isUnset)].map((line) => indent + line),
+    ...common,
+    ...settings.filter(isUnset).map((line) => indent + line),
     `${outerIndent}}`,
   ];
   // `/readyz` is on the operators' port, and every member answers a plain GET of `/v1` with 426.
