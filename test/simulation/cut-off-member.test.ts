@@ -7,7 +7,7 @@ const sessionTimeoutMs = 10_000;
 const seeds = [1, 2, 3, 4, 5];
 
 /** Idle clients of one member, spread over the time between two pings, behind a plain balancer. */
-async function startHub(seed: number, role: "leader" | "follower") {
+async function startHub(seed: number, role: "leader" | "follower", timeoutMs = sessionTimeoutMs) {
   const world = new World(seed);
   const advance = (ms: number) => world.run(world.now + ms);
   const refusals: string[] = [];
@@ -37,8 +37,10 @@ async function startHub(seed: number, role: "leader" | "follower") {
     let dials = 0;
     const transport: typeof ports.transport = (_, events) =>
       ports.transport(`ws://member-${turns[dials++ % turns.length]}/v1`, events);
-    clients.push(new Copse(["ws://hub"], { sessionTimeoutMs, ports: { ...ports, transport } }));
-    await advance(sessionTimeoutMs / 3 / 20);
+    clients.push(
+      new Copse(["ws://hub"], { sessionTimeoutMs: timeoutMs, ports: { ...ports, transport } }),
+    );
+    await advance(timeoutMs / 3 / 20);
   }
   await advance(300);
   expect(new Set(clients.map(({ state }) => state))).toEqual(new Set(["connected"]));
@@ -54,17 +56,21 @@ async function startHub(seed: number, role: "leader" | "follower") {
 }
 
 it.each([
-  ["follower", "all others"],
-  ["follower", "the leader"],
-  ["leader", "all others"],
-] as const)("[S2] no session is lost if its %s is cut off from %s", async (role, from) => {
-  for (const seed of seeds) {
-    const hub = await startHub(seed, role);
-    hub.cut(from === "the leader" ? [hub.leader] : hub.others);
-    await hub.advance(sessionTimeoutMs);
-    expect(hub.lost(), `seed ${seed}`).toBe(0);
-  }
-});
+  [10_000, "follower", "all others"],
+  // It looks like an election, so this member refuses only after S16's time.
+  [15_000, "follower", "the leader"],
+  [10_000, "leader", "all others"],
+] as const)(
+  "[S2] no session of %i ms is lost if its %s is cut off from %s",
+  async (timeoutMs, role, from) => {
+    for (const seed of seeds) {
+      const hub = await startHub(seed, role, timeoutMs);
+      hub.cut(from === "the leader" ? [hub.leader] : hub.others);
+      await hub.advance(timeoutMs);
+      expect(hub.lost(), `seed ${seed}`).toBe(0);
+    }
+  },
+);
 
 it("[S2] a resume waits for the election after a leader's crash", async () => {
   const hub = await startHub(1, "follower");
@@ -72,6 +78,17 @@ it("[S2] a resume waits for the election after a leader's crash", async () => {
   hub.ensemble.clients.drop(null);
   await hub.advance(sessionTimeoutMs);
   expect([hub.lost(), hub.refusals]).toEqual([0, []]);
+});
+
+it("[S2] a resume waits for the election after a leader has frozen", async () => {
+  for (const seed of seeds) {
+    const hub = await startHub(seed, "follower");
+    hub.ensemble.node(hub.leader).pause(2 * sessionTimeoutMs);
+    await hub.advance(1_000);
+    hub.ensemble.clients.drop(null);
+    await hub.advance(sessionTimeoutMs);
+    expect([hub.lost(), hub.refusals], `seed ${seed}`).toEqual([0, []]);
+  }
 });
 
 it.each(["leader", "follower"] as const)(

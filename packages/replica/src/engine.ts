@@ -34,8 +34,8 @@ export interface Engine extends Order, Consensus {
   readonly committed: number;
   readonly coordinates: boolean;
   /**
-   * True after an election timeout without a message from a leader or, as the leader, from a
-   * quorum. Absent if the engine has no heartbeats that are frequent enough to tell.
+   * True if the last contact with a leader or a quorum is at least an election timeout ago.
+   * Absent if the engine has no heartbeats that are frequent enough to tell.
    */
   readonly isCutOff?: boolean;
   readonly unreadable: number;

@@ -1,11 +1,11 @@
 /**
- * How long a member has not heard from those that it needs for a write: a follower from its leader,
- * and a leader from a quorum. Raft itself takes up to two election timeouts to notice that.
+ * How long a member has heard from neither its leader nor a quorum. That tells a member that is cut
+ * off from one in an election, which still gets the statuses of the other voters.
  *
  * It counts ticks, so a pause of this process is no silence of the others. Safety never depends on
  * it.
  */
-import { jointCommitted, type MemberId, nobody, type Raft } from "@copse/raft";
+import { jointCommitted, type MemberId, type Raft } from "@copse/raft";
 
 export class QuorumContact {
   readonly #raft: Raft;
@@ -40,10 +40,10 @@ export class QuorumContact {
 
   get #lastContact(): number {
     const { id, lead, members } = this.#raft;
-    if (lead === nobody) return this.#contactAt;
+    if (members.voters[0].size === 0) return this.#contactAt;
     const heardAt = (member: MemberId): number =>
       member === id ? this.#ticks : (this.#heardAt.get(member) ?? 0);
-    const at = lead === id ? jointCommitted(members.voters, heardAt) : heardAt(lead);
-    return Math.max(this.#contactAt, at);
+    const leaderAt = this.#heardAt.get(lead) ?? 0;
+    return Math.max(this.#contactAt, leaderAt, jointCommitted(members.voters, heardAt));
   }
 }
