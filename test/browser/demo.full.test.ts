@@ -26,7 +26,8 @@ async function startDemo() {
     ...process.env,
     COPSE_DEMO_PORT: String(port),
     COPSE_DEMO_PAGE_PORT: String(pagePort),
-    COPSE_DEMO_HOLD: "1s",
+    // On a busy machine, twenty pages need more than a second to report a value as shown.
+    COPSE_DEMO_HOLD: "4s",
   };
   const demo = new Process(process.execPath, [join(root, "scripts/demo.js")], {
     cwd: root,

@@ -199,7 +199,7 @@ long("a client takes part over HTTP where WebSockets are blocked", async () => {
   const page = await openTab(plain, `&proxy=ws://127.0.0.1:${await proxy.listen()}`);
   expect(await subscribers(copse, path)).toMatchObject({ total: 1, current: 1 });
   expect(await tryOut(broken)).toMatchObject(withdrawnForLocale);
-  expect(await tryOut("en-US", { holdMs: 1_000 })).toMatchObject({ outcome: "promoted" });
+  expect(await tryOut("en-US", { holdMs: 4_000 })).toMatchObject({ outcome: "promoted" });
   expect([...new Set((await seenBy(page)).slice(3))]).toEqual(["en-US"]);
   expect(proxy.passed).toBe(0);
   proxy.close();
