@@ -30,7 +30,7 @@ export function updateFolder(top: string, { output }: SharedFlags): void {
   if (proxy !== null)
     changes.set(
       proxy,
-      "clients avoid a member that is not ready, and none can make the proxy drop a member. Connections to the hub are reused. Requests to a lost machine time out. Reload the proxy",
+      "clients avoid a member that is not ready, and none can make the proxy drop a member. Connections to the hub are reused. Reload the proxy",
     );
   for (const member of hub.members) {
     const { config: file, identity, folder } = member;
