@@ -655,3 +655,30 @@ describe("an update that shortens many lists", () => {
     );
   });
 });
+
+describe("an update of a list whose rule forbids the dropped item's old state", () => {
+  const keys = z.array(z.object({ id: z.number(), isActive: z.boolean() }));
+  const active = (list: Any) => list.filter(({ isActive }: Any) => isActive);
+  const atMostOne = keys.refine((list) => active(list).length <= 1);
+  const exactlyOne = keys.refine((list) => active(list).length === 1);
+  const first = { id: 1, isActive: true, h: 1 };
+  const second = { id: 2, isActive: false, h: 2 };
+  const third = { id: 3, isActive: true };
+  const rotate = (old: Any) => [...old.map((key: Any) => ({ ...key, isActive: false })), third];
+
+  it.each([
+    ["at most one", atMostOne],
+    ["exactly one", exactlyOne],
+  ])("is stored if a cap drops it: %s active item", async (_, rule) => {
+    const schema = rule.transform((list) => list.slice(-2));
+    expect(await updated(schema, [first, second], rotate)).toBe(json([second, third]));
+  });
+
+  it("is refused if a filter drops it", async () => {
+    const { path } = await copse.create("/filtered-keys", json([first]));
+    await expect(
+      copse.update(defineNode(path, atMostOne.transform(active)), rotate),
+    ).rejects.toThrow("value would not be read");
+    expect((await copse.get(path)).data).toBe(json([first]));
+  });
+});
