@@ -674,11 +674,14 @@ describe("an update of a list whose rule forbids the dropped item's old state", 
     expect(await updated(schema, [first, second], rotate)).toBe(json([second, third]));
   });
 
-  it("is refused if a filter drops it", async () => {
-    const { path } = await copse.create("/filtered-keys", json([first]));
-    await expect(
-      copse.update(defineNode(path, atMostOne.transform(active)), rotate),
-    ).rejects.toThrow("value would not be read");
+  it.each([
+    ["at most one", atMostOne],
+    ["exactly one", exactlyOne],
+  ])("is refused if a filter drops it: %s active item", async (name, rule) => {
+    const { path } = await copse.create(`/filtered ${name}`, json([first]));
+    await expect(copse.update(defineNode(path, rule.transform(active)), rotate)).rejects.toThrow(
+      "value would not be read",
+    );
     expect((await copse.get(path)).data).toBe(json([first]));
   });
 });
