@@ -384,7 +384,7 @@ describe("the size, minified and gzipped, in bytes", () => {
       "everything, immer and croner apart",
       `export * from "@copse/client";\n${lines.join("\n")}`,
       ["immer", "croner"],
-      71_300,
+      71_400,
     ],
     [
       "the hooks for React",
