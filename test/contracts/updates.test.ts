@@ -8,7 +8,7 @@ import { TestEnsemble } from "@copse/testing";
 import fc from "fast-check";
 import { produce } from "immer";
 import * as v from "valibot";
-import { beforeAll, describe, expect, it } from "vitest";
+import { beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { z } from "zod";
 import { isFull, sized } from "../support/sizes.ts";
 
@@ -683,5 +683,17 @@ describe("an update of a list whose rule forbids the dropped item's old state", 
       "value would not be read",
     );
     expect((await copse.get(path)).data).toBe(json([first]));
+  });
+
+  it("leaves no unhandled rejection if the rule throws", async () => {
+    const unhandled = vi.fn();
+    process.on("unhandledRejection", unhandled);
+    onTestFinished(() => void process.off("unhandledRejection", unhandled));
+    const schema = keys.transform((list) => {
+      if (active(list).length > 1) throw new Error("two keys are active");
+      return list.slice(-2);
+    });
+    expect(await updated(schema, [first, second], rotate)).toBe(json([second, third]));
+    expect(unhandled).not.toHaveBeenCalled();
   });
 });

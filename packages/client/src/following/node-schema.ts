@@ -104,7 +104,11 @@ export function defineNode<T = unknown>(
   const check = (value: unknown): T => {
     if (schema === undefined) return value as T;
     const result = schema["~standard"].validate(value);
-    if (result instanceof Promise) throw new TypeError("defineNode needs a synchronous schema");
+    if (result instanceof Promise) {
+      // Zod returns a rejected promise if a transform throws, which would end a Node process.
+      result.catch(() => {});
+      throw new TypeError("defineNode needs a synchronous schema");
+    }
     if (result.issues === undefined) return result.value;
     throw new CopseError("SCHEMA", result.issues[0]?.message ?? "does not fit the schema", {
       path,
