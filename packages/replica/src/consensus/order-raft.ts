@@ -303,7 +303,7 @@ export class RaftOrder implements Engine {
       this.#step(message, touched);
   }
 
-  /** Prepares an election if the leader is lost. */
+  /** Begins an election if the leader is lost. */
   lost(peer: string): void {
     const member = Number(peer);
     this.#takingOffers.delete(member);
@@ -312,7 +312,7 @@ export class RaftOrder implements Engine {
     this.#raft.reportUnreachable(member);
     if (this.#raft.lead !== member || this.#raft.role !== "follower") return;
     this.#raft.forgetLeader();
-    this.#earlyElection.prepare();
+    this.#earlyElection.loseLeader((voter) => this.#contact.isLinked(voter));
   }
 
   flush(): void {
@@ -346,6 +346,7 @@ export class RaftOrder implements Engine {
     }
     // The leader repeats an append.
     else if (message.kind !== "append" || !this.#stores.isFull) this.#raft.step(message);
+    this.#earlyElection.heard(message);
   }
 
   /** Returns false if the peer must repeat these proposals. */

@@ -27,6 +27,10 @@ export class QuorumContact {
     this.#heardAt.delete(member);
   }
 
+  isLinked(member: MemberId): boolean {
+    return this.#heardAt.has(member);
+  }
+
   tick(): void {
     this.#contactAt = this.#lastContact;
     this.#ticks++;
