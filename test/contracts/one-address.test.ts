@@ -56,7 +56,7 @@ it("a slow handshake finishes", async () => {
   await hub.advance(4_200);
   expect([copse.state, copse.sessionId]).toEqual(["connected", sessionId]);
   await hub.advance(60_000);
-  expect([net.dials, copse.sessionId]).toEqual([4, sessionId]);
+  expect([net.dials, copse.sessionId]).toEqual([2, sessionId]);
 });
 
 it("an attempt dials again at most nine times, also near the session's end", async () => {

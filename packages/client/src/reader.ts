@@ -10,7 +10,7 @@ import { ReaderSources } from "./reader/sources.ts";
 import type { ClientStatus, Live } from "./session/status.ts";
 import { hostClock } from "./transport/host-clock.ts";
 import type { ClientPorts, Clock } from "./transport/transport.ts";
-import { givenUrls, urlList } from "./transport/urls.ts";
+import { givenUrls, shuffled, urlList } from "./transport/urls.ts";
 
 export { CopseError, isCopseError } from "./errors.ts";
 export type { NodeStore, Store, StoreStatus } from "./following/live-store.ts";
@@ -79,7 +79,9 @@ export function openReader(
 ): CopseReader {
   checkOptions(options, readerOptions);
   const ports = options.ports ?? { ...hostClock, transport: plainWebSocket };
-  const sources = new ReaderSources(givenUrls(urlList(urls)), ports, options);
+  // The first GET keeps its URL, which a page may have preloaded.
+  const [first, ...others] = givenUrls(urlList(urls));
+  const sources = new ReaderSources([first!, ...shuffled(others, ports.random)], ports, options);
   const place = { url: `${urlList(urls)}`, reports: sources.reports };
   const store = (node: string | NodeDefinition<unknown>, given: StoreOptions<unknown> = {}) => {
     checkOptions(given, storeOptions);

@@ -1,7 +1,7 @@
 /**
  * The URLs that a client may connect to, and the pauses between attempts.
  *
- * The first is random and pauses have jitter, so that clients spread. After a rolling restart all
+ * Their order is random and pauses have jitter, so that clients spread. After a rolling restart all
  * may be on one member, so idle clients later return to their first URL.
  *
  * Learned URLs may be useless here, behind a port forward or an edge. So they never delay a proven
@@ -9,9 +9,12 @@
  *
  * One URL may lead to a random member, like a Kubernetes Service, and a lost member is silent.
  * So while a session is at stake, a given URL that hangs is dialled again beside itself.
+ *
+ * A dial also hangs at a busy member, where further dials slow everyone. So they wait while the
+ * caller has time to spare.
  */
 import type { ClientPorts, Socket, SocketEvents } from "../transport/transport.ts";
-import { endpointUrl, givenUrls, withQuery } from "../transport/urls.ts";
+import { endpointUrl, givenUrls, shuffled, withQuery } from "../transport/urls.ts";
 
 const backoffMsMin = 50;
 const backoffMsMax = 5_000;
@@ -24,6 +27,8 @@ const awayMsMax = 60_000;
 /** Delay until another connection is tried in parallel. */
 const besideMs = 500;
 const besideMax = 4;
+/** The mean of that delay, with time to spare. */
+const patientMs = 2_500;
 /** If one of three members is silent, all dials of an attempt hang once in 59 000 times. */
 const redialsMax = 9;
 /** The mean time until a client returns to its first URL. */
@@ -63,8 +68,9 @@ export class Endpoints {
     this.#all = this.#given.map(givenEndpoint);
     this.#random = random;
     const first = Math.floor(random() * urls.length);
-    this.#all = [...this.#all.slice(first), ...this.#all.slice(0, first)];
-    this.#first = this.#all[0]!;
+    const [own, ...others] = [...this.#all.slice(first), ...this.#all.slice(0, first)];
+    this.#first = own!;
+    this.#all = [own!, ...shuffled(others, random)];
     this.present = this.#first;
   }
 
@@ -88,7 +94,10 @@ export class Endpoints {
       });
     this.#all = [
       ...this.#all.filter(({ isGiven }) => isGiven),
-      ...[...new Set(learned)].map((url) => ({ url: ofCluster(url, cluster), isGiven: false })),
+      ...shuffled([...new Set(learned)], this.#random).map((url) => ({
+        url: ofCluster(url, cluster),
+        isGiven: false,
+      })),
     ];
   }
 
@@ -116,8 +125,16 @@ export class Endpoints {
     return this.present;
   }
 
-  /** @param leftMs until the session is lost; undefined without a session */
-  dial(ports: ClientPorts, events: SocketEvents, leftMs?: () => number | undefined): Socket {
+  /**
+   * @param leftMs until the session is lost; undefined without a session
+   * @param spareMs for how long a further dial can wait
+   */
+  dial(
+    ports: ClientPorts,
+    events: SocketEvents,
+    leftMs?: () => number | undefined,
+    spareMs: () => number = () => 0,
+  ): Socket {
     const opening = new Map<Socket, Endpoint>();
     let winner: Socket | null = null;
     let cancel = (): void => {};
@@ -161,17 +178,21 @@ export class Endpoints {
       if (proven)
         cancelProven = ports.after(provenMs * 2 ** this.#overtakes, () => open(proven, true));
     };
+    const plan = (msMin: number, run: () => void): void => {
+      const ms = Math.min(spareMs(), patientMs * (0.8 + this.#random() * 0.4));
+      cancel = ports.after(Math.max(msMin, ms), run);
+    };
     const redial = (count: number): void => {
       const ms = leftMs?.();
       const hanging = [...opening.values()].find(({ isGiven }) => isGiven);
       if (!ms || !hanging || count > redialsMax) return;
       open(hanging);
       // The hub may only be slow, so the pauses grow unless the session's end is near.
-      cancel = ports.after(Math.min(besideMs * (count + 1), ms / 8), () => redial(count + 1));
+      plan(Math.min(besideMs * (count + 1), ms / 8), () => redial(count + 1));
     };
     const begin = (endpoint: Endpoint): void => {
       open(endpoint);
-      cancel = ports.after(besideMs, () => {
+      plan(besideMs, () => {
         const isLeft = this.#all.some(({ url }) => !this.#round.has(url));
         if (!isLeft || opening.size >= besideMax) return redial(1);
         this.#failures++;

@@ -65,6 +65,8 @@ export class ClientSession {
   /** True from a connect with subscriptions behind it until one is granted. */
   #isEarly = false;
   #isGathering = false;
+  /** True if the other side has ended the last connection, rather than fallen silent. */
+  #wasClosed = false;
   /** True while a granted connect announces its identities, just before the state `connected`. */
   isWelcoming = false;
   #cancelLook: () => void = () => {};
@@ -230,6 +232,8 @@ export class ClientSession {
           this.#lost(reason || `the connection was closed (${code})`, code),
       },
       () => this.#leftMs,
+      // A close may have sent a crowd to the others. It keeps the time that a silence would leave.
+      () => (this.#wasClosed ? (this.#leftMs ?? Infinity) - this.facts.timeoutMs / 6 : 0),
     );
     this.#phase = { kind: "opening", socket };
     this.#limit((why) => this.#isPresent(socket) && this.#lost(why));
@@ -448,7 +452,8 @@ export class ClientSession {
     this.#lost("the reply is not copse's protocol");
   }
 
-  #lost(reason: string, code: number = abandonedCode): void {
+  #lost(reason: string, code?: number): void {
+    if (this.#phase.kind === "open") this.#wasClosed = code !== undefined;
     if (code === 4410) return this.expire("the session has expired");
     if (code === 4409 && !this.standIn?.hasResumed)
       return this.expire("another client has taken the session");

@@ -30,6 +30,14 @@ export function givenUrls(urls: readonly string[]): string[] {
   );
 }
 
+/** Each client has its own order, so that those of a lost member spread over all others. */
+export function shuffled<Item>(items: readonly Item[], random: () => number): Item[] {
+  return items
+    .map((item) => [random(), item] as const)
+    .sort(([one], [other]) => one - other)
+    .map(([, item]) => item);
+}
+
 export function withQuery(url: string, query: string): string {
   return query ? `${url}${url.includes("?") ? "&" : "?"}${query}` : url;
 }
