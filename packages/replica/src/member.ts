@@ -5,7 +5,7 @@
  * Invariant: a member never waits and does no I/O. What finishes later comes back as an input.
  */
 import { type SnapshotReading, snapshotName, type Wal } from "@copse/log";
-import type { ShownEdge } from "@copse/protocol";
+import { closeCode, type ShownEdge } from "@copse/protocol";
 import { emptyConfiguration, type MemberId } from "@copse/raft";
 import { isRootOpen, type Tree } from "@copse/tree";
 import { Agenda } from "./agenda.ts";
@@ -273,11 +273,14 @@ export class Member {
   /**
    * Closes up to `most` connections and returns how many remain. Proposed writes still become
    * durable.
+   * @param mayWait closes only as many as the other members take
    */
-  dismiss(most: number): number {
-    const left = this.#parts.connections.dismiss(most);
+  dismiss(most: number, mayWait = false): number {
+    const { departures } = this.#parts;
+    for (const connection of departures.take(most, mayWait))
+      connection.close(closeCode.stopping, "the server is stopping");
     this.#agenda.finish();
-    return left;
+    return departures.left;
   }
 
   /** Requests with an unknown outcome. */

@@ -10,6 +10,11 @@ const dismissedAtOnce = 200;
 const sliceMs = 100;
 const slicesMax = 25;
 const handOverMsMax = 500;
+/**
+ * From the start of the stop, which must take less than 10 s: until it waits no longer for sessions
+ * to resume, until it has closed all connections, and until it waits no longer for them or writes.
+ */
+const deadlineMs = { pacing: 6_000, closing: 7_000, waiting: 8_500 };
 
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
@@ -23,17 +28,31 @@ export async function shutDown(
   logger.info("stopping");
   member.handOver();
   parts.entrance.shut();
-  // In slices, so that clients do not reach the other members all at once.
-  const slice = Math.max(dismissedAtOnce, Math.ceil(member.figures.connections / slicesMax));
-  while (member.dismiss(slice) > 0) await pause(sliceMs);
-  await Promise.all([parts.listener.stop(drainMs), parts.zookeeper?.stop()]);
-  const until = performance.now() + drainMs;
+  const from = performance.now();
+  const leftMs = (deadline: number): number => from + deadline - performance.now();
+  const waitMs = (): number => Math.min(drainMs, leftMs(deadlineMs.waiting));
+  await dismissClients(member, leftMs);
+  await Promise.all([parts.listener.stop(waitMs()), parts.zookeeper?.stop()]);
+  const until = performance.now() + waitMs();
   while (member.pending > 0 && performance.now() < until) await pause(5);
   if (outside === null && of.length === 0) await finishHandOver(member, parts.mesh);
   for (const timer of timers) timer.stop();
   for (const part of [parts.admin, outside, parts.mesh, parts.channel]) await part?.stop();
   await closeFiles(parts.storage, parts.audit);
   logger.info("stopped");
+}
+
+/** In slices, so that clients do not reach the other members all at once. */
+async function dismissClients(member: Member, leftMs: (deadline: number) => number): Promise<void> {
+  let left = member.figures.connections;
+  const slice = Math.max(dismissedAtOnce, Math.ceil(left / slicesMax));
+  for (;;) {
+    const slicesLeft = Math.max(1, Math.floor(leftMs(deadlineMs.closing) / sliceMs));
+    const most = Math.max(slice, Math.ceil(left / slicesLeft));
+    left = member.dismiss(most, leftMs(deadlineMs.pacing) > 0);
+    if (left === 0) return;
+    await pause(sliceMs);
+  }
 }
 
 /** An idle leader would close its links before the hand-over has left, which looks like a crash. */

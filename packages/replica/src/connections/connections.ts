@@ -83,12 +83,4 @@ export class Connections implements Iterable<Connection> {
     this.#open.delete(number);
     return connection;
   }
-
-  /** Closes up to `most` connections and returns how many remain. */
-  dismiss(most: number): number {
-    const open = [...this.#open.values()].filter(({ isClosed }) => !isClosed);
-    for (const connection of open.slice(0, most))
-      connection.close(closeCode.stopping, "the server is stopping");
-    return Math.max(0, open.length - most);
-  }
 }

@@ -90,6 +90,13 @@ export class Ensemble {
     return this.#state.tree.ensemble.members.find(({ id }) => id === member)?.isDrained === true;
   }
 
+  /** True if a member is up that would outlast a stop of this server. */
+  get hasOtherMember(): boolean {
+    const { isEdge = false, isLocalEdge = false, outside } = this.#options;
+    const isApart = isEdge && !isLocalEdge && outside === undefined;
+    return this.#shown().members.filter(({ isUp }) => isUp).length > (isApart ? 0 : 1);
+  }
+
   /** Why it sends its clients elsewhere without being drained, or null. */
   get limping(): string | null {
     const { consensus, limping } = this.#state;

@@ -8,6 +8,7 @@
 import { closeCode, type Refusal, refuse } from "@copse/protocol";
 import type { Tree } from "@copse/tree";
 import type { Connection } from "../connections/connection.ts";
+import type { Departures } from "../connections/departures.ts";
 import { type DataLoss, dataLossText } from "../data-loss.ts";
 import type { Engine } from "../engine.ts";
 import type { Ensemble } from "../ensemble/ensemble.ts";
@@ -33,6 +34,7 @@ export interface AvailabilityState {
   readonly order: Pick<Engine, "isCutOff">;
   readonly proposals: Pick<Proposals, "forget">;
   readonly connections: Iterable<Connection>;
+  readonly departures: Pick<Departures, "take" | "end">;
   readonly ensemble: Pick<Ensemble, "isRemoved" | "isDrained" | "limping" | "waitsFor">;
   readonly migration: Pick<EngineMove, "hasLeft">;
 }
@@ -41,10 +43,7 @@ export interface AvailabilityState {
 const orphanMs = 2_000;
 /** Ticks count for at most this long, so that a paused process gets time to catch up. */
 const lookMsMax = 500;
-/**
- * Connections that a drained member closes in one tick, so that the others do not get all clients
- * at once.
- */
+/** Connections that a drained or limping member closes in one look, at most. */
 const drainedAtOnce = 200;
 export const noCoordinator: Refusal = refuse("UNAVAILABLE", "no quorum: there is no coordinator");
 /** The words of etcd for its alarm NOSPACE. */
@@ -64,6 +63,7 @@ export class Availability {
   #lookedAt: number;
   /** The reason that sessions were last sent for waiting writes. */
   #stall: string | null = null;
+  #wasDrained = false;
 
   constructor(state: AvailabilityState) {
     this.#state = state;
@@ -192,22 +192,24 @@ export class Availability {
     this.#reportStall();
     this.#referSessions();
     const why = this.refusal(false);
+    const { connections, departures, proposals, tree } = this.#state;
+    const isDrained = why === this.drained;
+    if (this.#wasDrained && !isDrained) departures.end();
+    this.#wasDrained = isDrained;
     if (why === null) return this.#refresh();
-    let most = why === this.drained ? drainedAtOnce : Number.POSITIVE_INFINITY;
-    const { zxid } = this.#state.tree;
-    for (const connection of this.#state.connections) {
+    const { zxid } = tree;
+    for (const connection of isDrained ? departures.take(drainedAtOnce, true) : connections) {
       // Admission refuses a connect, because only that reply has the cluster's id.
       if (connection.isConnecting) continue;
       const isReader = connection.session === null;
       const refusal = this.refusal(isReader) ?? (isReader && !connection.isStale ? why : null);
       if (refusal === null || connection.isClosed) continue;
-      if (most-- <= 0) return;
       connection.refuseAll(
         connection.replies.refused(zxid, refusal),
         closeCode.unavailable,
         refusal.message,
       );
     }
-    if (why !== this.drained) this.#state.proposals.forget();
+    if (!isDrained) proposals.forget();
   }
 }

@@ -1,0 +1,109 @@
+/**
+ * Decides which clients a member sends away next when it stops or is drained.
+ *
+ * A session that is sent away has as little as a third of its timeout to resume. So only a window
+ * of sessions is under way, and the rest is served meanwhile. The log shows each resume: a quick
+ * one widens the window, and a slow one narrows it. Clients without a session have no deadline, so
+ * they go last.
+ *
+ * Invariant: it waits only while other members can take sessions. If none of the first sessions
+ * resumes, their clients may know only this member, and waiting would delay its restart.
+ */
+import type { Txn } from "@copse/tree";
+import type { Clock } from "../ports.ts";
+import type { Connection } from "./connection.ts";
+
+/** The other members take so few connections at once. */
+const fewMax = 200;
+const windowMin = 40;
+const windowMax = 400;
+/** Shares of a session's timeout: a resume is quick, and a session has not come back. */
+const quickShare = 1 / 30;
+const awaitedShare = 1 / 6;
+const awaitedMsMax = 2_000;
+
+export interface DeparturesState {
+  readonly clock: Pick<Clock, "now">;
+  readonly connections: Iterable<Connection>;
+  /** False if no other member could take a session. */
+  readonly hasSuccessor: () => boolean;
+}
+
+export class Departures {
+  readonly #state: DeparturesState;
+  /** The sessions that were sent away and have not resumed. */
+  readonly #underWay: Map<string, { readonly at: number; readonly timeoutMs: number }> = new Map();
+  /** `few`: there were few connections. `unanswered`: no session has resumed in its time. */
+  #stage: "idle" | "few" | "probing" | "unanswered" | "paced" = "idle";
+  #window = windowMin;
+
+  constructor(state: DeparturesState) {
+    this.#state = state;
+  }
+
+  /** The connections that must still be sent away. */
+  get left(): number {
+    return this.#open().length;
+  }
+
+  /**
+   * Returns up to `most` connections, which the caller must close now.
+   * @param mayWait false if the time is over
+   */
+  take(most: number, mayWait: boolean): readonly Connection[] {
+    const now = this.#state.clock.now();
+    const open = this.#open().sort((one, other) => rankOf(one) - rankOf(other));
+    if (this.#stage === "idle") this.#stage = open.length > fewMax ? "probing" : "few";
+    this.#giveUpLate(now);
+    const sessions = open.filter(({ session }) => session !== null).length;
+    const isPaced =
+      mayWait &&
+      (this.#stage === "probing" || this.#stage === "paced") &&
+      sessions + this.#underWay.size > 0 &&
+      this.#state.hasSuccessor();
+    const room = Math.min(sessions, Math.max(0, this.#window - this.#underWay.size));
+    const taken = open.slice(0, isPaced ? Math.min(most, room) : most);
+    for (const { session, timeoutMs } of taken)
+      if (session !== null) this.#underWay.set(session.id, { at: now, timeoutMs });
+    return taken;
+  }
+
+  /** Called for every txn, from any member. */
+  applied(txn: Txn): void {
+    if (txn.kind !== "move") return;
+    const sent = this.#underWay.get(txn.session);
+    if (sent === undefined) return;
+    this.#underWay.delete(txn.session);
+    if (this.#stage !== "few") this.#stage = "paced";
+    this.#resize(this.#state.clock.now() - sent.at <= sent.timeoutMs * quickShare ? 1 : -1);
+  }
+
+  /** The member takes clients again. */
+  end(): void {
+    this.#underWay.clear();
+    this.#stage = "idle";
+    this.#window = windowMin;
+  }
+
+  #giveUpLate(now: number): void {
+    for (const [session, { at, timeoutMs }] of this.#underWay) {
+      if (now - at < Math.min(awaitedMsMax, timeoutMs * awaitedShare)) continue;
+      this.#underWay.delete(session);
+      if (this.#stage === "probing") this.#stage = "unanswered";
+      this.#resize(-1);
+    }
+  }
+
+  #resize(by: number): void {
+    this.#window = Math.min(windowMax, Math.max(windowMin, this.#window + by));
+  }
+
+  #open(): Connection[] {
+    return [...this.#state.connections].filter(({ isClosed }) => !isClosed);
+  }
+}
+
+/** Short timeouts go first, because those who are left at the end of a stop go all at once. */
+function rankOf({ session, timeoutMs, isConnecting }: Connection): number {
+  return session !== null ? timeoutMs : Number.MAX_SAFE_INTEGER - (isConnecting ? 0 : 1);
+}
