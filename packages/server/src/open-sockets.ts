@@ -2,7 +2,9 @@
  * All sockets of a server, because its own `close` waits for each, also for one that never finishes
  * its TLS handshake.
  */
+
 import type { Server, Socket } from "node:net";
+import { noteAccepted } from "./turn-schedule.ts";
 
 export class OpenSockets {
   readonly #sockets: Set<Socket> = new Set();
@@ -10,6 +12,7 @@ export class OpenSockets {
   constructor(server: Server) {
     const onClose = withEmitter((socket: Socket) => this.#sockets.delete(socket));
     server.on("connection", (socket: Socket) => {
+      noteAccepted();
       this.#sockets.add(socket.on("close", onClose));
     });
   }

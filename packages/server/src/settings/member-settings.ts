@@ -1,9 +1,11 @@
 /** A member's options, from the settings. */
+
 import { bufferKeeper } from "@copse/buffers";
 import { defaultRaftSizes, deliveriesMaxDefault, type MemberOptions } from "@copse/replica";
 import { jsonSchemas } from "@copse/replica/json-schemas";
 import type { Storage } from "../disk/storage.ts";
 import { systemClock, systemHash, systemRandom } from "../system-clock.ts";
+import { turnSchedule } from "../turn-schedule.ts";
 import type { ServerConfig } from "./config.ts";
 
 /** Enough to type a `connect` by hand. */
@@ -73,6 +75,6 @@ export function memberSettings(
     hash: systemHash,
     schemas: jsonSchemas,
     texts: bufferKeeper,
-    schedule: setImmediate,
+    schedule: turnSchedule(),
   };
 }
