@@ -274,8 +274,9 @@ function hasOthers(identities: readonly Identity[], known: readonly Identity[]):
 
 function subjectOf(credentials: readonly Credential[]): string | null {
   const token = credentials.find(isToken);
+  if (!token) return null;
   try {
-    const payload = token!.credential.split(".")[1]!.replace(/-/g, "+").replace(/_/g, "/");
+    const payload = token.credential.split(".")[1]!.replace(/-/g, "+").replace(/_/g, "/");
     const { iss, sub } = JSON.parse(atob(payload)) as { iss: unknown; sub: unknown };
     return `${iss} ${sub}`;
   } catch {
