@@ -6,6 +6,7 @@
  */
 import { spawn } from "node:child_process";
 import { join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
 import { connect } from "@copse/client";
 
 const { folder, command, firstPort, rounds } = JSON.parse(process.argv[2]);
@@ -38,10 +39,19 @@ async function start(id) {
     stdio: ["ignore", "pipe", "inherit"],
   });
   members.set(String(id), child);
-  await new Promise((resolve) => child.stdout.once("data", resolve));
+  child.stdout.resume();
+  // A member that still replays its log would make the next pause longer.
+  const isReady = () =>
+    fetch(`http://127.0.0.1:${firstPort + id}/readyz`).then(
+      ({ ok }) => ok,
+      () => false,
+    );
+  while (!(await isReady())) {
+    if (child.exitCode !== null) throw new Error(`member ${id} has ended`);
+    await pause(50);
+  }
 }
 
-const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 await Promise.all(ids.map(start));
 const clients = await Promise.all(
   Array.from({ length: writers }, (_, at) => connect([urls[at % 3], ...urls])),
@@ -49,26 +59,32 @@ const clients = await Promise.all(
 await clients[0].create("/failover", "");
 let writes = 0;
 let answeredAt = performance.now();
+let newestSentAt = 0;
 let stallMs = 0;
 let isOver = false;
 const writing = clients.map(async (client) => {
   while (!isOver) {
+    const sentAt = performance.now();
     await client.set("/failover", `${++writes}`);
     const now = performance.now();
+    newestSentAt = Math.max(newestSentAt, sentAt);
     stallMs = Math.max(stallMs, now - answeredAt);
     answeredAt = now;
   }
 });
 const stalls = [];
 for (let round = 0; round < rounds; round++) {
-  await pause(2_000);
+  await pause(1_000);
   const { leader } = await clients[0].ensemble();
   stallMs = 0;
   answeredAt = performance.now();
   const exited = new Promise((resolve) => members.get(leader).once("exit", resolve));
   members.get(leader).kill("SIGKILL");
   await exited;
-  await pause(2_000);
+  // A pause counts only when it ends.
+  const exitedAt = performance.now();
+  do await pause(500);
+  while (newestSentAt < exitedAt);
   stalls.push(Math.round(stallMs));
   await start(Number(leader));
 }

@@ -21,8 +21,9 @@ const framesMax = 256;
 /**
  * A `Transport` of the client package.
  * @param from the local address, if the system is not to choose it
+ * @param isPage false for a worker, which sends no Origin and compresses nothing
  */
-export function pageSocket(url, events, from) {
+export function pageSocket(url, events, from, isPage = true) {
   const { protocol, hostname: host, port, pathname, search } = new URL(url);
   const place = { host, port: Number(port), localAddress: from, noDelay: true };
   const socket =
@@ -34,10 +35,10 @@ export function pageSocket(url, events, from) {
     `Host: ${host}:${port}`,
     "Connection: Upgrade",
     "Upgrade: websocket",
-    `Origin: ${origin}`,
+    ...(isPage ? [`Origin: ${origin}`] : []),
     "Sec-WebSocket-Version: 13",
     `Sec-WebSocket-Key: ${randomBytes(16).toString("base64")}`,
-    "Sec-WebSocket-Extensions: permessage-deflate; client_max_window_bits",
+    ...(isPage ? ["Sec-WebSocket-Extensions: permessage-deflate; client_max_window_bits"] : []),
     "Sec-WebSocket-Protocol: copse.v1",
   ];
   socket.write(`${request.join("\r\n")}\r\n\r\n`);

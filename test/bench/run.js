@@ -19,6 +19,7 @@ import { linesOfCrowds, measureCrowds, pagesMax } from "./crowd.js";
 import { buildEarlier } from "./earlier-build.js";
 import { compareEqualWork } from "./equal-work.js";
 import { measureFirstValues } from "./first-value.js";
+import { measureFleets } from "./fleet.js";
 import { measureFollowers } from "./followers.js";
 import { measureCaches, measureGets, measureProxy, measureTurns } from "./gets.js";
 import { measureGrowth } from "./growth.js";
@@ -247,6 +248,18 @@ if (only?.includes("owners") ?? !isQuick) {
   report.owners = await measureOwners({ begin, port: port + 1_300 });
   printFigures("4 000 keys, ten owners, three members", report.owners);
 }
+if (only?.includes("fleet")) {
+  report.fleet = await measureFleets({
+    builds,
+    hasZooKeeper: peers.includes("zookeeper"),
+    names: after("--fleets")?.split(",") ?? null,
+    holders: Number(after("--holders")) || undefined,
+    timeoutMs: Number(after("--timeout") ?? 10_000),
+    rounds,
+    port: port + 1_300,
+  });
+  printTable(report.fleet);
+}
 if (only?.includes("crowd") ?? !isQuick) {
   const pages = Number(after("--pages") ?? pagesMax());
   report.crowd = await measureCrowds({
@@ -307,7 +320,10 @@ if (after("--order") === "etcd" && hasEtcd(given.includes("--install")))
   measured("on-etcd", { port: port + 600, writes: isQuick ? 1_000 : 10_000 }, "a hub on etcd");
 if (given.includes("--page")) measured("page", { root, port: port + 300 });
 if (given.includes("--failover"))
-  measured("failover", { firstPort: port + 310, rounds: isQuick ? 3 : 50 });
+  for (const [build, command] of Object.entries(builds)) {
+    const task = { command, firstPort: port + 310, rounds: isQuick ? 3 : 20 };
+    measured("failover", task, build === "copse" ? "failover" : `failover, ${build}`);
+  }
 if (given.includes("--rules")) {
   report.rules = await runRules({ begin });
   printFigures("rules", report.rules);
