@@ -163,7 +163,9 @@ async function startHub(command, folder, fleet) {
     ...(hasProxy ? ["--advertise", proxyUrl] : []),
   ];
   const hub = await startCopse(command, members, folder, port, flags);
-  const stopProxy = hasProxy ? await startNginx(port + 11, proxyBlock(command, folder, port)) : null;
+  const stopProxy = hasProxy
+    ? await startNginx(port + 11, proxyBlock(command, folder, port))
+    : null;
   const direct = hub.ports.map((one) => `ws${isSecure ? "s" : ""}://127.0.0.1:${one}`);
   const env = isSecure ? { NODE_EXTRA_CA_CERTS: cert } : {};
   const terms = { build: join(command, "../../../.."), urls: hasProxy ? [proxyUrl] : direct };

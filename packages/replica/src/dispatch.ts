@@ -45,7 +45,7 @@ export class Dispatch {
       parts.recent.note(txn, applied, state.tree.time);
       parts.reports.authors.note(txn, applied);
       parts.sessions.applied(txn, applied);
-      parts.departures.applied(txn);
+      parts.dismissals.applied(txn);
       parts.ensemble.applied(txn);
       parts.placement.applied(txn, applied);
       parts.notices.applied(applied);

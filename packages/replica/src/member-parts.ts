@@ -10,7 +10,7 @@ import { Reaper } from "./cleanup/reaper.ts";
 import { Shedding } from "./cleanup/shedding.ts";
 import { Budgets } from "./connections/budgets.ts";
 import { Connections } from "./connections/connections.ts";
-import { Departures } from "./connections/departures.ts";
+import { Dismissals } from "./connections/dismissals.ts";
 import { Holders } from "./connections/holders.ts";
 import { Intake } from "./connections/intake.ts";
 import { Turn } from "./connections/turn.ts";
@@ -82,7 +82,7 @@ export interface MemberParts {
   readonly ensemble: Ensemble;
   readonly migration: EngineMove;
   readonly sessions: Sessions;
-  readonly departures: Departures;
+  readonly dismissals: Dismissals;
   readonly availability: Availability;
   readonly admission: Admission;
   readonly aliveEvents: AliveEvents;
@@ -189,14 +189,14 @@ export function connectedParts(
     roster,
     lost,
   });
-  const departures: Departures = new Departures({
+  const dismissals: Dismissals = new Dismissals({
     clock,
     connections,
     hasSuccessor: () => ensemble.hasOtherMember && !availability.isStale,
   });
   const availability = new Availability({
     ...given,
-    departures,
+    dismissals,
     coordinator,
     proposals,
     connections,
@@ -318,7 +318,7 @@ export function connectedParts(
     ensemble,
     migration,
     sessions,
-    departures,
+    dismissals,
     availability,
     admission,
     aliveEvents,

@@ -276,11 +276,11 @@ export class Member {
    * @param mayWait closes only as many as the other members take
    */
   dismiss(most: number, mayWait = false): number {
-    const { departures } = this.#parts;
-    for (const connection of departures.take(most, mayWait))
+    const { dismissals } = this.#parts;
+    for (const connection of dismissals.take(most, mayWait))
       connection.close(closeCode.stopping, "the server is stopping");
     this.#agenda.finish();
-    return departures.left;
+    return dismissals.left;
   }
 
   /** Requests with an unknown outcome. */

@@ -8,7 +8,7 @@
 import { closeCode, type Refusal, refuse } from "@copse/protocol";
 import type { Tree } from "@copse/tree";
 import type { Connection } from "../connections/connection.ts";
-import type { Departures } from "../connections/departures.ts";
+import type { Dismissals } from "../connections/dismissals.ts";
 import { type DataLoss, dataLossText } from "../data-loss.ts";
 import type { Engine } from "../engine.ts";
 import type { Ensemble } from "../ensemble/ensemble.ts";
@@ -34,7 +34,7 @@ export interface AvailabilityState {
   readonly order: Pick<Engine, "isCutOff">;
   readonly proposals: Pick<Proposals, "forget">;
   readonly connections: Iterable<Connection>;
-  readonly departures: Pick<Departures, "take" | "end">;
+  readonly dismissals: Pick<Dismissals, "take" | "end">;
   readonly ensemble: Pick<Ensemble, "isRemoved" | "isDrained" | "limping" | "waitsFor">;
   readonly migration: Pick<EngineMove, "hasLeft">;
 }
@@ -192,13 +192,13 @@ export class Availability {
     this.#reportStall();
     this.#referSessions();
     const why = this.refusal(false);
-    const { connections, departures, proposals, tree } = this.#state;
+    const { connections, dismissals, proposals, tree } = this.#state;
     const isDrained = why === this.drained;
-    if (this.#wasDrained && !isDrained) departures.end();
+    if (this.#wasDrained && !isDrained) dismissals.end();
     this.#wasDrained = isDrained;
     if (why === null) return this.#refresh();
     const { zxid } = tree;
-    for (const connection of isDrained ? departures.take(drainedAtOnce, true) : connections) {
+    for (const connection of isDrained ? dismissals.take(drainedAtOnce, true) : connections) {
       // Admission refuses a connect, because only that reply has the cluster's id.
       if (connection.isConnecting) continue;
       const isReader = connection.session === null;

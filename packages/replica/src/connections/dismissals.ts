@@ -22,22 +22,22 @@ const quickShare = 1 / 30;
 const awaitedShare = 1 / 6;
 const awaitedMsMax = 2_000;
 
-export interface DeparturesState {
+export interface DismissalsState {
   readonly clock: Pick<Clock, "now">;
   readonly connections: Iterable<Connection>;
   /** False if no other member could take a session. */
   readonly hasSuccessor: () => boolean;
 }
 
-export class Departures {
-  readonly #state: DeparturesState;
+export class Dismissals {
+  readonly #state: DismissalsState;
   /** The sessions that were sent away and have not resumed. */
   readonly #underWay: Map<string, { readonly at: number; readonly timeoutMs: number }> = new Map();
   /** `few`: there were few connections. `unanswered`: no session has resumed in its time. */
   #stage: "idle" | "few" | "probing" | "unanswered" | "paced" = "idle";
   #window = windowMin;
 
-  constructor(state: DeparturesState) {
+  constructor(state: DismissalsState) {
     this.#state = state;
   }
 
