@@ -118,8 +118,8 @@ export class Copse extends Operations {
       requestHere,
       later,
     });
-    const watched = watchCredentials(options, (credentials) => owner.claimed(credentials));
-    const session = sessionOptions(watched, this.#ports);
+    const auth = watchCredentials(options, (credentials) => owner.claimed(credentials));
+    const session = sessionOptions(options, this.#ports, auth);
     this.#endpoints = new Endpoints(urls, this.#ports.random);
     this.#endpoints.mayMove = () => this.#outbox.isEmpty && !this.#outbox.hasEphemerals;
     this.#session = new ClientSession(session, this.#ports, this.#endpoints, this.#outbox, {

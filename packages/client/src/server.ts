@@ -284,8 +284,8 @@ class ServerValues implements LiveValues {
     const { waitMs: _waitMs, cache: _cache, onError: _onError, ...options } = this.#options;
     let client: Copse;
     const ports = options.ports ?? backgroundPorts(() => this.#shown.has(client));
-    const watched = watchCredentials(options, (credentials) => this.#noteSubject(credentials));
-    client = open(this.#urls, { readOnly: true, ...watched, ports });
+    const auth = watchCredentials(options, (credentials) => this.#noteSubject(credentials));
+    client = open(this.#urls, { readOnly: true, ...options, ...(auth && { auth }), ports });
     this.#client = client;
     this.#pool.use(this.#pooled);
     client.status.subscribe(() => {

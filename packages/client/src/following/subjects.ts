@@ -27,26 +27,22 @@ function claimsOf(token: string): string {
 }
 
 /**
- * Returns options that pass each credential to `listener` before a client gets it: a `token` at
- * once, and the result of a synchronous `auth` in the same tick.
+ * Passes each credential to `listener` before a client gets it: a `token` at once, and the result
+ * of a synchronous `auth` in the same tick. Returns the `auth` that the client must call.
  */
 export function watchCredentials(
-  options: ConnectOptions,
+  { auth, token }: ConnectOptions,
   listener: (credentials: readonly Credential[]) => void,
-): ConnectOptions {
-  const { auth, token } = options;
+): ConnectOptions["auth"] {
   if (!auth && token) listener([{ scheme: "token", credential: `${token}`.trim() }]);
-  if (typeof auth !== "function") return options;
+  if (typeof auth !== "function") return auth;
   const pass = (credentials: readonly Credential[]): readonly Credential[] => {
     // The session reports a malformed result.
     listener(Array.isArray(credentials) ? credentials.filter(Boolean) : []);
     return credentials;
   };
-  return {
-    ...options,
-    auth: (ask) => {
-      const given = auth(ask);
-      return Array.isArray(given) ? pass(given) : Promise.resolve(given).then(pass);
-    },
+  return (ask) => {
+    const given = auth(ask);
+    return Array.isArray(given) ? pass(given) : Promise.resolve(given).then(pass);
   };
 }

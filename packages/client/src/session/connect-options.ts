@@ -58,12 +58,16 @@ export interface ConnectOptions {
   readonly ports?: ClientPorts;
 }
 
-export function sessionOptions(options: ConnectOptions, ports: ClientPorts): SessionOptions {
+/** @param given replaces `options.auth`, because a copy of the options would lack their getters */
+export function sessionOptions(
+  options: ConnectOptions,
+  ports: ClientPorts,
+  given: ConnectOptions["auth"],
+): SessionOptions {
   const { token } = options;
-  if (options.auth && typeof options.auth !== "function")
+  if (given && typeof given !== "function")
     throw new TypeError("auth must be a function. For a fixed token: connect(url, { token })");
-  const auth =
-    options.auth ?? (token ? () => [{ scheme: "token", credential: token.trim() }] : undefined);
+  const auth = given ?? (token ? () => [{ scheme: "token", credential: token.trim() }] : undefined);
   const timeoutMs = options.sessionTimeoutMs ?? options.timeoutMs ?? 30_000;
   if (Number.isNaN(timeoutMs)) throw new RangeError("sessionTimeoutMs is NaN");
   return {
