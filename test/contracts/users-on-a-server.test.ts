@@ -122,7 +122,7 @@ it("B4: a wrong password gets nothing from the cache", async () => {
   expect([storeOf("secret").get(), storeOf("wrong").get()]).toEqual(["secret", ""]);
 });
 
-it("B4: while auth fails, only a cache with a user serves, and the other warns once", async () => {
+it("B4: while auth fails, only a cache with a user serves, and each client of the other warns", async () => {
   const { hub, sign, cache } = await simulated();
   const shown = [];
   for (const one of [fileCache(temporaryFolder("cache"), { user: "ann" }), cache]) {
@@ -133,7 +133,40 @@ it("B4: while auth fails, only a cache with a user serves, and the other warns o
     await hub.advance(10_000);
     shown.push(store.get(), warnings.filter((line) => line.includes("{ user }")).length);
   }
-  expect(shown).toEqual(["secret", 0, "", 1]);
+  expect(shown).toEqual(["secret", 0, "", 2]);
+});
+
+it("B4: a cache without a user warns at a healthy start, if auth is asynchronous", async () => {
+  const { hub, sign, cache, read } = await simulated();
+  const auth = () => asToken(sign("ann"));
+  await (await hub.connect({ auth })).store("/private", { cache }).ready();
+  expect(warnings).toEqual([]);
+  await (await hub.connect({ auth: async () => auth() })).store("/private", { cache }).ready();
+  expect(await read({ auth: async () => auth(), cache })).toBe("secret");
+  expect(warnings).toEqual(Array(2).fill(expect.stringContaining("{ user }")));
+  expect(await read({ auth: async () => asToken(sign("bob")), cache })).toBe("");
+});
+
+it("options that are getters of a class apply beside auth", async () => {
+  const { hub, copse, sign } = await simulated();
+  class Options {
+    readonly #timeoutMs = 9_000;
+    readonly ports = copse.clock as ClientPorts;
+    readonly auth = () => asToken(sign("ann"));
+    get sessionTimeoutMs(): number {
+      return this.#timeoutMs;
+    }
+  }
+  class PageOptions extends Options {
+    get readOnly(): boolean {
+      return true;
+    }
+  }
+  const [worker, page] = await hub.until(
+    Promise.all([connect(url, new Options()), connect(url, new PageOptions())]),
+  );
+  expect([worker.sessionTimeoutMs, page.sessionId]).toEqual([9_000, null]);
+  expect((await page.get("/private")).data).toBe("secret");
 });
 
 it("a client without a private cache needs no BigInt, in its syntax or at run time", async () => {

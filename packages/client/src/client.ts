@@ -155,6 +155,7 @@ export class Copse extends Operations {
     });
     sessionOf.set(this.status, this.#session);
     this.#session.start();
+    owner.started();
   }
 
   /** The current state of the connection and the session. */

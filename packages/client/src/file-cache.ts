@@ -14,9 +14,11 @@ const format = 1;
 
 /**
  * Keeps values in a folder, for stores, `liveValues`, flags and `discover`.
- * @param user the owner of the values. Default: the subject of each client's `token` or `auth`
+ * @param user the owner of the values. Default: the subject of each client's `token` or `auth`, so
+ * the cache serves nothing until `auth` has answered
  * @example
- * const title = copse.store("/config/title", { cache: fileCache(".cache/copse") });
+ * const cache = fileCache(".cache/copse", { user: "shop" });
+ * const title = copse.store("/config/title", { cache });
  * console.log(title.get());
  */
 export function fileCache(dir: string, { user }: { readonly user?: string } = {}): ValueCache {

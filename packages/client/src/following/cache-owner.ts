@@ -37,7 +37,8 @@ export class CacheOwner {
   #isRefused = false;
   #hasLoggedIn = false;
   #hasWarned = false;
-  #hasPrivateCache = false;
+  /** True if `auth` has not answered in the tick of its first call. */
+  #isClaimLate = false;
   /** One for each value that is shown on a claim alone, until the hub's first verdict. */
   #withdrawals: (() => void)[] = [];
 
@@ -50,6 +51,10 @@ export class CacheOwner {
     this.#onClaim();
   }
 
+  started(): void {
+    this.#isClaimLate = !this.#claimed;
+  }
+
   accepted(credentials: readonly Credential[]): void {
     this.#accepted = claimOf(credentials);
     this.#isRefused = false;
@@ -58,8 +63,6 @@ export class CacheOwner {
 
   /** @param reason why the last connect has failed */
   failed(reason: string | null): void {
-    if (reason?.startsWith("auth threw") && this.#hasPrivateCache && !this.#claimed)
-      this.#warn("while auth fails, a cache serves");
     if (!refusals.test(reason ?? "")) return;
     this.#isRefused = true;
     for (const withdraw of this.#withdrawals.splice(0)) withdraw();
@@ -79,7 +82,8 @@ export class CacheOwner {
         write: (value) => cache.write(key, this.#storable(value)),
       };
     if (!cache.isPrivate) return undefined;
-    this.#hasPrivateCache = true;
+    // It also warns while all is well, because in an outage the warning comes too late.
+    if (this.#isClaimLate) this.#warn("until auth answers, a cache serves");
     // Releases up to 0.11 had this one entry for all subjects. The first write removes it.
     const sharedKey = `auth ${key}`;
     const keyOf = ({ subject, passwords }: OwnerClaim): string =>
