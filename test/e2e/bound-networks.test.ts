@@ -91,7 +91,7 @@ long("X9: the client warns after tls.setDefaultCACertificates", async () => {
 });
 
 for (const way of ["only through HTTPS_PROXY", "only beside HTTPS_PROXY"])
-  long(`X10: the watchdog frees a lock if the hub is reachable ${way}`, async () => {
+  long(`X8, X10: a block keeps a lock and a kill frees it, with a hub ${way}`, async () => {
     const isProxied = way.includes("through");
     const port = await freePort();
     const urls = `wss://localhost:${isProxied ? await freePort() : port}`;
@@ -111,6 +111,9 @@ for (const way of ["only through HTTPS_PROXY", "only beside HTTPS_PROXY"])
       env: { ...trust, ...unset, HTTPS_PROXY, NODE_USE_ENV_PROXY: "1" },
       node: [node26()],
     };
+    const blocked = await startHolder({ urls, sessionTimeoutMs: 6_000 }, how);
+    expect(await blocked.does("block 7000, write")).toBe("held");
+    expect(blocked.err).not.toMatch(warning);
     const worker = await startHolder({ urls, ...watched }, how);
     const shell = run("pgrep", "-P", String(worker.child.pid)).trim();
     expect(run("ps", "eww", "-p", shell)).not.toContain("sesame");

@@ -17,6 +17,7 @@ import { checkOptions } from "./calls/arguments.ts";
 import { type Copse, sessionOf } from "./client.ts";
 import { closedError } from "./errors.ts";
 import { BoundClient } from "./process/bound-client.ts";
+import { dialWays } from "./process/dial-ways.ts";
 import { afterExitHandlers } from "./process/last-exit.ts";
 import { type NodeSettings, nodeSettings } from "./process/node-settings.ts";
 import { blockedShare, cells, runThread } from "./process/thread.ts";
@@ -120,7 +121,8 @@ function startThread(): SharedThread {
 function newWorker(settings: NodeSettings): Worker {
   const { flags, variables, proxy } = settings;
   const { NODE_OPTIONS: _, ...env } = { ...process.env, ...variables, ...proxy };
-  const code = `(${runTrials})(globalThis); (${runThread})(globalThis, ${JSON.stringify(cells)}, ${blockedShare})`;
+  const code = `const ways = (${dialWays})(globalThis); (${runTrials})(globalThis, ways);
+    (${runThread})(globalThis, ways, ${JSON.stringify(cells)}, ${blockedShare})`;
   try {
     return new Worker(code, { eval: true, env, execArgv: [...flags] });
   } catch (error) {

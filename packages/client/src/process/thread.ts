@@ -10,6 +10,7 @@
  *   function uses no name from outside, and no syntax that a bundler replaces with a helper: no
  *   class, async function, spread or named function.
  */
+import type { DialWay } from "./dial-ways.ts";
 import type { TrialTerms } from "./trial-ping.ts";
 
 /** The cells of the memory that both threads share for one session. Times are in milliseconds. */
@@ -81,7 +82,12 @@ interface ThreadReply {
   readonly resumed?: boolean;
 }
 
-export function runThread(host: typeof globalThis, cell: typeof cells, share: number): void {
+export function runThread(
+  host: typeof globalThis,
+  ways: readonly DialWay[],
+  cell: typeof cells,
+  share: number,
+): void {
   const port = host.process.getBuiltinModule("node:worker_threads").parentPort!;
   const Socket = host.WebSocket;
   const sessions = new Map<string, KeptSession>();
@@ -160,9 +166,16 @@ export function runThread(host: typeof globalThis, cell: typeof cells, share: nu
 
     open(kept: KeptSession): WebSocket {
       const { urls, timeoutMs } = kept.terms;
-      const socket = new Socket(urls[kept.member % urls.length]!, "copse.v1");
-      kept.opening.push(socket);
+      const sockets = ways.map((way) => new Socket(urls[kept.member % urls.length]!, way));
+      const alive = new Set(sockets);
+      for (const socket of sockets) steps.listen(kept, socket, alive);
       kept.redialAt = steps.now() + (timeoutMs * share) / openingMax;
+      return sockets[0]!;
+    },
+
+    /** @param alive the ways of this dial that have not failed */
+    listen(kept: KeptSession, socket: WebSocket, alive: Set<WebSocket>): void {
+      kept.opening.push(socket);
       socket.addEventListener("open", () => {
         if (!kept.opening.includes(socket)) return;
         kept.socket = socket;
@@ -175,9 +188,12 @@ export function runThread(host: typeof globalThis, cell: typeof cells, share: nu
       // Some versions of Node report a failed dial only as an error.
       for (const name of ["error", "close"])
         socket.addEventListener(name, (event) => {
-          if (kept.socket === socket) steps.lost(kept, (event as CloseEvent).code);
+          alive.delete(socket);
+          if (kept.socket !== socket) return;
+          const other = kept.opening.find((one) => alive.has(one));
+          if (other) kept.socket = other;
+          else steps.lost(kept, (event as CloseEvent).code);
         });
-      return socket;
     },
 
     closeBeside(kept: KeptSession): void {

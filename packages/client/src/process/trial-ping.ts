@@ -8,6 +8,7 @@
  */
 import type { Worker } from "node:worker_threads";
 import type { ClientSession } from "../session/session.ts";
+import type { DialWay } from "./dial-ways.ts";
 
 export interface TrialTerms {
   readonly urls: readonly string[];
@@ -63,7 +64,7 @@ export class TrialPing {
   }
 }
 
-export function runTrials(host: typeof globalThis): void {
+export function runTrials(host: typeof globalThis, ways: readonly DialWay[]): void {
   const port = host.process.getBuiltinModule("node:worker_threads").parentPort!;
   const tickMs = 250;
   /** A URL may lead to a random member, and one member may have failed. */
@@ -79,14 +80,15 @@ export function runTrials(host: typeof globalThis): void {
     const timer = setInterval(() => steps.tick(), tickMs);
     const steps = {
       tick(): void {
-        if (ticks < dials) steps.dial(terms.urls[ticks % terms.urls.length]!);
+        const url = terms.urls[ticks % terms.urls.length]!;
+        if (ticks < dials) for (const way of ways) steps.dial(url, way);
         else if (waiting.size === 0 || ticks >= ticksMax) steps.end(-1);
         ticks++;
       },
-      dial(url: string): void {
+      dial(url: string, way: DialWay): void {
         let socket: WebSocket;
         try {
-          socket = new host.WebSocket(url, "copse.v1");
+          socket = new host.WebSocket(url, way);
         } catch {
           // The runtime refuses this URL, which is a failed dial.
           return;
