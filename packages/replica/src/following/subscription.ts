@@ -1,5 +1,12 @@
 /** One subscription, and the conditions to continue it. */
-import { isWithin, parentOf, type Scope, type Stat, type Subscribe } from "@copse/protocol";
+import {
+  isReserved,
+  isWithin,
+  parentOf,
+  type Scope,
+  type Stat,
+  type Subscribe,
+} from "@copse/protocol";
 import { type Change, configPath, type Tree, type TreeReader } from "@copse/tree";
 import type { Connection } from "../connections/connection.ts";
 import { backlogBytesLow } from "../ports.ts";
@@ -28,6 +35,15 @@ export interface Subscription {
   known: Subscribe["known"];
   state: SubscriptionState;
 }
+
+export const levelsOf: Record<Scope, number> = {
+  node: 0,
+  children: 1,
+  tree: Number.POSITIVE_INFINITY,
+};
+
+/** ACLs that a resume checks in one turn. A larger scope gets its state, which comes in pieces. */
+const searchedZnodesMax = 50_000;
 
 export function isInScope({ path, scope }: Subscription, changed: string): boolean {
   if (scope === "tree") return isWithin(changed, path);
@@ -115,8 +131,7 @@ export function missedBy(
   const wasByConnection = ({ acl, before }: Change): boolean => (before ?? acl).dependsOnConnection;
   if (
     routeZxid > since &&
-    (tree.acls.dependsOnConnection ||
-      tree.rules?.dependsOnConnection ||
+    (isSeenByConnection(subscription, tree) ||
       happened.some(({ changes }) => changes.some((one) => concerns(one) && wasByConnection(one))))
   )
     return null;
@@ -124,6 +139,27 @@ export function missedBy(
     changes.some((change) => concerns(change) && changesVisibility(change, caller)),
   );
   return hides ? null : happened;
+}
+
+/** True if an address or a certificate may decide what the subscription sees of this tree. */
+function isSeenByConnection({ path, scope }: Subscription, tree: Tree): boolean {
+  const { acls, rules } = tree;
+  // Reserved znodes are as visible as other paths, or only to admins.
+  if (isReserved(path) || (path === "/" && scope === "tree"))
+    return acls.dependsOnConnection || rules?.dependsOnConnection === true;
+  const levels = levelsOf[scope];
+  if (rules?.dependsOnConnectionAt(path, levels)) return true;
+  if (!acls.dependsOnConnection) return false;
+  if (path !== "/" && tree.find(parentOf(path))?.acl.dependsOnConnection) return true;
+  const top = tree.find(path);
+  const znodes = top === undefined ? [] : [top];
+  for (const znode of znodes) {
+    if (znode.acl.dependsOnConnection) return true;
+    if (znode.numChildren === 0 || levels < (znode === top ? 1 : 2)) continue;
+    if (znodes.length + znode.numChildren > searchedZnodesMax) return true;
+    for (const child of znode.children!.after(null)) znodes.push(child);
+  }
+  return false;
 }
 
 /** Bytes besides the path. */

@@ -20,7 +20,6 @@ import {
   type Refusal,
   refuse,
   rulesPath,
-  type Scope,
   type Subscribe,
   type Text,
   unitsOfChunks,
@@ -45,6 +44,7 @@ import {
   isInScope,
   isSlow,
   isTooMuch,
+  levelsOf,
   mayHaveSeenLess,
   missedBy,
   type Subscription,
@@ -54,7 +54,6 @@ import {
 import { Unsettled } from "./unsettled.ts";
 import type { VisibilityCheck } from "./visibility.ts";
 
-const levelsOf: Record<Scope, number> = { node: 0, children: 1, tree: Number.POSITIVE_INFINITY };
 /** UTF-16 units of a piece, and znodes checked for it: one or two ms. */
 const pieceUnits = 65_536;
 /** About what the path and the stat of a znode take in a piece. */

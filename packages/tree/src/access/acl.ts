@@ -57,6 +57,7 @@ export class Acl {
   /** The permissions of all callers, which decide most checks. */
   readonly world: number;
   #bytes: number | null = null;
+  #dependsOnConnection: boolean | null = null;
   #grants: readonly Grant[] | null = null;
 
   constructor(items: readonly AclItem[], defaultItems: readonly AclItem[] | null = null) {
@@ -74,7 +75,8 @@ export class Acl {
   }
 
   get dependsOnConnection(): boolean {
-    return this.items.some(namesConnection);
+    this.#dependsOnConnection ??= this.items.some(namesConnection);
+    return this.#dependsOnConnection;
   }
 
   get grants(): readonly Grant[] {

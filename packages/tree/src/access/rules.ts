@@ -43,6 +43,8 @@ const itemBytes = 256;
 
 export class Rules {
   readonly dependsOnConnection: boolean;
+  /** The rules that name an address or a certificate. */
+  readonly #byConnection: readonly Rule[];
   readonly #top: RuleNode = place();
   readonly #document: RulesDocument;
   readonly #found: ResultCache<PathRules> = new ResultCache(rememberedBytesMax);
@@ -51,9 +53,10 @@ export class Rules {
 
   constructor(document: RulesDocument) {
     this.#document = document;
-    this.dependsOnConnection = document.rules.some(({ grants }) =>
+    this.#byConnection = document.rules.filter(({ grants }) =>
       grants.some(({ item }) => namesConnection(item)),
     );
+    this.dependsOnConnection = this.#byConnection.length > 0;
     for (const rule of document.rules) {
       let at = this.#top;
       for (const segment of rule.segments)
@@ -75,6 +78,18 @@ export class Rules {
     if (mayDo(acl, permission, caller)) return true;
     if (brought?.isEphemeral !== true || permission !== "create") return false;
     return matched.some((one) => one.rule.isEphemeral && mayDo(one.acl, permission, caller));
+  }
+
+  /**
+   * True if a rule with an address or a certificate matches the path, its parent, or a path below.
+   * @param levels how far below
+   */
+  dependsOnConnectionAt(path: string, levels: number): boolean {
+    const names = path === "/" ? [] : path.slice(1).split("/");
+    return this.#byConnection.some(
+      (rule) =>
+        (rule.isDeep || rule.segments.length >= names.length - 1) && isOnWay(rule, names, levels),
+    );
   }
 
   /** Ignores grants to everyone. */
@@ -126,12 +141,8 @@ export class Rules {
     if (path === "/" || isReserved(path) || passesAll(caller)) return true;
     const names = path.slice(1).split("/");
     const reaching = this.#document.rules.filter(
-      ({ segments, isDeep }) =>
-        (isDeep || segments.length > names.length) &&
-        segments.length <= names.length + levels &&
-        segments.every(
-          (one, at) => at >= names.length || one.kind === "any" || one.name === names[at],
-        ),
+      (rule) =>
+        (rule.isDeep || rule.segments.length > names.length) && isOnWay(rule, names, levels),
     );
     if (this.otherwise === "allow" && !coversAll(reaching, names.length, levels)) return true;
     return reaching.some((rule) =>
@@ -231,6 +242,14 @@ export class Rules {
     };
     return descend(this.#top, 0);
   }
+}
+
+/** True if the rule's path leads to `names`, or at most `levels` beyond. */
+function isOnWay({ segments }: Rule, names: readonly string[], levels: number): boolean {
+  return (
+    segments.length <= names.length + levels &&
+    segments.every((one, at) => at >= names.length || one.kind === "any" || one.name === names[at])
+  );
 }
 
 function judgedPath(path: string): string | null {
