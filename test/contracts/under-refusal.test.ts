@@ -190,6 +190,29 @@ it("[A20] a kept session has its lock while its new tokens are refused too", asy
   expect(held.isHeld).toBe(true);
 });
 
+it.each([
+  ["revoked too", (now: number) => tokenAt(1e12 + now)],
+  ["invalid", () => "Unauthorized"],
+])("[A20] a revoked page follows public values while its new tokens are %s", async (_, next) => {
+  const { hub, admin } = await world();
+  await admin.create("/own", "old", { acl: [{ scheme: "token", id: "sim:app", perms: ["read"] }] });
+  let sign = (_now: number): string => token;
+  const auth = () => [{ scheme: "token", credential: sign(Math.floor(hub.now())) }];
+  const page = await hub.connect({ readOnly: true, auth });
+  const stores = [page.store("/app"), page.store("/own")];
+  for (const store of stores) store.subscribe(ignore);
+  await page.sync();
+  sign = next;
+  await admin.revoke("token sim:app", { before: 1e12 + 60_000 });
+  await hub.advance(40_000);
+  for (const path of ["/app", "/own"]) await admin.set(path, "new");
+  await hub.advance(10);
+  expect([stores.map((store) => store.get()), page.identities.get()]).toEqual([["new", "old"], []]);
+  sign = () => tokenAt(1e12 + 60_001);
+  await hub.advance(31_000);
+  expect(stores[1]!.get()).toBe("new");
+});
+
 it.each(["reconnect", "auth", "auth below a hidden path"])(
   "[P6] a watch hears of a change during a logout: %s",
   async (way) => {

@@ -86,12 +86,13 @@ export class Authentication {
         body: this.#state.answers.refusal(connection, throttleRefusal(outcome)),
       });
     else if ("wrong" in outcome)
-      return this.#refuseCredential(connection, slot, authFailed(outcome.wrong), outcome);
+      return this.#refuseCredential(connection, slot, request, authFailed(outcome.wrong), outcome);
     else if (connection.session !== null)
       this.#proposeProofs(connection, slot, request, outcome.proofs);
     else {
       const identified = this.#identify(connection, outcome.proofs);
-      if (isRefusal(identified)) return this.#refuseCredential(connection, slot, identified);
+      if (isRefusal(identified))
+        return this.#refuseCredential(connection, slot, request, identified);
       connection.answer(slot, { body: identified });
     }
     this.#state.intake.handle(connection);
@@ -100,11 +101,16 @@ export class Authentication {
   #refuseCredential(
     connection: Connection,
     slot: Slot,
+    request: AuthRequest,
     refusal: Refusal,
     wrong?: WrongCredential,
   ): void {
     const body = this.#state.answers.refusal(connection, refusal, wrong);
     this.#state.audit?.(authFailure(connection, this.#state.tree.zxid));
+    if (request.isTry && !connection.identities.hasLapsed) {
+      connection.answer(slot, { body });
+      return this.#state.intake.handle(connection);
+    }
     const close = { code: closeCode.authenticationFailed, reason: refusal.message };
     if (connection.identities.hasLapsed) {
       connection.reply(slot.id, body);
