@@ -216,6 +216,15 @@ describe("an item with unknown fields", () => {
   );
 });
 
+describe("with a role that this release doesn't know", () => {
+  const [admin, user] = [1, 2].map((id) => ({ id, role: id === 1 ? "admin" : "user" }));
+  const added = { id: 3, role: "user" };
+  check(z.array(z.object({ id: z.number(), role: z.enum(["user"]).catch("user") })), [
+    ["another id in its place lacks it", [user, admin], ([one]) => [one, added], [user, added]],
+    ["its item keeps it", [user, admin], (all) => [...all, added], [user, admin, added]],
+  ]);
+});
+
 it("rounds a large record in a few parses, and still notices an ignored change", async () => {
   let parses = 0;
   const prices = z.record(z.string(), z.number().transform(Math.round));
