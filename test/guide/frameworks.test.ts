@@ -48,7 +48,7 @@ const main = (url: string): string => `
   defineTheme("lit-theme", config);
   const views = {
     plain: (at) => showTheme(at, config),
-    react: (at) => createRoot(at).render(createElement(App, { copse })),
+    react: (at) => createRoot(at).render(createElement(App, { reader: stores })),
     svelte: (target) => mount(SvelteTheme, { target, props: { config } }),
     lit: (at) => at.append(document.createElement("lit-theme")),
     vue: (at) => createApp(VueTheme, { config }).mount(at),

@@ -85,9 +85,9 @@ describe("Vite", () => {
     const has = "const query = location.search; const has = (word) => query.includes(word);\n";
     edit(
       "App.tsx",
-      (text) => `${has}${text.replace(/(<\/?)CopseProvider/g, "$1Provider")}
-      import { ReaderProvider } from "copse/react";
-      const Provider = has("reader") ? (props) => <ReaderProvider {...props} options={{}} /> : CopseProvider;`,
+      (text) => `${has}${text.replace(/(<\/?)ReaderProvider/g, "$1Provider")}
+      import { CopseProvider } from "copse/react";
+      const Provider = has("reader") ? ReaderProvider : (props) => <CopseProvider {...props} options={{ readOnly: true }} />;`,
     );
     edit("Products.tsx", (text) => `${text}export const Header = () => useCatalog().locale;`);
     edit("Checkout.tsx", (text) => text.replace(/.*"waiting".*/, ""));

@@ -1,14 +1,14 @@
 /** React: hooks below a provider. */
-import type { Copse } from "copse/client";
-import { CopseProvider, useNode } from "copse/react";
+import type { CopseReader } from "copse/client/reader";
+import { ReaderProvider, useNode } from "copse/react";
 import type { ReactElement } from "react";
 import { Web } from "./web-config.ts";
 
-export function App({ copse }: { copse: Copse }): ReactElement {
+export function App({ reader }: { reader: CopseReader }): ReactElement {
   return (
-    <CopseProvider value={copse}>
+    <ReaderProvider value={reader}>
       <Theme />
-    </CopseProvider>
+    </ReaderProvider>
   );
 }
 

@@ -1,4 +1,4 @@
-import { defineNode } from "copse/client";
+import { defineNode } from "copse/client/reader";
 import { defineFlags } from "copse/openfeature/values";
 
 export const Shop = defineNode<{ banner: string }>("/config/shop");

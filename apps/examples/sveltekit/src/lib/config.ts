@@ -1,4 +1,4 @@
-import { defineNode } from "copse/client";
+import { defineNode } from "copse/client/reader";
 
 export const Shop = defineNode<{ banner: string }>("/config/shop");
 export const initial = { banner: "Welcome" };
