@@ -548,6 +548,14 @@ it("an empty --data does not mean the working directory", async () => {
   expect([await run.exited, run.err]).toEqual([2, expect.stringContaining("--data is empty")]);
 });
 
+it.each(["", "--data d --id x", "--data d --cluster-id c", "--data d --peers 2=a:1"])(
+  "snapshot restore exits with 2 for wrong usage: %s",
+  async (flags) => {
+    const line = `snapshot restore file ${flags}`.trim();
+    expect((await copse("ws://127.0.0.1:1", ...line.split(" "))).code).toBe(2);
+  },
+);
+
 it("snapshot restore takes --order raft, where --cluster has no effect", async () => {
   const line = "snapshot restore file --order raft --cluster a";
   const { err } = await copse("ws://127.0.0.1:1", ...line.split(" "));

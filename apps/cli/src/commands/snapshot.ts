@@ -3,7 +3,6 @@ import { mkdtempSync, renameSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import {
-  ConfigError,
   type DirectorySummary,
   describeSnapshot,
   faultOfAddress,
@@ -94,10 +93,10 @@ export async function restore(
   shared: SharedFlags,
 ): Promise<void> {
   if (data === "") throw new UsageError("--data is empty: name a new directory");
-  if (data === undefined) throw new ConfigError("data: needs --data DIR, or --order etcd://…");
-  if (!/^[1-9]\d{0,8}$/.test(id)) throw new ConfigError("id: must be a positive integer");
+  if (data === undefined) throw new UsageError("needs --data DIR, or --order etcd://…");
+  if (!/^[1-9]\d{0,8}$/.test(id)) throw new UsageError("--id must be a positive integer");
   if (peers === undefined) {
-    if (clusterId !== undefined) throw new ConfigError("cluster-id: needs --peers");
+    if (clusterId !== undefined) throw new UsageError("--cluster-id needs --peers");
     const beginning = await restoreSnapshot(file, data, id);
     warnAfterRestore(file);
     return show(
@@ -109,11 +108,11 @@ export async function restore(
   const all = parsePeers(peers);
   for (const { id: peer, address } of all) {
     const why = /^[1-9]\d{0,8}$/.test(peer) ? faultOfAddress(address) : "is not ID=HOST:PORT";
-    if (why !== null) throw new ConfigError(`peers: ${peer}=${address} ${why}`);
+    if (why !== null) throw new UsageError(`--peers: ${peer}=${address} ${why}`);
   }
   const ids = all.map((peer) => peer.id);
   if (!ids.includes(id) || new Set(ids).size < ids.length)
-    throw new ConfigError(`peers: must name member ${id} and each other member once`);
+    throw new UsageError(`--peers must name member ${id} and each other member once`);
   const beginning = await restoreSnapshot(file, data, id, {
     peers: all,
     cluster: clusterId ?? null,
