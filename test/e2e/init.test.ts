@@ -40,6 +40,21 @@ it("[A18] a worker that dials while a new hub starts finds its first rules", asy
   await (await started).kill9();
 });
 
+it("init listens on IPv6 for such an address, and prints only an address that it writes", async () => {
+  const [one, two] = [newFolder(), newFolder()];
+  await offline("init", one, "--advertise", "wss://[::1]");
+  expect(readFileSync(join(one, "nginx.conf"), "utf8")).toContain("listen [::]:443 ssl");
+  const flags = [
+    "--advertise",
+    "ws://localhost:9000",
+    "--members",
+    "127.0.0.1:7001,127.0.0.1:7002",
+  ];
+  const { out, err } = await offline("init", two, ...flags, "-o", "json");
+  const { url, configs } = JSON.parse(out);
+  expect([url, err]).toEqual([jsonIn(configs[0]).advertise, expect.stringContaining("ignored")]);
+});
+
 async function tokenOf(folder: string, ...args: string[]): Promise<string> {
   const made = await offline("token", "create", "--config", join(folder, "copse.json"), ...args);
   expect(made.code, made.err).toBe(0);

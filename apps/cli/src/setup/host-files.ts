@@ -41,7 +41,7 @@ function nginxBlockOf({ name, url, certificate }: HubPlan): string {
   ip_hash;
 }
 server {
-  listen ${url.port || 443} ssl http2;
+  listen ${url.hostname.startsWith("[") ? "[::]:" : ""}${url.port || 443} ssl http2;
   server_name ${url.hostname};
   ssl_certificate ${quoted(cert)};
   ssl_certificate_key ${quoted(key)};

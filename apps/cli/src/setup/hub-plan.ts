@@ -88,6 +88,11 @@ export function planOf(answers: InitAnswers): HubPlan {
   const isHere = planned.every(({ listen: at }) => isLoopback(endpointOf(at, "--listen").host));
   if (isLocal && !isHere)
     throw new UsageError("other machines reach this hub, so it needs TLS: --advertise wss://HOST");
+  const own = new URL(`ws://${planned[0]!.address}`);
+  const isUnused =
+    isLocal && planned[0]!.peer !== null && given !== null && given.href !== own.href;
+  if (isUnused)
+    note("warning: --advertise is ignored, because local members advertise their own addresses");
   const listeners = planned.flatMap((one) => [one.listen, one.adminListen, one.peer?.listen]);
   if (isHere && !isLocal && isProxied && listeners.some((at) => at?.endsWith(`:${publicPort}`)))
     note(
@@ -98,7 +103,7 @@ export function planOf(answers: InitAnswers): HubPlan {
   const proxies = hasIpv6 ? [...usual, "::1", ...(isHere ? [] : ["fc00::/7"])] : usual;
   return {
     name: answers.name ?? null,
-    url: given ?? new URL(`ws://${planned[0]!.address}`),
+    url: given === null || (isUnused && !hasPath) ? own : given,
     origins: origin.flatMap((list) => list.split(/[\s,]+/)).filter((one) => one !== ""),
     isPrivate: answers.private === true,
     front,
