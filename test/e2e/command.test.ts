@@ -210,6 +210,13 @@ describe("errors", () => {
     const { code, err } = await copse("ws://127.0.0.1:9", "--timeout", "300", "get", "/");
     expect(code).toBe(5);
     expect(err).toContain("Start one with: copse serve");
+    const proxied = await copse(
+      `wss://127.0.0.1:${await freePort()}`,
+      "--timeout",
+      "300",
+      "status",
+    );
+    expect(proxied.err).toContain("To bypass the proxy");
   });
 
   it("of settings name the setting", async () => {

@@ -275,7 +275,10 @@ async function readinessOf(urls: string): Promise<string> {
     const found = adviceByCode.find(([pattern]) => pattern.test(codes));
     if (/UND_ERR_SOCKET/.test(codes) && (await speaksTls(urls)))
       return "The server closes the connection: if it speaks TLS, use wss:// in --url";
-    return found?.[1] ?? `Is a hub running at ${urls}? Start one with: copse serve`;
+    const remedy = /^(wss|https):/.test(urls)
+      ? "Its proxy must run too. To bypass the proxy, pass the hub's own address as --url"
+      : "Start one with: copse serve";
+    return found?.[1] ?? `Is a hub running at ${urls}? ${remedy}`;
   });
 }
 
