@@ -8,7 +8,7 @@ import { election, type Term } from "copse/recipes/election";
 // Unlike `connect`, `open` returns at once. Calls wait until the hub is reachable.
 const copse = open(process.env["COPSE_URL"] ?? "ws://127.0.0.1:7181", {
   token: process.env["COPSE_TOKEN"], // with the role worker; a hub on a laptop needs none
-  sessionTimeoutMs: 10_000, // if this machine is lost, another worker leads this much later
+  sessionTimeoutMs: 15_000, // if this machine is lost, another worker leads this much later
 });
 const stopping = new AbortController();
 function stop(): void {
