@@ -27,7 +27,7 @@ describe("a killed member's holders", () => {
     expect((fleet.handshakes - count) / count).toBeLessThan(1.2);
   });
 
-  it("still get past a silent member", async () => {
+  it("still get past a silent member", { tags: "slow" }, async () => {
     const { hub, fleet, leader, known } = await start(5);
     await fleet.hold(40, known);
     fleet.silent.add(known[1]!.id);
@@ -50,7 +50,7 @@ describe("a killed member's holders", () => {
   });
 });
 
-it("a silent member's holders get past a second silent member", async () => {
+it("a silent member's holders get past a second silent member", { tags: "slow" }, async () => {
   const { hub, fleet, known } = await start(5);
   const [, lost, second] = known;
   await fleet.hold(40, [lost!, ...known.filter((node) => node !== lost)]);
@@ -102,13 +102,13 @@ describe("a member that goes", () => {
       fleet.handshakeMs = 45;
       if (how === "stops") await stop(hub, fleet, leader);
       else await hub.until(operator.reconfig({ drain: [leader.id] }));
-      await hub.advance(how === "stops" ? 2_000 : 9_000);
+      await hub.advance(9_000);
       expect([fleet.lost, hub.ensemble.connectionsOf(leader)]).toEqual([0, 0]);
       expect([left.length, left.indexOf(false)]).toEqual([270, 250]);
     },
   );
 
-  it("speeds up while the others are quick", async () => {
+  it("speeds up while the others are quick", { tags: "slow" }, async () => {
     const { hub, fleet, leader, known } = await start();
     await fleet.hold(250, known);
     expect(await stop(hub, fleet, leader)).toBeLessThanOrEqual(300);
@@ -118,13 +118,28 @@ describe("a member that goes", () => {
     ["has few clients", 3, 200, 0],
     ["is the only member", 1, 210, 100],
     ["has lost its peers", 3, 210, 100],
-    ["has clients that reach no other", 3, 210, 1_700],
-  ])("doesn't wait if it %s", async (what, members, count, msMax) => {
+    ["has clients that reach no other", 3, 210, 1_100],
+  ])("doesn't wait if it %s", { tags: "slow" }, async (what, members, count, msMax) => {
     const { hub, fleet, leader, known } = await start(members);
     await fleet.hold(count, known);
     for (const node of known) fleet.shut.add(node.id);
     if (what.includes("lost")) for (const node of known.slice(1)) hub.ensemble.crash(node);
     await hub.advance(10);
     expect(await stop(hub, fleet, leader)).toBeLessThan(msMax + 1);
+  });
+
+  it("doesn't wait long if only a few of its clients reach another", { tags: "slow" }, async () => {
+    const { hub, fleet, leader, known } = await start();
+    await fleet.hold(250, known);
+    for (const [at, copse] of fleet.clients.entries()) if (at % 5 > 0) fleet.stranded.add(copse);
+    expect(await stop(hub, fleet, leader)).toBeLessThan(1_500);
+  });
+
+  it("doesn't wait if all members stop", { tags: "slow" }, async () => {
+    const { hub, fleet, known } = await start();
+    await fleet.hold(210, known);
+    const [first, ...others] = known;
+    for (const node of others) await stop(hub, fleet, node);
+    expect(await stop(hub, fleet, first!)).toBeLessThan(500);
   });
 });

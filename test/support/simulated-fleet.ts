@@ -13,6 +13,8 @@ export class SimulatedFleet {
   /** Members that answer nothing, and those that refuse new connections. */
   readonly silent: Set<string> = new Set();
   readonly shut: Set<string> = new Set();
+  /** Clients whose dials fail. */
+  readonly stranded: Set<Copse> = new Set();
   readonly clients: Copse[] = [];
   readonly #locks: HeldLock[] = [];
   readonly #hub: TimedHub;
@@ -47,17 +49,19 @@ export class SimulatedFleet {
     const inner = this.#hub.ensemble.clientPorts(1);
     let draws = 0;
     const random = (): number => (draws++ === 0 ? 0 : inner.random());
-    const ports = { ...inner, random, transport: this.#transport(inner) };
+    const number = this.clients.length;
+    const transport = this.#transport(inner, () => this.stranded.has(this.clients[number]!));
+    const ports = { ...inner, random, transport };
     const urls = known.map(({ id }) => `ws://member-${id}`);
     const copse = new Copse(urls, { ports, readOnly, sessionTimeoutMs: 10_000 });
     this.clients.push(copse);
     return copse;
   }
 
-  #transport(inner: ClientPorts): Transport {
+  #transport(inner: ClientPorts, isStranded: () => boolean): Transport {
     return (url, events) => {
       const id = new URL(url).hostname.replace("member-", "");
-      if (this.shut.has(id))
+      if (this.shut.has(id) || isStranded())
         return { send: () => {}, close: inner.after(1, () => events.closed(1006, "")) };
       const isHeard = (): boolean => !this.silent.has(id);
       let cancel = (): void => {};

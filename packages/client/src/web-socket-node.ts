@@ -3,7 +3,6 @@ import { setMaxListeners } from "node:events";
 import { hostname } from "node:os";
 import { performance } from "node:perf_hooks";
 import process from "node:process";
-import { createSecureContext, type SecureContext } from "node:tls";
 import * as ws from "ws";
 
 export { watchStaleReads } from "./process/stale-reads.ts";
@@ -36,22 +35,9 @@ function maskOptions(): ws.ClientOptions {
   }
 }
 
-/** Short, because a program may change Node's default certificates at any time. */
-const contextMs = 1_000;
-let shared: { readonly secureContext: SecureContext; readonly at: number } | undefined;
-
-/** Clients that lose their member together share the settings of TLS, a sixth of a dial's work. */
-function tlsOptions(url: string): { readonly secureContext?: SecureContext } {
-  if (!url.startsWith("wss:")) return {};
-  const at = performance.now();
-  if (shared === undefined || at - shared.at > contextMs)
-    shared = { secureContext: createSecureContext(), at };
-  return { secureContext: shared.secureContext };
-}
-
 export class WebSocket extends ws.WebSocket {
   constructor(url: string, protocol: string, options?: ws.ClientOptions) {
-    super(url, protocol, { perMessageDeflate, ...maskOptions(), ...(options ?? tlsOptions(url)) });
+    super(url, protocol, { perMessageDeflate, ...maskOptions(), ...options });
     if (!process.listeners("exit").includes(runDue)) process.prependListener("exit", runDue);
   }
 }

@@ -271,12 +271,13 @@ export class Member {
   }
 
   /**
-   * Closes up to `most` connections and returns how many remain. Proposed writes still become
-   * durable.
+   * For a stop. Closes up to `most` connections and returns how many remain. Proposed writes still
+   * become durable.
    * @param mayWait closes only as many as the other members take
    */
   dismiss(most: number, mayWait = false): number {
-    const { dismissals } = this.#parts;
+    const { dismissals, peers } = this.#parts;
+    peers.isStopping = true;
     for (const connection of dismissals.take(most, mayWait))
       connection.close(closeCode.stopping, "the server is stopping");
     this.#agenda.finish();

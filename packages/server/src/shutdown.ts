@@ -11,10 +11,11 @@ const sliceMs = 100;
 const slicesMax = 25;
 const handOverMsMax = 500;
 /**
- * From the start of the stop, which must take less than 10 s: until it waits no longer for sessions
- * to resume, until it has closed all connections, and until it waits no longer for them or writes.
+ * From the start of the stop: until it waits no longer for sessions to resume, until it has closed
+ * all connections, and until it waits no longer for them or for writes. The command kills a local
+ * edge after 8 s, and a member after 9.
  */
-const deadlineMs = { pacing: 6_000, closing: 7_000, waiting: 8_500 };
+const deadlineMs = { pacing: 5_500, closing: 6_500, waiting: 7_500 };
 
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 

@@ -6,8 +6,8 @@
  * one widens the window, and a slow one narrows it. Clients without a session have no deadline, so
  * they go last.
  *
- * Invariant: it waits only while other members can take sessions. If none of the first sessions
- * resumes, their clients may know only this member, and waiting would delay its restart.
+ * Invariant: it waits only while other members take most sessions. Clients that don't resume may
+ * reach only this member, and waiting would delay its restart.
  */
 import type { Txn } from "@copse/tree";
 import type { Clock } from "../ports.ts";
@@ -19,7 +19,7 @@ const windowMin = 40;
 const windowMax = 400;
 /** Shares of a session's timeout: a resume is quick, and a session has not come back. */
 const quickShare = 1 / 30;
-const awaitedShare = 1 / 6;
+const awaitedShare = 1 / 10;
 const awaitedMsMax = 2_000;
 
 export interface DismissalsState {
@@ -33,8 +33,11 @@ export class Dismissals {
   readonly #state: DismissalsState;
   /** The sessions that were sent away and have not resumed. */
   readonly #underWay: Map<string, { readonly at: number; readonly timeoutMs: number }> = new Map();
-  /** `few`: there were few connections. `unanswered`: no session has resumed in its time. */
-  #stage: "idle" | "few" | "probing" | "unanswered" | "paced" = "idle";
+  /** Those that are no longer awaited. At most one for each connection of this member. */
+  readonly #missing: Set<string> = new Set();
+  #resumed = 0;
+  /** The connections at the start; null before it. */
+  #total: number | null = null;
   #window = windowMin;
 
   constructor(state: DismissalsState) {
@@ -53,12 +56,13 @@ export class Dismissals {
   take(most: number, mayWait: boolean): readonly Connection[] {
     const now = this.#state.clock.now();
     const open = this.#open().sort((one, other) => rankOf(one) - rankOf(other));
-    if (this.#stage === "idle") this.#stage = open.length > fewMax ? "probing" : "few";
+    this.#total ??= open.length;
     this.#giveUpLate(now);
     const sessions = open.filter(({ session }) => session !== null).length;
     const isPaced =
       mayWait &&
-      (this.#stage === "probing" || this.#stage === "paced") &&
+      this.#total > fewMax &&
+      this.#missing.size <= this.#resumed &&
       sessions + this.#underWay.size > 0 &&
       this.#state.hasSuccessor();
     const room = Math.min(sessions, Math.max(0, this.#window - this.#underWay.size));
@@ -72,16 +76,17 @@ export class Dismissals {
   applied(txn: Txn): void {
     if (txn.kind !== "move") return;
     const sent = this.#underWay.get(txn.session);
+    if (this.#underWay.delete(txn.session) || this.#missing.delete(txn.session)) this.#resumed++;
     if (sent === undefined) return;
-    this.#underWay.delete(txn.session);
-    if (this.#stage !== "few") this.#stage = "paced";
     this.#resize(this.#state.clock.now() - sent.at <= sent.timeoutMs * quickShare ? 1 : -1);
   }
 
   /** The member takes clients again. */
   end(): void {
     this.#underWay.clear();
-    this.#stage = "idle";
+    this.#missing.clear();
+    this.#resumed = 0;
+    this.#total = null;
     this.#window = windowMin;
   }
 
@@ -89,7 +94,7 @@ export class Dismissals {
     for (const [session, { at, timeoutMs }] of this.#underWay) {
       if (now - at < Math.min(awaitedMsMax, timeoutMs * awaitedShare)) continue;
       this.#underWay.delete(session);
-      if (this.#stage === "probing") this.#stage = "unanswered";
+      this.#missing.add(session);
       this.#resize(-1);
     }
   }

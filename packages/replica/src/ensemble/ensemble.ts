@@ -90,11 +90,15 @@ export class Ensemble {
     return this.#state.tree.ensemble.members.find(({ id }) => id === member)?.isDrained === true;
   }
 
-  /** True if a member is up that would outlast a stop of this server. */
+  /** True if a member would take the clients of this server. */
   get hasOtherMember(): boolean {
-    const { isEdge = false, isLocalEdge = false, outside } = this.#options;
-    const isApart = isEdge && !isLocalEdge && outside === undefined;
-    return this.#shown().members.filter(({ isUp }) => isUp).length > (isApart ? 0 : 1);
+    const { member, isLocalEdge = false } = this.#options;
+    const serving = this.#shown().members.filter(
+      ({ id, isUp, isDrained }) =>
+        id !== member && isUp && isDrained !== true && !this.#state.peers.hasBegunToStop(id),
+    );
+    // The member of a local edge goes with it.
+    return serving.length > (isLocalEdge && !this.isDrained ? 1 : 0);
   }
 
   /** Why it sends its clients elsewhere without being drained, or null. */

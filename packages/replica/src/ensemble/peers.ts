@@ -39,6 +39,10 @@ export class Peers {
   ownPace: MemberPace | null = null;
   /** The state's time of the newest hand-over by speed, disk or operator. Statuses spread it. */
   handedOverAt = 0;
+  /** For this member's status. */
+  isStopping = false;
+  /** The linked members that have said that they stop. */
+  readonly #stopping: WeakSet<Peer> = new WeakSet();
 
   constructor(state: PeersState) {
     this.#state = state;
@@ -70,6 +74,11 @@ export class Peers {
       if (!tree.ensemble.members.some((one) => one.id === id)) this.#lostAt.delete(id);
   }
 
+  hasBegunToStop(member: string): boolean {
+    const peer = this.#linked.get(member);
+    return peer !== undefined && this.#stopping.has(peer);
+  }
+
   /** Null while it is linked, and if it never was since this member started. */
   downMs(member: string): number | null {
     const lostAt = this.#linked.has(member) ? undefined : this.#lostAt.get(member);
@@ -83,6 +92,7 @@ export class Peers {
     else this.#state.time.learn(time);
     const peer = this.#linked.get(member);
     if (peer === undefined) return;
+    if (status.isStopping === true) this.#stopping.add(peer);
     const now = this.#nowUs;
     const lostSessions = lost === undefined ? none : new Set(lost);
     Object.assign(peer, { zxid, sent, heardAt: now, isPressed, lost: lostSessions, pace });
@@ -106,6 +116,7 @@ export class Peers {
       sent: now,
       ...echo,
       isPressed,
+      ...(this.isStopping ? { isStopping: true } : {}),
       refusals: this.#state.consensus.refusals,
       ...(this.ownPace === null ? {} : { pace: this.ownPace, handedOverAt: this.handedOverAt }),
       ...(lost.size === 0 ? {} : { lost: [...lost].slice(0, lostMax) }),

@@ -90,6 +90,8 @@ export type PeerMessage =
       readonly handedOverAt?: number;
       /** As in `Order`. */
       readonly refusals?: number | undefined;
+      /** The sender takes no more clients. */
+      readonly isStopping?: boolean;
     };
 
 export function encodePeerMessages(messages: readonly PeerMessage[]): string {
@@ -204,6 +206,7 @@ function decode(head: MessageHead, nextLines: NextLines): PeerMessage {
         ...(head["handedOverAt"] === undefined
           ? {}
           : { handedOverAt: count(head["handedOverAt"]) }),
+        ...(head["isStopping"] === true ? { isStopping: true } : {}),
         ...(head["refusals"] === undefined ? {} : { refusals: count(head["refusals"]) }),
         ...(head["lost"] === undefined ? {} : { lost: list(head["lost"]).map(text) }),
       };
