@@ -1,4 +1,5 @@
 /** A whole fleet keeps its locks when it changes members, although each handshake takes time. */
+import { Copse, type Transport } from "@copse/client";
 import { openReader } from "@copse/client/reader";
 import type { SimulatedMember } from "@copse/testing/simulation";
 import { describe, expect, it } from "vitest";
@@ -142,4 +143,44 @@ describe("a member that goes", () => {
     for (const node of others) await stop(hub, fleet, node);
     expect(await stop(hub, fleet, first!)).toBeLessThan(500);
   });
+});
+
+it("[W8] a new leader makes no client read the members again, but a removal does", async () => {
+  const { hub, leader, known } = await start();
+  const watch = async (urlsOnly: boolean, request: object) => {
+    const events: unknown[] = [];
+    const socket = hub.ensemble.clientPorts(1).transport(`ws://member-${known[1]!.id}/v1`, {
+      opened: () => {
+        socket.send(JSON.stringify({ id: 1, op: "connect", readOnly: true, urlsOnly }));
+        socket.send(JSON.stringify({ id: 2, path: "/copse/config", ...request }));
+      },
+      received: (text) => events.push(...[JSON.parse(text)].flat().filter(({ path }) => path)),
+      closed: () => {},
+    });
+    await hub.advance(10);
+    return events;
+  };
+  const watchers = [
+    await watch(true, { op: "get", watch: true }),
+    await watch(false, { op: "get", watch: true }),
+    await watch(true, { op: "addWatch", mode: "persistent" }),
+  ];
+  const ports = hub.ensemble.clientPorts(1);
+  let reads = 0;
+  const transport: Transport = (url, events) => {
+    const socket = ports.transport(url, events);
+    const send = (text: string): void => {
+      if (text.includes("/copse/config")) reads++;
+      socket.send(text);
+    };
+    return { ...socket, send };
+  };
+  const copse = new Copse([`ws://member-${known[1]!.id}`], { ports: { ...ports, transport } });
+  await hub.until(copse.connected());
+  hub.ensemble.crash(leader);
+  await hub.advance(1_000);
+  expect([reads, ...watchers.map((events) => events.length > 0)]).toEqual([1, false, true, true]);
+  await hub.until(copse.reconfig({ remove: [leader.id] }));
+  await hub.advance(1_000);
+  expect([reads, watchers[0]!.length]).toEqual([2, 1]);
 });

@@ -262,6 +262,7 @@ export class Dispatch {
     tree.index = index;
     applier.term = term;
     this.#parts.recent.skipTo(tree.time);
+    this.#parts.watchEvents.noteUrls();
     this.#parts.sessions.restored();
     this.#parts.ensemble.restored();
     this.#parts.waits.look(tree.zxid);

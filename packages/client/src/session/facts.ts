@@ -68,6 +68,7 @@ export class SessionFacts {
       name: options.name,
       deltas: true,
       revocations: true,
+      urlsOnly: true,
       reports: options.isSubscriber,
       ...(credentials && { session: credentials }),
       ...(cluster !== null && { cluster, lastZxid: zxid }),

@@ -23,6 +23,8 @@ export interface Connect {
   readonly takesDeltas: boolean;
   /** The client understands the event `revoked`. */
   readonly hearsRevocations?: boolean;
+  /** Its data watch on the configuration fires only if the members' URLs change. */
+  readonly watchesUrlsOnly?: boolean;
   /** Asks for the event `alive`. */
   readonly wantsAlive?: boolean;
   /** True if it answers the event `report`; false if it is no subscriber; null if it can't. */
@@ -85,7 +87,8 @@ export function decodeConnect(message: Record<string, unknown>, limits: Limits):
   }
   const reports = reader.optional("reports") === null ? null : reader.flag("reports");
   const wantsAlive = reader.flag("alive");
-  const flags = { isReadOnly, takesDeltas, hearsRevocations, wantsAlive, reports };
+  const watchesUrlsOnly = reader.flag("urlsOnly");
+  const flags = { isReadOnly, takesDeltas, hearsRevocations, watchesUrlsOnly, wantsAlive, reports };
   return reader.fault ?? { timeoutMs, session, lastZxid, cluster, auth, ...flags, name };
 }
 

@@ -91,6 +91,7 @@ export class Connection {
   hearsQueues = false;
   /** Its connect has asked for the event `revoked`. */
   hearsRevocations = false;
+  watchesUrlsOnly = false;
   watches = 0;
   subscriptions = 0;
   holder: Holder | null = null;

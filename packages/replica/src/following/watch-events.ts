@@ -7,7 +7,7 @@
  *   stay until the permission returns.
  */
 import { type Chunk, parentOf, rulesPath, type WatchEventKind, type Wire } from "@copse/protocol";
-import { type Acl, type Change, mayDo, type Tree } from "@copse/tree";
+import { type Acl, type Change, configPath, isStaying, mayDo, type Tree } from "@copse/tree";
 import type { Connection } from "../connections/connection.ts";
 import type { VisibilityCheck } from "./visibility.ts";
 import { watchBit as bit, watchKindsOf as kindsOf, type WatchTable } from "./watch-table.ts";
@@ -34,14 +34,27 @@ export class WatchEvents {
   readonly #tree: Tree;
   readonly #visibility: VisibilityCheck;
   readonly #watches: WatchTable;
+  /** The members' URLs, and whether the last change of the configuration has kept them. */
+  #urls = "";
+  #areUrlsSame = false;
 
   constructor({ tree, visibility, watches }: WatchEventsState) {
     this.#tree = tree;
     this.#visibility = visibility;
     this.#watches = watches;
+    this.noteUrls();
+  }
+
+  /** Also call it when a snapshot has replaced the state. */
+  noteUrls(): void {
+    const { members } = this.#tree.ensemble;
+    const urls = JSON.stringify(members.filter(isStaying).map(({ url }) => url));
+    this.#areUrlsSame = urls === this.#urls;
+    this.#urls = urls;
   }
 
   fire(changes: readonly Change[], zxid: number): void {
+    if (changes.some(({ path }) => path === configPath)) this.noteUrls();
     if (this.#watches.size === 0) return;
     this.#fire(changes, zxid);
     if (!this.#watches.withheld.isEmpty) this.#lookForReturned(changes);
@@ -215,7 +228,10 @@ export class WatchEvents {
     const watchers = this.#watches.at(path);
     const notified = new Set<Connection>();
     const fired = event === "deleted" ? bit.data | bit.child : bit.data;
-    for (const [connection, kinds] of watchers ?? []) {
+    // Otherwise every client would read it again at each election, just when the hub is busiest.
+    const spared = path === configPath && this.#areUrlsSame ? bit.data : 0;
+    for (const [connection, all] of watchers ?? []) {
+      const kinds = connection.watchesUrlsOnly ? all & ~spared : all;
       const concerned = kinds & (fired | bit.persistent | bit.recursive);
       if (concerned === 0 || this.#withholds(connection, path, path, concerned, acl, event, zxid))
         continue;

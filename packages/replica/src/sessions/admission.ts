@@ -116,6 +116,7 @@ export class Admission {
       return this.#turnAway(connection, id, { refusal: connect, closes: closeCode.malformed });
     this.#connecting.set(connection, { id, connect });
     connection.hearsRevocations = connect.hearsRevocations === true;
+    connection.watchesUrlsOnly = connect.watchesUrlsOnly === true;
     connection.agree({
       isReadOnly: connect.isReadOnly,
       takesDeltas: connect.takesDeltas,
