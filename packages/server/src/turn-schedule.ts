@@ -3,12 +3,12 @@
  *
  * Node accepts one connection in each iteration of its event loop. With a turn in each, a busy
  * member would accept only about a hundred a second, and store an entry for every resume. So a turn
- * waits for an iteration that has accepted nothing, but only for a turn's own time.
+ * waits for an iteration that has accepted nothing, but not for long.
  *
- * Invariant: a turn that continues the work of the last one doesn't wait. A crowd that is too much
- * stays in the kernel's queue, and not ahead of the pings of connected sessions.
+ * Invariant: a member that is behind accepts only about as many as one turn can serve. The rest of
+ * a crowd stays in the kernel's queue, and not ahead of the pings of connected sessions.
  */
-const waitMsMax = 8;
+const waitMsMax = { idle: 8, behind: 2 };
 
 let accepted = 0;
 
@@ -28,12 +28,12 @@ export function turnSchedule(): (turn: () => void) => void {
       isInTurn = false;
     }
   };
-  const look = (turn: () => void, since?: number): void => {
+  const look = (turn: () => void, waitMs: number, since?: number): void => {
     if (seen === accepted) return run(turn);
     seen = accepted;
     const now = performance.now();
-    if (now - (since ?? now) >= waitMsMax) return run(turn);
-    setImmediate(look, turn, since ?? now);
+    if (now - (since ?? now) >= waitMs) return run(turn);
+    setImmediate(look, turn, waitMs, since ?? now);
   };
-  return (turn) => void setImmediate(isInTurn ? run : look, turn);
+  return (turn) => void setImmediate(look, turn, isInTurn ? waitMsMax.behind : waitMsMax.idle);
 }
