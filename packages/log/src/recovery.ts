@@ -137,7 +137,6 @@ function orCorrupt<T>(name: string, read: () => T): T {
   try {
     return read();
   } catch (error) {
-    if (error instanceof CorruptLogError) throw error;
     throw corrupt(name, error instanceof Error ? error.message : String(error));
   }
 }

@@ -124,8 +124,7 @@ export class Core {
   }
 
   send(kind: MessageKind, to: MemberId, fields: Partial<Message> = {}): void {
-    const isUntermed = kind === "propose" || kind === "read-index";
-    const sent = message(kind, fields, this.id, to, isUntermed ? 0 : this.term);
+    const sent = message(kind, fields, this.id, to, this.term);
     const waits = kind === "append-reply" || kind === "vote-reply" || kind === "pre-vote-reply";
     (waits ? this.afterStore : this.messages).push(sent);
   }

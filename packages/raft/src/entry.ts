@@ -104,11 +104,9 @@ export interface SnapshotHead {
 /** The size for all limits: that of the entry as a protocol buffer. */
 export function sizeOf(entry: Entry): number {
   const { length } = entry.payload;
-  const kind = entry.kind === "normal" ? 0 : 1;
   const payload = length === 0 && entry.kind === "normal" ? 0 : 1 + varintBytes(length) + length;
-  return (
-    1 + varintBytes(kind) + 1 + varintBytes(entry.term) + 1 + varintBytes(entry.index) + payload
-  );
+  const kind = 2;
+  return kind + 1 + varintBytes(entry.term) + 1 + varintBytes(entry.index) + payload;
 }
 
 export function sizeOfAll(entries: readonly Entry[]): number {

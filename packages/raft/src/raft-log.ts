@@ -15,7 +15,7 @@ const none: readonly Entry[] = [];
 export class RaftLog {
   /** The last entry that was compacted. */
   #base: { index: number; term: number };
-  #entries: Entry[] = [];
+  #entries: Entry[];
   /** The highest index that is durable or being stored. */
   #handedOut: number;
   /** A leader's snapshot that is not durable yet. */

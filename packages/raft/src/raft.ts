@@ -72,7 +72,6 @@ export class Raft {
     core.vote = start.hardState.vote;
     log.commitTo(start.hardState.commit);
     core.becomeFollower(core.term, nobody);
-    core.vote = start.hardState.vote;
     this.#lastSoft = this.#soft;
     this.#lastHard = this.hardState;
   }
@@ -306,13 +305,13 @@ export class Raft {
     const { committed: commit } = log;
     const last = this.#lastHard;
     const isSame = term === last.term && vote === last.vote && commit === last.commit;
-    return isSame || (term === 0 && vote === nobody && commit === 0) ? null : this.hardState;
+    return isSame ? null : this.hardState;
   }
 
   /** Checks the term (paper, section 5.1), then votes, then calls the role. */
   #step(received: Message): StepResult {
     const core = this.#changing;
-    const { kind, term, from } = received;
+    const { kind, term } = received;
     if (term > core.term) {
       const isVote = kind === "vote" || kind === "pre-vote";
       const inLease =
@@ -321,8 +320,7 @@ export class Raft {
         core.electionElapsed < core.options.electionTicks;
       if (isVote && inLease && received.context !== transferContext) return "done";
       const keepsTerm = kind === "pre-vote" || (kind === "pre-vote-reply" && !received.isRejected);
-      const isLeaders = kind === "append" || kind === "heartbeat" || kind === "snapshot";
-      if (!keepsTerm) core.becomeFollower(term, isLeaders ? from : nobody);
+      if (!keepsTerm) core.becomeFollower(term, nobody);
     } else if (term !== 0 && term < core.term) {
       this.#answerOlderTerm(received);
       return "done";

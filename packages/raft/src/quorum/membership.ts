@@ -114,7 +114,6 @@ class MembersDraft {
   #makeLearner(member: MemberId): void {
     const progress = this.progress.get(member);
     if (progress === undefined) return this.#begin(member, true);
-    if (progress.isLearner) return;
     this.#remove(member);
     this.progress.set(member, progress);
     // It votes in the old configuration until that ends.
@@ -126,7 +125,6 @@ class MembersDraft {
   }
 
   #remove(member: MemberId): void {
-    if (!this.progress.has(member)) return;
     this.incoming.delete(member);
     this.learners.delete(member);
     this.learnersNext.delete(member);

@@ -63,10 +63,7 @@ export class Progress {
 
   becomeProbe(): void {
     // If a snapshot was sent, the logs agree at its index.
-    const next =
-      this.state === "snapshot"
-        ? Math.max(this.match + 1, this.pendingSnapshot + 1)
-        : this.match + 1;
+    const next = Math.max(this.match, this.pendingSnapshot) + 1;
     this.#enter("probe");
     this.next = next;
     this.sentCommit = Math.min(this.sentCommit, this.next - 1);

@@ -14,11 +14,7 @@ export type Campaign = "pre-election" | "election" | "transfer";
 export function hup(core: Core, campaign: Campaign): void {
   if (core.role === "leader" || !core.isPromotable) return;
   const { log } = core;
-  if (
-    log.applied < log.committed &&
-    log.slice(log.applied + 1, log.committed + 1).some(({ kind }) => kind !== "normal")
-  )
-    return;
+  if (log.slice(log.applied + 1, log.committed + 1).some(({ kind }) => kind !== "normal")) return;
   startCampaign(core, campaign);
 }
 

@@ -36,8 +36,7 @@ function step(core: Core, received: Message): StepResult {
 
 function count(core: Core, { from, isRejected, commit, logTerm }: Message): void {
   // If both have the entry that one has committed, all before it is equal, too (R2).
-  if (isRejected && commit > core.log.committed && core.log.term(commit) === logTerm)
-    core.log.commitTo(commit);
+  if (isRejected && core.log.term(commit) === logTerm) core.log.commitTo(commit);
   const result = core.countVote(from, !isRejected);
   // A refusal may have shown it the commit of its own removal.
   if (result === "lost" || !core.isPromotable) return core.becomeFollower(core.term, nobody);

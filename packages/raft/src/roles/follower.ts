@@ -85,22 +85,18 @@ function acceptAppend(core: Core, { from, index, logTerm, entries, commit }: Mes
 }
 
 function acceptSnapshot(core: Core, { from, snapshot }: Message): void {
-  const isRestored = snapshot !== null && restore(core, snapshot);
-  core.send("append-reply", from, { index: isRestored ? core.log.lastIndex : core.log.committed });
+  if (snapshot !== null) restore(core, snapshot);
+  core.send("append-reply", from, { index: core.log.committed });
 }
 
-/** Returns false if the snapshot is old or not for this member. */
-function restore(core: Core, snapshot: SnapshotHead): boolean {
+/** Ignores a snapshot that is old or not for this member. */
+function restore(core: Core, snapshot: SnapshotHead): void {
   const { log, id, options } = core;
   const { index, term, configuration } = snapshot;
-  if (index <= log.committed) return false;
+  if (index <= log.committed) return;
   const known = [...configuration.voters, ...configuration.learners, ...configuration.outgoing];
-  if (!known.includes(id)) return false;
-  if (log.matches(term, index)) {
-    log.commitTo(index);
-    return false;
-  }
+  if (!known.includes(id)) return;
+  if (log.matches(term, index)) return log.commitTo(index);
   log.restore(snapshot);
   switchMembers(core, restoreMembers(configuration, log.lastIndex, options.window));
-  return true;
 }

@@ -32,7 +32,7 @@ function tick(core: Core): void {
     core.electionElapsed = 0;
     if (checksQuorum) checkQuorum(core);
     // The transfer has failed.
-    if (core.role === "leader") core.transferee = nobody;
+    core.transferee = nobody;
   }
   if (core.role !== "leader" || core.heartbeatElapsed < heartbeatTicks) return;
   core.heartbeatElapsed = 0;
@@ -42,10 +42,7 @@ function tick(core: Core): void {
 /** Steps down without a quorum, so that clients look elsewhere (dissertation, section 6.2). */
 function checkQuorum(core: Core): void {
   const active = new Map(
-    [...core.members.progress].map(([member, { isActive }]) => [
-      member,
-      isActive || member === core.id,
-    ]),
+    [...core.members.progress].map(([member, { isActive }]) => [member, isActive]),
   );
   if (jointVoteResult(core.members.voters, active) !== "won")
     core.becomeFollower(core.term, nobody);
@@ -55,12 +52,6 @@ function checkQuorum(core: Core): void {
 
 function step(core: Core, received: Message): StepResult {
   switch (received.kind) {
-    case "beat":
-      broadcastHeartbeat(core, core.readIndex.newest);
-      return "done";
-    case "check-quorum":
-      checkQuorum(core);
-      return "done";
     case "propose":
       return propose(core, received.proposals);
     case "read-index":
@@ -158,7 +149,7 @@ function receiveHeartbeatReply(core: Core, received: Message, progress: Progress
   progress.isActive = true;
   progress.isFlowPaused = false;
   if (progress.match < core.log.lastIndex || progress.state === "probe") sendAppend(core, from);
-  if (core.options.reads !== "safe" || context === "") return;
+  if (context === "") return;
   if (jointVoteResult(core.members.voters, core.readIndex.acknowledge(from, context)) !== "won")
     return;
   for (const { request, index } of core.readIndex.release(context))
@@ -194,8 +185,9 @@ function confirmWithQuorum(core: Core, request: Message): void {
   broadcastHeartbeat(core, request.context);
 }
 
+/** Call it only after `maybeCommit`, which commits only an entry of this term. */
 function releaseWaitingReads(core: Core): void {
-  if (core.waitingReads.length === 0 || core.log.term(core.log.committed) !== core.term) return;
+  if (core.waitingReads.length === 0) return;
   const waiting = core.waitingReads;
   core.waitingReads = [];
   for (const request of waiting) confirmWithQuorum(core, request);

@@ -22,7 +22,7 @@ export function maybeSendAppend(core: Core, to: MemberId, evenEmpty: boolean): b
   const index = progress.next - 1;
   const logTerm = log.term(index);
   if (logTerm === null) return maybeSendSnapshot(core, to, progress);
-  const mayCarry = progress.state !== "replicate" || !progress.inflights.isFull;
+  const mayCarry = !progress.inflights.isFull;
   const entries = mayCarry ? log.slice(progress.next, undefined, options.appendBytesMax) : [];
   if (entries.length === 0 && !evenEmpty) return false;
   core.send("append", to, { index, logTerm, entries, commit: log.committed });
@@ -71,7 +71,7 @@ export function switchMembers(core: Core, members: Members): Configuration {
     if (core.options.stepsDownOnRemoval) core.becomeFollower(core.term, nobody);
     return configuration;
   }
-  if (core.role !== "leader" || configuration.voters.length === 0) return configuration;
+  if (core.role !== "leader") return configuration;
   if (core.maybeCommit()) broadcastAppend(core);
   else
     for (const member of members.progress.keys())
