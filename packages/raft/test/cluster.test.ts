@@ -1,7 +1,8 @@
 /**
  * The invariants of SPEC.md hold under random faults and membership changes, and a healed network
- * makes progress.
+ * makes progress. The checks of each step use `assert`, because `expect` would take most of the time.
  */
+import assert from "node:assert/strict";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
@@ -119,9 +120,9 @@ class Cluster {
       this.messages.push(...ready.messages);
       if (ready.hardState !== null) {
         const { term, vote, commit } = ready.hardState;
-        expect(term).toBeGreaterThanOrEqual(before.term);
-        expect(commit).toBeGreaterThanOrEqual(before.commit);
-        if (term === before.term && before.vote !== 0) expect(vote).toBe(before.vote);
+        assert(term >= before.term, "the term falls");
+        assert(commit >= before.commit, "the commit falls");
+        if (term === before.term && before.vote !== 0) assert.equal(vote, before.vote);
         disk.hardState = ready.hardState;
       }
       if (ready.snapshot !== null) {
@@ -135,7 +136,7 @@ class Cluster {
       this.messages.push(...ready.messagesAfterStore);
       for (const entry of ready.committed) this.#apply(member, entry);
       for (const { context, index } of ready.reads) {
-        expect(index).toBeGreaterThanOrEqual(this.asked.get(context)!);
+        assert(index >= this.asked.get(context)!, "a stale read");
       }
       raft.advance();
       if (disk.snapshot.index >= raft.log.firstIndex)
@@ -143,13 +144,13 @@ class Cluster {
     }
     if (raft.role !== "leader") return;
     const known = this.leaders.get(raft.term);
-    expect(known ?? member.id).toBe(member.id);
+    assert.equal(known ?? member.id, member.id);
     this.leaders.set(raft.term, member.id);
   }
 
   #apply(member: Member, entry: Entry): void {
     const text = JSON.stringify([entry.term, entry.payload, entry.change]);
-    expect(this.committed.get(entry.index) ?? text).toBe(text);
+    assert.equal(this.committed.get(entry.index) ?? text, text);
     this.committed.set(entry.index, text);
     let { configuration } = member.disk.snapshot;
     if (entry.change !== null) {
@@ -207,7 +208,7 @@ class Cluster {
           index--
         ) {
           const isSame = one.raft.log.term(index) === other.raft.log.term(index);
-          if (hasMatched) expect(isSame).toBe(true);
+          if (hasMatched) assert.equal(isSame, true);
           hasMatched ||= isSame;
         }
       }

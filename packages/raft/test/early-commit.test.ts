@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { type Entry, emptyConfiguration } from "../src/entry.ts";
 import { type Message, message } from "../src/message.ts";
 import { Raft } from "../src/raft.ts";
+import { brief, changeOf, newLeader, settledLeader, upTo } from "./hosted.ts";
 import { options } from "./options.ts";
 
 const base = { index: 1, term: 1 };
@@ -72,6 +73,35 @@ describe("[R12] a leader", () => {
     const raft = elected(member([1, 2, 3]));
     raft.proposeChange({ transition: "auto", changes: [{ kind: "add-voter", member: 4 }] });
     expect(sentAfterSync(raft)).toEqual([]);
+  });
+});
+
+describe("[R12] an offer", () => {
+  const offering = { options: { offersTo: () => true } };
+  const offersIn = (sent: readonly Message[]): string[] =>
+    sent.filter(({ kind }) => kind === "commit-offer").map(({ to, index }) => `${index} to ${to}`);
+
+  it("is only for voters that replicate, and follows a change of members at once", () => {
+    const leader = settledLeader(offering);
+    leader.raft.proposeChange(changeOf("add-learner", 4));
+    leader.settle();
+    leader.acknowledge(2, 3);
+    leader.raft.reportUnreachable(3);
+    expect(offersIn(leader.propose())).toEqual(["4 to 2"]);
+  });
+
+  it("among five voters follows only the leader's own sync", () => {
+    const leader = settledLeader({ ...offering, voters: upTo(5) });
+    leader.propose();
+    expect(brief(leader.acknowledge(2))).toEqual([]);
+    expect(offersIn(leader.propose())).toEqual(["3 to 3", "3 to 4", "3 to 5"]);
+  });
+
+  it("is never for an entry of an older term", () => {
+    const leader = newLeader({ ...offering, voters: upTo(5), terms: [1, 1], commit: 2 });
+    leader.hear("append-reply", 2, { index: 3 });
+    leader.hear("append-reply", 3, { index: 2 });
+    expect(offersIn(leader.propose())).toEqual([]);
   });
 });
 
