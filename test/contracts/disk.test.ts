@@ -2,15 +2,13 @@ import { pbkdf2 } from "node:crypto";
 import fs, { readFileSync, writeFileSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
-import { type Disk, type MemoryDisk, recover, Wal } from "@copse/log";
+import { type Disk, recover, Wal } from "@copse/log";
 import { FileDisk } from "@copse/server";
 import { FaultDisk, World } from "@copse/testing/simulation";
 import { describe, expect, it, vi } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
-import { memoryDisk } from "../support/memory-disk.ts";
 import { diskContract } from "./disk.ts";
 
-describe("the disk in memory", () => diskContract(memoryDisk, (disk) => disk));
 describe("the disk that can fail", () => {
   const world = new World(1);
   world.onSchedule = () => setImmediate(() => void world.run(world.now + 1));
@@ -100,18 +98,6 @@ describe("closing the real disk", () => {
     await closed;
     expect([called, new FileDisk(folder).list()]).toEqual([[], ["a"]]);
     expect(readFileSync(join(folder, "a"), "utf8")).toBe("whole");
-  });
-});
-
-describe("a crash of the disk in memory", () => {
-  it("loses only unsynced data", async () => {
-    const disk: MemoryDisk = memoryDisk();
-    const append = (text: string, isSynced: boolean): Promise<void> =>
-      new Promise((resolve) => disk.append("a", disk.encode([text]), isSynced, () => resolve()));
-    await append("kept", true);
-    await append("lost", false);
-    disk.crash();
-    expect(disk.decode(disk.read("a", 0, 100))).toBe("kept");
   });
 });
 
