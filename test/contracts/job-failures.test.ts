@@ -153,6 +153,18 @@ describe("a delay", () => {
   });
 });
 
+it.each(["/a /b /c", "/b /a /c", "/b /c /a"])(
+  "the longest wait of a job is that of any queue (%s)",
+  async (paths) => {
+    const hub = new TestEnsemble();
+    const copse = await hub.connect();
+    for (const path of paths.split(" "))
+      await workQueue(copse, path).put("job", { delayMs: path === "/a" ? 1_000 : 4_000 });
+    await hub.advance(6_000);
+    expect(hub.member().work).toMatchObject({ waitingJobs: 3, jobWaitMsMax: 5_000 });
+  },
+);
+
 it.each([2, 3, 5])(
   "[L14] a job that crashes its process fails alone (%i attempts)",
   async (attemptsMax) => {

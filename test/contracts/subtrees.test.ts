@@ -16,6 +16,19 @@ it("a late conflict or oversized data lets writeSubtree write nothing", async ()
   expect(await write("skip")).toEqual({ written: 250, skipped: 1 });
 });
 
+it("a late refusal lets writeSubtree write nothing, also below a missing parent", async () => {
+  const copse = await new TestEnsemble().connect();
+  const acl = [{ scheme: "world", id: "anyone", perms: ["read"] }] as const;
+  const znodes = [
+    { path: ".", data: "" },
+    { path: "closed", data: "", kind: { acl } },
+    ...Array.from({ length: 300 }, (_, at) => ({ path: `${at}`, data: "" })),
+    { path: "closed/child", data: "" },
+  ];
+  await expect(subtree.writeSubtree(copse, "/missing/top", znodes)).rejects.toThrow("NO_AUTH");
+  expect(await copse.exists("/missing")).toBeNull();
+});
+
 it("readSubtree waits for the hub, also if the client follows that tree", async () => {
   const hub = new TestEnsemble();
   const copse = await hub.connect();
