@@ -9,6 +9,8 @@ export interface Mutation {
   readonly among?: readonly [first: number, step: number];
   /** A new search may take minutes, so only `test:full` tries it. */
   readonly isRare?: boolean;
+  /** CI tries it in addition to its sample. */
+  readonly isAlwaysTried?: boolean;
   /** The function of the bundle that runs a seed; `runSeed` if absent. */
   readonly runs?: string;
   readonly patches: readonly {

@@ -7,6 +7,7 @@ import { edgeMutations } from "./edges.js";
 import { identityMutations } from "./identities.js";
 import { offerMutations } from "./offers.js";
 import { progressMutations } from "./progress.js";
+import { readMutations } from "./reads.js";
 import { recipeMutations } from "./recipes.js";
 
 const raft = "packages/raft/src";
@@ -557,4 +558,5 @@ export const mutations = [
   ...edgeMutations,
   ...recipeMutations,
   ...canaryMutations,
+  ...readMutations,
 ];

@@ -33,7 +33,7 @@ describe("the simulator", () => {
   const simulated = mutations.filter(({ foundBy }) => foundBy === undefined);
   const sample = simulated
     .filter(({ isRare }) => isRare !== true)
-    .filter((_, at) => at % sampleStep === 0);
+    .filter(({ isAlwaysTried }, at) => isAlwaysTried === true || at % sampleStep === 0);
   for (const mutation of isFull ? simulated : sample)
     it(`catches ${mutation.name}: ${mutation.what}`, { timeout: 1_200_000 }, async () => {
       const { seed, failure } = await catchMutation(mutation, triesMax);
