@@ -77,3 +77,42 @@ it("a pause does not revive a session whose expiry was proposed", () => {
   expiry.restartAll(5_000);
   expect(expiry.touch("late", 5_000)).toBe(false);
 });
+
+it("a pause and a resume give a session its full timeout again", () => {
+  const expiry = new SessionExpiry(0);
+  for (const session of ["paused", "resumed"]) expiry.start(session, 1_000, 0);
+  expiry.restartAll(5_000);
+  expiry.start("resumed", 3_000, 5_000);
+  expect([expiry.due(5_999), expiry.buckets]).toEqual([[], 2]);
+  expect(["paused", "resumed", "unknown"].map((one) => expiry.remainingMs(one, 6_500))).toEqual([
+    0, 1_500, 0,
+  ]);
+  expect([expiry.due(7_999), expiry.buckets]).toEqual([["paused"], 1]);
+  expect(["paused", "resumed", "unknown"].map((one) => expiry.isExpiring(one))).toEqual([
+    true,
+    false,
+    false,
+  ]);
+});
+
+it("the end of a session leaves the timers of others alone", () => {
+  const expiry = new SessionExpiry(0);
+  for (const session of ["a", "b"]) expiry.start(session, 1_000, 0);
+  for (const session of ["a", "unknown"]) expiry.forget(session);
+  expect(expiry.due(2_000)).toEqual(["b"]);
+});
+
+it("a new coordinator has no old timers, and notices the first expiry in time", () => {
+  const expiry = new SessionExpiry(0);
+  expiry.start("old", 9_000, 0);
+  expiry.clear(1_000);
+  expiry.start("new", 1_000, 1_000);
+  expect([expiry.touch("old", 1_000), expiry.due(2_250)]).toEqual([false, ["new"]]);
+});
+
+it("a session that was touched expires at its deadline if the coordinator looks then", () => {
+  const expiry = new SessionExpiry(0);
+  expiry.start("s", 1_000, 0);
+  expiry.touch("s", 500);
+  expect(expiry.due(1_500)).toEqual(["s"]);
+});
