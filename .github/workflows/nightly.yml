@@ -55,3 +55,18 @@ jobs:
         with:
           node-version: 24
       - run: COPSE_SEEDS=100 npm run test:full -- rollout-figures
+
+  mutants:
+    name: mutants of ${{ matrix.package }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        package: [raft, log]
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+      - run: npm run mutants -- packages/${{ matrix.package }}
