@@ -1,8 +1,8 @@
 /**
- * Bundles tests with sources that contain all their mutants. Stryker makes the mutants and puts each
- * behind a switch, so trying the next mutant needs no build and no new process.
+ * Bundles tests with sources that contain all their mutants. Stryker makes the mutants and puts
+ * each behind a switch, so trying the next mutant needs no build and no new process.
  *
- * Invariant: a mutant's name has its line's text but not its number, so other edits don't change it.
+ * Invariant: a mutant's name has its line's text but not its number, so it survives other edits.
  */
 import { copyFileSync, existsSync, mkdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -15,7 +15,9 @@ export const artifacts = join(root, "test/.artifacts/mutants");
 
 /** @typedef {{ line: number, column: number }} Position */
 /** @typedef {{ start: Position, end: Position }} Span */
-/** @typedef {{ id: string, fileName: string, location: Span, replacement: string }} StrykerMutant */
+/**
+ * @typedef {{ id: string, fileName: string, location: Span, replacement: string }} StrykerMutant
+ */
 /** @typedef {{ id: number, file: string, line: number, name: string }} Mutant */
 
 /** Stryker has its own lockfile, so that nobody else downloads it. */
@@ -76,7 +78,7 @@ function changeOf({ location: { start, end }, replacement }, source) {
 }
 
 /**
- * Replaces Stryker's switches, which compare strings and count in objects, with those of `trial.js`.
+ * Replaces Stryker's switches, which compare strings, with the quicker ones of `trial.js`.
  * @type {(text: string) => string}
  */
 function quick(text) {

@@ -1,6 +1,6 @@
 /**
- * A worker thread that tries mutants one after the other. Each mutant runs only the tests that reach
- * it, the quickest first, until one fails.
+ * A worker thread that tries mutants one after the other. Each mutant runs only the tests that
+ * reach it, the quickest first, until one fails.
  *
  * Invariants:
  * - No verdict depends on the machine's load: an endless loop is found by counting steps, and a
@@ -13,7 +13,10 @@ import { parentPort, workerData } from "node:worker_threads";
 import fc from "fast-check";
 import { newSuite } from "./suite.js";
 
-/** @typedef {{ at: number, name: string, ms: number, steps: number, reached: Uint8Array }} Profile */
+/** @typedef {import("./suite.js").Test} Test */
+/**
+ * @typedef {{ at: number, name: string, ms: number, steps: number, reached: Uint8Array }} Profile
+ */
 /** @typedef {{ tests: Profile[], reachedByLoad: Uint8Array }} Coverage */
 /** @typedef {{ id: number, lastKiller: string | undefined }} Job */
 /** @typedef {{ code: string, count: number, jobs: Job[], coverage: Coverage | null }} Order */
@@ -62,7 +65,7 @@ function load(mutant) {
 
 /**
  * Returns the error, or null if the test passes.
- * @type {(test: import("./suite.js").Test | undefined, mutant: number, limit: number) => Promise<unknown>}
+ * @type {(test: Test | undefined, mutant: number, limit: number) => Promise<unknown>}
  */
 function errorOf(test, mutant, limit) {
   [active, steps, stepsMax] = [mutant, 0, limit];

@@ -1,7 +1,7 @@
 /**
  * Reads at a leader that doesn't know yet that another member leads. Random faults don't produce
- * this moment: a cut loses the acknowledgements that are on their way, and it takes so long to elect
- * another leader that the old one has stepped down.
+ * this moment: a cut loses the acknowledgements that are on their way, and it takes so long to
+ * elect another leader that the old one has stepped down.
  *
  * So the leader hands over, while all that the majority sends to its minority is late. It then
  * receives old acknowledgements from the majority and new ones from its minority, and neither may

@@ -1,4 +1,4 @@
-/** Requests leave in order and within the hub's limits, and a write keeps its id until it is answered. */
+/** Requests leave in order and within the hub's limits, and writes keep their ids. */
 import { describe, expect, it, vi } from "vitest";
 import { CopseError } from "../src/errors.ts";
 import { Outbox, type PendingRequest, type WireLimits } from "../src/session/outbox.ts";

@@ -1,6 +1,6 @@
 /**
  * The invariants of SPEC.md hold under random faults and membership changes, and a healed network
- * makes progress. The checks of each step use `assert`, because `expect` would take most of the time.
+ * makes progress. The checks of each step use `assert`, because `expect` is slow.
  */
 import assert from "node:assert/strict";
 import fc from "fast-check";

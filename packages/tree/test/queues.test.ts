@@ -1,4 +1,4 @@
-/** The index of queues agrees with a plain list of places, in which everybody looks at all ahead. */
+/** The index of queues agrees with a plain list of places. */
 import { valueIn } from "@copse/protocol";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
