@@ -3,7 +3,7 @@
  * costs its time even if its client has given up.
  */
 import { type ClientPorts, Copse, type Transport } from "@copse/client";
-import { type HeldLock, lock } from "@copse/recipes/lock";
+import { type Lock, lock } from "@copse/recipes/lock";
 import type { SimulatedMember } from "@copse/testing/simulation";
 import type { TimedHub } from "./timed-hub.ts";
 
@@ -16,7 +16,7 @@ export class SimulatedFleet {
   /** Clients whose dials fail. */
   readonly stranded: Set<Copse> = new Set();
   readonly clients: Copse[] = [];
-  readonly #locks: HeldLock[] = [];
+  readonly #locks: Lock[] = [];
   readonly #hub: TimedHub;
   readonly #busyUntil: Map<string, number> = new Map();
 
@@ -30,7 +30,7 @@ export class SimulatedFleet {
 
   /** @param known the members whose URLs the holders are given; they connect to the first */
   async hold(count: number, known: readonly SimulatedMember[]): Promise<void> {
-    const take = (): Promise<HeldLock> =>
+    const take = (): Promise<Lock> =>
       lock(this.#client(known, false), `/locks/${this.clients.length}`);
     // In ten groups, which spreads their pings over a third of the timeout.
     for (let group = 0; group < 10; group++) {
