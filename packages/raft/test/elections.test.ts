@@ -236,6 +236,14 @@ describe("[R6] a member", () => {
     expect([raft.role, raft.term, raft.lead]).toEqual(["follower", 5, 0]);
   });
 
+  it("[R5] keeps its term and its vote as a candidate, if a leader's message has no term", () => {
+    for (const kind of ["append", "heartbeat", "snapshot"] as const) {
+      const { raft } = campaigning();
+      expect(() => raft.step(message(kind, {}, 2, 1, 0))).toThrow("would fall from 2 to 0");
+      expect(raft.hardState).toMatchObject({ term: 2, vote: 1 });
+    }
+  });
+
   it("tells its term to a leader or pre-candidate of an older term, which could be stuck", () => {
     for (const options of [{ checksQuorum: true }, { preVotes: true }, {}]) {
       const member = new Hosted({ term: 3, options });
