@@ -19,6 +19,7 @@ import { ignoredTests, targets } from "./targets.js";
 
 /** For loops outside the mutated files. It is CPU time, so a busy machine kills no mutant. */
 const mutantCpuMsMax = 30_000;
+const crash = "(a crash or an endless loop)";
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -74,13 +75,14 @@ function tryInThread(order, waiting) {
     worker.on("message", (/** @type {import("./trial.js").Finding} */ finding) => {
       since = cpuMs();
       if ("coverage" in finding) order.coverage = finding.coverage;
-      else decide(finding.killer);
+      else if ("killer" in finding) decide(finding.killer);
+      else reject(new Error(`"${finding.failsAlone}" fails alone, so it can't judge a mutant`));
     });
     worker.on("error", (error) => order.coverage === null && reject(error));
     worker.on("exit", () => {
       clearInterval(watchdog);
       if (order.coverage === null) return reject(new Error("the tests ended without a mutant"));
-      if (waiting.length === jobs.length) decide("(a crash or an endless loop)");
+      if (waiting.length === jobs.length) decide(crash);
       resolve();
     });
   });
@@ -95,6 +97,9 @@ function report(file, mutants) {
   console.log(
     `${file}: ${mutants.length} mutants, ${survivors.length} survive, ${unlisted.length} unlisted`,
   );
+  // No test has confirmed these kills.
+  for (const { line, name } of mutants.filter((mutant) => killers[keyOf(mutant)] === crash))
+    console.log(`  line ${line}: ${name} was killed only by ${crash.slice(1, -1)}`);
   return [
     ...unlisted.map(({ line, name }) => `  line ${line}: ${name}`),
     ...stale.map((key) => `  listed, but no survivor: ${key.slice(file.length + 1)}`),
@@ -132,7 +137,8 @@ for (const file of new Set([...listed].map((key) => key.slice(0, key.indexOf(" "
     console.log(`${file} is listed, but is no target`);
     process.exitCode = 1;
   }
-if (tried.length === 0) {
+const isUnused = (/** @type {string} */ path) => !tried.some((file) => file.startsWith(path));
+if (tried.length === 0 || paths.some(isUnused)) {
   const sources = targets.flatMap((target) => target.sources);
   console.error(`Name a file or folder in or above:\n  ${sources.join("\n  ")}`);
   process.exitCode = 2;

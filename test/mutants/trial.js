@@ -20,7 +20,9 @@ import { newSuite } from "./suite.js";
 /** @typedef {{ tests: Profile[], reachedByLoad: Uint8Array }} Coverage */
 /** @typedef {{ id: number, lastKiller: string | undefined }} Job */
 /** @typedef {{ code: string, count: number, jobs: Job[], coverage: Coverage | null }} Order */
-/** @typedef {{ coverage: Coverage } | { killer: string | null }} Finding */
+/**
+ * @typedef {{ coverage: Coverage } | { killer: string | null } | { failsAlone: string }} Finding
+ */
 
 /** @type {Order} */
 const { code, count, jobs, coverage: known } = workerData;
@@ -112,8 +114,12 @@ async function killerOf({ id, lastKiller }) {
     const limit = stepsMin + 10 * usual;
     if ((await errorOf(tests[at], id, limit)) === null) continue;
     if ((await errorOf(loaded[at], none, limit)) === null) return name;
-    // A mutant has damaged the state of a module.
+    // A mutant has damaged the state of a module, or the test needs another test before it.
     loaded = load(none);
+    if ((await errorOf(loaded[at], none, limit)) !== null) {
+      parentPort?.postMessage({ failsAlone: name });
+      process.exit(1);
+    }
     if ((await errorOf(load(id)[at], id, limit)) !== null) return name;
   }
   return null;
