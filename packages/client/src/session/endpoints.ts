@@ -179,8 +179,11 @@ export class Endpoints {
         cancelProven = ports.after(provenMs * 2 ** this.#overtakes, () => open(proven, true));
     };
     const plan = (msMin: number, run: () => void): void => {
-      const ms = Math.min(spareMs(), patientMs * (0.8 + this.#random() * 0.4));
-      cancel = ports.after(Math.max(msMin, ms), run);
+      const ms = spareMs();
+      cancel = ports.after(
+        ms > msMin ? Math.min(ms, patientMs * (0.8 + this.#random() * 0.4)) : msMin,
+        run,
+      );
     };
     const redial = (count: number): void => {
       const ms = leftMs?.();
