@@ -262,30 +262,42 @@ it("a change of access is not called undone after a change of the data", async (
   await page.close();
 });
 
-it("an ACL that is on its way does not reach a znode that was replaced", async () => {
-  const { path } = await ann.create("/overtaken");
-  const acl = [{ scheme: "world", id: "anyone", perms: ["read", "admin"] }] as const;
-  const page = await browser.newPage();
-  await page.routeWebSocket(/./, (socket) => {
-    const hub = socket.connectToServer();
-    let sent: Promise<unknown> = Promise.resolve();
-    socket.onMessage((frame) => {
-      if (frame.includes("setAcl"))
-        sent = ann.multi([
-          { op: "delete", path },
-          { op: "create", path, acl },
-        ]);
-      sent = sent.then(() => hub.send(frame));
+it.each(["apart", "together"])(
+  "an ACL that is on its way does not reach a znode that was replaced, with change and refusal %s",
+  async (arrival) => {
+    const { path } = await ann.create(`/overtaken-${arrival}`);
+    const acl = [{ scheme: "world", id: "anyone", perms: ["read", "admin"] }] as const;
+    const page = await browser.newPage();
+    await page.routeWebSocket(/./, (socket) => {
+      const hub = socket.connectToServer();
+      let sent: Promise<unknown> = Promise.resolve();
+      let held: unknown[] | null = null;
+      hub.onMessage((frame) => {
+        if (held === null) return socket.send(frame);
+        held.push(JSON.parse(String(frame)));
+        if (!frame.includes("GUARD_FAILED")) return;
+        socket.send(JSON.stringify(held.flat()));
+        held = null;
+      });
+      socket.onMessage((frame) => {
+        if (frame.includes("setAcl") && arrival === "together") held = [];
+        if (frame.includes("setAcl"))
+          sent = ann.multi([
+            { op: "delete", path },
+            { op: "create", path, acl },
+          ]);
+        sent = sent.then(() => hub.send(frame));
+      });
     });
-  });
-  await page.goto(`${ensemble.members[0]!.url.replace("ws:", "http:")}/#/n${path}?tab=acl`);
-  await page.getByRole("button", { name: "Edit ACL" }).click();
-  await page.getByRole("button", { name: "Save ACL" }).click();
-  await page.getByRole("button", { name: "Edit ACL" }).waitFor();
-  expect((await ann.getAcl(path)).acl).toEqual(acl);
-  await page.getByText("Not saved: the znode was deleted").waitFor();
-  await page.close();
-});
+    await page.goto(`${ensemble.members[0]!.url.replace("ws:", "http:")}/#/n${path}?tab=acl`);
+    await page.getByRole("button", { name: "Edit ACL" }).click();
+    await page.getByRole("button", { name: "Save ACL" }).click();
+    await page.getByRole("button", { name: "Edit ACL" }).waitFor();
+    expect((await ann.getAcl(path)).acl).toEqual(acl);
+    await page.getByText("Not saved: the znode was deleted").waitFor();
+    await page.close();
+  },
+);
 
 it("a creation is not called undone while the znode is only empty", async () => {
   await ann.create("/copse/history/emptied", "{}", { parents: true });

@@ -11,6 +11,8 @@ import { sentence } from "../parts/sentence.ts";
 import { table, tableStyles } from "../parts/table.ts";
 import { jsonFault } from "../parts/typed-data.ts";
 
+const replaced = "Not saved: the znode was deleted since you began.";
+
 export class AclView extends PageElement {
   static override properties = reactive("path", "stat", "shown");
   static override styles = [
@@ -49,7 +51,8 @@ export class AclView extends PageElement {
       const { aclDrafts } = this.model;
       this.#hadDraft = aclDrafts.get(this.path)?.czxid === this.stat.czxid;
       if (!this.#hadDraft) aclDrafts.delete(this.path);
-      this.feedback = null;
+      // The refusal of a save may come before the znode's replacement is shown.
+      if (changed.has("path") || this.feedback?.text !== replaced) this.feedback = null;
     }
     if (isOther || (changed.has("stat") && this.stat.aversion !== this.shown?.aversion))
       void this.#load();
@@ -161,8 +164,7 @@ export class AclView extends PageElement {
       await this.#load();
     } catch (error) {
       if (path !== this.path) return;
-      if (isCopseError(error, "GUARD_FAILED"))
-        return this.fail("Not saved: the znode was deleted since you began.");
+      if (isCopseError(error, "GUARD_FAILED")) return this.fail(replaced);
       if (!isCopseError(error, "BAD_VERSION")) return this.fail(error);
       this.fail(
         "Not saved: another client has changed the ACL since you began. It is shown above.",
