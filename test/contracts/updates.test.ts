@@ -220,7 +220,12 @@ describe("with a role that this release doesn't know", () => {
   const [admin, user] = [1, 2].map((id) => ({ id, role: id === 1 ? "admin" : "user" }));
   const added = { id: 3, role: "user" };
   check(z.array(z.object({ id: z.number(), role: z.enum(["user"]).catch("user") })), [
-    ["another id in its place lacks it", [user, admin], ([one]) => [one, added], [user, added]],
+    [
+      "a spread with another id keeps it",
+      [user, admin],
+      ([one, two]) => [one, { ...two, id: 3 }],
+      [user, { ...admin, id: 3 }],
+    ],
     ["its item keeps it", [user, admin], (all) => [...all, added], [user, admin, added]],
   ]);
 });
