@@ -45,6 +45,7 @@ it.each([
   ['{"path":"b","value":"x"}', "line 2: value is not one of the fields"],
   ['{"path":"b","data":{"on":true}}', "line 2: data is not text: write it as a string"],
   ['{"path":"b","data":"x","ttlMs":5000}', "line 2: ttlMs is not one of the fields"],
+  ['{"path":"b","acls":[{"perms":["read"]}]}', "line 2: acls is not one of the fields"],
   ['{"path":"b","data":"x","data64":"eQ=="}', "line 2: it has both data and data64"],
   ['{"path":"b","container":"true"}', "line 2: container or ephemeral is not true or false"],
   ['{"path":"b","acl":["world:anyone:read"]}', "line 2: an item of an ACL is not like"],
@@ -62,6 +63,15 @@ it.each([
   '{"path":"b","acl":[{"perms":"cdrwa"}],"acls":[1]}',
 ])("%s loses nothing in an import without ACLs, so it is accepted as in 0.12", (line) => {
   expect(readLines(line, true, "fail", false).znodes).toMatchObject([{ path: "b" }]);
+});
+
+it.each([
+  '{"path":"b","bytes":0}',
+  '{"path":"b","text":"the folder of a team"}',
+  '{"path":"b","data":"x","value":"x","acls":[],"ttl":5000,"ttlMs":5000}',
+  '{"path":"b","data":"x","containers":["web"],"isDefault":true}',
+])("%s has another program's fields, which don't stop an import", (line) => {
+  expect(readLines(line, true, "fail").znodes).toMatchObject([{ path: "b" }]);
 });
 
 it("the client's parser accepts the lines that the command refuses, as in 0.12", () => {

@@ -24,9 +24,6 @@ const warningsMax = 5;
 type LineFields = Readonly<Record<string, unknown>>;
 
 const knownFields = "path data data64 acl default ttl container counter ephemeral".split(" ");
-/** Other spellings of a znode's kind, such as `TTL`, `ttlMs` and `acls`. */
-const likeKind = /^(is)?(acl|default|ttl|container|counter|ephemeral)(s|ms|acl)?$/i;
-const likeData = /^(data|value|val|content|text|body|payload|json|bytes|base)s?(64)?$/i;
 
 /**
  * Returns each path once, parents first.
@@ -81,14 +78,18 @@ function faultOf(
   hasAcls: boolean,
 ): string | null {
   const isSet = (value: unknown): boolean => Boolean(value) && value !== "false";
-  const misnamed = ignored.find((name) =>
-    likeKind.test(name)
-      ? isSet(fields[name]) && (hasAcls || !/acl|default/i.test(name))
-      : likeData.test(name) && data === null && fields[name] !== null,
-  );
+  const { data: text, data64, acl, default: defaultAcl, ttl, container, ephemeral } = fields;
+  // Only the names that copse uses elsewhere for these fields, because any other would be a guess.
+  const misnamed = ignored.find((name) => {
+    const value = fields[name];
+    if (/^(data|value)$/i.test(name)) return data === null && value !== null;
+    if (/^ttl(ms)?$/i.test(name)) return ttl === undefined && Number(value) > 0;
+    const isAcl = Array.isArray(value) && value.length > 0;
+    if (/^acls?$/i.test(name)) return hasAcls && isAcl && acl === undefined;
+    return /^defaultacl$/i.test(name) && hasAcls && isAcl && defaultAcl === undefined;
+  });
   if (misnamed !== undefined)
     return `${misnamed} is not one of the fields ${knownFields.join(", ")}`;
-  const { data: text, data64, acl, default: defaultAcl, ttl, container, ephemeral } = fields;
   if (text && data64 !== undefined && text !== String(Buffer.from(`${data64}`, "base64")))
     return "it has both data and data64";
   const items = hasAcls ? [acl ?? [], defaultAcl ?? []].flat() : [];
