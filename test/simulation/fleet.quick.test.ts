@@ -129,6 +129,18 @@ describe("a member that goes", () => {
     expect(await stop(hub, fleet, leader)).toBeLessThan(msMax + 1);
   });
 
+  it("doesn't wait once its peers have been silent for a second", { tags: "slow" }, async () => {
+    const { hub, fleet, leader, known } = await start();
+    fleet.sessionTimeoutMs = 30_000;
+    await fleet.hold(210, known);
+    for (const { id } of known.slice(1)) {
+      fleet.shut.add(id);
+      hub.ensemble.cut(id, leader.id, false);
+      hub.ensemble.cut(leader.id, id, false);
+    }
+    expect(await stop(hub, fleet, leader)).toBeLessThan(1_500);
+  });
+
   it("doesn't wait long if only a few of its clients reach another", { tags: "slow" }, async () => {
     const { hub, fleet, leader, known } = await start();
     await fleet.hold(250, known);

@@ -8,6 +8,7 @@ import type { SimulatedMember } from "@copse/testing/simulation";
 import type { TimedHub } from "./timed-hub.ts";
 
 export class SimulatedFleet {
+  sessionTimeoutMs = 10_000;
   handshakeMs = 0;
   handshakes = 0;
   /** Members that answer nothing, and those that refuse new connections. */
@@ -53,7 +54,7 @@ export class SimulatedFleet {
     const transport = this.#transport(inner, () => this.stranded.has(this.clients[number]!));
     const ports = { ...inner, random, transport };
     const urls = known.map(({ id }) => `ws://member-${id}`);
-    const copse = new Copse(urls, { ports, readOnly, sessionTimeoutMs: 10_000 });
+    const copse = new Copse(urls, { ports, readOnly, sessionTimeoutMs: this.sessionTimeoutMs });
     this.clients.push(copse);
     return copse;
   }

@@ -192,7 +192,7 @@ export function connectedParts(
   const dismissals: Dismissals = new Dismissals({
     clock,
     connections,
-    hasSuccessor: () => ensemble.hasOtherMember && !availability.isStale,
+    hasSuccessor: () => ensemble.hasOtherMember && !availability.isStale && !order.isCutOff,
   });
   const availability = new Availability({
     ...given,
