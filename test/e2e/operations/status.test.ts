@@ -128,6 +128,8 @@ describe("a deleted data directory", () => {
       const ensemble = await EnsembleProcesses.start(3);
       const [lost, other] = [await ensemble.leader(), await ensemble.follower()];
       const writer = await client(lost.url);
+      // Answers come in order, so after this one the client has learned the other members' URLs.
+      await writer.create("/before");
       rmSync(lost.data, { recursive: true });
       for (const { url } of [lost, other])
         await expectStatus(
