@@ -28,7 +28,7 @@ it("test:watch runs a unit test, and waits for edits", async () => {
 it("the dev server shows a hub in the page, with the client from its sources", async () => {
   const hub = await startHub();
   const copse = await connect(hub.url);
-  await copse.create("/from-the-hub");
+  await copse.create("/from-the-hub", "1");
   const port = await freePort();
   const words = [join(root, "scripts/page.js"), "--host", "127.0.0.1", "--port", `${port}`];
   const server = new Process(process.execPath, words, { env: { ...env, COPSE_URL: hub.url } });
