@@ -42,8 +42,13 @@ describe("founding", () => {
       MemberProcess,
       MemberProcess,
     ];
-    expect((await copse(ensemble.urls.join(","), "create", "/a", "kept")).code).toBe(0);
-    await killed(ensemble.members);
+    // A write needs only a majority. The third must have the table of members on its disk, and
+    // know that it is committed, which it stores with the next entry.
+    for (const path of ["/a", "/b"])
+      expect((await copse(third.url, "create", path, "kept")).code).toBe(0);
+    third.process.child.kill("SIGTERM");
+    await third.process.exited;
+    await killed([first, second]);
     for (const { data } of [first, second]) rmSync(data, { recursive: true });
     for (const member of [first, second]) await ensemble.restart(member);
     for (const { port } of [first, second]) {
