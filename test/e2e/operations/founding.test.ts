@@ -133,13 +133,18 @@ describe("an older copy of a data directory", () => {
     cpSync(member.data, copy, { recursive: true, filter: (path) => !path.endsWith(".sock") });
     await ensemble.restart(member);
     await isReady(member.port);
+    // The leader notes a member's progress when it writes its state to the table. `ensemble()` is
+    // ahead of the table, so read the znode.
+    const isNotedAs = (state: string): Promise<unknown> =>
+      until(async () => {
+        const { members } = JSON.parse(String((await client.get("/copse/config")).data));
+        return members.find(({ id }: MemberProcess) => id === member.id).state === state;
+      });
+    await isNotedAs("up");
     for (let count = 1; count <= 20; count++) await client.set("/a", String(count));
     await until(async () => (await copse(member.url, "get", "/a")).out.trim() === "20");
     await member.process.kill9();
-    await until(
-      async () =>
-        (await client.ensemble()).members.find(({ id }) => id === member.id)?.state === "down",
-    );
+    await isNotedAs("down");
     await client.set("/a", "noted");
     rmSync(member.data, { recursive: true });
     cpSync(copy, member.data, { recursive: true });
