@@ -36,6 +36,7 @@ it("all releases have a record", () => {
       "3f6d8fce",
       "5c61c02e",
       "f711c52e",
+      "fbec866c",
     ]),
   );
 });
