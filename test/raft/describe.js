@@ -1,4 +1,8 @@
-/** Prints messages, entries, Readys and progress like etcd's interaction scripts. */
+/**
+ * Prints messages, entries, Readys and progress like etcd's interaction scripts.
+ *
+ * Adapted from etcd-io/raft (Copyright The etcd Authors, Apache-2.0): see THIRD-PARTY-NOTICES.md.
+ */
 
 const messageNames = {
   hup: "MsgHup",

@@ -1,6 +1,8 @@
 /**
  * A cluster without a host, controlled by the directives of an interaction script. A snapshot
  * contains the applied entries of a member.
+ *
+ * Adapted from etcd-io/raft (Copyright The etcd Authors, Apache-2.0): see THIRD-PARTY-NOTICES.md.
  */
 import { emptyStart, MembershipError, Raft } from "@copse/raft";
 import {

@@ -3,6 +3,8 @@
  *
  * It prints each block that differs and ends with `N matched, M differ`. It ignores log lines of
  * the core, and expects `ok` if nothing else is left.
+ *
+ * Adapted from etcd-io/raft (Copyright The etcd Authors, Apache-2.0): see THIRD-PARTY-NOTICES.md.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";

@@ -7,6 +7,8 @@
  * - A member votes at most once in a term: only a new term clears the vote.
  * - Messages that promise durable state (`afterStore`) are kept apart from the others, so the host
  *   can hold them back until the write is synced.
+ *
+ * Adapted from etcd-io/raft (Copyright The etcd Authors, Apache-2.0): see THIRD-PARTY-NOTICES.md.
  */
 import { type Entry, type MemberId, nobody, type Proposal, type SnapshotHead } from "./entry.ts";
 import { isReply, type Message, type MessageKind, message } from "./message.ts";

@@ -4,6 +4,8 @@
  *
  * Invariant: two entries with the same index and term are equal, and so are all entries before them
  * (paper, section 5.3).
+ *
+ * Adapted from etcd-io/raft (Copyright The etcd Authors, Apache-2.0): see THIRD-PARTY-NOTICES.md.
  */
 
 /** A positive integer; 0 for no member. */

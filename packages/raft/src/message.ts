@@ -1,6 +1,8 @@
 /**
  * Messages between members, and from a member's own host (paper, figure 2; dissertation, chapters 3
  * and 6). All have every field, and so one shape; 0, "" and null mean absent.
+ *
+ * Adapted from etcd-io/raft (Copyright The etcd Authors, Apache-2.0): see THIRD-PARTY-NOTICES.md.
  */
 import { type Entry, type MemberId, nobody, type Proposal, type SnapshotHead } from "./entry.ts";
 

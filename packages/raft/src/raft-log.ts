@@ -7,6 +7,8 @@
  * - A committed entry is never replaced, and is removed only after it was applied or a snapshot has
  *   it.
  * - An entry that replaces another is stored again.
+ *
+ * Adapted from etcd-io/raft (Copyright The etcd Authors, Apache-2.0): see THIRD-PARTY-NOTICES.md.
  */
 import { type Entry, limitSize, type SnapshotHead, sizeOfAll } from "./entry.ts";
 

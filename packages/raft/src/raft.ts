@@ -1,8 +1,10 @@
 /**
  * Consensus: `step` a message, `tick` the clock, take a `ready`, and `advance` when it is done.
  *
- * Follows the paper (Ongaro and Ousterhout, 2014), the dissertation (Ongaro, 2014) and the
- * structure of etcd's core. Invariants: SPEC.md.
+ * Follows the paper (Ongaro and Ousterhout, 2014) and the dissertation (Ongaro, 2014).
+ * Invariants: SPEC.md.
+ *
+ * Adapted from etcd-io/raft (Copyright The etcd Authors, Apache-2.0): see THIRD-PARTY-NOTICES.md.
  */
 import { Core, type RaftOptions, type RoleName, type StepResult } from "./core.ts";
 import {

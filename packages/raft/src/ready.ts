@@ -1,6 +1,8 @@
 /**
  * The outstanding work of a member. `messages` may be sent at once, `messagesAfterStore` once this
  * Ready is durable. `committed` may be applied after the Readys before.
+ *
+ * Adapted from etcd-io/raft (Copyright The etcd Authors, Apache-2.0): see THIRD-PARTY-NOTICES.md.
  */
 import type { ReadState, RoleName } from "./core.ts";
 import type { Entry, HardState, MemberId, SnapshotHead } from "./entry.ts";

@@ -1,4 +1,8 @@
-/** The keywords that judge a value without a subschema: its type, bounds and length. */
+/**
+ * The keywords that judge a value without a subschema: its type, bounds and length.
+ *
+ * Validation messages are taken from Ajv (MIT): see THIRD-PARTY-NOTICES.md.
+ */
 
 import type { Keywords } from "./keywords.ts";
 import { type Assertion, failure, isJsonObject, type NumberBound } from "./part.ts";

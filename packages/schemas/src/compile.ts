@@ -3,6 +3,8 @@
  * definition may have any content.
  *
  * Invariant: no part applies to the same value as itself, except through a dynamic reference.
+ *
+ * Validation messages are taken from Ajv (MIT): see THIRD-PARTY-NOTICES.md.
  */
 
 import { assertionsOf } from "./assertions.ts";

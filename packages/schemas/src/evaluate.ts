@@ -6,6 +6,8 @@
  *
  * Below `anyOf` and `oneOf`, a failure does not end the check, so its cost counts. There the order
  * of a value's keys has no effect, and a recursive part judges each array or object only once.
+ *
+ * Validation messages are taken from Ajv (MIT): see THIRD-PARTY-NOTICES.md.
  */
 
 import { Comparer } from "./comparing.ts";

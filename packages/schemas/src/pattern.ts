@@ -4,6 +4,8 @@
  * re2js compiles a pattern into an automaton. Its own matcher can't pause, and a long string would
  * take a whole turn, so this file runs the automaton: it follows all possible states at once, one
  * character after the other (Thompson's algorithm).
+ *
+ * Validation messages are taken from Ajv (MIT): see THIRD-PARTY-NOTICES.md.
  */
 import { RE2JS, RE2JSException } from "re2js";
 import { failure, type Pattern } from "./part.ts";

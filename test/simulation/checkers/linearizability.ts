@@ -3,6 +3,8 @@
  *
  * The search of Wing and Gong (1993) with the memory of Lowe (2017). Each znode is checked
  * separately, because linearizability is local (Herlihy and Wing, 1990).
+ *
+ * The search is adapted from Porcupine (MIT): see THIRD-PARTY-NOTICES.md.
  */
 
 /** An operation as its caller saw it. Only the order of times matters; equal ones overlap. */

@@ -1,4 +1,8 @@
-/** 53 bits over UTF-16 units, without protection against an adversary. */
+/**
+ * 53 bits over UTF-16 units, without protection against an adversary.
+ *
+ * A variant of bryc's cyrb53 (public domain): see THIRD-PARTY-NOTICES.md.
+ */
 import { copied } from "./text.ts";
 
 /** Long texts are read from copies, of `copiedUnits` each. */

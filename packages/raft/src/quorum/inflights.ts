@@ -4,6 +4,8 @@
  *
  * Invariant: the indexes ascend, and nothing is added to a window with `countMax` messages or
  * `bytesMax` bytes.
+ *
+ * Adapted from etcd-io/raft (Copyright The etcd Authors, Apache-2.0): see THIRD-PARTY-NOTICES.md.
  */
 export class Inflights {
   readonly #countMax: number;

@@ -6,6 +6,8 @@
  * - A learner is no voter of the new configuration, and a future learner is a voter of the old one.
  * - Exactly the members of a configuration have a progress.
  * - A refused change has no effect.
+ *
+ * Adapted from etcd-io/raft (Copyright The etcd Authors, Apache-2.0): see THIRD-PARTY-NOTICES.md.
  */
 import {
   type Configuration,

@@ -4,6 +4,8 @@
  * entries that the leader no longer has.
  *
  * Invariant: match < next.
+ *
+ * Adapted from etcd-io/raft (Copyright The etcd Authors, Apache-2.0): see THIRD-PARTY-NOTICES.md.
  */
 import type { Inflights } from "./inflights.ts";
 

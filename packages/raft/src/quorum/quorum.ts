@@ -3,6 +3,8 @@
  *
  * Invariant: an empty half agrees to everything, so a simple configuration is a joint one with an
  * empty half.
+ *
+ * Adapted from etcd-io/raft (Copyright The etcd Authors, Apache-2.0): see THIRD-PARTY-NOTICES.md.
  */
 import type { MemberId } from "../entry.ts";
 

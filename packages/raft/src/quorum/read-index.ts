@@ -5,6 +5,8 @@
  * Invariant: a read is answered only after a quorum has acknowledged a heartbeat that was sent
  * later than the request. An earlier one proves nothing: another leader may have been elected
  * since. The heartbeat of a read confirms all earlier reads, too.
+ *
+ * Adapted from etcd-io/raft (Copyright The etcd Authors, Apache-2.0): see THIRD-PARTY-NOTICES.md.
  */
 import type { MemberId } from "../entry.ts";
 import type { Message } from "../message.ts";

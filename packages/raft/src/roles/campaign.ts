@@ -3,6 +3,8 @@
  *
  * Invariant: a member does not campaign while it has a committed change of members that it has not
  * applied, because it could count the wrong majority.
+ *
+ * Adapted from etcd-io/raft (Copyright The etcd Authors, Apache-2.0): see THIRD-PARTY-NOTICES.md.
  */
 import type { Core } from "../core.ts";
 import type { MemberId } from "../entry.ts";

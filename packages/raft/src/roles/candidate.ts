@@ -3,6 +3,8 @@
  * dissertation, section 9.6). It follows as soon as it hears a leader of its term.
  *
  * Invariant: only the first answer of each member counts.
+ *
+ * Adapted from etcd-io/raft (Copyright The etcd Authors, Apache-2.0): see THIRD-PARTY-NOTICES.md.
  */
 import type { Core, Role, StepResult } from "../core.ts";
 import { nobody } from "../entry.ts";

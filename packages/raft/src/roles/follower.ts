@@ -4,6 +4,8 @@
  *
  * Invariant: it accepts entries only after an entry on which both logs agree, and an append never
  * commits beyond its own last entry.
+ *
+ * Adapted from etcd-io/raft (Copyright The etcd Authors, Apache-2.0): see THIRD-PARTY-NOTICES.md.
  */
 import type { Core, Role, StepResult } from "../core.ts";
 import { nobody, type SnapshotHead } from "../entry.ts";

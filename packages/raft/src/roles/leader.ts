@@ -6,6 +6,8 @@
  * - It only appends to its own log.
  * - It counts a majority only for an entry of its own term.
  * - At most one change of members is in the log and not applied.
+ *
+ * Adapted from etcd-io/raft (Copyright The etcd Authors, Apache-2.0): see THIRD-PARTY-NOTICES.md.
  */
 import type { Core, Role, StepResult } from "../core.ts";
 import { type MembershipChange, nobody, type Proposal } from "../entry.ts";

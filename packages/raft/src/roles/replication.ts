@@ -4,6 +4,8 @@
  *
  * Invariant: only a follower's progress decides what it gets next. A heartbeat commits no further
  * than the follower's `match`, because the follower's later entries may differ.
+ *
+ * Adapted from etcd-io/raft (Copyright The etcd Authors, Apache-2.0): see THIRD-PARTY-NOTICES.md.
  */
 import type { Core } from "../core.ts";
 import { type Configuration, type MemberId, nobody, type SnapshotHead } from "../entry.ts";
