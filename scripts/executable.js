@@ -3,9 +3,10 @@
  * licenses of its parts. The file is this Node with the command inside, so it runs on the kind of
  * machine that built it.
  */
-import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { prepare, root, run } from "./bootstrap.js";
+import { notices } from "./notices.js";
 
 const [destination] = process.argv.slice(2);
 if (destination === undefined || destination.startsWith("-")) {
@@ -30,11 +31,21 @@ const quiet = { quiet: true, env: { NODE_ENV: "production" } };
 const config = join(cli, "executable.config.ts");
 run(tool("vite"), ["build", "--config", config, "--outDir", built("")], quiet);
 
+const texts = [
+  ...notices.map((name) => join(root, name)),
+  built("licenses.md"),
+  join(cli, "dist/inspector/licenses.md"),
+].map((path) => readFileSync(path, "utf8"));
+const licenses = ["# copse\n", ...texts, "# Node.js\n", nodeLicense()].join("\n");
+writeFileSync(built("copse-licenses.md"), licenses);
+
 const settings = {
   main: built("copse.cjs"),
   output: built("copse.blob"),
   disableExperimentalSEAWarning: true,
   useCodeCache: true,
+  // People copy the executable without the file beside it.
+  assets: { "copse-licenses.md": built("copse-licenses.md") },
 };
 writeFileSync(built("sea.json"), JSON.stringify(settings));
 run(process.execPath, ["--experimental-sea-config", built("sea.json")], quiet);
@@ -43,10 +54,18 @@ const folder = resolve(process.env.INIT_CWD ?? ".", destination);
 mkdirSync(folder, { recursive: true });
 const file = join(folder, "copse");
 copyFileSync(process.execPath, file);
-const nodeLicense = `https://github.com/nodejs/node/blob/${process.version}/LICENSE`;
-const licenses = readFileSync(built("licenses.md"), "utf8");
-writeFileSync(`${file}-licenses.md`, `${licenses}\n## Node.js\n\n${nodeLicense}\n`);
+writeFileSync(`${file}-licenses.md`, licenses);
 // The name of the mark that Node looks for in its own file.
 const mark = "NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2";
 run(tool("postject"), [file, "NODE_SEA_BLOB", settings.output, "--sentinel-fuse", mark], quiet);
 console.log(`On Linux (${process.arch}), without Node: ${file} serve`);
+
+/** Returns a link if this Node was installed without its licence. */
+function nodeLicense() {
+  const text = ["LICENSE", "share/doc/nodejs/LICENSE", "share/doc/node/LICENSE"]
+    .map((path) => join(process.execPath, "../..", path))
+    .filter((path) => existsSync(path))
+    .map((path) => readFileSync(path, "utf8"))
+    .find((found) => found.startsWith("Node.js"));
+  return text ?? `https://github.com/nodejs/node/blob/${process.version}/LICENSE\n`;
+}

@@ -2,11 +2,12 @@
  * `pnpm release:pack DIR`: builds, then writes all public packages as tarballs into a folder, with
  * the packages of others that they need: npm installs them without a network.
  */
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { basename, dirname, join, resolve } from "node:path";
 import { pnpm, prepare, root, run } from "./bootstrap.js";
 import { linkHelp } from "./help-link.js";
+import { notices } from "./notices.js";
 import { bundle, packOthers } from "./packed-dependencies.js";
 import { writeShortNames } from "./short-names.js";
 
@@ -28,32 +29,34 @@ const wanted = packages.map((name) => `packages/${name}`);
 if (packages.includes("hub")) wanted.push("apps/cli");
 const filters = wanted.flatMap((path) => ["--filter", `./${path}`]);
 pnpm(["-r", ...filters, "pack", "--pack-destination", folder], { quiet: true });
-for (const name of packages) {
-  const source = join(root, "packages", name);
-  if (!bundling.includes(name)) packOthers(source, folder);
-  else {
-    const { version } = JSON.parse(readFileSync(join(source, "package.json"), "utf8"));
-    bundle(source, join(folder, `copse-${name}-${version}.tgz`));
-  }
+for (const path of wanted) {
+  const [source, name] = [join(root, path), basename(path)];
+  const tarball = tarballOf(source);
+  writeTarball(tarball, (inside) => {
+    run("tar", ["-xzf", tarball, "-C", dirname(inside)]);
+    if (bundling.includes(name)) bundle(source, inside);
+    else packOthers(source, folder);
+    if (name === "client") linkHelp(join(inside, "dist"), "file:node_modules/@copse/client/dist");
+  });
 }
-if (packages.includes("client")) linkHelpOfClient();
-packShortNames();
+writeTarball(tarballOf(root), writeShortNames);
 console.log(`In any project: npm install --offline ${join(folder, "*.tgz")}`);
 
-function packShortNames() {
-  const staged = mkdtempSync(join(tmpdir(), "copse-pack-"));
-  const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
-  writeShortNames(join(staged, "package"));
-  run("tar", ["-czf", join(folder, `copse-${version}.tgz`), "-C", staged, "package"]);
-  rmSync(staged, { recursive: true });
+/** @param {string} source the folder of a package */
+function tarballOf(source) {
+  const { name, version } = JSON.parse(readFileSync(join(source, "package.json"), "utf8"));
+  return join(folder, `${name.replace("@copse/", "copse-")}-${version}.tgz`);
 }
 
-function linkHelpOfClient() {
+/**
+ * Packs the folder that `fill` creates, with the notices.
+ * @type {(tarball: string, fill: (inside: string) => void) => void}
+ */
+function writeTarball(tarball, fill) {
   const staged = mkdtempSync(join(tmpdir(), "copse-pack-"));
-  const { version } = JSON.parse(readFileSync(join(root, "packages/client/package.json"), "utf8"));
-  const tarball = join(folder, `copse-client-${version}.tgz`);
-  run("tar", ["-xzf", tarball, "-C", staged]);
-  linkHelp(join(staged, "package/dist"), "file:node_modules/@copse/client/dist");
+  const inside = join(staged, "package");
+  fill(inside);
+  for (const file of notices) copyFileSync(join(root, file), join(inside, file));
   run("tar", ["-czf", tarball, "-C", staged, "package"]);
   rmSync(staged, { recursive: true });
 }

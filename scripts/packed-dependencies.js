@@ -1,14 +1,5 @@
 /** The installed dependencies of a package, for its tarball. */
-import {
-  cpSync,
-  existsSync,
-  mkdtempSync,
-  readFileSync,
-  realpathSync,
-  rmSync,
-  writeFileSync,
-} from "node:fs";
-import { tmpdir } from "node:os";
+import { cpSync, existsSync, readFileSync, realpathSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { run } from "./bootstrap.js";
 
@@ -54,13 +45,10 @@ export function packOthers(source, destination) {
 }
 
 /**
- * Adds the dependencies of a package to its tarball.
- * @type {(source: string, tarball: string) => void}
+ * Adds the dependencies of a package to the contents of its tarball.
+ * @type {(source: string, inside: string) => void}
  */
-export function bundle(source, tarball) {
-  const folder = mkdtempSync(join(tmpdir(), "copse-pack-"));
-  run("tar", ["-xzf", tarball, "-C", folder]);
-  const inside = join(folder, "package");
+export function bundle(source, inside) {
   for (const [name, from] of dependenciesOf(source))
     cpSync(from, join(inside, "node_modules", name), { recursive: true });
   const manifest = readManifest(inside);
@@ -69,6 +57,4 @@ export function bundle(source, tarball) {
     (name) => !name.startsWith("@copse/"),
   );
   writeFileSync(join(inside, "package.json"), JSON.stringify(manifest, null, 2));
-  run("tar", ["-czf", tarball, "-C", folder, "package"]);
-  rmSync(folder, { recursive: true });
 }

@@ -7,6 +7,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { expectNoComplaints, launch, openPage } from "../support/chromium.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { Missing } from "../support/missing.ts";
+import { expectNotices } from "../support/notices.ts";
 import { freePort, killAll, Process, root } from "../support/processes.ts";
 
 const folder = temporaryFolder("executable");
@@ -42,6 +43,13 @@ it("prints its version", async () => {
   const manifest = readFileSync(join(root, "apps/cli/package.json"), "utf8");
   const { version } = JSON.parse(manifest) as { version: string };
   expect(await copse("--version")).toBe(`${version}\n`);
+});
+
+it("has our licence and all notices, inside it and beside it", () => {
+  const text = readFileSync(`${program}-licenses.md`, "utf8");
+  expectNotices(() => text, "dist");
+  expect(text).toMatch(/^# Node\.js\n\n(Node\.js is licensed|https:)/m);
+  expect(readFileSync(program).includes(text)).toBe(true);
 });
 
 it("serves values and the page", async () => {

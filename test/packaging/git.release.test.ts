@@ -8,6 +8,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { expectNoComplaints, launch, openPage } from "../support/chromium.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { serveFolder } from "../support/module-page.ts";
+import { expectNotices } from "../support/notices.ts";
 import { checksInSuite, documentedLine, useNpm12 } from "../support/packs.ts";
 import { freePort, killAll, Process, root } from "../support/processes.ts";
 import { userEnv as env, helpPageIn, runIn, gitUrl as url } from "../support/user-project.ts";
@@ -69,6 +70,13 @@ describe.each(installers)("installed from git by %s", (name, script) => {
     ];
     writeFileSync(join(app, "run.js"), lines.join("\n"));
     expect(await run(process.execPath, "run.js", hubUrl)).toBe(String(checksInSuite));
+  });
+
+  it("has our licence and all notices", () => {
+    expectNotices(
+      (file) => readFileSync(join(app, "node_modules/copse", file), "utf8"),
+      "apps/cli/dist",
+    );
   });
 
   it("has the page that errors refer to", async () => {

@@ -9,6 +9,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { otherNode } from "../support/conda.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { mayUseAsRoot, run } from "../support/machine.ts";
+import { expectNotices } from "../support/notices.ts";
 import { copse, killAll, Process, root } from "../support/processes.ts";
 
 const containerfile = "apps/operations/container/Containerfile";
@@ -65,9 +66,16 @@ describe.runIf(isHere)("the image", () => {
   }, buildMsMax);
   afterAll(killAll);
 
+  it("has our licence and all notices", () => {
+    const folder = join(buildah("mount", container), "opt/copse");
+    expectNotices((file) => readFileSync(join(folder, file), "utf8"), "dist");
+  });
+
   it("serves as its user, is healthy, and stops cleanly", async () => {
     const { config } = JSON.parse(buildah("inspect", "--type", "image", "copse")).Docker;
-    expect(config.Labels).toMatchObject({ "org.opencontainers.image.licenses": "MIT" });
+    expect(config.Labels).toMatchObject({
+      "org.opencontainers.image.licenses": "MIT AND Apache-2.0",
+    });
     const started = ["run", "--network", "host", container, "--"];
     const hub = new Process("buildah", [...flags, ...started, ...config.Entrypoint, ...config.Cmd]);
     await hub.printed(/copse serves ws:/);

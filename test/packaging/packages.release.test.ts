@@ -3,7 +3,7 @@
  * bundler.
  */
 
-import { spawnSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { checkPackage, createPackageFromTarballData } from "@arethetypeswrong/core";
@@ -16,6 +16,7 @@ import { metric } from "../support/ensemble.ts";
 import { identityFile, pastedFrom } from "../support/guide-code.ts";
 import { startHub, temporaryFolder } from "../support/hub.ts";
 import { serveFolder, serveModulePage } from "../support/module-page.ts";
+import { expectNotices } from "../support/notices.ts";
 import { checksInSuite, installPacks, packInto } from "../support/packs.ts";
 import { freePort, killAll, Process, root, type ServedHub } from "../support/processes.ts";
 import { recipeModules } from "../support/recipe-modules.ts";
@@ -53,6 +54,18 @@ beforeAll(() => {
 afterAll(() => {
   killAll();
   rmSync(folder, { recursive: true, force: true });
+});
+
+it("each of our tarballs has our licence and all notices", () => {
+  const ours = readdirSync(packs).filter((name) => name.startsWith("copse-"));
+  expect(ours).toEqual(
+    expect.arrayContaining([`copse-${version}.tgz`, `copse-cli-${version}.tgz`]),
+  );
+  for (const name of ours)
+    expectNotices(
+      (file) => String(execFileSync("tar", ["-xzOf", join(packs, name), `package/${file}`])),
+      name.startsWith("copse-cli-") ? "dist" : undefined,
+    );
 });
 
 describe("each public package", () => {

@@ -14,6 +14,7 @@ import { afterEach, describe, expect, it } from "vitest";
 import { parseAllDocuments } from "yaml";
 import { startHub, temporaryFolder } from "../../support/hub.ts";
 import { mayUse, run } from "../../support/machine.ts";
+import { expectNotices } from "../../support/notices.ts";
 import { freePort, killAll, Process, root } from "../../support/processes.ts";
 
 afterEach(killAll);
@@ -81,12 +82,23 @@ describe("the image", () => {
     expect(existsSync(join(root, "apps/cli/bin", basename(file!)))).toBe(true);
   });
 
-  it("works with its own files, command line and health check", async () => {
+  /** Returns a folder with what the image has in /opt/copse. */
+  function copyFiles(): string {
     const image = temporaryFolder("image");
     for (const { rest } of instructions) {
-      const [, from, to] = /^--from=build \/src(\S+) \/opt\/copse(\S+)$/.exec(rest) ?? [];
+      const [, from, to] = /^(?:--from=build \/src)?(\S+) \/opt\/copse(\S+)$/.exec(rest) ?? [];
       if (from !== undefined) cpSync(join(root, from), join(image, to!), { recursive: true });
     }
+    return image;
+  }
+
+  it("has our licence and all notices", () => {
+    const image = copyFiles();
+    expectNotices((file) => readFileSync(join(image, file), "utf8"), "dist");
+  });
+
+  it("works with its own files, command line and health check", async () => {
+    const image = copyFiles();
     const data = temporaryFolder("image-data");
     const [port, admin] = [await freePort(), await freePort()];
     // containers.full.timed.test.ts runs it with its default paths and ports.
