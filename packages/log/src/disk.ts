@@ -2,8 +2,8 @@
  * The port to a data directory: flat files that only grow at their end.
  *
  * The contract, which test/contracts/disk checks:
- * - Only the start uses synchronous calls. The others never block the loop, and call back once and
- *   later.
+ * - Only the start, and the load of a large received snapshot, use synchronous calls. The others
+ *   never block the loop, and call back once and later.
  * - `append` calls on one file happen in order.
  * - After a synced append, its bytes, all before them and the file itself survive a power cut.
  * - A file that grows by `commit` may end in zeros. The next `commit` overwrites them, and readers

@@ -145,6 +145,9 @@ function orCorrupt<T>(name: string, read: () => T): T {
 const doubtedRecordsMin = 2;
 const doubtedBytes = 1_048_576;
 
+/** Bytes of a segment that are read at once. */
+const windowBytes = 1_048_576;
+
 class SegmentReading {
   readonly entries: Entry[] = [];
   hardState: HardState = noHardState;
@@ -176,22 +179,28 @@ class SegmentReading {
 
   read(segment: Segment, isNewest: boolean): void {
     const records: number[] = [];
-    const bytes = this.#disk.read(segment.name, 0, this.#disk.size(segment.name));
+    const size = this.#disk.size(segment.name);
     let offset = 0;
-    for (;;) {
-      const read = readRecordBytes(this.#disk, bytes, offset);
-      if (read.kind === "whole") {
+    for (let length = windowBytes; ; ) {
+      const from = offset;
+      const bytes = this.#disk.read(segment.name, from, Math.min(length, size - from));
+      for (;;) {
+        const read = readRecordBytes(this.#disk, bytes, offset - from);
+        if (read.kind !== "whole") break;
         if (offset === 0) this.#readHead(segment, this.#disk.decode(read.payload));
         else this.#readGroup(read.payload);
         records.push(offset);
         // A segment without any record does not count.
         this.#records = records;
-        offset = read.next;
-        continue;
+        offset = from + read.next;
       }
-      if (read.kind === "bad") this.#cut(segment, bytes, offset, isNewest);
-      else if (offset === 0) this.#cut(segment, bytes, 0, isNewest);
-      return;
+      if (from + length >= size) {
+        if (offset < size || offset === 0)
+          this.#cut(segment, bytes.subarray(offset - from), offset, isNewest);
+        return;
+      }
+      // The record is longer than the window, or damaged.
+      if (offset === from) length *= 4;
     }
   }
 
@@ -203,18 +212,23 @@ class SegmentReading {
   }
 
   #readGroup(payload: Uint8Array): void {
-    decodeGroup(this.#disk, payload, {
-      entry: (entry) => this.#readEntry(entry),
-      hardState: (state) => {
-        this.hardState = state;
+    decodeGroup(
+      this.#disk,
+      payload,
+      {
+        entry: (entry) => this.#readEntry(entry),
+        hardState: (state) => {
+          this.hardState = state;
+        },
+        restart: ({ index }) => {
+          if (index > this.#snapshot.index)
+            throw new Error(`the log restarts after entry ${index}, but its snapshot is missing`);
+          this.#isConnected = true;
+          this.entries.length = 0;
+        },
       },
-      restart: ({ index }) => {
-        if (index > this.#snapshot.index)
-          throw new Error(`the log restarts after entry ${index}, but its snapshot is missing`);
-        this.#isConnected = true;
-        this.entries.length = 0;
-      },
-    });
+      this.#snapshot.index,
+    );
   }
 
   #readEntry(entry: Entry): void {
@@ -231,17 +245,18 @@ class SegmentReading {
     this.entries.push(entry);
   }
 
-  #cut(segment: Segment, bytes: Uint8Array, offset: number, isNewest: boolean): void {
-    const end = endOfContent(bytes);
-    if (!isNewest && offset > 0 && end <= offset) return;
+  /** @param rest the segment from `offset` on */
+  #cut(segment: Segment, rest: Uint8Array, offset: number, isNewest: boolean): void {
+    const end = endOfContent(rest);
+    if (!isNewest && offset > 0 && end === 0) return;
     if (!isNewest)
       throw new Error(`a record at byte ${offset} is damaged, and newer segments follow`);
-    const whole = findRecord(this.#disk, bytes, offset + 1);
+    const whole = findRecord(this.#disk, rest, 1);
     if (whole >= 0)
       throw new Error(
-        `a record at byte ${offset} is damaged, and a whole one follows at byte ${whole}`,
+        `a record at byte ${offset} is damaged, and a whole one follows at byte ${offset + whole}`,
       );
-    this.tornBytes = Math.max(0, end - offset);
+    this.tornBytes = end;
     if (offset > 0) this.#disk.truncate(segment.name, offset);
     else {
       this.isNewestEmpty = true;

@@ -7,7 +7,7 @@
  * Invariant: a group commit is one record and one write, so a torn write is one bad record at the
  * end.
  */
-import type { Entry, HardState, Part } from "@copse/raft";
+import type { Entry, HardState, Part, Payload } from "@copse/raft";
 import type { Disk } from "./disk.ts";
 import { recordFormat } from "./record.ts";
 
@@ -77,30 +77,39 @@ export function encodeGroup(additions: readonly Addition[]): readonly Part[] {
 
 const largeUnits = 4_096;
 
-function decodeEntryLine(line: string, index: string, term: string): Entry {
-  const text = line.slice(4 + index.length + term.length);
-  const place = { index: Number(index), term: Number(term) };
-  if (line.startsWith("E")) return { ...place, kind: "normal", payload: text, change: null };
-  const { kind, payload, change } = JSON.parse(text) as Entry;
-  return { ...place, kind, payload, change };
+const [lineEnd, space, zero] = [0x0a, 0x20, 0x30];
+
+/** Reads the integers after a line's letter from its bytes, because a split would be slow. */
+class LineHead {
+  readonly #bytes: Uint8Array;
+  readonly #end: number;
+  /** Of the next field. */
+  offset: number;
+
+  constructor(bytes: Uint8Array, start: number, end: number) {
+    this.#bytes = bytes;
+    this.#end = end;
+    this.offset = start + 2;
+  }
+
+  integer(): number {
+    let value = 0;
+    for (; this.offset < this.#end && this.#bytes[this.offset] !== space; this.offset++)
+      value = value * 10 + (this.#bytes[this.offset]! - zero);
+    this.offset++;
+    return value;
+  }
 }
 
-const lineEnd = 0x0a;
-/** Bytes of a line before its payload: a letter and two integers. */
-const headBytesMax = 40;
-
-/** Returns null for a line of another kind. */
-function decodeLongEntry(disk: Pick<Disk, "decode" | "keep">, line: Uint8Array): Entry | null {
-  const [kind, index = "", term = ""] = disk.decode(line.subarray(0, headBytesMax)).split(" ", 3);
-  if (kind !== "E") return null;
-  const bytes = line.subarray(4 + index.length + term.length);
+function decodePayload(disk: Pick<Disk, "decode" | "keep">, bytes: Uint8Array): Payload {
+  if (bytes.length < largeUnits) return disk.decode(bytes);
   const parts = disk.keep?.(bytes) ?? [disk.decode(bytes)];
-  const payload = { parts, length: parts.reduce((sum, { length }) => sum + length, 0) };
-  return { index: Number(index), term: Number(term), kind: "normal", payload, change: null };
+  return { parts, length: parts.reduce((sum, { length }) => sum + length, 0) };
 }
 
 /**
  * Makes each line a separate string, so that an entry does not keep the others in memory.
+ * @param covered normal entries up to this index get an empty payload
  * @throws Error if a line is of no known kind
  */
 export function decodeGroup(
@@ -111,27 +120,28 @@ export function decodeGroup(
     hardState(state: HardState): void;
     restart(place: EntryPlace): void;
   },
+  covered = 0,
 ): void {
   for (let from = 0; from <= payload.length; ) {
     const found = payload.indexOf(lineEnd, from);
     const end = found < 0 ? payload.length : found;
-    const bytes = payload.subarray(from, end);
+    const letter = payload[from + 1] === space ? String.fromCharCode(payload[from]!) : "";
+    const head = new LineHead(payload, from, end);
     from = end + 1;
-    const long = bytes.length < largeUnits ? null : decodeLongEntry(disk, bytes);
-    if (long !== null) {
-      receivers.entry(long);
+    if (letter === "H") {
+      receivers.hardState({ term: head.integer(), vote: head.integer(), commit: head.integer() });
       continue;
     }
-    const line = disk.decode(bytes);
-    const [kind, first = "", second = ""] = line.split(" ", 3);
-    if (kind === "E" || kind === "C") receivers.entry(decodeEntryLine(line, first, second));
-    else if (kind === "H") {
-      receivers.hardState({
-        term: Number(first),
-        vote: Number(second),
-        commit: Number(line.slice(line.lastIndexOf(" ") + 1)),
-      });
-    } else if (kind === "R") receivers.restart({ index: Number(first), term: Number(second) });
+    const index = head.integer();
+    const term = head.integer();
+    if (letter === "E") {
+      const text = index <= covered ? "" : decodePayload(disk, payload.subarray(head.offset, end));
+      receivers.entry({ index, term, kind: "normal", payload: text, change: null });
+    } else if (letter === "C") {
+      const json = disk.decode(payload.subarray(head.offset, end));
+      const { kind, payload: text, change } = JSON.parse(json) as Entry;
+      receivers.entry({ index, term, kind, payload: text, change });
+    } else if (letter === "R") receivers.restart({ index, term });
     else throw new Error("a log record has a line of an unknown kind: a newer build wrote it");
   }
 }

@@ -33,6 +33,38 @@ function start(disk: Disk): RecoveredLog {
   );
 }
 
+describe("a long log", () => {
+  const line = (index: number, bytes: number) => `E ${index} 1 ${"x".repeat(bytes)}`;
+  const lines = Array.from({ length: 30 }, (_, at) => line(at + 1, 100_000));
+
+  it("is read in windows, and only the entries after the snapshot are decoded", () => {
+    const disk = diskWith({
+      [fileName(28, "snap")]: [snapshotHead(28), "Z0"],
+      [wal1]: [segmentHead(1), ...lines],
+    });
+    const [read, decode] = [vi.spyOn(disk, "read"), vi.spyOn(disk, "decode")];
+    Object.assign(disk, { keep: undefined });
+    expect(start(disk).entries.map(({ index }) => index)).toEqual([29, 30]);
+    expect(Math.max(...read.mock.calls.map(([, , length]) => length))).toBe(1_048_576);
+    expect(decode.mock.calls.filter(([bytes]) => bytes.length >= 100_000)).toHaveLength(2);
+  });
+
+  it("may have a record that is longer than a window, and a torn end", () => {
+    const disk = diskWith({ [wal1]: [segmentHead(1), ...lines, line(31, 1_500_000), garbage] });
+    const whole = disk.size(wal1) - 1;
+    const { entries, tornBytes } = start(disk);
+    expect([entries.length, tornBytes, disk.size(wal1)]).toEqual([31, 1, whole]);
+  });
+
+  it("is refused if a whole record follows far behind the damage", () => {
+    const before = [segmentHead(1), ...lines.slice(0, 12)];
+    const at = diskWith({ [wal1]: before }).size(wal1);
+    const disk = diskWith({ [wal1]: [...before, new Uint8Array(1_200_000), line(13, 1)] });
+    const reason = `at byte ${at} is damaged, and a whole one follows at byte ${at + 1_200_000}`;
+    expect(() => start(disk)).toThrow(reason);
+  });
+});
+
 describe("a start", () => {
   const next = [segmentHead(2), "E 2 1 x"];
   it.each<[string, Files]>([

@@ -10,7 +10,7 @@
  *
  * Adapted from etcd-io/raft (Copyright The etcd Authors, Apache-2.0): see THIRD-PARTY-NOTICES.md.
  */
-import { type Entry, limitSize, type SnapshotHead, sizeOfAll } from "./entry.ts";
+import { type Entry, type SnapshotHead, sizeOf, sizeOfAll } from "./entry.ts";
 
 const none: readonly Entry[] = [];
 
@@ -71,7 +71,17 @@ export class RaftLog {
     to: number = this.lastIndex + 1,
     bytesMax: number = Number.POSITIVE_INFINITY,
   ): readonly Entry[] {
-    return limitSize(this.#entries.slice(from - this.firstIndex, to - this.firstIndex), bytesMax);
+    const start = from - this.firstIndex;
+    const end = Math.min(to - this.firstIndex, this.#entries.length);
+    if (end - start < 2 || bytesMax === Number.POSITIVE_INFINITY)
+      return this.#entries.slice(start, end);
+    // Only the entries that fit are copied, so a long log is read in linear time.
+    let fitting = start + 1;
+    for (let bytes = sizeOf(this.#entries[start]!); fitting < end; fitting++) {
+      bytes += sizeOf(this.#entries[fitting]!);
+      if (bytes > bytesMax) break;
+    }
+    return this.#entries.slice(start, fitting);
   }
 
   /** Adds entries, replaces conflicting ones, and returns the last index. */

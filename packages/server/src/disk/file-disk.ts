@@ -172,7 +172,7 @@ export class FileDisk implements Disk {
   }
 
   rewrite(name: string, offset: number): void {
-    rewriteEnd(this.#directory, name, offset);
+    rewriteEnd(this.#directory, name, offset, this.read(name, offset, this.size(name)));
   }
 
   finishRewrites(): void {

@@ -9,10 +9,10 @@ import { join } from "node:path";
 /** `FILE.OFFSET.end` */
 const copyName = /^(.+\.wal)\.(\d+)\.end$/;
 
-export function rewriteEnd(directory: string, name: string, offset: number): void {
+/** @param end the file's bytes from `offset` on */
+export function rewriteEnd(directory: string, name: string, offset: number, end: Uint8Array): void {
   const path = join(directory, name);
   const copy = `${path}.${offset}.end`;
-  const end = fs.readFileSync(path).subarray(offset);
   fs.rmSync(`${copy}.tmp`, { force: true });
   writeFrom(`${copy}.tmp`, 0, end);
   fs.renameSync(`${copy}.tmp`, copy);
