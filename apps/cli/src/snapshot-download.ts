@@ -39,6 +39,7 @@ async function tryDownload(copse: Copse, file: string): Promise<boolean> {
   const out = await open(file, "w", 0o600);
   let offset = 0;
   try {
+    progress("the member is writing a snapshot");
     for (let hasMore = true; hasMore; ) {
       const { data, more } = await copse.snapshot(offset);
       await out.writeFile(data);

@@ -208,6 +208,7 @@ export function connectedParts(
   const observed = new Observations({
     ...given,
     counted,
+    comparison,
     coordinator,
     roster,
     peers,

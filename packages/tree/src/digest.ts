@@ -13,10 +13,18 @@ const stepUnits = 65_536;
 
 export class DigestReader {
   readonly #writer: SnapshotWriter;
+  readonly #linesAbout: number;
+  #lines = 0;
   #chain = 0;
 
   constructor(tree: Tree) {
     this.#writer = new SnapshotWriter(tree);
+    this.#linesAbout = 1 + tree.root.descendants + tree.sessions.size + tree.history.count;
+  }
+
+  /** An estimate of the progress, from 0 to 99. */
+  get percent(): number {
+    return Math.min(99, Math.floor((100 * this.#lines) / this.#linesAbout));
   }
 
   /** Returns null until the last step. */
@@ -26,7 +34,9 @@ export class DigestReader {
       this.close();
       return this.#chain.toString(36);
     }
-    for (const line of piece.split("\n")) this.#chain = fingerprint(`${this.#chain} ${line}`);
+    const lines = piece.split("\n");
+    this.#lines += lines.length;
+    for (const line of lines) this.#chain = fingerprint(`${this.#chain} ${line}`);
     return null;
   }
 

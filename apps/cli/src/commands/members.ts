@@ -1,4 +1,5 @@
 /** member, drain, move and hash. */
+
 import {
   type Copse,
   type EngineName,
@@ -9,6 +10,7 @@ import {
 } from "@copse/client";
 import { storesNothing } from "@copse/recipes/internal";
 import { UsageError } from "../exit-code.ts";
+import { withHashProgress } from "../hash-progress.ts";
 import type { WrittenHub } from "../setup/written-hub.ts";
 import {
   note,
@@ -296,7 +298,7 @@ async function statsOf(member: ShownMember, shared: SharedFlags): Promise<Member
 
 export async function compareMembers(shared: SharedFlags): Promise<void> {
   await withClient(shared, { readOnly: true }, async (client) => {
-    const ensemble = await client.ensemble({ compare: true });
+    const ensemble = await withHashProgress(shared, client.ensemble({ compare: true }));
     const { comparedAt, edges = [] } = ensemble;
     // Older hubs do not ask their edges.
     const members = [...ensemble.members, ...edges.filter(({ hash }) => hash !== undefined)];

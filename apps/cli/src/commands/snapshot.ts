@@ -21,7 +21,7 @@ import { type SourceFlags, zookeeperTree } from "../imported/zookeeper-tree.ts";
 import { etcdPlace } from "../settings/etcd-settings.ts";
 import { parsePeers } from "../settings/server-config.ts";
 import { downloadSnapshot } from "../snapshot-download.ts";
-import { note, print, type SharedFlags, withClient } from "../terminal.ts";
+import { note, print, progress, type SharedFlags, withClient } from "../terminal.ts";
 
 export async function saveSnapshot(file: string, shared: SharedFlags): Promise<void> {
   await withClient(shared, { readOnly: true }, async (copse) => {
@@ -30,10 +30,13 @@ export async function saveSnapshot(file: string, shared: SharedFlags): Promise<v
       // A leftover would keep its own mode.
       rmSync(temporary, { force: true });
       await downloadSnapshot(copse, temporary, shared.waitMs);
+      progress("checking the saved file");
       const summary = describeSnapshot(temporary);
+      progress("");
       renameSync(temporary, file);
       show(summary, shared, `saved ${file}: ${inWords(summary)}`);
     } catch (error) {
+      progress("");
       rmSync(temporary, { force: true });
       throw error;
     }

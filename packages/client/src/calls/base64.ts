@@ -1,6 +1,10 @@
 /** Base64 without Node's Buffer. */
 export function decodeBase64(text: string): Uint8Array<ArrayBuffer> {
-  return Uint8Array.from(atob(text), (unit) => unit.charCodeAt(0));
+  const units = atob(text);
+  // To iterate over the string takes twenty times as long.
+  const bytes = new Uint8Array(units.length);
+  for (let at = 0; at < units.length; at++) bytes[at] = units.charCodeAt(at);
+  return bytes;
 }
 
 export function encodeBase64(bytes: Uint8Array): string {

@@ -224,6 +224,8 @@ export interface MemberStats {
   readonly limping?: string;
   /** Present if its data directory has vanished, so that only its memory has the tree. */
   readonly dataLoss?: string;
+  /** Present while it hashes its tree for a comparison. */
+  readonly hashedPercent?: number;
   /** The members that have stalled lately. */
   readonly stalls?: readonly ShownStalls[];
   /** The clients that it throttles most. */

@@ -98,6 +98,12 @@ export class Comparison {
     if (this.#waiting.length === 1) this.#mark();
   }
 
+  /** Null unless this member is hashing its tree. */
+  get hashedPercent(): number | null {
+    const phase = this.#place?.phase;
+    return phase?.kind === "hashing" ? phase.reader.percent : null;
+  }
+
   /** Gives nothing for a place that this member has skipped or left. */
   hashAt(index: number, give: (hash: string) => void): void {
     this.#asked = [...this.#asked.slice(1 - askedMax), { index, give }];

@@ -26,6 +26,7 @@ export interface ObservedState {
   readonly peers: Pick<Peers, "linked">;
   readonly paces: Pick<Paces, "shown">;
   readonly ensemble: { readonly limping: string | null };
+  readonly comparison: { readonly hashedPercent: number | null };
   readonly roster: { readonly role: string; readonly cluster: string };
 }
 
@@ -76,6 +77,7 @@ export class Observations {
     const follows = order.relayed.stats;
     const paces = this.#state.paces.shown;
     const { limping } = this.#state.ensemble;
+    const { hashedPercent } = this.#state.comparison;
     const stalls = this.#stalls.shown;
     const { refusedClients } = counted.tally;
     const alerts = [...counted.tally.faults(), ...counted.tally.alerts];
@@ -94,6 +96,7 @@ export class Observations {
       ...(paces.length === 0 ? {} : { paces }),
       ...(limping === null ? {} : { limping }),
       ...(this.#state.dataLoss.hasHappened && { dataLoss: dataLossText }),
+      ...(hashedPercent === null ? {} : { hashedPercent }),
       ...(follows === null ? {} : { follows }),
     };
   }
