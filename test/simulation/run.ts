@@ -127,6 +127,8 @@ export function chooseFaults({ random }: World): EnsembleFaults {
     },
     // One delivery per turn does, too. It uses no random number, so that seeds don't change.
     deliveriesMax: slowest === 20 ? 1 : 1_024,
+    // In such a small heap, a received snapshot is loaded only after the old state is dropped.
+    heapBytes: slowest === 5 ? 30_000 : undefined,
   };
 }
 

@@ -27,6 +27,8 @@ export interface EnsembleOptions {
   /** For each member, instead of `flags`. */
   readonly flagsOf?: (id: string) => readonly string[];
   readonly command?: string;
+  /** Flags of Node itself. */
+  readonly node?: readonly string[];
   /** Further founders that never start. */
   readonly away?: number;
 }
@@ -42,14 +44,17 @@ export class EnsembleProcesses {
   #founds = false;
   /** Null if the members use their own consensus. */
   etcd: EtcdProcesses | null = null;
+  readonly #node: readonly string[];
 
   private constructor({
     flags = [],
     flagsOf = () => flags,
     command = builtCommand,
+    node = [],
   }: EnsembleOptions) {
     this.flagsOf = flagsOf;
     this.command = command;
+    this.#node = node;
   }
 
   static async start(count: number, options: EnsembleOptions = {}): Promise<EnsembleProcesses> {
@@ -129,6 +134,7 @@ export class EnsembleProcesses {
           ]
         : ["--order", `etcd://${this.etcd.endpoints}`, "--cluster", "tested"];
     return new Process(process.execPath, [
+      ...this.#node,
       this.command,
       "serve",
       "--id",

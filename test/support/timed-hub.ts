@@ -3,6 +3,7 @@ import { Copse } from "@copse/client";
 import type { TraceEvent } from "@copse/replica";
 import {
   defaultSettings,
+  type EnsembleFaults,
   type EnsembleSettings,
   type EnsembleWatcher,
   noFaults,
@@ -16,6 +17,7 @@ const waitMsMax = 120_000;
 export interface TimedHubOptions {
   readonly members?: number;
   readonly settings?: Partial<EnsembleSettings>;
+  readonly faults?: Partial<EnsembleFaults>;
   readonly sessionTimeoutMs?: number;
   readonly world?: World;
   readonly watcher?: EnsembleWatcher;
@@ -30,6 +32,7 @@ export class TimedHub {
   constructor({
     members = 3,
     settings,
+    faults,
     sessionTimeoutMs = 30_000,
     world = new World(1),
     watcher,
@@ -43,12 +46,18 @@ export class TimedHub {
       toClient: () => {},
       traced: ({ id }, event) => void this.#traced.push({ ...event, member: id }),
     };
-    this.ensemble = new SimulatedEnsemble(world, members, noFaults, watcher ?? tracing, {
-      ...defaultSettings,
-      timeoutMsDefault: 30_000,
-      delays: { ...defaultSettings.delays, dialMs: [0, 0], frameMs: [0, 0], turnMs: 0 },
-      ...settings,
-    });
+    this.ensemble = new SimulatedEnsemble(
+      world,
+      members,
+      { ...noFaults, ...faults },
+      watcher ?? tracing,
+      {
+        ...defaultSettings,
+        timeoutMsDefault: 30_000,
+        delays: { ...defaultSettings.delays, dialMs: [0, 0], frameMs: [0, 0], turnMs: 0 },
+        ...settings,
+      },
+    );
   }
 
   async start(): Promise<this> {

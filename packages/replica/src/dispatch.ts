@@ -114,6 +114,12 @@ export class Dispatch {
         if (!input.isPressed || input.of !== "heap") return;
         this.#feeder.relieve();
         return this.#state.snapshots.relieve();
+      case "heap": {
+        const { room, buffer } = this.#state;
+        room.isTight = input.isTight;
+        buffer.limitTo(room.cacheBytes);
+        return this.#feeder.limitTo(room.cacheBytes);
+      }
       case "performed":
         return this.#host.completions.run(input.number);
       case "hand-over":
@@ -256,6 +262,9 @@ export class Dispatch {
     if (index <= tree.index) return completions.forget(install);
     this.#closeAll("this member was too far behind, and loads a snapshot");
     this.#parts.proposals.forget();
+    // Their readers would keep the old state in memory.
+    this.#parts.ensemble.restored();
+    this.#feeder.endSnapshots();
     completions.run(install);
     this.#options.trace?.tell({ kind: "snapshot-installed", index });
     // A state that came from another engine still has the index of its old log.
@@ -264,7 +273,6 @@ export class Dispatch {
     this.#parts.recent.skipTo(tree.time);
     this.#parts.watchEvents.noteUrls();
     this.#parts.sessions.restored();
-    this.#parts.ensemble.restored();
     this.#parts.waits.look(tree.zxid);
   }
 }

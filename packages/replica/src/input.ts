@@ -39,4 +39,6 @@ export type Input =
   /** This member stops and gives up the leadership. */
   | { readonly kind: "hand-over" }
   | { readonly kind: "pressure"; readonly of: Pressure; readonly isPressed: boolean }
+  /** The heap has little room, but no client is refused yet. */
+  | { readonly kind: "heap"; readonly isTight: boolean }
   | { readonly kind: "tick" };

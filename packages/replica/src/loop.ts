@@ -24,6 +24,9 @@ export interface TurnPhases {
   hasWork(): boolean;
 }
 
+/** Makes inputs when their turn comes, so that a long replay takes one place. Ends with null. */
+export type InputSource = () => Input | null;
+
 export interface LoopOptions {
   readonly clock: Clock;
   readonly schedule: (run: () => void) => void;
@@ -46,7 +49,9 @@ function weightOf(input: Input): number {
 export class Loop {
   readonly #options: LoopOptions;
   #member: TurnPhases | null = null;
-  #queue: Input[] = [];
+  /** The places before `#taken` are null. */
+  #queue: (Input | InputSource | null)[] = [];
+  #taken = 0;
   #isScheduled = false;
   #longestTurnMs = 0;
   /** The time of all turns since the start. */
@@ -62,7 +67,7 @@ export class Loop {
     this.#member = member;
   }
 
-  submit(input: Input): void {
+  submit(input: Input | InputSource): void {
     this.#queue.push(input);
     this.#wake();
   }
@@ -123,19 +128,24 @@ export class Loop {
 
   #receive(member: TurnPhases, startedAt: number): void {
     const { clock } = this.#options;
-    const inputs = this.#queue;
-    this.#queue = [];
-    let taken = 0;
+    const queue = this.#queue;
+    const end = queue.length;
     let unlooked = 0;
-    while (taken < inputs.length) {
+    while (this.#taken < end) {
       if (unlooked >= inputsPerLook) {
         if (clock.now() - startedAt >= turnMsMax) break;
         unlooked = 0;
       }
-      const input = inputs[taken++]!;
+      const next = queue[this.#taken]!;
+      const input = typeof next === "function" ? next() : next;
+      if (input === next || input === null) queue[this.#taken++] = null;
+      if (input === null) continue;
       unlooked += weightOf(input);
       member.receive(input);
     }
-    if (taken < inputs.length) this.#queue = [...inputs.slice(taken), ...this.#queue];
+    // A copy in each turn would take quadratic time for a long queue.
+    if (this.#taken * 2 < queue.length) return;
+    this.#queue = queue.slice(this.#taken);
+    this.#taken = 0;
   }
 }

@@ -24,6 +24,8 @@ export interface MemberOptions extends PartOptions {
   /** The disk has failed: the process must end, and acknowledges nothing more. */
   readonly onFatal: (error: Error) => void;
   readonly deliveriesMax: number;
+  /** The limit of the heap. Default: none. */
+  readonly heapBytes?: number | undefined;
   readonly historyBytes: number;
   /** Bytes of log before the next snapshot. */
   readonly snapshotLogBytes: number;

@@ -13,14 +13,15 @@ import { LiveSnapshots } from "./edges/live-snapshots.ts";
 import { EdgeOrder } from "./edges/order-edge.ts";
 import type { Engine } from "./engine.ts";
 import { ChangeBuffer } from "./following/change-buffer.ts";
+import { HeapRoom } from "./heap-room.ts";
 import type { MemberOptions } from "./member-options.ts";
 import { Applier } from "./order/applier.ts";
 import type { OrderEvent } from "./order/order.ts";
 import { StateTime } from "./order/state-time.ts";
 import type { PeerMessage } from "./peers/peer-message.ts";
 import { Compaction } from "./snapshots/compaction.ts";
+import { piecesAsBytes, piecesInFile, restorerOf } from "./snapshots/incoming-state.ts";
 import { recoverState } from "./snapshots/recovered-state.ts";
-import { SnapshotRestorer } from "./snapshots/restorer.ts";
 import type { Restorer } from "./snapshots/snapshot-receiving.ts";
 import type { Snapshots } from "./snapshots/snapshots.ts";
 import type { Tally } from "./tally.ts";
@@ -30,6 +31,7 @@ export interface MemberState {
   readonly buffer: ChangeBuffer;
   readonly time: StateTime;
   readonly applier: Applier;
+  readonly room: HeapRoom;
   readonly order: Engine;
   readonly snapshots: Snapshots;
   /** Snapshots for edges, written while they are read. */
@@ -42,7 +44,7 @@ export interface MemberState {
   readonly walCounts: Readonly<Wal["counts"]>;
 }
 
-export interface MemberLoop extends Pick<RaftOrderState, "defer"> {
+export interface MemberLoop extends Pick<RaftOrderState, "defer" | "deliverEach"> {
   readonly deliver: (event: OrderEvent) => void;
   readonly send: (to: string, message: PeerMessage) => void;
   readonly tally: Tally;
@@ -57,13 +59,15 @@ export function openState(options: MemberOptions, loop: MemberLoop): MemberState
   const { tree, buffer, recovered } = recoverState(disk, directory, newBuffer, options.texts);
   const time = new StateTime(clock, tree);
   const applier = new Applier(tree, buffer, recovered.snapshot.term, trace);
-  const restorer = (): Restorer => restorerOf(tree, buffer, newBuffer());
+  const room = new HeapRoom(tree, options.heapBytes);
+  const replaced = { tree, buffer, newBuffer, room };
   const { snapshot, tornBytes, damaged, entries } = recovered;
   const state = {
     tree,
     buffer,
     time,
     applier,
+    room,
     recovered: { snapshot, tornBytes, damaged, entries: entries.length },
   };
   const { onFatal, segmentBytes } = options;
@@ -76,12 +80,13 @@ export function openState(options: MemberOptions, loop: MemberLoop): MemberState
     onError: onFatal,
   };
   const wal = new Wal(disk, recovered.segments, recovered.segmentBytes, settings);
-  const common = { ...loop, clock, time, restorer };
+  const common = { ...loop, clock, time, room };
   const liveOf = (order: Engine): LiveSnapshots =>
     new LiveSnapshots({ codec: disk, directory, tree, buffer, applier, order });
   if (isEdge || outside !== undefined) {
     const order = new EdgeOrder({
       ...common,
+      restorer: () => restorerOf(replaced, piecesAsBytes(disk)),
       id: member,
       boot: options.boot,
       zxid: () => tree.zxid,
@@ -91,27 +96,20 @@ export function openState(options: MemberOptions, loop: MemberLoop): MemberState
     const live = liveOf(order);
     return { ...state, order, snapshots: live, live, compaction: null, walCounts: wal.counts };
   }
-  const { order, compaction } = openRaft(options, recovered, state, { ...common, wal });
+  const restorer = (index: number): Restorer =>
+    restorerOf(replaced, piecesInFile(disk, directory, index));
+  const { order, compaction } = openRaft(options, recovered, state, { ...common, restorer, wal });
   const live = liveOf(order);
   return { ...state, order, snapshots: compaction, live, compaction, walCounts: wal.counts };
-}
-
-function restorerOf(tree: Tree, buffer: ChangeBuffer, fresh: ChangeBuffer): Restorer {
-  const pieces = new SnapshotRestorer(fresh, tree.texts);
-  return {
-    add: (piece) => pieces.add(piece),
-    install: () => {
-      tree.adopt(pieces.finish()!);
-      buffer.adopt(fresh);
-    },
-  };
 }
 
 function openRaft(
   options: MemberOptions,
   recovered: RecoveredLog,
   { tree, buffer, applier }: Pick<MemberState, "tree" | "buffer" | "applier">,
-  common: MemberLoop & Pick<RaftOrderState, "clock" | "restorer" | "wal"> & { time: StateTime },
+  common: MemberLoop &
+    Pick<RaftOrderState, "clock" | "restorer" | "wal"> &
+    Pick<MemberState, "time" | "room">,
 ): { readonly order: RaftOrder; readonly compaction: Compaction } {
   const { disk, directory, onFatal, boot, times, sizes, trace, chance: random } = options;
   const id = Number(options.member);

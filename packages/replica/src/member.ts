@@ -61,6 +61,11 @@ export class Member {
     const defer = (next: () => void): void => this.#defer(next);
     this.#state = openState(options, {
       deliver: (event) => loop.submit({ kind: "ordered", event: this.#withCallbackNumber(event) }),
+      deliverEach: (next) =>
+        loop.submit(() => {
+          const entry = next();
+          return entry && { kind: "ordered", event: { kind: "entries", entries: [entry] } };
+        }),
       send: (to, message) => outbox.addOrder(to, message),
       defer,
       measure: (work) => loop.measure(work),
@@ -157,6 +162,10 @@ export class Member {
 
   get isServing(): boolean {
     return this.#parts.readiness.isServing;
+  }
+
+  get isHeapTight(): boolean {
+    return this.#state.room.isTight;
   }
 
   get checks(): readonly Check[] {

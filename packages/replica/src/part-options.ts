@@ -13,6 +13,7 @@ import type { DataLoss } from "./data-loss.ts";
 import type { Engine } from "./engine.ts";
 import type { EnsembleOptions } from "./ensemble/ensemble-options.ts";
 import type { ChangeBuffer } from "./following/change-buffer.ts";
+import type { HeapRoom } from "./heap-room.ts";
 import type { Applier } from "./order/applier.ts";
 import type { StateTime } from "./order/state-time.ts";
 import type { PacesState } from "./pace/paces.ts";
@@ -62,6 +63,7 @@ export interface PartState {
   readonly time: StateTime;
   readonly buffer: ChangeBuffer;
   readonly applier: Applier;
+  readonly room: HeapRoom;
   readonly order: Engine;
   readonly snapshots: Snapshots;
   readonly live: { open(): SnapshotReading };

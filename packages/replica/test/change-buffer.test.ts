@@ -170,3 +170,15 @@ describe("the history in memory", () => {
     );
   });
 });
+
+it("[C17] keeps fewer changes while it has a second limit", () => {
+  const buffer = new ChangeBuffer(1_000, 1_000_000);
+  const add = (zxid: number) => buffer.add(zxid, [changeOf({ value: heldValue({ data: "ab" }) })]);
+  for (const zxid of [1, 2, 3, 4]) add(zxid);
+  buffer.limitTo(4);
+  expect(buffer.floor).toBe(2);
+  add(5);
+  buffer.limitTo(Number.POSITIVE_INFINITY);
+  add(6);
+  expect(buffer.floor).toBe(3);
+});

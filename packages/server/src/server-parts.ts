@@ -141,6 +141,10 @@ export function openAlarms(
     else logger.info(fields, "the heap has room again");
     startup.submit({ kind: "pressure", of: "heap", isPressed });
   });
+  heap.caches = {
+    setTight: (isTight) => startup.submit({ kind: "heap", isTight }),
+    areTight: () => startup.member?.isHeapTight === true,
+  };
   started(startup, heap);
   const unsharedSecret = (): string | null => mesh.unsharedSecret;
   const health = new Health({

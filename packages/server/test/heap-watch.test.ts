@@ -20,7 +20,7 @@ function watched(heap: { live: number; garbage: number }) {
   );
   stops.push(() => watch.stop());
   const looked = (times: number) => expect.poll(() => looks).toBeGreaterThanOrEqual(looks + times);
-  return { changes, looked };
+  return { changes, looked, watch };
 }
 
 it("refuses nothing because of garbage", async () => {
@@ -48,6 +48,21 @@ it("refuses growth while the heap is full, until memory is free again", {
   const later = vi.spyOn(performance, "now").mockReturnValue(performance.now() + 600_000);
   stops.push(() => later.mockRestore());
   await expect.poll(() => changes).toEqual([true, false]);
+});
+
+it("refuses nothing if the caches make room, even if they are late", { tags: "slow" }, async () => {
+  const heap = { live: 85, garbage: 10 };
+  const { changes, looked, watch } = watched(heap);
+  let requests = 0;
+  watch.caches = {
+    setTight: () => {
+      if (++requests === 3) heap.live = 68;
+    },
+    areTight: () => requests >= 3,
+  };
+  await expect.poll(() => heap.live).toBe(68);
+  await looked(3);
+  expect(changes).toEqual([]);
 });
 
 it.each([

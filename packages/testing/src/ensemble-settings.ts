@@ -22,6 +22,8 @@ export interface EnsembleFaults {
   /** 0.1 is ten percent. */
   readonly drift: number;
   readonly snapshotLogBytes: number;
+  /** The heap that members plan with. Default: no limit. */
+  readonly heapBytes?: number | undefined;
   readonly sizes: RaftSizes;
   /** In one turn. */
   readonly deliveriesMax: number;

@@ -189,6 +189,7 @@ export class SimulatedEnsemble {
         onFatal === null
           ? world.after(0, () => node.life === life && this.crash(node))
           : onFatal(error),
+      heapBytes: this.faults.heapBytes,
       historyBytes: 1e6,
       snapshotLogBytes: this.faults.snapshotLogBytes,
       segmentBytes: 8_000,

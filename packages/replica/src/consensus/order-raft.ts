@@ -38,6 +38,7 @@ import { slowSyncMs } from "../trace.ts";
 import { Configurations } from "./configurations.ts";
 import { EarlyElection } from "./early-election.ts";
 import { LeaderCount } from "./leader-count.ts";
+import { droppedAfterSnapshot, droppedForRoom } from "./log-tail.ts";
 import { QuorumContact } from "./quorum-contact.ts";
 import { type RaftOrderOptions, type RaftOrderState, raftOptions } from "./raft-settings.ts";
 import { Refusals } from "./refusals.ts";
@@ -185,16 +186,23 @@ export class RaftOrder implements Engine {
     const { sizes } = this.#options;
     const { log } = this.#raft;
     const bound = Math.min(index, store.oldestRead, log.applied);
-    // A tail of the log for followers slightly behind.
-    const tailUnits = this.#raft.members.progress.size > 1 ? sizes.tailUnits : 0;
-    let bytes = 0;
-    let keepFrom = bound + 1;
-    while (keepFrom > log.firstIndex && bytes < tailUnits)
-      bytes += log.slice(--keepFrom, keepFrom + 1)[0]!.payload.length;
+    const tailUnits = Math.min(sizes.tailUnits, this.#cacheBytes);
     // An empty member must begin with a snapshot, which contains the members.
-    if (bound > 0) log.compact(Math.max(keepFrom - 1, 1));
+    if (bound > 0) log.compact(Math.max(droppedAfterSnapshot(this.#raft, bound, tailUnits), 1));
     wal.truncateBefore(Math.min(index, bound, store.oldestKept));
     this.#configurations.forgetBefore(bound);
+  }
+
+  get #cacheBytes(): number {
+    return this.#state.room?.cacheBytes ?? Number.POSITIVE_INFINITY;
+  }
+
+  /** While the heap is tight, entries leave the memory before a snapshot has them. */
+  #makeRoom(): void {
+    const bytes = this.#cacheBytes;
+    if (bytes === Number.POSITIVE_INFINITY) return;
+    const isLinked = (member: MemberId): boolean => this.#contact.isLinked(member);
+    this.#raft.log.compact(droppedForRoom(this.#raft, bytes, isLinked));
   }
 
   endSegment(): void {
@@ -262,6 +270,7 @@ export class RaftOrder implements Engine {
     // A leader without a vote accepts no proposals, and prevents another's election.
     if (this.#raft.role === "leader" && !this.#raft.members.voters[0].has(this.#options.id))
       this.handOver();
+    this.#makeRoom();
     this.#barriers.tick();
     this.#exchange.tick(this.#raft.log.committed);
     if (this.#ticks % slowdown === 0) this.#earlyElection.tick();
@@ -320,6 +329,7 @@ export class RaftOrder implements Engine {
     if (this.#isAlone) this.#raft.campaign();
     this.#ask();
     while (this.#raft.hasReady) this.#perform(this.#raft.ready());
+    this.#forgetAlone();
     for (const ticket of this.#barriers.confirmed(this.#given))
       this.#state.deliver({ kind: "confirmed", ticket });
     this.#announce();
@@ -410,7 +420,6 @@ export class RaftOrder implements Engine {
     this.#give(ready.committed);
     this.#raft.applied(ready);
     for (const { context, index } of ready.reads) this.#barriers.answered(context, index);
-    this.#forgetAlone();
   }
 
   /**
@@ -438,8 +447,12 @@ export class RaftOrder implements Engine {
     }
     this.#given = committed[committed.length - 1]!.index;
     // Single events let the loop check the clock.
-    for (const entry of committed)
-      this.#state.deliver({ kind: "entries", entries: [orderedEntry(entry)] });
+    const { deliver, deliverEach } = this.#state;
+    let at = 0;
+    if (committed.length > 1 && deliverEach !== undefined)
+      deliverEach(() => (at < committed.length ? orderedEntry(committed[at++]!) : null));
+    else
+      for (const entry of committed) deliver({ kind: "entries", entries: [orderedEntry(entry)] });
   }
 
   #applyChange(index: number, change: MembershipChange): void {

@@ -1,7 +1,8 @@
 /** Times, sizes and initial state of consensus. */
 import type { RecoveredLog, SnapshotPlace, SnapshotStore, Wal } from "@copse/log";
 import { emptyConfiguration, type MemberId, type RaftOptions, type RaftStart } from "@copse/raft";
-import type { OrderEvent } from "../order/order.ts";
+import type { HeapRoom } from "../heap-room.ts";
+import type { OrderEvent, OrderedEntry } from "../order/order.ts";
 import type { StateTime } from "../order/state-time.ts";
 import type { PeerMessage } from "../peers/peer-message.ts";
 import type { Clock } from "../ports.ts";
@@ -57,11 +58,14 @@ export interface RaftOrderState {
   readonly random: (below: number) => number;
   /** Is never called within a call into this object. */
   readonly deliver: (event: OrderEvent) => void;
+  /** Like `deliver` for each entry that `next` returns before null, but it asks for them later. */
+  readonly deliverEach?: (next: () => OrderedEntry | null) => void;
+  readonly room?: Pick<HeapRoom, "cacheBytes">;
   /** Sends a message that may be lost. */
   readonly send: (to: MemberId, message: PeerMessage) => void;
   /** Runs a function in a turn of the loop. */
   readonly defer: (run: () => void) => void;
-  readonly restorer: () => Restorer;
+  readonly restorer: (index: number) => Restorer;
   readonly tally?: Tally;
   readonly trace?: Trace | null;
 }

@@ -221,6 +221,16 @@ export class Feeder {
     if (this.#feeds.size > 0) this.#list?.();
   }
 
+  /** Lowers the limit of the kept entries, until the next call. */
+  limitTo(units: number): void {
+    this.#entries.limitTo(Math.min(units, recentUnitsMax));
+  }
+
+  /** An edge that was getting a snapshot gets another. */
+  endSnapshots(): void {
+    for (const { feed } of this.#feeds.values()) feed.end();
+  }
+
   /** Frees the newest entries. Edges that need them get a snapshot. */
   relieve(): void {
     this.#entries.clear();

@@ -7,7 +7,7 @@
 import type { OrderedEntry } from "../order/order.ts";
 
 export class RecentEntries {
-  readonly #unitsMax: number;
+  #unitsMax: number;
   #entries: OrderedEntry[] = [];
   #head = 0;
   #units = 0;
@@ -20,6 +20,11 @@ export class RecentEntries {
   add(entry: OrderedEntry): void {
     this.#entries.push(entry);
     this.#units += entry.payload.length;
+    this.limitTo(this.#unitsMax);
+  }
+
+  limitTo(unitsMax: number): void {
+    this.#unitsMax = unitsMax;
     while (this.#units > this.#unitsMax && this.#head < this.#entries.length - 1)
       this.#dropOldest();
     if (this.#head > this.#entries.length / 2) this.#cut();

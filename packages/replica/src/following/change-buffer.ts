@@ -4,7 +4,7 @@
  * member keeps its own; it is not part of the state.
  *
  * Invariant: it has every change after `floor`, in the order of zxids. It keeps at least
- * `changesMax`, while their data and ACLs fit in `bytesMax` and the heap is not nearly full.
+ * `changesMax`, while their data and ACLs fit in `bytesMax` and the heap has room.
  */
 
 import {
@@ -43,6 +43,7 @@ export type HistoryLines = Generator<Piece, undefined> & { readonly close: () =>
 export class ChangeBuffer {
   readonly #changesMax: number;
   readonly #bytesMax: number;
+  #roomBytes = Number.POSITIVE_INFINITY;
   #txns: StoredTxns = new StoredTxns();
   #changes = 0;
   #bytes = 0;
@@ -76,6 +77,12 @@ export class ChangeBuffer {
     this.#changes += count;
     this.#bytes += bytes;
     this.#countAcls(changes, 1);
+    this.limitTo(this.#roomBytes);
+  }
+
+  /** Sets a second limit beside `bytesMax`, until the next call. */
+  limitTo(bytes: number): void {
+    this.#roomBytes = bytes;
     while (this.#txns.size > 1 && this.#isOverFull()) this.#dropOldest();
   }
 
@@ -121,7 +128,8 @@ export class ChangeBuffer {
 
   #isOverFull(): boolean {
     return (
-      this.#changes - this.#txns.oldestCount >= this.#changesMax || this.#bytes > this.#bytesMax
+      this.#changes - this.#txns.oldestCount >= this.#changesMax ||
+      this.#bytes > Math.min(this.#bytesMax, this.#roomBytes)
     );
   }
 

@@ -33,6 +33,8 @@ export class Applier {
   /** The last entry that was stored before this start. */
   recoveredIndex = 0;
   term: number;
+  /** The txns and their changes since the start. */
+  steps = 0;
 
   constructor(tree: Tree, buffer: ChangeBuffer, term: number, trace: Trace | null = null) {
     this.#trace = trace;
@@ -55,6 +57,7 @@ export class Applier {
     for (let at = 0; at < ordered.length; at++) {
       const { txn } = ordered[at]!;
       const applied = apply(this.#tree, txn, entry.time, entry.term);
+      this.steps += 1 + applied.changes.length;
       const format = "session" in txn || txn.kind === "reap" ? txn.format : undefined;
       if (format !== undefined && format > this.#format) {
         this.#format = format;

@@ -1,7 +1,7 @@
 /**
- * Writes snapshots, so that the log can be trimmed. One begins when the log has grown by
- * `logBytesMin` and by the size of the last snapshot, so snapshots never cost more than the log.
- * Fewer would cost less, but the log is in memory, too.
+ * Writes snapshots, so that the log can be trimmed and a start replays little. One begins when the
+ * log since the last is too long in bytes, or in the work of its replay. Both limits grow with the
+ * last snapshot, so that a large tree doesn't make writes slow.
  *
  * Invariant: the log is trimmed only after a durable snapshot.
  */
@@ -9,13 +9,14 @@ import type { SnapshotReading, SnapshotStore, Wal } from "@copse/log";
 import type { Configuration, Part } from "@copse/raft";
 import type { Tree } from "@copse/tree";
 import type { ChangeBuffer } from "../following/change-buffer.ts";
+import { entryBytes, type HeapRoom } from "../heap-room.ts";
 import type { Applier } from "../order/applier.ts";
 import type { Order, OrderedEntry } from "../order/order.ts";
 import type { StateTime } from "../order/state-time.ts";
 import type { Clock } from "../ports.ts";
 import type { Tally } from "../tally.ts";
 import type { Trace } from "../trace.ts";
-import { piecesOf } from "./pieces.ts";
+import { piecesOf, pieceUnits } from "./pieces.ts";
 import type { Snapshots } from "./snapshots.ts";
 
 export interface CompactionOptions {
@@ -26,11 +27,27 @@ export interface CompactionOptions {
   readonly newestTime: number;
 }
 
+/**
+ * The work of a replay, in steps: a txn and each of its changes is one. The limit is about 10 000
+ * lone writes, or 100 000 in batches.
+ */
+const entrySteps = 18;
+const stepsMin = 200_000;
+/** A step takes about as long as loading this much of a snapshot. */
+const stepBytes = 48;
+
+/**
+ * A piece while the heap is tight. A snapshot keeps the old value of each znode that changes before
+ * it is written, so it must outrun the writes.
+ */
+const hurriedUnits = 8 * pieceUnits;
+
 /** Milliseconds of the state's time between the two snapshots after a `forget`. */
 const forgettingMs = 300_000;
 
 export interface CompactionState {
-  readonly wal: Pick<Wal, "segments">;
+  readonly wal: Pick<Wal, "segments" | "endSegment">;
+  readonly room: Pick<HeapRoom, "logBytes" | "isTight">;
   readonly endSegment: () => void;
   /** Adds an entry without changes: two snapshots at one entry would be the same file. */
   readonly addEntry: () => void;
@@ -51,7 +68,11 @@ export class Compaction implements Snapshots {
   readonly #state: CompactionState;
   /** Callbacks that wait for a snapshot of the current state. */
   #asked: (() => void)[] = [];
+  /** Of the log since the last snapshot. */
   #logBytes = 0;
+  #entries = 0;
+  /** The applier's count at the last snapshot. */
+  #stepsBefore = 0;
   #snapshotBytes = 0;
   snapshots = 0;
   newestTime: number;
@@ -64,16 +85,26 @@ export class Compaction implements Snapshots {
 
   note(entry: OrderedEntry): void {
     this.#logBytes += entry.payload.length;
+    this.#entries++;
     if (entry.index >= this.#options.replayedIndex) this.#look();
   }
 
   #look(): void {
-    const { store } = this.#state;
-    if (
-      this.#logBytes >= Math.max(this.#options.logBytesMin, this.#snapshotBytes) &&
-      !store.isWriting
-    )
-      this.#begin();
+    const { store, wal } = this.#state;
+    if (store.isWriting || !this.#isLogLong) return;
+    // Only whole segments are removed, and a start checks all that remain.
+    wal.endSegment();
+    this.#begin();
+  }
+
+  get #isLogLong(): boolean {
+    const { applier, room } = this.#state;
+    const steps = this.#entries * entrySteps + applier.steps - this.#stepsBefore;
+    return (
+      steps >= Math.max(stepsMin, this.#snapshotBytes / stepBytes) ||
+      this.#logBytes >= Math.max(this.#options.logBytesMin, this.#snapshotBytes) ||
+      this.#logBytes + this.#entries * entryBytes >= room.logBytes
+    );
   }
 
   /**
@@ -122,6 +153,8 @@ export class Compaction implements Snapshots {
   #begin(given?: Configuration, done?: () => void): void {
     const { store, order, tree, buffer, applier, measure, clock } = this.#state;
     this.#logBytes = 0;
+    this.#entries = 0;
+    this.#stepsBefore = applier.steps;
     const asked = this.#asked;
     this.#asked = [];
     const pieces = piecesOf(tree, buffer);
@@ -129,7 +162,8 @@ export class Compaction implements Snapshots {
     const { term } = applier;
     const configuration = given ?? order.configuration(index);
     const from = clock.now();
-    const measuredPiece = (): Part | null => measure(pieces.next);
+    const measuredPiece = (): Part | null =>
+      measure(() => pieces.next(this.#state.room.isTight ? hurriedUnits : pieceUnits));
     store.write({ index, term, configuration }, measuredPiece, (bytes) => {
       pieces.close();
       this.#snapshotBytes = bytes;

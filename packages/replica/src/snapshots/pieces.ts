@@ -12,7 +12,7 @@ import type { ChangeBuffer } from "../following/change-buffer.ts";
 export const pieceUnits = 114_688;
 
 export interface Pieces {
-  readonly next: () => Piece | null;
+  readonly next: (units?: number) => Piece | null;
   readonly close: () => void;
 }
 
@@ -20,7 +20,8 @@ export function piecesOf(tree: Tree, buffer: ChangeBuffer): Pieces {
   const writer = new SnapshotWriter(tree);
   const lines = buffer.lines(snapshotFormatOf(tree));
   const bytes = tree.texts.writer();
-  const next = (): Piece | null => writer.keptPiece(pieceUnits, "T") ?? bufferPiece(lines, bytes);
+  const next = (units: number = pieceUnits): Piece | null =>
+    writer.keptPiece(units, "T") ?? bufferPiece(lines, bytes);
   const close = (): void => {
     writer.close();
     lines.close();

@@ -18,7 +18,7 @@ export interface SnapshotExchangeOptions {
   readonly send: (to: MemberId, message: PeerMessage) => void;
   /** Runs a function in a turn of the loop. */
   readonly defer: (run: () => void) => void;
-  readonly restorer: () => Restorer;
+  readonly restorer: (index: number) => Restorer;
   readonly trace?: Trace | null;
   /** Receives the end of each transfer. */
   readonly onSent: (to: MemberId, isTaken: boolean) => void;
@@ -120,7 +120,7 @@ export class SnapshotExchange {
     if (this.#receiving?.isOver === false) this.#receiving.abandon();
     const ports = {
       store,
-      restorer: restorer(),
+      restorer: restorer(index),
       send: (message: PeerMessage) => send(from, message),
       defer,
     };
@@ -131,6 +131,8 @@ export class SnapshotExchange {
   #ended(from: MemberId, { index, number, message }: Extract<PeerMessage, { kind: "end" }>): void {
     const receiving = this.#from(from, index);
     if (receiving === undefined || message === null) return;
+    // This member's own snapshot keeps the old state in memory. The sender repeats its end.
+    if (receiving.restorer.dropsStateFirst === true && this.#options.store.isWriting) return;
     receiving.end(number, () => {
       if (this.#receiving === receiving) this.#receiving = null;
       this.#options.onReceived(receiving.place, message, receiving.restorer);

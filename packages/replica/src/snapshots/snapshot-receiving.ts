@@ -1,6 +1,6 @@
 /**
- * An incoming snapshot. Its pieces are written to the disk, if there is one, and loaded into a
- * separate state.
+ * An incoming snapshot. Its pieces are written to the disk, if there is one, and given to a
+ * restorer.
  *
  * Invariants: pieces are handled in order, each once. The present state stays until the whole file
  * is stored. An unreadable piece ends the transfer, not the member.
@@ -9,6 +9,8 @@ import type { SnapshotFile, SnapshotPlace } from "@copse/log";
 import type { PeerMessage } from "../peers/peer-message.ts";
 
 export interface Restorer {
+  /** True if `install` needs the memory of the current state. */
+  readonly dropsStateFirst?: boolean;
   /** @throws Error if this build can't read the piece */
   add(piece: string): void;
   /** Replaces the current state. @throws Error if this one is incomplete */

@@ -3,6 +3,7 @@
 import { bufferKeeper } from "@copse/buffers";
 import { defaultRaftSizes, deliveriesMaxDefault, type MemberOptions } from "@copse/replica";
 import { jsonSchemas } from "@copse/replica/json-schemas";
+import { heapLimit } from "../alarms/heap-limit.ts";
 import type { Storage } from "../disk/storage.ts";
 import { systemClock, systemHash, systemRandom } from "../system-clock.ts";
 import { turnSchedule } from "../turn-schedule.ts";
@@ -55,6 +56,7 @@ export function memberSettings(
     heldFormat: config.heldFormat,
     toleratesSlowMembers: config.toleratesSlowMembers,
     migrator: config.migrator,
+    heapBytes: heapLimit,
     historyBytes,
     snapshotLogBytes,
     segmentBytes,
