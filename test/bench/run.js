@@ -28,6 +28,7 @@ import { measureHolders } from "./holders.js";
 import { measureLoneWrites } from "./lone.js";
 import { runNats } from "./nats.js";
 import { measureOwners } from "./owners.js";
+import { measureRestarts } from "./restart.js";
 import { columnsOf, printLine, printTable, rows } from "./rows.js";
 import { runRules } from "./rules.js";
 import { measureServices } from "./services.js";
@@ -247,6 +248,14 @@ if (only?.includes("growth") ?? !isQuick) {
 if (only?.includes("owners") ?? !isQuick) {
   report.owners = await measureOwners({ begin, port: port + 1_300 });
   printFigures("4 000 keys, ten owners, three members", report.owners);
+}
+if (only?.includes("restart")) {
+  report.restart = await measureRestarts({
+    starts: [...Object.keys(builds), ...peers].map((system) => [system, starts[system]]),
+    ages: (after("--writes") ?? "100000,1000000").split(",").map(Number),
+    port: port + 1_300,
+  });
+  printTable(report.restart);
 }
 if (only?.includes("fleet")) {
   report.fleet = await measureFleets({
