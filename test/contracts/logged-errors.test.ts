@@ -52,6 +52,7 @@ const swallowed: Record<string, readonly string[]> = {
   "etcd/lease": [etcd, "the lease expires by itself"],
   "etcd/published-status": [retried, "shown: the member did not answer"],
   "etcd/snapshot-offer": [retried],
+  "log/log-mark": ["an unreadable mark proves nothing, and the next stop replaces it"],
   "replica/order/proposals": ["shown: CopseUnreadableProposals"],
   "replica/snapshots/snapshot-receiving": ["shown: the member lags until a transfer succeeds"],
   "server/backup/scheduled-snapshots": [

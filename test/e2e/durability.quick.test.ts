@@ -222,7 +222,7 @@ describe("a data directory", () => {
     ]);
     expect(await refused.exited).toBe(1);
     expect(refused.err).toMatch(
-      /\.wal: a record at byte \d+ is damaged, and a whole one follows .* Restore the data directory/,
+      /\.wal: a record at byte \d+ is damaged, and a whole one follows .*\nIn an ensemble, never/,
     );
   });
 

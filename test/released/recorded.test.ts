@@ -134,6 +134,7 @@ it.each(releases())("a data directory of %s opens whole, and its state goes on",
 it("the samples for the next record open whole too", { tags: "slow" }, async () => {
   const samples = await storeSamples(command, root);
   expect(samples.features).toContain("undo");
+  expect(Object.keys(samples.files)).toContain("acknowledged.json");
   const withLogSamples = Object.entries(samples.files)
     .filter(([, bytes]) => Buffer.from(bytes, "base64").includes("/log/kept"))
     .map(([name]) => extname(name));

@@ -115,10 +115,15 @@ export async function main(argv: readonly string[]): Promise<void> {
     const fields = { ...errorFields(error), message: withoutCode(error, message) };
     if (program.opts<{ output: string }>().output === "json")
       note(JSON.stringify({ error: advice === null ? fields : { ...fields, advice } }));
-    else if (withSettings.has(program.args[0])) noteLines(`copse: ${message}`);
+    else if (withSettings.has(program.args[0]) || hasSteps(error)) noteLines(`copse: ${message}`);
     else note(`copse: ${message}${advice === null ? "" : `; ${advice}`}`);
     process.exitCode = code;
   }
+}
+
+/** By its name, because the class would load the code of a server. */
+function hasSteps(error: unknown): boolean {
+  return error instanceof Error && error.name === "CorruptLogError";
 }
 
 /** These report each fault of their settings on a line. */

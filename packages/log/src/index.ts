@@ -1,11 +1,18 @@
 export type { Disk, Done } from "./disk.ts";
 export { LiveReading } from "./live-reading.ts";
+export { checkMark, type LogMark, LostEntriesError, markFile, writeMark } from "./log-mark.ts";
 export { MemoryDisk, type MemoryDiskPorts } from "./memory-disk.ts";
 export { readOnly } from "./read-only-disk.ts";
 export { type RecordPlace, recordPlaces } from "./record-places.ts";
 /** `Recovered` is the name of earlier releases. */
 export type { RecoveredLog as Recovered } from "./recovery.ts";
-export { CorruptLogError, noHardState, type RecoveredLog, recover } from "./recovery.ts";
+export {
+  CorruptLogError,
+  DamagedLogError,
+  noHardState,
+  type RecoveredLog,
+  recover,
+} from "./recovery.ts";
 /** `Place` is the name of earlier releases. */
 export type { EntryPlace, EntryPlace as Place } from "./segment.ts";
 export {

@@ -36,10 +36,13 @@ export interface RecoveredLog {
   readonly tornBytes: number;
 }
 
-/** The message names the file and the remedy. */
+/** The message names the file. */
 export class CorruptLogError extends Error {
   override readonly name: string = "CorruptLogError";
 }
+
+/** No release could use the files. The host adds the remedy, because it knows path and member. */
+export class DamagedLogError extends CorruptLogError {}
 
 /**
  * @param receivePiece receives the pieces of the newest snapshot
@@ -128,9 +131,7 @@ function atLeastTerm(state: HardState, term: number): HardState {
 function ignoreLeftover(): void {}
 
 function corrupt(name: string, what: string): CorruptLogError {
-  return new CorruptLogError(
-    `${name}: ${what}. Restore the data directory from a copy, or, in an ensemble, remove it and join again.`,
-  );
+  return new DamagedLogError(`${name}: ${what}.`);
 }
 
 function orCorrupt<T>(name: string, read: () => T): T {

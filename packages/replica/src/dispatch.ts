@@ -100,6 +100,7 @@ export class Dispatch {
         this.#options.trace?.tell({ kind: "peer-up", peer: input.facts.member });
         this.#feeder.relinked(input.facts.member);
         this.#state.order.linked(input.facts);
+        this.#host.guard?.linked(input.facts);
         this.#sendStatus(input.facts.member);
         return parts.ensemble.up(input.facts);
       case "peer-down":
@@ -134,6 +135,7 @@ export class Dispatch {
     this.#feeder.relinked(peer);
     if (this.#feeder.has(peer)) return this.#feeder.down(peer);
     this.#state.order.lost(peer);
+    this.#host.guard?.lost(peer);
     this.#parts.ensemble.down(peer);
     this.#parts.sessions.memberGone(peer);
   }
@@ -147,13 +149,16 @@ export class Dispatch {
     }
     // The status has the time, which a new leader needs before it gets the vote.
     this.#parts.ensemble.heard(peer, messages);
-    for (const message of messages) this.#state.order.receive(peer, message);
+    for (const message of messages)
+      if (message.kind !== "raft" || this.#host.guard?.isUnsafeVote(message.message) !== true)
+        this.#state.order.receive(peer, message);
   }
 
   #tick(): void {
     const parts = this.#parts;
     const { order, tree, snapshots } = this.#state;
     const { clock } = this.#options;
+    this.#host.guard?.tick();
     order.tick();
     const now = clock.now();
     parts.paces.tick(now);

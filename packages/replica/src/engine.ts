@@ -16,6 +16,8 @@ export interface OrderHost {
   isReadable(payload: Payload): boolean;
   /** Writes a snapshot for a member that the newest one lacks. */
   writeSnapshot(): void;
+  /** True while the only voter may not lead yet. */
+  isWaiting?(): boolean;
   /** A hand-over prefers the voter with the lowest cost. */
   costAsLeader?(voter: MemberId): number;
 }

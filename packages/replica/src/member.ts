@@ -4,13 +4,14 @@
  *
  * Invariant: a member never waits and does no I/O. What finishes later comes back as an input.
  */
-import { type SnapshotReading, snapshotName, type Wal } from "@copse/log";
+import { type Done, type SnapshotReading, snapshotName, type Wal } from "@copse/log";
 import { closeCode, type ShownEdge } from "@copse/protocol";
 import { emptyConfiguration, type MemberId } from "@copse/raft";
 import { isRootOpen, type Tree } from "@copse/tree";
 import { Agenda } from "./agenda.ts";
 import { Completions } from "./completions.ts";
 import { Deliveries } from "./connections/deliveries.ts";
+import { LogGuard } from "./consensus/log-guard.ts";
 import { RaftOrder } from "./consensus/order-raft.ts";
 import { DataLoss } from "./data-loss.ts";
 import { Dispatch } from "./dispatch.ts";
@@ -47,12 +48,14 @@ export class Member {
   readonly #feeder: Feeder;
   readonly #completions: Completions = new Completions();
   readonly #outbox: PeerOutbox;
+  readonly #guard: LogGuard | null;
 
   /** @throws CorruptLogError if the files are damaged */
   constructor(options: MemberOptions) {
     this.#options = options;
     const { clock, deliveriesMax, gateway, mesh, trace, member } = options;
-    const loop = new Loop(options, this.#tally.turns);
+    const schedule = (turn: () => void): void => options.schedule(() => this.#isHalted || turn());
+    const loop = new Loop({ clock, trace, schedule }, this.#tally.turns);
     this.#loop = loop;
     const agenda = this.#agenda;
     const outbox = new PeerOutbox(mesh, trace, agenda);
@@ -72,6 +75,9 @@ export class Member {
       tally,
     });
     const { order, snapshots, live } = this.#state;
+    const guard =
+      order instanceof RaftOrder ? new LogGuard({ ...options, ...this.#state, order }) : null;
+    this.#guard = guard;
     const dataLoss = new DataLoss(options.disk, trace);
     this.#edges = new KnownEdges(member);
     const deliveries = new Deliveries(gateway, deliveriesMax, agenda, clock);
@@ -81,6 +87,7 @@ export class Member {
       tally,
       load: () => ({ busyMs: loop.busyMs, logBytes: this.#state.walCounts.bytes }),
       dataLoss,
+      guard,
       downloads: new Downloads({
         snapshots: { fresh: (open) => (dataLoss.look() ? live : snapshots).fresh(open) },
         clock,
@@ -111,6 +118,7 @@ export class Member {
       areAlive: (sessions, term) => parts.sessions.areAlive(sessions, term),
       isReadable: (payload) => parts.proposals.isReadable(payload),
       writeSnapshot: () => snapshots.save(),
+      isWaiting: () => guard?.isWaiting === true,
       costAsLeader: (voter) => parts.paces.costAsLeader(String(voter)),
     });
     loop.connect(this.#turnPhases(new Dispatch(options, this.#state, host, parts, this.#feeder)));
@@ -144,7 +152,26 @@ export class Member {
   }
 
   get facts(): PeerFacts {
-    return this.#parts.roster.facts;
+    return { ...this.#parts.roster.facts, ...this.#guard?.evidence.facts };
+  }
+
+  /**
+   * Takes the facts of a proved peer, whether or not a link follows. If they show that this member
+   * has lost acknowledged entries, it halts at once, and `onFatal` follows.
+   * @param hasFoundFork the peer has refused this member for its history
+   */
+  hear(facts: PeerFacts, hasFoundFork: boolean): void {
+    if (facts.isEdge !== true) this.#guard?.hear(facts, hasFoundFork);
+  }
+
+  /** For a stop: notes how far the log reaches, so that the next start notices a shorter log. */
+  markEnd(done: Done): void {
+    if (this.#guard === null) done(null);
+    else this.#guard.markEnd(done);
+  }
+
+  get #isHalted(): boolean {
+    return this.#guard?.isHalted === true;
   }
 
   factsOf(member: string): PeerFacts | undefined {
@@ -259,7 +286,7 @@ export class Member {
   }
 
   submit(input: Input): void {
-    this.#loop.submit(input);
+    if (!this.#isHalted) this.#loop.submit(input);
   }
 
   /**

@@ -9,6 +9,7 @@ import type { Completions } from "./completions.ts";
 import type { BudgetLimits } from "./connections/budgets.ts";
 import type { Deliveries } from "./connections/deliveries.ts";
 import type { ClassBudgets } from "./connections/holders.ts";
+import type { LogGuard } from "./consensus/log-guard.ts";
 import type { DataLoss } from "./data-loss.ts";
 import type { Engine } from "./engine.ts";
 import type { EnsembleOptions } from "./ensemble/ensemble-options.ts";
@@ -72,6 +73,8 @@ export interface PartState {
 export interface PartHost {
   readonly agenda: Agenda;
   readonly dataLoss: DataLoss;
+  /** Null without a log. */
+  readonly guard: LogGuard | null;
   readonly downloads: Downloads;
   /** Runs a function in a turn of the loop. */
   readonly defer: (run: () => void) => void;

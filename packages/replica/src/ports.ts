@@ -18,6 +18,8 @@ export interface PeerAddress {
 export interface PeerPlace {
   readonly id: string;
   readonly addresses: readonly string[];
+  /** Only the settings name it, so this member can't expect to be dialled. */
+  readonly isUnlisted?: boolean;
 }
 
 export interface Clock {

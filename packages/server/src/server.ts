@@ -15,6 +15,7 @@ import { ScheduledSnapshots } from "./backup/scheduled-snapshots.ts";
 import type { ClientListener } from "./clients/client-listener.ts";
 import { ConfigError } from "./config-error.ts";
 import { CertificateEnds } from "./credentials/certificate-ends.ts";
+import { withAdvice } from "./disk/damage-advice.ts";
 import { noStorage, openStorage, type Storage } from "./disk/storage.ts";
 import { FirstContent } from "./first-content.ts";
 import type { MetricList } from "./metrics/metric-list.ts";
@@ -90,6 +91,7 @@ export async function startServer(config: ServerConfig): Promise<Server> {
     if (!hasNoDisk) forgetLoneCopy(dataDirectory);
     return server;
   } catch (error) {
+    withAdvice(error, dataDirectory, member);
     if (!(error instanceof ConfigError)) logger.error({ err: error }, "start failed");
     await Promise.allSettled(startup.started.map(async (part) => part.stop()));
     await closeFiles(storage, audit);
@@ -183,6 +185,7 @@ function createMember(
   const { audit, mesh, channel, listener, zookeeper } = parts;
   return new Member({
     ...memberSettings(config, parts.storage),
+    onFatal: (error) => config.onFatal(withAdvice(error, config.dataDirectory, config.member)),
     founding,
     budgets: { ...parts.budgets, connections: parts.connections },
     classes: parts.classes,

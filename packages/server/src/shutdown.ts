@@ -39,6 +39,8 @@ export async function shutDown(
   if (outside === null && of.length === 0) await finishHandOver(member, parts.mesh);
   for (const timer of timers) timer.stop();
   for (const part of [parts.admin, outside, parts.mesh, parts.channel]) await part?.stop();
+  const err = await new Promise((done) => member.markEnd(done));
+  if (err !== null) logger.warn({ err }, "the end of the log could not be noted");
   await closeFiles(parts.storage, parts.audit);
   logger.info("stopped");
 }

@@ -186,3 +186,51 @@ it("a frame's tag fits one link, one direction and one position", () => {
   for (const seal of [acceptor!.peer, dialer!.peer, other.acceptor!.peer])
     expect(seal.tag(body)).not.toEqual(tag);
 });
+
+describe("the evidence in a refusal", () => {
+  const acknowledged = { "directory-2": 9 };
+  const refusal = () =>
+    ({ kind: "older-copy", member: "2", acknowledged: 9, lastIndex: 1 }) as const;
+
+  /** Returns what the refused side has heard last. */
+  function heardBy(
+    role: "dialer" | "acceptor",
+    secret: string | null,
+    change: object,
+    facts: object,
+  ) {
+    let heard: PeerFacts | undefined;
+    const refused = { secret, hear: (given: PeerFacts) => (heard = given) };
+    const refusing = {
+      secret,
+      refusal,
+      facts: () => ({ ...factsOf(role === "dialer" ? "1" : "2"), ...facts }),
+    };
+    meet({
+      ...(role === "dialer"
+        ? { dialer: refused, acceptor: refusing }
+        : { dialer: refusing, acceptor: refused }),
+      bend: (text) =>
+        text.includes('"refused"') ? JSON.stringify({ ...JSON.parse(text), ...change }) : text,
+    });
+    return heard?.acknowledged;
+  }
+
+  it("counts only from a proved peer, and only if it is well formed", () => {
+    expect(heardBy("dialer", "shared", {}, { acknowledged })).toEqual(acknowledged);
+    for (const proof of [undefined, "", "AAAA"])
+      expect(heardBy("dialer", "shared", { proof }, { acknowledged })).toBeUndefined();
+    for (const role of ["dialer", "acceptor"] as const)
+      expect(heardBy(role, null, {}, { acknowledged })).toBeUndefined();
+    for (const wrong of [null, "9", { "directory-2": "9" }])
+      expect(
+        heardBy("dialer", "shared", {}, { acknowledged: wrong, applied: wrong }),
+      ).toBeUndefined();
+  });
+
+  it("is in the words of an older build, unless its table may mean another directory", () => {
+    const older = { kind: undefined, proof: undefined, facts: undefined };
+    expect(heardBy("acceptor", "shared", older, {})).toEqual({ "directory-1": 9 });
+    expect(heardBy("acceptor", "shared", older, { version: 2 })).toBeUndefined();
+  });
+});

@@ -50,6 +50,8 @@ export interface EnsembleSettings {
   readonly toleratesSlowMembers?: boolean;
   /** If false, the leader applies each write before any follower does. Default: true. */
   readonly commitsEarly?: boolean;
+  /** Member 1 founds the hub alone, and the others wait to be added. Default: false. */
+  readonly beginsAlone?: boolean;
   readonly delays: EnsembleDelays;
   readonly schemas: SchemaCompiler | null;
   /** By default the member's process ends. */

@@ -1,5 +1,5 @@
 /** Observes a running ensemble from outside. */
-import type { PeerMessage, TraceEvent } from "@copse/replica";
+import type { PeerMessage, PeerRefusal, TraceEvent } from "@copse/replica";
 import type { ClientConnection } from "./client-connection.ts";
 import type { SimulatedMember } from "./simulated-member.ts";
 
@@ -9,6 +9,8 @@ export interface EnsembleWatcher {
   turned(node: SimulatedMember): void;
   /** A member has logged an event. */
   traced?(node: SimulatedMember, event: TraceEvent): void;
+  /** A member has refused a link. */
+  refused?(refusal: PeerRefusal): void;
   /** A member has sent a message to another member. */
   sent(from: SimulatedMember, to: string, message: PeerMessage): void;
   /** A frame goes from a client to a member. */

@@ -144,6 +144,12 @@ export class FaultDisk implements Disk {
     this.#renames = [];
   }
 
+  /** Takes over the files of a `durableCopy`. */
+  restore(copy: FaultDisk): void {
+    this.#files = copy.durableCopy().#files;
+    this.#renames = [];
+  }
+
   /** The machine continues, so all written data is readable. */
   kill(): void {
     this.#power++;

@@ -110,7 +110,14 @@ export class SimulatedEnsemble {
     const world = this.#world;
     const { limits, timeoutMsDefault, reapMs, delays, schemas, onFatal } = this.#settings;
     const isEdge = node.feeders !== null;
-    const founders = isEdge ? [] : this.nodes.map(({ id }) => ({ id, address: `host:${id}` }));
+    const { beginsAlone = false } = this.#settings;
+    const joins = beginsAlone && node !== this.nodes[0];
+    // As with `copse member add`, the first member's settings name the others only later.
+    const isFirstStart =
+      beginsAlone && !joins && !node.disk.list().some((name) => name.endsWith(".snap"));
+    const founders = isEdge
+      ? []
+      : (isFirstStart ? [node] : this.nodes).map(({ id }) => ({ id, address: `host:${id}` }));
     const options: MemberOptions = {
       cluster: null,
       migrator: {
@@ -129,7 +136,7 @@ export class SimulatedEnsemble {
       peer: `host:${node.id}`,
       directory: node.directory,
       founders,
-      founding: isEdge ? "never" : "all",
+      founding: isEdge || joins ? "never" : "all",
       limits,
       timeoutMsMin: 1_000,
       timeoutMsMax: 120_000,
@@ -339,6 +346,8 @@ export class SimulatedEnsemble {
     const withheld = this.#settings.commitsEarly === false ? { takesOffers: false } : {};
     const one = { ...a.member!.facts, ...withheld };
     const other = { ...b.member!.facts, ...withheld };
+    a.member!.hear(other, b.member!.refusal(one)?.kind === "other-history");
+    b.member!.hear(one, a.member!.refusal(other)?.kind === "other-history");
     const refusals = [
       [a, b.member!.refusal(one)],
       [b, a.member!.refusal(other)],
@@ -348,6 +357,7 @@ export class SimulatedEnsemble {
       if (refusals.some(([, why]) => why?.kind === "replaying"))
         this.#world.after(this.#world.random.between(...linkMs), () => this.#link(a, b, lives));
       for (const [node, why] of refusals) {
+        if (why !== null) this.#watcher.refused?.(why);
         if (why?.kind === "not-a-member")
           node.within(node.life, () =>
             node.member?.submit({ kind: "removed", version: why.version }),

@@ -15,6 +15,8 @@ export class SimulatedMember {
   pausedUntil = 0;
   #held: (() => void)[] = [];
   isRotten = false;
+  /** Its files are readable, but older than its promises. */
+  hasForgotten = false;
   /** Its log is damaged, so it does not run again. */
   isLost = false;
   /** Crashes after its next acknowledgement or vote, when that is most likely to be lost. */

@@ -146,26 +146,26 @@ describe("an older copy of a data directory", () => {
     await member.process.kill9();
     await isNotedAs("down");
     await client.set("/a", "noted");
-    rmSync(member.data, { recursive: true });
-    cpSync(copy, member.data, { recursive: true });
-    await ensemble.restart(member);
-    await member.process.printed(/has an older copy of its data directory/);
+    const expectCopyToExit = async (): Promise<void> => {
+      rmSync(member.data, { recursive: true });
+      cpSync(copy, member.data, { recursive: true });
+      const run = new Process(process.execPath, member.process.child.spawnargs.slice(1));
+      expect(await run.exited).toBe(1);
+      expect(run.err).toContain("replaced by an older copy");
+    };
+    await expectCopyToExit();
     // A new leader, which never saw the member's acknowledgements, knows them from the table.
-    await member.process.kill9();
     const leader = await ensemble.leader();
     await leader.process.kill9();
     await ensemble.restart(leader);
     await ensemble.leader();
     await isReady(leader.port);
-    await ensemble.restart(member);
-    await leader.process.printed(/has an older copy of its data directory/);
+    await expectCopyToExit();
     await client.set("/a", "after");
-    expect(await readiness(member.port)).toMatch(/^503/);
     const others = ensemble.members
       .filter((other) => other !== member)
       .map(({ url }) => url)
       .join(",");
-    await member.process.kill9();
     expect((await copse(others, "member", "remove", member.id)).code).toBe(0);
     expect(
       (await copse(others, "member", "add", member.id, "--peer", ensemble.peerAddress(member.id)))

@@ -42,6 +42,11 @@ export async function storeSamples(
 ): Promise<StoredSamples & { files: Record<string, string> }> {
   const [data, config] = [temporaryFolder("stored"), join(temporaryFolder("config"), "copse.json")];
   writeFileSync(config, JSON.stringify({ snapshotLogBytes: 65_536, reapMs: 200 }));
+  // An orderly stop leaves the mark `acknowledged.json`, which a later run keeps.
+  const stopped = await serveBuild(command, data, "--config", config);
+  await (await RawClient.connect(stopped.url)).ask({ op: "close" });
+  stopped.process.child.kill("SIGTERM");
+  await stopped.process.exited;
   const hub = await serveBuild(command, data, "--config", config);
   const client = await RawClient.connect(hub.url, { auth: owner, timeout: 120_000 });
   const done = async (request: Message): Promise<Message> => {

@@ -43,7 +43,7 @@ import { QuorumContact } from "./quorum-contact.ts";
 import { type RaftOrderOptions, type RaftOrderState, raftOptions } from "./raft-settings.ts";
 import { Refusals } from "./refusals.ts";
 import { RepeatedAcks } from "./repeated-acks.ts";
-import { acknowledgedBy, isCaughtUp, nextLeader } from "./standing.ts";
+import { acknowledgedBy, isCaughtUp, isOnlyVoter, nextLeader } from "./standing.ts";
 import { Stores } from "./stores.ts";
 
 const keptAlone = 64;
@@ -146,6 +146,11 @@ export class RaftOrder implements Engine {
 
   get committed(): number {
     return this.#raft.log.committed;
+  }
+
+  /** Valid between turns, when all entries have been handed to the log. */
+  get durablyCommitted(): number {
+    return this.#stores.durableUpTo(this.committed);
   }
 
   /**
@@ -257,6 +262,7 @@ export class RaftOrder implements Engine {
   }
 
   tick(): void {
+    if (this.#host!.isWaiting?.() === true) return;
     const ack = this.#acks.release();
     if (ack !== null) this.#send(ack);
     this.#ticks++;
@@ -336,13 +342,8 @@ export class RaftOrder implements Engine {
   }
 
   get #isAlone(): boolean {
-    const { voters } = this.#raft.members;
-    return (
-      this.#raft.role === "follower" &&
-      voters[0].size === 1 &&
-      voters[1].size === 0 &&
-      voters[0].has(this.#options.id)
-    );
+    const raft = this.#raft;
+    return raft.role === "follower" && isOnlyVoter(raft) && this.#host!.isWaiting?.() !== true;
   }
 
   #step(message: Message, touched: readonly string[]): void {

@@ -4,6 +4,10 @@ import type { MemberId, Raft } from "@copse/raft";
 /** Entries that a learner may lack to vote. */
 const caughtUpEntries = 1_000;
 
+export function isOnlyVoter({ id, members: { voters } }: Raft): boolean {
+  return voters[0].size === 1 && voters[1].size === 0 && voters[0].has(id);
+}
+
 export function isCaughtUp({ members, log }: Raft, member: MemberId): boolean {
   const progress = members.progress.get(member);
   return (

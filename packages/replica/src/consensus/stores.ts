@@ -22,6 +22,8 @@ interface LogWrite {
   readonly isWritten: boolean;
   readonly messages: readonly Message[];
   readonly units: number;
+  /** Infinite without entries. */
+  readonly firstIndex: number;
   readonly begunAt: number;
 }
 
@@ -41,10 +43,16 @@ export class Stores implements Unsynced {
     if (last?.isWritten === false && last.messages.length === 0) this.#underWay.pop();
     const units = entries.reduce((sum, { payload }) => sum + payload.length, 0);
     const isWritten = mustStore || snapshot !== null;
-    const store = { number, isWritten, messages, units, begunAt: this.#clock.now() };
+    const firstIndex = entries[0]?.index ?? Number.POSITIVE_INFINITY;
+    const store = { number, isWritten, messages, units, firstIndex, begunAt: this.#clock.now() };
     this.#underWay.push(store);
     this.#units += units;
     return store;
+  }
+
+  /** The newest entry up to `index` that waits for no write. */
+  durableUpTo(index: number): number {
+    return this.#underWay.reduce((most, { firstIndex }) => Math.min(most, firstIndex - 1), index);
   }
 
   get isFirst(): boolean {

@@ -7,6 +7,7 @@
 
 import { type ShownRole, shownRole, type Tree, txnFormats } from "@copse/tree";
 import { txnFormat } from "@copse/tree/internal";
+import type { LogGuard } from "../consensus/log-guard.ts";
 import type { Coordinator } from "../order/coordinator.ts";
 import type { StateTime } from "../order/state-time.ts";
 import {
@@ -28,6 +29,7 @@ export interface RosterState {
   readonly time: StateTime;
   readonly coordinator: Coordinator;
   readonly consensus: Consensus;
+  readonly guard: Pick<LogGuard, "loss" | "evidence"> | null;
   readonly peers: Pick<Peers, "linked">;
   readonly founding: Pick<Founding, "isFounded">;
 }
@@ -106,16 +108,37 @@ export class Roster {
         addresses: [...new Set([peer, configured])].filter((address) => address !== ""),
       };
     });
-    return placed.filter(({ id, addresses }) => id !== member && addresses.length > 0);
+    return [...placed, ...this.#unlisted].filter(
+      ({ id, addresses }) => id !== member && addresses.length > 0,
+    );
+  }
+
+  /**
+   * The members that an only voter knows just from its settings. If its directory is a copy from
+   * before they joined, nobody else can tell it.
+   */
+  get #unlisted(): readonly PeerPlace[] {
+    const { founders, member } = this.#options;
+    const { members } = this.#state.tree.ensemble;
+    const voters = members.filter(({ isVoting }) => isVoting);
+    if (voters.length !== 1 || voters[0]!.id !== member) return [];
+    return founders
+      .filter(({ id, address }) => address !== "" && !members.some((row) => row.id === id))
+      .map(({ id, address }) => ({ id, addresses: [address], isUnlisted: true }));
   }
 
   refusal(facts: PeerFacts): PeerRefusal | null {
     const { member } = facts;
-    if (member === this.#options.member) return { kind: "own-id", member };
+    const { tree, consensus, guard } = this.#state;
+    const own = this.#options.member;
+    if (member === own) return { kind: "own-id", member };
+    if (guard?.loss) {
+      const isForked = guard.loss.isForked === true && guard.loss.peer === member;
+      return { kind: isForked ? "other-history" : "own-loss", member, own };
+    }
     if (this.cluster !== "" && facts.cluster !== "" && facts.cluster !== this.cluster) {
       return { kind: "other-cluster", member, cluster: facts.cluster, own: this.cluster };
     }
-    const { tree, consensus } = this.#state;
     if (this.#options.isEdge === true) return null;
     // Before the log is replayed, the table may be too old to detect a copied directory.
     if (tree.index < consensus.committedAtStart) return { kind: "replaying", member };
@@ -125,6 +148,7 @@ export class Roster {
     if (members.length > 0)
       return (
         refusalByTable(members, version, facts) ??
+        (guard?.evidence.differsFrom(facts) ? { kind: "other-history", member, own } : null) ??
         refusalOfCopy(members, facts, consensus.acknowledged(Number(member)))
       );
     const { founders, founding } = this.#options;

@@ -5,6 +5,7 @@
  * Invariant: a member that passes all checks serves.
  */
 import type { Tree } from "@copse/tree";
+import type { LogGuard } from "../consensus/log-guard.ts";
 import { type DataLoss, dataLossText } from "../data-loss.ts";
 import type { Engine } from "../engine.ts";
 import type { Ensemble } from "../ensemble/ensemble.ts";
@@ -13,7 +14,7 @@ import type { Roster } from "../ensemble/roster.ts";
 import type { Coordinator } from "../order/coordinator.ts";
 import { behindMsMax, behindText, Lag } from "../order/lag.ts";
 import type { Clock } from "../ports.ts";
-import type { Availability } from "../sessions/availability.ts";
+import { type Availability, halted } from "../sessions/availability.ts";
 import type { Observations } from "./observed.ts";
 
 export interface Check {
@@ -23,6 +24,7 @@ export interface Check {
 
 export interface ReadinessState {
   readonly dataLoss: Pick<DataLoss, "hasHappened">;
+  readonly guard: Pick<LogGuard, "isHalted"> | null;
   readonly clock: Clock;
   readonly tree: Pick<Tree, "index" | "zxid">;
   readonly order: Pick<Engine, "committed">;
@@ -71,6 +73,7 @@ export class Readiness {
     const stalled = isStalled ? "no write was confirmed for a while" : null;
     return [
       ...(this.#state.dataLoss.hasHappened ? [{ name: "data", why: dataLossText }] : []),
+      ...(this.#state.guard?.isHalted ? [{ name: "log", why: halted.message }] : []),
       { name: "membership", why: isRemoved ? (waitsFor ?? availability.removed.message) : null },
       { name: "draining", why: availability.draining?.message ?? null },
       { name: "quorum", why: isServing ? null : (waitsFor ?? "no quorum") },

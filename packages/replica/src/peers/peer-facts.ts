@@ -3,6 +3,13 @@
 import type { EngineName, MemberPace } from "@copse/protocol";
 import type { MemberRow } from "@copse/tree";
 
+export interface AppliedEntry {
+  readonly index: number;
+  readonly term: number;
+  /** Its stamp. Absent if a snapshot has replaced the entry. */
+  readonly time?: number;
+}
+
 export interface PeerFacts {
   readonly member: string;
   readonly url: string;
@@ -17,6 +24,10 @@ export interface PeerFacts {
   readonly isFounded: boolean;
   /** The log's newest entry; absent from older builds. */
   readonly lastIndex?: number;
+  /** The newest entry in its tree; absent from edges and older builds. */
+  readonly applied?: AppliedEntry;
+  /** For each data directory in its table, the newest committed entry that it knows as stored. */
+  readonly acknowledged?: Readonly<Record<string, number>>;
   /** Version of its member table. */
   readonly version: number;
   /** Sorted ids. Ignored after the founding. */
@@ -44,6 +55,8 @@ export type PeerRefusal =
         | "same-edge-id";
       readonly member: string;
     }
+  /** `own`: the member that refuses. With `own-loss`, it has itself lost acknowledged entries. */
+  | { readonly kind: "other-history" | "own-loss"; readonly member: string; readonly own: string }
   /** `version`: of the table that lacks the member. */
   | { readonly kind: "not-a-member"; readonly member: string; readonly version: number }
   /**

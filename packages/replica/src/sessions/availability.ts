@@ -9,6 +9,7 @@ import { closeCode, type Refusal, refuse } from "@copse/protocol";
 import type { Tree } from "@copse/tree";
 import type { Connection } from "../connections/connection.ts";
 import type { Dismissals } from "../connections/dismissals.ts";
+import type { LogGuard } from "../consensus/log-guard.ts";
 import { type DataLoss, dataLossText } from "../data-loss.ts";
 import type { Engine } from "../engine.ts";
 import type { Ensemble } from "../ensemble/ensemble.ts";
@@ -29,6 +30,7 @@ export interface AvailabilityState {
   readonly advice: Advice;
   readonly tree: Tree;
   readonly dataLoss: Pick<DataLoss, "hasHappened">;
+  readonly guard: Pick<LogGuard, "isHalted" | "isWaiting"> | null;
   readonly clock: Clock;
   readonly coordinator: Coordinator;
   readonly order: Pick<Engine, "isCutOff">;
@@ -48,6 +50,8 @@ const drainedAtOnce = 200;
 export const noCoordinator: Refusal = refuse("UNAVAILABLE", "no quorum: there is no coordinator");
 /** The words of etcd for its alarm NOSPACE. */
 const noSpace = "database space exceeded";
+export const halted: Refusal = refuse("UNAVAILABLE", "this member has lost acknowledged writes");
+const unconfirmed = refuse("UNAVAILABLE", "this member is starting, and asks its peers first");
 const moving = refuse("UNAVAILABLE", "the ensemble is moving to another engine: connect again");
 
 export class Availability {
@@ -91,7 +95,9 @@ export class Availability {
    * coordinator for a while.
    */
   refusal(isReadOnly: boolean): Refusal | null {
-    const { ensemble, migration } = this.#state;
+    const { ensemble, migration, guard } = this.#state;
+    if (guard?.isHalted === true) return halted;
+    if (guard?.isWaiting === true) return unconfirmed;
     if (migration.hasLeft) return moving;
     const { waitsFor } = ensemble;
     if (ensemble.isRemoved)

@@ -87,6 +87,17 @@ export class Compaction implements Snapshots {
     this.#logBytes += entry.payload.length;
     this.#entries++;
     if (entry.index >= this.#options.replayedIndex) this.#look();
+    if (entry.payload === "") this.#saveVoters();
+  }
+
+  /** Without its log, a member would count the voters of its snapshot, and might lead alone. */
+  #saveVoters(): void {
+    const { store, order, tree } = this.#state;
+    const { newest } = store;
+    if (newest === null || tree.index <= newest.index || tree.index < this.#options.replayedIndex)
+      return;
+    const votersIn = ({ voters }: Configuration): string => voters.toSorted().join();
+    if (votersIn(order.configuration(tree.index)) !== votersIn(newest.configuration)) this.save();
   }
 
   #look(): void {
@@ -120,6 +131,7 @@ export class Compaction implements Snapshots {
    * the second one that includes its whole log segment.
    */
   tick(): void {
+    this.#saveVoters();
     const { store, wal, tree, time, endSegment, addEntry } = this.#state;
     const { forgottenIndex } = tree.history;
     if (forgottenIndex === 0 || store.isWriting) return;

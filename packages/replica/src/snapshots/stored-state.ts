@@ -111,7 +111,8 @@ export function beginAnew(
   tree.ensemble = {
     cluster,
     salt: salt ?? old,
-    version: version + 1,
+    // A state from before the first table must still get the root's ACL, which comes with it.
+    version: tree.zxid === 0 && old === "" ? 0 : version + 1,
     leader: "",
     isSettled: true,
     members: members.map(rowOf).sort((a, b) => Number(a.id) - Number(b.id)),

@@ -1,9 +1,10 @@
 /** Reads and repairs the data directory of a stopped member. */
 
 import { resolve } from "node:path";
-import { recordPlaces } from "@copse/log";
+import { checkMark, recordPlaces } from "@copse/log";
 import { beginAnew, orderedEntry, readDirectory, txnsOf } from "@copse/replica";
 import { zxidStepAt } from "@copse/replica/internal";
+import { withAdvice } from "../disk/damage-advice.ts";
 import { openIdleDirectory } from "../disk/data-directory.ts";
 import { FileDisk } from "../disk/file-disk.ts";
 import { type DirectoryIdentity, writeIdentity } from "../disk/identity.ts";
@@ -48,6 +49,7 @@ export interface LogRecord {
 export function verifyDirectory(directory: string): Promise<DirectorySummary> {
   return idle(directory, (_, { disk, identity }) => {
     const { tree, place, recovered, uncommitted } = readDirectory(disk, identity.directory);
+    checkMark(disk, identity.directory, place.index);
     return {
       member: identity.member,
       cluster: identity.cluster ?? tree.ensemble.cluster,
@@ -82,7 +84,7 @@ export function logRecords(directory: string): Promise<readonly LogRecord[]> {
 
 /**
  * Makes the member a cluster of its own, with all entries in its directory, acknowledged or not.
- * The old files stay in a folder.
+ * It accepts the loss of entries that a start would refuse. The old files stay in a folder.
  * @param keepsCluster keeps the cluster's id for clients: no other member may ever return
  */
 export function recoverAlone(
@@ -125,6 +127,8 @@ async function idle<T>(
   try {
     disk.finishRewrites();
     return await work(path, { disk, identity });
+  } catch (error) {
+    throw withAdvice(error, path, identity.member);
   } finally {
     await disk.close();
     await release();

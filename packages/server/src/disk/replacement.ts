@@ -5,6 +5,7 @@
  */
 import * as fs from "node:fs";
 import { join } from "node:path";
+import { markFile } from "@copse/log";
 import { syncDirectory } from "./file-end.ts";
 import { identityFile, isElsewhere } from "./identity.ts";
 
@@ -62,7 +63,7 @@ export function engineOf(path: string): "raft" | "etcd" | null {
 function moveAside(path: string, before: string): void {
   // It only refers to etcd.
   if (isElsewhere(path)) fs.rmSync(join(path, identityFile));
-  const names = fs.readdirSync(path).filter((name) => own.test(name));
+  const names = fs.readdirSync(path).filter((name) => own.test(name) || name === markFile);
   if (names.length > 0) fs.mkdirSync(before, { recursive: true, mode: 0o700 });
   for (const name of names) fs.renameSync(join(path, name), join(before, name));
 }

@@ -5,10 +5,12 @@
  * which explains the absence of a known member.
  */
 import { type FaultSource, type MemberFault, RecurringFault } from "../alarms/fault.ts";
+import { forkSteps, replacementSteps } from "../disk/damage-advice.ts";
 import type { HandshakeError } from "./peer-handshake.ts";
 
 /** A member dials again within three seconds. */
 const lastsMs = 10_000;
+const settingsRemedy = "It runs, so correct the settings that the reason names.";
 const secondHubRemedy =
   "Stop the second hub, and keep its data if clients wrote to it. Then remove that member, and add it again with `peers` and an empty data directory.";
 
@@ -22,15 +24,35 @@ export class LinkFaults implements FaultSource {
     return [...this.#listener, ...sources.flatMap(({ faults = [] }) => faults)];
   }
 
-  /** @param peer a known member, which bounds the number of faults */
-  refused(peer: string, { message, otherSecretOf }: HandshakeError): void {
-    this.#explain(
-      peer,
-      message,
-      otherSecretOf === null
-        ? "It runs, so correct its settings. If it has other data, stop it, remove it, and add it again with an empty data directory."
-        : "Give all members the same peerSecretFile.",
-    );
+  /**
+   * @param peer a known member, which bounds the number of faults
+   * @param own the kind of this member's refusal of the proved peer
+   * @param theirs the kind of the proved peer's refusal of this member
+   */
+  refused(peer: string, error: HandshakeError, own: string | null, theirs: string | null): void {
+    const { message, otherSecretOf } = error;
+    if (own === "other-history" || theirs === "other-history") this.#keep(peer, message, forkSteps);
+    else if (own === "older-copy" || theirs === "own-loss")
+      this.#keep(
+        peer,
+        message,
+        `Bring back any other member that is down. Then ${replacementSteps(peer)}.`,
+      );
+    else if (otherSecretOf !== null)
+      this.#explain(peer, message, "Give all members the same peerSecretFile.");
+    else
+      this.#explain(
+        peer,
+        message,
+        own === null
+          ? settingsRemedy
+          : `${settingsRemedy} If it has other data, ${replacementSteps(peer)}.`,
+      );
+  }
+
+  /** The peer may exit and never dial again, so the fault lasts until it is linked or removed. */
+  #keep(peer: string, why: string, remedy: string): void {
+    this.#byPeer.set(peer, { faults: [{ ...absence(peer, why, remedy), severity: "error" }] });
   }
 
   /** TLS has failed. */
@@ -40,8 +62,7 @@ export class LinkFaults implements FaultSource {
 
   #explain(peer: string, why: string, remedy: string): void {
     const fault = new RecurringFault(lastsMs);
-    const text = `“${why.replace(/[“”]/g, '"')}”`;
-    fault.note({ subject: `Member ${peer} can't join`, severity: "note", text, remedy, peer });
+    fault.note(absence(peer, why, remedy));
     this.#byPeer.set(peer, fault);
   }
 
@@ -70,4 +91,9 @@ export class LinkFaults implements FaultSource {
   forget(peer: string): void {
     this.#byPeer.delete(peer);
   }
+}
+
+function absence(peer: string, why: string, remedy: string): MemberFault {
+  const text = `“${why.replace(/[“”]/g, '"')}”`;
+  return { subject: `Member ${peer} can't join`, severity: "note", text, remedy, peer };
 }

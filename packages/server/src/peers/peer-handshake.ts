@@ -6,6 +6,9 @@
  * stranger gets nothing for guessing the secret. A proof covers both nonces and ids, so it can't be
  * reused.
  *
+ * A refusal of a proved member has the proof and the facts too, because they may show that member
+ * that it has lost data.
+ *
  * In format 1 the acceptor's proof is in its first frame, and a member may have no secret. Only
  * members that are known to use such a build may use it, so that an ensemble can be upgraded member
  * by member.
@@ -13,6 +16,7 @@
 import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
 import { isPeerAddress } from "@copse/protocol";
 import { type PeerFacts, type PeerRefusal, txnFormats } from "@copse/replica";
+import { evidenceIn, evidenceInWords } from "./peer-evidence.ts";
 import { checksum, type Sealer, sealer } from "./peer-frame.ts";
 import { refusalText } from "./refusal-text.ts";
 
@@ -41,6 +45,8 @@ export interface HandshakeOptions {
   readonly certified: string | null;
   readonly facts: () => PeerFacts;
   readonly refusal: (facts: PeerFacts) => PeerRefusal | null;
+  /** Receives the facts of a proved peer, before `refusal` does. */
+  readonly hear?: (facts: PeerFacts, hasFoundFork: boolean) => void;
   readonly send: (text: string) => void;
 }
 
@@ -80,6 +86,8 @@ export class Handshake {
   #reads = 0;
   /** Why this side has refused a peer that knows the secret. */
   refusal: PeerRefusal | null = null;
+  /** The kind of a proved peer's refusal. Older builds name none. */
+  refusedAs: string | null = null;
   /** The secret that the dialer proved. */
   #secret: string | null;
 
@@ -109,9 +117,12 @@ export class Handshake {
   receive(text: string): HandshakeResult | null {
     const received = parse(text);
     if (typeof received["refused"] === "string") {
+      const isProved = this.#isProvedRefusal(received);
+      if (isProved) this.#hearRefusal(received, received["refused"]);
+      const { removedIn } = received;
       throw new HandshakeError(
         `refused by member ${this.#peer}: ${received["refused"].slice(0, 500)}`,
-        this.#removal(received),
+        isProved && Number.isSafeInteger(removedIn) ? (removedIn as number) : null,
         received["refused"] === wrongSecret ? this.#peer : null,
       );
     }
@@ -163,15 +174,27 @@ export class Handshake {
     return this.#met(facts);
   }
 
-  /** Only a proved peer may report a removal. */
-  #removal(received: Greeting): number | null {
+  /** False in format 1 without a secret, where anyone can pass for the peer. */
+  get #hasCredential(): boolean {
+    return this.#secret !== null || this.#options.certified !== null;
+  }
+
+  /** Only a proved peer may report a removal or a loss. */
+  #isProvedRefusal(received: Greeting): boolean {
     const { role, certified } = this.#options;
-    const version = received["removedIn"];
-    if (!Number.isSafeInteger(version) || (this.#secret === null && certified === null))
-      return null;
-    const isProved =
-      role === "acceptor" ? this.#facts !== null : this.#proves(received, "acceptor");
-    return isProved ? (version as number) : null;
+    if (!this.#hasCredential || (certified ?? this.#peer) !== this.#peer) return false;
+    if (role === "acceptor") return this.#facts !== null;
+    return typeof received["proof"] === "string" && this.#proves(received, "acceptor");
+  }
+
+  #hearRefusal(received: Greeting, why: string): void {
+    const { hear, facts } = this.#options;
+    const { kind } = received;
+    if (typeof kind === "string") {
+      this.refusedAs = kind;
+      hear?.(this.#readFacts(received), kind === "other-history");
+    } else if (this.#facts !== null)
+      hear?.({ ...this.#facts, ...evidenceInWords(why, this.#facts, facts()) }, false);
   }
 
   #met(facts: PeerFacts): HandshakeResult {
@@ -254,7 +277,7 @@ export class Handshake {
     return false;
   }
 
-  #checkFacts(received: Greeting): PeerFacts {
+  #readFacts(received: Greeting): PeerFacts {
     const given = received["facts"] as PeerFacts | undefined;
     const texts = [given?.member, given?.url, given?.peer, given?.directory, given?.cluster];
     if (
@@ -274,7 +297,7 @@ export class Handshake {
     const isEdge = given.isEdge === true;
     if (isEdge !== isEdgeId(member))
       return this.#refuse("its id does not match its kind (member or edge)");
-    const facts = {
+    return {
       ...{
         member,
         url,
@@ -292,15 +315,22 @@ export class Handshake {
       ...(given.takesOffers === true ? { takesOffers: true } : {}),
       ...(canMoveTo === "raft" || canMoveTo === "etcd" ? { canMoveTo } : {}),
       ...(Number.isSafeInteger(lastIndex) && lastIndex! >= 0 ? { lastIndex: lastIndex! } : {}),
+      ...evidenceIn(given),
     };
+  }
+
+  #checkFacts(received: Greeting): PeerFacts {
+    const facts = this.#readFacts(received);
+    if (this.#hasCredential) this.#options.hear?.(facts, false);
     const refusal = this.#options.refusal({ ...facts, reads: this.#reads });
     if (refusal === null) return facts;
     this.refusal = refusal;
-    const removal =
-      refusal.kind === "not-a-member"
-        ? { removedIn: refusal.version, proof: this.#proof(this.#options.role) }
-        : {};
-    return this.#refuse(refusalText(refusal), removal);
+    return this.#refuse(refusalText(refusal), {
+      kind: refusal.kind,
+      ...(refusal.kind === "not-a-member" && { removedIn: refusal.version }),
+      proof: this.#proof(this.#options.role),
+      facts: this.#options.facts(),
+    });
   }
 
   #proof(role: HandshakeRole): string {

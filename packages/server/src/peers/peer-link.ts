@@ -32,7 +32,7 @@ export interface PeerLinkEvents {
   /** Either side has ended the handshake. */
   readonly onRefused: (
     error: HandshakeError,
-    handshake: Pick<Handshake, "peer" | "refusal">,
+    handshake: Pick<Handshake, "peer" | "refusal" | "refusedAs">,
   ) => void;
   readonly onDown: (link: PeerLink, why: string) => void;
 }

@@ -30,6 +30,7 @@ export interface LinkedMember {
   readonly facts: PeerFacts;
   isOlder(member: string): boolean;
   refusal(facts: PeerFacts): PeerRefusal | null;
+  hear?(facts: PeerFacts, hasFoundFork: boolean): void;
   submit(input: Input): void;
 }
 
@@ -49,6 +50,7 @@ interface PeerDial {
   /** Tried in turn; some may be outdated. */
   addresses: readonly string[];
   at: string;
+  readonly isUnlisted: boolean;
   attempts: number;
   /** How often the peer has refused a secret. */
   refusals?: number;
@@ -63,6 +65,8 @@ export class PeerMesh implements Mesh {
   #member: LinkedMember | null = null;
   readonly #up: Map<string, { readonly link: PeerLink; readonly facts: PeerFacts }> = new Map();
   readonly #dialling: Map<string, PeerDial> = new Map();
+  /** Of those, the peers that the member table lacks. */
+  #unlisted: ReadonlySet<string> = new Set();
   readonly #strangers: Map<PeerLink, string> = new Map();
   readonly #refused: RefusedPeers;
   readonly #faults: LinkFaults = new LinkFaults();
@@ -133,7 +137,12 @@ export class PeerMesh implements Mesh {
 
   #noteSecret(member: string, isProved: boolean): void {
     if (isProved) this.#withoutSecret.delete(member);
-    if (isProved || this.#withoutSecret.has(member) || !this.#dialling.has(member)) return;
+    if (
+      isProved ||
+      this.#withoutSecret.has(member) ||
+      this.#dialling.get(member)?.isUnlisted !== false
+    )
+      return;
     this.#withoutSecret.add(member);
     const why = this.unsharedSecret;
     if (why !== null) this.#options.logger.warn(why);
@@ -152,7 +161,13 @@ export class PeerMesh implements Mesh {
   }
 
   connect(peers: readonly PeerPlace[], own: string): void {
-    if (own !== "" && peers.length > 0 && this.#server === null && !this.#isStopping) {
+    this.#unlisted = new Set(peers.filter(({ isUnlisted }) => isUnlisted).map(({ id }) => id));
+    if (
+      own !== "" &&
+      peers.length > this.#unlisted.size &&
+      this.#server === null &&
+      !this.#isStopping
+    ) {
       this.listen(own).then(
         () => this.#faults.listened(null),
         (error: Error) => {
@@ -165,11 +180,14 @@ export class PeerMesh implements Mesh {
     for (const [id, dialling] of this.#dialling) {
       if (id === feeder) continue;
       const addresses = wanted.get(id) ?? [];
-      if (addresses.includes(dialling.at)) dialling.addresses = addresses;
+      // The table has gained or lost it, which changes who dials.
+      const isSame = dialling.isUnlisted === this.#unlisted.has(id);
+      if (isSame && addresses.includes(dialling.at)) dialling.addresses = addresses;
       else this.#stopDialling(id, dialling);
     }
     for (const { link, facts } of this.#up.values()) {
-      const why = wanted.has(link.member) ? null : this.#linked.refusal(facts);
+      const isListed = wanted.has(link.member) && !this.#unlisted.has(link.member);
+      const why = isListed ? null : this.#linked.refusal(facts);
       if (why !== null) link.cut(refusalText(why));
     }
     for (const [id, addresses] of wanted) {
@@ -201,6 +219,7 @@ export class PeerMesh implements Mesh {
     const dialling: PeerDial = {
       addresses,
       at: addresses[0]!,
+      isUnlisted: this.#unlisted.has(id),
       attempts: 0,
       timer: null,
       retryMs: retryMsMin,
@@ -212,7 +231,7 @@ export class PeerMesh implements Mesh {
   }
 
   #isDialledBy(id: string): boolean {
-    return Number(id) > Number(this.#options.member);
+    return Number(id) > Number(this.#options.member) && !this.#unlisted.has(id);
   }
 
   #dialIfMissing(id: string, dialling: PeerDial): void {
@@ -256,6 +275,7 @@ export class PeerMesh implements Mesh {
     const what = id === feeder ? `of: ${dialling.at}` : `member ${id} is at ${dialling.at}`;
     const fault = this.#faultOfSecret(host, what);
     if (fault !== null) {
+      if (dialling.isUnlisted) return;
       this.#options.logger.error(fault);
       return this.#faults.undialled(id, fault);
     }
@@ -351,6 +371,7 @@ export class PeerMesh implements Mesh {
         isOlder: (id) => member.isOlder(id),
         facts: () => member.facts,
         refusal: (facts) => member.refusal(facts),
+        hear: (facts, hasFoundFork) => member.hear?.(facts, hasFoundFork),
       },
       {
         onUp: (link, met, isProved) => {
@@ -378,11 +399,12 @@ export class PeerMesh implements Mesh {
           if (dial !== undefined) dial.refusals = (dial.refusals ?? 0) + 1;
           this.#noteSecret(id, false);
         },
-        onRefused: (error, { peer, refusal }) => {
+        onRefused: (error, { peer, refusal, refusedAs }) => {
           if (peer === feeder || this.#up.has(peer) || refusal?.kind === "replaying") return;
-          if (this.#dialling.has(peer)) this.#faults.refused(peer, error);
+          if (this.#dialling.get(peer)?.isUnlisted === false)
+            this.#faults.refused(peer, error, refusal?.kind ?? null, refusedAs);
           else if (
-            this.#dialling.size === 0 &&
+            this.#dialling.size === this.#unlisted.size &&
             refusal?.kind === "other-cluster" &&
             !isEdgeId(peer)
           )

@@ -1,5 +1,6 @@
 /** Reasons for a refused link, as text. */
 import type { PeerRefusal } from "@copse/replica";
+import { replacementSteps } from "../disk/damage-advice.ts";
 
 export function refusalText(refusal: PeerRefusal): string {
   const { kind, member } = refusal;
@@ -25,6 +26,10 @@ export function refusalText(refusal: PeerRefusal): string {
     case "other-directory":
     case "empty-directory":
       return `member ${member} has ${kind === "empty-directory" ? "an empty" : "another"} data directory, and may not vote with it. ${again(member)}`;
+    case "other-history":
+      return `the histories of members ${refusal.own} and ${member} differ: a member has voted with a damaged or older data directory`;
+    case "own-loss":
+      return `member ${refusal.own} has an older copy of its data directory, or a damaged log: it lacks writes that it had acknowledged, so it has stopped`;
     case "older-copy":
       return (
         `member ${member} has an older copy of its data directory, and may not vote with it: it had acknowledged entry ${refusal.acknowledged}, ` +
@@ -34,5 +39,5 @@ export function refusalText(refusal: PeerRefusal): string {
 }
 
 function again(member: string): string {
-  return `To add it again: copse member remove ${member}, then copse member add ${member} --peer HOST:PORT, and start it with an empty data directory`;
+  return `To add it again, ${replacementSteps(member)}`;
 }

@@ -1,0 +1,37 @@
+/**
+ * What an operator does about a damaged data directory. Its files can't be trusted to say whether
+ * the hub has other members, so the advice covers both cases.
+ *
+ * Invariant: no step deletes data, or starts a member of an ensemble from a copy.
+ */
+import { DamagedLogError, LostEntriesError } from "@copse/log";
+
+/** A peer shows only the first 500 characters of a refusal, which ends with this text. */
+export function replacementSteps(member: string): string {
+  return `stop member ${member}, and move its data directory away. Against another member, run "copse member remove ${member}" and then "copse member add ${member} --peer HOST:PORT", which prints how to start it`;
+}
+
+export const forkSteps =
+  'Keep all data directories, because each side may have acknowledged writes that the other lacks. Stop the clients, and follow "The histories differ" on the guide\'s page Backup and recovery.';
+
+/** Programs rely on the error's class and on its exit code, so only its text grows. */
+export function withAdvice<Thrown>(error: Thrown, path: string, member: string): Thrown {
+  if (!(error instanceof DamagedLogError)) return error;
+  const data = /^[\w@%+=:,./\\-]+$/.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`;
+  const mark = error instanceof LostEntriesError ? error.mark : null;
+  const inEnsemble = [
+    `In an ensemble, never start this member from a copy. Replace it: ${replacementSteps(member)}.`,
+    'If the other members are too few for a majority, stop them, and run "copse recover --data DIR --alone" for the most complete of them.',
+  ];
+  const alone = [
+    `If it is the hub's only member, move ${data} away, and restore a backup: "copse snapshot restore FILE --data ${data} --id ${member}".`,
+    mark === null
+      ? "Without a backup, FILE can be the newest whole .snap file of the damaged directory. All later writes are then lost."
+      : `Or keep the directory, and accept the loss: "copse recover --data ${data} --alone".`,
+    "In both cases, fencing tokens keep rising.",
+  ];
+  const steps =
+    mark?.isForked === true ? [forkSteps] : [...inEnsemble, ...(mark?.peer ? [] : alone)];
+  error.message = [error.message, ...steps].join("\n");
+  return error;
+}
