@@ -4,6 +4,7 @@ import { runSeed } from "./run.ts";
 export { runCanaries } from "./canaries.ts";
 export { parseJepsenHistory } from "./checkers/jepsen-history.ts";
 export { isRegisterLinearizable } from "./checkers/linearizability.ts";
+export { runDamage } from "./damage.ts";
 export { runDeposedLeader } from "./deposed-leader.ts";
 export { runLateGreetings } from "./late-greetings.ts";
 export { runOffers } from "./offers.ts";

@@ -140,7 +140,7 @@ function addEdges(ensemble: SimulatedEnsemble): void {
 }
 
 /** All members and clients must then reach the same state. */
-async function settle(
+export async function settle(
   world: World,
   ensemble: SimulatedEnsemble,
   workload: Workload,

@@ -6,7 +6,13 @@
  */
 import { recover } from "@copse/log";
 import { type Configuration, type Entry, payloadText } from "@copse/raft";
-import { orderedEntry, type PeerMessage, type TraceEvent, txnsOf } from "@copse/replica";
+import {
+  orderedEntry,
+  type PeerMessage,
+  type PeerRefusal,
+  type TraceEvent,
+  txnsOf,
+} from "@copse/replica";
 import type {
   ClientConnection,
   EnsembleWatcher,
@@ -73,6 +79,8 @@ export class Invariants implements EnsembleWatcher {
   readonly #ends: Map<number, { readonly index: number; readonly term: number }> = new Map();
   readonly #votes: Map<string, number> = new Map();
   readonly #promised: Map<string, number> = new Map();
+  /** The highest mark that a stop of each member could have written. */
+  readonly #marks: Map<string, number> = new Map();
   readonly #stateTime: StateTimeCheck = new StateTimeCheck();
   readonly #sniffed: Map<number, Sniffed> = new Map();
   /** The last sign of life of each session that its client knows, and the timeout. */
@@ -97,7 +105,7 @@ export class Invariants implements EnsembleWatcher {
       this.leaders.set(raft.term, node.id);
       this.#checkAppendOnly(node);
     }
-    if (raft.term < (this.#promised.get(node.id) ?? 0))
+    if (!node.hasForgotten && raft.term < (this.#promised.get(node.id) ?? 0))
       violate("S7", `member ${node.id} forgot a term it had promised something in`);
     const { log } = raft;
     if (
@@ -107,7 +115,27 @@ export class Invariants implements EnsembleWatcher {
       violate("S3", `member ${node.id} holds an entry of an older term after its snapshot`);
     }
     this.#takeCommitted(node);
+    this.#checkMark(node);
     this.#compareSometimes(node);
+  }
+
+  #checkMark({ id, member, isRotten }: SimulatedMember): void {
+    const { lastIndex, durablyCommitted } = member!.order;
+    const mark = Math.max(this.#marks.get(id) ?? 0, durablyCommitted);
+    this.#marks.set(id, mark);
+    if (lastIndex < mark && !isRotten)
+      violate(
+        "S25",
+        `the log of member ${id} ends before entry ${mark}, which it could have marked`,
+      );
+  }
+
+  refused(refusal: PeerRefusal): void {
+    const { kind, member } = refusal;
+    if (kind !== "own-loss" && kind !== "older-copy" && kind !== "other-history") return;
+    const accused = refusal.kind === "own-loss" ? refusal.own : member;
+    if (kind === "other-history" || !this.ensemble.node(accused).isRotten)
+      violate("S25", `member ${accused} is refused without cause: ${kind}`);
   }
 
   /** The members' own reports must agree with these checks. */

@@ -3,6 +3,7 @@
  * text is missing in the source.
  */
 import { canaryMutations } from "./canaries.js";
+import { damageMutations } from "./damage.js";
 import { edgeMutations } from "./edges.js";
 import { identityMutations } from "./identities.js";
 import { offerMutations } from "./offers.js";
@@ -559,4 +560,5 @@ export const mutations = [
   ...recipeMutations,
   ...canaryMutations,
   ...readMutations,
+  ...damageMutations,
 ];
