@@ -20,7 +20,8 @@ Exit codes:
   1  failed (the message has the reason)
   2  wrong usage
   3  the znode does not exist, or its history is not kept
-  4  conflict: it exists, has another version, has children, is held by another, or a guard failed
+  4  conflict: it exists, has another version, has children, is held by another,
+     or a guard failed
   5  no server answered in time, or the session was lost
   6  not allowed
   7  a rollout was withdrawn, or too few subscribers have the value`;

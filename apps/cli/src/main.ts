@@ -2,7 +2,7 @@
 
 import { existsSync } from "node:fs";
 import { isCopseError } from "@copse/client";
-import { Command } from "commander";
+import { Command, Help } from "commander";
 import { restoreCredential } from "./commands/holding.ts";
 import { printCompletion } from "./completion.ts";
 import { adviceFor, unsignedAdvice } from "./denials.ts";
@@ -42,6 +42,11 @@ Example, while a hub runs:
   $ copse lock /locks/report -- echo "one at a time"
 `;
 
+/** The longest term sets the width of its column, so the list shortens each usage. */
+function subcommandTerm(command: Command): string {
+  return new Help().subcommandTerm(command).replace(/ \[(options|-- [^\]]+)\]/g, "");
+}
+
 /** The guide's page of commands is generated from this. */
 export function defineProgram(): {
   readonly program: Command;
@@ -53,6 +58,7 @@ export function defineProgram(): {
     .addHelpText("before", firstSteps)
     .addHelpText("after", `\ncopse --version prints ${version}.\n${exitCodeHelp}`)
     .showHelpAfterError("(copse --help lists the commands, copse COMMAND --help its flags)")
+    .configureHelp({ minWidthToWrap: 20, subcommandTerm })
     .exitOverride();
   adviseOnSynonyms(program);
   const shared = addCommonOptions(program);

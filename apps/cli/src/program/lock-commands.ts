@@ -93,7 +93,7 @@ export function addLockCommands(program: Command, shared: FlagSource): void {
     .addOption(new Option(`${heldToken} <n>`).argParser(integer).hideHelp())
     .addHelpText(
       "after",
-      "\n--token is the holder's token, as copse locks shows it: another holder keeps the lock. To authenticate with a JWT, use COPSE_TOKEN or --token-file.",
+      "\n--token is the holder's token, as copse locks shows it: another holder keeps the\nlock. To authenticate with a JWT, use COPSE_TOKEN or --token-file.",
     )
     .addOption(whyOption())
     .action(async (path: string, { heldToken: token }: { heldToken?: number }) => {

@@ -49,7 +49,11 @@ export function addSetupCommands(program: Command, shared: FlagSource): void {
       if (Object.keys(flags).length > 0) throw new UsageError("--update takes no other flags");
       return (await import("../commands/init-update.ts")).updateFolder(dir, shared());
     });
-  const meanings = Object.entries(roles).map(([role, words]) => `  ${role.padEnd(10)}${words}`);
+  const help = program.createHelp();
+  const roleWidth = Math.max(...Object.keys(roles).map((role) => role.length));
+  const meanings = Object.entries(roles).map(([role, words]) =>
+    help.formatItem(role, roleWidth, words, help),
+  );
   const token = program
     .command("token")
     .description("create and list tokens for workers, CI and people");
