@@ -6,7 +6,6 @@ import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync
 import { tmpdir } from "node:os";
 import { basename, dirname, join, resolve } from "node:path";
 import { pnpm, prepare, root, run } from "./bootstrap.js";
-import { linkHelp } from "./help-link.js";
 import { notices } from "./notices.js";
 import { bundle, packOthers } from "./packed-dependencies.js";
 import { writeShortNames } from "./short-names.js";
@@ -36,7 +35,6 @@ for (const path of wanted) {
     run("tar", ["-xzf", tarball, "-C", dirname(inside)]);
     if (bundling.includes(name)) bundle(source, inside);
     else packOthers(source, folder);
-    if (name === "client") linkHelp(join(inside, "dist"), "file:node_modules/@copse/client/dist");
   });
 }
 writeTarball(tarballOf(root), writeShortNames);

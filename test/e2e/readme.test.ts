@@ -4,6 +4,7 @@ import { afterEach, expect, it } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
 import { command, copse, freePort, killAll, Process, root, serve } from "../support/processes.ts";
 import { long } from "../support/sizes.ts";
+import { helpPageIn } from "../support/user-project.ts";
 
 afterEach(killAll);
 
@@ -98,4 +99,8 @@ it("the package's own name is the client", async () => {
     console.log(connect === client.connect);`;
   const run = new Process(process.execPath, ["--input-type=module", "--eval", code]);
   expect([await run.exited, run.out]).toEqual([0, "true\n"]);
+});
+
+it("an error links to a page that the clone has", async () => {
+  expect(await helpPageIn(root)).toContain("### NO_NODE");
 });

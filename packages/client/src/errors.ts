@@ -38,7 +38,8 @@ const retryableCodes: readonly CopseErrorCode[] = [
   "OVERLOADED",
 ];
 
-const helpUrl = "https://unpkg.com/@copse/client/dist/errors.md";
+/** Right for a clone and for packed files. Other installations replace it when they are built. */
+const helpUrl = "file:node_modules/@copse/client/dist/errors.md";
 
 /** The error of a failed call. Test for it with `isCopseError(error, code)`. */
 export class CopseError extends Error {
