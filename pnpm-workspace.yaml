@@ -81,6 +81,9 @@ confirmModulesPurge: false
 # Any pnpm 10 will do: it need not fetch the pinned one, which a registry without signatures makes it refuse.
 managePackageManagerVersions: false
 
+# For `pnpm -r test`: the tests of each package already use all cores.
+workspaceConcurrency: 1
+
 # No package may run a script at installation.
 onlyBuiltDependencies: []
 strictDepBuilds: false

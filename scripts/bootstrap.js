@@ -2,7 +2,7 @@
  * Installs dependencies and builds.
  *
  * Plain JavaScript without dependencies, because it runs before any are installed. Each step leaves
- * a stamp, so that a second start skips it.
+ * a stamp, so that a second start skips it. Only one process at a time runs a step.
  */
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -22,6 +22,7 @@ import {
 } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { whileLocked } from "./run-lock.js";
 import { exported, writeShortNames } from "./short-names.js";
 
 export const root = join(dirname(fileURLToPath(import.meta.url)), "..");
@@ -227,9 +228,18 @@ export function prepare(needed = "all", stage = "bundled") {
  */
 function done(step, wanted, result, work) {
   if (isDone(step, wanted, result)) return;
-  work();
-  mkdirSync(dirname(stampOf(step)), { recursive: true });
-  writeFileSync(stampOf(step), wanted);
+  // Not in node_modules, which pnpm may recreate.
+  const lock = join(root, ".cache/build.lock");
+  /** @param {number} holder */
+  const onWait = (holder) => showProgress(`waiting for process ${holder}, which holds ${lock}`);
+  whileLocked(lock, onWait, () => {
+    if (isDone(step, wanted, result)) return;
+    // Otherwise a half-written result could pass for done.
+    rmSync(stampOf(step), { force: true });
+    work();
+    mkdirSync(dirname(stampOf(step)), { recursive: true });
+    writeFileSync(stampOf(step), wanted);
+  });
 }
 
 /** @type {(step: string, wanted: string, result: string) => boolean} */

@@ -13,11 +13,12 @@ function typesOf(project) {
 
 /**
  * Runs the checks one after the other, because each uses all cores. Prints only failures.
+ * @param {"all" | "types"} wanted
  * @returns {{ passed: number, failed: string[] }}
  */
-export function runChecks() {
+export function runChecks(wanted = "all") {
   const checks = Object.entries({
-    "format and lint": [toolOf("@biomejs/biome"), "check", "."],
+    ...(wanted === "all" && { "format and lint": [toolOf("@biomejs/biome"), "check", "."] }),
     "types of the tests": typesOf("test"),
     "types of the inspector": typesOf("apps/inspector"),
     "types of the scripts": typesOf("scripts"),

@@ -38,18 +38,21 @@ export async function installDebianChromium() {
 }
 
 /** Returns the variables that tell the tests its paths, which are empty if there is none. */
-export function findChromium() {
+export function findChromium({ mayInstall = true } = {}) {
   const named = process.env.COPSE_CHROMIUM;
-  const path = named ?? known.find((one) => existsSync(one)) ?? playwrightChromium();
+  const path = named ?? known.find((one) => existsSync(one)) ?? playwrightChromium(mayInstall);
   const headless = named === undefined && existsSync(shell) ? shell : path;
   return { COPSE_CHROMIUM: path, COPSE_HEADLESS_CHROMIUM: headless };
 }
 
-/** The download can fail, and so can the start, if the system lacks its libraries. */
-function playwrightChromium() {
+/**
+ * The download can fail, and so can the start, if the system lacks its libraries.
+ * @param {boolean} mayInstall
+ */
+function playwrightChromium(mayInstall) {
   const require = createRequire(join(root, "test/package.json"));
   const path = require("playwright").chromium.executablePath();
-  if (!existsSync(path)) {
+  if (mayInstall && !existsSync(path)) {
     console.error("copse: installing Chromium for the browser tests …");
     const command = join(require.resolve("playwright/package.json"), "../cli.js");
     spawnSync(process.execPath, [command, "install", "chromium"], { stdio: "ignore" });

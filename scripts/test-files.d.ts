@@ -1,2 +1,3 @@
 export function testFiles(): string[];
 export function needsBundles(words: readonly string[]): boolean;
+export function needsChromium(words: readonly string[]): boolean;

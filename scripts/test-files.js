@@ -1,6 +1,6 @@
-/** Finds test files, and what they need built. */
+/** Finds test files, and what they need built or installed. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { dirname, isAbsolute, join, normalize, relative } from "node:path";
 import { root } from "./bootstrap.js";
 
 /** @returns {string[]} paths from the root */
@@ -23,19 +23,46 @@ function testsIn(folder) {
  * @param {readonly string[]} words the arguments of vitest
  */
 export function needsBundles(words) {
-  const filters = words.filter((word, at) => word !== "-t" && words[at - 1] !== "-t");
-  // The value of another flag would look like a path.
-  if (filters.some((word) => word.startsWith("-"))) return true;
-  const all = testFiles();
-  const selected = filters.map((filter) =>
-    all.filter((file) => file.toLowerCase().includes(filter.toLowerCase())),
-  );
-  if (selected.length === 0 || selected.some((files) => files.length === 0)) return true;
-  const reached = new Set(selected.flat().map((file) => join(root, file)));
+  return reachedBy(words)?.has(join(root, "test/support/fresh-build.ts")) ?? true;
+}
+
+/**
+ * A test needs Chromium if its imports lead to a file that reads its path. True if in doubt.
+ * @param {readonly string[]} words the arguments of vitest
+ */
+export function needsChromium(words) {
+  const reached = reachedBy(words);
+  const variable = /"COPSE_(HEADLESS_)?CHROMIUM"/;
+  return reached === null || [...reached].some((file) => variable.test(readFileSync(file, "utf8")));
+}
+
+/**
+ * Returns the tests that may run and all that they import, or null if any test may run.
+ * @param {readonly string[]} words the arguments of vitest
+ */
+function reachedBy(words) {
+  const all = testFiles().map((file) => join(root, file));
+  /** @type {Set<string>} */
+  const reached = new Set();
+  let hasPath = false;
+  for (const [at, word] of words.entries()) {
+    const before = words[at - 1] ?? "";
+    if (word.startsWith("-") || before === "-t") continue;
+    const path = normalize(word.replace(/:\d+$/, "")).toLowerCase();
+    const files = all.filter((file) =>
+      (isAbsolute(path) ? file : relative(root, file)).toLowerCase().includes(path),
+    );
+    for (const file of files) reached.add(file);
+    // After a flag, the word may be its value instead of a path.
+    if (/^-[^=]*$/.test(before)) continue;
+    if (files.length === 0) return null;
+    hasPath = true;
+  }
+  if (!hasPath) return null;
   for (const file of reached)
     for (const [, path = ""] of readFileSync(file, "utf8").matchAll(/"(\.\.?\/[^"]+\.[jt]s)"/g)) {
       const imported = join(dirname(file), path);
       if (existsSync(imported)) reached.add(imported);
     }
-  return reached.has(join(root, "test/support/fresh-build.ts"));
+  return reached;
 }

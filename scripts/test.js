@@ -22,7 +22,7 @@ import { LongRun } from "./long-run.js";
 import { shareLock, takeLock } from "./run-lock.js";
 import { pathsOf, shards } from "./shards.js";
 import { excusedSkips } from "./skips.js";
-import { needsBundles } from "./test-files.js";
+import { needsBundles, needsChromium } from "./test-files.js";
 
 const given = process.argv.slice(2);
 const asked = ["full", "release", "rest"].filter((name) => take(`--${name}`, 1) !== undefined);
@@ -48,7 +48,9 @@ if (holder !== null)
 const newSeed = process.env["COPSE_SEED"] ?? `${tier === "full" ? startedAt % 1_000_000_000 : 1}`;
 // Before the build, so that an edit during the build can't pass for tested.
 const run = isLong ? beginLongRun() : null;
-const chromium = installDebianChromium();
+const paths = shard === undefined ? [] : pathsOf(shard);
+const mayInstall = needsChromium([...paths, ...given]);
+const chromium = mayInstall ? installDebianChromium() : null;
 prepare("all", shard !== undefined || needsBundles(given) ? "bundled" : "compiled");
 await chromium;
 if (!isPart && tier !== "rest" && (shard ?? "core") === "core") Object.assign(summary, runChecks());
@@ -88,7 +90,6 @@ async function runTests() {
   writeFileSync(passedFiles, JSON.stringify([...(run?.passed.keys() ?? [])]));
   const seed = run?.seed ?? newSeed;
   if (tier === "full") console.log(`copse: COPSE_SEED=${seed} repeats the random tests`);
-  const paths = shard === undefined ? [] : pathsOf(shard);
   const tests = spawn(
     process.execPath,
     [toolOf("vitest"), "run", "--config", "test/vitest.config.ts", ...paths, ...given],
@@ -104,7 +105,7 @@ async function runTests() {
         COPSE_TEST_TIER: tier,
         COPSE_TEST_PASSED: passedFiles,
         COPSE_TEST_RECORD: run?.record,
-        ...findChromium(),
+        ...findChromium({ mayInstall }),
         ...(isPart ? {} : { COPSE_TEST_BRIEF: "1" }),
         ...(tier === "full" ? { COPSE_FULL: "1", COPSE_SEED: seed } : {}),
       },

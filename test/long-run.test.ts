@@ -1,12 +1,12 @@
 /** A long run of tests resumes, names what it tries again, and has its clone to itself. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { LongRun } from "../scripts/long-run.js";
 import { takeLock } from "../scripts/run-lock.js";
-import { needsBundles } from "../scripts/test-files.js";
+import { needsBundles, needsChromium, testFiles } from "../scripts/test-files.js";
 import { temporaryFolder } from "./support/hub.ts";
 import { run } from "./support/machine.ts";
 
@@ -153,14 +153,66 @@ it("the lock holds while a process of its run lives, and no longer", async () =>
   expect(existsSync(lock)).toBe(false);
 });
 
+it("a build waits for the build of another process, but not for its exit", async () => {
+  const lock = join(temporaryFolder("lock"), "build.lock");
+  const script = `import { readSync, writeSync } from "node:fs";
+    import { whileLocked } from ${JSON.stringify(join(root, "scripts/run-lock.js"))};
+    const untilTold = () => readSync(0, Buffer.alloc(1));
+    whileLocked(${JSON.stringify(lock)}, (holder) => writeSync(1, "waits for " + holder), () => {
+      writeSync(1, "builds");
+      untilTold();
+    });
+    untilTold();`;
+  const start = () => spawn(process.execPath, ["--input-type=module", "--eval", script]);
+  const first = start();
+  expect(String(await once(first.stdout, "data"))).toBe("builds");
+  const second = start();
+  expect(String(await once(second.stdout, "data"))).toBe(`waits for ${first.pid}`);
+  first.stdin.write("x");
+  expect(String(await once(second.stdout, "data"))).toBe("builds");
+  first.stdin.end();
+  await once(first, "close");
+  expect(takeLock(lock)).toBe(second.pid);
+  second.stdin.end();
+  await once(second, "close");
+});
+
 it.each([
   [["contracts/barrier"], false],
   [["contracts/barrier", "e2e/command."], true],
   [["browser/flags"], true],
-  [["contracts/barrier.test.ts:12"], true],
+  [["contracts/barrier.test.ts:12"], false],
+  [["contracts/barrier", "--silent", "browser/flags"], true],
   [["contracts/barrier", "-t", "flags"], false],
   [["--project", "all"], true],
   [[], true],
 ])("the tests %j need the bundles: %s", (filters, wanted) => {
   expect(needsBundles(filters)).toBe(wanted);
+});
+
+it.each([
+  [["packages/"], false],
+  [["./packages/raft/test/commit.test.ts:12", "--reporter=verbose"], false],
+  [["e2e/command."], false],
+  [["packages/raft/", "browser/flags"], true],
+  [["guide/production"], true],
+  [["--exclude", "packages/raft/"], true],
+  [[], true],
+])("the tests %j need Chromium: %s", (filters, wanted) => {
+  expect(needsChromium(filters)).toBe(wanted);
+});
+
+it("each package has a script `test` that selects tests, because pnpm passes without it", () => {
+  const files = testFiles();
+  const manifests = ["packages", "apps"]
+    .flatMap((folder) =>
+      readdirSync(join(root, folder)).map((name) => join(root, folder, name, "package.json")),
+    )
+    .filter((manifest) => existsSync(manifest));
+  for (const manifest of manifests) {
+    const { scripts } = JSON.parse(readFileSync(manifest, "utf8"));
+    const [, script, ...paths] = String(scripts?.test).split(" ");
+    const unmatched = paths.filter((path) => !files.some((file) => file.startsWith(path)));
+    expect([script, unmatched], manifest).toEqual(["../../scripts/test.js", []]);
+  }
 });
