@@ -80,6 +80,7 @@ describe("the guide", () => {
           true,
         ]);
       }
+      expect(built("index.md")).toMatch(/openReader[\s\S]*withLock/);
       const modules = ["client", "client/history", "react", "openfeature/web", "testing"];
       for (const module of modules) {
         const exported = await import(`@copse/${module}`);

@@ -1,11 +1,11 @@
 /** The guide as a site. Its pages are plain Markdown, and `index.md` has their order. */
 import { defineConfig, type MarkdownRenderer } from "vitepress";
-import { hero, sidebar, withoutOpening } from "./first-page.ts";
+import { asHomePage, hero, sidebar } from "./first-page.ts";
 
 /** Pages name files of the repository. The site has some of those at other addresses. */
 function adaptToSite(markdown: MarkdownRenderer): void {
   markdown.core.ruler.after("normalize", "adapt-to-site", (state) => {
-    const source = state.env.relativePath === "index.md" ? withoutOpening(state.src) : state.src;
+    const source = state.env.relativePath === "index.md" ? asHomePage(state.src) : state.src;
     state.src = source
       .replace(/\]\([./]+public\//g, "](/")
       .replace(/\]\([./]+packages\/protocol\/SPEC\.md/g, "](/protocol.md")

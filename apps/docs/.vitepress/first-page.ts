@@ -1,6 +1,6 @@
 /**
  * The site takes its sidebar and its hero from `index.md`, so that they can't differ from what a
- * reader of the plain file sees.
+ * reader of the plain file sees. Likewise, its two programs are those of the README, which tests run.
  */
 import { readFileSync } from "node:fs";
 import type { DefaultTheme } from "vitepress";
@@ -23,9 +23,13 @@ export const hero = {
   ],
 };
 
-/** The hero and the navigation replace the title and the table of contents. */
-export function withoutOpening(source: string): string {
-  return source.replace(/^# [\s\S]*?\n## Contents\n[\s\S]*?\n(?=## )/, "");
+const readme = readFileSync(new URL("../../../README.md", import.meta.url), "utf8");
+const [following, locking] = readme.match(/^```js\n[\s\S]*?^```$/gm) ?? [];
+const programs = `## Follow a value\n\n${following}\n\n## Take a lock\n\n${locking}\n\n`;
+
+/** The hero, the navigation and the programs replace the title and the table of contents. */
+export function asHomePage(source: string): string {
+  return source.replace(/^# [\s\S]*?\n## Contents\n[\s\S]*?\n(?=## )/, () => programs);
 }
 
 export function sidebar(): DefaultTheme.SidebarItem[] {
