@@ -1,4 +1,4 @@
-/** `pnpm bench`: builds, then measures, as test/bench/README.md describes. */
+/** `npm run bench`: builds, then measures, as test/bench/README.md describes. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { prepare, root } from "./bootstrap.js";

@@ -1,4 +1,4 @@
-/** `pnpm build`: installs and builds. */
+/** `npm run build`: installs and builds. */
 import { prepare } from "./bootstrap.js";
 
 prepare();

@@ -1,7 +1,7 @@
 /**
- * `pnpm release:executable DIR`: writes `copse` as one file, which needs no Node beside it, and the
- * licenses of its parts. The file is this Node with the command inside, so it runs on the kind of
- * machine that built it.
+ * `npm run release:executable -- DIR`: writes `copse` as one file, which needs no Node beside it,
+ * and the licenses of its parts. The file is this Node with the command inside, so it runs on the
+ * kind of machine that built it.
  */
 import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -10,7 +10,7 @@ import { notices } from "./notices.js";
 
 const [destination] = process.argv.slice(2);
 if (destination === undefined || destination.startsWith("-")) {
-  console.error("Usage: pnpm release:executable DIR");
+  console.error("Usage: npm run release:executable -- DIR");
   process.exit(2);
 }
 if (process.platform !== "linux") {

@@ -1,6 +1,6 @@
 /**
- * `pnpm release:pack DIR`: builds, then writes all public packages as tarballs into a folder, with
- * the packages of others that they need: npm installs them without a network.
+ * `npm run release:pack -- DIR`: builds, then writes all public packages as tarballs into a folder,
+ * with the packages of others that they need: npm installs them without a network.
  */
 import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -16,7 +16,7 @@ const bundling = ["etcd", "schemas", "server"];
 const [destination, ...names] = process.argv.slice(2);
 if (destination === undefined || destination.startsWith("-")) {
   console.error(
-    "Usage: pnpm release:pack DIR [PACKAGE …]\n\nThen, in any project: npm install --offline ./DIR/*.tgz",
+    "Usage: npm run release:pack -- DIR [PACKAGE …]\n\nThen, in any project: npm install --offline ./DIR/*.tgz",
   );
   process.exit(2);
 }

@@ -1,5 +1,5 @@
 /**
- * `npm run page`: serves the inspector from its sources, and reloads it after each edit of the page
+ * `npm run dev`: serves the inspector from its sources, and reloads it after each edit of the page
  * or of the client. It shows the hub at `COPSE_URL`, or else a new hub with temporary data. Ctrl-C
  * ends both. Arguments go to vite.
  */

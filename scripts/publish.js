@@ -1,6 +1,6 @@
 /**
- * `pnpm publish-packages`: publishes the root as one package, under the name that `config` of its
- * manifest gives. It contains the parts, so they aren't published.
+ * `npm run publish-packages`: publishes the root as one package, under the name that `config` of
+ * its manifest gives. It contains the parts, so they aren't published.
  *
  * `--pack DIR` only writes the tarball, and `--from DIR` only publishes it, without installing
  * or running any dependency.
@@ -23,7 +23,7 @@ const {
 const [half, given, ...rest] = process.argv.slice(2);
 // Also npm's --dry-run must not end in a real publication.
 if (half !== undefined && (!["--pack", "--from"].includes(half) || !given || rest.length > 0)) {
-  console.error("Usage: pnpm publish-packages [--pack DIR | --from DIR]");
+  console.error("Usage: npm run publish-packages -- [--pack DIR | --from DIR]");
   process.exit(2);
 }
 const staged = mkdtempSync(join(tmpdir(), "copse-publish-"));

@@ -1,6 +1,7 @@
 /**
  * The site takes its sidebar and its hero from `index.md`, so that they can't differ from what a
- * reader of the plain file sees. Likewise, its two programs are those of the README, which tests run.
+ * reader of the plain file sees. Likewise, its two programs are those of the README, which tests
+ * run.
  */
 import { readFileSync } from "node:fs";
 import type { DefaultTheme } from "vitepress";
