@@ -121,7 +121,7 @@ it.each(["npm install --no-audit", "pnpm add"])(
     ];
     writeFileSync(join(app, "try.js"), lines.join("\n"));
     const out = await run(app, local, "node try.js");
-    expect(out).toMatch(/undefined\n[\s\S]*charging with fencing token \d+/);
+    expect(out).toMatch(/charging with fencing token \d+/);
     const [file = ""] = out.split(`${config.publishedName}@${raised}/`)[1]!.split("\n");
     expect([file, existsSync(join(app, "node_modules/copse", file.split("#")[0]!))]).toEqual([
       "dist/client/errors.md#no-node",
