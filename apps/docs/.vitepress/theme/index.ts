@@ -2,6 +2,7 @@
 import theme from "vitepress/theme-without-fonts";
 import "./colours.css";
 import "./hero.css";
+import "./tables.css";
 
 // biome-ignore lint/style/noDefaultExport: the tool asks for one
 export default theme;
