@@ -1,10 +1,9 @@
 /**
  * Finds an order of operations in which a single register gives the same answers.
  *
- * The search of Wing and Gong (1993) with the memory of Lowe (2017). Each znode is checked
+ * The search is that of Wing and Gong, "Testing and Verifying Concurrent Objects" (1993). It visits
+ * no position twice, as in Lowe, "Testing for Linearizability" (2017). Each znode is checked
  * separately, because linearizability is local (Herlihy and Wing, 1990).
- *
- * The search is adapted from Porcupine (MIT): see THIRD-PARTY-NOTICES.md.
  */
 
 /** An operation as its caller saw it. Only the order of times matters; equal ones overlap. */
@@ -18,12 +17,11 @@ export interface Operation<State> {
   readonly step: (state: State) => State | undefined;
 }
 
-interface Point {
-  readonly operation: number;
-  readonly isCall: boolean;
-  before: Point | null;
-  next: Point | null;
-  end: Point | null;
+/** The first `called` operations have taken effect and led to `state`, except for the `open` ones. */
+interface SearchPosition<State> {
+  readonly called: number;
+  readonly open: readonly number[];
+  readonly state: State;
 }
 
 export function isLinearizable<State>(
@@ -31,79 +29,40 @@ export function isLinearizable<State>(
   initial: State,
   keyOf: (state: State) => string,
 ): boolean {
-  const head = pointsOf(operations);
-  const tried = new Set<string>();
-  const path: { readonly call: Point; readonly state: State }[] = [];
-  let done = 0n;
-  let state = initial;
-  let point = head.next;
-  while (head.next !== null) {
-    if (point?.isCall === true) {
-      const next = operations[point.operation]!.step(state);
-      const bits = done | (1n << BigInt(point.operation));
-      const key = next === undefined ? "" : `${bits.toString(36)} ${keyOf(next)}`;
-      if (next === undefined || tried.has(key)) {
-        point = point.next;
-        continue;
-      }
-      tried.add(key);
-      path.push({ call: point, state });
-      done = bits;
-      state = next;
-      lift(point);
-      point = head.next;
-      continue;
+  const byCall = operations.toSorted((a, b) => a.calledAt - b.calledAt);
+  const visited = new Set<string>();
+  const ahead: SearchPosition<State>[] = [{ called: 0, open: [], state: initial }];
+  while (ahead.length > 0) {
+    const { called, open, state } = widened(ahead.pop()!, byCall);
+    if (firstReturn(open, byCall) === Number.POSITIVE_INFINITY) return true;
+    // The last one is tried first: an operation with an unknown outcome may never be needed.
+    const choices = open.toSorted((a, b) => byCall[b]!.returnedAt - byCall[a]!.returnedAt || b - a);
+    for (const chosen of choices) {
+      const after = byCall[chosen]!.step(state);
+      if (after === undefined) continue;
+      const others = open.filter((one) => one !== chosen);
+      const key = `${called} ${others.join()} ${keyOf(after)}`;
+      if (!visited.has(key)) ahead.push({ called, open: others, state: after });
+      visited.add(key);
     }
-    // This operation ended before it was chosen, so an earlier choice was wrong.
-    const last = path.pop();
-    if (last === undefined) return false;
-    done &= ~(1n << BigInt(last.call.operation));
-    state = last.state;
-    putBack(last.call);
-    point = last.call.next;
   }
-  return true;
+  return false;
 }
 
-/** Calls and returns in the order of their times, after a head. Calls without a return end last. */
-function pointsOf<State>(operations: readonly Operation<State>[]): Point {
-  const points = operations.flatMap(({ calledAt, returnedAt }, operation) => {
-    const end: Point = { operation, isCall: false, before: null, next: null, end: null };
-    const call: Point = { operation, isCall: true, before: null, next: null, end };
-    return [
-      { at: calledAt, order: 0, point: call },
-      { at: returnedAt, order: 1, point: end },
-    ];
-  });
-  points.sort((a, b) => (a.at === b.at ? a.order - b.order : a.at < b.at ? -1 : 1));
-  const head: Point = { operation: -1, isCall: false, before: null, next: null, end: null };
-  let last = head;
-  for (const { point } of points) {
-    last.next = point;
-    point.before = last;
-    last = point;
-  }
-  return head;
+/** Opens each operation that may be next, because no open one had returned before its call. */
+function widened<State>(
+  { called, open, state }: SearchPosition<State>,
+  byCall: readonly Operation<State>[],
+): SearchPosition<State> {
+  const all = [...open];
+  let next = called;
+  while (next < byCall.length && byCall[next]!.calledAt <= firstReturn(all, byCall))
+    all.push(next++);
+  return { called: next, open: all, state };
 }
 
-function unlink(point: Point): void {
-  point.before!.next = point.next;
-  if (point.next !== null) point.next.before = point.before;
-}
-
-function link(point: Point): void {
-  point.before!.next = point;
-  if (point.next !== null) point.next.before = point;
-}
-
-function lift(call: Point): void {
-  unlink(call);
-  unlink(call.end!);
-}
-
-function putBack(call: Point): void {
-  link(call.end!);
-  link(call);
+function firstReturn<State>(open: readonly number[], byCall: readonly Operation<State>[]): number {
+  return Math.min(...open.map((one) => byCall[one]!.returnedAt));
 }
 
 export type RegisterState = string | null;
