@@ -1,3 +1,4 @@
+import { runMixed } from "./mixed.ts";
 import { runRecipes } from "./recipes.ts";
 import { runSeed } from "./run.ts";
 
@@ -19,19 +20,29 @@ export async function simulate(options: {
   seed?: number;
   isVerbose?: boolean;
   areRecipes?: boolean;
+  isMixed?: boolean;
+  members?: number;
 }): Promise<boolean> {
   const {
     seeds,
     seed: first = Date.now() % 1_000_000_000,
     isVerbose = false,
     areRecipes = false,
+    isMixed = false,
+    members,
   } = options;
+  const run = isMixed ? runMixed : runSeed;
+  const flags = [
+    areRecipes && "--recipes ",
+    isMixed && "--mixed ",
+    members && `--members ${members} `,
+  ];
   const faults: Record<string, number> = {};
   const failed: number[] = [];
   const sums = { simulatedMs: 0, operations: 0, entries: 0, terms: 0 };
   const startedAt = performance.now();
   for (let seed = first; seed < first + seeds; seed++) {
-    const report = await (areRecipes ? runRecipes(seed) : runSeed(seed));
+    const report = await (areRecipes ? runRecipes(seed) : run(seed, members));
     for (const [name, count] of Object.entries(report.faults))
       faults[name] = (faults[name] ?? 0) + count;
     for (const name of Object.keys(sums) as (keyof typeof sums)[]) sums[name] += report[name];
@@ -53,7 +64,7 @@ export async function simulate(options: {
   console.log(
     failed.length === 0
       ? "no failure"
-      : `${failed.length} failed; again with: pnpm simulate ${areRecipes ? "--recipes " : ""}--seed ${failed[0]} --seeds 1`,
+      : `${failed.length} failed; again with: pnpm simulate ${flags.filter(Boolean).join("")}--seed ${failed[0]} --seeds 1`,
   );
   return failed.length === 0;
 }

@@ -1,4 +1,4 @@
-import type { Prng, SimulatedEnsemble, World } from "@copse/testing/simulation";
+import type { Prng, SimulatedEnsemble, SimulatedMember, World } from "@copse/testing/simulation";
 import type { Invariants } from "./checkers/invariants.ts";
 
 /**
@@ -35,7 +35,7 @@ export class Nemesis {
       () => this.#doom(),
       () => this.#doom(),
       // If members also leave, the damaged one could be needed.
-      ...(isAdministered ? [] : [() => this.#rot()]),
+      ...(isAdministered || ensemble.nodes.length === 1 ? [] : [() => this.#rot()]),
     ];
     this.#kinds = all.filter(() => random.chance(0.6));
   }
@@ -100,6 +100,24 @@ export class Nemesis {
       this.counts[fault] = (this.counts[fault] ?? 0) + 1;
     };
     this.#world.after(1_500, strike);
+  }
+
+  /** Call it before the start. Each process begins with either build, and restarts with the other. */
+  changeBuilds(released: SimulatedMember["build"], random: Prng): void {
+    const all = [...this.#ensemble.nodes, ...this.#ensemble.edges];
+    const present = all[0]!.build;
+    for (const node of all) node.build = random.pick([released, present]);
+    const change = (): void => {
+      if (this.#isOver) return;
+      const node = random.pick(all);
+      const name = node.build === released ? "upgrade" : "downgrade";
+      this.#ensemble.crash(node);
+      node.build = name === "upgrade" ? present : released;
+      this.counts[name] = (this.counts[name] ?? 0) + 1;
+      this.#world.after(random.between(20, 500), () => this.#ensemble.start(node));
+      this.#world.after(random.between(1_000, 5_000), change);
+    };
+    this.#world.after(random.between(1_000, 5_000), change);
   }
 
   troubleEdges(random: Prng): void {

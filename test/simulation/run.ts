@@ -38,10 +38,15 @@ const keptRepliesMax = 16;
 const partedMs = 20_000;
 const settlingMs = 2_000;
 
-export async function runSeed(seed: number): Promise<RunReport> {
+/** @param released another build, which members run at times */
+export async function runSeed(
+  seed: number,
+  count?: number,
+  released?: SimulatedMember["build"],
+): Promise<RunReport> {
   const world = new World(seed);
   const { random } = world;
-  const members = random.pick([3, 3, 5]);
+  const members = count ?? random.pick([3, 3, 5]);
   const faults = chooseFaults(world);
   const invariants = new Invariants(world);
   const ensemble = new SimulatedEnsemble(world, members, faults, invariants, {
@@ -53,10 +58,11 @@ export async function runSeed(seed: number): Promise<RunReport> {
   if (seed % 8 === 2) addEdges(ensemble);
   if (seed % 16 === 9) for (const node of ensemble.nodes) node.endsAlone = true;
   const workload = new Workload(world, ensemble, invariants);
-  const isAdministered = random.chance(0.5);
+  const isAdministered = random.chance(0.5) && members > 1;
   const nemesis = new Nemesis(world, ensemble, isAdministered);
   let failure: string | null = null;
   try {
+    if (released !== undefined) nemesis.changeBuilds(released, new Prng(seed + 1));
     for (const node of [...ensemble.nodes, ...ensemble.edges]) ensemble.start(node);
     workload.start(3, isAdministered);
     nemesis.start();

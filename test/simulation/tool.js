@@ -2,6 +2,7 @@
 import { readFileSync, rmSync } from "node:fs";
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
+import { runnerImport } from "vite";
 import { bundle } from "../support/bundle.js";
 
 const [command, ...given] = process.argv.slice(2);
@@ -34,11 +35,19 @@ async function checkHistory() {
 }
 
 async function simulate() {
+  const isMixed = given.includes("--mixed");
+  if (isMixed) {
+    const file = resolve(import.meta.dirname, "released-build.ts");
+    const { module } = await runnerImport(file, { logLevel: "error" });
+    await module.provideReleasedBuild();
+  }
   const { simulate: run } = await load();
   return (await run({
     seeds: flag("seeds", 1),
     seed: flag("seed", undefined),
     isVerbose: given.includes("--verbose"),
+    isMixed,
+    members: flag("members", undefined),
     areRecipes: given.includes("--recipes"),
   }))
     ? 0

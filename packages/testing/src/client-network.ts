@@ -2,7 +2,6 @@
  * The connections between clients and members. While a client is held, its frames wait, as with
  * TCP.
  */
-import { frameOf } from "@copse/buffers";
 import type { ClientPorts, SocketEvents } from "@copse/client";
 import { type Chunk, encodeFrames } from "@copse/protocol";
 import type { ClientConnection } from "./client-connection.ts";
@@ -178,7 +177,7 @@ export class ClientNetwork {
             node.member?.submit({
               kind: "frame",
               connection: number,
-              text: frameOf(Buffer.from(text)),
+              text: node.build.frameOf(Buffer.from(text)),
             });
           });
         });

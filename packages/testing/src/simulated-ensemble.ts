@@ -1,12 +1,8 @@
 /** The real members in one process, with simulated clocks, disks and networks that can fail. */
-import { bufferKeeper, bytesOfLines, linesOf } from "@copse/buffers";
 import type { ClientPorts } from "@copse/client";
-import { CorruptLogError } from "@copse/log";
 import { fingerprint } from "@copse/protocol";
 import {
-  decodePeerLines,
-  encodePeerLines,
-  Member,
+  type Member,
   type MemberOptions,
   openBudgets,
   openClassBudgets,
@@ -164,7 +160,7 @@ export class SimulatedEnsemble {
         crc32: (text) => fingerprint(String(text)) % 2 ** 32,
       },
       schemas,
-      texts: bufferKeeper,
+      texts: node.build.bufferKeeper,
       chance: (below) => world.random.below(below),
       disk: node.diskOf(life),
       gateway: {
@@ -202,9 +198,9 @@ export class SimulatedEnsemble {
       segmentBytes: 8_000,
     };
     try {
-      return new Member(options);
+      return new node.build.Member(options);
     } catch (error) {
-      if (!(error instanceof CorruptLogError)) throw error;
+      if (!(error instanceof node.build.CorruptLogError)) throw error;
       node.isLost = true;
       return null;
     }
@@ -253,6 +249,7 @@ export class SimulatedEnsemble {
       return;
     const { random } = this.#world;
     const { delayMs, loss, duplication, reordering } = this.faults;
+    const { bytesOfLines, encodePeerLines } = from.build;
     for (const message of messages) {
       this.#watcher.sent(from, to, message);
       if (from.isDoomed && isPromise(message)) {
@@ -273,7 +270,7 @@ export class SimulatedEnsemble {
               target.member?.submit({
                 kind: "peer",
                 member: from.id,
-                messages: decodePeerLines(linesOf(bytes)),
+                messages: target.build.decodePeerLines(target.build.linesOf(bytes)),
               }),
             );
           }

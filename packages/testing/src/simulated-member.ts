@@ -1,6 +1,7 @@
 /** The process of one member. A callback from one run is never called in another. */
 import type { Member } from "@copse/replica";
 import type { FaultDisk } from "./fault-disk.ts";
+import { type MemberBuild, presentBuild } from "./member-build.ts";
 import type { World } from "./world.ts";
 
 export class SimulatedMember {
@@ -10,6 +11,8 @@ export class SimulatedMember {
   /** The id of its data directory. */
   directory: string;
   wallOffset = 0;
+  /** Change it only while the process is down. */
+  build: MemberBuild = presentBuild;
   member: Member | null = null;
   life = 0;
   pausedUntil = 0;

@@ -160,7 +160,9 @@ export class Invariants implements EnsembleWatcher {
     const { tree } = node.member!;
     const { index } = this.reference;
     if (this.#digest.index !== index) this.#digest = { index, text: digestOf(this.reference) };
-    if (digestOf(tree) !== this.#digest.text)
+    // Only its own build can read a tree.
+    const build = { digestOf, ...node.build };
+    if (build.digestOf(tree) !== this.#digest.text)
       violate("S6", `member ${node.id} has another state than entry ${tree.index} gives`);
   }
 

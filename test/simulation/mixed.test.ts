@@ -1,0 +1,27 @@
+/** Upgrades and downgrades during faults and changes of members. */
+import { rmSync } from "node:fs";
+import { expect, it, onTestFinished } from "vitest";
+import { bundle } from "../support/bundle.js";
+import { hasCommit } from "../support/missing.ts";
+import { previousCommit } from "../support/older-build.ts";
+import { seed as seedOfRun } from "../support/seed.ts";
+import { isFull, sized } from "../support/sizes.ts";
+import { provideReleasedBuild } from "./released-build.ts";
+import { SeedProcess } from "./seed-process.js";
+
+it("members of two releases keep every invariant", { timeout: 600_000 }, async () => {
+  if (!hasCommit(previousCommit())) return;
+  await provideReleasedBuild();
+  const file = await bundle("simulation/mixed.ts");
+  const simulator = new SeedProcess(file);
+  onTestFinished(() => {
+    simulator.close();
+    rmSync(file);
+  });
+  const first = isFull ? seedOfRun : 8;
+  for (let seed = first; seed < first + sized(8, 32); seed++)
+    expect(
+      await simulator.run("runMixed", seed),
+      `pnpm simulate --mixed --seed ${seed}`,
+    ).toBeNull();
+});
