@@ -2,7 +2,7 @@
  * `pnpm bench --only restart`: the start of one member after many lone writes and `kill -9`.
  *
  * The comparison favours the others. Copse takes and releases locks, and is killed shortly before
- * its next snapshot. ZooKeeper and etcd overwrite one short value, and are killed wherever they are.
+ * its next snapshot. ZooKeeper and etcd overwrite one short value, and are killed at any point.
  */
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -71,7 +71,7 @@ it("is restored from its backup", async () => {
 });
 
 beforeRelease("opens the long log of 0.13, which opens this build's files too", async () => {
-  if (!hasCommit("fbec866c")) return;
+  if (!hasCommit("the release with a long log", "fbec866c")) return;
   const released = buildCommit("fbec866c");
   for (const [make, next] of [
     [oldHubs(released), command],

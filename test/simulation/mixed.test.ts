@@ -10,7 +10,7 @@ import { provideReleasedBuild } from "./released-build.ts";
 import { SeedProcess } from "./seed-process.js";
 
 it("members of two releases keep every invariant", { timeout: 600_000 }, async () => {
-  if (!hasCommit(previousCommit())) return;
+  if (!hasCommit("members of the last release", previousCommit())) return;
   await provideReleasedBuild();
   const file = await bundle("simulation/mixed.ts");
   const simulator = new SeedProcess(file);

@@ -102,7 +102,7 @@ export class Nemesis {
     this.#world.after(1_500, strike);
   }
 
-  /** Call it before the start. Each process begins with either build, and restarts with the other. */
+  /** Call it before the start. Each process begins with either build, and may change it. */
   changeBuilds(released: SimulatedMember["build"], random: Prng): void {
     const all = [...this.#ensemble.nodes, ...this.#ensemble.edges];
     const present = all[0]!.build;

@@ -1,4 +1,4 @@
-/** Bundles the members of the last release for `mixed.ts`, which runs in another bundle or process. */
+/** Bundles the members of the last release for `mixed.ts`, which runs in another bundle. */
 import { bundleCode, previousCommit } from "../support/older-build.ts";
 
 const code = `

@@ -17,7 +17,7 @@ export interface Operation<State> {
   readonly step: (state: State) => State | undefined;
 }
 
-/** The first `called` operations have taken effect and led to `state`, except for the `open` ones. */
+/** The first `called` operations have led to `state`, except for the `open` ones. */
 interface SearchPosition<State> {
   readonly called: number;
   readonly open: readonly number[];

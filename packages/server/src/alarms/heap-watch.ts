@@ -17,7 +17,7 @@ const relievedShare = 0.75;
 /** With garbage. From here on, a collection can't wait. */
 const fullShare = 0.92;
 const lookMs = 250;
-/** Below `fullShare` or while growth is refused, the next collection waits this many times as long as one takes. */
+/** Any other collection waits this many times as long as the last one took. */
 const collectPause = 20;
 /** The member frees its caches within a few ticks. */
 const shrinkMs = 200;
