@@ -1,6 +1,6 @@
 /**
- * The code that a simulated process runs. Only bytes and plain data cross between processes, so each
- * may run another release.
+ * The code that a simulated process runs. Only bytes and plain data cross between processes, so
+ * each may run another release.
  */
 import { bufferKeeper, bytesOfLines, frameOf, linesOf } from "@copse/buffers";
 import { CorruptLogError } from "@copse/log";
