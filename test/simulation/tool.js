@@ -37,6 +37,8 @@ async function checkHistory() {
 async function simulate() {
   const isMixed = given.includes("--mixed");
   if (isMixed) {
+    // The code that bundles a release imports the built packages.
+    await import("../../scripts/build.js");
     const file = resolve(import.meta.dirname, "released-build.ts");
     const { module } = await runnerImport(file, { logLevel: "error" });
     await module.provideReleasedBuild();
