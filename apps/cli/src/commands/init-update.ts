@@ -70,7 +70,7 @@ function addRoles(content: IdentityContent): void {
 }
 
 function completeSettings(settings: GivenSettings): void {
-  // With etcd, a member refuses to start with a schedule.
+  // With etcd, a member of 0.13 refuses to start with a schedule.
   if (settings.snapshotEvery === undefined && (settings.order ?? "raft") === "raft")
     Object.assign(settings, { ...snapshots, ...settings });
   // Only for the networks that `init` chose: their user may have put a second proxy in front.

@@ -8,7 +8,7 @@ const scheme = "etcd://";
 const later = /^raft,/;
 
 /** Without effect if etcd orders. */
-const foreign = ["edges", "snapshotEvery"] as const;
+const foreign = ["edges"] as const;
 /** Only for a hub with a data directory. */
 const ofBoth = ["peers", "join", "found", "peerListen"] as const;
 

@@ -7,6 +7,7 @@
 import { constants } from "node:fs";
 import * as fs from "node:fs/promises";
 import { basename, join } from "node:path";
+import type { SnapshotReading } from "@copse/log";
 import type { Member } from "@copse/replica";
 import type { Logger } from "pino";
 import type { MemberFault } from "../alarms/fault.ts";
@@ -25,12 +26,16 @@ const partMsMax = 3_600_000;
 /** Until the first snapshot after a start, and between looks while one is overdue. */
 const pauseMs = 1_000;
 const timerMsMax = 2 ** 31 - 1;
+const chunkBytes = 262_144;
+
+type SnapshotCopy = (to: string) => Promise<void>;
 
 export class ScheduledSnapshots {
   readonly #schedule: SnapshotSchedule;
   readonly #member: Member;
   readonly #id: string;
-  readonly #dataDirectory: string;
+  /** Null on etcd, where only the memory has the state. */
+  readonly #dataDirectory: string | null;
   readonly #logger: Logger;
   #timer: NodeJS.Timeout | undefined;
   #isStopped = false;
@@ -43,12 +48,17 @@ export class ScheduledSnapshots {
   constructor(
     schedule: SnapshotSchedule,
     member: Member,
-    settings: { readonly member: string; readonly dataDirectory: string; readonly logger: Logger },
+    settings: {
+      readonly member: string;
+      readonly dataDirectory: string;
+      readonly logger: Logger;
+      readonly outside?: object | null;
+    },
   ) {
     this.#schedule = schedule;
     this.#member = member;
     this.#id = settings.member;
-    this.#dataDirectory = settings.dataDirectory;
+    this.#dataDirectory = settings.outside ? null : settings.dataDirectory;
     this.#logger = settings.logger;
     void this.#resume();
   }
@@ -86,8 +96,8 @@ export class ScheduledSnapshots {
     if (this.#isSaving || !this.#member.isServing || isBehind) return this.#plan(0);
     this.#plan(this.#schedule.everyMs);
     this.#isSaving = true;
-    this.#member.openSnapshot((file, zxid, close) => {
-      this.#save(file, zxid)
+    this.#open((write, zxid, close) => {
+      this.#save(write, zxid)
         .catch((error: Error) => {
           this.failures++;
           const words = "the scheduled snapshot can't be saved";
@@ -102,14 +112,30 @@ export class ScheduledSnapshots {
     });
   }
 
-  async #save(file: string, zxid: number): Promise<void> {
+  #open(opened: (write: SnapshotCopy, zxid: number, close: () => void) => void): void {
+    const directory = this.#dataDirectory;
+    if (directory === null) {
+      const reading = this.#member.readState();
+      const write: SnapshotCopy = (to) => fs.writeFile(to, chunksOf(reading), { mode: 0o600 });
+      return opened(write, this.#member.tree.zxid, () => reading.close());
+    }
+    this.#member.openSnapshot((file, zxid, close) =>
+      opened(
+        (to) => fs.copyFile(join(directory, file), to, constants.COPYFILE_FICLONE),
+        zxid,
+        close,
+      ),
+    );
+  }
+
+  async #save(write: SnapshotCopy, zxid: number): Promise<void> {
     const { folder } = this.#schedule;
     await fs.mkdir(folder, { recursive: true, mode: 0o700 });
     await this.#removeParts();
     const now = new Date();
     const time = now.toISOString().replace(/[-:]|\.\d+/g, "");
     const saved = join(folder, `copse-${time}-${zxid}-${this.#id}.snap`);
-    await fs.copyFile(join(this.#dataDirectory, file), `${saved}.part`, constants.COPYFILE_FICLONE);
+    await write(`${saved}.part`);
     const handle = await fs.open(`${saved}.part`, "r+");
     try {
       await handle.chmod(0o600);
@@ -158,6 +184,18 @@ export class ScheduledSnapshots {
       const isOwn = found !== undefined && (id === undefined || id === this.#id);
       return isOwn && (part !== undefined) === isPart ? [{ file: join(folder, one), id }] : [];
     });
+  }
+}
+
+async function* chunksOf(reading: SnapshotReading): AsyncGenerator<Buffer> {
+  for (let offset = 0; ; offset += chunkBytes) {
+    const chunk = await new Promise<Buffer>((resolve, reject) =>
+      reading.bytes(offset, chunkBytes, (error, base64) =>
+        error === null ? resolve(Buffer.from(base64, "base64")) : reject(error),
+      ),
+    );
+    yield chunk;
+    if (chunk.length < chunkBytes) return;
   }
 }
 
