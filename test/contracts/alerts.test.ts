@@ -79,6 +79,10 @@ const derived: Record<string, readonly [() => object, string]> = {
   MemberDown: [down(1), "is down"],
   NoQuorum: [down(2), "No majority"],
   PeerDown: [paces({ linksMs: {} }), "unreachable from"],
+  ServerVanished: [
+    stats({ alerts: [{ name: "CopseServerVanished", text: "vanished" }] }),
+    "Runbook: CopseServerVanished",
+  ],
   SlowDisk: [paces({ diskMs: 600 }), "its disk takes"],
   DiskHangs: [paces({ diskStalledMs: 6_000 }), "stores nothing"],
   MemberSlow: [stats({ limping: "links" }), "is slow"],

@@ -103,7 +103,7 @@ describe("a snapshot that replaces a large state", () => {
     await hub.advance(100);
     const before = node.member!.tree.zxid;
     ensemble.cut(leader.id, node.id, true);
-    await hub.advance(11_000);
+    await hub.advance(31_000);
     await overwrite(hub, copse, 4, 150_000);
     let isSent = false;
     ensemble.linkDelayMs = (_from, _to, message) => {

@@ -14,6 +14,18 @@ tests:
       - expr: 'count(ALERTS{alertname="CopseMemberDown",alertstate="firing"})'
         eval_time: 200m
         exp_samples: []
+  - name: CopseServerVanished
+    interval: 1m
+    input_series:
+      - series: 'copse_vanished_servers{job="copse",instance="a:1"}'
+        values: "0x29 1x15 0x200"
+    promql_expr_test:
+      - expr: 'count(ALERTS{alertname="CopseServerVanished",alertstate="firing"})'
+        eval_time: 40m
+        exp_samples: [{ value: 1 }]
+      - expr: 'count(ALERTS{alertname="CopseServerVanished",alertstate="firing"})'
+        eval_time: 200m
+        exp_samples: []
   - name: CopseHubDown
     interval: 1m
     # The only member stops (minute 40) and returns (80). Then it leaves the discovery (120). At last

@@ -39,6 +39,14 @@ groups:
           description: >-
             {{ $labels.instance }} has no link to member {{ $labels.peer }}. Look at the network between them, and at both
             logs: a refusal says why.
+      - alert: CopseServerVanished
+        expr: copse_vanished_servers > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: An edge, or a member on etcd, has vanished
+          description: >-
+            {{ $labels.instance }} saw it go without stopping. Run copse status for its name, and read the end of its log.
       - alert: CopseLeaderChanges
         expr: increase(copse_leader_changes_total[15m]) > 3
         labels: { severity: warning }

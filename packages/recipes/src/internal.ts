@@ -3,9 +3,9 @@
 export { diagnose } from "./diagnosis/diagnose.ts";
 export { gatherFacts, type HubFacts } from "./diagnosis/facts.ts";
 export { holdersWithin } from "./diagnosis/holders.ts";
-export { isRunning, paceOf, spareOf, storesNothing } from "./diagnosis/links.ts";
+export { isOnEtcd, isRunning, paceOf, spareOf, storesNothing } from "./diagnosis/links.ts";
 export { clientOf, holdingsOf, leasesAwaitedBy } from "./diagnosis/locks.ts";
-export { memberProblems, warningProblems } from "./diagnosis/members.ts";
+export { alertProblems, memberProblems, warningProblems } from "./diagnosis/members.ts";
 export { longWaitMs, type Problem, problemKinds } from "./diagnosis/problem.ts";
 export {
   type ReservationRow,

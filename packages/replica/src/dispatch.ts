@@ -99,12 +99,17 @@ export class Dispatch {
       case "peer-up":
         this.#options.trace?.tell({ kind: "peer-up", peer: input.facts.member });
         this.#feeder.relinked(input.facts.member);
+        parts.vanished.forget(input.facts.member);
         this.#state.order.linked(input.facts);
         this.#host.guard?.linked(input.facts);
         this.#sendStatus(input.facts.member);
         return parts.ensemble.up(input.facts);
-      case "peer-down":
-        return this.#onPeerDown(input.member, input.why);
+      case "peer-down": {
+        const { member: id, why, wouldSayStop = false } = input;
+        if (wouldSayStop && !parts.peers.hasBegunToStop(id))
+          parts.vanished.note({ id, url: parts.roster.factsOf(id)?.url ?? "" });
+        return this.#onPeerDown(id, why);
+      }
       case "peer":
         return this.#receiveFromPeer(input.member, input.messages);
       case "removed":
@@ -132,8 +137,8 @@ export class Dispatch {
 
   #onPeerDown(peer: string, why: string): void {
     this.#options.trace?.tell({ kind: "peer-down", peer, why });
-    this.#feeder.relinked(peer);
     if (this.#feeder.has(peer)) return this.#feeder.down(peer);
+    this.#feeder.relinked(peer);
     this.#state.order.lost(peer);
     this.#host.guard?.lost(peer);
     this.#parts.ensemble.down(peer);
@@ -180,6 +185,7 @@ export class Dispatch {
     tree.quotas.look();
     if (parts.coordinator.isHere) parts.reaper.tick();
     parts.ensemble.look();
+    parts.vanished.look();
     parts.migration.look();
     parts.proposals.tick();
     parts.waits.tick(clock.now(), tree.zxid);

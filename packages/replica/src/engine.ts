@@ -50,6 +50,8 @@ export interface Engine extends Order, Consensus {
   linked(facts: PeerFacts): void;
   lost(peer: string): void;
   receive(peer: string, message: PeerMessage): void;
+  /** Tells the feeder that this server stops in order. */
+  sayStop?(): void;
   tick(): void;
   /** Must be called at the end of each turn. */
   flush(): void;

@@ -31,7 +31,13 @@ export type Input =
   | { readonly kind: "policy"; readonly settings: PolicySettings }
   | { readonly kind: "peer-up"; readonly facts: PeerFacts }
   | { readonly kind: "edge-up"; readonly facts: PeerFacts }
-  | { readonly kind: "peer-down"; readonly member: string; readonly why: string }
+  /** `wouldSayStop`: it leaves the table, and its last status shows whether that was intended. */
+  | {
+      readonly kind: "peer-down";
+      readonly member: string;
+      readonly why: string;
+      readonly wouldSayStop?: boolean;
+    }
   /** A peer reports that its table of this version lacks this member. */
   | { readonly kind: "removed"; readonly version: number }
   | { readonly kind: "peer"; readonly member: string; readonly messages: readonly PeerMessage[] }

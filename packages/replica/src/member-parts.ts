@@ -37,6 +37,7 @@ import { Limping } from "./pace/limping.ts";
 import { Paces } from "./pace/paces.ts";
 import { Placement } from "./pace/placement.ts";
 import type { PartHost, PartOptions, PartState } from "./part-options.ts";
+import { VanishedServers } from "./peers/vanished.ts";
 import { GatheredReads } from "./reads/gathered-reads.ts";
 import { LongReads } from "./reads/long-reads.ts";
 import { Reports } from "./reports/reports.ts";
@@ -75,6 +76,7 @@ export interface MemberParts {
   readonly subscriptions: Subscriptions;
   readonly identityExpiry: IdentityExpiry;
   readonly peers: Peers;
+  readonly vanished: VanishedServers;
   readonly paces: Paces;
   readonly placement: Placement;
   readonly limping: Limping;
@@ -138,6 +140,10 @@ export function connectedParts(
   const { pressures } = budgets;
   const lost = new Set<string>();
   const peers = new Peers({ ...given, coordinator, pressures, lost });
+  const vanished = new VanishedServers(clock, () => [
+    ...host.edges.all,
+    ...[...peers.linked].map(([id, { facts }]) => ({ id, url: facts.url })),
+  ]);
   const paces = new Paces({ ...given, peers });
   const placement = new Placement({ ...given, coordinator, peers, paces });
   const limping = new Limping({ ...given, coordinator, paces });
@@ -192,6 +198,7 @@ export function connectedParts(
   const dismissals: Dismissals = new Dismissals({
     clock,
     connections,
+    processes: () => (options.isLocalEdge === true ? host.edges.siblings : 1),
     hasSuccessor: () => ensemble.hasOtherMember && !availability.isStale && !order.isCutOff,
   });
   const availability = new Availability({
@@ -208,6 +215,7 @@ export function connectedParts(
   const observed = new Observations({
     ...given,
     counted,
+    vanished,
     comparison,
     coordinator,
     roster,
@@ -313,6 +321,7 @@ export function connectedParts(
     identityExpiry,
     peers,
     paces,
+    vanished,
     placement,
     limping,
     roster,

@@ -108,6 +108,7 @@ export class Member {
       ...this.#state,
       agenda,
       edges: this.#edges,
+      isReachable: options.peer !== "",
       clock,
       defer,
       send: (edge, message) => this.#outbox.add(edge, message),
@@ -254,6 +255,10 @@ export class Member {
     return this.#feeder.has(edge);
   }
 
+  get vanishedServers(): number {
+    return this.#parts.vanished.alerts.length;
+  }
+
   get edges(): readonly ShownEdge[] {
     return this.#edges.all;
   }
@@ -313,6 +318,7 @@ export class Member {
    */
   dismiss(most: number, mayWait = false): number {
     const { dismissals, peers } = this.#parts;
+    if (!peers.isStopping) this.#order.sayStop?.();
     peers.isStopping = true;
     for (const connection of dismissals.take(most, mayWait))
       connection.close(closeCode.stopping, "the server is stopping");

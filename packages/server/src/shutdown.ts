@@ -37,6 +37,8 @@ export async function shutDown(
   const until = performance.now() + waitMs();
   while (member.pending > 0 && performance.now() < until) await pause(5);
   if (outside === null && of.length === 0) await finishHandOver(member, parts.mesh);
+  // An idle edge would cut its link before it has told its feeder that it stops.
+  if (of.length > 0) await pause(sliceMs);
   for (const timer of timers) timer.stop();
   for (const part of [parts.admin, outside, parts.mesh, parts.channel]) await part?.stop();
   const err = await new Promise((done) => member.markEnd(done));

@@ -1,6 +1,6 @@
 /** The health of an ensemble, in words. */
 import type { ShownMember } from "@copse/client";
-import { isRunning, spareOf, storesNothing } from "@copse/recipes/internal";
+import { isOnEtcd, isRunning, spareOf, storesNothing } from "@copse/recipes/internal";
 
 function isOneDown(members: readonly ShownMember[]): boolean {
   return members.some((member) => !isRunning(member, members));
@@ -16,6 +16,8 @@ export function levelOf(members: readonly ShownMember[]): "" | "warn" | "bad" {
 /** "" without a majority, and while a disk hangs: the diagnosis explains that. */
 export function healthOf(members: readonly ShownMember[]): string {
   const spare = spareOf(members);
+  if (isOnEtcd(members))
+    return "etcd orders and stores the writes. The hub works while etcd and one member do.";
   if (members.length === 1)
     return "One member serves this hub. With three, it keeps working when one of them fails.";
   // The banner above every view reports a missing majority.

@@ -1,7 +1,14 @@
 /** The members, and the last hour of the connected one. */
 
-import type { MemberSample, MemberStats, ShownMember } from "@copse/client";
-import { isRunning, memberProblems, storesNothing, warningProblems } from "@copse/recipes/internal";
+import type { MemberSample, MemberStats, ShownEdge, ShownMember } from "@copse/client";
+import {
+  alertProblems,
+  isOnEtcd,
+  isRunning,
+  memberProblems,
+  storesNothing,
+  warningProblems,
+} from "@copse/recipes/internal";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { Poll } from "../model/poll.ts";
 import type { Chart } from "../parts/chart.ts";
@@ -18,6 +25,7 @@ import { ensembleMap, mapStyles } from "./ensemble-map.ts";
 
 interface EnsembleReport {
   readonly members: readonly ShownMember[];
+  readonly edges: readonly ShownEdge[];
   readonly stats: MemberStats | null;
 }
 
@@ -99,8 +107,8 @@ export class EnsembleView extends PageElement {
     return this.#poll.frame(
       "Ensemble",
       "Shown as soon as a member responds.",
-      ({ members, stats }) => {
-        return html`${this.#members(members, stats?.member ?? null)} ${this.feedbackNotice} ${this.#own(stats)}`;
+      ({ members, edges, stats }) => {
+        return html`${this.#members(members, edges, stats?.member ?? null)} ${edgeTable(members, edges)} ${this.feedbackNotice} ${this.#own(stats, members)}`;
       },
     );
   }
@@ -113,13 +121,23 @@ export class EnsembleView extends PageElement {
     this.#figures ??= new FigurePoller(this.model);
     // Users without admin permission still see the members.
     const stats = await this.#figures.look().catch(() => null);
-    const { members } = await this.model.copse.ensemble({ stats: stats !== null });
+    const { members, edges = [] } = await this.model.copse.ensemble({ stats: stats !== null });
     this.emit("members", members);
-    return { members, stats };
+    return { members, edges, stats };
   }
 
-  #members(members: readonly ShownMember[], own: string | null): TemplateResult {
-    const problems = [...memberProblems(members, own !== null), ...warningProblems(members)];
+  #members(
+    members: readonly ShownMember[],
+    edges: readonly ShownEdge[],
+    own: string | null,
+  ): TemplateResult {
+    const problems = [
+      ...memberProblems(members, own !== null),
+      ...warningProblems(members),
+      ...alertProblems({ members, edges }).filter(({ remedy }) =>
+        remedy.includes("CopseServerVanished"),
+      ),
+    ];
     // The table and the banner already show which members are down.
     const explained = problems.filter(({ kind }) => kind !== "down");
     const newest = Math.max(...members.map(({ zxid }) => zxid));
@@ -149,14 +167,13 @@ export class EnsembleView extends PageElement {
       ${isShared ? html`<p class="empty">Clients reach all members at <code>${members[0]!.url}</code>.</p>` : nothing}`;
   }
 
-  #own(stats: MemberStats | null): TemplateResult {
+  #own(stats: MemberStats | null, members: readonly ShownMember[]): TemplateResult {
     if (stats === null)
       return html`<p class="empty">You need admin on / to see this member's statistics.</p>`;
-    const entries: [string, string][] = [
-      ["member", stats.member],
-      ["term", numberOf(stats.term)],
-      ["applied log index", numberOf(stats.index)],
-      ["committed, not yet applied", numberOf(Math.max(0, stats.committed - stats.index))],
+    const kind = stats.member.startsWith("edge-") ? "edge" : "member";
+    const hasDisk = kind === "member" && !isOnEtcd(members);
+    const shown = lines.filter(({ name }) => hasDisk || name !== "syncMs");
+    const ofDisk: [string, string][] = [
       ["disk, p99", stats.syncMsP99 === null ? "–" : `${stats.syncMsP99.toFixed(1)} ms`],
       [
         "newest snapshot",
@@ -165,6 +182,13 @@ export class EnsembleView extends PageElement {
           : `${spanOf(stats.snapshotAgeMs)} old`,
       ],
       ["snapshots since start", numberOf(stats.snapshots)],
+    ];
+    const entries: [string, string][] = [
+      [kind, stats.member],
+      ["term", numberOf(stats.term)],
+      ["applied log index", numberOf(stats.index)],
+      ["committed, not yet applied", numberOf(Math.max(0, stats.committed - stats.index))],
+      ...(hasDisk ? ofDisk : []),
       ["connections", numberOf(stats.connections)],
       ["sessions", numberOf(stats.sessions)],
       ["znodes", numberOf(stats.znodes)],
@@ -173,20 +197,20 @@ export class EnsembleView extends PageElement {
       ["pending transactions", numberOf(stats.pendingTxns)],
     ];
     const hasSamples = (this.#figures?.samples.length ?? 0) > 0;
-    return html`<h3>This member</h3>
+    return html`<h3>This ${kind}</h3>
       ${figureList(entries)}
       <div class="charts">
         ${lines.map(
           ({ name, title }) =>
-            html`<figure class="card"><figcaption>${title}</figcaption><div class="plot" data-line=${name} aria-hidden="true">${
+            html`<figure class="card" ?hidden=${!hasDisk && name === "syncMs"}><figcaption>${title.replace("member", kind)}</figcaption><div class="plot" data-line=${name} aria-hidden="true">${
               hasSamples ? nothing : html`<p class="empty">no data yet</p>`
             }</div></figure>`,
         )}
       </div>
-      ${this.#table()}`;
+      ${this.#table(shown)}`;
   }
 
-  #table(): TemplateResult {
+  #table(shown: typeof lines): TemplateResult {
     const samples = this.#figures?.samples ?? [];
     const rows: (readonly MemberSample[])[] = [];
     for (let end = samples.length; end > 0; end -= rowSamples)
@@ -197,11 +221,11 @@ export class EnsembleView extends PageElement {
       <summary>Show as a table, five minutes a row</summary>
       ${table(
         "Figures of the last hour",
-        ["Until", ...lines.map(({ head }) => `${head} #`)],
+        ["Until", ...shown.map(({ head }) => `${head} #`)],
         rows.map(
           (of) => html`<tr>
                 <td>${new Date(of[of.length - 1]!.time).toLocaleTimeString("sv")}</td>
-                ${lines.map(({ name }) => html`<td class="number">${mean(of, name)}</td>`)}
+                ${shown.map(({ name }) => html`<td class="number">${mean(of, name)}</td>`)}
               </tr>`,
         ),
       )}
@@ -231,6 +255,20 @@ export class EnsembleView extends PageElement {
       );
     }
   }
+}
+
+function edgeTable(
+  members: readonly ShownMember[],
+  edges: readonly ShownEdge[],
+): TemplateResult | typeof nothing {
+  if (edges.length === 0) return nothing;
+  const row = ({ id, of, url, connections }: ShownEdge): TemplateResult => html`<tr>
+    <td><b>${id}</b></td>
+    <td>${members.some((one) => one.id === of) ? `member ${of}` : of}</td>
+    <td class="mono">${url}</td>
+    <td class="number">${connections === undefined ? "–" : numberOf(connections)}</td>
+  </tr>`;
+  return table("Edges", ["Edge", "Follows", "Address", "Connections #"], edges.map(row));
 }
 
 customElements.define("copse-ensemble", EnsembleView);

@@ -14,6 +14,8 @@ export interface ShownMember {
   readonly state: "up" | "down";
   /** For how long it has been down, if the answering member saw its link end. */
   readonly downMs?: number;
+  /** The external engine that orders its writes. It then needs no disk and no other member. */
+  readonly order?: string;
   /** The newest zxid that it is known to have applied; 0 if unknown. */
   readonly zxid: number;
   /** HOST:PORT for other members; for admins only. */
@@ -40,6 +42,8 @@ export interface ShownEdge {
   readonly zxid: number;
   /** The hash of its tree, if `compare` was requested; null if it did not answer. */
   readonly hash?: string | null;
+  /** With `stats`: its open connections. */
+  readonly connections?: number;
   /** Its throttled clients, if `stats` was requested and it has answered. */
   readonly floods?: readonly ShownFlood[];
   /** With `stats`: the clients that it has refused in the last minute. */
@@ -226,6 +230,8 @@ export interface MemberStats {
   readonly dataLoss?: string;
   /** Present while it hashes its tree for a comparison. */
   readonly hashedPercent?: number;
+  /** Present on etcd while this member can't write there: the reason. */
+  readonly orderFault?: string;
   /** The members that have stalled lately. */
   readonly stalls?: readonly ShownStalls[];
   /** The clients that it throttles most. */

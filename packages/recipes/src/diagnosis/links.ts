@@ -48,10 +48,14 @@ export function cutOffFrom(member: ShownMember, members: ShownMembers): ShownMem
   );
 }
 
+export function isOnEtcd(members: ShownMembers): boolean {
+  return members.some(({ order }) => order === "etcd");
+}
+
 /** Voters that may still fail, whichever they are; negative without a majority. */
 export function spareOf(members: ShownMembers): number {
   const voters = members.filter(({ role }) => role !== "observer");
-  const majority = Math.floor(voters.length / 2) + 1;
+  const majority = isOnEtcd(members) ? 1 : Math.floor(voters.length / 2) + 1;
   const storing = voters.filter(
     (one) => isRunning(one, members) && !storesNothing(one.id, members),
   );

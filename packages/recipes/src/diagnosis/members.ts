@@ -52,6 +52,17 @@ function conditionOf(
 ): Problem | null {
   const { id, state, stats } = member;
   if (stats?.dataLoss !== undefined) return dataLossOf(id, stats.dataLoss, members);
+  if (stats?.orderFault !== undefined) {
+    const remedy = "Check etcd's quorum and space, and the network to it: etcdctl endpoint health.";
+    return {
+      kind: "member",
+      severity: "error",
+      ...told(`Member ${id} can't use etcd`, stats.orderFault),
+      remedy,
+    };
+  }
+  // Members answer each other through etcd.
+  if (stats === undefined && members.some((other) => other.stats?.orderFault)) return null;
   if (storesNothing(id, members)) {
     const time = spanOf(paceOf(id, members)!.diskStalledMs);
     const risk = spareOf(members) === 0 ? ". No other member may be stopped" : "";

@@ -25,6 +25,8 @@ const awaitedMsMax = 2_000;
 export interface DismissalsState {
   readonly clock: Pick<Clock, "now">;
   readonly connections: Iterable<Connection>;
+  /** The local edges of one member stop together, so they share its limits. */
+  readonly processes: () => number;
   /** False if no other member could take a session. */
   readonly hasSuccessor: () => boolean;
 }
@@ -36,6 +38,7 @@ export class Dismissals {
   /** Those that are no longer awaited. At most one for each connection of this member. */
   readonly #missing: Set<string> = new Set();
   #resumed = 0;
+  #processes = 1;
   /** The connections at the start; null before it. */
   #total: number | null = null;
   #window = windowMin;
@@ -56,7 +59,8 @@ export class Dismissals {
   take(most: number, mayWait: boolean): readonly Connection[] {
     const now = this.#state.clock.now();
     const open = this.#open().sort((one, other) => rankOf(one) - rankOf(other));
-    this.#total ??= open.length;
+    this.#processes = this.#state.processes();
+    this.#total ??= open.length * this.#processes;
     this.#giveUpLate(now);
     const sessions = open.filter(({ session }) => session !== null).length;
     const isPaced =
@@ -65,7 +69,8 @@ export class Dismissals {
       this.#missing.size <= this.#resumed &&
       sessions + this.#underWay.size > 0 &&
       this.#state.hasSuccessor();
-    const room = Math.min(sessions, Math.max(0, this.#window - this.#underWay.size));
+    const window = Math.ceil(this.#window / this.#processes);
+    const room = Math.min(sessions, Math.max(0, window - this.#underWay.size));
     const taken = open.slice(0, isPaced ? Math.min(most, room) : most);
     for (const { session, timeoutMs } of taken)
       if (session !== null) this.#underWay.set(session.id, { at: now, timeoutMs });
@@ -100,7 +105,7 @@ export class Dismissals {
   }
 
   #resize(by: number): void {
-    this.#window = Math.min(windowMax, Math.max(windowMin, this.#window + by));
+    this.#window = Math.min(windowMax, Math.max(windowMin, this.#window + by * this.#processes));
   }
 
   #open(): Connection[] {

@@ -2,8 +2,8 @@
  * Sends this member's ordered entries to edges, and forwards their proposals and barriers. It uses
  * only the port `Order`, so an edge can feed others like a member.
  *
- * Invariants: entries are kept for edges only while some are linked, and for `graceMs` afterwards.
- * An edge's proposals are checked like those of a member.
+ * Invariants: entries are kept for edges only while some may come here, and for `graceMs`
+ * afterwards. An edge's proposals are checked like those of a member.
  */
 
 import type { SnapshotReading } from "@copse/log";
@@ -13,9 +13,10 @@ import type { Engine, OrderHost } from "../engine.ts";
 import { isOfPings } from "../order/barriers.ts";
 import type { OrderEvent, OrderedEntry } from "../order/order.ts";
 import type { EnsembleFacts } from "../peers/edge-message.ts";
-import type { KnownEdges } from "../peers/known-edges.ts";
+import { isLocalEdge, type KnownEdges } from "../peers/known-edges.ts";
 import type { PeerFacts } from "../peers/peer-facts.ts";
 import type { PeerMessage } from "../peers/peer-message.ts";
+import type { VanishedServers } from "../peers/vanished.ts";
 import type { Clock } from "../ports.ts";
 import { Feed, type FeedDetail, type FeedHead } from "./feed.ts";
 import { RecentEntries } from "./recent-entries.ts";
@@ -26,7 +27,7 @@ const barriersMax = 4;
 /** UTF-16 units kept for all edges together. */
 const recentUnitsMax = 33_554_432;
 /** Milliseconds for which entries are kept without edges: most return soon. */
-const graceMs = 10_000;
+const graceMs = 30_000;
 const edgesReportMs = 1_000;
 const statsReportMs = 2_000;
 
@@ -43,6 +44,9 @@ export interface FeederOptions {
   readonly observed: { readonly stalledMs: number; stats(): MemberStats };
   readonly readiness: { readonly behindMs: number };
   readonly edges: KnownEdges;
+  /** True if it has an address for peers. */
+  readonly isReachable?: boolean;
+  readonly vanished?: Pick<VanishedServers, "note" | "forget">;
   readonly send: (edge: string, message: PeerMessage) => void;
   readonly defer: (run: () => void) => void;
 }
@@ -58,8 +62,9 @@ export class Feeder {
     coordinator: null,
     term: 0,
   };
-  #isKeeping = false;
-  #emptySince = Number.NEGATIVE_INFINITY;
+  /** The edges that would say so if they stopped, and have not. Older builds never do. */
+  readonly #staying: Set<string> = new Set();
+  #edgesSeenAt = Number.NEGATIVE_INFINITY;
   #edgesSentAt = Number.NEGATIVE_INFINITY;
   #statsSentAt = Number.NEGATIVE_INFINITY;
   #stats: MemberStats | null = null;
@@ -124,16 +129,19 @@ export class Feeder {
     this.#feeds.set(edge, { facts, feed });
     this.#options.edges.follows({ facts, feed });
     this.#list?.();
-    this.#isKeeping = true;
+    this.#options.vanished?.forget(edge);
     this.#statsSentAt = Number.NEGATIVE_INFINITY;
     feed.tick();
   }
 
   down(edge: string): void {
+    const shown = this.#options.edges.below.find(({ id }) => id === edge);
+    if (this.#staying.delete(edge) && shown !== undefined && !isLocalEdge(shown))
+      this.#options.vanished?.note(shown);
     this.#options.edges.relinked(edge);
     this.#feeds.get(edge)?.feed.end();
     this.#feeds.delete(edge);
-    if (this.#feeds.size === 0) this.#emptySince = this.#options.clock.now();
+    this.#edgesSeenAt = this.#options.clock.now();
   }
 
   relinked(peer: string): void {
@@ -163,6 +171,8 @@ export class Feeder {
     const feed = this.#feeds.get(edge)?.feed;
     switch (message.kind) {
       case "follow":
+        if (message.isStopping === false) this.#staying.add(edge);
+        else this.#staying.delete(edge);
         return feed?.followed(message.index, message.zxid, message.sentAt);
       case "wanted":
         return feed?.wanted(message.index, message.number);
@@ -209,7 +219,8 @@ export class Feeder {
   }
 
   tick(): void {
-    const { clock, order, observed } = this.#options;
+    const { clock, order, observed, edges, isReachable } = this.#options;
+    if (isReachable === true && edges.mayCome) this.#edgesSeenAt = clock.now();
     const isDue = this.#feeds.size > 0 && clock.now() - this.#statsSentAt >= statsReportMs;
     if (isDue) this.#statsSentAt = clock.now();
     this.#stats = isDue ? (order.relayed.stats ?? observed.stats()) : null;
@@ -237,11 +248,8 @@ export class Feeder {
   }
 
   #note(entries: readonly OrderedEntry[]): void {
-    if (!this.#isKeeping) return;
-    if (this.#feeds.size === 0 && this.#options.clock.now() - this.#emptySince >= graceMs) {
-      this.#isKeeping = false;
+    if (this.#feeds.size === 0 && this.#options.clock.now() - this.#edgesSeenAt >= graceMs)
       return this.#entries.clear();
-    }
     for (const entry of entries) this.#entries.add(entry);
   }
 }

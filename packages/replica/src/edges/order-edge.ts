@@ -75,6 +75,7 @@ export class EdgeOrder implements Engine {
   #members: Configuration = emptyConfiguration;
   #receiving: SnapshotReceiving<string> | null = null;
   #owesAnswer = false;
+  #isStopping = false;
   #followedAt = Number.NEGATIVE_INFINITY;
   #orphanedAt: number | null = null;
   #orphanMs = orphanMsMin;
@@ -192,6 +193,11 @@ export class EdgeOrder implements Engine {
     this.#announce();
   }
 
+  sayStop(): void {
+    this.#isStopping = true;
+    this.#follow();
+  }
+
   configuration(): Configuration {
     return this.#members;
   }
@@ -223,7 +229,13 @@ export class EdgeOrder implements Engine {
     this.#owesAnswer = false;
     this.#followedAt = this.#options.clock.now();
     const sentAt = Math.floor(this.#followedAt);
-    this.#sendToFeeder({ kind: "follow", index: this.#given, zxid: this.#options.zxid(), sentAt });
+    this.#sendToFeeder({
+      kind: "follow",
+      index: this.#given,
+      zxid: this.#options.zxid(),
+      sentAt,
+      isStopping: this.#isStopping,
+    });
   }
 
   #onFeed({

@@ -46,6 +46,7 @@ export class RecentEntries {
   }
 
   clear(): void {
+    if (this.#entries.length === 0) return;
     this.#entries = [];
     this.#head = 0;
     this.#units = 0;

@@ -165,6 +165,7 @@ export class Ensemble {
       return {
         ...member,
         ...(isForAdmin ? { peer } : {}),
+        ...(this.#options.outside && { order: this.#options.outside }),
         ...(downMs === null ? {} : { downMs }),
         zxid: this.#zxidOf(member.id),
       };

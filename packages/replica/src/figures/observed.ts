@@ -7,6 +7,7 @@ import type { Peers } from "../ensemble/peers.ts";
 import type { Coordinator } from "../order/coordinator.ts";
 import { behindMsMax } from "../order/lag.ts";
 import type { Paces } from "../pace/paces.ts";
+import type { VanishedServers } from "../peers/vanished.ts";
 import type { Clock } from "../ports.ts";
 import { BudgetCensus } from "./budget-census.ts";
 import type { BudgetSources } from "./budget-uses.ts";
@@ -26,6 +27,8 @@ export interface ObservedState {
   readonly peers: Pick<Peers, "linked">;
   readonly paces: Pick<Paces, "shown">;
   readonly ensemble: { readonly limping: string | null };
+  readonly outside?: string | undefined;
+  readonly vanished: Pick<VanishedServers, "alerts">;
   readonly comparison: { readonly hashedPercent: number | null };
   readonly roster: { readonly role: string; readonly cluster: string };
 }
@@ -80,7 +83,12 @@ export class Observations {
     const { hashedPercent } = this.#state.comparison;
     const stalls = this.#stalls.shown;
     const { refusedClients } = counted.tally;
-    const alerts = [...counted.tally.faults(), ...counted.tally.alerts];
+    const alerts = [
+      ...counted.tally.faults(),
+      ...counted.tally.alerts,
+      ...this.#state.vanished.alerts,
+    ];
+    const orderFault = this.#state.outside === undefined ? null : order.relayed.waitsFor;
     refusedClients.findFolder(counted.tree);
     const nearlyFull = this.budgets.nearlyFull();
     const behindMs = Math.round(this.#behindMs);
@@ -97,6 +105,7 @@ export class Observations {
       ...(limping === null ? {} : { limping }),
       ...(this.#state.dataLoss.hasHappened && { dataLoss: dataLossText }),
       ...(hashedPercent === null ? {} : { hashedPercent }),
+      ...(orderFault === null ? {} : { orderFault }),
       ...(follows === null ? {} : { follows }),
     };
   }

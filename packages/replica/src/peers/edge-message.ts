@@ -23,13 +23,14 @@ import {
 export type EdgeMessage =
   /**
    * The edge has the entries up to `index`, and wants those after it. `sentAt`: its monotonic
-   * clock, in ms; older builds omit it.
+   * clock, in ms; older builds omit it, and `isStopping`.
    */
   | {
       readonly kind: "follow";
       readonly index: number;
       readonly zxid: number;
       readonly sentAt?: number;
+      readonly isStopping?: boolean;
     }
   /**
    * `newest`: the newest entry's index. `coordinator`: as far as the feeder knows. `time`: the
@@ -118,7 +119,9 @@ export function decodeEdgeMessage(head: MessageHead, nextLines: NextLines): Edge
     case "follow": {
       const sent = head["sentAt"] === undefined ? {} : { sentAt: count(head["sentAt"]) };
       const zxid = decodeZxid(head["zxid"]);
-      return { kind: "follow", index: count(head["index"]), zxid, ...sent };
+      const { isStopping } = head;
+      const stop = typeof isStopping === "boolean" && { isStopping };
+      return { kind: "follow", index: count(head["index"]), zxid, ...sent, ...stop };
     }
     case "feed": {
       const places = list(head["entries"]).map((place) => list(place).map(count));

@@ -18,6 +18,11 @@ export const edgesKnownMax = 10_000;
 /** Milliseconds between reports that have only new zxids. */
 const zxidsMs = 5_000;
 
+/** True for an edge that `--edges` has started, which follows only its own member. */
+export function isLocalEdge({ id, of }: Pick<ShownEdge, "id" | "of">): boolean {
+  return id.startsWith(`edge-m${of}-`);
+}
+
 export class KnownEdges {
   readonly #own: string;
   readonly #fed: Map<string, FedEdge> = new Map();
@@ -28,6 +33,11 @@ export class KnownEdges {
   #all: readonly ShownEdge[] | null = null;
   #urls: readonly string[] = [];
   #urlsOf: readonly ShownEdge[] | null = null;
+  /**
+   * The last report of this edge's feeder. Its URLs outlast the link, or clients that ask here
+   * would forget all edges, and this one too, just when no member is left.
+   */
+  #fromFeeder: readonly ShownEdge[] = [];
   #turn = 0;
 
   constructor(own: string) {
@@ -43,8 +53,20 @@ export class KnownEdges {
     return this.#fed.keys();
   }
 
+  /** True if another server's edge might come here when it loses its feeder. */
+  get mayCome(): boolean {
+    return this.all.some((edge) => edge.id !== this.#own && !isLocalEdge(edge));
+  }
+
+  /** For a local edge: the number of its member's local edges. */
+  get siblings(): number {
+    const of = this.all.find(({ id }) => id === this.#own)?.of;
+    return Math.max(1, this.all.filter((edge) => edge.of === of && isLocalEdge(edge)).length);
+  }
+
   said(by: string, edges: readonly ShownEdge[]): void {
     this.#received.set(by, edges);
+    if (edges.some(({ id }) => id === this.#own)) this.#fromFeeder = edges;
     this.#all = null;
   }
 
@@ -99,7 +121,9 @@ export class KnownEdges {
     const { all } = this;
     if (all === this.#urlsOf) return this.#urls;
     this.#urlsOf = all;
-    const urls = [...new Set(all.map(({ url }) => url))].filter((url) => url !== "");
+    const urls = [...new Set([...all, ...this.#fromFeeder].map(({ url }) => url))].filter(
+      (url) => url !== "",
+    );
     const isSame =
       urls.length === this.#urls.length && urls.every((url, at) => url === this.#urls[at]);
     if (!isSame) this.#urls = urls;

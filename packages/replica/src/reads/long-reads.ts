@@ -12,6 +12,7 @@ import type { Ensemble } from "../ensemble/ensemble.ts";
 import type { Surveys } from "../ensemble/surveys.ts";
 import { withoutHiddenPaths } from "../figures/refused-clients.ts";
 import type { VisibilityCheck } from "../following/visibility.ts";
+import { isLocalEdge } from "../peers/known-edges.ts";
 import type { Downloads } from "../snapshots/downloads.ts";
 import { answerMs, type Question } from "./gathered-reads.ts";
 import { type MemberAnswer, withAnswers } from "./member-answers.ts";
@@ -81,9 +82,10 @@ export class LongReads {
         const edges = shown.edges?.map((edge) => {
           const stats = answers.get(edge.id)?.stats;
           if (stats === undefined) return edge;
-          const { floods = [], refused, nearlyFull, alerts, behindMs } = stats;
+          const { floods = [], refused, nearlyFull, alerts, behindMs, connections } = stats;
           return {
             ...edge,
+            connections,
             floods,
             ...(refused && { refused }),
             ...(nearlyFull && { nearlyFull }),
@@ -91,6 +93,10 @@ export class LongReads {
             ...(behindMs && { behindMs }),
           };
         });
+        for (const { of, connections = 0 } of edges?.filter(isLocalEdge) ?? []) {
+          const own = answers.get(of);
+          if (own) own.stats = { ...own.stats, connections: own.stats.connections + connections };
+        }
         answer({ ...shown, members: withAnswers(shown.members, answers), ...(edges && { edges }) });
       }),
     );

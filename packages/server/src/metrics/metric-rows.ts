@@ -462,6 +462,13 @@ export const numberRows: readonly NumberRow[] = [
   ],
   [
     "gauge",
+    "vanished_servers",
+    "own",
+    "Edges, and members on etcd, that went without stopping in the last 15 minutes and are not back",
+    ({ member }) => member.vanishedServers,
+  ],
+  [
+    "gauge",
     "heap_limit_bytes",
     "own",
     "Size of the heap at which the process would end",
