@@ -69,7 +69,9 @@ export class Appender {
     this.#isHeld = true;
   }
 
-  release(): void {
+  /** @param head replaces that of the waiting entries */
+  release(head?: EntryHead): void {
+    if (head !== undefined) this.#waiting = this.#waiting.map((entry) => ({ ...entry, head }));
     this.#isHeld = false;
     this.#begin();
   }

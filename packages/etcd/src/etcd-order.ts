@@ -116,12 +116,16 @@ export class EtcdOrder implements Mesh {
       wentBack: () => this.#outdate(),
     });
     this.#lease = new Lease(this.#etcd, keys, member, {
-      factsText: () => JSON.stringify({ ...this.#member!.facts(), asksForTime: true }),
+      factsText: () =>
+        JSON.stringify({ ...this.#member!.facts(), asksForTime: true, saysStop: true }),
       isTaken: () => this.#warnOfDuplicateId(),
       answers: (isAnswering) => this.#noteAnswer("lease", isAnswering),
     });
     this.#status = new PublishedStatus(this.#lease);
-    this.#time = new TimeRequest(this.#appender, () => this.#status.publish());
+    this.#time = new TimeRequest(this.#appender, {
+      ask: () => this.#status.publish(),
+      term: () => this.#fed.newest?.term ?? 0,
+    });
   }
 
   #report(message: string): void {
@@ -149,7 +153,9 @@ export class EtcdOrder implements Mesh {
     if (this.#timer !== null) clearInterval(this.#timer);
     this.#time.end();
     this.#appender.end();
+    const wasUp = this.#isUp;
     this.#reader.end();
+    if (wasUp) await this.#status.sayStop();
     await this.#lease.end();
     this.#etcd.close();
   }
@@ -206,8 +212,10 @@ export class EtcdOrder implements Mesh {
   }
 
   #append(payload: string): void {
-    if (this.#term === 0 && this.#live.coordinator !== null) this.#time.askIfOld();
-    this.#appender.append({ time: this.#member!.time(), term: this.#term }, payload);
+    const head = { time: this.#member!.time(), term: this.#term };
+    if (head.term === 0) this.#time.askIfOld();
+    else this.#time.received(head.time, head.term);
+    this.#appender.append(head, payload);
   }
 
   get #isUp(): boolean {
@@ -241,6 +249,9 @@ export class EtcdOrder implements Mesh {
   }
 
   #tick(): void {
+    // Only the coordinator's time follows a wall clock, so a successor begins without a jump.
+    if (this.#term > 0) this.#time.received(this.#member!.time(), this.#term);
+    else this.#feed([], this.#time.now);
     if (!this.#isUp) return;
     void this.#freshness.probe();
     const hasOlderBuilds = this.#hasOlderBuilds;
@@ -282,7 +293,7 @@ export class EtcdOrder implements Mesh {
     // Entries that are read at the start have times from the past.
     const isPresentTime = this.#health.answers("reader") && this.#term === 0 && toldTime > before;
     this.#feed(entries, isPresentTime ? toldTime : 0);
-    if (isPresentTime) this.#time.received();
+    if (isPresentTime) this.#time.received(toldTime);
     await this.#fed.room();
   }
 
@@ -363,9 +374,13 @@ export class EtcdOrder implements Mesh {
     for (const [id, factsText] of live.members)
       if (id !== this.#options.member && before.members.get(id) !== factsText)
         submit({ kind: "peer-up", facts: { ...(JSON.parse(factsText) as PeerFacts), time: 0 } });
-    for (const id of before.members.keys())
-      if (id !== this.#options.member && !live.members.has(id))
-        submit({ kind: "peer-down", member: id, why: "its lease has ended" });
+    for (const [id, factsText] of before.members) {
+      if (id === this.#options.member || live.members.has(id)) continue;
+      // Without the watch, this member may have missed its last status.
+      const { saysStop = false } = JSON.parse(factsText) as { saysStop?: boolean };
+      const wouldSayStop = saysStop && this.#health.answers("reader");
+      submit({ kind: "peer-down", member: id, why: "its lease has ended", wouldSayStop });
+    }
     if (this.#isUnannounced) this.#append("");
     if (this.#isUp) this.#campaignIfVacant();
     this.#feed([]);

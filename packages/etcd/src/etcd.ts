@@ -25,6 +25,7 @@ import {
   type TxnResponse,
   type WatchResponse,
 } from "./etcd-messages.ts";
+import { Login } from "./login.ts";
 
 export interface EtcdAccess {
   readonly endpoints: readonly string[];
@@ -34,9 +35,17 @@ export interface EtcdAccess {
 }
 
 const callMsMax = 2_000;
+/** For a login that no call waits for. */
+const renewalMsMax = 10_000;
+/** An endpoint that needs longer for a read is not worth a move. */
+const probeMsMax = 500;
 const answerBytesMax = 33_554_432;
 const warnEveryMs = 60_000;
-const ordinary: ReadonlySet<status> = new Set([status.OUT_OF_RANGE, status.NOT_FOUND]);
+const ordinary: ReadonlySet<status> = new Set([
+  status.CANCELLED,
+  status.OUT_OF_RANGE,
+  status.NOT_FOUND,
+]);
 /** Errors that a new token may solve. Codes differ between releases, so texts are compared. */
 const staleToken = /revision of auth store is old|invalid auth token|user name is empty/;
 const authDisabled = /authentication is not enabled/;
@@ -56,7 +65,11 @@ type Unary = (
   metadata: Metadata,
   options: { deadline: number },
   done: (error: ServiceError | null, response: unknown) => void,
-) => void;
+) => OpenCall;
+
+interface OpenCall {
+  cancel(): void;
+}
 
 export class Etcd {
   readonly #access: EtcdAccess;
@@ -65,8 +78,8 @@ export class Etcd {
   readonly #credentials: ChannelCredentials;
   #at = 0;
   #clients: Partial<Record<ServiceName, Service>> = {};
-  /** Null if a token must be requested; resolves to null while auth is disabled. */
-  #token: Promise<string | null> | null = null;
+  readonly #open: Set<OpenCall> = new Set();
+  readonly #login: Login = new Login((isAhead) => this.#logIn(isAhead));
 
   /** @param warn receives faults that an operator must fix */
   constructor(access: EtcdAccess, warn: (message: string) => void = () => {}) {
@@ -122,17 +135,17 @@ export class Etcd {
 
   /**
    * @param onRenewal receives the lease's remaining seconds, or 0 if it has ended
-   * @param ended may be called twice
+   * @param ended may be called twice; receives true if only the token has expired
    */
   async keepAlive(
     id: number,
     onRenewal: (seconds: number) => void,
-    ended: () => void,
+    ended: (isTokenStale: boolean) => void,
   ): Promise<{ readonly say: () => void; readonly end: () => void }> {
     const stream = await this.#stream("Lease", "LeaseKeepAlive");
     stream.on("data", ({ TTL }: { TTL: number }) => onRenewal(TTL));
-    stream.on("error", ended);
-    stream.on("end", ended);
+    stream.on("error", (error: ServiceError) => ended(isStale(error)));
+    stream.on("end", () => ended(false));
     return { say: () => void stream.write({ ID: id }), end: () => stream.cancel() };
   }
 
@@ -143,8 +156,6 @@ export class Etcd {
     readonly start_revision: number;
   }): Promise<{ readonly responses: AsyncIterable<WatchResponse>; readonly end: () => void }> {
     const stream = await this.#stream("Watch", "Watch");
-    // Without a listener, the process would get the error.
-    stream.on("error", () => {});
     const create_request = {
       key: Buffer.from(range.key),
       range_end: Buffer.from(range.range_end),
@@ -160,38 +171,80 @@ export class Etcd {
     this.#clients = {};
   }
 
+  /** The position of the endpoint in use. */
+  get at(): number {
+    return this.#at;
+  }
+
   turn(): void {
     this.close();
     this.#at = (this.#at + 1) % this.#access.endpoints.length;
-    this.#token = null;
+  }
+
+  /** Fails all open calls and streams, whose users repeat them at that endpoint. */
+  moveTo(at: number): void {
+    for (const call of this.#open) call.cancel();
+    this.close();
+    this.#at = at;
+  }
+
+  /**
+   * Returns another endpoint that answers a linearizable read quickly, and so has a leader, or
+   * null. If all of etcd is slow, there is none.
+   */
+  async findQuick(key: string): Promise<number | null> {
+    const probe = async (endpoint: string, at: number): Promise<number> => {
+      const token = await this.#login.token();
+      const client = new services.KV(endpoint, this.#credentials);
+      const request = rangeOf({ key, keys_only: true });
+      await this.#send(client, "Range", request, token, probeMsMax).finally(() => client.close());
+      return at;
+    };
+    const { endpoints } = this.#access;
+    const probes = endpoints.flatMap((one, at) => (at === this.#at ? [] : probe(one, at)));
+    return Promise.any(probes).catch(() => null);
+  }
+
+  #send<T>(
+    client: Service,
+    method: string,
+    request: object,
+    token: string | null,
+    ms: number,
+  ): Promise<T> {
+    return new Promise<T>((resolve, reject) => {
+      const options = { deadline: Date.now() + ms };
+      const call = (client[method] as Unary).call(
+        client,
+        request,
+        metadataOf(token),
+        options,
+        (error, response) => {
+          this.#open.delete(call);
+          if (error === null) resolve(response as T);
+          else reject(error);
+        },
+      );
+      this.#open.add(call);
+    });
   }
 
   async #call<T>(name: ServiceName, method: string, request: object, isAgain = false): Promise<T> {
+    const token = name === "Auth" ? null : await this.#login.token();
     const endpoint = this.#access.endpoints[this.#at]!;
     const client = this.#client(name);
-    const metadata = name === "Auth" ? new Metadata() : await this.#metadata();
-    const token = this.#token;
     try {
-      return await new Promise<T>((resolve, reject) => {
-        (client[method] as Unary).call(
-          client,
-          request,
-          metadata,
-          { deadline: Date.now() + callMsMax },
-          (error, response) => (error === null ? resolve(response as T) : reject(error)),
-        );
-      });
-    } catch (error) {
-      const { code, message } = error as ServiceError;
-      const isMute = code === status.UNAVAILABLE || code === status.DEADLINE_EXCEEDED;
+      return await this.#send<T>(client, method, request, token, callMsMax);
+    } catch (thrown) {
+      const error = thrown as ServiceError;
+      const isMute = error.code === status.UNAVAILABLE || error.code === status.DEADLINE_EXCEEDED;
       if (isMute && this.#clients[name] === client) this.turn();
-      const isStale = code === status.UNAUTHENTICATED || staleToken.test(message);
-      if (!isStale || name === "Auth" || this.#access.user === null || isAgain) {
-        if (name !== "Auth" || !authDisabled.test(message))
-          this.#reportFailure(error as ServiceError, endpoint);
+      if (!isStale(error) || name === "Auth" || this.#access.user === null || isAgain) {
+        if (name !== "Auth" || !authDisabled.test(error.message))
+          this.#reportFailure(error, endpoint);
         throw error;
       }
-      if (this.#token === token) this.#token = null;
+      this.#login.refused(token);
       return this.#call(name, method, request, true);
     }
   }
@@ -205,33 +258,32 @@ export class Etcd {
   }
 
   async #stream(name: ServiceName, method: string): Promise<ClientDuplexStream<object, never>> {
-    const metadata = await this.#metadata();
+    const token = await this.#login.token();
+    const metadata = metadataOf(token);
     // Makes a member without a leader end the stream instead of being silent.
     metadata.set("hasleader", "true");
     const client = this.#client(name);
     const open = client[method] as (metadata: Metadata) => ClientDuplexStream<object, never>;
-    return open.call(client, metadata);
+    const stream = open.call(client, metadata);
+    this.#open.add(stream);
+    stream.once("status", () => this.#open.delete(stream));
+    // Without a listener, the process would get the error.
+    stream.on("error", (error: ServiceError) => isStale(error) && this.#login.refused(token));
+    return stream;
   }
 
-  async #metadata(): Promise<Metadata> {
-    const metadata = new Metadata();
+  async #logIn(isAhead: boolean): Promise<string | null> {
     const { user } = this.#access;
-    if (user === null) return metadata;
-    this.#token ??= this.#call<{ token: string }>("Auth", "Authenticate", user).then(
-      ({ token }) => token,
-      (error: ServiceError) => {
-        if (authDisabled.test(error.message)) return null;
-        throw error;
-      },
-    );
+    if (user === null) return null;
+    const answer: Promise<{ token: string }> = isAhead
+      ? this.#send(this.#client("Auth"), "Authenticate", user, null, renewalMsMax)
+      : this.#call("Auth", "Authenticate", user);
     try {
-      const token = await this.#token;
-      if (token !== null) metadata.set("token", token);
+      return (await answer).token;
     } catch (error) {
-      this.#token = null;
+      if (authDisabled.test((error as Error).message)) return null;
       throw error;
     }
-    return metadata;
   }
 
   #client(name: ServiceName): Service {
@@ -245,6 +297,16 @@ export class Etcd {
     this.#clients[name] = client;
     return client;
   }
+}
+
+function metadataOf(token: string | null): Metadata {
+  const metadata = new Metadata();
+  if (token !== null) metadata.set("token", token);
+  return metadata;
+}
+
+function isStale({ code, message }: ServiceError): boolean {
+  return code === status.UNAUTHENTICATED || staleToken.test(message);
 }
 
 export function isTooLarge({ message }: { readonly message: string }): boolean {

@@ -10,8 +10,10 @@ import type { Etcd } from "./etcd.ts";
 import type { Keys } from "./keys.ts";
 
 const leaseSeconds = 5;
-const beatMs = 1_000;
-const silenceMsMax = 2_000;
+const beatMs = 250;
+/** A silent endpoint is left for a quick one after the first time, and for any after the second. */
+const doubtMs = 450;
+const silenceMsMax = 2_500;
 const retryMs = 300;
 
 export interface LeaseHost {
@@ -44,7 +46,7 @@ export class Lease {
         if (this.#id === 0) await this.#begin();
         // Ended meanwhile: this lease would be kept for ever.
         if (this.#isOver) return await this.end();
-        await this.#keep();
+        if (await this.#keep()) continue;
       } catch {}
       this.#host.answers(false);
       if (!this.#isOver) await after(retryMs);
@@ -99,9 +101,10 @@ export class Lease {
     throw new Error("another process uses this member id");
   }
 
-  async #keep(): Promise<void> {
-    let resolveEnd = (): void => {};
-    const end = new Promise<void>((resolve) => {
+  /** Returns true if the next stream can follow at once, without a report that etcd is down. */
+  async #keep(): Promise<boolean> {
+    let resolveEnd = (_isTokenStale: boolean): void => {};
+    const end = new Promise<boolean>((resolve) => {
       resolveEnd = resolve;
     });
     const stream = await this.#etcd.keepAlive(
@@ -109,22 +112,34 @@ export class Lease {
       (seconds) => this.#onRenewal(seconds),
       resolveEnd,
     );
+    const { at } = this.#etcd;
     this.#sendRenewal = stream.say;
+    let hasWorked = false;
     const beat = async (): Promise<void> => {
-      const isAlive = await this.confirm();
-      if (isAlive) this.#host.answers(true);
+      if (!(await this.confirm())) return;
+      hasWorked = true;
+      this.#host.answers(true);
     };
     void beat();
     const timer = setInterval(() => {
-      const [oldest] = this.#pendingRenewals;
-      const isSilent = oldest !== undefined && performance.now() - oldest.at > silenceMsMax;
-      if (isSilent || this.#id === 0 || this.#isOver) stream.end();
-      else void beat();
+      const silentMs = performance.now() - (this.#pendingRenewals[0]?.at ?? performance.now());
+      if (silentMs > silenceMsMax || this.#id === 0 || this.#isOver) return stream.end();
+      if (silentMs > doubtMs) void this.#leaveIfSilent();
+      // etcd answers a stream's renewals one by one, so more would only queue.
+      else if (this.#pendingRenewals.length === 0) void beat();
     }, beatMs);
-    await end;
+    const isTokenStale = await end;
     clearInterval(timer);
     this.#forget();
-    if (!this.#isOver) this.#etcd.turn();
+    const isReplaced = isTokenStale || this.#etcd.at !== at;
+    if (!this.#isOver && !isReplaced) this.#etcd.turn();
+    return hasWorked && isReplaced && this.#id !== 0;
+  }
+
+  async #leaveIfSilent(): Promise<void> {
+    const [awaited] = this.#pendingRenewals;
+    const quick = await this.#etcd.findQuick(this.#keys.head);
+    if (quick !== null && this.#pendingRenewals[0] === awaited) this.#etcd.moveTo(quick);
   }
 
   #onRenewal(seconds: number): void {

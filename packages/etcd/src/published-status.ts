@@ -28,6 +28,14 @@ export class PublishedStatus {
     void this.#lease.say(text).catch(() => {}); // The next message repeats it.
   }
 
+  /** Without it, the others report that this member has vanished. */
+  async sayStop(): Promise<void> {
+    const status = this.#messages.get("status");
+    if (status?.kind !== "status") return;
+    const text = encodePeerMessages([{ ...status, isStopping: true }]);
+    await this.#lease.say(text).catch(() => {}); // The stop must go on.
+  }
+
   /** For those who listen now. It replaces the status under the lease, which is published again. */
   tell(messages: readonly PeerMessage[]): void {
     if (messages.length === 0) return;
