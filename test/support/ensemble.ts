@@ -27,6 +27,8 @@ export interface EnsembleOptions {
   /** For each member, instead of `flags`. */
   readonly flagsOf?: (id: string) => readonly string[];
   readonly command?: string;
+  /** Its members use this etcd. */
+  readonly etcd?: EtcdProcesses;
   /** Flags of Node itself. */
   readonly node?: readonly string[];
   /** Further founders that never start. */
@@ -59,7 +61,8 @@ export class EnsembleProcesses {
 
   static async start(count: number, options: EnsembleOptions = {}): Promise<EnsembleProcesses> {
     const ensemble = new EnsembleProcesses(options);
-    if (process.env["COPSE_ORDER"] === "etcd") ensemble.etcd = await EtcdProcesses.start(3);
+    ensemble.etcd = options.etcd ?? null;
+    if (process.env["COPSE_ORDER"] === "etcd") ensemble.etcd ??= await EtcdProcesses.start(3);
     const ports = await Promise.all(
       Array.from(
         { length: count + (options.away ?? 0) },

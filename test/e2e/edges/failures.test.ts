@@ -1,0 +1,58 @@
+/** What a failure costs a hub with edges, and what its operators see. */
+import { connect } from "@copse/client";
+import { afterEach, expect, it } from "vitest";
+import { startEdge } from "../../support/edge.ts";
+import { EnsembleProcesses, metric } from "../../support/ensemble.ts";
+import { playScene, untilReady } from "../../support/failure-scene.ts";
+import { copse, killAll, oneProcess, until } from "../../support/processes.ts";
+
+afterEach(killAll);
+
+async function withEdges(...ids: string[]) {
+  const hub = await EnsembleProcesses.start(3, { flags: oneProcess });
+  const peers = hub.members.map(({ id }) => hub.peerAddress(id));
+  const edges = await Promise.all(ids.map((id) => startEdge(peers, "--id", id)));
+  for (const edge of edges) await untilReady(edge);
+  return { hub, edges, peers, feeder: hub.members[0]! };
+}
+
+it("[I10] status names a killed edge until it returns, but no stopped edge", async () => {
+  const { edges, peers, feeder } = await withEdges("stopped", "killed");
+  edges[0]!.process.child.kill("SIGTERM");
+  await edges[0]!.process.exited;
+  await edges[1]!.process.kill9();
+  await until(async () => (await metric(feeder.port, "copse_vanished_servers")) > 0);
+  const { code, out } = await copse(feeder.url, "status");
+  expect([code, out.match(/\S+ vanished/g)]).toEqual([1, ["edge-killed vanished"]]);
+  await startEdge(peers.toReversed(), "--id", "killed");
+  await until(async () => (await metric(feeder.port, "copse_vanished_servers")) === 0);
+});
+
+it("with all members dead, a read-only client reads from an edge that it has learned", async () => {
+  const { hub, edges, feeder } = await withEdges("last");
+  await copse(feeder.url, "create", "/a", "kept");
+  const page = await connect(feeder.url, { readOnly: true });
+  const atEdge = await connect(edges[0]!.url, { readOnly: true });
+  await until(async () => (await atEdge.ensemble()).edges);
+  await atEdge.sync();
+  await atEdge.close();
+  await Promise.all(hub.members.map(({ process }) => process.kill9()));
+  await until(async () => page.status.get().isStale);
+  expect((await page.get("/a")).data).toBe("kept");
+  await page.close();
+});
+
+it("a member counts the clients of its local edges, and sends them away in steps", async () => {
+  const hub = await EnsembleProcesses.start(3, {
+    flagsOf: (id) => ["--edges", id === "1" ? "2" : "0"],
+  });
+  const [member, other] = hub.members;
+  const { awayMax } = await playScene([member!.url], 380, async () => {
+    await until(async () =>
+      /^1 .* 381 +381 /m.test((await copse(other!.url, "member", "status")).out),
+    );
+    member!.process.child.kill("SIGTERM");
+    await member!.process.exited;
+  });
+  expect(awayMax).toBeLessThan(300);
+}, 120_000);
