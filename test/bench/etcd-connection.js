@@ -125,6 +125,10 @@ export class EtcdConnection {
     });
   }
 
+  end() {
+    this.#socket.destroy();
+  }
+
   write(bytes) {
     this.#socket.write(bytes);
   }
