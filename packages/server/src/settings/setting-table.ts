@@ -526,7 +526,8 @@ export const settingTable = {
   snapshotLogBytes: {
     group: "times",
     kind: "number",
-    words: "bytes of log after which a snapshot is taken at the latest, unless the last one was larger",
+    words:
+      "bytes of log after which a snapshot is taken at the latest, unless the last one was larger",
     default: 67_108_864,
     field: "snapshotLogBytes",
   },
