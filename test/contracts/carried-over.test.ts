@@ -278,6 +278,18 @@ describe("an installed snapshot replaces", () => {
     ]);
   });
 
+  it("the index and term that the member's own next snapshot gets", async () => {
+    const hub = await new TimedHub({ faults }).start();
+    const node = hub.leader;
+    isolate(hub, node);
+    await hub.advance(4_000);
+    await snapshot(hub, hub.leader);
+    hub.ensemble.heal();
+    await hub.world.run(hub.world.now + 1_000, () => hub.traced("snapshot-installed").length > 0);
+    const { index, term } = onDisk(hub.leader).snapshot;
+    expect(node.member!.facts.applied).toEqual({ index, term });
+  });
+
   it("the state of connected clients and edges", async () => {
     const hub = await new TimedHub({ faults }).start();
     const [node] = hub.followers;

@@ -74,6 +74,8 @@ it("a peer's words halt a member only if they name its directory and an entry th
 describe("an older copy, while another member lags,", () => {
   async function damagedHub() {
     const hub = await new TimedHub().start();
+    // If two histories were linked, their messages would otherwise go back and forth in no time.
+    hub.ensemble.linkDelayMs = () => 1;
     const [intact, [copied, lagging]] = [hub.leader, hub.followers];
     hub.ensemble.crash(lagging);
     await write(hub, 1);
