@@ -54,7 +54,9 @@ function copyOf(data: string): () => void {
 
 /** The words of the last printed command with this beginning, with its placeholders filled. */
 function printed(text: string, beginning: string, values: Record<string, string> = {}): string[] {
-  const [, words] = [...text.matchAll(new RegExp(`copse (${beginning}[^"\n]*)`, "g"))].at(-1)!;
+  const [, words] = [...text.matchAll(new RegExp(`copse (${beginning}.*?)(?="|, |$)`, "gm"))].at(
+    -1,
+  )!;
   return words!.split(" ").map((word) => values[word] ?? word);
 }
 
@@ -119,7 +121,12 @@ describe("a single member that was stopped in order", () => {
   it("locks its root again if the loss includes the first entry", async () => {
     const top = join(temporaryFolder("written"), "hub");
     await copseOffline("init", top, "--listen", await address());
-    const config = ["--config", join(top, "copse.json")];
+    const file = join(top, "copse.json");
+    // The first scheduled backup would put the root's ACL into a snapshot.
+    const { snapshotEvery: _, snapshotTo: __, ...rest } = JSON.parse(fs.readFileSync(file, "utf8"));
+    // Only a hub that others can reach locks its root.
+    fs.writeFileSync(file, JSON.stringify({ ...rest, origin: ["https://app.example"] }));
+    const config = ["--config", file];
     const words = ["serve", ...config, "--admin-listen", await address()];
     const hub = await started(words);
     const acl = await copseOffline("getacl", "/", ...config);
