@@ -46,11 +46,15 @@ const logged: Record<string, readonly string[]> = {
 
 const swallowed: Record<string, readonly string[]> = {
   "cli/serving/log-stream": ["the process is exiting", "the log is written in another way"],
-  "etcd/etcd": ["shown: the first call to etcd fails too"],
+  "etcd/etcd": ["shown: the first call to etcd fails too", retried],
   "etcd/etcd-order": ["a message of a newer build", retried, etcd],
   "etcd/freshness": [etcd],
   "etcd/lease": [etcd, "the lease expires by itself"],
-  "etcd/published-status": [retried, "shown: the member did not answer"],
+  "etcd/published-status": [
+    retried,
+    "shown: CopseServerVanished",
+    "shown: the member did not answer",
+  ],
   "etcd/snapshot-offer": [retried],
   "log/log-mark": ["an unreadable mark proves nothing, and the next stop replaces it"],
   "replica/order/proposals": ["shown: CopseUnreadableProposals"],

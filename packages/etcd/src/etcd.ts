@@ -25,7 +25,7 @@ import {
   type TxnResponse,
   type WatchResponse,
 } from "./etcd-messages.ts";
-import { Login } from "./login.ts";
+import { EtcdLogin } from "./login.ts";
 
 export interface EtcdAccess {
   readonly endpoints: readonly string[];
@@ -79,7 +79,7 @@ export class Etcd {
   #at = 0;
   #clients: Partial<Record<ServiceName, Service>> = {};
   readonly #open: Set<OpenCall> = new Set();
-  readonly #login: Login = new Login((isAhead) => this.#logIn(isAhead));
+  readonly #login: EtcdLogin = new EtcdLogin((isAhead) => this.#logIn(isAhead));
 
   /** @param warn receives faults that an operator must fix */
   constructor(access: EtcdAccess, warn: (message: string) => void = () => {}) {

@@ -8,7 +8,7 @@
 /** If a JWT seems to live less, a clock is wrong. It is then replaced when etcd refuses it. */
 const lifeMsMin = 2_000;
 
-export class Login {
+export class EtcdLogin {
   readonly #logIn: (isAhead: boolean) => Promise<string | null>;
   /** Null if a token must be requested. */
   #request: Promise<string | null> | null = null;

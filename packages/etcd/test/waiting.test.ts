@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { Etcd } from "../src/etcd.ts";
 import { Keys } from "../src/keys.ts";
 import { Lease } from "../src/lease.ts";
-import { Login } from "../src/login.ts";
+import { EtcdLogin } from "../src/login.ts";
 import { TimeRequest } from "../src/time-request.ts";
 
 beforeEach(() => void vi.useFakeTimers());
@@ -36,7 +36,7 @@ it("replaces a JWT before it expires, and serves the old one meanwhile", async (
   const jwt = `head.${btoa(JSON.stringify({ exp: Math.floor(Date.now() / 1_000) + 15 }))}.signature`;
   const slow = () => new Promise<string>((resolve) => setTimeout(resolve, 3_000, "next"));
   const logIn = vi.fn(slow).mockResolvedValueOnce(jwt);
-  const login = new Login(logIn);
+  const login = new EtcdLogin(logIn);
   await login.token();
   await vi.advanceTimersByTimeAsync(8_000);
   expect(await login.token()).toBe(jwt);
