@@ -239,6 +239,7 @@ export class Etcd {
       const error = thrown as ServiceError;
       const isMute = error.code === status.UNAVAILABLE || error.code === status.DEADLINE_EXCEEDED;
       if (isMute && this.#clients[name] === client) this.turn();
+      if (isMute) this.#login.unanswered(token);
       if (!isStale(error) || name === "Auth" || this.#access.user === null || isAgain) {
         if (name !== "Auth" || !authDisabled.test(error.message))
           this.#reportFailure(error, endpoint);

@@ -31,6 +31,10 @@ export class Lease {
   #id = 0;
   #pendingRenewals: { readonly at: number; readonly done: (isAlive: boolean) => void }[] = [];
   #sendRenewal: (() => void) | null = null;
+  /** The time of the last answer. A slow etcd is doubted later. */
+  #answerMs = 0;
+  /** True if the present stream was ended for a quicker endpoint. */
+  #hasMoved = false;
   #isOver = false;
 
   constructor(etcd: Etcd, keys: Keys, member: string, host: LeaseHost) {
@@ -114,6 +118,7 @@ export class Lease {
     );
     const { at } = this.#etcd;
     this.#sendRenewal = stream.say;
+    this.#hasMoved = false;
     let hasWorked = false;
     const beat = async (): Promise<void> => {
       if (!(await this.confirm())) return;
@@ -124,27 +129,33 @@ export class Lease {
     const timer = setInterval(() => {
       const silentMs = performance.now() - (this.#pendingRenewals[0]?.at ?? performance.now());
       if (silentMs > silenceMsMax || this.#id === 0 || this.#isOver) return stream.end();
-      if (silentMs > doubtMs) void this.#leaveIfSilent();
+      if (silentMs > doubtMs + this.#answerMs) void this.#leaveIfSilent();
       // etcd answers a stream's renewals one by one, so more would only queue.
       else if (this.#pendingRenewals.length === 0) void beat();
     }, beatMs);
     const isTokenStale = await end;
     clearInterval(timer);
     this.#forget();
-    const isReplaced = isTokenStale || this.#etcd.at !== at;
-    if (!this.#isOver && !isReplaced) this.#etcd.turn();
-    return hasWorked && isReplaced && this.#id !== 0;
+    const isSameEndpoint = this.#etcd.at === at;
+    if (!this.#isOver && isSameEndpoint && !isTokenStale) this.#etcd.turn();
+    // Otherwise the report restarts the watch, which must share its endpoint with this stream.
+    return hasWorked && this.#id !== 0 && (this.#hasMoved || (isTokenStale && isSameEndpoint));
   }
 
   async #leaveIfSilent(): Promise<void> {
     const [awaited] = this.#pendingRenewals;
     const quick = await this.#etcd.findQuick(this.#keys.head);
-    if (quick !== null && this.#pendingRenewals[0] === awaited) this.#etcd.moveTo(quick);
+    if (quick === null || this.#pendingRenewals[0] !== awaited) return;
+    this.#hasMoved = true;
+    this.#etcd.moveTo(quick);
   }
 
   #onRenewal(seconds: number): void {
     if (seconds <= 0) this.#id = 0;
-    this.#pendingRenewals.shift()?.done(seconds > 0);
+    const renewal = this.#pendingRenewals.shift();
+    if (renewal === undefined) return;
+    this.#answerMs = performance.now() - renewal.at;
+    renewal.done(seconds > 0);
   }
 
   #forget(): void {

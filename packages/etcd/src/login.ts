@@ -47,6 +47,11 @@ export class EtcdLogin {
     this.#renewAt = Number.POSITIVE_INFINITY;
   }
 
+  /** An etcd that was restored from a backup hangs on a simple token from after that backup. */
+  unanswered(token: string | null): void {
+    if (token !== null && expiryOf(token) === 0) this.refused(token);
+  }
+
   #keep(token: string | null): string | null {
     const lifeMs = expiryOf(token ?? "") - Date.now();
     this.#renewAt = lifeMs >= lifeMsMin ? performance.now() + lifeMs / 2 : Number.POSITIVE_INFINITY;

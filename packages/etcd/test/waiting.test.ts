@@ -45,6 +45,25 @@ it("replaces a JWT before it expires, and serves the old one meanwhile", async (
   expect([await login.token(), logIn.mock.calls.length]).toEqual(["next", 2]);
 });
 
+async function runningLease(keepAlive: Etcd["keepAlive"]) {
+  const done = async () => ({ succeeded: true });
+  const etcd = {
+    at: 0,
+    grant: done,
+    txn: done,
+    revoke: done,
+    keepAlive,
+    turn() {},
+    findQuick: async () => null,
+  };
+  const answers = vi.fn();
+  const host = { factsText: () => "{}", isTaken() {}, answers };
+  const lease = new Lease(etcd as unknown as Etcd, new Keys("tested"), "1", host);
+  void lease.run();
+  await vi.advanceTimersByTimeAsync(100);
+  return { etcd, answers, lease };
+}
+
 it("keeps its lease without an outage if etcd ends the stream for an expired token", async () => {
   // The etcd of our other tests checks a token only when a stream begins.
   const ends: ((isTokenStale: boolean) => void)[] = [];
@@ -52,16 +71,36 @@ it("keeps its lease without an outage if etcd ends the stream for an expired tok
     ends.push(ended);
     return { say: () => onRenewal(5), end: () => ended(false) };
   };
-  const done = async () => ({ succeeded: true });
-  const etcd = { at: 0, grant: done, txn: done, revoke: done, keepAlive, turn() {} };
-  const answers = vi.fn();
-  const host = { factsText: () => "{}", isTaken() {}, answers };
-  const lease = new Lease(etcd as unknown as Etcd, new Keys("tested"), "1", host);
-  void lease.run();
-  await vi.advanceTimersByTimeAsync(100);
+  const { answers, lease } = await runningLease(keepAlive);
   ends[0]!(true);
   await vi.advanceTimersByTimeAsync(1);
   expect(ends).toHaveLength(2);
   expect(answers).not.toHaveBeenCalledWith(false);
   await lease.end();
 });
+
+it("reports a silent endpoint that the calls have left, so that the watch leaves it too", async () => {
+  const keepAlive: Etcd["keepAlive"] = async (_id, onRenewal, ended) => ({
+    say: vi.fn().mockImplementationOnce(() => onRenewal(5)),
+    end: () => ended(false),
+  });
+  const { etcd, answers, lease } = await runningLease(keepAlive);
+  etcd.at = 1;
+  await vi.advanceTimersByTimeAsync(3_200);
+  expect(answers).toHaveBeenCalledWith(false);
+  await lease.end();
+});
+
+it.each([
+  ["simple.42", 2],
+  [`head.${btoa('{"exp":9999999999}')}.signature`, 1],
+])(
+  "after a call with the token %s got no answer, it has logged in %i times",
+  async (token, count) => {
+    const logIn = vi.fn(async () => token);
+    const login = new EtcdLogin(logIn);
+    login.unanswered(await login.token());
+    await login.token();
+    expect(logIn).toHaveBeenCalledTimes(count);
+  },
+);
