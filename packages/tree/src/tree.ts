@@ -46,6 +46,7 @@ import {
   pathOf,
   persistent,
   room,
+  takeApart,
   transient,
   type Znode,
 } from "./znode.ts";
@@ -149,6 +150,15 @@ export class Tree {
     this.#views = new Set();
     this.#asides = new AsideBudget(asideBytesMax);
     this.#sessionReaders.clear();
+  }
+
+  /**
+   * Drops the state to free its memory, although caches may still have some of its znodes. Open
+   * readers keep it whole.
+   */
+  clear(): void {
+    if (this.#views.size === 0) takeApart(this.root);
+    this.adopt(new Tree(this.texts));
   }
 
   get rules(): Rules | null {

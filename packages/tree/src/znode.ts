@@ -41,7 +41,7 @@ export function kindOf(owner: string | null, ttl: number, isContainer: boolean):
  */
 export class ParentState {
   kind: Kind;
-  readonly children: SortedList<Znode> = siblings();
+  children: SortedList<Znode> = siblings();
   pzxid: number;
   cversion = 0;
   creations = 0;
@@ -259,4 +259,14 @@ export function bareZnode(name: string, parent: Znode | null): Znode {
 export function nextVersion(version: number): number {
   const next = version === versionMax ? -versionMax - 1 : version + 1;
   return next === -1 ? 0 : next;
+}
+
+/** Takes all children from their parents, so that a znode keeps only its ancestors in memory. */
+export function takeApart(root: Znode): void {
+  const left = [root];
+  while (left.length > 0) {
+    const state = left.pop()!.becomeParent();
+    for (const child of state.children.after(null)) if (child.children !== null) left.push(child);
+    state.children = siblings();
+  }
 }

@@ -6,7 +6,7 @@
  * Invariant: no other code sees the tree between its two states, because `install` is synchronous.
  */
 import { type Disk, loadSnapshot, snapshotName } from "@copse/log";
-import { Tree } from "@copse/tree";
+import type { Tree } from "@copse/tree";
 import type { ChangeBuffer } from "../following/change-buffer.ts";
 import type { HeapRoom } from "../heap-room.ts";
 import { SnapshotRestorer } from "./restorer.ts";
@@ -73,7 +73,7 @@ function loadingInPlace(state: ReplacedState, store: PieceStore): Restorer {
       store.keep(piece);
     },
     install: () => {
-      tree.adopt(new Tree(tree.texts));
+      tree.clear();
       buffer.clear(0);
       const loading = loadingBeside(state);
       store.read(loading.add);
