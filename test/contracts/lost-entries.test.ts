@@ -1,5 +1,6 @@
 /** When a member takes itself for damaged, and the healthy cases that come closest. */
 import { checkMark, markFile, writeMark } from "@copse/log";
+import { message } from "@copse/raft";
 import type { PeerFacts } from "@copse/replica";
 import type { SimulatedMember } from "@copse/testing/simulation";
 import { describe, expect, it } from "vitest";
@@ -150,4 +151,17 @@ it("an only voter waits briefly for added members, and then serves without them"
   expect([first.member!.isServing, first.member!.anonymousRead("/", "")]).toEqual([false, null]);
   await hub.advance(300);
   expect(first.member!.isServing).toBe(true);
+});
+
+it("an only voter doesn't stand while it hears a leader, whose configuration must be newer", async () => {
+  const hub = new TimedHub({ settings: { beginsAlone: true } });
+  const first = hub.ensemble.node("1");
+  await start(hub, first);
+  const member = first.member!;
+  const heartbeat = message("heartbeat", {}, 2, 1, member.order.term + 1);
+  member.order.receive("2", { kind: "raft", message: heartbeat, touched: [] });
+  await hub.advance(500);
+  expect(member.order.coordinates).toBe(false);
+  await hub.advance(3_000);
+  expect(member.order.coordinates).toBe(true);
 });

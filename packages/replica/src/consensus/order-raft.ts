@@ -343,6 +343,8 @@ export class RaftOrder implements Engine {
 
   get #isAlone(): boolean {
     const raft = this.#raft;
+    // A member that is added again may get a snapshot from when it was the only voter.
+    if (raft.lead !== nobody) return false;
     return raft.role === "follower" && isOnlyVoter(raft) && this.#host!.isWaiting?.() !== true;
   }
 
