@@ -118,6 +118,18 @@ describe("a single member that was stopped in order", () => {
     expect(await write(url, "later")).toBeGreaterThan(token);
   });
 
+  it("starts after the loss of its log and all snapshots is accepted", async () => {
+    const { data, url, words } = await single();
+    const hub = await started(words);
+    const token = await write(url, "lost");
+    await stop(hub);
+    for (const name of fs.readdirSync(data))
+      if (/\.(wal|snap)$/.test(name)) fs.rmSync(join(data, name));
+    expect((await copseOffline(...printed(await refusal(words), "recover"))).code).toBe(0);
+    const { exited } = await started(words);
+    expect(await Promise.race([write(url, "later"), exited])).toBeGreaterThan(token);
+  });
+
   it("locks its root again if the loss includes the first entry", async () => {
     const top = join(temporaryFolder("written"), "hub");
     await copseOffline("init", top, "--listen", await address());

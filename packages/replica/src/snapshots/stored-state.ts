@@ -147,7 +147,9 @@ export function writeState(
   done: (error: Error | null) => void,
 ): void {
   const store = new SnapshotStore(disk, [], null, directory, done);
-  const { index, term } = state.place;
+  const { term } = state.place;
+  // At index 0, a member would count as empty, and found its hub a second time.
+  const index = Math.max(state.place.index, foundingPlace.index);
   const configuration = { ...emptyConfiguration, voters };
   const pieces = statePieces(state);
   const nextPiece = (): string | null => pieces.next().value ?? null;
