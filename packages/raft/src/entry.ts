@@ -5,12 +5,16 @@
  * Invariant: two entries with the same index and term are equal, and so are all entries before them
  * (paper, section 5.3).
  *
- * Adapted from etcd-io/raft (Copyright The etcd Authors, Apache-2.0): see THIRD-PARTY-NOTICES.md.
+ * The types follow etcd-io/raft (Copyright The etcd Authors, Apache-2.0): see
+ * THIRD-PARTY-NOTICES.md.
  */
 
 /** A positive integer; 0 for no member. */
 export type MemberId = number;
 export const nobody: MemberId = 0;
+
+/** The empty list that all messages and Readys share. */
+export const none: readonly never[] = [];
 
 export type ChangeKind = "add-voter" | "add-learner" | "remove" | "update";
 
@@ -103,7 +107,7 @@ export interface SnapshotHead {
   readonly configuration: Configuration;
 }
 
-/** The size for all limits: that of the entry as a protocol buffer. */
+/** The size in an append or a Ready: that of the entry as a protocol buffer. */
 export function sizeOf(entry: Entry): number {
   const { length } = entry.payload;
   const payload = length === 0 && entry.kind === "normal" ? 0 : 1 + varintBytes(length) + length;
@@ -121,12 +125,24 @@ function varintBytes(value: number): number {
   return bytes;
 }
 
-export function limitSize(entries: readonly Entry[], bytesMax: number): readonly Entry[] {
-  if (entries.length < 2 || bytesMax === Number.POSITIVE_INFINITY) return entries;
-  let bytes = 0;
-  for (const [at, entry] of entries.entries()) {
-    bytes += sizeOf(entry);
-    if (at > 0 && bytes > bytesMax) return entries.slice(0, at);
+export function payloadBytes(proposals: readonly Proposal[]): number {
+  return proposals.reduce((sum, { payload }) => sum + payload.length, 0);
+}
+
+/** Where to end a slice so that it fits in `bytesMax`. Its first entry always fits. */
+export function endWithin(
+  entries: readonly Entry[],
+  start: number,
+  end: number,
+  bytesMax: number,
+): number {
+  for (let at = start, bytesLeft = bytesMax; at < end; at++) {
+    bytesLeft -= sizeOf(entries[at]!);
+    if (bytesLeft < 0) return Math.max(at, start + 1);
   }
-  return entries;
+  return end;
+}
+
+export function limitSize(entries: readonly Entry[], bytesMax: number): readonly Entry[] {
+  return entries.slice(0, endWithin(entries, 0, entries.length, bytesMax));
 }

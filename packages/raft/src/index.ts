@@ -1,18 +1,61 @@
-export type { RaftOptions, ReadState, Role, RoleName, StepResult } from "./core.ts";
-export * from "./entry.ts";
+export {
+  ascending,
+  jointWay,
+  leavesJoint,
+  MembershipError,
+  type VoteResult,
+} from "./electorate.ts";
+export {
+  type ChangeKind,
+  type Configuration,
+  type Entry,
+  type EntryKind,
+  emptyConfiguration,
+  type HardState,
+  limitSize,
+  type MemberChange,
+  type MemberId,
+  type MembershipChange,
+  nobody,
+  type Part,
+  Parts,
+  type Payload,
+  type Proposal,
+  partsOf,
+  payloadText,
+  type SnapshotHead,
+  sizeOf,
+  sizeOfAll,
+} from "./entry.ts";
+export type { Progress, ProgressState } from "./leading/peer-cursor.ts";
+/** `Acked` is the name of earlier releases. */
+export {
+  type AckedIndexOf,
+  type AckedIndexOf as Acked,
+  Changer,
+  committedBy,
+  configurationOf,
+  isJoint,
+  type JointVoters,
+  jointCommitted,
+  jointVoteResult,
+  type Members,
+  noMembers,
+  restoreMembers,
+  type Voters,
+  voteResult,
+  votersOf,
+} from "./members.ts";
 export {
   isLocal,
   isReply,
   type Message,
   type MessageKind,
   message,
+  type StepResult,
   transferContext,
 } from "./message.ts";
-export * from "./quorum/membership.ts";
-export { Progress, type ProgressState } from "./quorum/progress.ts";
-/** `Acked` is the name of earlier releases. */
-export type { AckedIndexOf as Acked } from "./quorum/quorum.ts";
-export * from "./quorum/quorum.ts";
-export { emptyStart, Raft, type RaftStart } from "./raft.ts";
+export { emptyStart, type RaftOptions, type RaftStart, type Window } from "./options.ts";
+export { Raft } from "./raft.ts";
 export type { RaftLog } from "./raft-log.ts";
-export type { Ready } from "./ready.ts";
+export type { ReadState, Ready, RoleName } from "./ready.ts";

@@ -2,9 +2,17 @@
  * Messages between members, and from a member's own host (paper, figure 2; dissertation, chapters 3
  * and 6). All have every field, and so one shape; 0, "" and null mean absent.
  *
- * Adapted from etcd-io/raft (Copyright The etcd Authors, Apache-2.0): see THIRD-PARTY-NOTICES.md.
+ * The types follow etcd-io/raft (Copyright The etcd Authors, Apache-2.0): see
+ * THIRD-PARTY-NOTICES.md.
  */
-import { type Entry, type MemberId, nobody, type Proposal, type SnapshotHead } from "./entry.ts";
+import {
+  type Entry,
+  type MemberId,
+  nobody,
+  none,
+  type Proposal,
+  type SnapshotHead,
+} from "./entry.ts";
 
 export type MessageKind =
   | "hup"
@@ -44,11 +52,12 @@ export interface Message {
   /** The index at which the logs may agree after a rejection. */
   readonly hint: number;
   readonly snapshot: SnapshotHead | null;
-  /** The id of a read, or "transfer" for a vote that a leader requested. */
+  /** The id of a read, the round of a heartbeat, or "transfer" for a vote in a hand-over. */
   readonly context: string;
 }
 
-const none: readonly never[] = [];
+/** dropped: no leader accepts the proposal now. */
+export type StepResult = "done" | "dropped";
 
 export function message(
   kind: MessageKind,
@@ -77,27 +86,20 @@ export function message(
 /** Marks a vote that the leader requested: voters then ignore that there is a leader. */
 export const transferContext = "transfer";
 
-const replies: readonly MessageKind[] = [
-  "append-reply",
-  "vote-reply",
-  "pre-vote-reply",
-  "heartbeat-reply",
-  "unreachable",
-  "snapshot-status",
-  "read-index-reply",
-];
-const local: readonly MessageKind[] = [
-  "hup",
-  "beat",
-  "unreachable",
-  "snapshot-status",
-  "check-quorum",
-];
-
-export function isReply(kind: MessageKind): boolean {
-  return replies.includes(kind);
+/** True for the kinds by which a member learns who leads its term. */
+export function isFromLeader(kind: MessageKind): boolean {
+  return kind === "append" || kind === "heartbeat" || kind === "snapshot";
 }
 
+export function isReply(kind: MessageKind): boolean {
+  return kind.endsWith("-reply") || isReport(kind);
+}
+
+/** True for the kinds that stand for calls of the host. No member sends or accepts them. */
 export function isLocal(kind: MessageKind): boolean {
-  return local.includes(kind);
+  return kind === "hup" || kind === "beat" || kind === "check-quorum" || isReport(kind);
+}
+
+function isReport(kind: MessageKind): boolean {
+  return kind === "unreachable" || kind === "snapshot-status";
 }

@@ -1,47 +1,39 @@
 /**
- * The entries since the last snapshot, in memory, and how far they are stored, committed and
- * applied.
+ * The entries after the last compacted one, in memory, and how far they are committed and handed to
+ * the host. The log doesn't know which entries are durable; each role tracks that for its own term.
  *
  * Invariants:
- * - applied ≤ applying ≤ committed ≤ last index.
- * - A committed entry is never replaced, and is removed only after it was applied or a snapshot has
- *   it.
- * - An entry that replaces another is stored again.
- *
- * Adapted from etcd-io/raft (Copyright The etcd Authors, Apache-2.0): see THIRD-PARTY-NOTICES.md.
+ * - applied ≤ applying ≤ committed ≤ last index, and the first three never fall.
+ * - A committed entry is never replaced (R3), and an entry that replaces another is stored again.
+ * - Indexes have no gaps.
  */
-import { type Entry, type SnapshotHead, sizeOf, sizeOfAll } from "./entry.ts";
+import { type Entry, endWithin, none, type SnapshotHead, sizeOf, sizeOfAll } from "./entry.ts";
+import { broken } from "./invariant.ts";
 
-const none: readonly Entry[] = [];
+type EntryId = Pick<Entry, "index" | "term">;
 
 export class RaftLog {
-  /** The last entry that was compacted. */
-  #base: { index: number; term: number };
-  #entries: Entry[];
-  /** The highest index that is durable or being stored. */
-  #handedOut: number;
-  /** A leader's snapshot that is not durable yet. */
-  #snapshot: SnapshotHead | null = null;
-  #isSnapshotHandedOut = false;
   committed: number;
+  /** The last entry that the host has been given to apply. */
   applying: number;
   applied: number;
-  #applyingBytes = 0;
-  readonly #applyingBytesMax: number;
-  #isApplyingPaused = false;
+  /** The entry before `#entries`. */
+  #base: EntryId;
+  #entries: Entry[];
+  /** The first entry that the host has not been given to store. */
+  #nextToStore: number;
+  /** The bytes that the host may still be given before it reports entries as applied. */
+  #applyCreditBytes: number;
+  /** A snapshot that has replaced the log and is not durable yet. */
+  #installing: SnapshotHead | null = null;
+  #snapshotToStore: SnapshotHead | null = null;
 
-  constructor(
-    base: { readonly index: number; readonly term: number },
-    entries: readonly Entry[],
-    applyingBytesMax: number,
-  ) {
-    this.#base = { index: base.index, term: base.term };
+  constructor(base: EntryId, entries: readonly Entry[], applyBytesMax: number) {
+    this.#base = base;
     this.#entries = [...entries];
-    this.#handedOut = this.lastIndex;
-    this.committed = base.index;
-    this.applying = base.index;
-    this.applied = base.index;
-    this.#applyingBytesMax = applyingBytesMax;
+    this.committed = this.applying = this.applied = base.index;
+    this.#nextToStore = this.lastIndex + 1;
+    this.#applyCreditBytes = applyBytesMax;
   }
 
   get firstIndex(): number {
@@ -53,162 +45,139 @@ export class RaftLog {
   }
 
   get lastTerm(): number {
-    return this.#entries[this.#entries.length - 1]?.term ?? this.#base.term;
+    return this.term(this.lastIndex)!;
   }
 
+  /** Returns null beyond the end, and before the last compacted entry. */
   term(index: number): number | null {
     if (index === this.#base.index) return this.#base.term;
-    if (index < this.#base.index || index > this.lastIndex) return null;
-    return this.#entries[index - this.firstIndex]!.term;
+    return this.#entries[index - this.firstIndex]?.term ?? null;
   }
 
   matches(term: number, index: number): boolean {
     return this.term(index) === term;
   }
 
-  slice(
-    from: number,
-    to: number = this.lastIndex + 1,
-    bytesMax: number = Number.POSITIVE_INFINITY,
-  ): readonly Entry[] {
-    const start = from - this.firstIndex;
-    const end = Math.min(to - this.firstIndex, this.#entries.length);
-    if (end - start < 2 || bytesMax === Number.POSITIVE_INFINITY)
-      return this.#entries.slice(start, end);
-    // Only the entries that fit are copied, so a long log is read in linear time.
-    let fitting = start + 1;
-    for (let bytes = sizeOf(this.#entries[start]!); fitting < end; fitting++) {
-      bytes += sizeOf(this.#entries[fitting]!);
-      if (bytes > bytesMax) break;
-    }
-    return this.#entries.slice(start, fitting);
+  /** True if a log that ends with that entry is at least as new as this log (paper, 5.4.1). */
+  isUpToDate(term: number, index: number): boolean {
+    return term === this.lastTerm ? index >= this.lastIndex : term > this.lastTerm;
   }
 
-  /** Adds entries, replaces conflicting ones, and returns the last index. */
+  /**
+   * The last entry at which this log may agree with a log that has `term` at `index`. Terms never
+   * fall along a log, so the other log has no higher term up to there, and our entries with a
+   * higher term need no probe. The result's term is 0 if that entry is compacted.
+   */
+  findConflict(index: number, term: number): EntryId {
+    for (let at = Math.min(index, this.lastIndex); ; at--) {
+      const own = this.term(at) ?? 0;
+      if (own <= term) return { index: at, term: own };
+    }
+  }
+
+  /** The entries from `from` and before `to` that fit in `bytesMax`. The first always fits. */
+  slice(from: number, to: number = this.lastIndex + 1, bytesMax?: number): readonly Entry[] {
+    if (from < this.firstIndex) broken(`entry ${from} is compacted`);
+    const start = from - this.firstIndex;
+    const end = Math.min(to - this.firstIndex, this.#entries.length);
+    return this.#entries.slice(
+      start,
+      bytesMax === undefined ? end : endWithin(this.#entries, start, end, bytesMax),
+    );
+  }
+
+  /**
+   * Adds entries, and returns the last index. Only an entry that differs removes the entries after
+   * it, because a late copy of an append must not take back what was acknowledged since (R2).
+   */
   append(entries: readonly Entry[]): number {
-    const first = entries[0];
-    if (first === undefined) return this.lastIndex;
-    if (first.index <= this.committed)
-      throw new Error(
-        `entry ${first.index} would replace what is committed up to ${this.committed}`,
-      );
-    if (first.index > this.lastIndex + 1)
-      throw new Error(`entry ${first.index} would leave a gap after ${this.lastIndex}`);
-    if (first.index <= this.lastIndex) this.#entries.length = first.index - this.firstIndex;
-    for (const entry of entries) this.#entries.push(entry);
-    this.#handedOut = Math.min(this.#handedOut, first.index - 1);
+    for (const entry of entries) {
+      const { index, term } = entry;
+      if (index <= this.lastIndex) {
+        if (this.matches(term, index)) continue;
+        if (index <= this.committed) broken(`entry ${index} would replace what is committed`);
+        this.#entries.length = index - this.firstIndex;
+        this.#nextToStore = Math.min(this.#nextToStore, index);
+      }
+      if (index !== this.lastIndex + 1) broken(`entry ${index} would leave a gap`);
+      this.#entries.push(entry);
+    }
     return this.lastIndex;
   }
 
-  /** @returns the last index sent, or null if the logs differ at (`term`, `index`) */
-  maybeAppend(
-    term: number,
-    index: number,
-    entries: readonly Entry[],
-    commit: number,
-  ): number | null {
-    if (!this.matches(term, index)) return null;
-    const conflict = entries.findIndex((entry) => !this.matches(entry.term, entry.index));
-    if (conflict >= 0) this.append(entries.slice(conflict));
-    const last = index + entries.length;
-    this.commitTo(Math.min(commit, last));
-    return last;
-  }
-
-  /** The highest entry at which the logs may agree. */
-  findConflict(index: number, term: number): { readonly index: number; readonly term: number } {
-    for (let at = index; at > 0; at--) {
-      const own = this.term(at);
-      if (own === null) return { index: at, term: 0 };
-      if (own <= term) return { index: at, term: own };
-    }
-    return { index: 0, term: 0 };
-  }
-
-  isUpToDate(term: number, index: number): boolean {
-    return term > this.lastTerm || (term === this.lastTerm && index >= this.lastIndex);
-  }
-
   commitTo(index: number): void {
-    if (index <= this.committed) return;
     if (index > this.lastIndex)
-      throw new Error(`commit ${index} is beyond the log's ${this.lastIndex}: was the log lost?`);
-    this.committed = index;
+      broken(`entry ${index} is committed, but this log ends at ${this.lastIndex}`);
+    this.committed = Math.max(this.committed, index);
   }
 
-  restore(snapshot: SnapshotHead): void {
-    this.#base = { index: snapshot.index, term: snapshot.term };
-    this.#entries = [];
-    this.#snapshot = snapshot;
-    this.#isSnapshotHandedOut = false;
-    this.#handedOut = snapshot.index;
-    this.committed = snapshot.index;
+  /** Commits up to that entry, if the log has it. Then it also has all entries before it (R2). */
+  commitMatching(term: number, index: number): void {
+    if (this.matches(term, index)) this.commitTo(index);
   }
 
+  /** Forgets the entries up to `index`. */
   compact(index: number): void {
-    if (index <= this.#base.index) return;
-    const term = this.term(index);
-    if (term === null || index > this.applied)
-      throw new Error(`can't compact to ${index}: applied is ${this.applied}`);
+    if (index < this.firstIndex) return;
+    if (index > this.applied) broken(`can't compact to ${index}, which is not applied`);
+    const base = { index, term: this.term(index)! };
     this.#entries = this.#entries.slice(index - this.#base.index);
-    this.#base = { index, term };
+    this.#base = base;
   }
 
+  /** Replaces the whole log. */
+  restore(snapshot: SnapshotHead): void {
+    this.#base = this.#installing = this.#snapshotToStore = snapshot;
+    this.#entries = [];
+    this.committed = this.applying = snapshot.index;
+    this.#nextToStore = snapshot.index + 1;
+  }
+
+  /** True from `restore` until that snapshot is durable. */
   get hasSnapshot(): boolean {
-    return this.#snapshot !== null;
+    return this.#installing !== null;
+  }
+
+  storedSnapshot(index: number): void {
+    if (this.#installing?.index !== index) return;
+    this.#installing = null;
+    this.appliedTo(index, 0);
   }
 
   get snapshotToStore(): SnapshotHead | null {
-    return this.#isSnapshotHandedOut ? null : this.#snapshot;
+    return this.#snapshotToStore;
   }
 
   get hasEntriesToStore(): boolean {
-    return this.#handedOut < this.lastIndex;
+    return this.#nextToStore <= this.lastIndex;
   }
 
   get entriesToStore(): readonly Entry[] {
-    return this.hasEntriesToStore ? this.slice(this.#handedOut + 1) : none;
+    return this.slice(this.#nextToStore);
   }
 
   get hasEntriesToApply(): boolean {
-    return !this.#isApplyingPaused && this.#snapshot === null && this.applying < this.committed;
+    if (this.applying === this.committed || this.hasSnapshot) return false;
+    if (this.applying === this.applied) return true;
+    return sizeOf(this.#entries[this.applying - this.#base.index]!) <= this.#applyCreditBytes;
   }
 
   get entriesToApply(): readonly Entry[] {
     if (!this.hasEntriesToApply) return none;
-    return this.slice(
-      this.applying + 1,
-      this.committed + 1,
-      this.#applyingBytesMax - this.#applyingBytes,
-    );
+    return this.slice(this.applying + 1, this.committed + 1, this.#applyCreditBytes);
   }
 
-  acceptStore(): void {
-    this.#handedOut = this.lastIndex;
-    if (this.#snapshot !== null) this.#isSnapshotHandedOut = true;
-  }
-
-  acceptApply(entries: readonly Entry[]): void {
-    const last = entries[entries.length - 1];
-    if (last === undefined) return;
-    this.applying = last.index;
-    this.#applyingBytes += sizeOfAll(entries);
-    this.#isApplyingPaused =
-      this.#applyingBytes >= this.#applyingBytesMax || last.index < this.committed;
-  }
-
-  storedSnapshot(index: number): void {
-    if (this.#snapshot?.index !== index) return;
-    this.#snapshot = null;
-    this.appliedTo(index, 0);
+  /** The host has been given all that there is to store, and these entries to apply. */
+  handOut(toApply: readonly Entry[]): void {
+    this.#snapshotToStore = null;
+    this.#nextToStore = this.lastIndex + 1;
+    this.applying += toApply.length;
+    this.#applyCreditBytes -= sizeOfAll(toApply);
   }
 
   appliedTo(index: number, bytes: number): void {
-    if (index > this.committed)
-      throw new Error(`applied ${index} is beyond what is committed, ${this.committed}`);
+    if (index > this.committed) broken(`entry ${index} is beyond what is committed`);
     this.applied = Math.max(this.applied, index);
-    this.applying = Math.max(this.applying, this.applied);
-    this.#applyingBytes = Math.max(0, this.#applyingBytes - bytes);
-    this.#isApplyingPaused = this.#applyingBytes >= this.#applyingBytesMax;
+    this.#applyCreditBytes += bytes;
   }
 }

@@ -1,130 +1,114 @@
 /**
- * Consensus: `step` a message, `tick` the clock, take a `ready`, and `advance` when it is done.
+ * One member of a Raft cluster, without clock, disk or network. The host gives it messages, ticks
+ * and requests, and takes the resulting work as Readys. SPEC.md has the rules R1 to R14.
  *
- * Follows the paper (Ongaro and Ousterhout, 2014) and the dissertation (Ongaro, 2014).
- * Invariants: SPEC.md.
+ * This file has the rules of terms (paper, 5.1) and every change of role:
  *
- * Adapted from etcd-io/raft (Copyright The etcd Authors, Apache-2.0): see THIRD-PARTY-NOTICES.md.
+ *   follower ─timeout→ pre-candidate ─majority→ candidate ─majority→ leader
+ *
+ * A higher term, a lost election or a lost majority leads back to follower.
+ *
+ * Invariant: a role never outlasts its term, and gets no message of an older term.
  */
-import { Core, type RaftOptions, type RoleName, type StepResult } from "./core.ts";
+import type { Electorate } from "./electorate.ts";
 import {
   type Configuration,
-  type Entry,
-  emptyConfiguration,
   type HardState,
   type MemberId,
   type MembershipChange,
   nobody,
   type Payload,
-  type Proposal,
   type SnapshotHead,
   sizeOfAll,
 } from "./entry.ts";
-import { isLocal, type Message, message, transferContext } from "./message.ts";
-import { Changer, type Members, restoreMembers } from "./quorum/membership.ts";
-import { RaftLog } from "./raft-log.ts";
-import { mustStore, type Ready } from "./ready.ts";
-import { hup } from "./roles/campaign.ts";
-import { candidate } from "./roles/candidate.ts";
-import { countOwnCopy } from "./roles/early-commit.ts";
-import { follower } from "./roles/follower.ts";
-import { leader } from "./roles/leader.ts";
-import { switchMembers } from "./roles/replication.ts";
-
-export interface RaftStart {
-  readonly hardState: HardState;
-  /** The last compacted entry; zeros for an empty log. */
-  readonly base: { readonly index: number; readonly term: number };
-  /** The snapshot's; later changes are applied again. */
-  readonly configuration: Configuration;
-  readonly entries: readonly Entry[];
-}
-
-export const emptyStart: RaftStart = {
-  hardState: { term: 0, vote: nobody, commit: 0 },
-  base: { index: 0, term: 0 },
-  configuration: emptyConfiguration,
-  entries: [],
-};
-
-type SoftState = NonNullable<Ready["soft"]>;
+import { broken } from "./invariant.ts";
+import { LocalState } from "./local-state.ts";
+import { idleProgress, type Members, viewOf } from "./members.ts";
+import {
+  isFromLeader,
+  isLocal,
+  isReply,
+  type Message,
+  type MessageKind,
+  message,
+  type StepResult,
+  transferContext,
+} from "./message.ts";
+import type { RaftOptions, RaftStart } from "./options.ts";
+import type { RaftLog } from "./raft-log.ts";
+import type { Ready, RoleName } from "./ready.ts";
+import { Readys } from "./readys.ts";
+import { CandidateRole } from "./roles/candidate.ts";
+import { answerCandidate, mayStand, refuseCandidate } from "./roles/election.ts";
+import { FollowerRole } from "./roles/follower.ts";
+import { LeaderRole } from "./roles/leader.ts";
+import type { CurrentRole } from "./roles/role.ts";
 
 export class Raft {
-  readonly #core: Core;
-  #lastSoft: SoftState;
-  #lastHard: HardState;
-  /** Readys whose sync has an effect, oldest first, and the messages to this member that follow. */
-  readonly #storing: { readonly ready: Ready; readonly own: readonly Message[] }[] = [];
-  #newest: Ready | null = null;
-  #number = 0;
-  /** True if nothing has happened since `hasReady` was false. */
+  readonly #local: LocalState;
+  readonly #readys: Readys;
+  #role: CurrentRole;
+  #view: { role: CurrentRole; electorate: Electorate; members: Members } | null = null;
+  #toAdvance: Ready | null = null;
   #isQuiet = false;
 
   constructor(options: RaftOptions, start: RaftStart) {
-    const log = new RaftLog(start.base, start.entries, options.applyBytesMax);
-    this.#core = new Core(options, log, {
-      follower,
-      candidate,
-      "pre-candidate": candidate,
-      leader,
-    });
-    const core = this.#core;
-    switchMembers(core, restoreMembers(start.configuration, log.lastIndex, options.window));
-    core.term = start.hardState.term;
-    core.vote = start.hardState.vote;
-    log.commitTo(start.hardState.commit);
-    core.becomeFollower(core.term, nobody);
-    this.#lastSoft = this.#soft;
-    this.#lastHard = this.hardState;
-  }
-
-  get #changing(): Core {
-    this.#isQuiet = false;
-    return this.#core;
+    this.#local = new LocalState(options, start);
+    this.#role = new FollowerRole(this.#local);
+    this.#readys = new Readys(this.#local, this.#role);
   }
 
   get id(): MemberId {
-    return this.#core.id;
+    return this.#local.id;
   }
 
   get role(): RoleName {
-    return this.#core.role;
+    return this.#role.name;
   }
 
   get term(): number {
-    return this.#core.term;
+    return this.#local.term;
+  }
+
+  get lead(): MemberId {
+    return this.#role.lead;
   }
 
   /** A voter campaigns at this point. A learner can't, and would remember its leader for ever. */
   get isLeaderSilent(): boolean {
-    const { role, lead, electionElapsed, electionTimeout } = this.#core;
-    return role === "follower" && lead !== nobody && electionElapsed >= electionTimeout;
-  }
-
-  get lead(): MemberId {
-    return this.#core.lead;
+    return this.lead !== nobody && this.#role.timer?.hasExpired === true;
   }
 
   /** The voter to which this leader is handing over, or nobody. */
   get transferee(): MemberId {
-    return this.#core.transferee;
+    return this.#leader?.successor ?? nobody;
   }
 
   get log(): RaftLog {
-    return this.#core.log;
-  }
-
-  get members(): Members {
-    return this.#core.members;
+    return this.#local.log;
   }
 
   get hardState(): HardState {
-    const { term, vote, log } = this.#core;
-    return { term, vote, commit: log.committed };
+    return this.#local.hardState;
   }
 
-  tick(): void {
-    this.#changing.tick();
+  /** The same object until the role or the configuration changes. */
+  get members(): Members {
+    const { id, log, electorate } = this.#local;
+    if (this.#view?.role !== this.#role || this.#view.electorate !== electorate) {
+      const members = viewOf(
+        electorate,
+        (member, isLearner) =>
+          this.#leader?.progressOf(member) ??
+          idleProgress(member === id ? log.lastIndex : 0, log.lastIndex + 1, isLearner),
+      );
+      this.#view = { role: this.#role, electorate, members };
+    }
+    return this.#view.members;
+  }
+
+  get #leader(): LeaderRole | null {
+    return this.#role.name === "leader" ? this.#role : null;
   }
 
   /**
@@ -133,54 +117,141 @@ export class Raft {
    */
   found(snapshot: SnapshotHead): void {
     if (this.log.lastIndex > 0) return;
-    this.#step(
-      message("snapshot", { to: this.id, term: Math.max(this.term, snapshot.term), snapshot }),
-    );
+    this.#isQuiet = false;
+    if (snapshot.term > this.term) this.#follow(snapshot.term);
+    this.#local.install(snapshot);
+  }
+
+  tick(): void {
+    const role = this.#role;
+    this.#isQuiet = false;
+    if (role.name !== "leader") {
+      role.timer.elapsedTicks++;
+      if (role.timer.hasExpired) this.campaign();
+    } else if (!role.tick()) this.#follow(this.term);
   }
 
   campaign(): void {
-    hup(this.#changing, this.#core.options.preVotes ? "pre-election" : "election");
+    this.#isQuiet = false;
+    this.#stand(this.#local.options.preVotes ? "pre-candidate" : "candidate");
+  }
+
+  /** Sets the timeout of the next election, for deterministic tests. */
+  setElectionTimeout(ticks: number): void {
+    if (this.#role.timer !== null) this.#role.timer.timeoutTicks = ticks;
   }
 
   propose(payload: Payload): StepResult {
-    return this.#propose({ kind: "normal", payload, change: null });
+    return this.#request("propose", { proposals: [{ kind: "normal", payload, change: null }] });
   }
 
   /** @param asSimple uses the older kind of entry, with a single change */
   proposeChange(change: MembershipChange, asSimple = false): StepResult {
-    return this.#propose({ kind: asSimple ? "simple-change" : "change", payload: "", change });
+    const kind = asSimple ? "simple-change" : "change";
+    return this.#request("propose", { proposals: [{ kind, payload: "", change }] });
   }
 
   /** Requests a read; a later Ready has its index. */
   read(context: string): void {
-    this.#changing.step(message("read-index", { context }));
+    this.#request("read-index", { context });
   }
 
   transferLeadership(to: MemberId): void {
-    this.#changing.step(message("transfer-leader", { from: to }));
+    this.#request("transfer-leader", { from: to });
   }
 
+  /** For a host that knows that the leader is gone. A follower then answers candidates at once. */
   forgetLeader(): void {
-    this.#changing.step(message("forget-leader"));
+    this.#request("forget-leader");
+  }
+
+  /** A role treats the requests of its own host like those that a peer has forwarded. */
+  #request(kind: MessageKind, fields?: Partial<Message>): StepResult {
+    this.#isQuiet = false;
+    return this.#role.receive(message(kind, fields, this.id));
   }
 
   reportUnreachable(member: MemberId): void {
-    this.#changing.step(message("unreachable", { from: member }));
+    this.#isQuiet = false;
+    this.#leader?.peer(member)?.disconnected();
   }
 
   reportSnapshot(member: MemberId, isTaken: boolean): void {
-    this.#changing.step(message("snapshot-status", { from: member, isRejected: !isTaken }));
+    this.#leader?.peer(member)?.snapshotEnded(isTaken);
   }
 
-  /** Sets the next election, for deterministic scripts. */
-  setElectionTimeout(ticks: number): void {
-    this.#core.electionTimeout = ticks;
-  }
-
-  /** Returns "unknown" if the sender is not a member; it gets an answer. */
+  /** Takes a peer's message. Returns "unknown" for a reply of a non-member, which it ignores. */
   step(received: Message): StepResult | "unknown" {
-    if (isLocal(received.kind)) throw new Error(`a ${received.kind} must come from the local host`);
-    return this.#core.isKnownSender(received) ? this.#step(received) : "unknown";
+    const { kind, from, term } = received;
+    if (isLocal(kind)) broken(`a ${kind} must come from the host, as a call`);
+    if (isReply(kind) && from !== this.id && !this.#local.electorate.has(from)) return "unknown";
+    this.#isQuiet = false;
+    if (term !== 0 && term < this.term) {
+      this.#answerOutdated(received);
+      return "done";
+    }
+    if (term > this.term) {
+      if (this.#isDisruptive(received)) return "done";
+      // A pre-vote and its grant name a term that nobody has begun.
+      const isTrial = kind === "pre-vote" || (kind === "pre-vote-reply" && !received.isRejected);
+      if (!isTrial) this.#follow(term);
+    }
+    return this.#receive(received);
+  }
+
+  #receive(received: Message): StepResult {
+    const { kind, term } = received;
+    if (kind === "vote" || kind === "pre-vote") {
+      if (answerCandidate(this.#local, this.lead, received)) this.#role.timer!.restart();
+    } else if (kind === "timeout-now") {
+      // The leader has asked for this election, so a pre-vote would protect nobody.
+      if (this.role === "follower") this.#stand("candidate", transferContext);
+    } else {
+      if (this.#role instanceof CandidateRole && isFromLeader(kind)) this.#follow(term);
+      const result = this.#role.receive(received);
+      this.#concludeElection();
+      return result;
+    }
+    return "done";
+  }
+
+  /**
+   * Under R6, this member's campaigns don't spread its term. So it tells an older leader directly,
+   * or it could never follow again, and an older pre-candidate, which could never get its vote.
+   */
+  #answerOutdated(received: Message): void {
+    const { checksQuorum, preVotes } = this.#local.options;
+    const { kind, from } = received;
+    if (kind === "pre-vote") refuseCandidate(this.#local, received);
+    else if ((kind === "append" || kind === "heartbeat") && (checksQuorum || preVotes))
+      this.#local.sendAfterStore("append-reply", from);
+  }
+
+  /** A member that is removed or cut off must not depose a working leader (dissertation, 4.2.3). */
+  #isDisruptive({ kind, context }: Message): boolean {
+    const { checksQuorum, electionTicks } = this.#local.options;
+    if ((kind !== "vote" && kind !== "pre-vote") || context === transferContext) return false;
+    const silentTicks = this.#role.timer?.elapsedTicks ?? 0;
+    return checksQuorum && this.lead !== nobody && silentTicks < electionTicks;
+  }
+
+  #follow(term: number): void {
+    this.#local.enterTerm(term);
+    this.#role = new FollowerRole(this.#local);
+  }
+
+  #stand(name: CandidateRole["name"], context?: string): void {
+    if (this.role !== "leader" && mayStand(this.#local))
+      this.#role = new CandidateRole(this.#local, name, context);
+  }
+
+  #concludeElection(): void {
+    if (!(this.#role instanceof CandidateRole)) return;
+    const { name, result } = this.#role;
+    if (result === "pending") return;
+    if (result === "lost") this.#follow(this.term);
+    else if (name === "pre-candidate") this.#stand("candidate");
+    else this.#role = new LeaderRole(this.#local);
   }
 
   /**
@@ -188,32 +259,25 @@ export class Raft {
    * @throws MembershipError
    */
   applyChange(change: MembershipChange): Configuration {
-    const { members, log, options } = this.#core;
-    return switchMembers(
-      this.#changing,
-      new Changer(members, log.lastIndex, options.window).change(change),
-    );
+    const local = this.#local;
+    this.#isQuiet = false;
+    local.electorate = local.electorate.after(change);
+    if (this.#role.name === "leader") {
+      if (!local.isVoter && local.options.stepsDownOnRemoval) this.#follow(this.term);
+      else this.#role.electorateChanged();
+    }
+    return local.electorate.configuration;
   }
 
-  /** True if there can't be a Ready, because nothing has happened since the last. */
+  /** True if there can't be a Ready, because nothing has happened since `hasReady` was false. */
   get isQuiet(): boolean {
     return this.#isQuiet;
   }
 
   get hasReady(): boolean {
-    if (this.#isQuiet) return false;
-    const { log, messages, afterStore, readStates } = this.#core;
-    const hasWork =
-      messages.length > 0 ||
-      afterStore.length > 0 ||
-      log.hasEntriesToStore ||
-      log.hasEntriesToApply ||
-      readStates.length > 0 ||
-      log.snapshotToStore !== null ||
-      !this.#isSameSoft ||
-      this.#changedHard !== null;
-    this.#isQuiet = !hasWork;
-    return hasWork;
+    this.#leader?.sendOwed();
+    this.#isQuiet = !this.#readys.hasWork(this.#role);
+    return !this.#isQuiet;
   }
 
   /**
@@ -221,150 +285,32 @@ export class Raft {
    * and `applied` report that separately, `advance` together.
    */
   ready(): Ready {
-    const core = this.#core;
-    const { log } = core;
-    const entries = log.entriesToStore;
-    const soft = this.#isSameSoft ? null : this.#soft;
-    const hardState = this.#changedHard;
-    const ready: Ready = {
-      number: ++this.#number,
-      soft,
-      hardState,
-      reads: core.readStates,
-      entries,
-      snapshot: log.snapshotToStore,
-      committed: log.entriesToApply,
-      messages: core.messages,
-      messagesAfterStore: core.afterStore.filter(({ to }) => to !== core.id && to !== nobody),
-      mustStore: mustStore(hardState ?? this.#lastHard, this.#lastHard, entries.length),
-    };
-    if (core.afterStore.length > 0 || ready.snapshot !== null)
-      this.#storing.push({ ready, own: core.afterStore.filter(({ to }) => to === core.id) });
-    if (soft !== null) this.#lastSoft = soft;
-    if (hardState !== null) this.#lastHard = hardState;
-    core.messages = [];
-    core.afterStore = [];
-    core.readStates = [];
-    log.acceptStore();
-    log.acceptApply(ready.committed);
-    this.#newest = ready;
-    return ready;
+    this.#leader?.sendOwed();
+    this.#toAdvance = this.#readys.take(this.#role);
+    return this.#toAdvance;
   }
 
+  /** The last Ready is durable and applied. */
   advance(): void {
-    const ready = this.#newest;
-    if (ready === null) throw new Error("no Ready is under way");
-    this.#newest = null;
+    const ready = this.#toAdvance ?? broken("no Ready is under way");
     this.persisted(ready.number);
     this.applied(ready);
+    this.#toAdvance = null;
   }
 
+  /** The Ready with this number is durable, and so are all before it. */
   persisted(number: number): void {
-    for (
-      let first = this.#storing[0];
-      first !== undefined && first.ready.number <= number;
-      first = this.#storing[0]
-    ) {
-      this.#storing.shift();
-      for (const own of first.own) this.#step(own);
-      for (const reply of first.ready.messagesAfterStore) countOwnCopy(this.#changing, reply);
-      if (first.ready.snapshot !== null)
-        this.#changing.log.storedSnapshot(first.ready.snapshot.index);
-    }
+    this.#isQuiet = false;
+    this.#readys.persisted(number, this.#role);
+    this.#concludeElection();
   }
 
   /** Must be called in order. */
   applied({ committed }: Ready): void {
-    const applied = committed[committed.length - 1];
-    if (applied === undefined) return;
-    const bytes = committed.reduce((sum, { payload }) => sum + payload.length, 0);
-    this.#core.uncommittedBytes = Math.max(0, this.#core.uncommittedBytes - bytes);
-    this.#markApplied(applied.index, sizeOfAll(committed));
-  }
-
-  #markApplied(index: number, bytes: number): void {
-    const core = this.#changing;
-    core.log.appliedTo(index, bytes);
-    if (core.members.autoLeave && index >= core.pendingChangeIndex && core.role === "leader") {
-      this.#propose({ kind: "change", payload: "", change: { transition: "auto", changes: [] } });
-    }
-  }
-
-  #propose(proposal: Proposal): StepResult {
-    return this.#changing.step(message("propose", { from: this.#core.id, proposals: [proposal] }));
-  }
-
-  get #soft(): SoftState {
-    return { lead: this.#core.lead, role: this.#core.role };
-  }
-
-  get #isSameSoft(): boolean {
-    return this.#core.lead === this.#lastSoft.lead && this.#core.role === this.#lastSoft.role;
-  }
-
-  get #changedHard(): HardState | null {
-    const { term, vote, log } = this.#core;
-    const { committed: commit } = log;
-    const last = this.#lastHard;
-    const isSame = term === last.term && vote === last.vote && commit === last.commit;
-    return isSame ? null : this.hardState;
-  }
-
-  /** Checks the term (paper, section 5.1), then votes, then calls the role. */
-  #step(received: Message): StepResult {
-    const core = this.#changing;
-    const { kind, term } = received;
-    if (term > core.term) {
-      const isVote = kind === "vote" || kind === "pre-vote";
-      const inLease =
-        core.options.checksQuorum &&
-        core.lead !== nobody &&
-        core.electionElapsed < core.options.electionTicks;
-      if (isVote && inLease && received.context !== transferContext) return "done";
-      const keepsTerm = kind === "pre-vote" || (kind === "pre-vote-reply" && !received.isRejected);
-      if (!keepsTerm) core.becomeFollower(term, nobody);
-    } else if (term !== 0 && term < core.term) {
-      this.#answerOlderTerm(received);
-      return "done";
-    }
-    if (kind !== "vote" && kind !== "pre-vote") return core.step(received);
-    this.#vote(received);
-    return "done";
-  }
-
-  /**
-   * Informs a member of an older term, which could otherwise be stuck (dissertation, section 9.6).
-   */
-  #answerOlderTerm({ kind, from }: Message): void {
-    const core = this.#core;
-    const { checksQuorum, preVotes } = core.options;
-    if ((checksQuorum || preVotes) && (kind === "heartbeat" || kind === "append"))
-      core.send("append-reply", from);
-    else if (kind === "pre-vote") core.send("pre-vote-reply", from, { isRejected: true });
-  }
-
-  /**
-   * A former voter sends its commit index: the candidate may lack the change that removed this
-   * vote, and could never win.
-   */
-  #commitIfNotVoter(): { readonly commit: number; readonly logTerm: number } | undefined {
-    const { id, log, members } = this.#core;
-    if (members.voters[0].has(id) || members.voters[1].has(id)) return undefined;
-    return { commit: log.committed, logTerm: log.term(log.committed) ?? 0 };
-  }
-
-  #vote({ kind, from, term, index, logTerm }: Message): void {
-    const core = this.#core;
-    const reply = kind === "vote" ? "vote-reply" : "pre-vote-reply";
-    const isFree =
-      core.vote === from ||
-      (core.vote === nobody && core.lead === nobody) ||
-      (kind === "pre-vote" && term > core.term);
-    if (!isFree || !core.log.isUpToDate(logTerm, index))
-      return core.send(reply, from, { isRejected: true, ...this.#commitIfNotVoter() });
-    core.send(reply, from, { term });
-    if (kind !== "vote") return;
-    core.electionElapsed = 0;
-    core.vote = from;
+    if (committed.length === 0) return;
+    this.#isQuiet = false;
+    this.log.appliedTo(committed.at(-1)!.index, sizeOfAll(committed));
+    this.#leader?.applied(committed);
+    this.#concludeElection();
   }
 }

@@ -5,6 +5,7 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { MembershipError } from "../src/electorate.ts";
 import {
   type Configuration,
   type Entry,
@@ -13,7 +14,6 @@ import {
   type SnapshotHead,
 } from "../src/entry.ts";
 import type { Message } from "../src/message.ts";
-import { MembershipError } from "../src/quorum/membership.ts";
 import { Raft } from "../src/raft.ts";
 
 interface Disk {

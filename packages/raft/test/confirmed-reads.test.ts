@@ -2,7 +2,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { message } from "../src/message.ts";
-import { ReadIndex } from "../src/quorum/read-index.ts";
 import { brief, changeOf, follower, Hosted, newLeader, settledLeader, upTo } from "./hosted.ts";
 
 const contextsOf = ({ reads }: Hosted): string[] => reads.map(({ context }) => context);
@@ -16,14 +15,18 @@ describe("[R9] a read", () => {
       const steps = fc.array(fc.option(reply, { freq: 4 }), { maxLength: 30, size: "max" });
       const property = fc.property(steps, (steps) => {
         const leader = settledLeader({ voters: upTo(count), learners: [learner] });
-        /** For each read, the voters that have answered its heartbeat. */
+        /** For each read, the voters that have answered its heartbeat or a later one. */
         const answers: Set<number>[] = [];
+        const rounds: string[] = [];
         for (const step of [null, ...steps]) {
-          if (step === null) leader.read(String(answers.push(new Set([1]))));
-          else {
+          if (step === null) {
+            leader.read(String(answers.push(new Set([1]))));
+            rounds.push(leader.round);
+          } else {
             const at = step.to % answers.length;
-            if (step.from !== learner) answers[at]!.add(step.from);
-            leader.hear("heartbeat-reply", step.from, { context: String(at + 1) });
+            if (step.from !== learner)
+              for (const set of answers.slice(0, at + 1)) set.add(step.from);
+            leader.echo(step.from, rounds[at]);
           }
           const confirmed = answers.findLastIndex(({ size }) => size > count / 2) + 1;
           expect(contextsOf(leader).join()).toBe(upTo(confirmed).join());
@@ -37,7 +40,7 @@ describe("[R9] a read", () => {
     const leader = settledLeader({ voters: [1], outgoing: [1, 2, 3] });
     leader.read("a");
     expect(leader.reads).toEqual([]);
-    leader.hear("heartbeat-reply", 2, { context: "a" });
+    leader.echo(2);
     expect(contextsOf(leader)).toEqual(["a"]);
   });
 
@@ -46,7 +49,7 @@ describe("[R9] a read", () => {
     leader.raft.applyChange(changeOf("remove", 1));
     leader.read("a");
     expect(leader.reads).toEqual([]);
-    leader.hear("heartbeat-reply", 2, { context: "a" });
+    leader.echo(2);
     expect(contextsOf(leader)).toEqual(["a"]);
   });
 
@@ -54,11 +57,12 @@ describe("[R9] a read", () => {
     const leader = newLeader({ terms: [1] });
     leader.read("a");
     leader.hear("append-reply", 2, { index: 2 });
-    leader.hear("heartbeat-reply", 2, { context: "a" });
+    leader.tick();
+    leader.echo(2);
     expect(leader.reads).toEqual([]);
     for (const _ of upTo(2)) {
       leader.acknowledge(2);
-      leader.hear("heartbeat-reply", 2, { context: "a" });
+      leader.echo(2);
       leader.propose();
     }
     expect(leader.reads).toEqual([{ index: 3, context: "a" }]);
@@ -77,11 +81,12 @@ describe("[R9] a read", () => {
   it("that arrives twice keeps its index and its acknowledgements", () => {
     const leader = settledLeader({ voters: upTo(5) });
     leader.read("a");
-    leader.hear("heartbeat-reply", 2, { context: "a" });
+    leader.echo(2);
     leader.propose();
     leader.acknowledge(2, 3);
+    const first = leader.round;
     leader.read("a");
-    leader.hear("heartbeat-reply", 3, { context: "a" });
+    leader.echo(3, first);
     expect(leader.reads).toEqual([{ index: 2, context: "a" }]);
   });
 
@@ -98,7 +103,7 @@ describe("[R9] a read", () => {
     const [asking, leader] = [follower({ term: 2 }), settledLeader()];
     expect(asking.read("a")).toMatchObject([{ kind: "read-index", from: 1, to: 2, context: "a" }]);
     leader.hear("read-index", 3, { context: "a" });
-    expect(leader.hear("heartbeat-reply", 2, { context: "a" })).toMatchObject([
+    expect(leader.echo(2)).toMatchObject([
       { kind: "read-index-reply", to: 3, index: 2, context: "a" },
     ]);
     asking.hear("read-index-reply", 2, { index: 2, context: "a" });
@@ -109,7 +114,7 @@ describe("[R9] a read", () => {
   it("that comes back to its member, which has become the leader, is answered there", () => {
     const leader = settledLeader();
     leader.hear("read-index", 1, { context: "a" });
-    expect(leader.hear("heartbeat-reply", 2, { context: "a" })).toEqual([]);
+    expect(leader.echo(2)).toEqual([]);
     expect(contextsOf(leader)).toEqual(["a"]);
   });
 
@@ -117,15 +122,20 @@ describe("[R9] a read", () => {
     const leader = settledLeader({ options: { offersTo: () => true } });
     leader.propose();
     leader.read("a");
-    leader.hear("heartbeat-reply", 2, { context: "a" });
+    leader.echo(2);
     expect([leader.raft.log.committed, leader.reads]).toEqual([2, [{ index: 3, context: "a" }]]);
   });
 });
 
 it("[R9] the confirmation of an unknown read releases no other", () => {
-  const reads = new ReadIndex();
-  reads.add(message("read-index", { context: "a" }), 2, 1);
-  expect([reads.release("unknown"), reads.newest]).toEqual([[], "a"]);
+  const leader = settledLeader();
+  leader.read("a");
+  // A released leader's context, a round of an earlier term, and rounds that have not begun.
+  for (const context of ["a", "1.boot.1", "1#1", "2#2", "2#x"]) leader.echo(2, context);
+  leader.hear("heartbeat-reply", 2, { term: 1, context: leader.round });
+  expect(leader.reads).toEqual([]);
+  leader.echo(2);
+  expect(contextsOf(leader)).toEqual(["a"]);
 });
 
 it("with lease reads, a leader asks nobody, and its followers don't forget it", () => {

@@ -220,7 +220,7 @@ describe("the log", () => {
     log.storedSnapshot(3);
     expect(() => log.append([entryAt(3, 2)])).toThrow("would replace what is committed");
     expect(() => log.append([entryAt(6, 2)])).toThrow("would leave a gap");
-    expect(() => log.commitTo(5)).toThrow("was the log lost?");
+    expect(() => log.commitTo(5)).toThrow("this log ends at 4");
     expect(() => log.compact(3)).toThrow("can't compact to 3");
     expect(() => log.appliedTo(4, 0)).toThrow("beyond what is committed");
     expect(() => raft.advance()).toThrow("no Ready is under way");

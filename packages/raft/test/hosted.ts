@@ -48,6 +48,8 @@ export function brief(messages: readonly Message[]): string[] {
 export class Hosted {
   readonly raft: Raft;
   readonly reads: ReadState[] = [];
+  /** The context of the newest heartbeat that it has sent. */
+  round = "";
 
   constructor({
     terms = [],
@@ -83,6 +85,7 @@ export class Hosted {
       this.reads.push(...ready.reads);
       for (const { change } of ready.committed) if (change !== null) this.raft.applyChange(change);
     }
+    this.round = sent.findLast(({ kind }) => kind === "heartbeat")?.context ?? this.round;
     return sent;
   }
 
@@ -107,6 +110,11 @@ export class Hosted {
   read(context: string): Message[] {
     this.raft.read(context);
     return this.settle();
+  }
+
+  /** That member answers a heartbeat, by default the newest. */
+  echo(from: number, context: string = this.round): Message[] {
+    return this.hear("heartbeat-reply", from, { context });
   }
 
   /** Each of these members acknowledges the whole log. */

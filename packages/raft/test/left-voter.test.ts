@@ -1,8 +1,8 @@
 /** A voter that does not know yet that it is the only one. */
 import { describe, expect, it } from "vitest";
 import { type Entry, emptyConfiguration } from "../src/entry.ts";
+import { Raft, type RaftStart } from "../src/index.ts";
 import type { Message } from "../src/message.ts";
-import { Raft, type RaftStart } from "../src/raft.ts";
 import { options } from "./options.ts";
 
 const base = { index: 1, term: 1 };

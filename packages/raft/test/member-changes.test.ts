@@ -45,11 +45,11 @@ describe("[R7] a change", () => {
   });
 
   it.each<[Partial<Configuration>, MembershipChange, string]>([
-    [{ voters: [1] }, changeOf("remove", 1), "removed all voters"],
-    [{ voters: [] }, explicit, "can't make a zero-voter config joint"],
-    [{}, leave, "can't leave a non-joint config"],
-    [joint, explicit, "config is already joint"],
-    [joint, changeOf("remove", 2), "can't apply simple config change in joint config"],
+    [{ voters: [1] }, changeOf("remove", 1), "the change would leave no voter"],
+    [{ voters: [] }, explicit, "the first voter must be added alone"],
+    [{}, leave, "there is no joint configuration to end"],
+    [joint, explicit, "the joint configuration must end first"],
+    [joint, changeOf("remove", 2), "the joint configuration must end first"],
   ])("of %j by %j is refused: %s", (from, change, message) => {
     expect(() => changed(from, change)).toThrow(
       expect.objectContaining({ name: "MembershipError", message }),

@@ -1,4 +1,4 @@
-import type { RaftOptions } from "../src/core.ts";
+import type { RaftOptions } from "../src/index.ts";
 
 export const options = {
   electionTicks: 10,

@@ -1,50 +1,59 @@
 /** The invariants of a leader's view of one follower, whatever that follower answers. */
-import fc from "fast-check";
 import { expect, it } from "vitest";
-import { Inflights } from "../src/quorum/inflights.ts";
-import { Progress } from "../src/quorum/progress.ts";
-import { Hosted } from "./hosted.ts";
+import { brief, Hosted, settledLeader, upTo } from "./hosted.ts";
 
-/** It has acknowledged entry 5, and entries up to 9 are on their way with this commit index. */
-function replicating(sentCommit: number): Progress {
-  const inflights = new Inflights(9, 0);
-  const progress = new Progress({ match: 5, next: 6, isLearner: false, isActive: true, inflights });
-  progress.becomeReplicate();
-  progress.sent(4, 0);
-  return Object.assign(progress, { sentCommit });
+/** Member 3 has acknowledged entry 5. Entries up to 9 and their commit are on their way to it. */
+function replicating(): Hosted {
+  const leader = settledLeader({ options: { appendBytesMax: 1 } });
+  for (const _ of upTo(7)) leader.propose();
+  leader.hear("append-reply", 3, { index: 5 });
+  leader.acknowledge(2);
+  return leader;
 }
 
+const reject = (leader: Hosted, index: number, hint = 0): string[] =>
+  brief(leader.hear("append-reply", 3, { isRejected: true, index, hint }));
+
 it("a step back stays above the acknowledged entries, and forgets commits that may be lost", () => {
-  const stepsBack: ((progress: Progress) => unknown)[] = [
-    (progress) => progress.becomeProbe(),
-    (progress) => progress.decrease(8, 0),
-    (progress) => Object.assign(progress, { state: "probe" }).decrease(9, 0),
+  const stepsBack: ((leader: Hosted) => unknown)[] = [
+    (leader) => leader.raft.reportUnreachable(3),
+    (leader) => reject(leader, 8),
+    (leader) => [reject(leader, 9, 8), reject(leader, 8)],
   ];
-  const property = fc.property(fc.nat(9), fc.constantFrom(...stepsBack), (sentCommit, stepBack) => {
-    const progress = replicating(sentCommit);
-    stepBack(progress);
-    expect([progress.next, progress.sentCommit]).toEqual([6, Math.min(sentCommit, 5)]);
-  });
-  fc.assert(property);
+  for (const stepBack of stepsBack) {
+    const leader = replicating();
+    stepBack(leader);
+    leader.settle();
+    expect(leader.raft.members.progress.get(3)).toMatchObject({ state: "probe", next: 6 });
+    expect(leader.acknowledge(3)).toMatchObject([{ to: 3, index: 9, commit: 9 }]);
+  }
 });
 
 it("an answer that was known changes nothing", () => {
-  const progress = replicating(0);
-  progress.becomeSnapshot(20);
-  expect([progress.update(5), progress.decrease(9, 0), progress.next]).toEqual([false, false, 21]);
+  const leader = replicating();
+  leader.raft.log.compact(9);
+  expect(reject(leader, 8)).toEqual(["snapshot 3"]);
+  expect(leader.hear("append-reply", 3, { index: 5 })).toEqual([]);
+  expect(reject(leader, 9)).toEqual([]);
+  expect(leader.raft.members.progress.get(3)).toMatchObject({
+    state: "snapshot",
+    match: 5,
+    isPaused: true,
+  });
 });
 
 it("a commit is worth a message only if the follower has more entries than it may commit", () => {
-  expect([8, 9].map((sentCommit) => replicating(sentCommit).canBumpCommit(12))).toEqual([
-    true,
-    false,
-  ]);
+  const leader = settledLeader({ options: { window: { countMax: 1, bytesMax: 0 } } });
+  leader.propose();
+  expect(brief(leader.acknowledge(2))).toEqual(["append 2 after 3:", "append 3 after 3:"]);
+  leader.propose();
+  expect(brief(leader.acknowledge(2))).toEqual(["append 2 after 4:"]);
 });
 
 it("[R11] a full window takes no append", () => {
-  const inflights = new Inflights(1, 0);
-  inflights.add(1, 0);
-  expect(() => inflights.add(2, 0)).toThrow("the window is full");
+  const leader = settledLeader({ options: { window: { countMax: 1, bytesMax: 0 } } });
+  expect(leader.propose()).toHaveLength(2);
+  expect(leader.propose()).toEqual([]);
 });
 
 it("a member knows its own log, and at first no other", () => {

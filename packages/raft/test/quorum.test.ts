@@ -4,14 +4,17 @@ import { describe, expect, it } from "vitest";
 import type { MemberChange } from "../src/entry.ts";
 import {
   Changer,
+  committedBy,
   configurationOf,
   isJoint,
+  jointCommitted,
+  jointVoteResult,
   type Members,
   MembershipError,
   noMembers,
   restoreMembers,
-} from "../src/quorum/membership.ts";
-import { committedBy, jointCommitted, jointVoteResult, voteResult } from "../src/quorum/quorum.ts";
+  voteResult,
+} from "../src/index.ts";
 
 const ids = fc.uniqueArray(fc.integer({ min: 1, max: 7 }), { maxLength: 7 });
 const window = { countMax: 10, bytesMax: 0 };

@@ -56,12 +56,12 @@ describe("a read", () => {
       .flatMap((ready) => ready.messages)
       .filter(({ kind }) => kind === "heartbeat");
     expect(heartbeats.map(({ to, context }) => [to, context])).toEqual([
-      [2, "early"],
-      [3, "early"],
+      [2, "2#1"],
+      [3, "2#1"],
     ]);
     raft.step(message("heartbeat-reply", { from: 3, to: 1, term: 2, context: "" }));
     expect(reads(drain(raft))).toEqual([]);
-    raft.step(message("heartbeat-reply", { from: 3, to: 1, term: 2, context: "early" }));
+    raft.step(message("heartbeat-reply", { from: 3, to: 1, term: 2, context: "2#1" }));
     expect(reads(drain(raft))).toEqual([{ index: 2, context: "early" }]);
   });
 
@@ -74,7 +74,7 @@ describe("a read", () => {
     raft.step(message("append-reply", { from: 2, to: 1, term: 2, index: 3 }));
     raft.read("b");
     drain(raft);
-    raft.step(message("heartbeat-reply", { from: 2, to: 1, term: 2, context: "b" }));
+    raft.step(message("heartbeat-reply", { from: 2, to: 1, term: 2, context: "2#2" }));
     expect(reads(drain(raft))).toEqual([
       { index: 2, context: "a" },
       { index: 3, context: "b" },

@@ -117,10 +117,10 @@ describe("[R11] a leader", () => {
 
   it("uses no room of the window for the notice of a commit", () => {
     const leader = settledLeader({ options: { window: { countMax: 2, bytesMax: 0 } } });
-    expect(leader.raft.members.progress.get(3)!.inflights.count).toBe(0);
     leader.propose();
-    leader.acknowledge(2);
-    expect(leader.raft.members.progress.get(3)!.inflights.count).toBe(1);
+    expect(to3(leader.acknowledge(2))).toEqual(["append 3 after 3:"]);
+    expect(to3(leader.propose())).toEqual(["append 3 after 3: 4"]);
+    expect(to3(leader.propose())).toEqual([]);
   });
 
   it("sends one probe for each answer until the logs agree", () => {
@@ -234,8 +234,9 @@ describe("[R8] a snapshot", () => {
     const leader = newLeader();
     leader.acknowledge(2);
     leader.raft.log.compact(2);
-    leader.raft.members.progress.get(3)!.isFlowPaused = false;
     expect(to3(leader.propose())).toEqual([]);
+    leader.raft.transferLeadership(3);
+    expect(to3(leader.settle())).toEqual([]);
     expect(to3(leader.hear("heartbeat-reply", 3))).toEqual(["snapshot 3"]);
   });
 

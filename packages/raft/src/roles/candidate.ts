@@ -1,51 +1,66 @@
 /**
- * A candidate or pre-candidate: counts the answers to its requests for votes (paper, section 5.2;
- * dissertation, section 9.6). It follows as soon as it hears a leader of its term.
+ * One round of asking for votes (paper, 5.2). A pre-candidate only asks whether it would get them
+ * in the next term, so a member that can't win disturbs nobody (R6; dissertation, 9.6).
  *
- * Invariant: only the first answer of each member counts.
- *
- * Adapted from etcd-io/raft (Copyright The etcd Authors, Apache-2.0): see THIRD-PARTY-NOTICES.md.
+ * Invariant: a candidate wins only after its disk has answered (R1). Otherwise it could lead,
+ * crash, forget the term, and win that term again with another log. A pre-candidate waits too,
+ * because it could not win while its disk hangs.
  */
-import type { Core, Role, StepResult } from "../core.ts";
-import { nobody } from "../entry.ts";
-import type { Message } from "../message.ts";
-import { startCampaign } from "./campaign.ts";
-import { acceptFromLeader, tickElection } from "./follower.ts";
-import { broadcastAppend } from "./replication.ts";
+import type { VoteResult } from "../electorate.ts";
+import { type MemberId, nobody } from "../entry.ts";
+import type { LocalState } from "../local-state.ts";
+import type { Message, StepResult } from "../message.ts";
+import { ElectionTimer, mayStand } from "./election.ts";
 
-export const candidate: Role = { step, tick: tickElection };
+export class CandidateRole {
+  readonly name: "pre-candidate" | "candidate";
+  readonly lead: MemberId = nobody;
+  readonly timer: ElectionTimer;
+  /** A candidate writes no entries. */
+  readonly written: number = 0;
+  readonly #local: LocalState;
+  /** The term that this member wants to lead. */
+  readonly #term: number;
+  readonly #answers: Map<MemberId, boolean> = new Map();
 
-function step(core: Core, received: Message): StepResult {
-  switch (received.kind) {
-    case "propose":
-      return "dropped";
-    case "append":
-    case "heartbeat":
-    case "snapshot":
-      core.becomeFollower(received.term, received.from);
-      acceptFromLeader(core, received);
-      return "done";
-    case "vote-reply":
-      if (core.role === "candidate") count(core, received);
-      return "done";
-    case "pre-vote-reply":
-      if (core.role === "pre-candidate") count(core, received);
-      return "done";
-    default:
-      return "done";
+  constructor(local: LocalState, name: CandidateRole["name"], context = "") {
+    const { id, log, electorate } = local;
+    this.name = name;
+    this.timer = new ElectionTimer(local.options);
+    this.#local = local;
+    this.#term = local.term + 1;
+    if (name === "candidate") {
+      local.enterTerm(this.#term);
+      local.vote = id;
+    }
+    const request = { term: this.#term, index: log.lastIndex, logTerm: log.lastTerm, context };
+    for (const member of electorate.members)
+      if (member !== id && electorate.isVoter(member)) local.send(this.#question, member, request);
   }
-}
 
-function count(core: Core, { from, isRejected, commit, logTerm }: Message): void {
-  // If both have the entry that one has committed, all before it is equal, too (R2).
-  if (isRejected && core.log.term(commit) === logTerm) core.log.commitTo(commit);
-  const result = core.countVote(from, !isRejected);
-  // A refusal may have shown it the commit of its own removal.
-  if (result === "lost" || !core.isPromotable) return core.becomeFollower(core.term, nobody);
-  // Its own vote proves that the term is durable. Otherwise it could crash, win the same term
-  // again, and give other entries the same places. A member whose disk hangs can't win either.
-  if (result !== "won" || !core.votes.has(core.id)) return;
-  if (core.role === "pre-candidate") return startCampaign(core, "election");
-  core.becomeLeader();
-  broadcastAppend(core);
+  get #question(): "vote" | "pre-vote" {
+    return this.name === "candidate" ? "vote" : "pre-vote";
+  }
+
+  /** A refusal can bring a change of members, so the right to stand is checked again. */
+  get result(): VoteResult {
+    const local = this.#local;
+    const result = local.isVoter ? local.electorate.resultOf(this.#answers) : "lost";
+    const mayWin = this.#answers.has(local.id) && mayStand(local);
+    return result === "won" && !mayWin ? "pending" : result;
+  }
+
+  receive({ kind, from, term, isRejected, commit, logTerm }: Message): StepResult {
+    if (kind === `${this.#question}-reply`) {
+      if (isRejected) this.#local.log.commitMatching(logTerm, commit);
+      // A late grant of a pre-vote may be for the term that has begun since.
+      const isCurrent = isRejected || term === this.#term;
+      if (isCurrent && !this.#answers.has(from)) this.#answers.set(from, !isRejected);
+    }
+    return kind === "propose" ? "dropped" : "done";
+  }
+
+  synced(): void {
+    this.#answers.set(this.#local.id, true);
+  }
 }

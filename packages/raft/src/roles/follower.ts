@@ -1,104 +1,113 @@
 /**
- * A follower: accepts its leader's entries, and campaigns if it hears no leader (paper, sections
- * 5.1 to 5.3).
+ * A follower copies the log of its term's leader (paper, 5.3), and passes requests on to it.
  *
- * Invariant: it accepts entries only after an entry on which both logs agree, and an append never
- * commits beyond its own last entry.
- *
- * Adapted from etcd-io/raft (Copyright The etcd Authors, Apache-2.0): see THIRD-PARTY-NOTICES.md.
+ * Invariants:
+ * - It commits only entries that it knows to equal the leader's. Its log may go on beyond them with
+ *   entries of a deposed leader.
+ * - It lasts no longer than one term, so no offer and no sync counts in a later term (R13).
  */
-import type { Core, Role, StepResult } from "../core.ts";
-import { nobody, type SnapshotHead } from "../entry.ts";
-import type { Message } from "../message.ts";
-import { restoreMembers } from "../quorum/membership.ts";
-import { hup } from "./campaign.ts";
-import { receiveOffer } from "./early-commit.ts";
-import { switchMembers } from "./replication.ts";
+import { Electorate } from "../electorate.ts";
+import { type MemberId, nobody, type SnapshotHead } from "../entry.ts";
+import type { LocalState } from "../local-state.ts";
+import { isFromLeader, type Message, type StepResult } from "../message.ts";
+import { ElectionTimer } from "./election.ts";
 
-export const follower: Role = { step, tick: tickElection };
+export class FollowerRole {
+  readonly name = "follower" as const;
+  lead: MemberId = nobody;
+  readonly timer: ElectionTimer;
+  /** Up to this index, appends have shown that the log equals the leader's. */
+  written = 0;
+  /** The part of `written` that is durable. */
+  #synced = 0;
+  #offer = 0;
+  readonly #local: LocalState;
 
-export function tickElection(core: Core): void {
-  core.electionElapsed++;
-  if (!core.isPromotable || core.electionElapsed < core.electionTimeout) return;
-  core.electionElapsed = 0;
-  hup(core, core.options.preVotes ? "pre-election" : "election");
-}
-
-function step(core: Core, received: Message): StepResult {
-  switch (received.kind) {
-    case "propose":
-      if (core.lead === nobody) return "dropped";
-      core.forward(received, core.lead);
-      return "done";
-    case "append":
-    case "heartbeat":
-    case "snapshot":
-      core.electionElapsed = 0;
-      core.lead = received.from;
-      acceptFromLeader(core, received);
-      return "done";
-    case "commit-offer":
-      receiveOffer(core, received);
-      return "done";
-    case "transfer-leader":
-      if (core.lead !== nobody) core.forward({ ...received, term: core.term }, core.lead);
-      return "done";
-    case "forget-leader":
-      // With lease reads, the leader relies on its followers' memory.
-      if (core.options.reads !== "lease") core.lead = nobody;
-      return "done";
-    case "timeout-now":
-      // The leader requested this election: no pre-vote is needed.
-      hup(core, "transfer");
-      return "done";
-    case "read-index":
-      if (core.lead !== nobody) core.forward(received, core.lead);
-      return "done";
-    case "read-index-reply":
-      core.readStates.push({ index: received.index, context: received.context });
-      return "done";
-    default:
-      return "done";
+  constructor(local: LocalState) {
+    this.#local = local;
+    this.timer = new ElectionTimer(local.options);
   }
-}
 
-export function acceptFromLeader(core: Core, received: Message): void {
-  if (received.kind === "append") acceptAppend(core, received);
-  else if (received.kind === "snapshot") acceptSnapshot(core, received);
-  else {
-    core.log.commitTo(received.commit);
-    core.send("heartbeat-reply", received.from, { context: received.context });
+  receive(received: Message): StepResult {
+    const local = this.#local;
+    const { kind, from, index, context } = received;
+    if (isFromLeader(kind)) {
+      this.lead = from;
+      this.timer.restart();
+    }
+    switch (kind) {
+      case "append":
+        local.sendAfterStore("append-reply", from, this.#append(received));
+        break;
+      case "snapshot":
+        if (received.snapshot !== null) this.#catchUp(received.snapshot);
+        local.sendAfterStore("append-reply", from, { index: local.log.committed });
+        break;
+      case "heartbeat":
+        local.log.commitTo(received.commit);
+        local.send("heartbeat-reply", from, { context });
+        break;
+      case "commit-offer":
+        this.#offer = Math.max(this.#offer, index);
+        this.#commitOffered();
+        break;
+      case "read-index-reply":
+        local.reads.push({ index, context });
+        break;
+      case "forget-leader":
+        // A lease rests on the promise to ignore candidates for a whole timeout.
+        if (local.options.reads !== "lease") this.lead = nobody;
+        break;
+      case "propose":
+      case "read-index":
+      case "transfer-leader":
+        return this.#forward(received);
+    }
+    return "done";
   }
-}
 
-function acceptAppend(core: Core, { from, index, logTerm, entries, commit }: Message): void {
-  const { log } = core;
-  if (index < log.committed) return core.send("append-reply", from, { index: log.committed });
-  const last = log.maybeAppend(logTerm, index, entries, commit);
-  if (last !== null) return core.send("append-reply", from, { index: last });
-  // The hint saves the leader a probe for each entry of an unknown term.
-  const hint = log.findConflict(Math.min(index, log.lastIndex), logTerm);
-  core.send("append-reply", from, {
-    index,
-    isRejected: true,
-    hint: hint.index,
-    logTerm: hint.term,
-  });
-}
+  synced(index: number): void {
+    this.#synced = index;
+    this.#commitOffered();
+  }
 
-function acceptSnapshot(core: Core, { from, snapshot }: Message): void {
-  if (snapshot !== null) restore(core, snapshot);
-  core.send("append-reply", from, { index: core.log.committed });
-}
+  /** Takes entries only after an entry that both logs have (R2), and returns the reply. */
+  #append({ index, logTerm, entries, commit }: Message): Partial<Message> {
+    const { log } = this.#local;
+    // That entry may be compacted, but the leader has all that is committed (R3).
+    if (index < log.committed) return { index: log.committed };
+    if (!log.matches(logTerm, index)) {
+      const hint = log.findConflict(index, logTerm);
+      return { isRejected: true, index, hint: hint.index, logTerm: hint.term };
+    }
+    const end = index + entries.length;
+    log.append(entries);
+    log.commitTo(Math.min(commit, end));
+    this.written = Math.max(this.written, end);
+    return { index: end };
+  }
 
-/** Ignores a snapshot that is old or not for this member. */
-function restore(core: Core, snapshot: SnapshotHead): void {
-  const { log, id, options } = core;
-  const { index, term, configuration } = snapshot;
-  if (index <= log.committed) return;
-  const known = [...configuration.voters, ...configuration.learners, ...configuration.outgoing];
-  if (!known.includes(id)) return;
-  if (log.matches(term, index)) return log.commitTo(index);
-  log.restore(snapshot);
-  switchMembers(core, restoreMembers(configuration, log.lastIndex, options.window));
+  /**
+   * A log that has the snapshot's last entry stays, because the leader may have counted the entries
+   * after it (R8).
+   */
+  #catchUp(snapshot: SnapshotHead): void {
+    const { id, log } = this.#local;
+    if (!new Electorate(snapshot.configuration).has(id)) return;
+    log.commitMatching(snapshot.term, snapshot.index);
+    if (snapshot.index > log.committed) this.#local.install(snapshot);
+  }
+
+  /** This disk completes the majority that the offer has counted (R13). */
+  #commitOffered(): void {
+    this.#local.log.commitMatching(this.#local.term, Math.min(this.#offer, this.#synced));
+  }
+
+  /** Any leader may serve a proposal or a read, but a hand-over is meant for this term's leader. */
+  #forward({ kind, from, proposals, context }: Message): StepResult {
+    if (this.lead === nobody) return kind === "propose" ? "dropped" : "done";
+    const term = kind === "transfer-leader" ? this.#local.term : 0;
+    this.#local.send(kind, this.lead, { from, term, proposals, context });
+    return "done";
+  }
 }

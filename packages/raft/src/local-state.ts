@@ -1,0 +1,65 @@
+/**
+ * What a member has in every role: its term, vote, log and electorate (paper, figure 2), and the
+ * output that waits for the next Ready. It doesn't know the member's role.
+ *
+ * Invariants:
+ * - The term never falls, and only a new term clears the vote (R1, R5).
+ * - A message that promises something about the disk leaves through `sendAfterStore` (R5).
+ */
+import { Electorate } from "./electorate.ts";
+import { type HardState, type MemberId, nobody, type SnapshotHead } from "./entry.ts";
+import { broken } from "./invariant.ts";
+import { type Message, type MessageKind, message } from "./message.ts";
+import type { RaftOptions, RaftStart } from "./options.ts";
+import { RaftLog } from "./raft-log.ts";
+import type { ReadState } from "./ready.ts";
+
+export class LocalState {
+  readonly id: MemberId;
+  readonly options: RaftOptions;
+  readonly log: RaftLog;
+  term: number;
+  vote: MemberId;
+  /** Follows the changes that are applied, not those that are only in the log. */
+  electorate: Electorate;
+  messages: Message[] = [];
+  messagesAfterStore: Message[] = [];
+  reads: ReadState[] = [];
+
+  constructor(options: RaftOptions, { hardState, base, configuration, entries }: RaftStart) {
+    this.id = options.id;
+    this.options = options;
+    this.log = new RaftLog(base, entries, options.applyBytesMax);
+    this.log.commitTo(hardState.commit);
+    this.term = hardState.term;
+    this.vote = hardState.vote;
+    this.electorate = new Electorate(configuration);
+  }
+
+  get hardState(): HardState {
+    return { term: this.term, vote: this.vote, commit: this.log.committed };
+  }
+
+  get isVoter(): boolean {
+    return this.electorate.isVoter(this.id);
+  }
+
+  enterTerm(term: number): void {
+    if (term < this.term) broken(`the term would fall from ${this.term} to ${term}`);
+    if (term > this.term) this.vote = nobody;
+    this.term = term;
+  }
+
+  install(snapshot: SnapshotHead): void {
+    this.log.restore(snapshot);
+    this.electorate = new Electorate(snapshot.configuration);
+  }
+
+  send(kind: MessageKind, to: MemberId, fields?: Partial<Message>): void {
+    this.messages.push(message(kind, fields, this.id, to, this.term));
+  }
+
+  sendAfterStore(kind: MessageKind, to: MemberId, fields?: Partial<Message>): void {
+    this.messagesAfterStore.push(message(kind, fields, this.id, to, this.term));
+  }
+}
