@@ -6,7 +6,7 @@
 /** @typedef {{ sources: readonly string[], tests: readonly string[] }} Target */
 
 /** It needs `../shared/oracles`, and the survivors must be the same on every machine. */
-export const ignoredTests = ["packages/raft/test/etcd-scripts.test.ts"];
+export const ignoredTests = ["packages/raft/test/etcd-data.test.ts"];
 
 /** @type {readonly Target[]} */
 export const targets = [

@@ -13,6 +13,11 @@ interface Difference {
 const differences: Readonly<Record<"types" | "surface" | "guide", readonly Difference[]>> = {
   types: [
     {
+      of: ["2fcb366", "632986d", "df677e91"],
+      why: "it described functions over the inner state of the core that was adapted from etcd",
+      lines: ["@copse/raft exports Role"],
+    },
+    {
       of: ["1b29ff18", "ccf28274"],
       why: "only the command and the inspector import it, and the diagnosis has notes about budgets",
       lines: ["recipes/internal Problem.kind"],

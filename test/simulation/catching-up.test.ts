@@ -8,7 +8,8 @@ it.each(["whole", "damaged"])("a member catches up if the leader's snapshot is %
   const [away] = hub.followers;
   const copse = await hub.connect(leader);
   ensemble.crash(away);
-  for (const path of ["/a", "/b", "/c"]) await hub.until(copse.create(path, "x".repeat(510_000)));
+  // More than a leader keeps in memory for a follower that is away.
+  for (let at = 0; at < 9; at++) await hub.until(copse.create(`/${at}`, "x".repeat(510_000)));
   leader.member!.openSnapshot((file, _zxid, close) => {
     if (how === "damaged") leader.disk.truncate(file, 1_000);
     close();

@@ -27,7 +27,6 @@ export {
   sizeOf,
   sizeOfAll,
 } from "./entry.ts";
-export type { Progress, ProgressState } from "./leading/peer-cursor.ts";
 /** `Acked` is the name of earlier releases. */
 export {
   type AckedIndexOf,
@@ -41,6 +40,8 @@ export {
   jointVoteResult,
   type Members,
   noMembers,
+  Progress,
+  type ProgressState,
   restoreMembers,
   type Voters,
   voteResult,

@@ -10,13 +10,32 @@ import {
   type MemberId,
   type MembershipChange,
 } from "./entry.ts";
-import type { Progress } from "./leading/peer-cursor.ts";
 import type { Window } from "./options.ts";
 
 export type Voters = ReadonlySet<MemberId>;
 /** Voters of the new and, while it is joint, of the old configuration. */
 export type JointVoters = readonly [Voters, Voters];
 export type AckedIndexOf = (member: MemberId) => number | undefined;
+
+export type ProgressState = "probe" | "replicate" | "snapshot";
+
+/** What is known about a member. A leader shows its cursors instead, which have these fields. */
+export class Progress {
+  readonly state: ProgressState = "probe";
+  /** The member's durable log equals the leader's up to this index. */
+  readonly match: number = 0;
+  /** The first entry of the next append. */
+  readonly next: number = 1;
+  /** True if the member has answered since the leader last checked its contact (R6). */
+  readonly isActive: boolean = false;
+  readonly isLearner: boolean = false;
+  /** True if the member has no credit for more entries. */
+  readonly isPaused: boolean = false;
+
+  constructor(known: Partial<Progress>) {
+    Object.assign(this, known);
+  }
+}
 
 export interface Members {
   readonly voters: JointVoters;
@@ -41,15 +60,12 @@ export function viewOf(
   };
 }
 
-/** The progress of a member to which nothing is being sent. */
-export function idleProgress(match: number, next: number, isLearner: boolean): Progress {
-  return { state: "probe", match, next, isLearner, isActive: false, isPaused: false };
+function newProgress(lastIndex: number, isLearner: boolean): Progress {
+  return new Progress({ next: Math.max(lastIndex, 1), isLearner });
 }
 
 export function restoreMembers(from: Configuration, lastIndex: number, _window?: Window): Members {
-  return viewOf(new Electorate(from), (_, isLearner) =>
-    idleProgress(0, Math.max(lastIndex, 1), isLearner),
-  );
+  return viewOf(new Electorate(from), (_, isLearner) => newProgress(lastIndex, isLearner));
 }
 
 export const noMembers: Members = restoreMembers(emptyConfiguration, 0);
@@ -100,8 +116,8 @@ export class Changer {
     this.#electorate = new Electorate(configurationOf(members));
     this.#progressOf = (member, isLearner) => {
       const { state, match, next, isActive, isPaused } =
-        members.progress.get(member) ?? idleProgress(0, Math.max(lastIndex, 1), isLearner);
-      return { state, match, next, isActive, isPaused, isLearner };
+        members.progress.get(member) ?? newProgress(lastIndex, isLearner);
+      return new Progress({ state, match, next, isActive, isPaused, isLearner });
     };
   }
 

@@ -23,7 +23,7 @@ import {
 } from "./entry.ts";
 import { broken } from "./invariant.ts";
 import { LocalState } from "./local-state.ts";
-import { idleProgress, type Members, viewOf } from "./members.ts";
+import { type Members, Progress, viewOf } from "./members.ts";
 import {
   isFromLeader,
   isLocal,
@@ -100,7 +100,11 @@ export class Raft {
         electorate,
         (member, isLearner) =>
           this.#leader?.progressOf(member) ??
-          idleProgress(member === id ? log.lastIndex : 0, log.lastIndex + 1, isLearner),
+          new Progress({
+            match: member === id ? log.lastIndex : 0,
+            next: log.lastIndex + 1,
+            isLearner,
+          }),
       );
       this.#view = { role: this.#role, electorate, members };
     }

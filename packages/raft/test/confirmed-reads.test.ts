@@ -1,6 +1,7 @@
 /** Which acknowledgements confirm a read, and how it travels between follower and leader. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { waitingReadsMax } from "../src/leading/read-rounds.ts";
 import { message } from "../src/message.ts";
 import { brief, changeOf, follower, Hosted, newLeader, settledLeader, upTo } from "./hosted.ts";
 
@@ -116,6 +117,32 @@ describe("[R9] a read", () => {
     leader.hear("read-index", 1, { context: "a" });
     expect(leader.echo(2)).toEqual([]);
     expect(contextsOf(leader)).toEqual(["a"]);
+  });
+
+  it("that is repeated after its answer is not confirmed by a copy of the old reply", () => {
+    const leader = settledLeader();
+    leader.read("a");
+    const old = leader.round;
+    leader.echo(2);
+    leader.read("a");
+    leader.echo(2, old);
+    expect(contextsOf(leader)).toEqual(["a"]);
+  });
+
+  it("shares one round with the reads of its turn, which goes only to voters", () => {
+    const leader = settledLeader({ learners: [4] });
+    leader.raft.read("a");
+    expect(brief(leader.read("b"))).toEqual(["heartbeat 2", "heartbeat 3"]);
+    leader.echo(2);
+    expect(contextsOf(leader)).toEqual(["a", "b"]);
+  });
+
+  it("is dropped if too many are waiting", () => {
+    const leader = settledLeader();
+    for (const _ of upTo(waitingReadsMax)) leader.raft.read("fits");
+    leader.read("too many");
+    leader.echo(2);
+    expect(leader.reads.length).toBe(waitingReadsMax);
   });
 
   it("[R14] has the highest index that was offered", () => {

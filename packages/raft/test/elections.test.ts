@@ -121,6 +121,26 @@ describe("[R1] a candidate", () => {
     expect([candidate.raft.role, candidate.raft.term]).toEqual(["candidate", 2]);
   });
 
+  it("counts no pre-vote that was granted for an earlier campaign's term", () => {
+    const candidate = campaigning({ term: 2, options: careful });
+    candidate.hear("pre-vote-reply", 2, { term: 2 });
+    expect(candidate.raft.role).toBe("pre-candidate");
+  });
+
+  it("[R6] raises no term while its disk hangs", () => {
+    const { raft } = new Hosted({ options: careful });
+    raft.campaign();
+    raft.ready();
+    for (const from of [2, 3]) raft.step(message("pre-vote-reply", {}, from, 1, 2));
+    expect(raft.term).toBe(1);
+    raft.advance();
+    expect(raft.term).toBe(2);
+  });
+
+  it("ignores a late hand-over", () => {
+    expect(campaigning().hear("timeout-now", 2)).toEqual([]);
+  });
+
   it("asks with its newest entry, and announces its victory at once", () => {
     const candidate = new Hosted({ terms: [1, 2], learners: [4] });
     const asked = { kind: "vote", term: 3, index: 3, logTerm: 2, context: "" };

@@ -124,6 +124,19 @@ describe("[R7] a leader", () => {
     expect(brief(member.hear("heartbeat", 2, { commit: 2 }))).toEqual(["heartbeat-reply 2"]);
   });
 
+  it("proposes that end after a hand-over has failed, even if the next begins at once", () => {
+    const leader = settledLeader();
+    leader.raft.proposeChange(changeOf("add-learner", 4, 5));
+    leader.raft.transferLeadership(3);
+    leader.settle();
+    leader.acknowledge(2);
+    leader.tick(9);
+    expect(leader.raft.log.lastIndex).toBe(3);
+    leader.raft.tick();
+    leader.raft.transferLeadership(3);
+    expect(leader.raft.log.slice(4)).toMatchObject([{ change: leave }]);
+  });
+
   it("probes a new member at once, and disturbs no other", () => {
     const leader = settledLeader();
     leader.raft.applyChange(changeOf("add-voter", 4));

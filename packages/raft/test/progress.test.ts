@@ -60,3 +60,23 @@ it("a member knows its own log, and at first no other", () => {
   const { progress } = new Hosted({ terms: [1, 1] }).raft.members;
   expect([...progress.values()].map(({ match }) => match)).toEqual([3, 0, 0]);
 });
+
+it("repeated and reordered rejections of a window cause one probe", () => {
+  const leader = replicating();
+  expect([8, 6, 9, 8, 7, 6].flatMap((index) => reject(leader, index, 5))).toEqual([
+    "append 3 after 5: 6",
+  ]);
+});
+
+it("the proposals of one turn share an append", () => {
+  const leader = settledLeader();
+  leader.raft.propose("a");
+  expect(brief(leader.propose())).toEqual(["append 2 after 2: 3,4", "append 3 after 2: 3,4"]);
+});
+
+it("an acknowledgement beyond the leader's log counts for nothing", () => {
+  const leader = settledLeader();
+  leader.hear("append-reply", 2, { index: 3 });
+  leader.propose();
+  expect(leader.raft.log.committed).toBe(2);
+});

@@ -10,23 +10,8 @@
  */
 import { type Entry, type MemberId, none, payloadBytes } from "../entry.ts";
 import type { LocalState } from "../local-state.ts";
+import type { Progress, ProgressState } from "../members.ts";
 import type { Message } from "../message.ts";
-
-export type ProgressState = "probe" | "replicate" | "snapshot";
-
-/** What a leader knows about a member. */
-export interface Progress {
-  readonly state: ProgressState;
-  /** The member's durable log equals the leader's up to this index. */
-  readonly match: number;
-  /** The first entry of the next append. */
-  readonly next: number;
-  /** True if the member has answered since the leader last checked its contact (R6). */
-  readonly isActive: boolean;
-  readonly isLearner: boolean;
-  /** True if the member has no credit for more entries. */
-  readonly isPaused: boolean;
-}
 
 interface UnansweredAppend {
   readonly lastIndex: number;

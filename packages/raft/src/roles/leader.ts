@@ -16,7 +16,7 @@ import {
   type Proposal,
   payloadBytes,
 } from "../entry.ts";
-import { PeerCursor, type Progress } from "../leading/peer-cursor.ts";
+import { PeerCursor } from "../leading/peer-cursor.ts";
 import { ReadRounds } from "../leading/read-rounds.ts";
 import type { LocalState } from "../local-state.ts";
 import type { Message, StepResult } from "../message.ts";
@@ -71,7 +71,7 @@ export class LeaderRole {
   }
 
   /** For a member of the electorate. */
-  progressOf(member: MemberId): Progress {
+  progressOf(member: MemberId): PeerCursor {
     return member === this.lead ? this.#own : this.#peers.get(member)!;
   }
 
