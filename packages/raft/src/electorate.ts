@@ -70,7 +70,7 @@ export class Electorate {
       outgoing: ascending(outgoing),
       learners: ascending(learners),
       learnersNext: ascending(learnersNext),
-      autoLeave,
+      autoLeave: autoLeave && outgoing.length > 0,
     };
     this.members = ascending(new Set([...voters, ...outgoing, ...learners]));
   }

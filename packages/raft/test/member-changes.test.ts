@@ -137,6 +137,11 @@ describe("[R7] a leader", () => {
     expect(leader.raft.log.slice(4)).toMatchObject([{ change: leave }]);
   });
 
+  it("ignores `autoLeave` in a configuration that is not joint", () => {
+    expect(new Hosted({ autoLeave: true }).raft.members.autoLeave).toBe(false);
+    expect(settledLeader({ autoLeave: true }).raft.log.lastIndex).toBe(2);
+  });
+
   it("probes a new member at once, and disturbs no other", () => {
     const leader = settledLeader();
     leader.raft.applyChange(changeOf("add-voter", 4));
