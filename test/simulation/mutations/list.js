@@ -24,9 +24,9 @@ export const mutations = [
     isRare: true,
     patches: [
       {
-        file: `${raft}/core.ts`,
-        from: 'kind === "append-reply" || kind === "vote-reply" || kind === "pre-vote-reply"',
-        to: 'kind === "append-reply" || (kind === "vote-reply" && to === this.id) || kind === "pre-vote-reply"',
+        file: `${raft}/roles/election.ts`,
+        from: "local.sendAfterStore(replyKind(request), from, { term });",
+        to: 'local[kind === "vote" ? "send" : "sendAfterStore"](replyKind(request), from, { term });',
       },
     ],
   },
@@ -36,9 +36,9 @@ export const mutations = [
     violates: /^S4:/,
     patches: [
       {
-        file: `${raft}/core.ts`,
-        from: 'kind === "append-reply" || kind === "vote-reply" || kind === "pre-vote-reply"',
-        to: '(kind === "append-reply" && to === this.id) || kind === "vote-reply" || kind === "pre-vote-reply"',
+        file: `${raft}/roles/follower.ts`,
+        from: 'local.sendAfterStore("append-reply", from, this.#append',
+        to: 'local.send("append-reply", from, this.#append',
       },
     ],
   },
@@ -48,9 +48,9 @@ export const mutations = [
     violates: /^(S3|S4|S5):/,
     patches: [
       {
-        file: `${raft}/quorum/quorum.ts`,
-        from: "indexes[voters.size - (Math.floor(voters.size / 2) + 1)]!",
-        to: "indexes[voters.size - Math.max(1, Math.floor(voters.size / 2))]!",
+        file: `${raft}/electorate.ts`,
+        from: "2 * count > voters.length",
+        to: "count >= Math.floor(voters.length / 2)",
       },
     ],
   },
@@ -61,9 +61,9 @@ export const mutations = [
     foundBy: "packages/raft/test/commit.test.ts",
     patches: [
       {
-        file: `${raft}/core.ts`,
-        from: "if (index <= this.log.committed || this.log.term(index) !== this.term) return false;",
-        to: "if (index <= this.log.committed) return false;",
+        file: `${raft}/roles/leader.ts`,
+        from: "log.commitMatching(term, electorate",
+        to: "log.commitTo(electorate",
       },
     ],
   },
@@ -73,21 +73,21 @@ export const mutations = [
     violates: /^(S3|S6):/,
     patches: [
       {
-        file: `${raft}/raft-log.ts`,
-        from: "if (!this.matches(term, index)) return null;\n    const conflict",
-        to: "if (index > this.lastIndex) return null;\n    const conflict",
+        file: `${raft}/roles/follower.ts`,
+        from: "if (!log.matches(logTerm, index))",
+        to: "if (index > log.lastIndex)",
       },
     ],
   },
   {
     name: "M6",
     what: "an append that matches cuts what is after it",
-    violates: /^S[345]:|is beyond the log's/,
+    violates: /^S[345]:|but this log ends at/,
     patches: [
       {
         file: `${raft}/raft-log.ts`,
-        from: "if (conflict >= 0) this.append(entries.slice(conflict));",
-        to: "if (conflict >= 0) this.append(entries.slice(conflict));\n    else if (entries.length > 0 && entries[0]!.index > this.committed) this.append(entries);",
+        from: "if (this.matches(term, index)) continue;",
+        to: "",
       },
     ],
   },
@@ -98,9 +98,9 @@ export const mutations = [
     isRare: true,
     patches: [
       {
-        file: `${raft}/raft.ts`,
-        from: "if (!isFree || !core.log.isUpToDate(logTerm, index))",
-        to: "if (!isFree)",
+        file: `${raft}/roles/election.ts`,
+        from: "|| !local.log.isUpToDate(logTerm, index)",
+        to: "",
       },
     ],
   },
@@ -112,8 +112,8 @@ export const mutations = [
     patches: [
       {
         file: `${raft}/raft.ts`,
-        from: "if (!keepsTerm) core.becomeFollower(",
-        to: 'if (!keepsTerm && kind !== "append-reply" && kind !== "heartbeat-reply" && kind !== "vote-reply") core.becomeFollower(',
+        from: "if (!isTrial)",
+        to: 'if (!isTrial && (!isReply(kind) || kind === "pre-vote-reply"))',
       },
     ],
   },
@@ -124,8 +124,8 @@ export const mutations = [
     patches: [
       {
         file: `${raft}/raft-log.ts`,
-        from: "this.applying < this.committed;",
-        to: "this.applying < this.lastIndex;",
+        from: "this.applying === this.committed ||",
+        to: "this.applying >= this.lastIndex ||",
       },
       {
         file: `${raft}/raft-log.ts`,
@@ -134,8 +134,8 @@ export const mutations = [
       },
       {
         file: `${raft}/raft-log.ts`,
-        from: "if (index > this.committed) throw new Error(`applied",
-        to: "if (index > this.lastIndex) throw new Error(`applied",
+        from: "if (index > this.committed) broken(",
+        to: "if (index > this.lastIndex) broken(",
       },
     ],
   },
@@ -145,9 +145,9 @@ export const mutations = [
     violates: /^S9:/,
     patches: [
       {
-        file: `${raft}/roles/leader.ts`,
-        from: 'if (isAlone || core.options.reads === "lease") return',
-        to: 'if (isAlone || core.options.reads !== "lease") return',
+        file: `${raft}/leading/read-rounds.ts`,
+        from: 'local.options.reads === "lease"',
+        to: "true",
       },
     ],
   },
@@ -158,8 +158,13 @@ export const mutations = [
     patches: [
       {
         file: `${raft}/roles/leader.ts`,
-        from: "if (core.log.term(core.log.committed) !== core.term) {\n    core.waitingReads.push(request);\n    return;\n  }\n",
-        to: "",
+        from: "this.#local.log.committed >= this.#firstIndex",
+        to: "true",
+      },
+      {
+        file: `${raft}/roles/leader.ts`,
+        from: "Math.max(this.#firstIndex,",
+        to: "Math.max(",
       },
     ],
   },
@@ -171,28 +176,18 @@ export const mutations = [
     patches: [
       {
         file: `${raft}/roles/leader.ts`,
-        from: "if (core.pendingChangeIndex > core.log.applied) return false;\n  return core.isJoint === leavesJoint(change);",
-        to: "return core.isJoint === leavesJoint(change) || change.changes.length > 0;",
+        from: "return !this.#isChangePending && leavesJoint(change) === electorate.isJoint;",
+        to: "return true;",
       },
       {
-        file: `${raft}/quorum/membership.ts`,
-        from: 'if (isJoint(this.#members)) throw new MembershipError("config is already joint");',
+        file: `${raft}/electorate.ts`,
+        from: 'throw new MembershipError("a change of more than one voter must be joint");',
+        to: ";",
+      },
+      {
+        file: `${raft}/electorate.ts`,
+        from: "&& change.changes.length <= 1",
         to: "",
-      },
-      {
-        file: `${raft}/quorum/membership.ts`,
-        from: 'if (isJoint(this.#members)) throw new MembershipError("can\'t apply simple config change in joint config");',
-        to: "",
-      },
-      {
-        file: `${raft}/quorum/membership.ts`,
-        from: 'if (differing > 1) throw new MembershipError("more than one voter changed without entering joint config");',
-        to: "if (differing > 9) return draft.finish();",
-      },
-      {
-        file: `${raft}/quorum/membership.ts`,
-        from: 'return transition === "auto" && changes.length <= 1 ? null : { autoLeave: transition !== "explicit" };',
-        to: 'return transition === "auto" ? null : { autoLeave: true };',
       },
       {
         file: `${tree}/operations/reconfigure.ts`,
@@ -215,13 +210,13 @@ export const mutations = [
     patches: [
       {
         file: `${raft}/raft-log.ts`,
-        from: "this.#base = { index: snapshot.index, term: snapshot.term };\n    this.#entries = [];",
-        to: "this.#entries = this.#entries.filter(({ index }) => index > snapshot.index);\n    this.#base = { index: snapshot.index, term: snapshot.term };",
+        from: "this.#entries = [];",
+        to: "this.#entries = this.#entries.filter(({ index }) => index > snapshot.index);",
       },
       {
         file: `${raft}/raft-log.ts`,
-        from: "this.#handedOut = snapshot.index;",
-        to: "this.#handedOut = this.lastIndex;",
+        from: "this.#nextToStore = snapshot.index + 1;",
+        to: "this.#nextToStore = this.lastIndex + 1;",
       },
     ],
   },
@@ -380,9 +375,9 @@ export const mutations = [
     among: [1, 4],
     patches: [
       {
-        file: `${raft}/roles/follower.ts`,
-        from: 'core.options.preVotes ? "pre-election" : "election"',
-        to: '"election"',
+        file: `${raft}/raft.ts`,
+        from: 'this.#local.options.preVotes ? "pre-candidate" : "candidate"',
+        to: '"candidate"',
       },
     ],
   },

@@ -10,13 +10,13 @@ export const offerMutations = [
     patches: [
       {
         file: `${raft}/roles/leader.ts`,
-        from: 'if (!core.append(kept)) return "dropped";',
-        to: 'if (!core.append(kept)) return "dropped"; sendOffers(core, core.log.lastIndex);',
+        from: "this.#areOffersDue ? this.#offerFor(peer) : 0",
+        to: "this.#offerFor(peer)",
       },
       {
-        file: `${raft}/roles/early-commit.ts`,
-        from: "member === voter ? synced",
-        to: "member === voter || member === core.id ? synced",
+        file: `${raft}/roles/leader.ts`,
+        from: "this.#matchOf(voter === id ? this.lead : voter)",
+        to: "voter === id || voter === this.lead ? log.lastIndex : this.#matchOf(voter)",
       },
     ],
   },
@@ -25,7 +25,18 @@ export const offerMutations = [
     what: "a follower uses an offer in a later term",
     violates: /^S4:/,
     runs: "runOffers",
-    patches: [{ file: `${raft}/core.ts`, from: "this.receivedOffer = 0;", to: "" }],
+    patches: [
+      {
+        file: `${raft}/roles/follower.ts`,
+        from: "this.#offer = Math.max(",
+        to: "this.#local.offer = this.#offer = Math.max(",
+      },
+      {
+        file: `${raft}/roles/follower.ts`,
+        from: "this.#local = local;",
+        to: "this.#local = local; this.#offer = local.offer ?? 0;",
+      },
+    ],
   },
   {
     name: "O3",
@@ -34,9 +45,9 @@ export const offerMutations = [
     runs: "runOffers",
     patches: [
       {
-        file: `${raft}/roles/early-commit.ts`,
-        from: "Math.max(core.log.committed, core.sentOffer)",
-        to: "core.log.committed",
+        file: `${raft}/roles/leader.ts`,
+        from: "log.committed, this.#highestOffer)",
+        to: "log.committed)",
       },
     ],
   },

@@ -9,7 +9,11 @@ export const readMutations = [
     runs: "runDeposedLeader",
     isAlwaysTried: true,
     patches: [
-      { file: `${raft}/quorum/read-index.ts`, from: "if (known === context) break;", to: "" },
+      {
+        file: `${raft}/leading/read-rounds.ts`,
+        from: "while (this.#waiting.length > 0 && this.#waiting[0]!.round <= confirmed)",
+        to: "if (this.#waiting[0]!.round <= confirmed) while (this.#waiting.length > 0)",
+      },
     ],
   },
   {
@@ -21,9 +25,9 @@ export const readMutations = [
     isAlwaysTried: true,
     patches: [
       {
-        file: `${raft}/roles/leader.ts`,
-        from: 'core.readIndex.acknowledge(from, context)) !== "won"',
-        to: 'core.readIndex.acknowledge(from, context)) === "lost"',
+        file: `${raft}/leading/read-rounds.ts`,
+        from: "local.electorate.reached(this.#roundOf)",
+        to: "Math.max(...[...this.#answered.values()].filter(Number.isFinite))",
       },
     ],
   },
