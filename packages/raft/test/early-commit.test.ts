@@ -97,10 +97,41 @@ describe("[R12] an offer", () => {
     expect(offersIn(leader.propose())).toEqual(["3 to 3", "3 to 4", "3 to 5"]);
   });
 
+  it("is made once, and a Ready without a write causes none", () => {
+    const leader = settledLeader({ ...offering, voters: upTo(5) });
+    leader.propose();
+    leader.acknowledge(2);
+    expect(offersIn(leader.tick())).toEqual([]);
+    expect(offersIn(leader.propose())).toHaveLength(3);
+    expect(offersIn(leader.propose())).toEqual([]);
+  });
+
+  it("is not made for an entry that the leader's sync has committed", () => {
+    const leader = settledLeader({ ...offering, learners: [4] });
+    leader.raft.propose("x");
+    leader.raft.ready();
+    leader.raft.step(message("append-reply", { index: 3 }, 2, 1, 2));
+    leader.raft.advance();
+    expect(leader.settle()).toMatchObject(
+      [2, 3, 4].map((to) => ({ kind: "append", to, commit: 3 })),
+    );
+  });
+
+  it("[R14] that nobody gets delays no read", () => {
+    const leader = settledLeader(offering);
+    for (const peer of leader.peers) leader.raft.reportUnreachable(peer);
+    leader.propose();
+    leader.read("a");
+    leader.echo(2);
+    expect(leader.reads).toEqual([{ index: 2, context: "a" }]);
+  });
+
   it("is never for an entry of an older term", () => {
     const leader = newLeader({ ...offering, voters: upTo(5), terms: [1, 1], commit: 2 });
     leader.hear("append-reply", 2, { index: 3 });
     leader.hear("append-reply", 3, { index: 2 });
+    expect(offersIn(leader.propose())).toEqual([]);
+    leader.hear("append-reply", 3, { index: 3 });
     expect(offersIn(leader.propose())).toEqual([]);
   });
 });

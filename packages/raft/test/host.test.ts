@@ -11,6 +11,7 @@ import {
   partsOf,
   payloadText,
   Raft,
+  type Ready,
   sizeOf,
 } from "../src/index.ts";
 import { brief, changeOf, entryAt, follower, Hosted, newLeader, settledLeader } from "./hosted.ts";
@@ -62,6 +63,28 @@ describe("a Ready", () => {
     expect([raft.hasReady, raft.isQuiet]).toEqual([false, true]);
     raft.step(message("vote-reply", {}, 2, 1, 5));
     expect([raft.isQuiet, raft.hasReady, raft.isQuiet]).toEqual([false, true, false]);
+  });
+
+  it.each<[string, (raft: Raft, ready: Ready) => unknown]>([
+    ["tick", (raft) => raft.tick()],
+    ["campaign", (raft) => raft.campaign()],
+    ["propose", (raft) => raft.propose("x")],
+    ["reportUnreachable", (raft) => raft.reportUnreachable(2)],
+    ["applyChange", (raft) => raft.applyChange(changeOf("remove", 3))],
+    ["persisted", (raft, ready) => raft.persisted(ready.number)],
+    ["applied", (raft, ready) => raft.applied(ready)],
+  ])("may follow %s, so the member is not quiet", (_, input) => {
+    const { raft } = follower({ terms: [1] });
+    raft.step(message("heartbeat", { commit: 2 }, 2, 1, 1));
+    const ready = raft.ready();
+    expect(raft.hasReady).toBe(false);
+    input(raft, ready);
+    expect(raft.isQuiet).toBe(false);
+  });
+
+  it("[R4] has a committed entry that exceeds the limit by itself", () => {
+    const { raft } = follower({ terms: [1, 1], commit: 3, options: { applyBytesMax: 1 } });
+    expect(raft.log.applied).toBe(3);
   });
 
   it("has only the entries that the disk lacks", () => {
@@ -201,6 +224,17 @@ describe("founding", () => {
     },
   );
 
+  it("asks for a sync of the snapshot, and keeps the leader of that term", () => {
+    const raft = new Raft(own, emptyStart);
+    raft.step(message("heartbeat", {}, 2, 1, 1));
+    raft.ready();
+    expect(raft.hasReady).toBe(false);
+    raft.found(snapshot);
+    expect(raft.isQuiet).toBe(false);
+    expect(raft.hasReady).toBe(true);
+    expect(raft.ready()).toMatchObject({ snapshot, mustStore: true, soft: null });
+  });
+
   it("is not needed to add the first voter", () => {
     expect(new Raft(own, emptyStart).applyChange(changeOf("add-voter", 1))).toEqual({
       voters: [1],
@@ -231,6 +265,7 @@ describe("the log", () => {
     const { log } = follower({ terms: [2, 3, 4], commit: 4 }).raft;
     log.compact(3);
     log.compact(2);
+    expect(() => log.slice(3)).toThrow("entry 3 is compacted");
     expect([2, 3, 4, 5].map((index) => log.term(index))).toEqual([null, 3, 4, null]);
     expect(log.findConflict(4, 2)).toEqual({ index: 2, term: 0 });
     expect(new Hosted().raft.log.findConflict(1, 0)).toEqual({ index: 0, term: 0 });

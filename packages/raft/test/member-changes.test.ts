@@ -31,6 +31,7 @@ describe("[R7] a change", () => {
     [{}, changeOf("remove", 4), {}],
     [{}, changeOf("add-learner", 3), { voters: [1, 2], learners: [3] }],
     [{ learners: [4] }, changeOf("add-learner", 4), { learners: [4] }],
+    [{ learners: [4] }, changeOf("add-learner", 5), { learners: [4, 5] }],
     [{ learners: [4] }, changeOf("add-voter", 4), { voters: [1, 2, 3, 4] }],
     [
       {},

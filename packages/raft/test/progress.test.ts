@@ -1,6 +1,6 @@
 /** The invariants of a leader's view of one follower, whatever that follower answers. */
 import { expect, it } from "vitest";
-import { brief, Hosted, settledLeader, upTo } from "./hosted.ts";
+import { brief, changeOf, entryAt, Hosted, newLeader, settledLeader, upTo } from "./hosted.ts";
 
 /** Member 3 has acknowledged entry 5. Entries up to 9 and their commit are on their way to it. */
 function replicating(): Hosted {
@@ -79,4 +79,44 @@ it("an acknowledgement beyond the leader's log counts for nothing", () => {
   leader.hear("append-reply", 2, { index: 3 });
   leader.propose();
   expect(leader.raft.log.committed).toBe(2);
+});
+
+it("a rejected probe is followed by an earlier probe, whatever the hint says", () => {
+  expect(reject(newLeader({ terms: [1, 1] }), 3, 3)).toEqual(["append 3 after 2: 3,4"]);
+});
+
+it("an unreachable follower gets the next proposal as a probe, in case its link is back", () => {
+  const leader = settledLeader({ voters: [1, 3] });
+  leader.raft.reportUnreachable(3);
+  expect(brief(leader.propose())).toEqual(["append 3 after 2: 3"]);
+  expect(leader.propose()).toEqual([]);
+});
+
+it("[R8] a new member gets its snapshot only when it has answered", () => {
+  const leader = settledLeader();
+  leader.raft.log.compact(2);
+  leader.raft.applyChange(changeOf("add-learner", 4));
+  expect(leader.settle()).toEqual([]);
+  expect(brief(leader.echo(4))).toEqual(["snapshot 4"]);
+});
+
+it("a follower whose next entry was compacted gets no notice of a commit", () => {
+  const leader = settledLeader({ options: { window: { countMax: 1, bytesMax: 0 } } });
+  for (const _ of upTo(3)) {
+    leader.propose();
+    leader.acknowledge(2);
+  }
+  leader.raft.log.compact(5);
+  expect(leader.hear("append-reply", 3, { index: 4 })).toEqual([]);
+  expect(brief(leader.acknowledge(3))).toEqual(["append 3 after 5:"]);
+});
+
+it("inherited entries make no room for proposals", () => {
+  const member = new Hosted({ options: { uncommittedBytesMax: 5 } });
+  member.hear("append", 2, { index: 1, logTerm: 1, entries: [entryAt(2, 1, "inherited")] });
+  member.tick(10);
+  member.hear("vote-reply", 2);
+  member.acknowledge(2);
+  expect(member.raft.propose("12345")).toBe("done");
+  expect(member.raft.propose("6")).toBe("dropped");
 });
