@@ -68,3 +68,4 @@ export async function simulate(options: {
   );
   return failed.length === 0;
 }
+export { runSplitChange } from "./split-change.ts";

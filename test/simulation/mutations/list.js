@@ -172,7 +172,7 @@ export const mutations = [
     name: "M12",
     what: "two membership changes are under way at once",
     violates: /^(S3|S4|S5):/,
-    isRare: true,
+    runs: "runSplitChange",
     patches: [
       {
         file: `${raft}/roles/leader.ts`,
