@@ -258,6 +258,11 @@ export class Invariants implements EnsembleWatcher {
     const seen = this.#seen.get(node.id);
     const from = Math.max(log.firstIndex, seen?.life === node.life ? seen.index + 1 : 0);
     if (from > log.committed) return;
+    // A single member may drop entries from its memory in the turn in which it commits them.
+    const unseen = this.committed.length + 2;
+    if (unseen < from && node.member!.order.raft.members.progress.size === 1)
+      for (const entry of this.#durable(node).entries)
+        if (entry.index >= unseen && entry.index < from) this.#take(entry);
     for (const entry of log.slice(from, log.committed + 1)) {
       const known = this.committed[entry.index - 2];
       if (known === undefined) this.#take(entry);
