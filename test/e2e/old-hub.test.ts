@@ -48,7 +48,7 @@ it.each(["SIGTERM", "SIGKILL"] as const)(
     const { process: second } = await serve(data, port);
     await expectHeld();
     const replayed = () => Number(/"entries":(\d+)/.exec(second.out + second.err)?.[1]);
-    await expect.poll(replayed).toBeLessThan(11_000);
+    await expect.poll(replayed).toBeLessThan(19_500);
     await expectWhole(port, token);
   },
 );

@@ -33,20 +33,20 @@ describe("a start", () => {
     return leader.member!.recovered.entries;
   }
 
-  it("replays at most 10 000 lone writes, also if it was restarted in between", async () => {
+  it("replays at most 20 000 lone writes, also if it was restarted in between", async () => {
     const { hub, copse } = await started(1, { snapshotLogBytes: 1e9 });
-    await overwrite(hub, copse, 9_000, 1);
-    expect(await replayed(hub)).toBeGreaterThan(9_000);
+    await overwrite(hub, copse, 19_000, 1);
+    expect(await replayed(hub)).toBeGreaterThan(19_000);
     await overwrite(hub, copse, 1_100, 1);
     expect(await replayed(hub)).toBeLessThan(200);
   });
 
   it("counts the txns of a batch", { tags: "slow" }, async () => {
     const { hub, copse, leader } = await started(1, { snapshotLogBytes: 1e9 });
-    for (let batch = 0; batch < 202; batch++)
+    for (let batch = 0; batch < 404; batch++)
       await hub.until(Promise.all(Array.from({ length: 500 }, () => copse.set("/a", ""))));
     const { index } = leader.member!.tree;
-    expect(index).toBeLessThan(2_000);
+    expect(index).toBeLessThan(4_000);
     expect(await replayed(hub)).toBeLessThan(index / 5);
   });
 

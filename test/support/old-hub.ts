@@ -15,7 +15,7 @@ export interface OldHub {
   readonly token: number;
 }
 
-/** Enough for two snapshots. */
+/** Enough for a snapshot. */
 const lockCount = sized(10_000, 100_000);
 
 export async function serveBuild(command: string, data: string, port: number): Promise<Process> {

@@ -28,11 +28,12 @@ export interface CompactionOptions {
 }
 
 /**
- * The work of a replay, in steps: a txn and each of its changes is one. The limit is about 10 000
- * lone writes, or 100 000 in batches.
+ * The work of a replay, in steps: a txn and each of its changes is one. The limit is about 20 000
+ * lone writes, or 200 000 in batches. Half of that would cost lone writes 7 % of their rate,
+ * because each snapshot also has the buffer of changes.
  */
 const entrySteps = 18;
-const stepsMin = 200_000;
+const stepsMin = 400_000;
 /** A step takes about as long as loading this much of a snapshot. */
 const stepBytes = 48;
 
