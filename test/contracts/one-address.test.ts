@@ -91,3 +91,34 @@ it("a hub that refuses gets one dial for each attempt", async () => {
   await hub.advance(15_000);
   expect([attempts > 5, net.dials]).toEqual([true, attempts]);
 });
+
+it.each([
+  [6_000, 500, 2_000],
+  [30_000, 0, 700],
+])(
+  "60 holders of %i ms with one member's URL leave its silent address, with dials of %i ms",
+  { tags: "slow" },
+  async (sessionTimeoutMs, dialMs, backMs) => {
+    const hub = await testEnsemble({ members: 3 });
+    onTestFinished(() => hub.close());
+    const ports = (await hub.connect({ readOnly: true })).clock as ClientPorts;
+    const own = hub.members.find((id) => id !== hub.leader)!;
+    const net = { isSilent: false, dials: 0 };
+    const transport: Transport = (url, events) => {
+      net.dials++;
+      if (net.isSilent && url.includes(`member-${own}`)) return { send() {}, close() {} };
+      return ports.transport(url, { ...events, opened: () => ports.after(dialMs, events.opened) });
+    };
+    const options = { sessionTimeoutMs, ports: { ...ports, transport } };
+    const clients = Array.from({ length: 60 }, () => new Copse([`ws://member-${own}`], options));
+    const locks = await hub.until(Promise.all(clients.map((one, at) => lock(one, `/locks/${at}`))));
+    await hub.advance(sessionTimeoutMs * 1.3);
+    Object.assign(net, { isSilent: true, dials: 0 });
+    hub.kill(own);
+    await hub.advance(backMs);
+    expect(clients.filter(({ state }) => state === "connected").length).toBe(60);
+    await hub.advance(sessionTimeoutMs);
+    // The learned members are not dialled twice.
+    expect([locks.filter(({ isHeld }) => isHeld).length, net.dials]).toEqual([60, 120]);
+  },
+);

@@ -11,7 +11,8 @@
  * So while a session is at stake, a given URL that hangs is dialled again beside itself.
  *
  * A dial also hangs at a busy member, where further dials slow everyone. So they wait while the
- * caller has time to spare.
+ * caller has time to spare. The only given URL is dialled first even if its member has just gone,
+ * so the learned URLs don't wait for it.
  */
 import type { ClientPorts, Socket, SocketEvents } from "../transport/transport.ts";
 import { endpointUrl, givenUrls, shuffled, withQuery } from "../transport/urls.ts";
@@ -178,8 +179,7 @@ export class Endpoints {
       if (proven)
         cancelProven = ports.after(provenMs * 2 ** this.#overtakes, () => open(proven, true));
     };
-    const plan = (msMin: number, run: () => void): void => {
-      const ms = spareMs();
+    const plan = (msMin: number, run: () => void, ms: number = spareMs()): void => {
       cancel = ports.after(
         ms > msMin ? Math.min(ms, patientMs * (0.8 + this.#random() * 0.4)) : msMin,
         run,
@@ -195,12 +195,14 @@ export class Endpoints {
     };
     const begin = (endpoint: Endpoint): void => {
       open(endpoint);
-      plan(besideMs, () => {
+      const beside = (): void => {
         const isLeft = this.#all.some(({ url }) => !this.#round.has(url));
         if (!isLeft || opening.size >= besideMax) return redial(1);
         this.#failures++;
         begin(this.#advance());
-      });
+      };
+      const mayBeGone = endpoint.isGiven && this.#given.length === 1 && this.#all.length > 1;
+      plan(besideMs, beside, mayBeGone ? 0 : spareMs());
     };
     begin(this.present);
     if (!this.present.isGiven) planProven();
