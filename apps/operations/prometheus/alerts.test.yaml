@@ -50,6 +50,27 @@ tests:
       - expr: 'count(ALERTS{alertname="CopseHubDown",alertstate="firing",severity="critical"})'
         eval_time: 200m
         exp_samples: []
+  - name: CopseHubDown under another job name
+    interval: 1m
+    # The hub answers (minute 40), and stops (80). Then a job named copse fails beside it (140).
+    input_series:
+      - series: 'copse_has_quorum{job="hubs",instance="a:1"}'
+        values: "1x45 stale _x50 1x100"
+      - series: 'up{job="copse",instance="b:1"}'
+        values: "_x120 0x50"
+    promql_expr_test:
+      - expr: 'count(ALERTS{alertname="CopseHubDown"})'
+        eval_time: 40m
+        exp_samples: []
+      - expr: 'count(ALERTS{alertname="CopseHubDown",alertstate="firing",severity="critical"})'
+        eval_time: 80m
+        exp_samples: [{ value: 1 }]
+      - expr: 'count(ALERTS{alertname="CopseHubDown"})'
+        eval_time: 110m
+        exp_samples: []
+      - expr: 'count(ALERTS{alertname="CopseHubDown",alertstate="firing",severity="critical"})'
+        eval_time: 140m
+        exp_samples: [{ value: 1 }]
   - name: CopseNoQuorum
     interval: 1m
     input_series:

@@ -13,14 +13,14 @@ groups:
             left. Look at the member's log, and start it again.
       - alert: CopseHubDown
         # Not up == 0: a pod that has left Prometheus' discovery has no series at all.
-        expr: absent(up{job="copse"} == 1)
+        # Without a job named copse, the members' own metric shows that one answers.
+        expr: absent(up{job="copse"} == 1) and on () (count(up{job="copse"}) or absent(copse_has_quorum))
         for: 1m
         labels: { severity: critical }
         annotations:
           summary: No member answers
           description: >-
-            No member has answered for a minute. The whole hub is down, or Prometheus can't reach it, or the job named
-            copse has no targets.
+            No member has answered for a minute. The whole hub is down, or Prometheus can't reach it.
       - alert: CopseNoQuorum
         expr: copse_has_quorum == 0
         for: 30s
