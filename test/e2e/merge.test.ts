@@ -51,6 +51,36 @@ async function raced(rival: () => Promise<unknown>, times = 1): Promise<string> 
   return `ws://127.0.0.1:${(server.address() as AddressInfo).port}`;
 }
 
+describe("a feature flag", () => {
+  const share = '{"banner":{"share":50,"on":{"text":"Sale"},"off":null}}';
+  const variants = '{"banner":{"variants":{"on":true,"off":false},"defaultVariant":"off"}}';
+
+  it.each([
+    [share, '{"share":0,"on":{"text":"Sale"},"off":null}', 'null has deleted its "off"'],
+    ["{}", '{"share":5,"on":null,"off":1}', 'null has deleted its "on"'],
+    [variants, '{"defaultVariant":null}', 'null has deleted its "defaultVariant"'],
+    [share, '{"text":"Sale"}', "keeps its share"],
+    [variants, '{"share":50,"on":true,"off":false}', "keeps its variants"],
+  ])("in %s gets a warning for %s", async (before, flag, words) => {
+    const path = await stored(before);
+    const { code, out, err } = await merge(path, `{"banner":${flag}}`);
+    expect([code, out]).toEqual([0, `${path} has version 1\n`]);
+    expect(err).toMatch(new RegExp(`warning: the flag "banner" .*${words}`));
+  });
+
+  it.each([
+    [share, '{"share":0}', '{"share":0,"on":{"text":"Sale"},"off":null}'],
+    [share, '{"share":100,"on":{"text":"New"}}', '{"share":100,"on":{"text":"New"},"off":null}'],
+    [share, '{"share":null,"on":null,"off":null,"text":"Sale"}', '{"text":"Sale"}'],
+    [share, "true", "true"],
+    ['{"banner":{"share":5,"off":1}}', '{"off":null}', '{"share":5}'],
+  ])("in %s gets none for %s", async (before, flag, after) => {
+    const path = await stored(before);
+    expect((await merge(path, `{"banner":${flag}}`)).err).toBe("");
+    expect(await dataAt(path)).toBe(`{"banner":${after}}`);
+  });
+});
+
 it("changes one key, with its reason in the history, and under the hub's schema", async () => {
   const path = await stored('{\n  "id": 9007199254740993,\n  "on": false\n}');
   const schema = { required: ["id"], properties: { on: { type: "boolean" } } };

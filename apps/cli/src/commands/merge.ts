@@ -9,7 +9,8 @@ import { type Copse, CopseError, isCopseError, type Stat, type Znode } from "@co
 import { backoffMs } from "@copse/recipes/internal";
 import { UsageError } from "../exit-code.ts";
 import { type JsonObjectText, merged, objectIn, patchIn } from "../merge-patch.ts";
-import type { SharedFlags } from "../terminal.ts";
+import { flagWarnings } from "../merged-flags.ts";
+import { note, type SharedFlags } from "../terminal.ts";
 import { drive, type RolloutFlags } from "./rollout.ts";
 
 export interface MergeFlags extends RolloutFlags {
@@ -42,6 +43,9 @@ export async function mergeInto(
 ): Promise<Stat | null> {
   const { version = -1, create = false, rollout = false } = flags;
   let czxid: number | undefined;
+  const warn = (before: string, after: string): void => {
+    for (const warning of flagWarnings(before, patch.text, after)) note(warning);
+  };
   const attempt = async (): Promise<Stat | null> => {
     const found = await copse.get(path).catch((error: unknown) => {
       const mayCreate = create && version <= 0 && czxid === undefined;
@@ -50,15 +54,24 @@ export async function mergeInto(
     });
     if (found === null) {
       const data = merged(objectIn("{}") as JsonObjectText, patch);
-      return (await copse.create(path, data, { parents: true })).stat;
+      const created = await copse.create(path, data, { parents: true });
+      warn("{}", data);
+      return created.stat;
     }
     const { stat } = found;
     czxid ??= stat.czxid;
     if (stat.czxid !== czxid) throw replaced(path);
     if (version !== -1 && stat.version !== version)
       throw new CopseError("BAD_VERSION", "the znode has another version", { path, stat });
-    const data = merged(storedIn(found, path), patch);
-    if (!rollout) return copse.set(path, data, { version: stat.version, guard: { path, czxid } });
+    const stored = storedIn(found, path);
+    const data = merged(stored, patch);
+    if (!rollout) {
+      const set = await copse.set(path, data, { version: stat.version, guard: { path, czxid } });
+      warn(stored.text, data);
+      return set;
+    }
+    // Before the rollout, so that there is time to abort it.
+    warn(stored.text, data);
     const value = { path, data, version: stat.version, czxid };
     await drive(copse, [value], [], flags, shared);
     return null;
