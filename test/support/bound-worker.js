@@ -1,5 +1,6 @@
 /** A worker that holds a lock, and then does what each line of its input says. */
 import { execSync, spawn } from "node:child_process";
+import { pbkdf2 } from "node:crypto";
 import { writeSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { open } from "@copse/client";
@@ -42,6 +43,14 @@ const actions = {
   },
   take: () => workQueue(copse, `${path}-jobs`).take(),
   block,
+  /** Fills Node's thread pool for minutes. */
+  hash: (count) => {
+    for (let at = 0; at < count; at++) pbkdf2("password", "salt", 1e6, 64, "sha512", () => {});
+  },
+  follow: (followed) =>
+    new Promise((resolve) =>
+      copse.store(followed).subscribe((value) => value && resolve(say(`follows ${value.length}`))),
+    ),
   idle: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
   suspended: () =>
     new Promise((resolve) => copse.onState((state) => state === "suspended" && resolve())),

@@ -16,6 +16,7 @@ import {
 import { decodeText } from "@copse/client/subtree-text";
 import { refusalDetails, spareParameter } from "@copse/protocol/layouts";
 import { exitCode, UsageError } from "./exit-code.ts";
+import { connectPatiently } from "./slow-names.ts";
 
 export interface SharedFlags {
   readonly url: string;
@@ -32,6 +33,8 @@ export interface SharedFlags {
   /** True if `COPSE_URL` may lead to another hub than that of `COPSE_HUB_SECRET`. */
   readonly isSecretUnused?: boolean;
   readonly waitMs: number;
+  /** True if nobody has asked for `waitMs`, so that a slow look-up may exceed it. */
+  readonly isWaitDefault?: boolean;
   /** How long to wait for a hub after the connection was lost. No limit if undefined. */
   readonly reconnectMs?: number | undefined;
   readonly why?: string | undefined;
@@ -135,7 +138,8 @@ export async function withClient(
   const urls = url
     .split(",")
     .map((one) => (mayUseSpare ? `${one}${one.includes("?") ? "&" : "?"}${spareParameter}` : one));
-  const copse = await connect(urls, terms).catch(async (error: unknown) => {
+  const begin = shared.isWaitDefault === true ? connectPatiently : connect;
+  const copse = await begin(urls, terms).catch(async (error: unknown) => {
     if (mayOnlyRead && isCopseError(error, "AUTH_FAILED") && auth === null)
       return connect(urls, { ...terms, readOnly: true });
     if (!isCopseError(error, "TIMEOUT")) throw error;

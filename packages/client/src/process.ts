@@ -21,9 +21,11 @@ import { dialWays } from "./process/dial-ways.ts";
 import { afterExitHandlers } from "./process/last-exit.ts";
 import { type NodeSettings, nodeSettings } from "./process/node-settings.ts";
 import { blockedShare, cells, runThread } from "./process/thread.ts";
+import { useKnownNames } from "./process/thread-names.ts";
 import { runTrials, TrialPing } from "./process/trial-ping.ts";
 import { Watchdog } from "./process/watchdog.ts";
 import { hostPorts } from "./transport/host-ports.ts";
+import { knownNames } from "./transport/known-names.ts";
 
 /** The options of {@link bindToProcess}. */
 export interface BindOptions {
@@ -121,7 +123,8 @@ function startThread(): SharedThread {
 function newWorker(settings: NodeSettings): Worker {
   const { flags, variables, proxy } = settings;
   const { NODE_OPTIONS: _, ...env } = { ...process.env, ...variables, ...proxy };
-  const code = `const ways = (${dialWays})(globalThis); (${runTrials})(globalThis, ways);
+  const code = `(${useKnownNames})(globalThis, ${knownNames});
+    const ways = (${dialWays})(globalThis); (${runTrials})(globalThis, ways);
     (${runThread})(globalThis, ways, ${JSON.stringify(cells)}, ${blockedShare})`;
   try {
     return new Worker(code, { eval: true, env, execArgv: [...flags] });

@@ -1,9 +1,12 @@
 /** What differs in Node, above all the WebSocket of `ws`, because Node 20 has none. */
 import { setMaxListeners } from "node:events";
+import type { LookupFunction } from "node:net";
 import { hostname } from "node:os";
 import { performance } from "node:perf_hooks";
 import process from "node:process";
 import * as ws from "ws";
+import { hostNames } from "./transport/host-names.ts";
+import { inflateInline } from "./transport/inline-inflation.ts";
 
 export { watchStaleReads } from "./process/stale-reads.ts";
 export { countUncaughtErrors } from "./process/uncaught-errors.ts";
@@ -36,9 +39,27 @@ function maskOptions(): ws.ClientOptions {
 }
 
 export class WebSocket extends ws.WebSocket {
+  readonly #name: { isPending: boolean };
+
   constructor(url: string, protocol: string, options?: ws.ClientOptions) {
-    super(url, protocol, { perMessageDeflate, ...maskOptions(), ...options });
+    const name = { isPending: false };
+    const lookup: LookupFunction = (host, terms, done) => {
+      name.isPending = true;
+      hostNames.lookup(host, terms, (...answer) => {
+        name.isPending = false;
+        done(...answer);
+      });
+    };
+    const defaults = { perMessageDeflate, lookup, ...maskOptions() };
+    super(url, protocol, { ...defaults, ...options });
+    this.#name = name;
+    this.once("open", () => inflateInline(this));
     if (!process.listeners("exit").includes(runDue)) process.prependListener("exit", runDue);
+  }
+
+  /** While it is true, the network has had no chance to answer. */
+  get isLookingUp(): boolean {
+    return this.#name.isPending;
   }
 }
 

@@ -197,6 +197,7 @@ export function addCommonOptions(program: Command): FlagSource {
       credentials,
       ...(tokenFile === undefined ? {} : { tokenFile }),
       waitMs: timeout,
+      isWaitDefault: program.getOptionValueSource("timeout") === "default",
       reconnectMs: reconnectTimeout,
       why,
     };

@@ -10,6 +10,7 @@ import type { Reply } from "@copse/protocol";
 import type { PendingRequest } from "../session/outbox.ts";
 import type { ClientSession } from "../session/session.ts";
 import type { SessionStandIn } from "../session/session-events.ts";
+import { hostNames } from "../transport/host-names.ts";
 import { Releases } from "./releases.ts";
 import { blockedShare, cells, type ThreadTerms } from "./thread.ts";
 import type { TrialPing } from "./trial-ping.ts";
@@ -73,8 +74,9 @@ export class BoundClient implements SessionStandIn {
     this.#write(cells.isConnected, Number(isConnected));
     // The next beat may come only after another step.
     this.#timeRelease();
-    this.#thread.postMessage(this.#terms);
     const { urls, greeting } = this.#terms;
+    hostNames.prepare(urls);
+    this.#thread.postMessage({ ...this.#terms, names: hostNames.list() } satisfies ThreadTerms);
     this.watchdog?.update(this, { cluster, urls, greeting });
     if (isConnected) this.trial?.look();
   }

@@ -10,6 +10,7 @@
  *   function uses no name from outside, and no syntax that a bundler replaces with a helper: no
  *   class, async function, spread or named function.
  */
+import type { NameList } from "../transport/known-names.ts";
 import type { DialWay } from "./dial-ways.ts";
 import type { TrialTerms } from "./trial-ping.ts";
 
@@ -38,6 +39,8 @@ export interface ThreadTerms {
   readonly cluster: string | null;
   /** The client's own member first. */
   readonly urls: readonly string[];
+  /** The addresses that the client has found for them. */
+  readonly names?: NameList;
   /** The side ping, and the connect that resumes the session. Both have the id 1. */
   readonly ping: string;
   readonly greeting: string;

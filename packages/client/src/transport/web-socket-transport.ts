@@ -111,7 +111,8 @@ function webSocket(
       if (socket.readyState === 1) socket.send(text);
     },
     close: () => {
-      if (!isOver && performance.now() - silentSince >= silentMs) noteSilence();
+      const { isLookingUp } = socket as { isLookingUp?: boolean };
+      if (!isOver && !isLookingUp && performance.now() - silentSince >= silentMs) noteSilence();
       isOver = true;
       cut(socket);
     },
