@@ -15,7 +15,7 @@ export class CertificateAuthority {
   readonly #ca: string = join(this.#folder, "ca");
 
   /** @param root makes it an issuing CA below that one */
-  constructor(root?: CertificateAuthority) {
+  constructor(root?: CertificateAuthority, name = "ca") {
     run(
       "openssl",
       "req",
@@ -28,14 +28,21 @@ export class CertificateAuthority {
       "-subj",
       ...(root
         ? [`/CN=${basename(this.#folder)}`, "-CA", `${root.#ca}.pem`, "-CAkey", `${root.#ca}.key`]
-        : ["/CN=ca"]),
+        : [`/CN=${name}`]),
     );
   }
 
-  /** @param host a further host name, because some programs ignore the common name */
-  sign(name: string, host = "", days = 2, subject = `/CN=${name}`): Certificate {
+  /**
+   * @param host a further host name, because some programs ignore the common name
+   * @param usage the extended key usage, such as `serverAuth`
+   */
+  sign(name: string, host = "", days = 2, subject = `/CN=${name}`, usage = ""): Certificate {
     const at = join(this.#folder, name);
-    writeFileSync(`${at}.ext`, host === "" ? "" : `subjectAltName=DNS:${host}\n`);
+    const extensions = [
+      host && `subjectAltName=DNS:${host}\n`,
+      usage && `extendedKeyUsage=${usage}\n`,
+    ];
+    writeFileSync(`${at}.ext`, extensions.join(""));
     const by = [
       "-CA",
       `${this.#ca}.pem`,

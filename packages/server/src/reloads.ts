@@ -53,7 +53,7 @@ export class Reloads {
     const renewPeers = async (): Promise<void> => {
       const pair = peerTlsFiles!.read();
       await proveCertificates({ peerTls: pair });
-      mesh.renew(pair);
+      await mesh.renew(pair);
       ends.note("peers", pair);
     };
     const renewPeerSecret = (): void => mesh.rotate(secretsOf(peerSecretFiles!.read()));

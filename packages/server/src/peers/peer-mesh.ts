@@ -12,6 +12,7 @@ import type { MemberFault } from "../alarms/fault.ts";
 import { ConfigError } from "../config-error.ts";
 import { isLoopback, type PeerTls } from "../endpoint.ts";
 import { OpenSockets } from "../open-sockets.ts";
+import { proveRenewal } from "./certificate-trial.ts";
 import { LinkFaults } from "./link-faults.ts";
 import { isEdgeId } from "./peer-handshake.ts";
 import { PeerLink } from "./peer-link.ts";
@@ -36,7 +37,7 @@ export interface LinkedMember {
 
 const retryMsMin = 50;
 const retryMsMax = 1_000;
-/** Connect timeout, including TLS. The system would wait forever. */
+/** Connect timeout, including TLS but not the look-up. The system would wait forever. */
 const dialMsMax = 5_000;
 /** After this time without its link, a member with a higher id is dialled. */
 const missingMs = 3_000;
@@ -93,7 +94,13 @@ export class PeerMesh implements Mesh {
     this.#proved = { secrets };
   }
 
-  renew(pair: PeerTls): void {
+  /** @throws without a change if peers would refuse the certificate */
+  async renew(pair: PeerTls): Promise<void> {
+    const { member } = this.#options;
+    const name = isEdgeId(member) ? `copse-${member}` : `copse-member-${member}`;
+    // A member without peers may get some later.
+    const isDialled = this.#server !== null || !isEdgeId(member);
+    if (this.#tls !== null) await proveRenewal(this.#tls, pair, { isDialled, name });
     if (this.#server instanceof tls.Server) this.#server.setSecureContext({ ...pair });
     this.#tls = pair;
   }
@@ -291,11 +298,14 @@ export class PeerMesh implements Mesh {
         (why) => this.#onDialFailure(id, dialling, why),
       );
     };
-    const patience = setTimeout(
-      () => socket.destroy(new Error(`${dialling.at} does not answer`)),
-      dialMsMax,
-    );
-    patience.unref();
+    let patience: NodeJS.Timeout | undefined;
+    const wait = (): void => {
+      const giveUp = (): void => void socket.destroy(new Error(`${dialling.at} does not answer`));
+      patience = setTimeout(giveUp, dialMsMax).unref();
+    };
+    // A look-up has its own limit, and takes 5 s if one name server is down.
+    if (net.isIP(host) === 0) socket.once("lookup", wait);
+    else wait();
     const onError = (error: Error): void => {
       clearTimeout(patience);
       // Only the errors of the network have a system call.
