@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { afterEach, beforeAll, expect, it, onTestFinished } from "vitest";
 import { blocksIn } from "../support/guide-code.ts";
 import { temporaryFolder } from "../support/hub.ts";
-import { freePort, killAll, Process, root } from "../support/processes.ts";
+import { freePort, killAll, Process, root, serve } from "../support/processes.ts";
 import { gitUrl, runIn, userEnv } from "../support/user-project.ts";
 import { copseOffline } from "../support/written-hub.ts";
 
@@ -34,7 +34,8 @@ const usingHub = `
 beforeAll(async () => {
   const scripts = { show: "printenv COPSE_URL VITE_COPSE_URL" };
   save("package.json", JSON.stringify({ name: "app", packageManager: "npm@10.9.0", scripts }));
-  const tools = "jest@30 @babel/preset-env@7 turbo@2 esbuild@0.25 next@16 react@19 react-dom@19";
+  const tools =
+    "jest@30 jest-environment-jsdom@30 @testing-library/react@16 @testing-library/dom@10 @babel/preset-env@7 turbo@2 esbuild@0.25 next@16 react@19 react-dom@19";
   await shell(
     `npm install --no-audit --no-fund "./$(npm pack --allow-git=all '${gitUrl}' | tail -1)" ${tools}`,
   );
@@ -58,6 +59,37 @@ it("Jest runs startHub, and testEnsemble under fake timers, as CommonJS and as m
   );
   cpSync(join(root, "apps/examples/testing/jest.config.cjs"), join(app, "jest.config.cjs"));
   expect(await shell("jest common.test")).toContain("2 passed");
+});
+
+it("Jest with jsdom loads the client, the reader and the hooks, and tests a component", async () => {
+  const { url } = await serve(temporaryFolder("jsdom"), await freePort());
+  save(
+    "component.test.js",
+    `/** @jest-environment jsdom */
+    import { render, screen } from "@testing-library/react";
+    import { connect } from "copse/client";
+    import { openReader } from "copse/client/reader";
+    import "copse/client/sealed";
+    import "copse/openfeature/values";
+    import { useStore } from "copse/react";
+    import { withLock } from "copse/recipes/lock";
+    import { createElement } from "react";
+    test("component", async () => {
+      const [copse, reader] = [await connect("${url}"), openReader("${url}")];
+      await copse.create("/title", "first");
+      const stores = [copse.store("/title"), reader.store("/title")];
+      const Title = () => createElement("p", null, stores.map((one) => useStore(one).value).join());
+      const { unmount } = render(createElement(Title));
+      await screen.findByText("first,first", {}, { timeout: 20_000 });
+      await withLock(copse, "/lock", () => copse.set("/title", "second"));
+      await screen.findByText("second,second", {}, { timeout: 20_000 });
+      expect((await copse.create("/long", "é".repeat(100_000))).stat.dataLength).toBe(200_000);
+      unmount();
+      await Promise.all([copse.close(), reader.close()]);
+    }, 60_000);`,
+  );
+  cpSync(join(root, "apps/examples/testing/jest.config.cjs"), join(app, "jest.config.cjs"));
+  expect(await shell("jest component.test")).toContain("1 passed");
 });
 
 it("Turborepo passes the hub's URL to its tasks", async () => {

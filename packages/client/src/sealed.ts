@@ -13,7 +13,6 @@ import { revise } from "./updates/revision.ts";
 
 /** The text of an error may quote the secret. */
 const fixedReason = "a sealed value can't be used";
-const utf8 = new TextEncoder();
 
 /** The keys for encrypted values. The first encrypts, and each of them decrypts. */
 export type SealingKeys = readonly {
@@ -54,8 +53,8 @@ export class Sealed {
       throw new TypeError("only a string can be sealed");
     const { id, key } = this.#keys[0]!;
     const iv = crypto.getRandomValues(new Uint8Array(12));
-    const cipher = { name: "AES-GCM", iv, additionalData: utf8.encode(path) };
-    const bytes = await crypto.subtle.encrypt(cipher, key, utf8.encode(text));
+    const cipher = { name: "AES-GCM", iv, additionalData: new TextEncoder().encode(path) };
+    const bytes = await crypto.subtle.encrypt(cipher, key, new TextEncoder().encode(text));
     return ["sealed-1", encodeBase64(iv), encodeBase64(new Uint8Array(bytes)), id].join(" ");
   }
 
@@ -68,7 +67,11 @@ export class Sealed {
     const known = this.#keys.find((one) => format === "sealed-1" && one.id === id.join(" "));
     if (!known) throw new CopseError("SCHEMA", "it is not sealed with a known key", { path });
     try {
-      const cipher = { name: "AES-GCM", iv: decodeBase64(iv), additionalData: utf8.encode(path) };
+      const cipher = {
+        name: "AES-GCM",
+        iv: decodeBase64(iv),
+        additionalData: new TextEncoder().encode(path),
+      };
       const text = await crypto.subtle.decrypt(cipher, known.key, decodeBase64(bytes));
       return new TextDecoder("utf-8", { ignoreBOM: true }).decode(text);
     } catch {

@@ -35,7 +35,6 @@ const requestsSpare = 4;
 const bytesShare = 0.5;
 /** Larger requests have their own frame. */
 const sharedBytesMax = 65_536;
-const utf8 = new TextEncoder();
 
 export class Outbox {
   readonly #pending: Map<number, PendingRequest> = new Map();
@@ -236,14 +235,14 @@ function asBase64(name: string, value: unknown): unknown {
   )
     return asNumber(name, value);
   const { data, ...rest } = value as { data: string };
-  return { ...rest, data64: encodeBase64(utf8.encode(data)) };
+  return { ...rest, data64: encodeBase64(new TextEncoder().encode(data)) };
 }
 
 function textWithin(request: object, bytesMax: number): string | null {
   // Text with many escapes is shorter as base64.
   for (const replacer of [asNumber, asBase64]) {
     const text = JSON.stringify(request, replacer);
-    if (text.length <= bytesMax && utf8.encode(text).length <= bytesMax) return text;
+    if (text.length <= bytesMax && new TextEncoder().encode(text).length <= bytesMax) return text;
   }
   return null;
 }
