@@ -236,3 +236,45 @@ it("an empty timeZone is UTC, and not the zone of each worker", async () => {
   const { timeZone = "UTC" } = JSON.parse((await copse.get("/c")).data!);
   expect([timeZone, ...warned.mock.calls.flat()]).toEqual(["UTC", expect.stringContaining("UTC")]);
 });
+
+describe("a worker's clock that is set back", { tags: "slow" }, () => {
+  /** Returns the minutes of the runs in the ten minutes after the correction. */
+  async function runsAfter(aheadMs: number, workers: number) {
+    const hub = new TestEnsemble();
+    onTestFinished(() => hub.close());
+    let offsetMs = aheadMs;
+    // Only the recipe sees the step, which would otherwise end the session.
+    const worker = async (wrongMs: () => number) => {
+      const client = await hub.connect();
+      const { stat } = await client.create("/now-", "", { sequential: true });
+      const hubMs = stat.mtime - client.clock.now();
+      const clock = { ...client.clock, wallNow: () => hubMs + client.clock.now() + wrongMs() };
+      return new Proxy(client, {
+        get(copse, key) {
+          const value = key === "clock" ? clock : Reflect.get(copse, key);
+          return typeof value === "function" ? value.bind(copse) : value;
+        },
+      });
+    };
+    const [wrong, other] = [await worker(() => offsetMs), await worker(() => 0)];
+    const runs: number[] = [];
+    const job = ({ at }: Run) => runs.push(Number(at));
+    const schedules = [schedule(wrong, "/c", "* * * * *", job)];
+    while (runs.length === 0) await hub.advance(1_000);
+    await hub.advance(1_000);
+    if (workers === 2) schedules.push(schedule(other, "/c", "* * * * *", job));
+    offsetMs = 0;
+    await hub.advance(600_000);
+    await hub.until(Promise.all(schedules.map((one) => one.close())));
+    expect(new Set(runs).size).toBe(runs.length);
+    return runs.length - 1;
+  }
+
+  it.each([1, 2])("by 8 hours doesn't stop the job of %i workers", async (workers) => {
+    expect(await runsAfter(8 * 3_600_000, workers)).toBeGreaterThanOrEqual(9);
+  });
+
+  it("by three minutes repeats no run", async () => {
+    expect(await runsAfter(180_000, 2)).toBe(7);
+  });
+});

@@ -15,6 +15,7 @@ import {
   isCopseError,
   type Outages,
   reportOutages,
+  type Stat,
   watchForCrash,
 } from "@copse/client";
 import { Cron } from "croner";
@@ -235,11 +236,15 @@ class Scheduler implements Schedule {
 
   async #lead(term: HeldPlace, over: AbortSignal): Promise<void> {
     try {
-      const last = await this.#progress(term);
+      const { data, stat } = await withRetries(this.#copse, term.signal, () =>
+        this.#copse.get(this.#path),
+      );
+      const last = await this.#progress(term, data, stat);
       const at = await whileNone([term.signal, over], async (ended) => {
         await this.#pace(last, ended);
-        return this.#due(last, ended);
+        return this.#due(last, stat.mtime, ended);
       });
+      if (at === null) return;
       await this.#run(term, last, at);
       this.#outages.worked();
       this.#backoff.reset();
@@ -343,13 +348,16 @@ class Scheduler implements Schedule {
     return isLost || isHeeded ? "interrupted" : "done";
   }
 
-  async #due({ ended, begun, from = ended }: CronState, signal: AbortSignal): Promise<Date> {
+  /** Null if the clock was set back so far that the next term must correct the stored times. */
+  async #due(last: CronState, writtenMs: number, signal: AbortSignal): Promise<Date | null> {
+    const { ended, begun, from = ended } = last;
     const { clock } = this.#copse;
     const isSkipping = this.#options.missed === "skip";
     const after = Math.max(Date.parse(isSkipping ? begun : ended), Date.parse(from));
     for (;;) {
       signal.throwIfAborted();
       const now = wallNow(clock);
+      if (isAhead(last, Math.max(now, writtenMs))) return null;
       const latest = latestOf(this.#times, now);
       const isLate = isSkipping && now - Number(latest) > lateMsMax;
       if (latest !== undefined && latest.getTime() > after && !isLate) return latest;
@@ -360,10 +368,7 @@ class Scheduler implements Schedule {
     }
   }
 
-  async #progress(term: HeldPlace): Promise<CronState> {
-    const { data, stat } = await withRetries(this.#copse, term.signal, () =>
-      this.#copse.get(this.#path),
-    );
+  async #progress(term: HeldPlace, data: string | null, stat: Stat): Promise<CronState> {
     const nowMs = wallNow(this.#copse.clock);
     const now = new Date(nowMs).toISOString();
     if (!data) return this.#write(term, { ended: now, begun: now, attempt: 1 });
@@ -432,10 +437,14 @@ function progressOf(data: string, path: string): CronState {
   throw new CopseError("SCHEMA", "the znode's data is not the state of a schedule", { path });
 }
 
+function isAhead({ ended, begun, from = ended }: CronState, nowMs: number): boolean {
+  return Math.max(Date.parse(begun), Date.parse(from)) > nowMs + aheadMsMax;
+}
+
 /** A worker whose clock was years ahead must not stop the job for years. */
 function notAhead(progress: CronState, nowMs: number): CronState {
   const { ended, begun, from = ended } = progress;
-  if (Math.max(Date.parse(begun), Date.parse(from)) <= nowMs + aheadMsMax) return progress;
+  if (!isAhead(progress, nowMs)) return progress;
   const past = (time: string): string => new Date(Math.min(Date.parse(time), nowMs)).toISOString();
   return { ...progress, ended: past(ended), begun: past(begun), from: past(from) };
 }
