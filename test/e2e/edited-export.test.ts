@@ -74,6 +74,12 @@ it.each([
   expect(readLines(line, true, "fail").znodes).toMatchObject([{ path: "b" }]);
 });
 
+it("null as data is no data, as in the command's own JSON", () => {
+  const { znodes } = readLines('{"path":"b","data":null}', true, "fail");
+  expect(znodes).toMatchObject([{ path: "b", data: null }]);
+  expect(() => readLines('{"path":"b","data":null,"value":"x"}', true, "fail")).toThrow("value");
+});
+
 it("the client's parser accepts the lines that the command refuses, as in 0.12", () => {
   expect(parseSubtree(['{"path":"b","value":"x"}']).znodes).toMatchObject([
     { path: "b", data: null },

@@ -199,7 +199,7 @@ function znodeOf(
 ): CarriedZnode {
   const fault = (what: string): Error => new Error(`line ${number}: ${what}`);
   if (typeof path !== "string") throw new Error(`line ${number} has no path`);
-  if (data !== undefined && typeof data !== "string")
+  if (data !== undefined && data !== null && typeof data !== "string")
     throw fault('data is not text: write it as a string, such as "{\\"a\\":1}"');
   if (data64 !== undefined && typeof data64 !== "string") throw fault("data64 is not text");
   for (const list of [acl, defaultAcl])
