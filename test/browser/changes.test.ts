@@ -52,6 +52,7 @@ it("lists a broken lock, but not its routine, and keeps the focus in the page", 
   await page.locator("button:focus", { hasText: "Cancel" }).waitFor();
   await page.getByRole("button", { name: "Take the lock" }).click();
   await page.getByText("There is no such znode").waitFor();
+  await page.getByText(/has lost \/locks\/stuck/).waitFor();
   expect(await page.locator("h2:focus").count()).toBe(1);
   await page.getByRole("link", { name: "Changes", exact: true }).click();
   await row(/\/locks\/stuck.*broke the lock of/s).waitFor();

@@ -83,7 +83,7 @@ function commandFor({ name, role, duration }: typeof suggested): TemplateResult 
     "copse.json",
   );
   return html`<copse-copy .label=${"Command"} .text=${command}></copse-copy>
-    <p class="empty">Run it in the hub’s folder from <code>copse init</code>, and send the link that it prints. The link works for a day.</p>`;
+    <p class="empty">Run it in the folder from <code>copse init</code>, or with several members in a member’s folder, and send the link that it prints. The link works for a day.</p>`;
 }
 
 customElements.define("copse-invite", InviteDialog);

@@ -128,13 +128,13 @@ export class QueueView extends PageElement {
   /** The guard fails if another client holds the lock. */
   async #break(at: string, place: QueuePlace): Promise<void> {
     this.breaking = null;
-    // This element goes with the last place, so the view around it takes the focus.
-    this.emit("breaking");
-    await this.attempt(async () => {
-      const why = `broke the lock of ${clientOf(place)}`.replace(/\p{Cc}/gu, " ");
-      await this.model.copse.delete(at, { guard: { path: at, czxid: place.czxid }, why });
-      return `${clientOf(place)} has lost ${at}, and is notified.`;
-    });
+    const why = `broke the lock of ${clientOf(place)}`.replace(/\p{Cc}/gu, " ");
+    const broken = this.model.copse
+      .delete(at, { guard: { path: at, czxid: place.czxid }, why })
+      .then(() => `${clientOf(place)} has lost ${at}, and is notified.`);
+    // This element goes with the last place, so the view around it takes the focus and the news.
+    this.emit("breaking", this.queue.size === 1 ? broken.catch(() => null) : null);
+    await this.attempt(() => broken);
   }
 }
 

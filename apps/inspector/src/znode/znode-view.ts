@@ -251,7 +251,7 @@ export class ZnodeView extends PageElement {
         if (stat.numChildren > 0) this.need(import("./children-view.ts"));
         return html`${isSystem(path) ? notice("note", "This znode is maintained by the system and is read-only.") : nothing}
           ${this.#value(znode)}
-          ${stat.numChildren === 0 ? nothing : html`<copse-children .path=${path} @queue=${() => (this.isQueue = true)} @breaking=${this.focus}></copse-children>`}`;
+          ${stat.numChildren === 0 ? nothing : html`<copse-children .path=${path} @queue=${() => (this.isQueue = true)} @breaking=${this.#onBreak}></copse-children>`}`;
       case "history":
         return this.#history(path, stat);
       case "past":
@@ -388,6 +388,12 @@ export class ZnodeView extends PageElement {
     this.outcome = outcome;
     this.feedback = outcome && { text: outcome.text, tone: "good" };
     await this.#focusToast();
+  }
+
+  async #onBreak({ detail }: CustomEvent<Promise<string | null> | null>): Promise<void> {
+    this.focus();
+    const text = await detail;
+    if (text !== null) this.feedback = { text, tone: "good" };
   }
 
   /** The button that had the focus is gone. */
