@@ -65,8 +65,7 @@ it("Jest with jsdom loads the client, the reader and the hooks, and tests a comp
   const { url } = await serve(temporaryFolder("jsdom"), await freePort());
   save(
     "component.test.js",
-    `/** @jest-environment jsdom */
-    import { render, screen } from "@testing-library/react";
+    `import { render, screen } from "@testing-library/react";
     import { connect } from "copse/client";
     import { openReader } from "copse/client/reader";
     import "copse/client/sealed";
@@ -89,7 +88,7 @@ it("Jest with jsdom loads the client, the reader and the hooks, and tests a comp
     }, 60_000);`,
   );
   cpSync(join(root, "apps/examples/testing/jest.config.cjs"), join(app, "jest.config.cjs"));
-  expect(await shell("jest component.test")).toContain("1 passed");
+  expect(await shell("jest --env jsdom component.test")).toContain("1 passed");
 });
 
 it("Turborepo passes the hub's URL to its tasks", async () => {
