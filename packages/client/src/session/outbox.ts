@@ -242,6 +242,8 @@ function textWithin(request: object, bytesMax: number): string | null {
   // Text with many escapes is shorter as base64.
   for (const replacer of [asNumber, asBase64]) {
     const text = JSON.stringify(request, replacer);
+    // A unit has at most three bytes, so most texts need no `TextEncoder`, which jsdom lacks.
+    if (text.length * 3 <= bytesMax) return text;
     if (text.length <= bytesMax && new TextEncoder().encode(text).length <= bytesMax) return text;
   }
   return null;
