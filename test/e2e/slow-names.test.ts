@@ -30,8 +30,8 @@ describe.runIf(isPossible).concurrent("if the first name server is down", () => 
     const relay = Object.assign(new Relay(), { to: Number(new URL(url).port) });
     const urls = `ws://hub.test:${await relay.listen()}`;
     const worker = await startHolder({ urls, sessionTimeoutMs: 15_000, binding: null }, names);
-    // After 5 s, the last answer is no longer current.
-    await worker.begin("idle 5000, mark, suspended, write");
+    // After 6 s, the last answer is no longer current.
+    await worker.begin("idle 6000, mark, suspended, write");
     await worker.printed(/marked/);
     const cutAt = performance.now();
     relay.cut();

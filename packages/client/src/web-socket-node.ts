@@ -1,6 +1,5 @@
 /** What differs in Node, above all the WebSocket of `ws`, because Node 20 has none. */
 import { setMaxListeners } from "node:events";
-import type { LookupFunction } from "node:net";
 import { hostname } from "node:os";
 import { performance } from "node:perf_hooks";
 import process from "node:process";
@@ -39,27 +38,20 @@ function maskOptions(): ws.ClientOptions {
 }
 
 export class WebSocket extends ws.WebSocket {
-  readonly #name: { isPending: boolean };
+  /** Its client has been connected, so a slow look-up need not delay it. */
+  isReconnect = false;
 
   constructor(url: string, protocol: string, options?: ws.ClientOptions) {
-    const name = { isPending: false };
-    const lookup: LookupFunction = (host, terms, done) => {
-      name.isPending = true;
-      hostNames.lookup(host, terms, (...answer) => {
-        name.isPending = false;
-        done(...answer);
-      });
-    };
+    const lookup = hostNames.lookup(() => this.isReconnect);
     const defaults = { perMessageDeflate, lookup, ...maskOptions() };
     super(url, protocol, { ...defaults, ...options });
-    this.#name = name;
     this.once("open", () => inflateInline(this));
     if (!process.listeners("exit").includes(runDue)) process.prependListener("exit", runDue);
   }
 
   /** While it is true, the network has had no chance to answer. */
   get isLookingUp(): boolean {
-    return this.#name.isPending;
+    return this.readyState === this.CONNECTING && hostNames.isAwaited(new URL(this.url).hostname);
   }
 }
 

@@ -1,10 +1,11 @@
 /** The last addresses of names, with look-ups that the test answers. */
+import type { LookupAddress } from "node:dns";
 import type { LookupFunction } from "node:net";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { knownNames } from "../src/transport/known-names.ts";
 
 function resolver() {
-  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] });
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "setImmediate", "performance"] });
   onTestFinished(() => void vi.useRealTimers());
   const asked: [string, Parameters<LookupFunction>[2]][] = [];
   const names = knownNames((name, _, done) => void asked.push([name, done]));
@@ -13,8 +14,8 @@ function resolver() {
     names,
     asked,
     dialled,
-    dial: () =>
-      names.lookup("hub", { all: true }, (error, found) =>
+    dial: (isReconnect = true) =>
+      names.lookup(() => isReconnect)("hub", { all: true }, (error, found) =>
         dialled.push(error?.code ?? (found[0] as { address: string }).address),
       ),
     answer: (address: string) => asked.shift()![1](null, [{ address, family: 4 }]),
@@ -22,7 +23,7 @@ function resolver() {
   };
 }
 
-it("follows a name that moves, at once if the answer is prompt, and else at the next dial", () => {
+it("follows a name that moves, at once if the answer is prompt, and else at the next dial", async () => {
   const { dial, answer, dialled } = resolver();
   for (const address of ["a", "b"]) {
     dial();
@@ -32,18 +33,18 @@ it("follows a name that moves, at once if the answer is prompt, and else at the 
   vi.advanceTimersByTime(5_000);
   answer("c");
   dial();
-  vi.advanceTimersByTime(0);
+  await vi.advanceTimersByTimeAsync(0);
   expect(dialled).toEqual(["a", "b", "b", "c"]);
 });
 
-it("has one look-up for all dials, and repeats a slow one only after as long again", () => {
+it("has one look-up for all dials, and repeats a slow one only after as long again", async () => {
   const { dial, answer, asked, dialled } = resolver();
   dial();
   dial();
   vi.advanceTimersByTime(3_000);
   answer("a");
   dial();
-  vi.advanceTimersByTime(3_000);
+  await vi.advanceTimersByTimeAsync(3_000);
   expect([dialled, asked]).toEqual([["a", "a", "a"], []]);
   dial();
   expect(asked.length).toBe(1);
@@ -63,9 +64,50 @@ it.each([
   expect(dialled).toEqual(["a", code, ...later]);
 });
 
-it("prepares only unknown names", () => {
-  const { names, asked } = resolver();
-  names.adopt([["known", [{ address: "a", family: 4 }]]]);
-  names.prepare(["ws://known/v1", "ws://127.0.0.1:1", "ws://[::1]", "no URL", "wss://other:1/v1"]);
-  expect(asked.map(([name]) => name)).toEqual(["other"]);
+it("gives a first connection no old address", () => {
+  const { dial, answer, dialled } = resolver();
+  dial();
+  answer("a");
+  dial(false);
+  vi.advanceTimersByTime(900);
+  answer("b");
+  expect(dialled).toEqual(["a", "b"]);
+});
+
+it("awaits a slow look-up, but none that hangs or has failed before", () => {
+  const { names, dial, fail } = resolver();
+  dial();
+  vi.advanceTimersByTime(5_500);
+  expect(names.isAwaited("hub")).toBe(true);
+  vi.advanceTimersByTime(2_000);
+  expect(names.isAwaited("hub")).toBe(false);
+  fail("EAI_AGAIN");
+  dial();
+  expect(names.isAwaited("hub")).toBe(false);
+});
+
+it("prepares new names one at a time, and only after a quick answer", () => {
+  const { names, asked, dial, answer } = resolver();
+  const urls = ["hub", "127.0.0.1:1", "b:1/v1", "c", "d"].map((host) => `ws://${host}`);
+  const pending = () => asked.map(([name]) => name);
+  names.prepare(urls, () => {});
+  expect(pending()).toEqual([]);
+  dial();
+  answer("a");
+  for (const _ of [1, 2]) names.prepare(urls, () => {});
+  expect(pending()).toEqual(["b"]);
+  answer("b");
+  expect(pending()).toEqual(["c"]);
+  vi.advanceTimersByTime(5_000);
+  answer("c");
+  expect(pending()).toEqual([]);
+});
+
+it("takes over the addresses of a name that has moved", () => {
+  const { names } = resolver();
+  const lists = ["a", "b"].map((address) => [
+    ["hub", [{ address, family: 4 }]] as [string, LookupAddress[]],
+  ]);
+  for (const list of lists) names.adopt(list);
+  expect(names.list()).toEqual(lists[1]);
 });

@@ -75,8 +75,8 @@ export class BoundClient implements SessionStandIn {
     // The next beat may come only after another step.
     this.#timeRelease();
     const { urls, greeting } = this.#terms;
-    hostNames.prepare(urls);
-    this.#thread.postMessage({ ...this.#terms, names: hostNames.list() } satisfies ThreadTerms);
+    this.#post();
+    hostNames.prepare(urls, () => this.#post());
     this.watchdog?.update(this, { cluster, urls, greeting });
     if (isConnected) this.trial?.look();
   }
@@ -132,6 +132,11 @@ export class BoundClient implements SessionStandIn {
     this.ended = this.watchdog?.remove(this);
     this.#logBlock();
     this.#endSession();
+  }
+
+  #post(): void {
+    if (this.#terms === null) return;
+    this.#thread.postMessage({ ...this.#terms, names: hostNames.list() } satisfies ThreadTerms);
   }
 
   #endSession(): void {

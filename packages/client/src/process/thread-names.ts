@@ -13,11 +13,13 @@ export function useKnownNames(host: typeof globalThis, make: typeof knownNames):
   const dns = host.process.getBuiltinModule("node:dns");
   const names = make(dns.lookup as LookupFunction);
   // It fails without an error where a runtime has frozen the module.
-  Reflect.set(dns, "lookup", names.lookup);
+  Reflect.set(
+    dns,
+    "lookup",
+    names.lookup(() => true),
+  );
   const port = host.process.getBuiltinModule("node:worker_threads").parentPort!;
   port.on("message", (terms: ThreadTerms) => {
-    if (!terms.names) return;
-    names.adopt(terms.names);
-    names.prepare(terms.urls);
+    if (terms.names) names.adopt(terms.names);
   });
 }

@@ -5,7 +5,6 @@
  * `ws` has no option for that, so this replaces a private method. Its version is pinned.
  */
 import { Buffer } from "node:buffer";
-import process from "node:process";
 import { constants, inflateRawSync } from "node:zlib";
 
 interface DeflateExtension {
@@ -32,13 +31,14 @@ export function inflateInline(socket: object): void {
   // `ws` expects the answer after this call has returned.
   extension.decompress = (fragment, isLast, done) => {
     fragments.push(fragment);
-    if (!isLast) return process.nextTick(done, null, Buffer.alloc(0));
+    if (!isLast) return queueMicrotask(() => done(null, Buffer.alloc(0)));
     const message = Buffer.concat([...fragments.splice(0), Buffer.from(trailer)]);
     const options = { finishFlush: constants.Z_SYNC_FLUSH, maxOutputLength: messageBytesMax };
     try {
-      process.nextTick(done, null, inflateRawSync(message, options));
+      const inflated = inflateRawSync(message, options);
+      queueMicrotask(() => done(null, inflated));
     } catch (error) {
-      process.nextTick(done, error);
+      queueMicrotask(() => done(error));
     }
   };
 }

@@ -1,6 +1,6 @@
 /**
- * The last addresses of host names, for a dial whose look-up is slow. Node looks names up in its
- * thread pool, behind the program's own work, and a look-up takes 5 s if one name server is down.
+ * The last addresses of host names, for a reconnect whose look-up is slow. Node looks names up in
+ * its thread pool, behind the program's own work, and a look-up takes 5 s if a name server is down.
  *
  * Invariants:
  * - A prompt answer always wins, so a name can move. A late answer serves the next dial.
@@ -14,12 +14,19 @@ import type { LookupFunction } from "node:net";
 export type NameList = readonly (readonly [name: string, addresses: LookupAddress[]])[];
 
 export interface KnownNames {
-  /** For `net.connect`. */
-  readonly lookup: LookupFunction;
-  /** Looks up the unknown names among the first URLs, while the pool may still be idle. */
-  prepare(urls: readonly string[]): void;
+  /**
+   * Returns a look-up for `net.connect`.
+   * @param mayBeOld false for a first connection, which must not reach a former hub of that name
+   */
+  lookup(mayBeOld: () => boolean): LookupFunction;
+  /** True while a look-up is under way, and may only be slow. */
+  isAwaited(name: string): boolean;
+  /**
+   * Looks up the new names among the first URLs, while the pool may still be idle. It asks for one
+   * at a time, and only after a quick answer, because a look-up delays the exit of the process.
+   */
+  prepare(urls: readonly string[], onAnswer: () => void): void;
   list(): NameList;
-  /** Takes over the names that it doesn't know. */
   adopt(list: NameList): void;
 }
 
@@ -27,8 +34,9 @@ type OnAddresses = (error: Error | null, addresses: LookupAddress[]) => void;
 
 interface HostName {
   addresses: LookupAddress[] | null;
-  /** An answer counts as current for as long as it took, so a slow one isn't fetched twice. */
+  /** A slow answer counts as current for as long as it took, so that it isn't fetched twice. */
   currentUntil: number;
+  hasFailed: boolean;
   pending: { readonly since: number; readonly waiting: Set<OnAddresses> } | null;
 }
 
@@ -36,65 +44,84 @@ interface HostName {
 export function knownNames(resolve: LookupFunction): KnownNames {
   /** How long a look-up may take before the last answer stands in. */
   const patienceMs = 250;
-  const currentMsMax = 5_000;
+  const slowMs = 1_000;
+  /** A little more than a look-up needs if one name server is down. */
+  const slowMsMax = 7_000;
   const namesMax = 256;
   const preparedMax = 5;
   const names = new Map<string, HostName>();
+  let mayPrepare = false;
   const steps = {
     entry(name: string): HostName {
-      if (names.size >= namesMax && !names.has(name)) names.delete(names.keys().next().value!);
-      if (!names.has(name)) names.set(name, { addresses: null, currentUntil: 0, pending: null });
+      if (!names.has(name)) {
+        if (names.size >= namesMax) names.delete(names.keys().next().value!);
+        names.set(name, { addresses: null, currentUntil: 0, hasFailed: false, pending: null });
+      }
       return names.get(name)!;
     },
 
-    ask(name: string, options: LookupOptions, waiter?: OnAddresses): void {
+    ask(name: string, options: LookupOptions, waiter: OnAddresses): void {
       const entry = steps.entry(name);
-      const isPending = entry.pending !== null;
-      const pending = entry.pending || { since: performance.now(), waiting: new Set() };
+      if (entry.pending !== null) return void entry.pending.waiting.add(waiter);
+      const pending = { since: performance.now(), waiting: new Set([waiter]) };
       entry.pending = pending;
-      if (waiter) pending.waiting.add(waiter);
-      if (isPending) return;
-      resolve(name, Object.assign({}, options, { all: true }), (error, found) => {
-        const tookMs = performance.now() - pending.since;
-        const isSlow = !error && tookMs > patienceMs;
+      mayPrepare = false;
+      resolve(name, options, (error, found) => {
+        const now = performance.now();
+        const tookMs = now - pending.since;
+        mayPrepare = tookMs < slowMs;
         entry.pending = null;
-        entry.currentUntil = isSlow ? performance.now() + Math.min(tookMs, currentMsMax) : 0;
+        entry.hasFailed = Boolean(error);
+        entry.currentUntil = error || mayPrepare ? 0 : now + Math.min(tookMs, slowMsMax);
         if (!error) entry.addresses = found as LookupAddress[];
         else if (error.code === "ENOTFOUND") entry.addresses = null;
         for (const one of pending.waiting) one(error, found as LookupAddress[]);
       });
     },
 
-    find(name: string, options: LookupOptions, done: OnAddresses): void {
+    find(name: string, options: LookupOptions, done: OnAddresses, mayBeOld: () => boolean): void {
       const entry = steps.entry(name);
       const { addresses, pending } = entry;
       const now = performance.now();
       if (addresses === null) return steps.ask(name, options, done);
-      if (now < entry.currentUntil) return void setTimeout(() => done(null, addresses));
-      const timer = setTimeout(
-        () => entry.pending?.waiting.delete(waiter.answer) && done(null, addresses),
-        Math.max(0, patienceMs - (pending ? now - pending.since : 0)),
-      );
+      if (now < entry.currentUntil) return queueMicrotask(() => done(null, addresses));
       const waiter = {
         answer(error: Error | null, found: LookupAddress[]): void {
           clearTimeout(timer);
           done(error, found);
         },
+        giveUp(): void {
+          if (mayBeOld() && entry.pending?.waiting.delete(waiter.answer)) done(null, addresses);
+        },
       };
+      // After a busy turn, timers run before an answer that has arrived.
+      const timer = setTimeout(
+        () => setImmediate(waiter.giveUp),
+        Math.max(0, patienceMs - (pending ? now - pending.since : 0)),
+      );
       steps.ask(name, options, waiter.answer);
     },
   };
-  return {
-    lookup(name, options, done): void {
-      if (options.all) steps.find(name, options, done);
-      else resolve(name, options, done);
+  const known: KnownNames = {
+    lookup(mayBeOld): LookupFunction {
+      return (name, options, done) =>
+        options.all ? steps.find(name, options, done, mayBeOld) : resolve(name, options, done);
     },
-    prepare(urls): void {
-      for (const url of urls.slice(0, preparedMax)) {
-        const name = URL.canParse(url) ? new URL(url).hostname : "";
-        const isName = !/^([\d.]*|\[.*)$/.test(name);
-        if (isName && steps.entry(name).addresses === null) steps.ask(name, {});
-      }
+    isAwaited(name): boolean {
+      const entry = names.get(name);
+      if (!entry?.pending || entry.hasFailed) return false;
+      return performance.now() - entry.pending.since < slowMsMax;
+    },
+    prepare(urls, onAnswer): void {
+      const next = urls
+        .slice(0, preparedMax)
+        .map((url) => (URL.canParse(url) ? new URL(url).hostname : ""))
+        .find((name) => !/^([\d.]*|\[.*)$/.test(name) && !names.has(name));
+      if (next === undefined || !mayPrepare) return;
+      steps.ask(next, { all: true }, () => {
+        onAnswer();
+        known.prepare(urls, onAnswer);
+      });
     },
     list(): NameList {
       return Array.from(names).flatMap(([name, { addresses }]) =>
@@ -102,7 +129,8 @@ export function knownNames(resolve: LookupFunction): KnownNames {
       );
     },
     adopt(list): void {
-      for (const [name, addresses] of list) steps.entry(name).addresses ||= addresses;
+      for (const [name, addresses] of list) steps.entry(name).addresses = addresses;
     },
   };
+  return known;
 }

@@ -24,6 +24,12 @@ const [cutOff, notGreeted] = [1006, 4408];
 /** Any reply will do, also a refusal. */
 const probeGreeting = { id: 1, op: "connect", readOnly: true, reports: false };
 
+/** Of `web-socket-node.ts`. Other hosts look names up by themselves. */
+interface NodeSocketFields {
+  isReconnect?: boolean;
+  readonly isLookingUp?: boolean;
+}
+
 type Host = typeof globalThis.WebSocket;
 type LoadHttp = () => Promise<Pick<typeof import("./http-transport.ts"), "httpTransport">>;
 
@@ -44,11 +50,13 @@ export function transportBy(host: Host, loadHttp: LoadHttp): Transport {
       way.isSilent = false;
       return overHttp(url, events, way);
     }
-    let socket = webSocket(host, url, events, way, (code, reason) => {
+    const blocked: SocketEvents["closed"] = (code, reason) => {
       if (isBlocked()) socket = overHttp(url, events, way);
       else events.closed(code, reason);
       noteFailure(way);
-    });
+    };
+    const isReconnect = [...ways.values()].some(({ patienceMs }) => patienceMs === awayMs);
+    let socket = webSocket(host, url, events, way, blocked, isReconnect);
     return { send: (text) => socket.send(text), close: () => socket.close() };
   };
 }
@@ -63,11 +71,13 @@ function webSocket(
   events: SocketEvents,
   way: Way,
   blocked: SocketEvents["closed"],
+  isReconnect = false,
 ): Socket {
-  let socket: WebSocket;
+  let socket: WebSocket & NodeSocketFields;
   let isOver = false;
   try {
     socket = new host(url, subprotocol);
+    socket.isReconnect = isReconnect;
   } catch (error) {
     // The host has no WebSocket, or forbids this one, as for `ws:` in a page from `https:`.
     way.failure = String(error);
@@ -111,8 +121,8 @@ function webSocket(
       if (socket.readyState === 1) socket.send(text);
     },
     close: () => {
-      const { isLookingUp } = socket as { isLookingUp?: boolean };
-      if (!isOver && !isLookingUp && performance.now() - silentSince >= silentMs) noteSilence();
+      const isSilent = performance.now() - silentSince >= silentMs && !socket.isLookingUp;
+      if (!isOver && isSilent) noteSilence();
       isOver = true;
       cut(socket);
     },
