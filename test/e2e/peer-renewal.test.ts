@@ -6,6 +6,7 @@ import { afterEach, expect, it } from "vitest";
 import { type Certificate, CertificateAuthority } from "../support/certificates.ts";
 import { EnsembleProcesses, type MemberProcess, scrape } from "../support/ensemble.ts";
 import { temporaryFolder } from "../support/hub.ts";
+import { mayUse, run } from "../support/machine.ts";
 import { copse, killAll, until } from "../support/processes.ts";
 
 afterEach(killAll);
@@ -66,6 +67,17 @@ it.each([
   const { hub, renew, relink } = await start();
   expect(await renew(hub.members[2]!, pair())).toContain(why);
   await relink();
+});
+
+it("takes one that is not valid yet when it begins", async () => {
+  if (!mayUse("a CA whose clock is ahead", ["faketime", "faketime"])) return;
+  const { hub, renew } = await start();
+  const [member, pair] = [hub.members[2]!, signed(first, "3")];
+  const by = ["-CA", pair.ca, "-CAkey", pair.ca.replace(/pem$/, "key")];
+  const request = ["-req", "-in", pair.cert.replace(/pem$/, "csr"), "-out", pair.cert];
+  run("faketime", "-f", "+8s", "openssl", "x509", ...request, ...by);
+  expect(await renew(member, pair)).toContain("not valid yet");
+  await member.process.printed(/read the certificate for peers/);
 });
 
 it("renews certificates that serve only one end of a link, and changes the CA", async () => {

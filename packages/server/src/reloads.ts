@@ -6,6 +6,7 @@ import type { ClientListener } from "./clients/client-listener.ts";
 import type { CertificateEnds } from "./credentials/certificate-ends.ts";
 import type { IdentitySource } from "./credentials/identity-source.ts";
 import type { CredentialProver } from "./credentials/prover.ts";
+import { untilValidMs } from "./peers/certificate-trial.ts";
 import type { PeerMesh } from "./peers/peer-mesh.ts";
 import { secretsOf } from "./peers/peer-secret.ts";
 import { ReloadedFiles } from "./reloaded-files.ts";
@@ -13,6 +14,8 @@ import type { ServerConfig } from "./settings/config.ts";
 import { checkSuperHash } from "./settings/config-faults.ts";
 import { proveCertificates } from "./settings/pem.ts";
 import type { ZookeeperListener } from "./zookeeper/zookeeper-listener.ts";
+
+const retryMsMax = 3_600_000;
 
 interface Readers {
   readonly identity: IdentitySource;
@@ -29,6 +32,7 @@ export class Reloads {
   readonly #audit: AuditLog | null;
   readonly #logger: Logger;
   #auditFaults: readonly MemberFault[] = [];
+  #retry: NodeJS.Timeout | undefined;
 
   constructor(
     {
@@ -53,6 +57,14 @@ export class Reloads {
     const renewPeers = async (): Promise<void> => {
       const pair = peerTlsFiles!.read();
       await proveCertificates({ peerTls: pair });
+      // The CA's clock may be ahead, and the file won't change again.
+      clearTimeout(this.#retry);
+      const earlyMs = untilValidMs(pair);
+      if (earlyMs > 0)
+        this.#retry = setTimeout(
+          () => peers.reload(),
+          Math.min(earlyMs + 1_000, retryMsMax),
+        ).unref();
       await mesh.renew(pair);
       ends.note("peers", pair);
     };
@@ -63,9 +75,11 @@ export class Reloads {
     const renewUsers = (): void => {
       zookeeper!.logins.passwords = settings!.jaas!.read();
     };
+    const peerFiles = peerTlsFiles?.files ?? [];
+    const peers = new ReloadedFiles("certificate for peers", peerFiles, renewPeers, logger);
     const files = [
       new ReloadedFiles("certificate for clients", tlsFiles?.files ?? [], renewClients, logger),
-      new ReloadedFiles("certificate for peers", peerTlsFiles?.files ?? [], renewPeers, logger),
+      peers,
       new ReloadedFiles(
         "secret of the peers",
         peerSecretFiles?.files ?? [],
@@ -99,6 +113,7 @@ export class Reloads {
   }
 
   stop(): void {
+    clearTimeout(this.#retry);
     for (const files of this.#files) files.stop();
   }
 }

@@ -10,33 +10,41 @@ import { duplexPair } from "node:stream";
 import { connect, createServer, type TLSSocket } from "node:tls";
 import type { PeerTls } from "../endpoint.ts";
 
-/** OpenSSL's code for each use in which the certificate is refused. */
-interface CertificateRefusals {
-  readonly clientAuth: string | null;
-  readonly serverAuth: string | null;
-}
+/** As the end of a link that dials, and as the end that is dialled. */
+export type CertificateUse = "clientAuth" | "serverAuth";
 
-/** @throws if peers would refuse `next`, and accept `present` */
+/** OpenSSL's code for each use in which the certificate is refused. */
+type CertificateRefusals = Readonly<Record<CertificateUse, string | null>>;
+
+/**
+ * @param name the common name that peers expect
+ * @throws if peers would refuse `next`, and accept `present`
+ */
 export async function proveRenewal(
   present: PeerTls,
   next: PeerTls,
-  { isDialled, name }: { readonly isDialled: boolean; readonly name: string },
+  name: string,
+  uses: readonly CertificateUse[],
 ): Promise<void> {
-  if (isNamed(present, name) && !isNamed(next, name))
+  if (uses.length > 0 && isNamed(present, name) && !isNamed(next, name))
     throw new Error(`peers would refuse it, because its common name is not ${name}`);
   const [before, after] = await Promise.all([refusalsOf(present), refusalsOf(next)]);
-  for (const use of isDialled
-    ? (["clientAuth", "serverAuth"] as const)
-    : (["clientAuth"] as const)) {
+  for (const use of uses) {
     const code = after[use];
-    // The CA's clock may be a little ahead, and nothing would read the file again.
-    if (code === null || code === "CERT_NOT_YET_VALID" || before[use] !== null) continue;
-    const why =
-      code === "INVALID_PURPOSE"
-        ? `its extended key usage lacks ${use}`
-        : "it can't be verified with the CAs of peer-tls-ca";
+    if (code === null || before[use] !== null) continue;
+    const reasons: Readonly<Record<string, string>> = {
+      INVALID_PURPOSE: `its extended key usage lacks ${use}`,
+      CERT_NOT_YET_VALID: "it is not valid yet, so it is read again later",
+      CERT_HAS_EXPIRED: "it has expired",
+    };
+    const why = reasons[code] ?? "it can't be verified with the CAs of peer-tls-ca";
     throw new Error(`peers would refuse it, because ${why} (${code})`);
   }
+}
+
+/** Zero or less if the certificate has begun. */
+export function untilValidMs({ cert }: PeerTls): number {
+  return Date.parse(new X509Certificate(cert).validFrom) - Date.now();
 }
 
 function isNamed({ cert }: PeerTls, name: string): boolean {

@@ -12,7 +12,7 @@ import type { MemberFault } from "../alarms/fault.ts";
 import { ConfigError } from "../config-error.ts";
 import { isLoopback, type PeerTls } from "../endpoint.ts";
 import { OpenSockets } from "../open-sockets.ts";
-import { proveRenewal } from "./certificate-trial.ts";
+import { type CertificateUse, proveRenewal } from "./certificate-trial.ts";
 import { LinkFaults } from "./link-faults.ts";
 import { isEdgeId } from "./peer-handshake.ts";
 import { PeerLink } from "./peer-link.ts";
@@ -98,9 +98,10 @@ export class PeerMesh implements Mesh {
   async renew(pair: PeerTls): Promise<void> {
     const { member } = this.#options;
     const name = isEdgeId(member) ? `copse-${member}` : `copse-member-${member}`;
-    // A member without peers may get some later.
-    const isDialled = this.#server !== null || !isEdgeId(member);
-    if (this.#tls !== null) await proveRenewal(this.#tls, pair, { isDialled, name });
+    const uses: CertificateUse[] = [];
+    if (this.#dialling.size > 0) uses.push("clientAuth");
+    if (this.#server !== null) uses.push("serverAuth");
+    if (this.#tls !== null) await proveRenewal(this.#tls, pair, name, uses);
     if (this.#server instanceof tls.Server) this.#server.setSecureContext({ ...pair });
     this.#tls = pair;
   }
