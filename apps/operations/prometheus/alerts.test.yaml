@@ -52,12 +52,13 @@ tests:
         exp_samples: []
   - name: CopseHubDown under another job name
     interval: 1m
-    # The hub answers (minute 40), and stops (80). Then a job named copse fails beside it (140).
+    # The hub answers (minute 40), and stops (80). Then a job named copse fails beside it (140),
+    # and loses its target (190).
     input_series:
       - series: 'copse_has_quorum{job="hubs",instance="a:1"}'
         values: "1x45 stale _x50 1x100"
       - series: 'up{job="copse",instance="b:1"}'
-        values: "_x120 0x50"
+        values: "_x120 0x50 stale"
     promql_expr_test:
       - expr: 'count(ALERTS{alertname="CopseHubDown"})'
         eval_time: 40m
@@ -70,6 +71,9 @@ tests:
         exp_samples: []
       - expr: 'count(ALERTS{alertname="CopseHubDown",alertstate="firing",severity="critical"})'
         eval_time: 140m
+        exp_samples: [{ value: 1 }]
+      - expr: 'count(ALERTS{alertname="CopseHubDown",alertstate="firing",severity="critical"})'
+        eval_time: 190m
         exp_samples: [{ value: 1 }]
   - name: CopseNoQuorum
     interval: 1m

@@ -14,7 +14,7 @@ groups:
       - alert: CopseHubDown
         # Not up == 0: a pod that has left Prometheus' discovery has no series at all.
         # Without a job named copse, the members' own metric shows that one answers.
-        expr: absent(up{job="copse"} == 1) and on () (count(up{job="copse"}) or absent(copse_has_quorum))
+        expr: absent(up{job="copse"} == 1) and on () (count(last_over_time(up{job="copse"}[1d])) or absent(copse_has_quorum))
         for: 1m
         labels: { severity: critical }
         annotations:
