@@ -4,7 +4,8 @@
  */
 import { flagKindOf, isFields } from "@copse/protocol/layouts";
 
-const commonKeys = ["state", "disabled", "metadata", "description"];
+const commonKeys = ["state", "disabled"];
+const noteKeys = ["metadata", "description"];
 const keysOf = {
   share: ["share", "on", "off", "for", ...commonKeys],
   variants: ["variants", "defaultVariant", ...commonKeys],
@@ -27,13 +28,13 @@ export function flagWarnings(before: string, patch: string, after: string): read
 function surpriseOf(before: unknown, change: unknown, after: unknown): string | null {
   const kind = flagKindOf(before) ?? flagKindOf(change);
   if (kind === null || !isFields(change) || !isFields(after)) return null;
-  const keys = Object.keys(change);
+  const keys = Object.keys(change).filter((key) => !noteKeys.includes(key));
   const needed = kind === "share" ? ["on", "off"] : ["defaultVariant"];
   const lost = needed.find((key) => change[key] === null);
   if (lost !== undefined && kind in after && flagKindOf(after) === null)
     return `is no valid definition, because null has deleted its "${lost}". Running programs may keep its last good form. Store null with the inspector or without --merge`;
   const isUntouched = keys.length > 0 && !keys.some((key) => keysOf[kind].includes(key));
   if (!isUntouched || flagKindOf(after) !== kind) return null;
-  const remedy = kind === "share" ? 'Merge {"share":100,"on":VALUE}' : 'Merge a "defaultVariant"';
-  return `keeps its ${kind}, and serves the same values as before, because objects merge. ${remedy}, or replace the flag in the inspector`;
+  const remedy = kind === "share" ? 'Merge a "share" of 0 or 100' : 'Merge a "defaultVariant"';
+  return `keeps its ${kind}, because a merged object only adds its keys to the definition. ${remedy}, or replace the flag in the inspector`;
 }
