@@ -13,8 +13,8 @@ interface Difference {
 const differences: Readonly<Record<"types" | "surface" | "guide", readonly Difference[]>> = {
   types: [
     // No record has the other inner names that went with that core: the methods of `Progress`, its
-    // `inflights`, `pendingSnapshot`, `isFlowPaused`, `sentCommit` and `offered`, and `maybeAppend`,
-    // `acceptStore` and `acceptApply` of `RaftLog`.
+    // `inflights`, `pendingSnapshot`, `isFlowPaused`, `sentCommit` and `offered`, and
+    // `maybeAppend`, `acceptStore` and `acceptApply` of `RaftLog`.
     {
       of: ["2fcb366", "632986d", "df677e91"],
       why: "it described functions over the inner state of the core that was adapted from etcd",

@@ -64,7 +64,7 @@ export async function simulate(options: {
   console.log(
     failed.length === 0
       ? "no failure"
-      : `${failed.length} failed; again with: pnpm simulate ${flags.filter(Boolean).join("")}--seed ${failed[0]} --seeds 1`,
+      : `${failed.length} failed; again with: npm run simulate -- ${flags.filter(Boolean).join("")}--seed ${failed[0]} --seeds 1`,
   );
   return failed.length === 0;
 }
