@@ -4,16 +4,20 @@
  */
 import { bufferKeeper, bytesOfLines, frameOf, linesOf } from "@copse/buffers";
 import { CorruptLogError } from "@copse/log";
+import type { Frame, TextKeeper } from "@copse/protocol";
 import { decodePeerLines, encodePeerLines, Member } from "@copse/replica";
 
+type PeerLines = Parameters<typeof decodePeerLines>[0];
+
+/** It names no type of `@copse/buffers`, because those need Node's types, which users may lack. */
 export interface MemberBuild {
   readonly Member: typeof Member;
   readonly CorruptLogError: typeof CorruptLogError;
-  readonly bufferKeeper: typeof bufferKeeper;
-  readonly frameOf: typeof frameOf;
+  readonly bufferKeeper: TextKeeper;
+  frameOf(bytes: Uint8Array): Frame;
   readonly encodePeerLines: typeof encodePeerLines;
-  readonly bytesOfLines: typeof bytesOfLines;
-  readonly linesOf: typeof linesOf;
+  bytesOfLines(lines: PeerLines): string | Uint8Array[];
+  linesOf(body: Uint8Array): PeerLines;
   readonly decodePeerLines: typeof decodePeerLines;
 }
 
