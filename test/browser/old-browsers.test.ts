@@ -19,7 +19,7 @@ const optional = [
   "SharedWorker.port",
   "PerformanceResourceTiming.transferSize",
 ];
-const forServers = /recipes\/src\/services\/|file-cache|web-socket-node/;
+const forServers = /recipes\/src\/services\/|file-cache|web-socket-node|known-names/;
 
 // biome-ignore lint/suspicious/noExplicitAny: both libraries are loaded without their types
 type Untyped = any;
