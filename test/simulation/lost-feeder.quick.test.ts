@@ -41,3 +41,14 @@ it("a vanished edge is reported for 15 minutes", { tags: "slow" }, async () => {
   await hub.advance(61_000);
   expect(hub.leader.member!.vanishedServers).toBe(0);
 });
+
+it("a restarted edge catches up although its former process had a report under way", async () => {
+  const hub = await new TimedHub({ members: 1 }).start();
+  const edge = await hub.startEdge(hub.leader);
+  hub.ensemble.linkDelayMs = (from) => (from === edge.id ? 400 : 0);
+  await hub.advance(1_000);
+  hub.ensemble.crash(edge);
+  hub.ensemble.start(edge);
+  await hub.advance(5_000);
+  expect(edge.member!.tree.index).toBe(hub.leader.member!.tree.index);
+});

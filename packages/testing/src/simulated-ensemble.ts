@@ -243,6 +243,15 @@ export class SimulatedEnsemble {
     return !this.#cut.has(`${from}>${to}`);
   }
 
+  /**
+   * True if a later process of this edge is linked. The real mesh closes the older link first, and
+   * a feeder relies on that, because a restarted edge has lost the position that it had reported.
+   */
+  #isSuperseded(from: SimulatedMember, life: number, to: string): boolean {
+    const isFeeder = from.feeders?.includes(to) === true;
+    return isFeeder && from.life !== life && this.#links.has(linkName(from.id, to));
+  }
+
   #send(from: SimulatedMember, life: number, to: string, messages: readonly PeerMessage[]): void {
     const target = this.node(to);
     if (target === undefined || from.life !== life || !this.#links.has(linkName(from.id, to)))
@@ -265,7 +274,7 @@ export class SimulatedEnsemble {
         const { life: targetLife } = target;
         const linkMs = this.linkDelayMs(from.id, to, message);
         this.#world.after(random.between(...delayMs) + extra + linkMs, () => {
-          if (this.#reaches(from.id, to)) {
+          if (this.#reaches(from.id, to) && !this.#isSuperseded(from, life, to)) {
             target.within(targetLife, () =>
               target.member?.submit({
                 kind: "peer",
