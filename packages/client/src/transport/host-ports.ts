@@ -6,16 +6,19 @@ import type { ClientPorts, Transport } from "./transport.ts";
 import { transportBy } from "./web-socket-transport.ts";
 
 /** Each client probes WebSockets separately. */
-export const hostTransport = (host: typeof globalThis.WebSocket = WebSocket): Transport =>
+export const hostTransport = (
+  host: typeof globalThis.WebSocket = WebSocket,
+  isShared?: boolean,
+): Transport =>
   Object.assign(
-    transportBy(host, () => import("./http-transport.ts")),
+    transportBy(host, () => import("./http-transport.ts"), isShared),
     { isDirect: true },
   );
 
 /** The platform's own network, clock and randomness: the default of the option `ports`. */
 export const hostPorts: ClientPorts = {
   ...hostClock,
-  transport: hostTransport(),
+  transport: hostTransport(WebSocket, true),
   // Control characters could affect a terminal.
   name: () =>
     `${String(hostName() ?? "")

@@ -33,7 +33,8 @@ interface NodeSocketFields {
 type Host = typeof globalThis.WebSocket;
 type LoadHttp = () => Promise<Pick<typeof import("./http-transport.ts"), "httpTransport">>;
 
-export function transportBy(host: Host, loadHttp: LoadHttp): Transport {
+/** @param isShared several clients use it, so it can't tell a reconnect from a first connection */
+export function transportBy(host: Host, loadHttp: LoadHttp, isShared?: boolean): Transport {
   const ways = new Map<string, Way>();
   const overHttp = httpBy(host, loadHttp);
   return (url, events) => {
@@ -55,7 +56,8 @@ export function transportBy(host: Host, loadHttp: LoadHttp): Transport {
       else events.closed(code, reason);
       noteFailure(way);
     };
-    const isReconnect = [...ways.values()].some(({ patienceMs }) => patienceMs === awayMs);
+    const isReconnect =
+      !isShared && [...ways.values()].some(({ patienceMs }) => patienceMs === awayMs);
     let socket = webSocket(host, url, events, way, blocked, isReconnect);
     return { send: (text) => socket.send(text), close: () => socket.close() };
   };
