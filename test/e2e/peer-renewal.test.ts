@@ -80,6 +80,17 @@ it("takes one that is not valid yet when it begins", async () => {
   await member.process.printed(/read the certificate for peers/);
 });
 
+it("takes one whose CA is not valid yet when that begins", async () => {
+  if (!mayUse("a CA whose clock is ahead", ["faketime", "faketime"])) return;
+  const { hub, renew } = await start();
+  const [member, pair] = [hub.members[2]!, signed(second, "3")];
+  const early = join(temporaryFolder("early"), "ca.pem");
+  const request = ["-x509", "-key", pair.ca.replace(/pem$/, "key"), "-subj", "/CN=next"];
+  run("faketime", "-f", "+8s", "openssl", "req", ...request, "-out", early);
+  expect(await renew(member, pair, [firstCa, early])).toContain("not valid yet");
+  await member.process.printed(/read the certificate for peers/);
+});
+
 it("renews certificates that serve only one end of a link, and changes the CA", async () => {
   const usageOf = (id: string) => ({ 1: "serverAuth", 3: "clientAuth" })[id] ?? "";
   const { hub, renew, relink } = await start(usageOf);

@@ -60,7 +60,7 @@ export class Reloads {
       // The CA's clock may be ahead, and the file won't change again.
       clearTimeout(this.#retry);
       const earlyMs = untilValidMs(pair);
-      if (earlyMs > 0)
+      if (earlyMs !== null)
         this.#retry = setTimeout(
           () => peers.reload(),
           Math.min(earlyMs + 1_000, retryMsMax),

@@ -42,9 +42,22 @@ export async function proveRenewal(
   }
 }
 
-/** Zero or less if the certificate has begun. */
-export function untilValidMs({ cert }: PeerTls): number {
-  return Date.parse(new X509Certificate(cert).validFrom) - Date.now();
+/** The time until the next certificate of the chain or of the CAs begins. Null if all have. */
+export function untilValidMs({ cert, ca }: PeerTls): number | null {
+  const blocks = `${cert}\n${ca}`.match(
+    /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g,
+  );
+  const waits = (blocks ?? []).map(untilBeginMs).filter((ms) => ms > 0);
+  return waits.length === 0 ? null : Math.min(...waits);
+}
+
+function untilBeginMs(pem: string): number {
+  try {
+    return Date.parse(new X509Certificate(pem).validFrom) - Date.now();
+  } catch {
+    // TLS accepts a file of CAs with an unreadable one after those that it needs.
+    return 0;
+  }
 }
 
 function isNamed({ cert }: PeerTls, name: string): boolean {
