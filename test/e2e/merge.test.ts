@@ -60,6 +60,7 @@ describe("a feature flag", () => {
     ["{}", '{"share":5,"on":null,"off":1}', 'null has deleted its "on"'],
     [variants, '{"defaultVariant":null}', 'null has deleted its "defaultVariant"'],
     [share, '{"text":"Sale"}', "keeps its share"],
+    [share, '{"text":"Sale"}', '"share":0,"for":null'],
     [share, '{"text":"Sale","description":"for all"}', "keeps its share"],
     [variants, '{"share":50,"on":true,"off":false}', "keeps its variants"],
   ])("in %s gets a warning for %s", async (before, flag, words) => {

@@ -35,6 +35,7 @@ function surpriseOf(before: unknown, change: unknown, after: unknown): string | 
     return `is no valid definition, because null has deleted its "${lost}". Running programs may keep its last good form. Store null with the inspector or without --merge`;
   const isUntouched = keys.length > 0 && !keys.some((key) => keysOf[kind].includes(key));
   if (!isUntouched || flagKindOf(after) !== kind) return null;
-  const remedy = kind === "share" ? 'Merge a "share" of 0 or 100' : 'Merge a "defaultVariant"';
+  const remedy =
+    kind === "share" ? 'Merge {"share":100} or {"share":0,"for":null}' : 'Merge a "defaultVariant"';
   return `keeps its ${kind}, because a merged object only adds its keys to the definition. ${remedy}, or replace the flag in the inspector`;
 }
