@@ -251,7 +251,7 @@ export const settingTable = {
     kind: "number",
     value: "<n>",
     words:
-      "keep the whole hub from storing a newer format than this, so that you can still downgrade: 20 for release 0.10, 19 for 0.9, 18 for 0.8, 17 for 0.7, 16 for 0.6, 15 for 0.5, 14 for 0.4",
+      "keep the whole hub from storing a newer format than this, so that you can still downgrade: 22 for release 0.13; the guide's Upgrading lists the others",
     defaultWords: "the newest format that all members read",
     field: "heldFormat",
     isOf: "member",
