@@ -2,9 +2,12 @@
 import { emptyConfiguration } from "@copse/raft";
 import { expect, it } from "vitest";
 import { Feed } from "../src/edges/feed.ts";
+import { EdgeOrder } from "../src/edges/order-edge.ts";
 import { RecentEntries } from "../src/edges/recent-entries.ts";
+import { StateTime } from "../src/order/state-time.ts";
 import { nothingRelayed } from "../src/peers/edge-message.ts";
 import { type FedEdge, KnownEdges } from "../src/peers/known-edges.ts";
+import type { PeerFacts } from "../src/peers/peer-facts.ts";
 
 const entry = (index: number, units: number) => ({
   index,
@@ -151,4 +154,30 @@ it("sends a silent edge one window, and more for each acknowledgement", () => {
   expect(pass(1_000)).toHaveLength(8);
   feed.followed(2, 2);
   expect(pass(1_000)).toEqual([9, 10]);
+});
+
+it("holds a repeated message that overtakes, however many have waited since a loss", () => {
+  const clock = { now: () => 0, wall: () => 0 };
+  const ignore = () => {};
+  const edge = new EdgeOrder({
+    ...{ id: "e1", boot: "b", clock, time: new StateTime(clock, { time: 0 }), outside: null },
+    ...{ deliver: ignore, send: ignore, defer: ignore, leaveFeeder: ignore, zxid: () => 0 },
+    restorer: () => ({ add: ignore, install: ignore }),
+  });
+  edge.linked({ member: "1" } as PeerFacts);
+  const feed = (first: number, length: number) =>
+    edge.receive("1", {
+      ...{ kind: "feed", newest: 200, coordinator: "1", term: 1, time: 0 },
+      ...{ members: null, relayed: null },
+      entries: Array.from({ length }, (_, at) => ({
+        index: first + at,
+        term: 1,
+        time: 0,
+        payload: "",
+      })),
+    });
+  for (let index = 2; index <= 100; index++) feed(index, 1);
+  feed(101, 100);
+  feed(1, 100);
+  expect(edge.lastIndex).toBe(200);
 });

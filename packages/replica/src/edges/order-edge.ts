@@ -257,12 +257,12 @@ export class EdgeOrder implements Engine {
       this.#reported = { coordinator, term };
     }
     if (entries.length === 0) return;
-    const batches = [...this.#early, entries].sort((one, other) => one[0]!.index - other[0]!.index);
-    this.#early = [];
-    for (const batch of batches) {
-      if (batch[0]!.index <= this.#given + 1) this.#give(batch);
-      else if (this.#early.length < earlyMessagesMax) this.#early.push(batch);
-    }
+    const arrived = [...this.#early, entries];
+    const isEarly = (batch: readonly OrderedEntry[]): boolean => batch[0]!.index > this.#given + 1;
+    for (const batch of [...arrived].sort((one, other) => one[0]!.index - other[0]!.index))
+      if (!isEarly(batch)) this.#give(batch);
+    // After a loss the feeder repeats everything, so the latest arrivals are the ones to keep.
+    this.#early = arrived.filter(isEarly).slice(-earlyMessagesMax);
   }
 
   #give(entries: readonly OrderedEntry[]): void {
