@@ -232,7 +232,7 @@ describe("the alerts and the dashboard", () => {
     const tested = [...read("prometheus/alerts.test.yaml").matchAll(/- name: (\w+)/g)].map(
       ([, name]) => name,
     );
-    expect(tested.sort()).toEqual(alerts.sort());
+    expect([...new Set(tested)].sort()).toEqual(alerts.sort());
   });
 
   it("use only metrics that exist since a hub's first scrape", async () => {
