@@ -55,7 +55,7 @@ interface Sniffed {
 const fastClock = 1.1;
 /** Share of acknowledgements after which the member's log is read. */
 const acknowledgedShare = 0.005;
-/** A membership change may be applied up to this number of entries late. */
+/** A membership change may be applied up to this number of entries after its commit. */
 const appliedLagMax = 30;
 /** Share of turns after which whole states are compared. */
 const digestShare = 0.03;
@@ -73,6 +73,8 @@ export class Invariants implements EnsembleWatcher {
   readonly reference: Tree = new Tree();
   readonly happened: Happened[] = [];
   #digest: { readonly index: number; readonly text: string } = { index: 0, text: "" };
+  /** The newest change of members, and the last entry that was committed together with it. */
+  #change: { readonly index: number; readonly commit: number } = { index: 0, commit: 0 };
   readonly #compared: WeakMap<Tree, number> = new WeakMap();
   readonly #seen: Map<string, { life: number; index: number }> = new Map();
   readonly leaders: Map<number, string> = new Map();
@@ -262,10 +264,10 @@ export class Invariants implements EnsembleWatcher {
     const unseen = this.committed.length + 2;
     if (unseen < from && node.member!.order.raft.members.progress.size === 1)
       for (const entry of this.#durable(node).entries)
-        if (entry.index >= unseen && entry.index < from) this.#take(entry);
+        if (entry.index >= unseen && entry.index < from) this.#take(entry, log.committed);
     for (const entry of log.slice(from, log.committed + 1)) {
       const known = this.committed[entry.index - 2];
-      if (known === undefined) this.#take(entry);
+      if (known === undefined) this.#take(entry, log.committed);
       else if (
         known.term !== entry.term ||
         payloadText(known.payload) !== payloadText(entry.payload)
@@ -279,10 +281,11 @@ export class Invariants implements EnsembleWatcher {
     this.#seen.set(node.id, { life: node.life, index: log.committed });
   }
 
-  #take(entry: Entry): void {
+  #take(entry: Entry, commit: number): void {
     if (entry.index !== this.committed.length + 2)
       violate("S3", `entry ${entry.index} is committed after ${this.committed.length + 1}`);
     this.committed.push(entry);
+    if (entry.change !== null) this.#change = { index: entry.index, commit };
     const { payload, time } = orderedEntry(entry);
     const excess = this.#stateTime.excess({ time, term: entry.term }, this.#world.now);
     if (excess > 0)
@@ -340,7 +343,12 @@ export class Invariants implements EnsembleWatcher {
     // A membership change may be applied a little late, so one of the newest configurations must
     // fit.
     const faults = new Set<string>();
-    for (let at = entry.index; at > Math.max(0, entry.index - appliedLagMax); at--) {
+    const isLagging = entry.index - this.#change.commit < appliedLagMax;
+    const oldest = Math.min(
+      entry.index - appliedLagMax + 1,
+      isLagging ? this.#change.index - 1 : entry.index,
+    );
+    for (let at = entry.index; at >= Math.max(1, oldest); at--) {
       const fault = this.#quorumFault(entry, order.configuration(at));
       if (fault === null) return;
       faults.add(fault);
