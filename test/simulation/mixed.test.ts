@@ -9,6 +9,8 @@ import { isFull, sized } from "../support/sizes.ts";
 import { provideReleasedBuild } from "./released-build.ts";
 import { SeedProcess } from "./seed-process.js";
 
+const failedOnce = [840_000_490];
+
 it("members of two releases keep every invariant", { timeout: 600_000 }, async () => {
   if (!hasCommit("members of the last release", previousCommit())) return;
   await provideReleasedBuild();
@@ -19,7 +21,8 @@ it("members of two releases keep every invariant", { timeout: 600_000 }, async (
     rmSync(file);
   });
   const first = isFull ? seedOfRun : 8;
-  for (let seed = first; seed < first + sized(8, 32); seed++)
+  const seeds = Array.from({ length: sized(8, 32) }, (_, step) => first + step);
+  for (const seed of [...seeds, ...failedOnce])
     expect(
       await simulator.run("runMixed", seed),
       `pnpm simulate --mixed --seed ${seed}`,

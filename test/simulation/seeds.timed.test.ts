@@ -12,12 +12,12 @@ import { SeedProcess } from "./seed-process.js";
 
 const seconds = sized(0, 120);
 /** CI runs exactly these, and a slow machine does not test less. */
-const seedsMin = 42;
+const seedsMin = 43;
 
 const failedOnce = [
   8, 14, 53, 68, 69, 80, 101, 135, 137, 149, 172, 219, 225, 890, 1010, 1027, 1052, 1077, 1106, 2078,
   5008, 5091, 10_010, 10_022, 10_051, 10_143, 10_244, 10_336, 10_358, 10_420, 100_200, 930_912,
-  50_000_060, 110_000_400,
+  50_000_060, 110_000_400, 820_000_506,
 ];
 /** New seeds every night find rare failures earlier. Eight cover all special situations. */
 const lowest = 1_000_000 + (isFull ? seedOfRun : 0);
