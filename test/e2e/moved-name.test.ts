@@ -13,7 +13,7 @@ it.each([
 ])("waits for a slow look-up, with its %s transport", async (name, options) => {
   const port = await freePort();
   let answer = { address: "", afterMs: 0 };
-  const lookup = (_name, _options, done) =>
+  const lookup = (_name: string, _options: object, done: (...found: unknown[]) => void) =>
     setTimeout(done, answer.afterMs, null, [{ address: answer.address, family: 4 }]);
   for (const address of ["127.0.0.1", "127.0.0.2"])
     await serve(temporaryFolder("moved"), port, "--listen", `${address}:${port}`);
