@@ -55,7 +55,7 @@ interface Sniffed {
 const fastClock = 1.1;
 /** Share of acknowledgements after which the member's log is read. */
 const acknowledgedShare = 0.005;
-/** A membership change may be applied up to this number of entries after its commit. */
+/** A membership change may be applied up to this number of entries late. */
 const appliedLagMax = 30;
 /** Share of turns after which whole states are compared. */
 const digestShare = 0.03;
@@ -343,7 +343,8 @@ export class Invariants implements EnsembleWatcher {
     // A membership change may be applied a little late, so one of the newest configurations must
     // fit.
     const faults = new Set<string>();
-    const isLagging = entry.index - this.#change.commit < appliedLagMax;
+    // It can't have been applied before the commit that covers it, however long that is.
+    const isLagging = entry.index <= this.#change.commit;
     const oldest = Math.min(
       entry.index - appliedLagMax + 1,
       isLagging ? this.#change.index - 1 : entry.index,
