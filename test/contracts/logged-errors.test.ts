@@ -84,6 +84,7 @@ const swallowed: Record<string, readonly string[]> = {
   "server/listeners/ws-listener": ["the client has gone"],
   "server/moving-server": ["it waits for etcd and serves nobody, so the command fails"],
   "server/over-http/znode-reads": ["a value need not be JSON"],
+  "server/peers/certificate-trial": ["an unreadable certificate has no start to wait for"],
   "server/peers/peer-handshake": [input],
   "server/settings/config-doubts": [optional],
   "server/zookeeper/logins": ["shown if a grant needs the second spelling: access is denied"],
