@@ -15,8 +15,8 @@ export const edgeMutations = [
       },
       {
         file: `${edges}/order-edge.ts`,
-        from: "batch[0]!.index <= this.#given + 1",
-        to: "true",
+        from: "batch[0]!.index > this.#given + 1",
+        to: "false",
       },
     ],
   },
