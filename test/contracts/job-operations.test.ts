@@ -135,6 +135,78 @@ describe("J7: a job that is deleted", () => {
   );
 });
 
+describe("J7: the reports of a worker", () => {
+  /** A job whose function ignores its signal, and runs until `finish`. */
+  async function running() {
+    const { hub, copse: operator, jobs } = await queue();
+    const path = await jobs.put("");
+    const link = await linkTo(hub);
+    const codes: string[] = [];
+    let resolve = () => {};
+    const run = () => new Promise<void>((done) => (resolve = done));
+    const onError = (error: unknown) => codes.push((error as { code: string }).code);
+    workQueue(link.copse, "/q").work(run, { onError });
+    await hub.advance(10);
+    const finish = () => {
+      resolve();
+      return hub.advance(10);
+    };
+    return { ...link, hub, operator, path, codes, finish };
+  }
+
+  /** Closes the client while the answers to the function's end are on their way. */
+  async function finishAndClose(job: Awaited<ReturnType<typeof running>>, deliver: () => void) {
+    await job.finish();
+    const closed = job.copse.close();
+    await job.hub.advance(10);
+    deliver();
+    await job.hub.until(closed);
+    await job.hub.advance(10);
+  }
+
+  it("omit a cancelled job if the client closes before the function returns", async () => {
+    const { hub, operator, copse, path, codes, finish } = await running();
+    await cancelJob(operator, "/q", path);
+    await hub.advance(10);
+    await hub.until(copse.close());
+    await finish();
+    expect(codes).toEqual([]);
+  });
+
+  it("omit a cancelled job if the client closes while it finishes the job", async () => {
+    const job = await running();
+    const deliver = job.holdReplies();
+    await cancelJob(job.operator, "/q", job.path);
+    await finishAndClose(job, deliver);
+    expect(job.sent).toContain("multi");
+    expect(job.codes).toEqual([]);
+  });
+
+  it("include an ending that the hub refuses while the client closes", async () => {
+    const job = await running();
+    await job.operator.setAcl("/q/jobs", [{ scheme: "world", id: "anyone", perms: ["read"] }]);
+    await finishAndClose(job, job.holdReplies());
+    expect(job.codes).toContain("NO_AUTH");
+  });
+
+  it("include a broken lease if the client closes after the function returns", async () => {
+    const job = await running();
+    await job.operator.delete(`/q/leases/${nameOf(job.path)}`);
+    await job.hub.advance(10);
+    await finishAndClose(job, job.holdReplies());
+    expect(job.codes).toEqual(["SESSION_EXPIRED"]);
+  });
+
+  it("include a session that was lost before the client closed", async () => {
+    const { hub, copse, holdReplies, codes, finish } = await running();
+    holdReplies();
+    await hub.until(aborted(copse.sessionSignal));
+    await hub.until(copse.close());
+    await finish();
+    expect(codes).toEqual(["SESSION_EXPIRED"]);
+  });
+});
+
 it("J7: clearJobs leaves running and failed jobs, and countJobs counts each state", async () => {
   const { copse, jobs, failAll } = await queue();
   const none = { waiting: 0, running: 0, retrying: 0, delayed: 0, failed: 0 };

@@ -143,7 +143,7 @@ export class JobAttempt {
 
   /** The job will run again, unless it was cancelled. */
   async #reportLoss(error: unknown): Promise<void> {
-    if (!(await this.lease.isDeleted())) this.#terms.report(error, this.lease.job);
+    if (!(await this.lease.isCancelled(error))) this.#terms.report(error, this.lease.job);
   }
 
   /** How long a function keeps its slot after its signal has aborted. */

@@ -126,13 +126,18 @@ export class JobLease {
     this.tenure.limit(copse.clock, leaseMs, this.job.path, late, "leaseMs");
   }
 
-  /** True if the job was cancelled. Its path may belong to a newer job. */
-  async isDeleted(): Promise<boolean> {
+  /**
+   * True if the job counts as cancelled (J7). Its path may belong to a newer job.
+   * @param loss the error that has ended the attempt
+   */
+  async isCancelled(loss: unknown): Promise<boolean> {
     const { guard, session } = this.#own!;
+    const isLeaseGone = isCopseError(loss, "SESSION_EXPIRED") || isCopseError(loss, "GUARD_FAILED");
     const read = this.#queue.copse.exists(this.job.path, { signal: session });
     return read.then(
       (stat) => stat === null || stat.czxid > guard.czxid,
-      () => false,
+      // A closed client can't ask, and it hands its other jobs back without a report too.
+      () => isLeaseGone && isCopseError(session.reason, "CLOSED"),
     );
   }
 
