@@ -164,14 +164,17 @@ describe("J7: the reports of a worker", () => {
     await job.hub.advance(10);
   }
 
-  it("omit a cancelled job if the client closes before the function returns", async () => {
-    const { hub, operator, copse, path, codes, finish } = await running();
-    await cancelJob(operator, "/q", path);
-    await hub.advance(10);
-    await hub.until(copse.close());
-    await finish();
-    expect(codes).toEqual([]);
-  });
+  it.each(["its own", "another"])(
+    "omit a job that %s client cancels before a close",
+    async (whose) => {
+      const { hub, operator, copse, path, codes, finish } = await running();
+      await cancelJob(whose === "another" ? operator : copse, "/q", path);
+      await hub.advance(10);
+      await hub.until(copse.close());
+      await finish();
+      expect(codes).toEqual([]);
+    },
+  );
 
   it("omit a cancelled job if the client closes while it finishes the job", async () => {
     const job = await running();
@@ -195,6 +198,25 @@ describe("J7: the reports of a worker", () => {
     await job.hub.advance(10);
     await finishAndClose(job, job.holdReplies());
     expect(job.codes).toEqual(["SESSION_EXPIRED"]);
+  });
+
+  it("include a broken lease if the client closes before the function returns", async () => {
+    const { hub, operator, copse, path, codes, finish } = await running();
+    await operator.delete(`/q/leases/${nameOf(path)}`);
+    await hub.advance(10);
+    await hub.until(copse.close());
+    await finish();
+    expect(codes).toEqual(["SESSION_EXPIRED"]);
+  });
+
+  it("omit a cancelled job if the session is lost before the function returns", async () => {
+    const { hub, operator, copse, path, holdReplies, codes, finish } = await running();
+    await cancelJob(operator, "/q", path);
+    await hub.advance(10);
+    holdReplies();
+    await hub.until(aborted(copse.sessionSignal));
+    await finish();
+    expect(codes).toEqual([]);
   });
 
   it("include a session that was lost before the client closed", async () => {

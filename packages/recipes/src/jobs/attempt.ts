@@ -65,7 +65,9 @@ export class JobAttempt {
     const attempt = this.count >= last ? last : Math.min(lease.job.attempt, Math.max(2, last - 1));
     Object.assign(lease.job, { attempt });
     lease.limit(() => (this.#isLate = true));
+    const stopChecking = lease.tenure.atEnd(() => lease.checkCancellation());
     const end = await awaitCallback(copse.clock, lease.tenure, () => this.#graceMs(), call);
+    stopChecking();
     // Other jobs may have blocked the loop since. If the signal has not aborted, the work counts.
     lease.tenure.unlimit();
     this.#conclude(end);

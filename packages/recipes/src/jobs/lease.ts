@@ -75,6 +75,8 @@ export class JobLease {
   #finishing: Promise<void> | undefined;
   /** The znode that holds the error of this attempt. */
   #storedError: Guard | null = null;
+  /** Whether the job was gone when the lease was lost. */
+  #wasDeleted: Promise<boolean | null> | undefined;
 
   constructor(queue: QueueContext) {
     this.#queue = queue;
@@ -126,18 +128,30 @@ export class JobLease {
     this.tenure.limit(copse.clock, leaseMs, this.job.path, late, "leaseMs");
   }
 
+  /** Call it when the signal aborts, because the session may end before the function returns. */
+  checkCancellation(): void {
+    if (!isLoss(this.tenure.signal.reason)) return;
+    // This client announces its own deletion before it sends it, and the read must follow that.
+    this.#wasDeleted = Promise.resolve().then(() => this.#isDeleted());
+  }
+
   /**
-   * True if the job counts as cancelled (J7). Its path may belong to a newer job.
-   * @param loss the error that has ended the attempt
+   * True if the job counts as cancelled (J7).
+   * @param error what has ended the attempt
    */
-  async isCancelled(loss: unknown): Promise<boolean> {
+  async isCancelled(error: unknown): Promise<boolean> {
+    const isDeleted = (await this.#isDeleted()) ?? (await this.#wasDeleted);
+    // A closed client can't ask, and a healthy program must stop without a report.
+    return isDeleted ?? (isLoss(error) && isCopseError(this.#own!.session.reason, "CLOSED"));
+  }
+
+  /** Null if the read fails. The job's path may belong to a newer job. */
+  async #isDeleted(): Promise<boolean | null> {
     const { guard, session } = this.#own!;
-    const isLeaseGone = isCopseError(loss, "SESSION_EXPIRED") || isCopseError(loss, "GUARD_FAILED");
     const read = this.#queue.copse.exists(this.job.path, { signal: session });
     return read.then(
       (stat) => stat === null || stat.czxid > guard.czxid,
-      // A closed client can't ask, and it hands its other jobs back without a report too.
-      () => isLeaseGone && isCopseError(session.reason, "CLOSED"),
+      () => null,
     );
   }
 
@@ -298,4 +312,9 @@ export class JobLease {
   end(why: string): void {
     this.tenure.fail("CLOSED", why, this.#job?.path ?? this.#queue.path);
   }
+}
+
+/** True if the error says that the lease is gone. */
+function isLoss(error: unknown): boolean {
+  return isCopseError(error, "SESSION_EXPIRED") || isCopseError(error, "GUARD_FAILED");
 }
