@@ -1,15 +1,16 @@
 /**
  * Measures how long writes wait when the leader of three members is killed with -9, with serial
- * writers on every member.
+ * writers on every member. With `isSilent` the leader gets SIGSTOP instead, which closes no
+ * connection, and is killed only after writes have resumed.
  *
- * Argument: JSON with folder, command, firstPort, rounds. Prints JSON. Times are milliseconds.
+ * Argument: JSON with folder, command, firstPort, rounds, isSilent. Prints JSON. Times are in ms.
  */
 import { spawn } from "node:child_process";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { connect } from "@copse/client";
 
-const { folder, command, firstPort, rounds } = JSON.parse(process.argv[2]);
+const { folder, command, firstPort, rounds, isSilent } = JSON.parse(process.argv[2]);
 const writers = 6;
 const ids = [1, 2, 3];
 const peers = ids.map((id) => `${id}=127.0.0.1:${firstPort + 100 + id}`).join(",");
@@ -73,31 +74,43 @@ const writing = clients.map(async (client) => {
   }
 });
 const stalls = [];
+/** Rounds with all writers at a silent leader count apart: the writers must notice the silence. */
+const ownStalls = [];
 for (let round = 0; round < rounds; round++) {
   await pause(1_000);
   const { leader } = await clients[0].ensemble();
+  const stats = isSilent ? await Promise.all(clients.map((client) => client.stats())) : null;
+  const areAllAtLeader = stats?.every(({ role }) => role === "leader");
   stallMs = 0;
   answeredAt = performance.now();
   const exited = new Promise((resolve) => members.get(leader).once("exit", resolve));
+  members.get(leader).kill(isSilent ? "SIGSTOP" : "SIGKILL");
+  // A parent gets no event when its child has stopped.
+  await (isSilent ? pause(100) : exited);
+  // A pause counts only when it ends.
+  const goneAt = performance.now();
+  do await pause(500);
+  while (newestSentAt < goneAt);
+  (areAllAtLeader ? ownStalls : stalls).push(Math.round(stallMs));
   members.get(leader).kill("SIGKILL");
   await exited;
-  // A pause counts only when it ends.
-  const exitedAt = performance.now();
-  do await pause(500);
-  while (newestSentAt < exitedAt);
-  stalls.push(Math.round(stallMs));
   await start(Number(leader));
 }
 isOver = true;
 await Promise.all(writing);
 for (const client of clients) await client.close();
 for (const child of members.values()) child.kill("SIGKILL");
-stalls.sort((a, b) => a - b);
+for (const some of [stalls, ownStalls]) some.sort((a, b) => a - b);
 console.log(
   JSON.stringify({
     rounds,
     writes,
     stallMsMedian: stalls[stalls.length >> 1],
     stallMsMax: stalls[stalls.length - 1],
+    ...(isSilent && {
+      roundsAllAtLeader: ownStalls.length,
+      allAtLeaderMsMedian: ownStalls[ownStalls.length >> 1],
+      allAtLeaderMsMax: ownStalls.at(-1),
+    }),
   }),
 );

@@ -328,10 +328,11 @@ if (given.includes("--edges")) {
 if (after("--order") === "etcd" && hasEtcd(given.includes("--install")))
   measured("on-etcd", { port: port + 600, writes: isQuick ? 1_000 : 10_000 }, "a hub on etcd");
 if (given.includes("--page")) measured("page", { root, port: port + 300 });
-if (given.includes("--failover"))
+for (const name of ["failover", "silent-leader"].filter((one) => given.includes(`--${one}`)))
   for (const [build, command] of Object.entries(builds)) {
-    const task = { command, firstPort: port + 310, rounds: isQuick ? 3 : 20 };
-    measured("failover", task, build === "copse" ? "failover" : `failover, ${build}`);
+    const isSilent = name === "silent-leader";
+    const task = { command, firstPort: port + 310, rounds: isQuick ? 3 : 20, isSilent };
+    measured("failover", task, build === "copse" ? name : `${name}, ${build}`);
   }
 if (given.includes("--rules")) {
   report.rules = await runRules({ begin });
