@@ -121,11 +121,11 @@ export class Invariants implements EnsembleWatcher {
     this.#compareSometimes(node);
   }
 
-  #checkMark({ id, member, isRotten }: SimulatedMember): void {
+  #checkMark({ id, member, hasForgotten }: SimulatedMember): void {
     const { lastIndex, durablyCommitted } = member!.order;
     const mark = Math.max(this.#marks.get(id) ?? 0, durablyCommitted);
     this.#marks.set(id, mark);
-    if (lastIndex < mark && !isRotten)
+    if (lastIndex < mark && !hasForgotten)
       violate(
         "S25",
         `the log of member ${id} ends before entry ${mark}, which it could have marked`,
@@ -136,7 +136,7 @@ export class Invariants implements EnsembleWatcher {
     const { kind, member } = refusal;
     if (kind !== "own-loss" && kind !== "older-copy" && kind !== "other-history") return;
     const accused = refusal.kind === "own-loss" ? refusal.own : member;
-    if (kind === "other-history" || !this.ensemble.node(accused).isRotten)
+    if (kind === "other-history" || !this.ensemble.node(accused).hasForgotten)
       violate("S25", `member ${accused} is refused without cause: ${kind}`);
   }
 

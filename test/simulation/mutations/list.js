@@ -223,7 +223,7 @@ export const mutations = [
   {
     name: "M14",
     what: "damage in the middle of the log is taken for a torn tail",
-    violates: /^L3:/,
+    violates: /^S25:/,
     patches: [
       {
         file: "packages/log/src/recovery.ts",
