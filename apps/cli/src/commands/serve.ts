@@ -1,5 +1,6 @@
 /** serve, edge. */
 
+import { isatty } from "node:tty";
 import {
   ConfigError,
   CorruptLogError,
@@ -28,6 +29,7 @@ import {
   reportServing,
 } from "../serving/local-edges.ts";
 import { LogStream } from "../serving/log-stream.ts";
+import { logText } from "../serving/log-text.ts";
 import { ServiceManager } from "../serving/service-manager.ts";
 import { Signals } from "../serving/signals.ts";
 import { welcome } from "../serving/welcome.ts";
@@ -37,7 +39,7 @@ import { etcdOf } from "../settings/etcd-settings.ts";
 import { toConfig } from "../settings/server-config.ts";
 import { withFlags } from "../settings/settings.ts";
 import { variablesIn, withVariables } from "../settings/variable-settings.ts";
-import { noteLines, print } from "../terminal.ts";
+import { noteLines, print, withoutCiCommands } from "../terminal.ts";
 
 export async function serveMember(flags: ServeFlags): Promise<void> {
   return serve(await withEnvironment(flags, "member"));
@@ -104,9 +106,13 @@ export async function startServing(
   let edges: LocalEdges | null = null;
   let member = flags.id ?? settingTable.id.default;
   let who = (): object => ({ member });
-  const lines = new LogStream(2);
+  const { logFormat = settingTable.logFormat.default } = flags;
+  const isText = logFormat === "auto" ? isatty(2) : logFormat === "text";
+  const lines = new LogStream(2, (json) =>
+    isText ? logText(json, logger.isLevelEnabled("debug")) : withoutCiCommands(json),
+  );
   process.on("exit", () => lines.end());
-  const logger = pino(
+  const logger: Logger = pino(
     {
       level: flags.logLevel ?? (given.welcome === true ? "error" : settingTable.logLevel.default),
       base: null,

@@ -35,18 +35,20 @@ export function addServerCommands(program: Command): () => Promise<void> {
     .action(async (terms: string) =>
       (await import("../commands/serve-parent.ts")).serveParent(terms),
     );
+  const withOutput = (flags: ServeFlags): ServeFlags =>
+    program.opts<{ output: string }>().output === "json" ? { logFormat: "json", ...flags } : flags;
   const member = program
     .command("serve")
     .description("run one member")
     .addOption(new Option("--container").hideHelp())
     .addOption(new Option("--welcome").hideHelp())
-    .action(async (flags: ServeFlags) => (await serving()).serveMember(flags));
+    .action(async (flags: ServeFlags) => (await serving()).serveMember(withOutput(flags)));
   const edge = program
     .command("edge")
     .description(
       "serve clients from an in-memory replica of a member or another edge, which doesn't vote",
     )
-    .action(async (flags: ServeFlags) => (await serving()).serveEdge(flags));
+    .action(async (flags: ServeFlags) => (await serving()).serveEdge(withOutput(flags)));
   const addSettings = async (command: Command): Promise<void> => {
     if (command !== member && command !== edge) return;
     const { addSettings: add } = await import("../settings/options.ts");

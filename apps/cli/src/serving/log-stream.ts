@@ -3,7 +3,6 @@
  * and counted.
  */
 import { constants, fstatSync, openSync, write, writeSync } from "node:fs";
-import { withoutCiCommands } from "../terminal.ts";
 
 const waitingMax = 1_048_576;
 /** Time until the reader counts as stalled. */
@@ -11,18 +10,21 @@ const stalledMs = 500;
 
 export class LogStream {
   readonly #fd: number;
+  readonly #format: (json: string) => string;
   #waiting: string[] = [];
   #units = 0;
   #dropped = 0;
   #writingSince: number | null = null;
   #isHeld = false;
 
-  constructor(fd: number) {
+  /** @param format converts a line of JSON to the text that is written */
+  constructor(fd: number, format: (json: string) => string) {
+    this.#format = format;
     this.#fd = neverBlocking(fd);
   }
 
   write(json: string): void {
-    const line = withoutCiCommands(json);
+    const line = this.#format(json);
     if (this.#units + line.length > waitingMax) {
       this.#dropped++;
       return;
@@ -71,7 +73,9 @@ export class LogStream {
     const dropped =
       this.#dropped === 0
         ? ""
-        : `${JSON.stringify({ level: 40, time: Date.now(), dropped: this.#dropped, msg: "lines of the log were dropped: no program read them" })}\n`;
+        : this.#format(
+            `${JSON.stringify({ level: 40, time: Date.now(), dropped: this.#dropped, msg: "lines of the log were dropped: no program read them" })}\n`,
+          );
     const text = this.#waiting.join("") + dropped;
     this.#waiting = [];
     this.#units = 0;

@@ -421,6 +421,14 @@ export const settingTable = {
     default: "info",
     isReloaded: true,
   },
+  logFormat: {
+    group: "audit",
+    kind: "text",
+    value: "<format>",
+    words: "the format of the log; auto is text in a terminal, and otherwise JSON",
+    choices: ["auto", "json", "text"],
+    default: "auto",
+  },
   auditFile: {
     group: "audit",
     kind: "text",
