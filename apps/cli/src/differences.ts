@@ -1,7 +1,7 @@
 /** The differences of two texts. */
 import { formatJson } from "@copse/client/subtree-text";
 import { diffArrays } from "diff";
-import { printAll } from "./terminal.ts";
+import { printAll, printable } from "./terminal.ts";
 
 export interface DiffSide {
   readonly title: string;
@@ -12,7 +12,16 @@ export interface DiffSide {
 const editsMax = 2_000;
 
 export function printDifference(was: DiffSide, is: DiffSide): void {
-  printAll([`--- ${was.title}`, `+++ ${is.title}`, ...markedLines(was.lines, is.lines)]);
+  const lines = [`--- ${was.title}`, `+++ ${is.title}`, ...markedLines(was.lines, is.lines)];
+  const { NO_COLOR, TERM } = process.env;
+  if (!process.stdout.isTTY || NO_COLOR || TERM === "dumb") printAll(lines);
+  else process.stdout.write(lines.map((line) => `${colored(printable(line))}\n`).join(""));
+}
+
+/** Removed lines are red, and added lines are green. */
+function colored(line: string): string {
+  if (line.startsWith(" ")) return line;
+  return `\u001b[${line.startsWith("-") ? 31 : 32}m${line}\u001b[39m`;
 }
 
 /** Only the added and removed lines. */

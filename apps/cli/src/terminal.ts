@@ -88,7 +88,7 @@ export function shellWord(word: string): string {
 export function printTable(rows: readonly (readonly string[])[]): void {
   const shown = rows.map((row) => row.map(printable));
   const widths = shown[0]!.map((_, column) =>
-    shown.reduce((width, row) => Math.max(width, row[column]!.length), 0),
+    shown.reduce((width, row) => Math.max(width, row[column]?.length ?? 0), 0),
   );
   for (const row of shown) {
     const cells = row.map((cell, column) => cell.padEnd(widths[column]!));

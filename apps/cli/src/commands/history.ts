@@ -15,7 +15,7 @@ import { linesOfValue, printDifference } from "../differences.ts";
 import { mayDo } from "../dry-run.ts";
 import { UsageError } from "../exit-code.ts";
 import { pathOf } from "../settings/flags.ts";
-import { note, print, type SharedFlags, withClient } from "../terminal.ts";
+import { note, print, printTable, type SharedFlags, withClient } from "../terminal.ts";
 import {
   historyStartOf,
   missingHistoryOf,
@@ -73,7 +73,7 @@ async function list(
       const { changes } =
         contains === undefined ? found : await history(copse, path, { ...all, data: false });
       const shownTime = shownTimes(changes.map(({ time }) => time));
-      for (const change of found.changes) print(lineOf(change, shownTime(change.time)));
+      printChanges(found.changes, shownTime);
     }
     const missing = await missingHistoryOf(copse, path, found.policy);
     if (missing === null && (await hasLostChanges(copse, path, found)))
@@ -99,11 +99,21 @@ async function hasLostChanges(
   return complete !== null && complete > began;
 }
 
-function lineOf(change: HistoryChange, time: string): string {
-  const { zxid, path, by, why } = change;
-  const person = by.identities[0] ?? by.name ?? "anonymous";
-  const reason = why === undefined ? "" : `  ${why}`;
-  return `${zxid}  ${time}  ${wordOf(change)}  ${path}  ${person}${reason}`;
+/** Scripts read the lines, so only a terminal gets headings and versions. */
+function printChanges(
+  changes: readonly HistoryChange[],
+  shownTime: (time: number) => string,
+): void {
+  const { isTTY } = process.stdout;
+  const rows = changes.map((change) => {
+    const { zxid, time, path, by, why, is } = change;
+    const version = isTTY ? [is === null ? "–" : `v${is.version}`] : [];
+    const person = by.identities[0] ?? by.name ?? "anonymous";
+    return [`${zxid}`, shownTime(time), wordOf(change), path, ...version, person].concat(why ?? []);
+  });
+  if (!isTTY) for (const row of rows) print(row.join("  "));
+  else if (rows.length > 0)
+    printTable([["zxid", "time", "change", "path", "version", "by", "why"], ...rows]);
 }
 
 function wordOf({ was, is }: HistoryChange): string {

@@ -18,23 +18,44 @@ export async function listLocks(path: string, shared: SharedFlags): Promise<void
       all.filter((one) => one.path === path || one.path.startsWith(below)),
     );
     if (shared.output === "json") return print(JSON.stringify(queues));
+    // Scripts read the column `since`, which is the time of queueing even for a holder.
+    const { isTTY } = process.stdout;
     const rows = queues.flatMap((queue) => {
       const { path: at, places } = queue;
       const awaitsPermit = leasesAwaitedBy(queue, all) !== undefined;
       const names = places.map(({ name }) => name);
-      return places.map(({ name, session, client, czxid, ctime, data }, place) => [
-        at,
-        name,
-        awaitsPermit ? "waits" : standingOf(names, place),
-        String(czxid),
-        client ?? "–",
-        session,
-        new Date(ctime).toISOString(),
-        data?.slice(0, dataCharactersMax) ?? "",
-      ]);
+      return places.map(({ name, session, client, czxid, ctime, data }, place) => {
+        const state = awaitsPermit ? "waits" : standingOf(names, place);
+        const heldSince = state === "waits" ? undefined : heldSinceOf(queue, place);
+        return [
+          at,
+          name,
+          state,
+          String(czxid),
+          client ?? "–",
+          session,
+          ...(isTTY ? [ctime, heldSince].map(localTime) : [new Date(ctime).toISOString()]),
+          data?.slice(0, dataCharactersMax) ?? "",
+        ];
+      });
     });
-    printTable([["path", "place", "state", "token", "name", "session", "since", "data"], ...rows]);
+    const times = isTTY ? ["queued", "holds since"] : ["since"];
+    printTable([["path", "place", "state", "token", "name", "session", ...times, "data"], ...rows]);
   });
+}
+
+/**
+ * A lease is held from its creation. Otherwise the hub knows only since when the first place is
+ * the first, and a reader may have held the lock before that.
+ */
+function heldSinceOf({ places, heldSince }: ShownQueue, at: number): number | undefined {
+  const { name, ctime } = places[at]!;
+  if (/^(lease|job)-/.test(name)) return ctime;
+  return at === 0 && !/read|rlock/i.test(name) ? heldSince : undefined;
+}
+
+function localTime(time: number | undefined): string {
+  return time === undefined ? "–" : new Date(time).toLocaleString("sv");
 }
 
 type DescribedQueue = Omit<ShownQueue, "places"> & {

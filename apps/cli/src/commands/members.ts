@@ -64,7 +64,7 @@ export async function listMembers(shared: SharedFlags): Promise<void> {
       one.id,
       one.role,
       stateOf(one),
-      String(one.zxid),
+      process.stdout.isTTY && one.state === "down" && one.zxid === 0 ? "–" : String(one.zxid),
       one.url,
       one.peer || "–",
     ]);

@@ -326,7 +326,8 @@ function headOf({ data, bytes, stat: { ephemeralOwner } }: LiveZnode): string {
   const owned = ephemeralOwner === null ? "" : "  (ephemeral)";
   if (bytes !== null) return `${owned}  = ${bytes.length} bytes`;
   if (data === null) return owned;
-  const line = JSON.stringify(data);
+  // JSON in a string would have a backslash before each of its quotes.
+  const line = process.stdout.isTTY && data.includes('"') ? data : JSON.stringify(data);
   return `${owned}  = ${line.length > 80 ? `${line.slice(0, 79)}…` : line}`;
 }
 

@@ -1,0 +1,83 @@
+/** A terminal gets output for people, while a pipe keeps the format that scripts read. */
+import { setTimeout as pause } from "node:timers/promises";
+import { type Copse, connect } from "@copse/client";
+import { lock } from "@copse/recipes/lock";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { EnsembleProcesses } from "../support/ensemble.ts";
+import { temporaryFolder } from "../support/hub.ts";
+import { copse, freePort, killAll, serve, until } from "../support/processes.ts";
+import { long } from "../support/sizes.ts";
+import { inTerminal } from "../support/terminal.ts";
+
+let url: string;
+let client: Copse;
+
+beforeAll(async () => {
+  ({ url } = await serve(temporaryFolder("terminal"), await freePort(), "--log-level", "error"));
+  client = await connect(url, { name: "ann" });
+  await client.create("/copse/history/app", "{}", { parents: true });
+  await client.create("/app/web", '{"theme":"light"}', { parents: true });
+  await client.set("/app/web", '{"theme":"dark"}', { why: "night" });
+});
+afterAll(async () => {
+  await client.close();
+  await killAll();
+});
+
+async function shown(words: string, variables = {}, hub = url): Promise<string> {
+  const run = inTerminal(["--url", hub, ...words.split(" ")], variables);
+  expect(await run.exited).toBe(0);
+  return run.out.replaceAll("\r", "");
+}
+
+const piped = async (words: string, hub = url) => (await copse(hub, ...words.split(" "))).out;
+
+it("history has headings and versions", async () => {
+  expect(await shown("history /app/web")).toMatch(
+    /^zxid +time +change +path +version +by +why\n.* changed +\/app\/web +v1 +\w+ +night\n.* v0 /,
+  );
+  expect(await piped("history /app/web")).toMatch(
+    /^\d+ {2}\S+ \S+ {2}changed {2}\/app\/web {2}\w+ {2}night\n.* {2}\/app\/web {2}\w+\n$/,
+  );
+});
+
+it("tree shows JSON without backslashes, but escapes control characters", async () => {
+  await client.create("/app/raw", '"\u001b[2J\n');
+  expect(await shown("tree /app --data")).toBe(
+    '/app\n  raw  = "\\u001b[2J\\n\n  web  = {"theme":"dark"}\n',
+  );
+  expect(await piped("tree /app --data")).toContain('web  = "{\\"theme\\":\\"dark\\"}"');
+});
+
+it("a difference has colours, unless NO_COLOR is set", async () => {
+  const colored = await shown("diff /app/web");
+  expect(colored).toContain('\u001b[31m-   "theme": "light"\u001b[39m\n\u001b[32m+   "theme"');
+  const plain = await piped("diff /app/web");
+  expect(plain).not.toContain("\u001b");
+  expect(await shown("diff /app/web", { NO_COLOR: "1" })).toBe(plain);
+});
+
+it("locks tells the time of queueing from the time of holding", async () => {
+  const first = await lock(client, "/locks/a");
+  const second = lock(client, "/locks/a");
+  lock(client, "/locks/a").catch(() => {});
+  await client.sync();
+  await pause(1_100); // The times have whole seconds.
+  await first.close();
+  await second;
+  const rows = (await shown("locks")).split("\n").map((row) => row.split(/ {2,}/).slice(6, 8));
+  const [heads, [queued, holdsSince], waiter] = rows as [string[], string[], string[]];
+  expect(heads).toEqual(["queued", "holds since"]);
+  expect(Date.parse(holdsSince!)).toBeGreaterThan(Date.parse(queued!));
+  expect(waiter[1]).toBe("–");
+  expect(await piped("locks")).toMatch(/ session +since +data\n.* \S+T\S+Z\n/);
+});
+
+long("a dead member has no zxid", async () => {
+  const ensemble = await EnsembleProcesses.start(3);
+  const [alive, , dead] = ensemble.members;
+  await dead!.process!.kill9();
+  const hub = `ws://127.0.0.1:${alive!.port}`;
+  await until(async () => /down +0 /.test(await piped("member list", hub)));
+  expect(await shown("member list", {}, hub)).toMatch(/down +– /);
+});
