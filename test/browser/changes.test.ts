@@ -44,6 +44,18 @@ it("has one line for a txn, one value for a folder of tenants, and no marks in a
   await inspect(page, "overview");
 });
 
+it("warns before it breaks a lock, and records the reason", async () => {
+  await lock(team.admin, "/locks/hung");
+  await visit(page, "/locks/hung");
+  await button(page, "Break lock …").click();
+  await page.getByRole("alert").getByText("may still be working").waitFor();
+  await page.getByLabel("Why").fill("the import hangs");
+  await inspect(page, "break-lock");
+  await page.getByRole("button", { name: "Take the lock" }).click();
+  await page.getByRole("link", { name: "Changes", exact: true }).click();
+  await row(/\/locks\/hung.*the import hangs/s).waitFor();
+});
+
 it("lists a broken lock, but not its routine, and keeps the focus in the page", async () => {
   await (await lock(team.admin, "/locks/routine")).close();
   await lock(team.admin, "/locks/stuck");

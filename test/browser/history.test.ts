@@ -186,6 +186,7 @@ it("undoes a whole txn, unless one of its znodes has changed since", async () =>
   await page.getByRole("searchbox", { name: "Filter paths" }).fill("BOTH");
   await ann.set("/pair/b", "2");
   const dialog = await askUndo(change(page, /\/pair\/a.*\/pair\/b.*“both”.*ann/s));
+  await dialog.getByText("A later change of /pair/b prevents this undo.").waitFor();
   await dialog.getByRole("button", { name: "Undo the change" }).click();
   await page.getByText("Not undone: /pair/b has changed since").waitFor();
   await ann.set("/pair/b", "1");

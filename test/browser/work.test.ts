@@ -215,6 +215,8 @@ it("breaks a lock, frees a job and puts a failed one back on a phone", async () 
     expect([name, x >= 0 && x + width <= 390]).toEqual([name, true]);
     await button.click();
   };
+  const label = (cell: Element) => getComputedStyle(cell, "::before").content;
+  expect(await page.locator("td.queued").first().evaluate(label)).toBe('"in queue for "');
   for (const name of [/^Break lock/, /^Take the lock/, /^Free job/, /^Take the job/, /^Retry job-/])
     await press(name);
   await Promise.all([

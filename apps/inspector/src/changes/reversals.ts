@@ -27,6 +27,8 @@ export interface ReversalWrite {
 export interface Reversal {
   readonly title: string;
   readonly note: string | null;
+  /** True if the hub would refuse the action at present, so that the note is a warning. */
+  readonly isPrevented?: boolean;
   readonly writes: readonly ReversalWrite[];
   /** Znodes that change too, and are not shown. */
   readonly others: number;
@@ -65,9 +67,16 @@ export async function planUndo(copse: Copse, listed: readonly HistoryChange[]): 
   const run = (why: string): Promise<string> => undoTxn(copse, zxid, why);
   const action = { title: "Undo the change", why: `undid ${name}`, run };
   const withAcl = full.filter(hidesAcl).map((one) => one.path);
+  const notes = [
+    // The action stays, because it works as soon as someone has reverted that change.
+    isCopseError(verdict, "BAD_VERSION") &&
+      `A later change of ${verdict.path} prevents this undo. Undo that change first.`,
+    withAcl.length > 0 && `The ACL of ${withAcl.join(", ")} is restored, too.`,
+  ];
   return {
     title,
-    note: withAcl.length === 0 ? null : `The ACL of ${withAcl.join(", ")} is restored, too.`,
+    note: notes.filter(Boolean).join(" ") || null,
+    isPrevented: isCopseError(verdict, "BAD_VERSION"),
     writes: full.map(reversed),
     others: count - full.length,
     action,

@@ -55,10 +55,10 @@ export class UndoDialog extends ModalDialog {
     return this.frame(this.plan && this.#form(this.plan), () => this.#closed());
   }
 
-  #form({ title, note, writes, others, action }: Reversal): TemplateResult {
+  #form({ title, note, isPrevented, writes, others, action }: Reversal): TemplateResult {
     return html`<form @submit=${this.#submit}>
       <h2 id="title" tabindex="-1" autofocus>${title}</h2>
-      ${note === null ? nothing : notice("note", note)}
+      ${note === null ? nothing : notice(isPrevented ? "warn" : "note", note)}
       ${writes.map((write) => html`${writes.length > 1 ? html`<h3>${write.path}</h3>` : nothing}${shownWrite(write)}`)}
       ${others === 0 ? nothing : html`<p class="empty">And ${countOf(others, "more znode")}.</p>`}
       ${

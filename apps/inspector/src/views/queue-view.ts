@@ -7,6 +7,7 @@ import { repeat } from "lit/directives/repeat.js";
 import { Poll } from "../model/poll.ts";
 import { describedPlaces, type QueuePlace, type QueueRow } from "../model/queues.ts";
 import { znodeLink } from "../parts/names.ts";
+import { notice } from "../parts/notice.ts";
 import { PageElement, reactive } from "../parts/page-element.ts";
 import { table, tableStyles } from "../parts/table.ts";
 import { hubTime, numberOf, spanOf } from "../parts/wording.ts";
@@ -29,6 +30,16 @@ export class QueueView extends PageElement {
         display: block;
         color: var(--muted);
         font-weight: 400;
+      }
+      .confirm {
+        display: grid;
+        gap: var(--s2);
+        max-width: 36rem;
+        white-space: normal;
+      }
+      .confirm label {
+        display: grid;
+        gap: var(--s1);
       }
       /* One block for each place, so that its button is on the screen. */
       @media (max-width: 44rem) {
@@ -53,7 +64,8 @@ export class QueueView extends PageElement {
           border: 0;
         }
         .client,
-        .action {
+        .action,
+        td[colspan] {
           grid-column: 1 / -1;
           width: auto;
           text-align: start;
@@ -68,6 +80,9 @@ export class QueueView extends PageElement {
           &::before {
             content: "token ";
           }
+        }
+        .queued::before {
+          content: "in queue for ";
         }
       }
     `,
@@ -96,25 +111,29 @@ export class QueueView extends PageElement {
                 <td>${standing}</td>
                 <td class="client" title=${place.session}>${clientOf(place)}${data === "" || data === clientOf(place) ? nothing : html`<small>${data}</small>`}</td>
                 <td class="number token">${place.czxid}</td>
-                <td class="number">${spanOf(hubTime() - place.ctime)}</td>
+                <td class="number queued">${spanOf(hubTime() - place.ctime)}</td>
                 <td class="action">${standing === "waits" || isElection ? nothing : this.#breaker(place)}</td>
-              </tr>`;
+              </tr>
+              ${this.breaking === keyOf(place) ? html`<tr><td colspan="6">${this.#confirmation(place)}</td></tr>` : nothing}`;
         }),
       )}
       ${size > placesShown ? html`<p class="empty">and ${numberOf(size - placesShown)} more, in this order</p>` : nothing}`;
   }
 
-  #breaker(place: QueuePlace): TemplateResult {
-    const at = joinPath(this.queue.path, place.name);
-    const { isOff } = this;
-    const [action, thing] = place.name.startsWith("job-")
-      ? ["Free job", "job"]
-      : ["Break lock", "lock"];
-    if (this.breaking !== keyOf(place))
-      return html`<button class="danger" ?disabled=${isOff} @click=${() => this.#ask(keyOf(place))}>${action} …</button>`;
-    return html`<div class="row">
-      <button class="danger" ?disabled=${isOff} @click=${({ detail }: MouseEvent) => detail < 2 && this.#break(at, place)}>Take the ${thing} from ${clientOf(place)}</button>
-      <button class="cancel" @click=${() => this.#ask(null)}>Cancel</button>
+  #breaker(place: QueuePlace): TemplateResult | typeof nothing {
+    if (this.breaking === keyOf(place)) return nothing;
+    return html`<button class="danger" ?disabled=${this.isOff} @click=${() => this.#ask(keyOf(place))}>${isJob(place) ? "Free job" : "Break lock"} …</button>`;
+  }
+
+  #confirmation(place: QueuePlace): TemplateResult {
+    const thing = isJob(place) ? "job" : "lock";
+    return html`<div class="confirm">
+      ${notice("warn", `${clientOf(place)} may still be working. It is notified, but the next holder can start before it has stopped.`)}
+      <label>Why<input name="why" maxlength="1000" autocomplete="off" placeholder=${defaultWhyOf(place)} /></label>
+      <div class="row">
+        <button class="danger" ?disabled=${this.isOff} @click=${({ detail }: MouseEvent) => detail < 2 && this.#break(place)}>Take the ${thing} from ${clientOf(place)}</button>
+        <button class="cancel" @click=${() => this.#ask(null)}>Cancel</button>
+      </div>
     </div>`;
   }
 
@@ -126,9 +145,11 @@ export class QueueView extends PageElement {
   }
 
   /** The guard fails if another client holds the lock. */
-  async #break(at: string, place: QueuePlace): Promise<void> {
+  async #break(place: QueuePlace): Promise<void> {
+    const at = joinPath(this.queue.path, place.name);
+    const typed = this.renderRoot.querySelector("input")!.value.trim();
+    const why = (typed || defaultWhyOf(place)).replace(/\p{Cc}/gu, " ");
     this.breaking = null;
-    const why = `broke the lock of ${clientOf(place)}`.replace(/\p{Cc}/gu, " ");
     const broken = this.model.copse
       .delete(at, { guard: { path: at, czxid: place.czxid }, why })
       .then(() => `${clientOf(place)} has lost ${at}, and is notified.`);
@@ -136,6 +157,14 @@ export class QueueView extends PageElement {
     this.emit("breaking", this.queue.size === 1 ? broken.catch(() => null) : null);
     await this.attempt(() => broken);
   }
+}
+
+function isJob({ name }: QueuePlace): boolean {
+  return name.startsWith("job-");
+}
+
+function defaultWhyOf(place: QueuePlace): string {
+  return `broke the lock of ${clientOf(place)}`;
 }
 
 /** A lock's next holder may have the same name, and must not inherit a confirmation. */
