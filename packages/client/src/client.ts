@@ -23,6 +23,7 @@ import {
   createStore,
   type StoreOptions,
   type StorePlace,
+  storeArguments,
   type ValueCache,
 } from "./following/store.ts";
 import { Stream, Streams } from "./following/stream.ts";
@@ -48,6 +49,7 @@ import {
 } from "./session/status.ts";
 import { hostPorts, hostTransport } from "./transport/host-ports.ts";
 import type { ClientPorts, Clock } from "./transport/transport.ts";
+import { urlList } from "./transport/urls.ts";
 
 const configWatch = { op: "get", path: "/copse/config", watch: true } as const;
 
@@ -75,12 +77,13 @@ export class Copse extends Operations {
   /** True while this client aborts the signals of its locks, ahead of a request that ends them. */
   #isAnnouncing = false;
 
-  constructor(urls: readonly string[], options: ConnectOptions) {
+  constructor(given: string | readonly string[], options: ConnectOptions = {}) {
     super(
       (message, call, isWrite) => this.#call(message, call, isWrite) as Promise<never>,
       options.acl,
       options.why,
     );
+    const urls = urlList(given);
     // Each call that waits for a connection listens.
     expectListeners(this);
     const requestHere = (message: Record<string, unknown>): void => {
@@ -368,10 +371,7 @@ export class Copse extends Operations {
     node: string | NodeDefinition<T>,
     options: StoreOptions<unknown> = {},
   ): NodeStore<unknown> {
-    const definition = (
-      typeof node === "string" ? textNode(node) : node
-    ) as NodeDefinition<unknown>;
-    const initial = typeof node === "string" ? (options.initial ?? "") : options.initial;
+    const [definition, initial] = storeArguments(node, options);
     const observe = (observer: Observer, known?: CachedValue): (() => void) =>
       this.observe(definition.path, { known }, observer);
     const hydrated = this.#mayHydrate(definition.path, options) ? options.hydrated : undefined;

@@ -3,8 +3,8 @@
  * file has its API, and `reader/sources` decides where the values come from.
  */
 import type { Copse } from "./client.ts";
-import { type NodeDefinition, textNode } from "./following/node-schema.ts";
-import { createStore, type StoreOptions } from "./following/store.ts";
+import type { NodeDefinition } from "./following/node-schema.ts";
+import { createStore, type StoreOptions, storeArguments } from "./following/store.ts";
 import { plainWebSocket } from "./reader/link.ts";
 import { ReaderSources } from "./reader/sources.ts";
 import type { ClientStatus, Live } from "./session/status.ts";
@@ -87,8 +87,7 @@ export function openReader(
     checkOptions(given, storeOptions);
     if (given.rollout && options.transport === "http")
       throw new TypeError('the rollout option needs a WebSocket: remove transport: "http"');
-    const definition: NodeDefinition<unknown> = typeof node === "string" ? textNode(node) : node;
-    const initial = typeof node === "string" ? (given.initial ?? "") : given.initial;
+    const [definition, initial] = storeArguments(node, given);
     const observe = sources.observable(definition.path, "first-get");
     const stable = createStore(definition, { ...given, initial }, observe, place);
     return given.rollout?.wrap(stable, definition, sources) ?? stable;

@@ -4,7 +4,6 @@
  * Invariant: a value depends only on the flags and the context, so servers and browsers agree.
  */
 import { CopseError, type NodeDefinition } from "@copse/client";
-import type { EvaluationContext, JsonValue, ResolutionDetails } from "@openfeature/core";
 import {
   type FlagFault,
   fieldsOf,
@@ -14,6 +13,7 @@ import {
   isDisabled,
   isFields,
 } from "./layouts.ts";
+import type { EvaluationContext, JsonValue, ResolutionDetails } from "./types.ts";
 
 /** Providers turn it into OpenFeature's error, so that `flagValue` works without that package. */
 export class FlagError extends Error {

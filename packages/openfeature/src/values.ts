@@ -1,7 +1,7 @@
 /** Flags as a value, for pages that are rendered on a server. It needs no SDK and no provider. */
 import type { NodeDefinition } from "@copse/client";
-import type { EvaluationContext, JsonValue } from "@openfeature/core";
 import { evaluate, type FlagSet, flagSet, unbroken } from "./flag-set.ts";
+import type { EvaluationContext, JsonValue } from "./types.ts";
 
 export type { FlagSet } from "./flag-set.ts";
 
@@ -12,6 +12,8 @@ interface FlagTrial {
 
 /** By the value of a canary. */
 const trials: WeakMap<FlagSet, FlagTrial> = new WeakMap();
+
+let hasWarned = false;
 
 /** Stores call it with each canary (`Vetting` of the client). */
 function vet(canary: FlagSet, given: FlagSet | undefined, reject: FlagTrial["reject"]): void {
@@ -60,6 +62,10 @@ export function flagValue(
   otherwise: JsonValue,
   context: EvaluationContext = {},
 ): JsonValue {
+  if (typeof flags?.["subscribe"] === "function" && !hasWarned) {
+    hasWarned = true;
+    console.warn("copse: flagValue takes no store. Use flagValue(store.get(), …)");
+  }
   try {
     return valueOrStable(flags ?? {}, (set) => {
       const { value, variant } = evaluate(set, name, otherwise, context);

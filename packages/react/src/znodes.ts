@@ -99,7 +99,8 @@ export function useNode(
       const isUsable = present
         ? !present.isDenied && before(definition, initial, present).stat
         : znodes;
-      const store = copse.store(definition, {
+      // With a plain path, the client warns about an `initial` that is no string.
+      const store = copse.store(node as typeof definition, {
         ...storeOptions,
         initial,
         hydrated: isUsable ? present : hydrated,

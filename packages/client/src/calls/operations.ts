@@ -51,6 +51,28 @@ const opFields = [
   ...kindOptions,
 ];
 
+/**
+ * `Called` in a call, where `Use` has its default. A stub of type `Copse["create"]` is checked with
+ * the constraint instead, so its parameters keep the types of a plain path. Both overloads must
+ * declare the same type parameters, or those of such a stub would have no types.
+ */
+type InCall<Use, Called, Stubbed> = Use extends { readonly isCall: NonNullable<unknown> }
+  ? Called
+  : Stubbed;
+type AnyUse = { readonly isCall?: true };
+type CallUse = { readonly isCall: true };
+
+/** The path and data of a write. A path may be any object that is sent as a string. */
+function written(
+  node: string | NodeDefinition<unknown>,
+  value: unknown,
+): { path: string } & ReturnType<typeof encodeData> {
+  const definition = node as NodeDefinition<unknown>;
+  return definition?.format
+    ? { path: definition.path, ...encodeData(definition.format(value)) }
+    : { path: node as string, ...encodeData(value as Data) };
+}
+
 /** The client's calls that read and write znodes. */
 export class Operations extends OperatorCalls {
   /** The ACL that this client gives new znodes, from its options. */
@@ -62,7 +84,7 @@ export class Operations extends OperatorCalls {
   }
 
   /**
-   * Creates a znode.
+   * Creates a znode. With a definition, its schema checks the value first.
    * @throws CopseError NODE_EXISTS, NO_NODE (the parent)
    * @example
    * const { path } = await copse.create("/jobs/tasks/task-", "resize", {
@@ -70,16 +92,32 @@ export class Operations extends OperatorCalls {
    *   parents: true,
    * });
    */
-  async create(
-    path: string,
-    data: Data = null,
-    options: CreateOptions = {},
+  async create<T, const Value = T, Use extends AnyUse = CallUse>(
+    node: InCall<Use, NodeDefinition<T>, string>,
+    value: Value & InCall<Use, Defined<Plausible<T, Value>>, Data>,
+    options?: CreateOptions,
   ): Promise<{
     /** The new znode's path, with its number if it is sequential. */
     path: string;
     /** The znode's metadata. */
     stat: Stat;
-  }> {
+  }>;
+  /** Creates a znode. With a definition, its schema checks the value first. */
+  async create<T, const _Value = T, _Use extends AnyUse = CallUse>(
+    path: string,
+    data?: Data,
+    options?: CreateOptions,
+  ): Promise<{
+    /** The new znode's path, with its number if it is sequential. */
+    path: string;
+    /** The znode's metadata. */
+    stat: Stat;
+  }>;
+  async create(
+    node: string | NodeDefinition<unknown>,
+    data: unknown = null,
+    options: CreateOptions = {},
+  ): Promise<{ path: string; stat: Stat }> {
     checkOptions("create", options, createOptions);
     const {
       ephemeral,
@@ -92,10 +130,7 @@ export class Operations extends OperatorCalls {
       ...rest
     } = options;
     const kind = { ephemeral, sequential, container, ttl, acl, parents, counter };
-    const reply = await this.calls.write(
-      { op: "create", path, ...encodeData(data), ...kind },
-      rest,
-    );
+    const reply = await this.calls.write({ op: "create", ...written(node, data), ...kind }, rest);
     return { path: reply.path, stat: reply.stat };
   }
 
@@ -177,9 +212,7 @@ export class Operations extends OperatorCalls {
     checkOptions("set", options, setOptions);
     if (typeof node !== "string") checkPath("set", node?.path);
     const { version, ...rest } = options;
-    const [path, text] =
-      typeof node === "string" ? [node, data as Data] : [node.path, node.format(data)];
-    return (await this.calls.write({ op: "set", path, ...encodeData(text), version }, rest)).stat;
+    return (await this.calls.write({ op: "set", ...written(node, data), version }, rest)).stat;
   }
 
   /**

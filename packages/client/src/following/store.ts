@@ -8,6 +8,7 @@
  */
 import type { Stat } from "@copse/protocol";
 import { watchStaleReads } from "#web-socket";
+import { warnOnce } from "../calls/arguments.ts";
 import { CopseError, isCopseError } from "../errors.ts";
 import {
   LiveStore,
@@ -16,7 +17,7 @@ import {
   type StoreSink,
   setOrigin,
 } from "./live-store.ts";
-import { mend, type NodeDefinition, parseOnce } from "./node-schema.ts";
+import { mend, type NodeDefinition, parseOnce, textNode } from "./node-schema.ts";
 import type { Reporter, ShownState, StoreReports } from "./reports.ts";
 import type { CachedValue, LiveZnode, Observer } from "./subscriptions.ts";
 
@@ -130,6 +131,18 @@ function parseWhole<T>(definition: NodeDefinition<T>, data?: string | null): T {
   const mended = mend(definition, value, undefined);
   if (mended) throw mended.error;
   return value;
+}
+
+/** The definition and the initial value of a store. A plain path stands for a string. */
+export function storeArguments(
+  node: string | NodeDefinition<unknown>,
+  { initial }: StoreOptions<unknown>,
+): readonly [NodeDefinition<unknown>, unknown] {
+  if (typeof node !== "string") return [node, initial];
+  initial ??= "";
+  if (typeof initial !== "string")
+    warnOnce("initial must be a string", "Use store(defineNode(path))");
+  return [textNode(node), initial];
 }
 
 export function createStore<T>(

@@ -1,0 +1,69 @@
+/** What a new user tries first either works, or names the right call. */
+import { Copse, defineNode } from "@copse/client";
+import { defineFlags, flagValue } from "@copse/openfeature/values";
+import { TestEnsemble } from "@copse/testing";
+import { expect, expectTypeOf, it, onTestFinished, vi } from "vitest";
+import { z } from "zod";
+import { startHub } from "../support/hub.ts";
+import { storeClients } from "../support/store-clients.ts";
+
+function warnings(): unknown[][] {
+  const warned = vi.spyOn(console, "warn").mockImplementation(() => {});
+  onTestFinished(() => warned.mockRestore());
+  return warned.mock.calls;
+}
+
+it("create takes a definition, whose schema checks the value", async () => {
+  const copse = await new TestEnsemble().connect();
+  const web = defineNode("/config/web", z.object({ theme: z.enum(["light", "dark"]) }));
+  // @ts-expect-error: pink is no theme
+  const wrong = copse.create(web, { theme: "pink" }, { parents: true });
+  await expect(wrong).rejects.toMatchObject({ code: "SCHEMA" });
+  expect((await copse.create(web, { theme: "dark" }, { parents: true })).path).toBe("/config/web");
+  expect((await copse.get(web)).value).toEqual({ theme: "dark" });
+  await expect(copse.create(web, { theme: "dark" })).rejects.toMatchObject({ code: "NODE_EXISTS" });
+  await copse.create(defineNode("/untyped"), { any: 1 });
+  expect((await copse.get("/untyped")).data).toBe('{"any":1}');
+  // @ts-expect-error: a plain path takes no object
+  await expect(copse.create("/plain", { any: 1 })).rejects.toThrow("data must be a string");
+});
+
+it("a stub of create has the parameters of a plain path", () => {
+  const stub: Pick<Copse, "create"> = {
+    create: async (path, data) => ({ path: path.toLowerCase() + data?.length, stat: {} as never }),
+  };
+  const typed: Copse["create"] = async (path: string, _data?: string | Uint8Array | null) =>
+    stub.create(path);
+  expectTypeOf<Parameters<typeof typed>[0]>().toEqualTypeOf<string>();
+});
+
+it("a store of a plain path warns once about an initial object", async () => {
+  const copse = await new TestEnsemble().connect();
+  const seen = warnings();
+  copse.store("/a", { initial: "text" });
+  copse.store("/a");
+  copse.store(defineNode("/a"), { initial: {} });
+  expect(seen).toEqual([]);
+  for (const [, storesOf] of storeClients) {
+    const initial = { limit: 1 } as never;
+    expect(storesOf(copse).store("/a", { initial }).get()).toEqual(initial);
+  }
+  expect(seen).toEqual([[expect.stringContaining("Use store(defineNode(path))")]]);
+});
+
+it("flagValue warns once about a store", async () => {
+  const store = (await new TestEnsemble().connect()).store(defineFlags("/flags"));
+  const seen = warnings();
+  expect(flagValue({ subscribe: true }, "subscribe", false)).toBe(true);
+  expect(seen).toEqual([]);
+  for (const _ of [1, 2]) expect(flagValue(store as never, "new", false)).toBe(false);
+  expect(seen).toEqual([[expect.stringContaining("flagValue(store.get(), …)")]]);
+});
+
+it("new Copse(url) opens a client", async () => {
+  const hub = await startHub();
+  onTestFinished(() => hub.destroy());
+  const copse = new Copse(hub.url);
+  expect((await copse.create("/a")).path).toBe("/a");
+  await copse.close();
+});
