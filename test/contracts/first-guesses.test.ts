@@ -1,10 +1,14 @@
 /** What a new user tries first either works, or names the right call. */
+import { execFileSync } from "node:child_process";
+import { createRequire } from "node:module";
+import { join } from "node:path";
 import { Copse, defineNode } from "@copse/client";
 import { defineFlags, flagValue } from "@copse/openfeature/values";
 import { TestEnsemble } from "@copse/testing";
 import { expect, expectTypeOf, it, onTestFinished, vi } from "vitest";
 import { z } from "zod";
 import { startHub } from "../support/hub.ts";
+import { root } from "../support/processes.ts";
 import { storeClients } from "../support/store-clients.ts";
 
 function warnings(): unknown[][] {
@@ -58,6 +62,18 @@ it("flagValue warns once about a store", async () => {
   expect(seen).toEqual([]);
   for (const _ of [1, 2]) expect(flagValue(store as never, "new", false)).toBe(false);
   expect(seen).toEqual([[expect.stringContaining("flagValue(store.get(), …)")]]);
+});
+
+it("the types of flagValue need no package of OpenFeature", () => {
+  const flags = "--listFilesOnly --ignoreConfig --module nodenext".split(" ");
+  const types = join(root, "packages/openfeature/dist/values.d.ts");
+  const files = String(execFileSync(join(root, "node_modules/.bin/tsc"), [...flags, types]));
+  expect(files).toContain("flag-set.d.ts");
+  expect(files).not.toContain("@openfeature");
+});
+
+it("copse/package.json is exported", () => {
+  expect(createRequire(join(root, "index.js"))("copse/package.json").name).toBe("copse");
 });
 
 it("new Copse(url) opens a client", async () => {
