@@ -6,7 +6,7 @@
  * - All clients share one thread, which ends with the last of them and keeps no process alive. The
  *   same holds for the watchdog, and the clients that ask for it.
  * - All copies of this version bind through the first copy, so a client is bound only once.
- * - No signal handler is installed, because a blocked event loop could then not be stopped.
+ * - Binding installs no signal handler, because a blocked event loop could then not be stopped.
  */
 
 import { once } from "node:events";
@@ -26,6 +26,8 @@ import { runTrials, TrialPing } from "./process/trial-ping.ts";
 import { Watchdog } from "./process/watchdog.ts";
 import { hostPorts } from "./transport/host-ports.ts";
 import { knownNames } from "./transport/known-names.ts";
+
+export { type Closable, closeOnSignals } from "./process/close-on-signals.ts";
 
 /** The options of {@link bindToProcess}. */
 export interface BindOptions {
