@@ -6,7 +6,7 @@ import { barrier } from "@copse/recipes/barrier";
 import { counter } from "@copse/recipes/counter";
 import { schedule } from "@copse/recipes/cron";
 import { doubleBarrier } from "@copse/recipes/double-barrier";
-import { election } from "@copse/recipes/election";
+import { election, lead, observeLeader } from "@copse/recipes/election";
 import { group } from "@copse/recipes/group";
 import { lock, tryLock, withLock } from "@copse/recipes/lock";
 import { multiLock } from "@copse/recipes/multi-lock";
@@ -36,6 +36,8 @@ it("swapped arguments get the right order", async () => {
     "withLock(copse, path, options, fn)",
   );
   expect(() => own(copse, "/o", run, options)).toThrow("own(copse, path, options, fn)");
+  expect(() => lead(copse, "/e", run, options)).toThrow("lead(copse, path, options, fn)");
+  expect(() => lead(copse, "/e", options)).toThrow("lead(copse, path, options, fn)");
   expect(() => schedule(copse, "/c", "* * * * *", options, run)).toThrow(
     "expression, fn, options)",
   );
@@ -64,6 +66,10 @@ it.each<[string, (copse: Copse) => unknown]>([
   ["BAD_ARGUMENTS", (copse) => schedule(copse, "/c", "daily", nothing)],
   ["count must be", (copse) => doubleBarrier(copse, "/b", { count: 0 })],
   ["stopMs must", (copse) => own(copse, "/o", { stopMs: -1 }, nothing)],
+  ["stopMs must", (copse) => lead(copse, "/e", { stopMs: -1 }, nothing)],
+  ["call lead(copse, path, fn)", (copse) => election(copse, "/e", nothing as never)],
+  ["call lead(", (copse) => Reflect.apply(election, null, [copse, "/e", {}, nothing])],
+  ["use for await", (copse) => observeLeader(copse, "/e", nothing as never)],
   ["steps must be rising", (copse) => rollout(copse, [], { steps: [50, 10] })],
   ["the hold must", (copse) => rollout(copse, [], { holdMs: 0 })],
   ["min must", (copse) => rollout(copse, [], { min: -1 })],
@@ -100,6 +106,7 @@ it.each<[string, (copse: Copse, path: string) => unknown]>([
   ["multiLock", (copse, path) => multiLock(copse, [path])],
   ["semaphore", (copse, path) => semaphore(copse, path, { permits: 1 })],
   ["election", (copse, path) => election(copse, path).next()],
+  ["lead", (copse, path) => lead(copse, path, nothing)],
   ["schedule", (copse, path) => schedule(copse, path, "* * * * *", nothing)],
   ["own", (copse, path) => own(copse, path, {}, nothing)],
   ["presence", (copse, path) => presence(copse, path, { user: 1 })],

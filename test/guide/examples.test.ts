@@ -27,6 +27,8 @@ interface Source {
 
 /** Files whose functions an entry point exports. */
 const passedOn: Record<string, string> = {
+  "elections/lead.ts": "election",
+  "process/close-on-signals.ts": "process",
   "services/entries.ts": "service",
   "jobs/operations.ts": "work-queue",
 };

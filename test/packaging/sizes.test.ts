@@ -51,10 +51,11 @@ describe("the size, minified and gzipped, in bytes", () => {
     ["canaries", 'export * from "@copse/client/canary";', [], 4_794],
     [
       "lock and election",
-      'export { lock, tryLock, withLock } from "@copse/recipes/lock";\nexport * from "@copse/recipes/election";',
+      'export { lock, tryLock, withLock } from "@copse/recipes/lock";\nexport { election, observeLeader } from "@copse/recipes/election";',
       ["@copse/client"],
       7_038,
     ],
+    ["lead", 'export { lead } from "@copse/recipes/election";', ["@copse/client"], 7_000],
     ["lockHolder", 'export { lockHolder } from "@copse/recipes/lock";', ["@copse/client"], 1_620],
     [
       "everything, immer and croner apart",

@@ -1,5 +1,6 @@
 /**
- * Leader election. Each turn of the loop is a term, and leaving the loop withdraws.
+ * Leader election. Each turn of the loop is a term, and leaving the loop withdraws. `lead` runs a
+ * function in each term instead.
  *
  * A term's signal aborts before another candidate can lead. A crashed leader leads until its
  * session expires.
@@ -19,6 +20,8 @@ import { ignoreFailure, vanished } from "./waiting/own-znode.ts";
 import { childrenOf, type HeldPlace, type PlaceOptions } from "./waiting/place.ts";
 import { withRetries } from "./waiting/retries.ts";
 import { untilSeen } from "./waiting/until-seen.ts";
+
+export { type Candidate, type Leadership, type LeadOptions, lead } from "./elections/lead.ts";
 
 /** The options of `election`. */
 export interface ElectionOptions extends PlaceOptions, OutageOptions {
@@ -68,7 +71,26 @@ const neverAborts: AbortSignal = new AbortController().signal;
  *   break; // resigns
  * }
  */
-export async function* election(
+export function election(
+  copse: Copse,
+  path: string,
+  options?: ElectionOptions,
+): AsyncGenerator<Term, void>;
+export function election(
+  copse: Copse,
+  path: string,
+  ...rest: [(ElectionOptions | undefined)?]
+): AsyncGenerator<Term, void> {
+  refuseFunction("election takes no function: call lead(copse, path, fn)", rest);
+  return terms(copse, path, ...rest);
+}
+
+/** A generator would throw only in a loop, and a caller who passes a function has none. */
+function refuseFunction(message: string, given: readonly unknown[]): void {
+  if (given.some((one) => typeof one === "function")) throw new TypeError(message);
+}
+
+async function* terms(
   copse: Copse,
   path: string,
   options: ElectionOptions = {},
@@ -122,10 +144,19 @@ export async function* election(
  * for await (const leader of observeLeader(copse, "/election/cron", { signal }))
  *   console.log(leader?.data);
  */
-export async function* observeLeader(
+export function observeLeader(
   copse: Copse,
   path: string,
-  { signal = neverAborts }: { readonly signal?: AbortSignal | undefined } = {},
+  options: { readonly signal?: AbortSignal | undefined } = {},
+): AsyncGenerator<Leader | null, void> {
+  refuseFunction("observeLeader takes no function: use for await", [options]);
+  return leaders(copse, path, options);
+}
+
+async function* leaders(
+  copse: Copse,
+  path: string,
+  { signal = neverAborts }: { readonly signal?: AbortSignal | undefined },
 ): AsyncGenerator<Leader | null, void> {
   checkCall("observeLeader", copse, path);
   try {

@@ -44,7 +44,6 @@ export function own(
   checkOrder("own(copse, path, options, fn)", run, options);
   checkCall("own", copse, path, options, [...placeOptions, "partitions", "stopMs", "onError"]);
   if (options.partitions !== undefined) checkPartitions(options.partitions);
-  if (!((options.stopMs ?? 0) >= 0)) throw new RangeError("stopMs must not be negative");
   return new KeyWorker(copse, path, options, run);
 }
 

@@ -27,6 +27,7 @@ const bare = {
   owners: null,
   cron: null,
   election: null,
+  lead: null,
   service: null,
   carts: null,
   locks: null,

@@ -116,6 +116,8 @@ export function cronModel(stage: Stage, { ms, ...options }: NonNullable<Program[
 export function electionModel(
   stage: Stage,
   { ms, resigns }: NonNullable<Program["election"]>,
+  path = "/app/leader",
+  subject = "term",
 ): Model {
   return {
     start: (worker) => {
@@ -123,13 +125,13 @@ export function electionModel(
       const leaving = new AbortController();
       const onError = stage.onError("election", worker);
       const lead = async () => {
-        for await (const term of stage.build.election(process.copse, "/app/leader", {
+        for await (const term of stage.build.election(process.copse, path, {
           policy: stage.program.policy,
           signal: leaving.signal,
           onError,
         })) {
           const signal = AbortSignal.any([term.signal, leaving.signal]);
-          await process.call("term", term.signal, () => stage.work(worker, ms, signal));
+          await process.call(subject, term.signal, () => stage.work(worker, ms, signal));
           if (resigns) await term.resign();
         }
       };
@@ -140,11 +142,37 @@ export function electionModel(
       };
     },
     check: () => {
-      const isLed = isHeld(stage, "term");
+      const isLed = isHeld(stage, subject);
       // Not the terms, whose number grows with each interruption.
       if (isLed) stage.count("time with a leader");
-      stage.idle("nobody leads", !isLed, 250);
+      stage.idle("nobody leads", !isLed, 250, path);
     },
+  };
+}
+
+/** With `isShared`, every other worker campaigns in the same queue with `election`. */
+export function leadModel(stage: Stage, { stopMs, isShared }: NonNullable<Program["lead"]>): Model {
+  const [path, subject] = ["/app/mail", "lead"];
+  const loops = electionModel(stage, { ms: 600_000, resigns: false }, path, subject);
+  return {
+    start: (worker) => {
+      if (isShared && stage.workers.length % 2 === 0) return loops.start(worker);
+      const { process, stopping } = worker;
+      const options = {
+        stopMs,
+        policy: stage.program.policy,
+        signal: stopping.signal,
+        onError: stage.onError("lead", worker),
+      };
+      const candidate = stage.build.lead(process.copse, path, options, ({ signal }) =>
+        process.call(subject, signal, async () => {
+          await stage.useDependency(worker);
+          await stage.work(worker, Number.POSITIVE_INFINITY, signal);
+        }),
+      );
+      return () => candidate.close();
+    },
+    check: loops.check,
   };
 }
 

@@ -118,6 +118,7 @@ export function programs(hasFailures: boolean) {
       }),
     ),
     election: orNone(fc.record({ ms: oneOf(600_000, 5_000, 300), resigns: fc.boolean() })),
+    lead: orNone(fc.record({ stopMs: oneOf(undefined, 2_000), isShared: fc.boolean() })),
     service: orNone(
       fc.record({
         addresses: oneOf(1, 3, Number.POSITIVE_INFINITY),

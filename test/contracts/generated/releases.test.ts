@@ -25,6 +25,7 @@ function forReleases(program: Program): Program {
     cleanupMs: 0,
     jobs: { ...program.jobs, leaseMs: undefined },
     carts: program.carts && { articles: 2 },
+    lead: null,
     service: null,
     locks: null,
     others: [],

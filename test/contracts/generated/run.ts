@@ -6,7 +6,7 @@ import type { ClientBuild } from "../../support/released-client.js";
 import { pathsIn } from "../../support/worker-clients.ts";
 import { adapters } from "../under-failure/adapters.ts";
 import { AppProcess, Rig } from "../under-failure/rig.ts";
-import { cartsModel, cronModel, electionModel, ownersModel } from "./holders.ts";
+import { cartsModel, cronModel, electionModel, leadModel, ownersModel } from "./holders.ts";
 import { JobsModel } from "./jobs.ts";
 import { locksModel } from "./locks.ts";
 import type { Fault, Program, Step, Stop } from "./program.ts";
@@ -37,7 +37,7 @@ export async function run(
   const bare = { name: "bare", start: () => ({ works: async () => true, close: async () => {} }) };
   const rig = new Rig(bare, { members, seed: program.seed }, build.Copse);
   const stage = new Stage(rig, program, build);
-  const { owners, cron, election, service, carts, locks } = program;
+  const { owners, cron, election, lead, service, carts, locks } = program;
   await rig.prepare();
   const jobs = new JobsModel(stage);
   const logged = vi.spyOn(console, "error").mockImplementation((line) => jobs.logged(String(line)));
@@ -47,6 +47,7 @@ export async function run(
     owners && (await ownersModel(stage, owners)),
     cron && cronModel(stage, cron),
     election && electionModel(stage, election),
+    lead && leadModel(stage, lead),
     service && serviceModel(stage, service),
     carts && cartsModel(stage, carts),
     locks && locksModel(stage, locks, released),

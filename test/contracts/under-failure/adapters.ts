@@ -2,7 +2,7 @@
 import { liveValues } from "@copse/client/server";
 import { FlagProvider } from "@copse/openfeature/server";
 import { schedule } from "@copse/recipes/cron";
-import { election } from "@copse/recipes/election";
+import { election, lead } from "@copse/recipes/election";
 import { group } from "@copse/recipes/group";
 import { own } from "@copse/recipes/own";
 import { type KeepOptions, persistentEphemeral } from "@copse/recipes/persistent-ephemeral";
@@ -107,7 +107,7 @@ export const adapters: readonly RecipeAdapter[] = [
       const stopping = new AbortController();
       const stopped = aborted(stopping.signal);
       let leading: AbortSignal | undefined;
-      const lead = async (): Promise<void> => {
+      const campaign = async (): Promise<void> => {
         for await (const { signal } of election(copse, "/app/leader", {
           signal: stopping.signal,
           onError,
@@ -121,7 +121,7 @@ export const adapters: readonly RecipeAdapter[] = [
           await rig.sleep(20);
         }
       };
-      const ended = lead().catch(
+      const ended = campaign().catch(
         (error) => process.errors.includes(error) || process.errors.push(error),
       );
       return {
@@ -131,6 +131,23 @@ export const adapters: readonly RecipeAdapter[] = [
           return ended;
         },
       };
+    },
+  },
+  {
+    name: "lead",
+    except: {
+      "crashes the process": "nothing is stored between terms; the session timeout paces them",
+    },
+    start: (process) => {
+      const { copse, onError } = process;
+      let leading: AbortSignal | undefined;
+      const worker = lead(copse, "/app/leader", { onError }, ({ signal }) =>
+        process.call("term", signal, () => {
+          leading = signal;
+          return aborted(signal);
+        }),
+      );
+      return { works: async () => leading?.aborted === false, close: () => worker.close() };
     },
   },
   keeping("persistentEphemeral", ({ copse }, options, id) =>

@@ -20,6 +20,7 @@ import { group, type Membership } from "../group.ts";
 import { fleetText } from "../layouts.ts";
 import { Backoff } from "../waiting/backoff.ts";
 import { onAbort } from "../waiting/joined.ts";
+import { stopMsOf } from "../waiting/lasting-run.ts";
 import { ignoreFailure } from "../waiting/own-znode.ts";
 import type { PlaceOptions } from "../waiting/place.ts";
 import { report, throwToHost } from "../waiting/report.ts";
@@ -98,7 +99,8 @@ export class KeyWorker implements Owner {
   #stopSession: () => void = () => {};
 
   constructor(copse: Copse, path: string, options: OwnOptions, run: OwnershipTerms["run"]) {
-    const { acl, data, policy, partitions, stopMs, onError } = options;
+    const { acl, data, policy, partitions, onError } = options;
+    const stopMs = stopMsOf(options);
     const list = new KeyList(copse);
     this.keys = list.store;
     this.#copse = copse;
@@ -121,7 +123,7 @@ export class KeyWorker implements Owner {
       copse,
       locks: `${path}/owners`,
       options: { acl, data, policy },
-      stopMs: Number(stopMs ?? 30_000),
+      stopMs,
       run,
       marks: new CrashMarks(copse, path, this.#fleet, acl),
       report: (error, key) => report(onError, error, key),

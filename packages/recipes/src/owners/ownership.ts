@@ -5,12 +5,11 @@
  * Invariant: first the callback's signal aborts, then the callback returns or `stopMs` passes, and
  * only then is the lock released.
  */
-import { type Copse, CopseError } from "@copse/client";
+import type { Copse } from "@copse/client";
 import { type Lock, type LockOptions, lock } from "../lock.ts";
 import { Backoff } from "../waiting/backoff.ts";
-import { awaitCallback, isAbortOf } from "../waiting/callback.ts";
 import { onAbort } from "../waiting/joined.ts";
-import { messageOf } from "../waiting/report.ts";
+import { healthyMs, restartMs, restartMsMax, runLasting } from "../waiting/lasting-run.ts";
 import { Tenure } from "../waiting/tenure.ts";
 import type { CrashMarks } from "./crashes.ts";
 
@@ -33,9 +32,6 @@ export interface OwnershipTerms {
   readonly owns: (key: string, isOwned: boolean) => void;
 }
 
-const [pauseMs, pauseMsMax] = [100, 30_000];
-/** A callback that has run for this long starts again with the shortest pause. */
-const healthyMs = 60_000;
 /** A key is failing after this many pauses, until a run lasts clearly longer than the last one. */
 const [failingPauses, recoveredMs] = [2, 5_000];
 
@@ -86,7 +82,7 @@ export class Ownership {
   }
 
   async #own(held: Lock): Promise<void> {
-    const { copse, owns, fails, marks, report } = this.#terms;
+    const { copse, owns, fails, marks, stopMs, run, report } = this.#terms;
     const key = this.#key;
     const owned = new Tenure();
     owned.endWith(held.signal);
@@ -98,11 +94,18 @@ export class Ownership {
       report(error, key);
     });
     owns(key, !owned.isOver);
-    const backoff = new Backoff(copse, pauseMs, pauseMsMax);
+    const backoff = new Backoff(copse, restartMs, restartMsMax);
     for (let lastedMs = 0; !owned.isOver; ) {
       const startedAt = copse.clock.now();
       const cancel = copse.clock.after(recoveredMs + 2 * lastedMs, () => fails(key, null));
-      const failure = await this.#runOnce(held, owned.signal);
+      const failure = await runLasting(
+        copse,
+        held,
+        owned.signal,
+        stopMs,
+        (given) => run(key, given),
+        (error) => report(error, key),
+      );
       cancel();
       if (owned.isOver) break;
       lastedMs = copse.clock.now() - startedAt;
@@ -111,25 +114,5 @@ export class Ownership {
       await backoff.wait(owned.signal);
     }
     fails(key, null);
-  }
-
-  /**
-   * Each run has a signal of its own, so that what a failed run has left behind stops too.
-   * Returns the message of its error, if it has one.
-   */
-  async #runOnce({ token, guard }: Lock, owned: AbortSignal): Promise<string | null> {
-    const { copse, stopMs, run, report } = this.#terms;
-    const key = this.#key;
-    const running = new Tenure();
-    running.endWith(owned);
-    const end = await awaitCallback(copse.clock, owned, stopMs, () =>
-      run(key, { signal: running.signal, token, guard }),
-    );
-    const hasFailed = end.kind === "threw" && !isAbortOf(running, end.error);
-    if (hasFailed) report(end.error, key);
-    if (end.kind === "abandoned")
-      report(new CopseError("TIMEOUT", `the callback has not returned after ${stopMs} ms`), key);
-    running.fail("CLOSED", "the callback has ended", guard.path);
-    return hasFailed ? messageOf(end.error) : null;
   }
 }
