@@ -91,9 +91,9 @@ long(
     const copse = await connect(${JSON.stringify(hub.url)}, { sessionTimeoutMs: 4_000 });
     copse.onState((state) => console.log(state));
     let turns = 0;
-    await takeTurns(new AbortController().signal, async () => {
+    await takeTurns(new AbortController().signal, async ({ signal }) => {
       console.log("turn " + ++turns);
-      await new Promise((resolve) => setTimeout(resolve, 50));
+      await pause(turns === 3 ? 60_000 : 50, null, { signal });
     });`;
     const { code: plain } = await transformWithOxc(script, "worker.ts");
     // In the folder of the tests, which has the packages.

@@ -1,13 +1,12 @@
-/** The worker of the guide survives a stop, a kill, and a missing hub. */
+/** The worker of the guide survives a stop, a kill, a broken lead, bugs, and a missing hub. */
 
-import { once } from "node:events";
 import { readFileSync } from "node:fs";
-import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
-import { connect } from "@copse/client";
+import { type Copse, connect } from "@copse/client";
 import { transformWithOxc } from "vite";
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
+import { mayUseAsRoot } from "../support/machine.ts";
 import {
   copse,
   freePort,
@@ -31,15 +30,19 @@ beforeEach(async () => {
 });
 afterEach(killAll);
 
-async function startWorker(url = hub.url, step = "$&"): Promise<Process> {
+async function startWorker(url = hub.url, step = "$&", by: string[] = []): Promise<Process> {
   const file = join(docs, "snippets/worker.ts");
   const { code } = await transformWithOxc(
-    readFileSync(file, "utf8").replace("await pause(100);", step),
+    readFileSync(file, "utf8").replace("await pause(100, null, { signal });", step),
     file,
   );
   // Only the folder of the tests has the packages.
   const options = { cwd: join(root, "test"), env: { ...process.env, COPSE_URL: url } };
-  return new Process(process.execPath, ["--input-type=module", "--eval", code], options);
+  const ready = `${code}\nconsole.log("ready as", process.pid);`;
+  const [program, ...words] = [...by, process.execPath, "--input-type=module", "--eval", ready];
+  const worker = new Process(program!, words, options);
+  await worker.printed(/ready/);
+  return worker;
 }
 
 async function tokenOf(worker: Process): Promise<number> {
@@ -62,7 +65,7 @@ it("hands over at SIGTERM, and is replaced after kill -9", async () => {
 it("records its step at SIGINT, and all its steps in one znode", async () => {
   const step = `globalThis.steps = (globalThis.steps ?? 0) + 1;
     if (steps === 3) process.kill(process.pid, "SIGINT");
-    console.log("step"); $&`;
+    console.log("step"); await pause(100);`;
   const worker = await startWorker(hub.url, step);
   expect(await worker.exited).toBe(0);
   const client = await connect(hub.url);
@@ -70,16 +73,11 @@ it("records its step at SIGINT, and all its steps in one znode", async () => {
   expect(children.map(({ stat }) => stat.version + 1)).toEqual([worker.out.match(/step/g)!.length]);
 });
 
-it("ends at SIGTERM while the hub is down, also if it was never reachable", async () => {
+it("X13: ends at SIGTERM while the hub is down, also if it was never reachable", async () => {
   const leader = await startWorker();
   await leader.printed(leading);
   await hub.process.kill9();
-  // Its first attempt shows that it is listening for the signal.
-  const refusing = createServer((socket) => socket.destroy()).listen(await freePort(), "127.0.0.1");
-  await once(refusing, "listening");
-  const waiting = await startWorker(`ws://127.0.0.1:${(refusing.address() as AddressInfo).port}`);
-  await once(refusing, "connection");
-  refusing.close();
+  const waiting = await startWorker(`ws://127.0.0.1:${await freePort()}`);
   for (const { child } of [leader, waiting]) child.kill("SIGTERM");
   expect(await Promise.all([leader.exited, waiting.exited])).toEqual([0, 0]);
 });
@@ -88,7 +86,7 @@ long("leads again after the hub was away for longer than its session", async () 
   const worker = await startWorker();
   await worker.printed(leading);
   await hub.process.kill9();
-  await worker.printed(/SESSION_EXPIRED|OUTCOME_UNKNOWN/);
+  await worker.printed(/SESSION_EXPIRED|OUTCOME_UNKNOWN|UNAVAILABLE/);
   const before = worker.out.length;
   await serve(data, hub.port, "--log-level", "error");
   await until(async () => leading.test(worker.out.slice(before)));
@@ -101,6 +99,122 @@ long("records a step of 30 s during which it got SIGTERM", async () => {
   const worker = await startWorker(hub.url, step);
   expect(await worker.exited).toBe(0);
   expect((await copse(hub.url, "ls", "/jobs")).out).toContain("sent-");
+});
+
+/** Prints when its signal aborts. The clock is the same for all processes of a machine. */
+const traced = (rest: string): string => `
+  if (globalThis.last !== signal) {
+    globalThis.last = signal;
+    console.log("begun", process.hrtime.bigint() + "");
+    signal.addEventListener("abort", () => console.log("aborted", process.hrtime.bigint() + ""));
+  }
+  ${rest}`;
+const hangs = traced("await new Promise(() => {});");
+
+function expectOneAtATime(...workers: Process[]): void {
+  const events = workers
+    .flatMap(({ out }) => [...out.matchAll(/(begun|aborted) (\d+)/g)])
+    .sort((one, other) => Number(BigInt(one[2]!) - BigInt(other[2]!)))
+    .map(([, event]) => event);
+  expect(events.join(" ")).toMatch(/^begun aborted( begun aborted)+$/);
+}
+
+async function stop(worker: Process): Promise<void> {
+  worker.child.kill("SIGTERM");
+  expect(await worker.exited).toBe(0);
+}
+
+async function operator(): Promise<Copse> {
+  const client = await connect(hub.url);
+  onTestFinished(() => client.close());
+  return client;
+}
+
+async function breakLead(client: Copse): Promise<void> {
+  const [first] = (await client.children("/election/mail")).children.toSorted();
+  await client.delete(`/election/mail/${first}`);
+}
+
+describe("with a function that", () => {
+  it("waits in a Node timer, it survives a broken lead, and stops without an error", async () => {
+    const worker = await startWorker(hub.url, traced("await pause(60_000, null, { signal });"));
+    await worker.printed(/begun/);
+    await breakLead(await operator());
+    await worker.printed(/aborted.*begun/s);
+    await stop(worker);
+    expect(worker.err).toBe("");
+    expectOneAtATime(worker);
+  });
+
+  it("throws, a healthy worker takes over, and SIGTERM ends both", async () => {
+    const failing = await startWorker(hub.url, traced('throw new Error("a bug");'));
+    await failing.printed(/Error: a bug.*Error: a bug/s);
+    const healthy = await startWorker(hub.url, traced("$&"));
+    await healthy.printed(/begun/);
+    await stop(failing);
+    await stop(healthy);
+    expect(healthy.out.match(/begun/g)).toHaveLength(1);
+    expectOneAtATime(failing, healthy);
+  });
+
+  it("X13: hangs, it leads after SIGTERM until a second signal", async () => {
+    const hung = await startWorker(hub.url, hangs);
+    await hung.printed(/begun/);
+    const next = await startWorker(hub.url, traced("$&"));
+    hung.child.kill("SIGTERM");
+    await hung.printed(/aborted/);
+    const client = await operator();
+    await until(async () => (await client.children("/election/mail")).children.length === 2);
+    expect(next.out).not.toMatch(/begun/);
+    hung.child.kill("SIGINT");
+    expect(await hung.exited).toBe(130);
+    await next.printed(/begun/);
+    await stop(next);
+    expectOneAtATime(hung, next);
+  });
+
+  for (const isBroken of [false, true])
+    long(
+      `hangs${isBroken ? " after a broken lead" : ""}, SIGTERM ends it after stopMs`,
+      async () => {
+        const hung = await startWorker(hub.url, hangs);
+        await hung.printed(/begun/);
+        const next = await startWorker(hub.url, traced("$&"));
+        if (isBroken) {
+          await breakLead(await operator());
+          await next.printed(/begun/);
+        }
+        await stop(hung);
+        expect(hung.err).toContain("has not returned after 30000 ms");
+        await next.printed(/begun/);
+        await stop(next);
+        // X6 excepts a broken lead: the successor may hear of it first.
+        if (!isBroken) expectOneAtATime(hung, next);
+      },
+    );
+});
+
+long("X13: ends at SIGTERM while the hub is frozen", async () => {
+  const worker = await startWorker();
+  await worker.printed(leading);
+  hub.process.child.kill("SIGSTOP");
+  const begunAt = performance.now();
+  await stop(worker);
+  expect(worker.err).toContain("the hub is unreachable");
+  // Three seconds for the parts, and two for the client.
+  expect(performance.now() - begunAt).toBeLessThan(9_000);
+});
+
+it("X13: ends at a second signal as the main process of a container", async () => {
+  mayUseAsRoot("a process namespace", ["unshare", "util-linux"]);
+  const worker = await startWorker(hub.url, hangs, ["unshare", "--pid", "--kill-child"]);
+  await worker.printed(/ready as 1\n.*begun/s);
+  const { pid } = worker.child;
+  const main = Number(readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8"));
+  process.kill(main, "SIGTERM");
+  await worker.printed(/aborted/);
+  process.kill(main, "SIGTERM");
+  expect(await worker.exited).toBe(143);
 });
 
 it("is the file that the guide shows", () => {

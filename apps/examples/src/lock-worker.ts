@@ -9,6 +9,7 @@ import { appendFileSync, existsSync, readFileSync, renameSync, writeFileSync } f
 import { setTimeout as pause } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { connect, isCopseError } from "@copse/client";
+import { closeOnSignals } from "@copse/client/process";
 import { withLock } from "@copse/recipes/lock";
 import { runBots } from "./bots.ts";
 
@@ -47,6 +48,7 @@ function writeCounter(file: string, counter: CounterFile): void {
 console.log(`${values.name} is process ${process.pid}`);
 const copse = await connect(values.url, { sessionTimeoutMs: 4_000 });
 const bots = values.bots === undefined ? null : runBots(copse, values.name, Number(values.bots));
+closeOnSignals(copse, bots === null ? [] : [bots]);
 for (let turn = 1; turn <= Number(values.turns); turn++) {
   try {
     await withLock(copse, "/locks/counter", { data: values.name }, async (lock) => {
@@ -65,9 +67,9 @@ for (let turn = 1; turn <= Number(values.turns); turn++) {
       console.log(`${values.name}: turn ${turn}, token ${lock.token}, count ${count + 1}`);
     });
   } catch (error) {
+    if (copse.state === "closed" && copse.refusal === null) break; // by a signal
     if (!isCopseError(error, "SESSION_EXPIRED")) throw error;
     turn--; // The session was lost: repeat this turn with the next one.
-    await copse.connected();
   }
   await pause(Number(values["pause-ms"]));
 }

@@ -1,12 +1,12 @@
 /** Leader election: one worker leads, and the next takes over when it fails. */
 import { once } from "node:events";
 import type { Copse } from "@copse/client";
-import { election } from "@copse/recipes/election";
+import { type Candidate, lead } from "@copse/recipes/election";
 
-export async function runForLeader(copse: Copse, name: string): Promise<void> {
-  for await (const { signal } of election(copse, "/election/scheduler", { data: name })) {
+export function runForLeader(copse: Copse, name: string): Candidate {
+  return lead(copse, "/election/scheduler", { data: name }, async ({ signal }) => {
     console.log(`${name} leads`);
     // The leader's work goes here. It must stop when the signal aborts.
-    if (!signal.aborted) await once(signal, "abort");
-  }
+    await once(signal, "abort");
+  });
 }

@@ -3,9 +3,9 @@ import { setTimeout as work } from "node:timers/promises";
 import type { Copse } from "@copse/client";
 import { withLock } from "@copse/recipes/lock";
 
-export async function takeTurns(copse: Copse, name: string): Promise<never> {
-  for (let turn = 1; ; turn++) {
-    await copse.connected();
+/** It ends when the client is closed. */
+export async function takeTurns(copse: Copse, name: string): Promise<void> {
+  for (let turn = 1; copse.state !== "closed"; turn++) {
     await withLock(copse, "/locks/counter", { data: name }, async ({ token, signal, guard }) => {
       const count = Number((await copse.get("/counter")).data) + 1;
       await work(1_500, null, { signal });

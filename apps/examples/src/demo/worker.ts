@@ -1,7 +1,6 @@
 /** A worker of the demo: `node worker.js NAME URL…` */
-import { once } from "node:events";
 import { connect } from "@copse/client";
-import { bindToProcess } from "@copse/client/process";
+import { bindToProcess, closeOnSignals } from "@copse/client/process";
 import { runBots } from "../bots.ts";
 import { runForLeader } from "./election.ts";
 import { takeTurns } from "./lock.ts";
@@ -13,16 +12,12 @@ const [name = "worker", ...urls] = process.argv.slice(2);
 const sessionTimeoutMs = process.platform === "win32" ? 4_000 : 20_000;
 const copse = await connect(urls, { name, sessionTimeoutMs });
 await bindToProcess(copse, { watchdog: true });
-await servePrices(copse, name);
+const prices = await servePrices(copse, name);
 console.log(`${name} is process ${process.pid}`);
-runBots(copse, name, 9);
-await Promise.all([takeTurns(copse, name), runForLeader(copse, name), reportStops()]);
-
-/** The signals of the lock and the election abort with that of the session, also without a hub. */
-async function reportStops(): Promise<never> {
-  for (;;) {
-    await copse.connected();
-    await once(copse.sessionSignal, "abort");
+closeOnSignals(copse, [prices, runBots(copse, name, 9), runForLeader(copse, name)]);
+// The signals of the lock and the election abort with that of the session, also without a hub.
+copse.onState((state) => {
+  if (state === "expired")
     console.log(`${name} has stopped: it lost its session after zxid ${copse.zxid}`);
-  }
-}
+});
+await takeTurns(copse, name);
