@@ -37,6 +37,7 @@ it("all releases have a record", () => {
       "5c61c02e",
       "f711c52e",
       "fbec866c",
+      "1d55e398",
     ]),
   );
 });
