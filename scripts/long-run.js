@@ -6,14 +6,15 @@
  *
  * Invariants:
  * - A pass counts only for the same sources, selection, settings and seed. An edit of a test file
- *   takes back the pass of that file and of the tests that read tests; any other edit, all passes.
+ *   takes back the pass of that file and of the tests that read tests, and an edit of a document
+ *   the passes of the tests that may read documents. Any other edit takes back all passes.
  * - A file that has begun without passing is named by every later attempt, with its first error.
  * - A green run deletes its record, so the next run tests everything again.
  */
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { appendFileSync, mkdirSync, readFileSync, rmSync, statSync } from "node:fs";
-import { join } from "node:path";
+import { join, posix } from "node:path";
 
 /**
  * @typedef {{ sources: string | null, tests: Record<string, string> }} Hashes
@@ -118,16 +119,51 @@ function hashesOf(root) {
   /** @param {typeof files} some */
   const hashOfAll = (some) =>
     hashOf(some.map(({ file, content }) => `${file} ${hashOf(content)}\n`).join(""));
-  const allTests = hashOfAll(tests);
+  const documents = files.filter(({ file }) => isDocument(file));
+  const [allTests, allDocuments] = [hashOfAll(tests), hashOfAll(documents)];
+  const readers = documentReaders(files);
+  /** @param {(typeof files)[number]} test */
+  const hashOfTest = ({ file, content }) =>
+    /\.test\.ts|readSources\(/.test(String(content))
+      ? allTests + allDocuments
+      : hashOf(content) + (readers.has(file) ? allDocuments : "");
   return {
-    sources: hashOfAll(files.filter((one) => !tests.includes(one))),
-    tests: Object.fromEntries(
-      tests.map(({ file, content }) => [
-        file,
-        /\.test\.ts|readSources\(/.test(String(content)) ? allTests : hashOf(content),
-      ]),
-    ),
+    sources: hashOfAll(files.filter((one) => !tests.includes(one) && !documents.includes(one))),
+    tests: Object.fromEntries(tests.map((test) => [test.file, hashOfTest(test)])),
   };
+}
+
+/**
+ * The pages that the build copies or bundles count as sources.
+ * @param {string} file
+ */
+function isDocument(file) {
+  return (
+    file.endsWith(".md") && !/^(apps\/docs\/(errors|inspector)|THIRD-PARTY-NOTICES)\./.test(file)
+  );
+}
+
+/**
+ * Returns the files of tests that may read a document: they name one, pack the repository, or
+ * import or start such a file.
+ * @param {{ file: string, content: Buffer }[]} files
+ */
+function documentReaders(files) {
+  const code = files
+    .filter(({ file }) => /(^|\/)test\/.*\.[jt]s$|\.test\.ts$/.test(file))
+    .map(({ file, content }) => {
+      const text = String(content).replace(/^\s*(\/\/|\/?\*).*/gm, "");
+      const used = [...text.matchAll(/"([^"\s]+\.[jt]s)"/g)].flatMap(([, path = ""]) =>
+        [posix.dirname(file), "test", "."].map((folder) => posix.join(folder, path)),
+      );
+      const reads = file.startsWith("test/packaging/") || /\.md["`$]|\bdocs["`/]/.test(text);
+      return { file, used, reads };
+    });
+  const readers = new Set(code.filter(({ reads }) => reads).map(({ file }) => file));
+  // The loop also visits the files that it adds.
+  for (const reader of readers)
+    for (const { file, used } of code) if (used.includes(reader)) readers.add(file);
+  return readers;
 }
 
 /** @param {string} file */

@@ -1,7 +1,16 @@
 /** A long run of tests resumes, names what it tries again, and has its clone to itself. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  appendFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { LongRun } from "../scripts/long-run.js";
@@ -59,12 +68,35 @@ describe("a record", () => {
     ["bad.test.ts", ["good.test.ts"]],
     ["good.test.ts", []],
     ["source.ts", []],
+    ["THIRD-PARTY-NOTICES.md", []],
     ["untracked.ts", []],
     ["repaired", ["good.test.ts", "reads.test.ts"]],
   ])("after an edit of %s, counts as passed: %j", (file, wanted) => {
     const { write, begin } = afterFirstAttempt();
     write(file, "2");
     expect([...begin().passed.keys()]).toEqual(wanted);
+  });
+
+  it("after an edit of a document, repeats only the tests that may read documents", () => {
+    const tests = {
+      "plain.test.ts": '// See "guide.md".',
+      "names.test.ts": 'read("guide.md")',
+      "imports.test.ts": 'import "./steps.test.ts"',
+      "helped.test.ts": 'import "./test/outer.ts"',
+    };
+    const { folder, write, begin } = newClone({
+      ...tests,
+      "guide.md": "1",
+      ".gitignore": ".artifacts",
+    });
+    mkdirSync(join(folder, "test"));
+    write("test/outer.ts", 'import "./inner.ts"');
+    write("test/inner.ts", 'read("apps/docs", page)');
+    const passes = Object.keys(tests).map((file) => ({ event: "passed", at: 1, file, tests: 1 }));
+    appendFileSync(begin().record, passes.map((one) => `${JSON.stringify(one)}\n`).join(""));
+    expect(begin().passed.size).toBe(4);
+    write("guide.md", "2");
+    expect([...begin().passed.keys()]).toEqual(["plain.test.ts"]);
   });
 
   it.each([
