@@ -1,22 +1,29 @@
 /** A worker keeps its lock while its own work fills Node's thread pool. */
 import { connect } from "@copse/client";
-import { afterAll, expect, it } from "vitest";
+import { afterEach, expect, it } from "vitest";
 import { startHolder } from "../support/bound-holder.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { freePort, killAll, serve } from "../support/processes.ts";
 import { Relay } from "../support/relay.ts";
 
-afterAll(killAll);
+afterEach(killAll);
 
-it("through a compressed change, a block and a lost connection, with the hub's name", async () => {
-  const hub = await serve(temporaryFolder("pool"), await freePort());
+it.each([
+  ["the hub's name", []],
+  ["one address for each name", ["--no-network-family-autoselection"]],
+])("through a compressed change, a block and a lost connection, with %s", async (_, flags) => {
+  const relay = Object.assign(new Relay(), { to: await freePort() });
+  const urls = `ws://localhost:${await relay.listen()}`;
+  // Otherwise the client would learn an address that needs no look-up.
+  const hub = await serve(temporaryFolder("pool"), relay.to, "--advertise", urls);
   const operator = await connect(hub.url);
   await operator.create("/followed", "first");
-  const relay = Object.assign(new Relay(), { to: hub.port });
-  const urls = `ws://localhost:${await relay.listen()}`;
   // One thread of hashes leaves the other core to the hub.
   const env = { UV_THREADPOOL_SIZE: "1" };
-  const worker = await startHolder({ urls, sessionTimeoutMs: 4_000 }, { env });
+  const worker = await startHolder(
+    { urls, sessionTimeoutMs: 4_000 },
+    { env, node: [process.execPath, ...flags] },
+  );
   await worker.does("follow /followed, hash 2000");
   await operator.set("/followed", "long ".repeat(1_200));
   await worker.printed(/follows 6000/);

@@ -4,8 +4,10 @@ import { hostname } from "node:os";
 import { performance } from "node:perf_hooks";
 import process from "node:process";
 import * as ws from "ws";
+import { isReply, messagesOf } from "./session/received.ts";
 import { hostNames } from "./transport/host-names.ts";
 import { inflateInline } from "./transport/inline-inflation.ts";
+import type { DialMemory } from "./transport/web-socket-transport.ts";
 
 export { watchStaleReads } from "./process/stale-reads.ts";
 export { countUncaughtErrors } from "./process/uncaught-errors.ts";
@@ -17,6 +19,8 @@ export function hostName(): string {
 
 /** Accepts compressed values, and compresses nothing: a compressor would keep 300 kB. */
 const perMessageDeflate = { serverNoContextTakeover: true, threshold: Number.POSITIVE_INFINITY };
+
+const cutOffCode = 1006;
 
 /** An export of `ws` that its types lack. */
 interface FrameSender {
@@ -37,12 +41,21 @@ function maskOptions(): ws.ClientOptions {
   }
 }
 
+/**
+ * A reconnect may dial a remembered address, where another hub may run by now. Such a socket ends
+ * as a failed dial, and its client sees nothing of that hub. So only an address from a look-up can
+ * show a client that its cluster has changed.
+ */
 export class WebSocket extends ws.WebSocket {
-  /** Its client has been connected, so a slow look-up need not delay it. */
-  isReconnect = false;
+  memory: DialMemory | undefined;
+  #phase: "looked-up" | "remembered" | "answered" | "abandoned" = "looked-up";
 
   constructor(url: string, protocol: string, options?: ws.ClientOptions) {
-    const lookup = hostNames.lookup(() => this.isReconnect);
+    const lookup = hostNames.lookup({
+      mayBeOld: () => this.memory?.cluster !== undefined && !this.memory.doubted?.has(this.#host),
+      onRemembered: () => (this.#phase = "remembered"),
+      onMoved: () => this.#abandon("the host name has another address"),
+    });
     const defaults = { perMessageDeflate, lookup, ...maskOptions() };
     super(url, protocol, { ...defaults, ...options });
     this.once("open", () => inflateInline(this));
@@ -51,7 +64,42 @@ export class WebSocket extends ws.WebSocket {
 
   /** While it is true, the network has had no chance to answer. */
   get isLookingUp(): boolean {
-    return this.readyState === this.CONNECTING && hostNames.isAwaited(new URL(this.url).hostname);
+    return this.readyState === this.CONNECTING && hostNames.isAwaited(this.#host);
+  }
+
+  get #host(): string {
+    return new URL(this.url).hostname;
+  }
+
+  override emit(event: string | symbol, ...values: unknown[]): boolean {
+    if (event !== "message") return super.emit(event, ...values);
+    if (this.#phase === "looked-up" || this.#phase === "remembered")
+      this.#checkCluster(String(values[0]));
+    return this.#phase !== "abandoned" && super.emit(event, ...values);
+  }
+
+  /** The first reply is that to the connect, which names the cluster (SPEC.md, S4). */
+  #checkCluster(frame: string): void {
+    const reply = messagesOf(frame)?.find(isReply);
+    if (reply === undefined) return;
+    const memory = this.memory ?? {};
+    const cluster = String(reply["cluster"]);
+    if (this.#phase === "remembered" && cluster !== memory.cluster) {
+      memory.doubted = (memory.doubted ?? new Set<string>()).add(this.#host);
+      hostNames.expire(this.#host);
+      return this.#abandon("another cluster answers at the last address of the host name");
+    }
+    this.#phase = "answered";
+    memory.doubted?.delete(this.#host);
+    if (!reply.error) memory.cluster = cluster;
+  }
+
+  /** It reports the end itself, because the other hub's close code could end the session. */
+  #abandon(reason: string): void {
+    if (this.#phase !== "remembered" || this.readyState === this.CLOSED) return;
+    this.#phase = "abandoned";
+    this.emit("close", cutOffCode, Buffer.from(reason));
+    this.terminate();
   }
 }
 

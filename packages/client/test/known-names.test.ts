@@ -15,8 +15,10 @@ function resolver() {
     asked,
     dialled,
     dial: (isReconnect = true) =>
-      names.lookup(() => isReconnect)("hub", { all: true }, (error, found) =>
-        dialled.push(error?.code ?? (found[0] as { address: string }).address),
+      names.lookup({ mayBeOld: () => isReconnect, onMoved: () => dialled.push("moved") })(
+        "hub",
+        { all: true },
+        (error, found) => dialled.push(error?.code ?? (found[0] as { address: string }).address),
       ),
     answer: (address: string) => asked.shift()![1](null, [{ address, family: 4 }]),
     fail: (code: string) => asked.shift()![1](Object.assign(new Error(code), { code }), []),
@@ -34,8 +36,26 @@ it("follows a name that moves, at once if the answer is prompt, and else at the 
   answer("c");
   dial();
   await vi.advanceTimersByTimeAsync(0);
-  expect(dialled).toEqual(["a", "b", "b", "c"]);
+  expect(dialled).toEqual(["a", "b", "b", "moved", "c"]);
 });
+
+it.each([
+  ["a", ["a", "a"]],
+  ["b", ["a", "a", "moved", "b"]],
+])(
+  "after the late answer %s, ends a dial to a, and serves the next, only if it differs",
+  async (late, wanted) => {
+    const { dial, answer, dialled } = resolver();
+    dial();
+    answer("a");
+    dial();
+    vi.advanceTimersByTime(300);
+    answer(late);
+    dial();
+    await vi.advanceTimersByTimeAsync(0);
+    expect(dialled).toEqual(wanted);
+  },
+);
 
 it("has one look-up for all dials, and repeats a slow one only after as long again", async () => {
   const { dial, answer, asked, dialled } = resolver();

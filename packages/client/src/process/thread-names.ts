@@ -16,7 +16,11 @@ export function useKnownNames(host: typeof globalThis, make: typeof knownNames):
   Reflect.set(
     dns,
     "lookup",
-    names.lookup(() => true),
+    names.lookup({
+      mayBeOld(): boolean {
+        return true;
+      },
+    }),
   );
   const port = host.process.getBuiltinModule("node:worker_threads").parentPort!;
   port.on("message", (terms: ThreadTerms) => {

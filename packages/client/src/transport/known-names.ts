@@ -3,7 +3,8 @@
  * its thread pool, behind the program's own work, and a look-up takes 5 s if a name server is down.
  *
  * Invariants:
- * - A prompt answer always wins, so a name can move. A late answer serves the next dial.
+ * - A prompt answer always wins, so a name can move. If a late answer differs, the dials to the
+ *   old addresses are told, and it serves their next dial.
  * - Each name has at most one look-up under way, however many dials wait for it.
  * - `knownNames` also runs in the thread of `bindToProcess` as text, with the restrictions that
  *   `process/thread.ts` lists.
@@ -13,12 +14,21 @@ import type { LookupFunction } from "node:net";
 
 export type NameList = readonly (readonly [name: string, addresses: LookupAddress[]])[];
 
+/** The connection that needs an address. */
+export interface NameDial {
+  /** False for a first connection, which must not reach a former hub of that name. */
+  mayBeOld(): boolean;
+  /** It gets addresses that no look-up of its own has confirmed. */
+  onRemembered?(): void;
+  /** The look-up has ended, and one of those addresses is not in its answer. */
+  onMoved?(): void;
+}
+
 export interface KnownNames {
-  /**
-   * Returns a look-up for `net.connect`.
-   * @param mayBeOld false for a first connection, which must not reach a former hub of that name
-   */
-  lookup(mayBeOld: () => boolean): LookupFunction;
+  /** Returns a look-up for `net.connect`. */
+  lookup(dial: NameDial): LookupFunction;
+  /** Makes the next dial begin a look-up, even if the last answer is recent. */
+  expire(name: string): void;
   /** True while a look-up is under way, and may only be slow. */
   isAwaited(name: string): boolean;
   /**
@@ -34,7 +44,7 @@ type OnAddresses = (error: Error | null, addresses: LookupAddress[]) => void;
 
 interface HostName {
   addresses: LookupAddress[] | null;
-  /** A slow answer counts as current for as long as it took, so that it isn't fetched twice. */
+  /** A slow answer, or one that ends a dial, counts as current, so that it isn't fetched twice. */
   currentUntil: number;
   hasFailed: boolean;
   pending: { readonly since: number; readonly waiting: Set<OnAddresses> } | null;
@@ -49,6 +59,7 @@ export function knownNames(resolve: LookupFunction): KnownNames {
   const slowMsMax = 7_000;
   const namesMax = 256;
   const preparedMax = 5;
+  const comparedMax = 1_024;
   const names = new Map<string, HostName>();
   let mayPrepare = false;
   const steps = {
@@ -79,21 +90,34 @@ export function knownNames(resolve: LookupFunction): KnownNames {
       });
     },
 
-    find(name: string, options: LookupOptions, done: OnAddresses, mayBeOld: () => boolean): void {
+    find(name: string, options: LookupOptions, done: OnAddresses, dial: NameDial): void {
       const entry = steps.entry(name);
       const { addresses, pending } = entry;
       const now = performance.now();
       if (addresses === null) return steps.ask(name, options, done);
-      if (now < entry.currentUntil) return queueMicrotask(() => done(null, addresses));
       const waiter = {
+        remember(): void {
+          if (dial.onRemembered && dial.mayBeOld()) dial.onRemembered();
+          done(null, addresses);
+        },
         answer(error: Error | null, found: LookupAddress[]): void {
           clearTimeout(timer);
           done(error, found);
         },
         giveUp(): void {
-          if (mayBeOld() && entry.pending?.waiting.delete(waiter.answer)) done(null, addresses);
+          if (!dial.mayBeOld() || !entry.pending?.waiting.delete(waiter.answer)) return;
+          // A look-up may hang for hours behind a full pool, while dials come and go.
+          if (entry.pending.waiting.size < comparedMax) entry.pending.waiting.add(waiter.compare);
+          waiter.remember();
+        },
+        compare(error: Error | null, found: LookupAddress[]): void {
+          if (error || addresses.every((old) => found.some((one) => one.address === old.address)))
+            return;
+          entry.currentUntil = Math.max(entry.currentUntil, performance.now() + patienceMs);
+          if (dial.onMoved) dial.onMoved();
         },
       };
+      if (now < entry.currentUntil) return queueMicrotask(waiter.remember);
       // After a busy turn, timers run before an answer that has arrived.
       const timer = setTimeout(
         () => setImmediate(waiter.giveUp),
@@ -103,9 +127,22 @@ export function knownNames(resolve: LookupFunction): KnownNames {
     },
   };
   const known: KnownNames = {
-    lookup(mayBeOld): LookupFunction {
-      return (name, options, done) =>
-        options.all ? steps.find(name, options, done, mayBeOld) : resolve(name, options, done);
+    lookup(dial): LookupFunction {
+      return (name, options, done) => {
+        if (options.all) return steps.find(name, options, done, dial);
+        if (options.family) return resolve(name, options, done);
+        // With `--no-network-family-autoselection`, Node asks for the first address only.
+        steps.find(
+          name,
+          { hints: options.hints, all: true },
+          (error, found) =>
+            error ? done(error, "") : done(null, found[0]!.address, found[0]!.family),
+          dial,
+        );
+      };
+    },
+    expire(name): void {
+      steps.entry(name).currentUntil = 0;
     },
     isAwaited(name): boolean {
       const entry = names.get(name);

@@ -24,9 +24,17 @@ const [cutOff, notGreeted] = [1006, 4408];
 /** Any reply will do, also a refusal. */
 const probeGreeting = { id: 1, op: "connect", readOnly: true, reports: false };
 
+/** What the sockets of one client pass on to each other. */
+export interface DialMemory {
+  /** The cluster that has last accepted the client. */
+  cluster?: string;
+  /** The host names at whose remembered address another cluster has answered. */
+  doubted?: Set<string>;
+}
+
 /** Of `web-socket-node.ts`. Other hosts look names up by themselves. */
 interface NodeSocketFields {
-  isReconnect?: boolean;
+  memory?: DialMemory | undefined;
   readonly isLookingUp?: boolean;
 }
 
@@ -37,6 +45,7 @@ type LoadHttp = () => Promise<Pick<typeof import("./http-transport.ts"), "httpTr
 export function transportBy(host: Host, loadHttp: LoadHttp, isShared?: boolean): Transport {
   const ways = new Map<string, Way>();
   const overHttp = httpBy(host, loadHttp);
+  const memory: DialMemory | undefined = isShared ? undefined : {};
   return (url, events) => {
     const place = url.split("?")[0]!;
     const way = ways.get(place) ?? {
@@ -56,9 +65,7 @@ export function transportBy(host: Host, loadHttp: LoadHttp, isShared?: boolean):
       else events.closed(code, reason);
       noteFailure(way);
     };
-    const isReconnect =
-      !isShared && [...ways.values()].some(({ patienceMs }) => patienceMs === awayMs);
-    let socket = webSocket(host, url, events, way, blocked, isReconnect);
+    let socket = webSocket(host, url, events, way, blocked, memory);
     return { send: (text) => socket.send(text), close: () => socket.close() };
   };
 }
@@ -73,13 +80,13 @@ function webSocket(
   events: SocketEvents,
   way: Way,
   blocked: SocketEvents["closed"],
-  isReconnect = false,
+  memory?: DialMemory,
 ): Socket {
   let socket: WebSocket & NodeSocketFields;
   let isOver = false;
   try {
     socket = new host(url, subprotocol);
-    socket.isReconnect = isReconnect;
+    socket.memory = memory;
   } catch (error) {
     // The host has no WebSocket, or forbids this one, as for `ws:` in a page from `https:`.
     way.failure = String(error);
