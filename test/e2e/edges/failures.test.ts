@@ -16,14 +16,15 @@ async function withEdges(...ids: string[]) {
   return { hub, edges, peers, feeder: hub.members[0]! };
 }
 
-it("[I10] status names a killed edge until it returns, but no stopped edge", async () => {
+it("[I10] status notes a killed edge until it returns, but no stopped edge", async () => {
   const { edges, peers, feeder } = await withEdges("stopped", "killed");
   edges[0]!.process.child.kill("SIGTERM");
   await edges[0]!.process.exited;
   await edges[1]!.process.kill9();
   await until(async () => (await metric(feeder.port, "copse_vanished_servers")) > 0);
   const { code, out } = await copse(feeder.url, "status");
-  expect([code, out.match(/\S+ vanished/g)]).toEqual([1, ["edge-killed vanished"]]);
+  expect([code, out.match(/\S+ vanished/g)]).toEqual([0, ["edge-killed vanished"]]);
+  expect(out).toMatch(/^note: Edge edge-killed vanished/m);
   await startEdge(peers.toReversed(), "--id", "killed");
   await until(async () => (await metric(feeder.port, "copse_vanished_servers")) === 0);
 });
