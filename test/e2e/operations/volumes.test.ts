@@ -1,6 +1,8 @@
 /** Data directories and folders that another user owns, or that are away for a while. */
+import { execSync } from "node:child_process";
 import {
   chmodSync,
+  chownSync,
   cpSync,
   mkdirSync,
   readFileSync,
@@ -97,21 +99,58 @@ it("a commit that is under way is not acknowledged while its file is lost", asyn
   await disk.close();
 });
 
+/** A copy of the command that user 1000 may run, in a folder that it returns as `top`. */
+function commandOfUser() {
+  const top = temporaryFolder("owned");
+  for (const part of ["bin", "dist", "package.json"])
+    cpSync(join(command, "../..", part), join(top, part), { recursive: true });
+  for (const folder of [top, join(top, "..")]) chmodSync(folder, statSync(folder).mode | 0o055);
+  const user = ["--reuid=1000", "--regid=1000", "--clear-groups", process.execPath];
+  const serveAsUser = (...flags: string[]) =>
+    new Process("setpriv", [...user, "bin/copse.js", "serve", ...flags], { cwd: top });
+  return { top, serveAsUser };
+}
+
+it.each([
+  ["SIGTERM", /acknowledged.json|\d+\.(wal|snap)/],
+  ["SIGKILL", /lock.sock/],
+] as const)("after a run as root that %s ends, names the file and chown", async (signal, file) => {
+  if (!mayUseAsRoot("another user", ["setpriv", "util-linux"])) return;
+  const { top, serveAsUser } = commandOfUser();
+  const [data, port] = [join(top, "data"), await freePort()];
+  mkdirSync(data);
+  chownSync(data, 1000, 1000);
+  const flags = ["--data", data, "--listen", `127.0.0.1:${port}`];
+  const first = serveAsUser(...flags);
+  await first.printed(/copse serves/);
+  first.child.kill("SIGTERM");
+  await first.exited;
+  const ofRoot = await serve(data, port);
+  await run(ofRoot.url, "create", "/by-root");
+  const beside = serveAsUser(...flags);
+  await beside.exited;
+  expect(beside.err).toContain("in use by another process");
+  ofRoot.process.child.kill(signal);
+  await ofRoot.process.exited;
+
+  const refused = serveAsUser(...flags);
+  expect(await refused.exited).not.toBe(0);
+  const [, foreign, chown] = /(\S+) belongs to root.*(chown -R .*)/.exec(refused.err) ?? [];
+  expect(foreign).toMatch(file);
+  execSync(chown!);
+  await serveAsUser(...flags).printed(/copse serves/);
+  expect((await run(ofRoot.url, "ls", "/")).out).toContain("by-root");
+});
+
 it.each([
   ["--data", "", 0o755, 1],
   ["--data", "/below", 0o755, 1],
   ["--config", "/copse.json", 0o700, 2],
 ])("%s DIR%s of root: names the owner, our user and the remedy", async (flag, name, mode, code) => {
   if (!mayUseAsRoot("another user", ["setpriv", "util-linux"])) return;
-  const top = temporaryFolder("owned");
-  for (const part of ["bin", "dist", "package.json"])
-    cpSync(join(command, "../..", part), join(top, part), { recursive: true });
+  const { top, serveAsUser } = commandOfUser();
   mkdirSync(join(top, "volume"), { mode });
-  for (const folder of [top, join(top, "..")]) chmodSync(folder, statSync(folder).mode | 0o055);
-  const user = ["--reuid=1000", "--regid=1000", "--clear-groups", process.execPath];
-  const hub = new Process("setpriv", [...user, "bin/copse.js", "serve", flag, `volume${name}`], {
-    cwd: top,
-  });
+  const hub = serveAsUser(flag, `volume${name}`);
   await hub.printed(/volume belongs to root, and copse runs as user 1000.*chown -R 1000:1000 /);
   expect(await hub.exited).toBe(code);
 });

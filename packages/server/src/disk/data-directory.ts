@@ -7,6 +7,7 @@ import { createHash } from "node:crypto";
 import * as fs from "node:fs";
 import * as net from "node:net";
 import { join, relative } from "node:path";
+import { markFile } from "@copse/log";
 import { ConfigError, InUseError } from "../config-error.ts";
 import { type DirectoryIdentity, identityFile, readIdentity, writeIdentity } from "./identity.ts";
 import { ownershipAdvice } from "./ownership.ts";
@@ -34,6 +35,7 @@ export async function openDataDirectory(
   closeToOthers(path);
   const lock = await acquireLock(path, token);
   try {
+    checkAccess(path);
     finishReplacement(path);
     const identity = readIdentity(path) ?? writeIdentity(path, newIdentity(member, begin(), token));
     if (identity.member !== member) {
@@ -48,10 +50,17 @@ export async function openDataDirectory(
   }
 }
 
+/** Recovery would take a file that it can't read for a damaged file. A backup has another name. */
+function checkAccess(path: string): void {
+  for (const name of fs.readdirSync(path))
+    if (name === markFile || /^\d+\.(wal|snap)$/.test(name))
+      fs.accessSync(join(path, name), fs.constants.R_OK);
+}
+
 /** Programs rely on the error's fields and on its exit code, so only its text grows. */
 function withOwner(thrown: unknown, path: string): unknown {
   const error = thrown as NodeJS.ErrnoException;
-  const advice = /\bEACCES\b/.test(error.message) ? ownershipAdvice(path) : null;
+  const advice = /\bEACCES\b/.test(error.message) ? ownershipAdvice(path, error.path) : null;
   if (advice !== null) error.message += `. ${advice}`;
   return error;
 }
@@ -75,11 +84,12 @@ export async function openIdleDirectory(path: string, token: () => string): Prom
     throw new ConfigError(`data: ${path} is not a data directory: it has no ${identityFile}`);
   const lock = await acquireLock(path, token);
   try {
+    checkAccess(path);
     finishReplacement(path);
     return { identity: readIdentity(path)!, release: () => release(lock) };
   } catch (error) {
     await release(lock);
-    throw error;
+    throw withOwner(error, path);
   }
 }
 
@@ -112,7 +122,7 @@ async function acquireLock(path: string, token: () => string): Promise<net.Serve
   const lock = await locking.catch((error: unknown) => Promise.reject(withOwner(error, path)));
   if (lock !== null) return lock;
   // Another user's socket can't be asked, so it may be stale.
-  const advice = ownershipAdvice(path);
+  const advice = ownershipAdvice(path, join(path, lockFile));
   throw new InUseError(
     "data",
     path,

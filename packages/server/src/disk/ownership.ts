@@ -1,19 +1,27 @@
-/** Explains a denied access. A new volume often belongs to root. */
+/**
+ * Explains a denied access. A new volume often belongs to root, and so do the files that one run
+ * with `sudo` leaves in the folder of a service.
+ */
 import { existsSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 
-/** Returns who owns the path or its nearest visible folder, and the remedy. Null if we own it. */
-export function ownershipAdvice(path: string): string | null {
+/**
+ * Returns who owns the path or its nearest visible folder, and the remedy. Null if we own it.
+ * @param file in that folder, whose owner counts if we own the folder
+ */
+export function ownershipAdvice(path: string, file?: string): string | null {
   const [user, group] = [process.getuid?.(), process.getgid?.()];
   if (user === undefined) return null;
   let seen = resolve(path);
   while (!existsSync(seen) && seen !== dirname(seen)) seen = dirname(seen);
+  const isOfFile = file !== undefined && statSync(seen).uid === user && existsSync(file);
+  if (isOfFile) seen = resolve(file);
   const { uid } = statSync(seen);
   if (uid === user) return null;
+  const owners = `${seen} belongs to ${uid === 0 ? "root" : `user ${uid}`}, and copse runs as user ${user}`;
   // A folder above it may be /var/lib, which must keep its owner.
-  return (
-    `${seen} belongs to ${uid === 0 ? "root" : `user ${uid}`}, and copse runs as user ${user}. ` +
-    `Run copse as the owner, or give it a folder of its own: chown -R ${user}:${group} ${resolve(path)} ` +
-    `(in Kubernetes, set fsGroup: ${group})`
-  );
+  const chown = `chown -R ${user}:${group} ${resolve(path)}`;
+  return isOfFile
+    ? `${owners}. Once no other copse runs in this folder, take its files back: ${chown}`
+    : `${owners}. Run copse as the owner, or give it a folder of its own: ${chown} (in Kubernetes, set fsGroup: ${group})`;
 }
