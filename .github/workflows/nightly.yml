@@ -56,6 +56,28 @@ jobs:
           node-version: 24
       - run: COPSE_SEEDS=100 npm run test:full -- rollout-figures
 
+  uws:
+    name: the makers' newest uWebSockets.js
+    # Their release can change on any day, so it doesn't hold up a release of ours.
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+      - run: node scripts/install.js
+      - name: Replace the build that the other jobs test
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          gh release download --repo uNetworking/uWebSockets.js --archive tar.gz --output "$RUNNER_TEMP/uws.tgz"
+          rm node_modules/uWebSockets.js
+          mkdir node_modules/uWebSockets.js
+          tar -xzf "$RUNNER_TEMP/uws.tgz" --strip-components 1 -C node_modules/uWebSockets.js
+      - run: sudo env "PATH=$PATH" COPSE_TRANSPORT=uws npm test -- --no-skips contracts/listener protocol/http protocol/long-values protocol/timeouts protocol/znodes e2e/transport
+
   mutants:
     name: mutants of ${{ matrix.package }}
     runs-on: ubuntu-latest

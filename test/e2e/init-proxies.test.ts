@@ -96,6 +96,7 @@ async function keepsConnections(proxy: string, waitsForIdle: boolean): Promise<v
   await until(async () => (await get()) === 200);
   // An offer that the hub ignores must not spoil the connection for the next visitor.
   expect(await get({ Upgrade: "h2c", Connection: "upgrade" })).toBe(200);
+  expect(await get({ Cookie: `big=${"x".repeat(10_000)}` })).toBe(200);
   for (let count = 0; count < 50; count++) expect(await get()).toBe(200);
   expect(opened).toBeLessThan(5);
   const client = await RawClient.over(new WebSocket(`${url}/v1`, { ca, family: 4 }));

@@ -46,6 +46,7 @@ server {
   ssl_certificate ${quoted(cert)};
   ssl_certificate_key ${quoted(key)};
   client_max_body_size 4m;
+  large_client_header_buffers 4 16k;
   location ${prefix}/ {
 ${rewrite}    proxy_pass http://${serviceOf(name)};
     proxy_http_version 1.1;

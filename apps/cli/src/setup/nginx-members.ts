@@ -57,9 +57,17 @@ export function changeNginx(lines: string[], change: MembersChange): boolean {
     addFailover(lines, name);
     narrowAffinity(lines, name);
   }
+  allowLongHeaders(lines);
   if (!lines.some((line) => line.includes("worker_connections")))
     lines.unshift(...connectionsNote.trimEnd().split("\n"));
   return true;
+}
+
+/** By default, nginx refuses a header over 8 kB, such as a site's cookies. The hub takes 16 kB. */
+function allowLongHeaders(lines: string[]): void {
+  const at = lines.indexOf("  client_max_body_size 4m;");
+  if (at >= 0 && !lines.some((line) => line.includes("large_client_header_buffers")))
+    lines.splice(at + 1, 0, "  large_client_header_buffers 4 16k;");
 }
 
 /** Lets members pass requests on (SPEC.md, C20). */

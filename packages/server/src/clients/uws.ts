@@ -5,6 +5,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
+import { headerBytesMax } from "../listeners/ws-listener.ts";
 
 export interface UwsRequest {
   getMethod(): string;
@@ -96,12 +97,14 @@ export async function findUws(builds: "any" | "makers" = "any"): Promise<UwsModu
   if (published !== name)
     return `the installed uWebSockets.js is ${published}, a third party's build: only --transport uws loads it`;
   let found: { readonly default: UwsModule };
+  // The makers' builds read this when they load, and otherwise refuse headers over 4 kB.
+  process.env["UWS_HTTP_MAX_HEADERS_SIZE"] ??= String(headerBytesMax);
   try {
     found = (await import(name)) as typeof found;
   } catch (error) {
     return (error as NodeJS.ErrnoException).code === "ERR_MODULE_NOT_FOUND"
       ? "uWebSockets.js is not installed"
-      : "uWebSockets.js does not load";
+      : `uWebSockets.js does not load (${String(error).replace(/\s+/g, " ")})`;
   }
   const isNative = Object.keys(createRequire(import.meta.url).cache).some((file) =>
     /uws_[^/\\]*\.node$/.test(file),
