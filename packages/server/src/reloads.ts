@@ -1,6 +1,7 @@
 /** Reloads files on SIGHUP and when they change. */
 import type { Logger } from "pino";
 import type { MemberFault } from "./alarms/fault.ts";
+import { logLineOf, peerSecretFaults } from "./alarms/secret-faults.ts";
 import type { AuditLog } from "./audit-log.ts";
 import type { ClientListener } from "./clients/client-listener.ts";
 import type { CertificateEnds } from "./credentials/certificate-ends.ts";
@@ -32,6 +33,7 @@ export class Reloads {
   readonly #audit: AuditLog | null;
   readonly #logger: Logger;
   #auditFaults: readonly MemberFault[] = [];
+  #secretFaults: readonly MemberFault[] = [];
   #retry: NodeJS.Timeout | undefined;
 
   constructor(
@@ -68,7 +70,12 @@ export class Reloads {
       await mesh.renew(pair);
       ends.note("peers", pair);
     };
-    const renewPeerSecret = (): void => mesh.rotate(secretsOf(peerSecretFiles!.read()));
+    const renewPeerSecret = (): void => {
+      const text = peerSecretFiles!.read();
+      mesh.rotate(secretsOf(text));
+      this.#secretFaults = peerSecretFaults(text);
+      for (const fault of this.#secretFaults) logger.warn(logLineOf(fault));
+    };
     const renewSuper = (): void => {
       prover.passwords.superHash = checkSuperHash(superFiles!.read());
     };
@@ -95,7 +102,8 @@ export class Reloads {
   }
 
   get faults(): readonly MemberFault[] {
-    return [...this.#files.flatMap(({ faults }) => faults), ...this.#auditFaults];
+    const unusable = this.#files.flatMap(({ faults }) => faults);
+    return [...unusable, ...this.#secretFaults, ...this.#auditFaults];
   }
 
   reload(): void {

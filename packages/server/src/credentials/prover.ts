@@ -4,6 +4,7 @@ import type { Credential, Identity } from "@copse/protocol";
 import { type AuthOutcome, adminIdentity, type Proof, type Trace } from "@copse/replica";
 import type { Logger } from "pino";
 import type { MemberFault } from "../alarms/fault.ts";
+import { logLineOf } from "../alarms/secret-faults.ts";
 import { TokenBucket } from "../rates.ts";
 import { traceLog } from "../trace-log.ts";
 import { Failures } from "./failures.ts";
@@ -54,6 +55,7 @@ export class CredentialProver {
   become(settings: IdentitySettings): void {
     this.#tokens = new TokenProver(settings.issuers, this.#tokens);
     this.#settings = settings;
+    for (const fault of this.#tokens.keyFaults) this.#logger.warn(logLineOf(fault));
   }
 
   get faults(): readonly MemberFault[] {

@@ -16,6 +16,7 @@ import {
   decodeProtectedHeader,
 } from "jose";
 import type { MemberFault } from "../alarms/fault.ts";
+import { keyFaults } from "../alarms/secret-faults.ts";
 import { ConfigError } from "../config-error.ts";
 import { decodeText } from "../text-file.ts";
 import type { ClaimMapping, IssuerSettings } from "./identity-file.ts";
@@ -46,6 +47,7 @@ export class TokenIssuer {
   readonly key: string;
   /** Of all keys that may verify a token. Published keys share one, because they rotate often. */
   readonly fingerprints: ReadonlySet<string>;
+  readonly keyFaults: readonly MemberFault[];
   readonly #byKey: WeakMap<object, string> = new WeakMap();
   readonly #secrets: readonly Uint8Array[] | null;
   readonly #find: KeyFinder;
@@ -84,6 +86,8 @@ export class TokenIssuer {
         `identity: the keys of ${name} can't be used: ${(error as Error).message}`,
       );
     }
+    const files = "secretFiles" in keys ? keys.secretFiles : [];
+    this.keyFaults = files.flatMap((file, at) => keyFaults(file, this.#secrets![at]!));
     this.fingerprints = new Set(known.map((key) => fingerprintOf(issuer, key)));
     this.key = JSON.stringify([
       settings,
@@ -128,7 +132,7 @@ export class TokenIssuer {
   get faults(): readonly MemberFault[] {
     const { name } = this.settings;
     const why = this.#published?.recentFailure ?? null;
-    if (why === null) return [];
+    if (why === null) return this.keyFaults;
     const remedy = "Check that this member can reach the issuer, or its tokens will be refused.";
     return [
       { subject: `Issuer ${name}: keys unavailable`, text: `the keys of ${name}: ${why}`, remedy },
@@ -260,6 +264,10 @@ export class TokenProver {
 
   get faults(): readonly MemberFault[] {
     return [...this.#byIssuer.values()].flatMap(({ faults }) => faults);
+  }
+
+  get keyFaults(): readonly MemberFault[] {
+    return [...this.#byIssuer.values()].flatMap((issuer) => issuer.keyFaults);
   }
 
   /** By the name of the issuer. */
