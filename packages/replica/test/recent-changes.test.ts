@@ -62,3 +62,14 @@ it("keeps fewer changes if paths or names of callers are long", () => {
   for (let zxid = 1; zxid <= 100; zxid++) note(named, zxid, { txn, author: { identities } });
   expect(zxids(named)).toHaveLength(Math.floor(1_048_576 / (64 * 1_024 + 128 + 2)));
 });
+
+it("keeps deletions that many changes of their parents follow, and admits the gap", () => {
+  const recent = new RecentChanges(0, () => "");
+  const changes = ["deleted", "children"].flatMap((kind) =>
+    Array.from({ length: 2_100 }, (_, at) => ({ kind, path: `/${at}/n`, isEphemeral: false })),
+  );
+  const txn: Txn = { kind: "reap", path: "/", czxid: 1 };
+  recent.note(txn, { changes, zxid: 1, author: null } as unknown as TxnResult, 10);
+  expect(zxids(recent)).toHaveLength(2_000);
+  expect(recent.since(false)).toBe(10);
+});

@@ -8,7 +8,8 @@ import type { OrderedEntry } from "../order/order.ts";
 
 export class RecentEntries {
   #unitsMax: number;
-  #entries: OrderedEntry[] = [];
+  /** Those before `#head` are dropped, and their places are empty. */
+  #entries: (OrderedEntry | undefined)[] = [];
   #head = 0;
   #units = 0;
 
@@ -42,7 +43,7 @@ export class RecentEntries {
     let end = start;
     for (let units = 0; end < this.#entries.length && units < unitsMax; end++)
       units += this.#entries[end]!.payload.length;
-    return this.#entries.slice(start, end);
+    return this.#entries.slice(start, end) as OrderedEntry[];
   }
 
   clear(): void {
@@ -53,7 +54,8 @@ export class RecentEntries {
   }
 
   #dropOldest(): void {
-    this.#units -= this.#entries[this.#head++]!.payload.length;
+    this.#units -= this.#entries[this.#head]!.payload.length;
+    this.#entries[this.#head++] = undefined;
   }
 
   #cut(): void {

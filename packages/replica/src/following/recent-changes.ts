@@ -60,8 +60,7 @@ export class RecentChanges {
     const why = txn.kind === "write" ? (txn.why ?? "") : "";
     const isManual = why !== "" || (txn.kind === "write" && author.name === inspectorName);
     const ephemerals = isManual ? this.#manual : this.#ephemeral;
-    for (let from = Math.max(0, changes.length - changesMax); from < changes.length; from++) {
-      const { kind, path, isEphemeral } = changes[from]!;
+    for (const { kind, path, isEphemeral } of changes) {
       if (kind === "children") continue;
       const ring = isEphemeral ? ephemerals : isJobPath(path) ? this.#jobs : this.#persistent;
       ring.add(zxid, time, op, kind, path, author, why);
