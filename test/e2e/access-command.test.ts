@@ -51,6 +51,8 @@ test("the hub refuses clients without a credential, and accepts a token from a f
   );
   const ada = await issuer.token();
   expect((await copse(hub.url, "--token", ada, "whoami")).out).toContain("token acme:ada");
+  const pasted = await copse(hub.url, "--token", ` ${ada}\n`, "whoami");
+  expect(pasted.out).toContain("token acme:ada");
 });
 
 test("rules are set, printed, checked and explained", async () => {

@@ -41,6 +41,11 @@ describe("with unusual input", { tags: "slow" }, () => {
     expect(logOf(hub).match(/[\w.]+(?= has no effect)/g)).toEqual(["budgets.requestsPerSecond"]);
   });
 
+  it("a session's id that begins with -o is no flag", async () => {
+    const { err } = await run("session", "kill", "-oabcdefghijklmnopqrst", "-o", "json");
+    expect(JSON.parse(err).error.code).toBe("SESSION_EXPIRED");
+  });
+
   it("an origin that admits everyone's sites gets a warning", async () => {
     const flags = ["--origin", "https://*.vercel.app", "--origin", "https://*.shop.pages.dev"];
     const open = await serve(temporaryFolder("unusual"), await freePort(), ...flags);

@@ -17,7 +17,7 @@ import {
   isWriting,
 } from "./program/common-options.ts";
 import { addDataCommands } from "./program/data-commands.ts";
-import { addEnsembleCommands } from "./program/ensemble-commands.ts";
+import { addEnsembleCommands, withSessionId } from "./program/ensemble-commands.ts";
 import { addFileCommands } from "./program/file-commands.ts";
 import { addHistoryCommands } from "./program/history-commands.ts";
 import { addLockCommands, withHeldToken } from "./program/lock-commands.ts";
@@ -93,7 +93,8 @@ export async function main(argv: readonly string[]): Promise<void> {
   restoreCredential(process.env);
   hideHubSecret();
   // Removes secrets from the list of processes.
-  if (argv.some((word) => /^--(auth|super|token)(=|$)/.test(word))) process.title = "copse";
+  if (argv.some((word) => /^--(auth|super|token)(=|$)|:\/\/[^/]*:[^/]*@/.test(word)))
+    process.title = "copse";
   const { program, shared, loadSettings } = defineProgram();
   // Commander runs no hook for its command `help`.
   if (argv[2] === "help" && withSettings.has(argv[3])) await loadSettings();
@@ -106,7 +107,7 @@ export async function main(argv: readonly string[]): Promise<void> {
   if (isJson)
     for (const one of withSubcommands(program)) one.configureOutput({ writeErr: () => {} });
   try {
-    await program.parseAsync(withHeldToken(argv, program));
+    await program.parseAsync(withSessionId(withHeldToken(argv, program)));
   } catch (error) {
     if (isCommanderError(error)) {
       process.exitCode = error.exitCode === 0 ? exitCode.done : exitCode.usage;

@@ -96,8 +96,13 @@ export function printTable(rows: readonly (readonly string[])[]): void {
   }
 }
 
+/** Hides the passwords of the URLs in a message. */
+export function withoutPasswords(text: string): string {
+  return text.replace(/(:\/\/[^\s/:]*:)[^\s/"]*@/g, "$1***@");
+}
+
 export function note(line: string): void {
-  process.stderr.write(`${printable(line)}\n`);
+  process.stderr.write(`${printable(withoutPasswords(line))}\n`);
 }
 
 /** For text whose line breaks do not come from other clients. */
@@ -183,7 +188,10 @@ function checkUrls(url: string): void {
     throw new UsageError("--url, or COPSE_URL, is empty: give a value, or leave it out");
   for (const one of url.split(",")) {
     if (!/^(wss?|https?):\/\//.test(one) || !URL.canParse(one))
-      throw new UsageError(`${one} is not an address such as ws://127.0.0.1:7181`);
+      // A password with a slash or `#` makes a URL invalid, and has no clear end.
+      throw new UsageError(
+        `${one.replace(/:(?!\/\/).*@/s, ":***@")} is not an address such as ws://127.0.0.1:7181`,
+      );
   }
 }
 

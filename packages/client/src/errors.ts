@@ -1,5 +1,6 @@
 /** The public error class. A brand identifies it across copies of this package. */
 import type { ErrorCode, Refusal, Reply, Stat } from "@copse/protocol";
+import { withoutPasswords } from "./transport/urls.ts";
 
 /** The code of a `CopseError`: a refusal by the hub, or a failure in the client. */
 export type CopseErrorCode =
@@ -73,7 +74,7 @@ export class CopseError extends Error {
     const head = message.startsWith(`${code}: `) ? "" : `${code}: `;
     const place = details.path === undefined ? "" : ` (${details.path})`;
     super(
-      `${head}${message}${message.endsWith(place) ? "" : place}`,
+      `${head}${withoutPasswords(message)}${message.endsWith(place) ? "" : place}`,
       "cause" in details ? details : undefined,
     );
     this.code = code;

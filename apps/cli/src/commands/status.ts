@@ -10,7 +10,14 @@ import {
 } from "@copse/recipes/internal";
 import { exitCode, UsageError } from "../exit-code.ts";
 import { findSecondHubs } from "../second-hubs.ts";
-import { print, printAll, type SharedFlags, shellWord, withClient } from "../terminal.ts";
+import {
+  print,
+  printAll,
+  type SharedFlags,
+  shellWord,
+  withClient,
+  withoutPasswords,
+} from "../terminal.ts";
 
 export async function showStatus(
   shared: SharedFlags,
@@ -34,7 +41,7 @@ export async function showStatus(
     const unreachable: Problem = {
       kind: "down",
       severity: "error",
-      text: `${shared.url} does not answer, so another member of the folder was asked`,
+      text: `${withoutPasswords(shared.url)} does not answer, so another member of the folder was asked`,
       remedy: "Check that member, and the proxy if there is one.",
     };
     await examine({ ...shared, url: others.join() }, ignored, [unreachable]).catch(
@@ -55,7 +62,7 @@ async function examine(
   await withClient(shared, { readOnly: true, mayUseSpare: true }, async (copse) => {
     const facts = await gatherFacts(copse);
     const secondHubs = await findSecondHubs(facts.members);
-    const flags = (shared.hubFlags ?? []).map(shellWord);
+    const flags = (shared.hubFlags ?? []).map(withoutPasswords).map(shellWord);
     const all = [...diagnose({ ...facts, secondHubs }), ...known].map(
       ({ commands, ...problem }) => ({
         ...problem,

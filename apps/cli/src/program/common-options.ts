@@ -167,9 +167,10 @@ export function addCommonOptions(program: Command): FlagSource {
       sources.includes(program.getOptionValueSource(name) ?? "");
     const options = program.opts<Opts>();
     const { url, output, timeout, reconnectTimeout } = options;
-    const [auth, superPassword, token, file] = (
+    const [auth, superPassword, pasted, file] = (
       ["auth", "super", "token", "tokenFile"] as const
     ).map((name) => (isGiven(name) ? options[name] : undefined));
+    const token = pasted?.trim();
     const isTyped = (name: string): boolean => program.getOptionValueSource(name) === "cli";
     const tokenFile = token && isTyped("token") && !isTyped("tokenFile") ? undefined : file;
     for (const [flag, value] of Object.entries({

@@ -165,3 +165,11 @@ export function addEnsembleCommands(program: Command, shared: FlagSource): void 
       (await import("../commands/perf.ts")).measure(flags, shared()),
     );
 }
+
+/** Commander would take a session's id that begins with `-o` for `--output` and its value. */
+export function withSessionId(argv: readonly string[]): readonly string[] {
+  const at = argv.findIndex((word, index) => word === "kill" && argv[index - 1] === "session");
+  const id = argv.slice(at).find((word) => /^-o[\w-]{20}$/.test(word));
+  if (at < 0 || id === undefined || argv.includes("--")) return argv;
+  return [...argv.filter((word) => word !== id), "--", id];
+}

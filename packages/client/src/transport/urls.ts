@@ -18,10 +18,17 @@ export function endpointUrl(url: string): string | null {
   }
 }
 
+/** Hides the passwords of the URLs in a message. */
+export function withoutPasswords(text: string): string {
+  return text.replace(/(:\/\/[^\s/:]*:)[^\s/"]*@/g, "$1***@");
+}
+
 /** @throws TypeError */
 export function givenUrls(urls: readonly string[]): string[] {
   const misfit = (given: unknown): never => {
-    throw new TypeError(`connect needs URLs such as "ws://127.0.0.1:7181", but got ${given}`);
+    throw new TypeError(
+      withoutPasswords(`connect needs URLs such as "ws://127.0.0.1:7181", but got ${given}`),
+    );
   };
   if (!Array.isArray(urls)) misfit(urls);
   if (urls.length === 0) misfit("an empty list");
