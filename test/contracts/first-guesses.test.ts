@@ -32,6 +32,16 @@ it("create takes a definition, whose schema checks the value", async () => {
   await expect(copse.create("/plain", { any: 1 })).rejects.toThrow("data must be a string");
 });
 
+it("a path is no definition, even if a library has given strings a format method", async () => {
+  const copse = await new TestEnsemble().connect();
+  Reflect.set(String.prototype, "format", () => "formatted");
+  onTestFinished(() => void Reflect.deleteProperty(String.prototype, "format"));
+  await copse.create("/a", "first");
+  await copse.set("/a", "second");
+  expect((await copse.get("/a")).data).toBe("second");
+  await expect(copse.create({ path: "/b" } as never)).rejects.toThrow("path must be a string");
+});
+
 it("a stub of create has the parameters of a plain path", () => {
   const stub: Pick<Copse, "create"> = {
     create: async (path, data) => ({ path: path.toLowerCase() + data?.length, stat: {} as never }),

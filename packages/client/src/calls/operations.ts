@@ -68,7 +68,8 @@ function written(
   value: unknown,
 ): { path: string } & ReturnType<typeof encodeData> {
   const definition = node as NodeDefinition<unknown>;
-  return definition?.format
+  // Some libraries give every string a `format` method.
+  return definition?.path && definition.format
     ? { path: definition.path, ...encodeData(definition.format(value)) }
     : { path: node as string, ...encodeData(value as Data) };
 }
