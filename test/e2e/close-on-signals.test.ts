@@ -16,18 +16,18 @@ beforeAll(async () => {
 });
 afterAll(killAll);
 
-/** A program that sends itself a signal. */
-const programOf = (parts: string, signal = "SIGTERM"): string => `
+/** A program that calls `closeOnSignals` with each list of parts, and sends itself a signal. */
+const programOf = (lists: string[], signal = "SIGTERM"): string => `
   import { setTimeout as pause } from "node:timers/promises";
   import { connect } from "@copse/client";
   import { closeOnSignals } from "@copse/client/process";
   const copse = await connect("${url}");
   copse.onState((state) => console.log(state));
-  closeOnSignals(copse, ${parts});
+  for (const parts of [${lists}]) closeOnSignals(copse, parts);
   process.kill(process.pid, "${signal}");`;
 
-const start = (parts: string) =>
-  new Process(process.execPath, ["--input-type=module", "--eval", programOf(parts)], { cwd });
+const start = (...lists: string[]) =>
+  new Process(process.execPath, ["--input-type=module", "--eval", programOf(lists)], { cwd });
 
 it("X13: a part that fails is reported, and the others close before the client", async () => {
   const run = start(`[
@@ -39,6 +39,13 @@ it("X13: a part that fails is reported, and the others close before the client",
   expect(await run.exited).toBe(0);
   expect(run.out).toBe("quick\nslow\nclosed\n");
   expect(run.err).toMatch(/Error: thrown.*Error: rejected/s);
+});
+
+it("X13: a second call adds its parts, so the client waits for the parts of both", async () => {
+  const slow = '() => pause(50).then(() => copse.create("/added")).then(() => console.log("slow"))';
+  const run = start(`[{ close: () => console.log("quick") }]`, `[{ close: ${slow} }]`);
+  expect(await run.exited).toBe(0);
+  expect(run.out).toBe("quick\nslow\nclosed\n");
 });
 
 long("X13: a part may take longer than 3 s while the hub answers, even if it blocks", async () => {
@@ -54,7 +61,7 @@ long("X13: a part may take longer than 3 s while the hub answers, even if it blo
 it("X13: a Ctrl-C that npm repeats is one signal", async () => {
   mayUse("a terminal", ["script", "bsdutils"]);
   const part = '[{ close: () => process.kill(process.pid, "SIGINT") && pause(50) }]';
-  const line = `exec '${process.execPath}' --input-type=module --eval '${programOf(part, "SIGINT")}'`;
+  const line = `exec '${process.execPath}' --input-type=module --eval '${programOf([part], "SIGINT")}'`;
   const run = new Process("script", ["-qec", line, "/dev/null"], { cwd });
   expect(await run.exited).toBe(0);
   expect(run.out).toContain("closed");

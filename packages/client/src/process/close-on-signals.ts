@@ -21,11 +21,13 @@ const unreachableMsMax = 3_000;
 const probeMs = 250;
 /** npm and shells pass on a Ctrl-C that the terminal has sent to their children too. */
 const sameInterruptMs = 100;
+/** The parts of every call for a client, which must wait for all of them. */
+const partLists: WeakMap<Copse, (readonly Closable[])[]> = new WeakMap();
 
 /**
  * At SIGTERM or SIGINT, closes all parts at once, waits for them, and closes the client, so that
  * the process can end by itself. It stops waiting if the hub is unreachable for 3 s. The error of
- * a part is logged. A second signal ends the process at once.
+ * a part is logged. A second signal ends the process at once. A later call adds its parts.
  * @throws TypeError
  * @example closeOnSignals(copse, [{ close: () => console.log("stopping") }]);
  */
@@ -36,12 +38,16 @@ export function closeOnSignals(copse: Copse, parts: readonly Closable[] = []): v
     throw new TypeError(
       "the parts must be an array of objects with close(), and no promises: closeOnSignals(copse, [worker])",
     );
+  const lists = partLists.get(copse) ?? [];
+  partLists.set(copse, lists);
+  lists.push(parts);
+  if (lists.length > 1) return;
   let firstAt: number | undefined;
   for (const signal of ["SIGTERM", "SIGINT"] as const)
     process.on(signal, () => {
       if (firstAt === undefined) {
         firstAt = performance.now();
-        return void closeAll(copse, parts);
+        return void closeAll(copse, lists.flat());
       }
       const isCtrlC = signal === "SIGINT" && [0, 1, 2].some(isatty);
       if (isCtrlC && performance.now() - firstAt < sameInterruptMs) return;
