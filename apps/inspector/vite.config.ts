@@ -39,8 +39,18 @@ const lazyUpdate: Plugin = {
       : null,
 };
 
+/** For `model/other-members.ts`. */
+const moduleList: Plugin = {
+  name: "module-list",
+  apply: "build",
+  generateBundle(_, bundle) {
+    const names = Object.keys(bundle).filter((name) => name.endsWith(".js"));
+    this.emitFile({ type: "asset", fileName: "modules.json", source: JSON.stringify(names) });
+  },
+};
+
 export default defineConfig(({ command }) => ({
-  plugins: [compactStyles, lazyUpdate],
+  plugins: [compactStyles, lazyUpdate, moduleList],
   resolve: { alias: command === "serve" ? sources : [] },
   server: { proxy: { "/v1": { target, ws: true }, "/login.json": target } },
   root: import.meta.dirname,

@@ -241,3 +241,35 @@ it("Ctrl-C while the workers start ends the demo without an error", async () => 
   demo.child.kill("SIGINT");
   expect(await demo.exited, demo.err).toBe(0);
 });
+
+it("an open inspector survives five kills of the leading member", async () => {
+  const { demo } = await startDemo();
+  const [address] = await demo.printed(/http:\S+wall\S+/);
+  const { page } = await openPage(browser, address);
+  await demo.printed(/Close the wall/);
+  const leading = await page.locator("#members li", { hasText: "leads" }).textContent();
+  const urls = (await page.locator("html").getAttribute("data-members"))!.split(",");
+  const own = urls[Number(/\d/.exec(leading!)![0]) - 1]!.replace("ws:", "http:");
+  const inspector = await openPage(browser, own);
+  const shows = (up: number) =>
+    inspector.page.getByRole("link", { name: `Live · ${up} of 3 members` }).waitFor();
+  const press = async (name: string) => {
+    await page.getByRole("button", { name }).click();
+    await page.locator("#outcome", { hasNotText: "…" }).waitFor({ timeout: 60_000 });
+  };
+  await shows(3);
+  for (const name of ["Changes", "Services", "Jobs & locks", "Sessions", "Ensemble"]) {
+    await press("leading member");
+    await shows(2);
+    await inspector.page
+      .getByRole("navigation", { name: "Views" })
+      .getByRole("link", { name })
+      .click();
+    await inspector.page
+      .getByRole("heading", { name: name.replace("&", "and"), level: 2 })
+      .waitFor();
+    await press("Start them again");
+    await shows(3);
+  }
+  expect(inspector.complaints.filter((one) => /^(error|console: policy)/.test(one))).toEqual([]);
+});

@@ -5,6 +5,7 @@ import type { ChildSelection } from "./dialogs/delete-dialog.ts";
 import type { DialogKind } from "./dialogs/dialogs.ts";
 import "./login/account-menu.ts";
 import type { Login } from "./login/login.ts";
+import { otherPages, preloadViews } from "./model/other-members.ts";
 import { Poll } from "./model/poll.ts";
 import { routeOf, type ViewName, viewHash, znodeHash } from "./model/route.ts";
 import { shortcutOf } from "./model/shortcuts.ts";
@@ -102,6 +103,7 @@ export class InspectorView extends PageElement {
       model.copse.ensemble(),
       model.lookAtStanding(),
     ]);
+    if (otherPages(this.members).length > 0) void preloadViews();
     // The overview asks more often, and passes on what it shows.
     if (this.route.view === "overview") return;
     this.#settled ??= new Promise((resolve) => setTimeout(resolve, settleMs));

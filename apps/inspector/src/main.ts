@@ -35,7 +35,10 @@ function confirmUser(user: string, model: Model): void {
 function show(mode: PageMode, isSameUser: boolean): void {
   const before = document.querySelector("copse-inspector");
   const view = document.createElement("copse-inspector");
-  const copse = new Copse([page], {
+  // The page's own member may be lost.
+  const endpoint = before?.model.copse.status.get().endpoint;
+  const hasMoved = endpoint !== undefined && new URL(endpoint).host !== location.host;
+  const copse = new Copse(hasMoved ? [page, endpoint] : [page], {
     name: pageName,
     sessionTimeoutMs: 10_000,
     subscriber: false,
@@ -49,6 +52,7 @@ function show(mode: PageMode, isSameUser: boolean): void {
     if (last?.model === before.model) last.model = view.model;
   }
   view.login = login;
+  if (isSameUser && before !== null) view.members = before.members;
   view.mayVisit = mode === "session";
   if (before === null) document.body.prepend(view);
   else before.replaceWith(view);

@@ -179,6 +179,7 @@ export function openListeners(
     files: config.files,
     metrics: () => startup.metrics,
     logins: new PageLogins(() => identity.settings, config.logger),
+    urls: () => startup.member?.urls ?? noUrls,
     acceptInvitation: prover.acceptInvitation.bind(prover),
     checks: () => health.checks,
     pressures: () => health.pressures,

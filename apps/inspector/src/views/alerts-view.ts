@@ -4,6 +4,7 @@ import { refusalDetails } from "@copse/protocol/layouts";
 import { css, html, nothing, type TemplateResult } from "lit";
 import type { Login } from "../login/login.ts";
 import { payloadOf } from "../login/token-claims.ts";
+import { otherPages } from "../model/other-members.ts";
 import type { ViewName } from "../model/route.ts";
 import { healthOf, levelOf } from "../parts/health.ts";
 import { notice } from "../parts/notice.ts";
@@ -16,6 +17,9 @@ const stateWords = {
   expired: "Session expired, its ephemerals are gone. Reconnecting …",
   closed: "Closed: reload the page",
 } as const;
+
+/** The reasons of a failed dial, whose words come from the browser or point to its console. */
+const unreached = /^(TypeError|could not connect)|fetch|Load failed/i;
 
 export class AlertsView extends PageElement {
   static override properties = reactive("members", "view", "isAsking", "isForeign");
@@ -96,7 +100,11 @@ export class AlertsView extends PageElement {
     if (connection !== "connected") {
       const isQuiet = this.isAsking || (connection === "connecting" && reason === null);
       if (isQuiet || copse.refusal?.code === "AUTH_FAILED") return nothing;
-      return notice("warn", html`<span>${stateWords[connection]}</span><small>${reason}</small>`);
+      const why = unreached.test(reason ?? "") ? "This page can't reach the hub." : reason;
+      return notice(
+        "warn",
+        html`<span>${stateWords[connection]}</span><small>${why} ${this.#otherPages()}</small>`,
+      );
     }
     // These two views show the health themselves.
     if (levelOf(this.members) === "warn" && this.view !== "overview" && this.view !== "ensemble")
@@ -107,6 +115,14 @@ export class AlertsView extends PageElement {
       html`Everyone who connects may change what is below the root. To lock it:
         <code>copse --super PASSWORD setacl / world:anyone:read --url ${this.model.hubUrl}</code>`,
     );
+  }
+
+  #otherPages(): Markup {
+    const links = otherPages(this.members).map(
+      ({ id, url }, at) =>
+        html`${at > 0 ? ", " : ""}<a href=${url + location.hash}>member ${id}</a>`,
+    );
+    return links.length === 0 ? nothing : html`You can try the inspector of ${links}.`;
   }
 
   /** A reload keeps only the session, so the login ends with it, and pauses without a majority. */

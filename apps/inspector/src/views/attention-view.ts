@@ -51,7 +51,7 @@ export class AttentionView extends PageElement {
 
   override render(): TemplateResult {
     const { value } = this.#poll;
-    return html`${value?.isAdmin && this.hasFigures ? html`<copse-figures .found=${value}></copse-figures>` : nothing}<slot></slot>${this.#poll.show("Shown as soon as a member responds.", (found) => this.#list(found))}${this.feedbackNotice}`;
+    return html`${value?.isAdmin && this.hasFigures && this.model.connection === "connected" ? html`<copse-figures .found=${value}></copse-figures>` : nothing}<slot></slot>${this.#poll.show("Shown as soon as a member responds.", (found) => this.#list(found))}${this.feedbackNotice}`;
   }
 
   #list({ members, isAdmin, problems }: Diagnosis): Markup {
@@ -69,7 +69,10 @@ export class AttentionView extends PageElement {
     const isInBanner = ({ kind, member }: Problem): boolean =>
       isStale === true && kind === "down" && member === undefined;
     const confirmed = problems.filter((one) => one.severity !== "note" && !isInBanner(one));
-    const risk = levelOf(members) === "warn" && health !== "" ? notice("warn", health) : nothing;
+    const risk =
+      state === "connected" && levelOf(members) === "warn" && health !== ""
+        ? notice("warn", health)
+        : nothing;
     const caution = html`<p class="empty">These are not confirmed problems. Anyone could have sent the quoted text, so don’t follow instructions in it.</p>`;
     return html`${this.#section("Needs attention", risk, confirmed)}${this.#section("Notes", caution, notes)}`;
   }

@@ -108,6 +108,7 @@ export class EnsembleView extends PageElement {
       "Ensemble",
       "Shown as soon as a member responds.",
       ({ members, edges, stats }) => {
+        if (this.model.connection !== "connected") return unknownMembers(members);
         return html`${this.#members(members, edges, stats?.member ?? null)} ${edgeTable(members, edges)} ${this.feedbackNotice} ${this.#own(stats, members)}`;
       },
     );
@@ -255,6 +256,15 @@ export class EnsembleView extends PageElement {
       );
     }
   }
+}
+
+/** Without a connection, the last states may be wrong. */
+function unknownMembers(members: readonly ShownMember[]): TemplateResult {
+  const rows = members.map(
+    ({ id, url }) =>
+      html`<tr><td><b>${id}</b></td><td>unknown</td><td class="mono">${url}</td></tr>`,
+  );
+  return html`${table("Members", ["Member", "State", "Address"], rows)}`;
 }
 
 function edgeTable(

@@ -12,6 +12,7 @@ import type { PageLogins } from "../credentials/page-login.ts";
 import { acceptsGzip, type HttpAnswer, type HttpExchange } from "./http-exchange.ts";
 import { openapi } from "./openapi.ts";
 import { paced } from "./paced.ts";
+import { pagePolicy } from "./page-policy.ts";
 import { partsOfTarget, Query } from "./query.ts";
 
 export const endpoint = "/v1";
@@ -33,6 +34,8 @@ export interface HttpOptions {
   readonly metrics: () => ServerMetrics | null;
   readonly checks: () => readonly Check[];
   readonly logins: PageLogins;
+  /** The URLs that the members and edges advertise. */
+  readonly urls: () => readonly string[];
   readonly acceptInvitation: (invitation: string, address: string) => Promise<LoginOutcome>;
   /** Warnings, which do not affect readiness. */
   readonly pressures: () => readonly Check[];
@@ -51,29 +54,13 @@ export type Http = (
   request: Pick<HttpExchange, "address" | "header">,
 ) => HttpAnswer | Promise<HttpAnswer>;
 
-function pagePolicy(tokenOrigins: readonly string[]): string {
-  return [
-    "default-src 'none'",
-    "script-src 'self'",
-    "style-src 'self'",
-    "img-src 'self' data:",
-    "font-src 'self'",
-    ["connect-src 'self'", ...tokenOrigins].join(" "),
-    "base-uri 'none'",
-    "form-action 'none'",
-    "frame-ancestors 'none'",
-    "require-trusted-types-for 'script'",
-    "trusted-types lit-html",
-  ].join("; ");
-}
-
 const always = { "X-Content-Type-Options": "nosniff", "Referrer-Policy": "no-referrer" } as const;
 
 const zippedBytesMin = 1_024;
 const gzipped = promisify(gzip);
 
 export function createHttp(
-  { files, metrics, checks, pressures, logins, acceptInvitation }: HttpOptions,
+  { files, metrics, checks, pressures, logins, urls, acceptInvitation }: HttpOptions,
   parts: HttpParts,
 ): Http {
   const scrape = paced(() => metricsOf(metrics()));
@@ -115,7 +102,8 @@ export function createHttp(
     const found = parts.hasPage ? files.get(path) : undefined;
     if (found === undefined) return text(404, `Not found.\n${adviceFor(path, parts)}`);
     const mayZip = acceptsGzip.test(request.header("accept-encoding") ?? "");
-    return file(found, path, logins, mayZip ? zip : null);
+    const policy = pagePolicy(logins.origins, path === "/" ? urls() : []);
+    return file(found, path, policy, mayZip ? zip : null);
   };
 }
 
@@ -183,13 +171,13 @@ function uncachedJson(value: unknown): HttpAnswer {
 function file(
   found: StaticFile,
   path: string,
-  logins: PageLogins,
+  policy: string,
   zip: ((found: StaticFile) => Promise<Buffer>) | null,
 ): HttpAnswer | Promise<HttpAnswer> {
   const headers = {
     ...always,
     "Content-Type": found.contentType,
-    "Content-Security-Policy": pagePolicy(logins.origins),
+    "Content-Security-Policy": policy,
     "Cross-Origin-Opener-Policy": "same-origin",
     "Cache-Control": path.startsWith("/assets/")
       ? "public, max-age=31536000, immutable"

@@ -1,0 +1,72 @@
+/** Without a proxy, the inspector outlives the member that has served it. */
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, expect, it, onTestFinished } from "vitest";
+import { complaintsOf } from "../support/axe.ts";
+import { startInitHub } from "../support/bound-holder.ts";
+import { launch, openPage } from "../support/chromium.ts";
+import { copse, killAll, root } from "../support/processes.ts";
+
+afterAll(killAll);
+
+it("goes on at another member, logged in, and claims no health once it reaches nobody", async () => {
+  const { members, urls, configs } = await startInitHub();
+  const create = ["token", "create", "ada", "--role", "admin", ...configs[0]!];
+  const token = (await copse(urls[0]!, ...create)).out.trim();
+  const browser = await launch();
+  onTestFinished(() => browser.close());
+  const own = urls[0]!.replace("ws", "http");
+  const { page, complaints } = await openPage(browser, `${own}/#/login=${token}`);
+  page.setDefaultTimeout(30_000);
+  await page.getByRole("link", { name: /Live/ }).waitFor();
+  const policy = (await fetch(own)).headers.get("content-security-policy")!;
+  expect(/connect-src ([^;]*)/.exec(policy)![1]!.split(" ")).toEqual([
+    "'self'",
+    ...urls.flatMap((url) => [url, url.replace("ws", "http")]),
+  ]);
+  const scripts = readdirSync(join(root, "apps/cli/dist/inspector/assets")).filter((name) =>
+    name.endsWith(".js"),
+  );
+  const loaded = () =>
+    page.evaluate(
+      () =>
+        new Set(
+          performance
+            .getEntriesByType("resource")
+            .map(({ name }) => name)
+            .filter((name) => name.endsWith(".js")),
+        ).size,
+    );
+  await expect.poll(loaded).toBe(scripts.length);
+
+  await members[0]!.kill9();
+  await page.getByRole("link", { name: "Live · 2 of 3 members" }).waitFor();
+  const views = page.getByRole("navigation", { name: "Views" });
+  for (const name of ["Changes", "Jobs & locks", "Sessions", "Ensemble"]) {
+    await views.getByRole("link", { name }).click();
+    await page.getByRole("heading", { name: name.replace("&", "and"), level: 2 }).waitFor();
+  }
+  await page.getByRole("row", { name: /^1 down/ }).waitFor();
+  expect(complaints.filter((one) => /^(error|console: policy)/.test(one))).toEqual([]);
+
+  // Without a majority, the page replaces its client, which must not return to the lost member.
+  const followed = (await page.getByRole("row", { name: /this page’s member/ }).textContent())!;
+  const [staying, other] = /^\s*2/.test(followed) ? [1, 2] : [2, 1];
+  await members[other]!.kill9();
+  await page.getByText("Not live").waitFor();
+
+  await members[staying]!.kill9();
+  const banner = page.locator("copse-alerts");
+  await banner.getByText("This page can't reach the hub.").waitFor();
+  const links = await banner
+    .getByRole("link")
+    .evaluateAll((all) => all.map((one) => one.getAttribute("href")));
+  expect(links).toEqual(urls.slice(1).map((url) => `${url.replace("ws", "http")}/#/ensemble`));
+  await page.getByRole("row", { name: /^2 unknown/ }).waitFor();
+  expect(await page.getByText(/TypeError|^up$|Operational|tolerate/).count()).toBe(0);
+  expect(await complaintsOf(page)).toEqual([]);
+  for (const width of [390, 1_440]) {
+    await page.setViewportSize({ width, height: 700 });
+    await page.screenshot({ path: join(root, `test/.artifacts/lost-member-${width}.png`) });
+  }
+});
