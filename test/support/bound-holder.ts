@@ -48,5 +48,5 @@ export async function startInitHub() {
   const signing = copse("token", "create", "worker", "--role", "worker", ...configs[0]!);
   await signing.exited;
   const urls = addresses.map((address) => `ws://${address}`);
-  return { members, urls, options: { urls: urls[0]!, token: signing.out } };
+  return { members, urls, configs, options: { urls: urls[0]!, token: signing.out } };
 }

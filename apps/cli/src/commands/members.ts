@@ -145,14 +145,33 @@ export async function removeMember(
   const folders = await foldersOf(config);
   await withClient(shared, {}, async (client) => {
     await reconfigure(client, { remove: [id] });
+    const isGone = await waitUntilGone(client, id, shared.waitMs);
+    if (!isGone)
+      note(
+        `warning: the quorum may still need member ${id}. Before you stop it, wait until its log says that it was removed`,
+      );
     print(
       shared.output === "json"
         ? JSON.stringify(await client.ensemble())
-        : `removed member ${id}; its process can be stopped`,
+        : `removed member ${id}${isGone ? "; its process can be stopped" : ""}`,
     );
     const proxy = folders?.dropMember(folders.hub, id) ?? null;
     if (proxy !== null) note(`give the proxy ${proxy} again, and reload it`);
   });
+}
+
+/**
+ * The quorum needs a removed member until consensus has followed the table. No read shows that, but
+ * until then the hub refuses each change as too early, and afterwards this one as unknown. If the
+ * id has been added again meanwhile, the change has no effect.
+ */
+async function waitUntilGone(client: Copse, id: string, timeoutMs: number): Promise<boolean> {
+  try {
+    await reconfigure(client, { undrain: [id] }, { timeoutMs });
+    return true;
+  } catch (error) {
+    return isCopseError(error, "BAD_ARGUMENTS");
+  }
 }
 
 export async function changeRole(
@@ -357,10 +376,10 @@ async function withPeer(
   return { id, peer, role: role === "observer" ? "observer" : "voter" };
 }
 
-async function reconfigure(client: Copse, change: Parameters<Copse["reconfig"]>[0]): Promise<void> {
+async function reconfigure(client: Copse, ...change: Parameters<Copse["reconfig"]>): Promise<void> {
   for (let attempt = 1; ; attempt++) {
     try {
-      await client.reconfig(change);
+      await client.reconfig(...change);
       return;
     } catch (error) {
       // The table lags behind new links.

@@ -159,6 +159,11 @@ export function addCommonOptions(program: Command): FlagSource {
     // Lazy: it loads the code of a server.
     const { accessTo } = await import("../setup/hub-access.ts");
     ofConfig = await accessTo(config, flagsFrom(["cli"]), flagsFrom(["cli", "env"]));
+    // `status` asks the others by itself, because it reports the member that doesn't answer.
+    if (ofConfig.isUrlGiven === true || (command.name() === "status" && command.parent === program))
+      return;
+    const { withOtherMembers } = await import("../setup/other-members.ts");
+    ofConfig = await withOtherMembers(config, ofConfig);
   });
   return () => ofConfig ?? flagsFrom(["cli", "env"]);
 

@@ -1,11 +1,46 @@
-/** Where the other members of a hub's folder accept clients. */
+/**
+ * Where the other members of a hub's folder accept clients, for a command whose own member is down.
+ *
+ * Invariant: an address on loopback counts only if that member's data is on this machine, because
+ * the folder's token would otherwise reach whichever hub runs there.
+ */
+import { existsSync } from "node:fs";
+import { settingTable } from "@copse/server";
+import { note, type SharedFlags } from "../terminal.ts";
 import { directUrlsOf, WrittenHub, type WrittenMember } from "./written-hub.ts";
+
+const answerMsMax = 1_000;
+const onLoopback = /^\w+:\/\/(127\.|localhost\b|0\.0\.0\.0|\[::1?\])/;
+
+/** Adds the other members to the folder's own URL, unless that URL is ready. */
+export async function withOtherMembers(config: string, flags: SharedFlags): Promise<SharedFlags> {
+  const others = otherMemberUrls(config).filter((url) => url !== flags.url);
+  if (others.length === 0 || !(await isDown(flags.url))) return flags;
+  if (flags.output === "text")
+    note(`copse: ${flags.url} is down or not ready, so the folder's other members are tried too`);
+  return { ...flags, url: [flags.url, ...others].join() };
+}
+
+async function isDown(url: string): Promise<boolean> {
+  const check = `${url.replace(/^ws/, "http").replace(/(\/v1)?\/?$/, "/v1")}?ready`;
+  try {
+    const answer = await fetch(check, { signal: AbortSignal.timeout(answerMsMax) });
+    await answer.body?.cancel();
+    return answer.status >= 500;
+  } catch (error) {
+    // A certificate that isn't trusted is no reason to send the token without TLS.
+    const { cause } = error as { cause?: NodeJS.ErrnoException };
+    return !/CERT|SELF_SIGNED|UNABLE_TO_/.test(cause?.code ?? "");
+  }
+}
 
 /** Their own addresses are included, because all members may advertise one proxy that is down. */
 export function otherMemberUrls(config: string): string[] {
   const urls = otherMembers(config).flatMap((member) => {
     const direct = directUrlsOf(member).find((url) => !/\/(0\.0\.0\.0|\[::\]):/.test(url));
-    return [direct, member.settings.advertise].flatMap((url) => url || []);
+    const { advertise = "", data = settingTable.data.default } = member.settings;
+    const isElsewhere = onLoopback.test(advertise) && !existsSync(data);
+    return [direct, isElsewhere ? "" : advertise].flatMap((url) => url || []);
   });
   return [...new Set(urls)];
 }

@@ -1,0 +1,52 @@
+/** The command works at the moment when a member goes. */
+import { mkdirSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { afterEach, expect, it } from "vitest";
+import { otherMemberUrls } from "../../../apps/cli/src/setup/other-members.ts";
+import { startInitHub } from "../../support/bound-holder.ts";
+import { EnsembleProcesses } from "../../support/ensemble.ts";
+import { temporaryFolder } from "../../support/hub.ts";
+import { copse, killAll } from "../../support/processes.ts";
+import { copseOffline } from "../../support/written-hub.ts";
+
+afterEach(killAll);
+
+it("with --config, each command tries the folder's other members, but not with --url", async () => {
+  const { members, urls, configs } = await startInitHub();
+  const run = (...words: string[]) => copseOffline(...words, ...configs[0]!);
+  expect(await run("create", "/kept", "1")).toMatchObject({ code: 0, err: "" });
+  await members[0]!.kill9();
+  const tried = expect.stringContaining("the folder's other members are tried too");
+  expect(await run("get", "/kept")).toMatchObject({
+    code: 0,
+    out: expect.stringMatching(/^1/),
+    err: tried,
+  });
+  for (const words of [["locks"], ["member", "list"], ["member", "status"], ["set", "/kept", "2"]])
+    expect(await run(...words), words.join(" ")).toMatchObject({ code: 0 });
+  expect(await run("ls", "/", "-o", "json")).toMatchObject({ code: 0, err: "" });
+  expect((await run("ls", "/", "--url", urls[0]!, "--timeout", "200")).code).toBe(5);
+});
+
+it("a copied folder doesn't lead to the hubs on this machine's loopback", async () => {
+  const top = join(temporaryFolder("copied"), "hub");
+  const listed = "127.0.0.2:7181,127.0.0.3:7181,127.0.0.4:7181";
+  const { out } = await copseOffline("init", top, "--members", listed, "-o", "json");
+  const [own, second] = (JSON.parse(out) as { configs: string[] }).configs;
+  expect(otherMemberUrls(own!)).toEqual([]);
+  mkdirSync(join(dirname(second!), JSON.parse(readFileSync(second!, "utf8")).data));
+  expect(otherMemberUrls(own!)).toEqual(["ws://127.0.0.3:7181"]);
+});
+
+it.each(["follower", "leader"] as const)(
+  "of two voters, a removed %s can be killed as soon as the command says so",
+  async (role) => {
+    const ensemble = await EnsembleProcesses.start(2);
+    const leaving = await ensemble[role]();
+    const staying = ensemble.members.find((one) => one !== leaving)!;
+    const { out } = await copse(staying.url, "member", "remove", leaving.id);
+    await leaving.process.kill9();
+    expect(out).toBe(`removed member ${leaving.id}; its process can be stopped\n`);
+    expect((await copse(staying.url, "create", "/later")).code).toBe(0);
+  },
+);
