@@ -74,6 +74,7 @@ const swallowed: Record<string, readonly string[]> = {
     input,
     "shown: the tokens of an unreadable key are refused logins",
   ],
+  "server/disk/damage-advice": [optional],
   "server/disk/data-directory": [retried],
   "server/disk/disk-use": ["shown if the directory is gone: the member has lost its data"],
   "server/disk/needed-files": ["shown: the member has still lost its data"],

@@ -9,6 +9,7 @@ export type { RecoveredLog as Recovered } from "./recovery.ts";
 export {
   CorruptLogError,
   DamagedLogError,
+  NeedlessSegmentError,
   noHardState,
   type RecoveredLog,
   recover,

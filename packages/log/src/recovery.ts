@@ -44,6 +44,17 @@ export class CorruptLogError extends Error {
 /** No release could use the files. The host adds the remedy, because it knows path and member. */
 export class DamagedLogError extends CorruptLogError {}
 
+/** A snapshot has all entries of the damaged segment, so the log is whole without it. */
+export class NeedlessSegmentError extends DamagedLogError {
+  /** The damaged segment and all older segments, which `Wal.truncateBefore` would remove. */
+  readonly segments: readonly string[];
+
+  constructor(message: string, segments: readonly string[]) {
+    super(message);
+    this.segments = segments;
+  }
+}
+
 /**
  * @param receivePiece receives the pieces of the newest snapshot
  * @param again discards them, because an older snapshot follows
@@ -93,8 +104,18 @@ export function recover(
   }
   const reading = new SegmentReading(disk, directory, snapshot);
   for (const [at, segment] of segments.entries()) {
-    const isNewest = at === segments.length - 1;
-    orCorrupt(segment.name, () => reading.read(segment, isNewest));
+    const next = segments[at + 1];
+    try {
+      reading.read(segment, next === undefined);
+    } catch (thrown) {
+      const error = corrupt(
+        segment.name,
+        thrown instanceof Error ? thrown.message : String(thrown),
+      );
+      if (next === undefined || next.firstIndex > snapshot.index + 1) throw error;
+      const needless = segments.slice(0, at + 1).map(({ name }) => name);
+      throw new NeedlessSegmentError(error.message, needless);
+    }
   }
   // The damaged snapshot held all acknowledged entries up to its index.
   const [lost] = damaged;
@@ -132,14 +153,6 @@ function ignoreLeftover(): void {}
 
 function corrupt(name: string, what: string): CorruptLogError {
   return new DamagedLogError(`${name}: ${what}.`);
-}
-
-function orCorrupt<T>(name: string, read: () => T): T {
-  try {
-    return read();
-  } catch (error) {
-    throw corrupt(name, error instanceof Error ? error.message : String(error));
-  }
 }
 
 /** The last records that each start writes again. */

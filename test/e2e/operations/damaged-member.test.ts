@@ -149,6 +149,47 @@ describe("a single member that was stopped in order", () => {
     expect(await copseOffline("getacl", "/", ...config)).toEqual({ ...acl, code: 0 });
   });
 
+  it("loses nothing if a snapshot covers the damaged file, and refuses a needed file", async () => {
+    const { data, url, words } = await single();
+    fs.writeFileSync(
+      `${data}.json`,
+      JSON.stringify({ snapshotLogBytes: 20_000, segmentBytes: 4_000 }),
+    );
+    words.push("--config", `${data}.json`);
+    const hub = await started(words);
+    const names = (end: string) => fs.readdirSync(data).filter((name) => name.endsWith(end));
+    const indexOf = (name?: string) => Number.parseInt(name ?? "0", 10);
+    const newest = () => indexOf(names(".snap").at(-1));
+    // Two covered segments, and two that are needed.
+    const isSpread = () =>
+      names(".wal").length > 4 &&
+      indexOf(names(".wal")[2]) <= newest() &&
+      indexOf(names(".wal").at(-2)) > newest();
+    let value = "";
+    for (let round = 0; !isSpread(); round++) {
+      value = String(round).padEnd(300, ".");
+      await write(url, value, 3);
+    }
+    await stop(hub);
+    const flip = (name: string): void => {
+      const bytes = fs.readFileSync(join(data, name));
+      bytes[half(bytes)]! ^= 1;
+      fs.writeFileSync(join(data, name), bytes);
+    };
+    const [oldest, covered] = names(".wal");
+    const needed = names(".wal").at(-2)!;
+    flip(covered!);
+    flip(needed);
+    const advice = await refusal(words);
+    expect(advice).toContain(`nothing is lost. Move ${oldest} and ${covered} out of ${data}`);
+    expect(advice).not.toContain("snapshot restore");
+    for (const name of [oldest!, covered!]) fs.rmSync(join(data, name));
+    expect(await refusal(words)).toMatch(new RegExp(`${needed}: a record[^$]+snapshot restore`));
+    flip(needed);
+    await started(words);
+    expect(await read(url)).toBe(value);
+  });
+
   it("comes back from a damaged record with a backup, or with its own snapshot", async () => {
     const { data, url, words } = await single();
     let hub = await started(words);
@@ -161,6 +202,11 @@ describe("a single member that was stopped in order", () => {
     fs.writeFileSync(logOf(data), bytes);
     const advice = await refusal(words);
     const own = fs.readdirSync(data).findLast((name) => name.endsWith(".snap"))!;
+    expect(advice).toContain("That loses all writes since the backup.");
+    const takenAt = fs.statSync(join(data, own)).mtime.toISOString();
+    expect(advice).toContain(
+      `${own} of the damaged directory. That loses all writes since ${takenAt}`,
+    );
     for (const [at, FILE] of [`${data}.snap`, join(`${data}-0`, own)].entries()) {
       fs.renameSync(data, `${data}-${at}`);
       expect((await copseOffline(...printed(advice, "snapshot restore", { FILE }))).code).toBe(0);
