@@ -12,6 +12,7 @@ import type { ClientSession } from "../session/session.ts";
 import type { SessionStandIn } from "../session/session-events.ts";
 import { hostNames } from "../transport/host-names.ts";
 import { Releases } from "./releases.ts";
+import { resumptionOf } from "./resumption.ts";
 import { blockedShare, cells, type ThreadTerms } from "./thread.ts";
 import type { TrialPing } from "./trial-ping.ts";
 import type { Watchdog } from "./watchdog.ts";
@@ -67,7 +68,7 @@ export class BoundClient implements SessionStandIn {
     const memory = this.#terms?.memory ?? new BigInt64Array(new SharedArrayBuffer(bytes));
     const { id } = credentials;
     const { blockedMsMax } = this;
-    this.#terms = { id, memory, cluster, timeoutMs, blockedMsMax, ...this.#session.resumption };
+    this.#terms = { id, memory, cluster, timeoutMs, blockedMsMax, ...resumptionOf(this.#session) };
     this.#beatOf ??= id;
     this.#seenProofAt = 0;
     this.#write(cells.beatAt, this.#beatAt);
@@ -121,7 +122,7 @@ export class BoundClient implements SessionStandIn {
     this.#terms = null;
     this.watchdog?.remove(this);
     if (terms === null) return () => {};
-    const isCloseSent = this.#session.exit(isOrderly);
+    const isCloseSent = this.#session.exit("the process is exiting", isOrderly);
     this.#thread.postMessage({ ...terms, close: isOrderly ? "orderly" : "crash", isCloseSent });
     return (timeoutMs) => void Atomics.wait(terms.memory, cells.isOver, BigInt(0), timeoutMs);
   }

@@ -9,6 +9,7 @@
 import type { Worker } from "node:worker_threads";
 import type { ClientSession } from "../session/session.ts";
 import type { DialWay } from "./dial-ways.ts";
+import { resumptionOf } from "./resumption.ts";
 
 export interface TrialTerms {
   readonly urls: readonly string[];
@@ -42,7 +43,8 @@ export class TrialPing {
   }
 
   #begin(): void {
-    const { resumption, connection } = this.#session;
+    const { connection } = this.#session;
+    const resumption = resumptionOf(this.#session);
     const outcome = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
     const ping = JSON.stringify({ ...JSON.parse(resumption.ping), trial: true });
     this.#state = { outcome, connection: connection.signal };

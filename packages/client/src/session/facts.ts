@@ -18,21 +18,22 @@ export class SessionFacts {
   /** The watches and subscriptions belong to this cluster. */
   #restored: string | null = null;
   timeoutMs: number;
-  readonly #onlyReads: boolean;
+  readonly #options: SessionOptions;
   isReadOnly: boolean;
   limits: WireLimits = { frameBytes: 65_536, requests: 100 };
   zxid = 0;
   /** Everything up to this zxid has arrived. */
   seenZxid = 0;
 
-  constructor({ timeoutMs, isReadOnly, keep }: SessionOptions) {
+  constructor(options: SessionOptions) {
+    const { timeoutMs, isReadOnly, keep } = options;
     this.keep = keep;
     const kept = keep?.load();
     // It comes from storage. The server would refuse the client for good.
     const fits = (text: unknown): boolean => typeof text === "string" && text.length <= keyUnitsMax;
     this.#kept = kept && fits(kept.id) && fits(kept.secret) ? kept : null;
     this.timeoutMs = timeoutMs;
-    this.#onlyReads = isReadOnly;
+    this.#options = options;
     this.isReadOnly = isReadOnly;
   }
 
@@ -58,7 +59,8 @@ export class SessionFacts {
     return Math.min(connectMsMax, Math.max(connectMsMin, this.timeoutMs / 3));
   }
 
-  greeting(id: number, options: SessionOptions, auth: readonly Credential[]): object {
+  greeting(id: number, auth: readonly Credential[]): object {
+    const options = this.#options;
     const { cluster, zxid } = this;
     const credentials = this.#credentials ?? this.#kept;
     return {
@@ -96,7 +98,7 @@ export class SessionFacts {
   welcome({ zxid, session, limits, readOnly }: ReplyOf<"connect">): void {
     this.note(zxid);
     this.limits = limits ?? this.limits;
-    this.isReadOnly = this.#onlyReads || readOnly === true;
+    this.isReadOnly = this.#options.isReadOnly || readOnly === true;
     if (session === null) return;
     this.credentials = { id: session.id, secret: session.secret };
     this.timeoutMs = session.timeout;

@@ -19,6 +19,9 @@ export type Verdict = "over" | "silent" | "due" | "alive";
 /** Short, because a change of the network leaves a dead socket open. */
 const quietMsMax = 10_000;
 const answerMsMax = 5_000;
+const doubtMsMin = 500;
+/** While the hub elects a leader, even a healthy member answers no ping. */
+const electionMsMax = 3_000;
 const lateMsMin = 2;
 /** A ping waits on the uplink behind earlier data. */
 const slowestBytesPerMs = 16;
@@ -62,6 +65,12 @@ export class Liveness {
   /** Not for a session: an event does not extend its time on the server. */
   proveByEvent(): void {
     this.proveByWrite(this.#clock.now());
+  }
+
+  /** Milliseconds until a request without any answer brings the ping forward. */
+  untilDoubt(sentAt: number): number {
+    const quietMs = Math.max(doubtMsMin, electionMsMax - this.#timeoutMs / 6) + this.#uplinkMs;
+    return Math.max(sentAt, this.heardAt) + quietMs - this.#clock.now();
   }
 
   get isPinging(): boolean {
