@@ -3,7 +3,7 @@
  *
  * Invariant: there is one for each state of which a snapshot may still be written.
  */
-import { type Configuration, emptyConfiguration } from "@copse/raft";
+import { type Configuration, emptyConfiguration, type MemberId } from "@copse/raft";
 
 interface Since {
   readonly index: number;
@@ -32,6 +32,14 @@ export class Configurations {
   at(index: number): Configuration {
     const found = this.#all.filter((one) => one.index <= index);
     return found[found.length - 1]?.configuration ?? emptyConfiguration;
+  }
+
+  /** True if the member has belonged to the group from entry `index` on, without a break. */
+  hasSince(member: MemberId, index: number): boolean {
+    const later = this.#all.filter((one) => one.index > index).map((one) => one.configuration);
+    return [this.at(index), ...later].every(({ voters, learners, outgoing }) =>
+      [...voters, ...learners, ...outgoing].includes(member),
+    );
   }
 
   /** No snapshot of a state before entry `index` will be written. */

@@ -473,12 +473,15 @@ export class RaftOrder implements Engine {
     this.#state.send(message.to, { kind: "raft", message, touched });
   }
 
-  /** The receiver would refuse a configuration that lacks it: a newer snapshot is written first. */
+  /**
+   * A newer snapshot is written first if this one is from before the receiver was added. It would
+   * refuse a configuration that lacks it, and in one from before its removal, it could take itself
+   * for a voter, even for the only one.
+   */
   #sendSnapshot(message: Message): void {
-    const { index, configuration } = this.#state.store.newest!;
-    const { voters, learners, outgoing } = configuration;
+    const { index } = this.#state.store.newest!;
     const isNewEnough = index + 1 >= this.#raft.log.firstIndex;
-    if (isNewEnough && [...voters, ...learners, ...outgoing].includes(message.to))
+    if (isNewEnough && this.#configurations.hasSince(message.to, index))
       return this.#exchange.send(message);
     this.#host!.writeSnapshot();
     this.#raft.reportSnapshot(message.to, false);
