@@ -184,6 +184,8 @@ export class Dispatch {
     parts.intake.lookForStalled();
     tree.quotas.look();
     if (parts.coordinator.isHere) parts.reaper.tick();
+    parts.rejoining.look();
+    parts.replacements?.look();
     parts.ensemble.look();
     parts.vanished.look();
     parts.migration.look();

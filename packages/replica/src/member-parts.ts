@@ -19,6 +19,8 @@ import { Ensemble } from "./ensemble/ensemble.ts";
 import { Founding } from "./ensemble/founding.ts";
 import { EngineMove } from "./ensemble/migration.ts";
 import { Peers } from "./ensemble/peers.ts";
+import { Rejoining } from "./ensemble/rejoining.ts";
+import { Replacements } from "./ensemble/replacements.ts";
 import { Roster } from "./ensemble/roster.ts";
 import { Surveys } from "./ensemble/surveys.ts";
 import { Upkeep } from "./ensemble/upkeep.ts";
@@ -81,6 +83,9 @@ export interface MemberParts {
   readonly placement: Placement;
   readonly limping: Limping;
   readonly roster: Roster;
+  readonly rejoining: Rejoining;
+  /** Null without a log. */
+  readonly replacements: Replacements | null;
   readonly ensemble: Ensemble;
   readonly migration: EngineMove;
   readonly sessions: Sessions;
@@ -147,9 +152,11 @@ export function connectedParts(
   const paces = new Paces({ ...given, peers });
   const placement = new Placement({ ...given, coordinator, peers, paces });
   const limping = new Limping({ ...given, coordinator, paces });
-  const founding = new Founding(table, { ...given, peers });
+  const rejoining = new Rejoining(given);
+  const founding = new Founding(table, { ...given, peers, rejoining });
   const roster = new Roster(table, { ...given, coordinator, peers, founding });
-  const upkeep = new Upkeep(table, { ...given, coordinator, proposals, roster });
+  const replacements = host.guard && new Replacements({ ...given, coordinator, peers, roster });
+  const upkeep = new Upkeep(table, { ...given, coordinator, proposals, roster, replacements });
   const comparison = new Comparison(table, { ...given, coordinator, proposals, roster });
   const ensemble = new Ensemble(table, {
     ...given,
@@ -216,6 +223,7 @@ export function connectedParts(
     ...given,
     counted,
     vanished,
+    replacements,
     comparison,
     coordinator,
     roster,
@@ -325,6 +333,8 @@ export function connectedParts(
     placement,
     limping,
     roster,
+    rejoining,
+    replacements,
     ensemble,
     migration,
     sessions,
@@ -344,6 +354,7 @@ export function connectedParts(
       ...given,
       coordinator,
       roster,
+      rejoining,
       ensemble,
       migration,
       availability,

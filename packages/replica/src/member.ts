@@ -153,7 +153,8 @@ export class Member {
   }
 
   get facts(): PeerFacts {
-    return { ...this.#parts.roster.facts, ...this.#guard?.evidence.facts };
+    const { roster, replacements } = this.#parts;
+    return { ...roster.facts, ...this.#guard?.evidence.facts, ...replacements?.facts };
   }
 
   /**
@@ -162,7 +163,10 @@ export class Member {
    * @param hasFoundFork the peer has refused this member for its history
    */
   hear(facts: PeerFacts, hasFoundFork: boolean): void {
-    if (facts.isEdge !== true) this.#guard?.hear(facts, hasFoundFork);
+    if (facts.isEdge === true) return;
+    this.#guard?.hear(facts, hasFoundFork);
+    this.#parts.rejoining.hear(facts);
+    this.#parts.replacements?.hear(facts);
   }
 
   /** For a stop: notes how far the log reaches, so that the next start notices a shorter log. */
@@ -185,7 +189,16 @@ export class Member {
     if (isEdge && !this.#feeder.hasRoom && !this.#feeder.has(member))
       return { kind: "too-many-edges", member };
     if (isEdge && this.#feeder.hasNamesake(facts)) return { kind: "same-edge-id", member };
-    return this.#parts.roster.refusal(facts);
+    const { roster, replacements } = this.#parts;
+    const refusal = roster.refusal(facts);
+    return refusal?.kind === "empty-directory" && facts.asksToRejoin === true && replacements
+      ? { kind: "rejoining", member, waitsFor: replacements.waitsFor(facts) }
+      : refusal;
+  }
+
+  /** The mesh must end the link with such a peer as soon as the table has changed. */
+  isReplaced(facts: PeerFacts): boolean {
+    return this.#parts.roster.isReplaced(facts);
   }
 
   get isServing(): boolean {

@@ -23,6 +23,9 @@ export type TraceEvent =
       readonly id: string;
       readonly version: number;
     }
+  /** `count`: how often that member has been replaced. */
+  | { readonly kind: "member-replaced"; readonly id: string; readonly count: number }
+  | { readonly kind: "rejoining"; readonly why: string }
   | {
       readonly kind: "session-opened" | "session-expired" | "session-closed";
       readonly session: string;

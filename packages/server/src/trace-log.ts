@@ -27,6 +27,11 @@ const lines: Readonly<Record<EventKind, readonly [LogLevel, string]>> = {
   moved: ["info", "the ensemble has moved: this member continues with the other engine"],
   "member-added": ["info", "a member was added to the ensemble"],
   "member-removed": ["info", "a member was removed from the ensemble"],
+  "member-replaced": [
+    "warn",
+    "a member that started without its data was replaced: unless you caused that, check its disk",
+  ],
+  rejoining: ["info", "this member is not a full member again yet"],
   "session-opened": ["debug", "a session was opened"],
   "session-expired": ["debug", "a session has expired"],
   "session-closed": ["debug", "a session was closed"],

@@ -395,7 +395,8 @@ function configure(tree: Tree, txn: ConfigureTxn): TxnResult {
   if (txn.config !== undefined) return configureAlone(tree, txn.config, txn.limits);
   const { table, limits } = txn;
   const isSame = JSON.stringify([table, limits]) === JSON.stringify([tree.ensemble, tree.limits]);
-  if (isSame || table.version !== Math.max(1, tree.ensemble.version))
+  const raise = txn.format === txnFormat.replacements ? 1 : 0;
+  if (isSame || table.version !== Math.max(1, tree.ensemble.version) + raise)
     return refused(tree, refuse("BAD_VERSION", "the configuration has changed"));
   if (txn.format === txnFormat.migrations) {
     tree.ensemble = table;

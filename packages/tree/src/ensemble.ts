@@ -5,7 +5,7 @@
  *
  * Invariants:
  * - The table never loses its last voter.
- * - Only a reconfig increases `version`.
+ * - Only a reconfig, or a step of a replacement, increases `version`.
  * - A member is bound to its first data directory until it is removed.
  */
 import type { EngineName } from "@copse/protocol";
@@ -31,6 +31,12 @@ export interface MemberRow {
   readonly isDrained?: true;
   /** The newest format of entries that it reads. Absent for 2 or less. */
   readonly reads?: number;
+  /** While it is leaving: the empty directory and the role with which it will be added again. */
+  readonly successor?: { readonly directory: string; readonly role: "voter" | "observer" };
+  /** From then on, until it has its data and its role. */
+  readonly isCatchingUp?: true;
+  /** How often the coordinator has replaced it, and the state's time of the newest replacement. */
+  readonly replaced?: { readonly count: number; readonly time: number };
 }
 
 /**

@@ -63,6 +63,8 @@ export const txnFormat = {
   lateLogins: 22,
   /** Of the same release: the op `raiseCounter`. */
   raisedCounters: 22,
+  /** The coordinator replaces a member that has lost its data directory. */
+  replacements: 23,
 } as const;
 
 export const fewGuardsMax = 16;

@@ -131,8 +131,11 @@ export interface ConfigureTxn {
   readonly config?: string;
   /** For a new cluster. */
   readonly rootAcl?: readonly AclItem[];
-  /** `migrations`: a step of a migration, which clients do not see. */
-  readonly format?: typeof txnFormat.stricterChecks | typeof txnFormat.migrations;
+  /**
+   * `migrations`: a step of a migration, which clients do not see. `replacements`: a step of a
+   * replacement, whose table has the next version.
+   */
+  readonly format?: (typeof txnFormat)["stricterChecks" | "migrations" | "replacements"];
 }
 
 /** Drops old history. */

@@ -10,7 +10,7 @@ const later = /^raft,/;
 /** Without effect if etcd orders. */
 const foreign = ["edges"] as const;
 /** Only for a hub with a data directory. */
-const ofBoth = ["peers", "join", "found", "peerListen"] as const;
+const ofBoth = ["peers", "join", "rejoin", "found", "peerListen"] as const;
 
 export interface EtcdPlace {
   readonly access: EtcdAccess;

@@ -29,6 +29,8 @@ export interface EnsembleOptions {
   /** All first members; none for a single hub. Later, more addresses of members. */
   readonly founders: readonly PeerAddress[];
   readonly founding: FoundingRule;
+  /** True if it asks to be replaced when it has no data, and the ensemble knows its id. */
+  readonly rejoins?: boolean;
   /** It announces no newer format of txns, so no member uses one. */
   readonly heldFormat?: number | null;
   /** True if neither the lead nor clients move because a member is slow. */

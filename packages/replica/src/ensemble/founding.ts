@@ -8,10 +8,12 @@
 import type { MemberId } from "@copse/raft";
 import type { Consensus, EnsembleOptions } from "./ensemble-options.ts";
 import type { Peers } from "./peers.ts";
+import type { Rejoining } from "./rejoining.ts";
 
 export interface FoundingState {
   readonly consensus: Pick<Consensus, "isFounded" | "relayed">;
   readonly peers: Pick<Peers, "linked">;
+  readonly rejoining?: Pick<Rejoining, "hasHeardOfHub" | "isListening" | "waitsFor">;
   readonly found: (voters: readonly MemberId[]) => void;
 }
 
@@ -52,7 +54,7 @@ export class Founding {
         ? `. No member can connect to this one: start it with --peer-listen ${own}`
         : "";
     if (founding === "never" || this.#isFoundedElsewhere)
-      return `waits to be added to its ensemble${deaf}`;
+      return `${this.#state.rejoining?.waitsFor ?? "waits to be added to its ensemble"}${deaf}`;
     const missing = founders
       .map(({ id }) => id)
       .filter((id) => id !== member && !this.#state.peers.linked.has(id));
@@ -63,14 +65,17 @@ export class Founding {
     const { founding, founders } = this.#options;
     if (founding === "never" || this.isFounded || this.#isFoundedElsewhere) return;
     const linked = this.#state.peers.linked.size + 1;
-    if (founding === "all" ? linked < founders.length : linked * 2 <= founders.length) return;
+    const needsAll = founding === "all" || this.#state.rejoining?.isListening === true;
+    if (needsAll ? linked < founders.length : linked * 2 <= founders.length) return;
     this.#hasBegun = true;
     this.#state.found(founders.map(({ id }): MemberId => Number(id)).sort((a, b) => a - b));
   }
 
   get #isFoundedElsewhere(): boolean {
-    return [...this.#state.peers.linked.values()].some(
-      ({ facts }) => facts.isFounded || facts.cluster !== "",
+    const { peers, rejoining } = this.#state;
+    return (
+      rejoining?.hasHeardOfHub === true ||
+      [...peers.linked.values()].some(({ facts }) => facts.isFounded || facts.cluster !== "")
     );
   }
 }

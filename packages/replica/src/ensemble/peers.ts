@@ -17,6 +17,7 @@ import type { Consensus } from "./ensemble-options.ts";
 type Status = Extract<PeerMessage, { kind: "status" }>;
 
 export interface PeersState {
+  readonly member: string;
   readonly tree: Tree;
   readonly time: StateTime;
   readonly clock: Clock;
@@ -35,6 +36,7 @@ export class Peers {
   readonly #linked: Map<string, Peer> = new Map();
   /** When each member's last link ended, by this member's clock. */
   readonly #lostAt: Map<string, number> = new Map();
+  readonly #startedAt: number;
   /** For this member's status; null without a log. */
   ownPace: MemberPace | null = null;
   /** The state's time of the newest hand-over by speed, disk or operator. Statuses spread it. */
@@ -46,6 +48,7 @@ export class Peers {
 
   constructor(state: PeersState) {
     this.#state = state;
+    this.#startedAt = state.clock.now();
   }
 
   get linked(): ReadonlyMap<string, Peer> {
@@ -85,6 +88,14 @@ export class Peers {
     return lostAt === undefined ? null : Math.round(this.#state.clock.now() - lostAt);
   }
 
+  /** By id: the milliseconds since a member's last link, or since this member's start. */
+  get absences(): Readonly<Record<string, number>> {
+    const { member, tree, clock } = this.#state;
+    const absent = tree.ensemble.members.filter(({ id }) => id !== member && !this.#linked.has(id));
+    const runningMs = Math.round(clock.now() - this.#startedAt);
+    return Object.fromEntries(absent.map(({ id }) => [id, this.downMs(id) ?? runningMs]));
+  }
+
   receive(member: string, status: Status): void {
     const { zxid, time, sent, echo, heldUs, isPressed, lost, pace = null } = status;
     this.handedOverAt = Math.max(this.handedOverAt, status.handedOverAt ?? 0);
@@ -96,6 +107,7 @@ export class Peers {
     const now = this.#nowUs;
     const lostSessions = lost === undefined ? none : new Set(lost);
     Object.assign(peer, { zxid, sent, heardAt: now, isPressed, lost: lostSessions, pace });
+    peer.absences = status.absences;
     if (echo > 0 && echo <= now - heldUs) peer.recentRttsUs.push(now - echo - heldUs);
     if (peer.recentRttsUs.length > samplesKept) peer.recentRttsUs.shift();
   }
@@ -109,6 +121,7 @@ export class Peers {
         ? { echo: 0, heldUs: 0 }
         : { echo: peer.sent, heldUs: now - peer.heardAt };
     const isPressed = pressures.has("disk") || pressures.has("heap");
+    const { absences } = this;
     return {
       kind: "status",
       zxid: tree.zxid,
@@ -120,6 +133,7 @@ export class Peers {
       refusals: this.#state.consensus.refusals,
       ...(this.ownPace === null ? {} : { pace: this.ownPace, handedOverAt: this.handedOverAt }),
       ...(lost.size === 0 ? {} : { lost: [...lost].slice(0, lostMax) }),
+      ...(Object.keys(absences).length === 0 ? {} : { absences }),
     };
   }
 

@@ -44,6 +44,7 @@ type RosterOptions = Pick<
   | "cluster"
   | "founders"
   | "founding"
+  | "rejoins"
   | "heldFormat"
   | "migrator"
   | "isEdge"
@@ -64,8 +65,8 @@ export class Roster {
   }
 
   get facts(): PeerFacts {
-    const { member, url, zookeeper, directory, founders, migrator } = this.#options;
-    const { tree, time, consensus } = this.#state;
+    const { member, url, zookeeper, directory, founders, migrator, rejoins } = this.#options;
+    const { tree, time, consensus, founding } = this.#state;
     const startPeer = founders.find(({ id }) => id === member)?.address ?? "";
     return {
       member,
@@ -75,7 +76,7 @@ export class Roster {
       ...(zookeeper === undefined ? {} : { zookeeper }),
       directory,
       cluster: this.cluster,
-      isFounded: this.#state.founding.isFounded,
+      isFounded: founding.isFounded,
       lastIndex: consensus.lastIndex,
       version: tree.ensemble.version,
       founders: founders.map(({ id }) => id).sort(),
@@ -83,6 +84,7 @@ export class Roster {
       time: time.told,
       ...(this.#options.isEdge === true ? { isEdge: true } : { takesOffers: true }),
       ...(migrator === null ? {} : { canMoveTo: migrator.to }),
+      ...(rejoins === true && !founding.isFounded ? { asksToRejoin: true } : {}),
     };
   }
 
@@ -151,14 +153,26 @@ export class Roster {
         (guard?.evidence.differsFrom(facts) ? { kind: "other-history", member, own } : null) ??
         refusalOfCopy(members, facts, consensus.acknowledged(Number(member)))
       );
-    const { founders, founding } = this.#options;
-    if (founding === "never") return null;
+    const { founders, founding, rejoins = false } = this.#options;
+    // The hub may have got members since this one's settings were written.
+    if (founding === "never" || (rejoins && facts.version > 0)) return null;
     if (!founders.some(({ id }) => id === member)) return { kind: "not-a-founder", member };
     const mine = this.facts.founders.join(",");
     if (!facts.isFounded && !this.facts.isFounded && facts.founders.join(",") !== mine) {
       return { kind: "other-founders", member, founders: facts.founders.join(","), own: mine };
     }
     return null;
+  }
+
+  /**
+   * True if the table has given the id of this linked peer to another directory, or is about to.
+   * @param facts from when it was linked
+   */
+  isReplaced(facts: PeerFacts): boolean {
+    if (this.#options.isEdge === true || facts.isEdge === true) return false;
+    const { members, version } = this.#state.tree.ensemble;
+    const refusal = refusalByTable(members, version, facts);
+    return refusal !== null && refusal.kind !== "not-a-member";
   }
 
   factsOf(id: string): PeerFacts | undefined {

@@ -15,6 +15,7 @@ import type { PeerFacts } from "../peers/peer-facts.ts";
 import type { Clock, Random } from "../ports.ts";
 import type { Trace } from "../trace.ts";
 import type { Consensus, EnsembleOptions } from "./ensemble-options.ts";
+import type { Replacements } from "./replacements.ts";
 import type { Roster } from "./roster.ts";
 
 export interface UpkeepState {
@@ -26,6 +27,8 @@ export interface UpkeepState {
   readonly random: Random;
   readonly snapshots: { save(): void };
   readonly roster: Pick<Roster, "cluster" | "factsOf" | "canUse">;
+  /** Null without a log. */
+  readonly replacements: Pick<Replacements, "step"> | null;
 }
 
 const upkeepMs = 200;
@@ -76,8 +79,10 @@ export class Upkeep {
     if (migration !== undefined && migration.to !== (this.#options.outside ?? "raft")) return;
     this.#align();
     this.#giveWay();
-    const table = this.#table();
-    const { tree, proposals } = this.#state;
+    const { tree, proposals, replacements } = this.#state;
+    const present = this.#table();
+    const step = replacements?.step(present) ?? null;
+    const table = step ?? present;
     const { limits } = this.#options;
     if (
       this.#isProposing ||
@@ -96,7 +101,8 @@ export class Upkeep {
     const root = born
       ? ({ rootAcl: this.#options.rootAcl, format: txnFormat.stricterChecks } as const)
       : {};
-    proposals.add({ kind: "configure", table, limits, ...root }, done, () =>
+    const format = step === null ? {} : { format: txnFormat.replacements };
+    proposals.add({ kind: "configure", table, limits, ...root, ...format }, done, () =>
       this.#state.coordinator.isHereIn(term),
     );
   }
@@ -110,7 +116,8 @@ export class Upkeep {
     const { learners, outgoing } = consensus.members;
     const counted = new Set([...voters, ...learners, ...outgoing].map(String));
     const members = rows
-      .filter((row) => isStaying(row) || counted.has(row.id))
+      .filter((row) => isStaying(row) || counted.has(row.id) || row.successor !== undefined)
+      .map((row) => this.#withProgressOfReplacement(row))
       .map((row): MemberRow => {
         const seen = roster.factsOf(row.id);
         return {
@@ -127,8 +134,20 @@ export class Upkeep {
     const cluster = roster.cluster === "" ? random.token() : roster.cluster;
     const version = Math.max(1, ensemble.version);
     const salt = ensemble.salt === undefined ? {} : { salt: ensemble.salt };
-    const isSettled = this.#changes().length === 0 && !this.#isJoint;
+    const isReplacing = members.some(({ successor }) => successor !== undefined);
+    const isSettled = this.#changes().length === 0 && !this.#isJoint && !isReplacing;
     return { cluster, ...salt, version, leader: member, isSettled, ...this.#nextLeader(), members };
+  }
+
+  /** A replacement is complete when the member votes, or as an observer has caught up. */
+  #withProgressOfReplacement(row: MemberRow): MemberRow {
+    if (row.isCatchingUp === undefined) return row;
+    const { consensus } = this.#state;
+    const id = Number(row.id);
+    const isBack =
+      row.role === "voter" ? consensus.members.voters.includes(id) : consensus.isCaughtUp(id);
+    const { isCatchingUp: _, ...back } = row;
+    return isBack ? back : row;
   }
 
   /** The newest entry on the member's disk, to detect an older copy. */
@@ -313,4 +332,9 @@ export function traceMembers(
   const { version } = now;
   for (const id of all) if (!old.includes(id)) trace.tell({ kind: "member-added", id, version });
   for (const id of old) if (!all.includes(id)) trace.tell({ kind: "member-removed", id, version });
+  for (const { id, replaced } of now.members) {
+    const known = before.members.find((row) => row.id === id);
+    if (replaced !== undefined && known !== undefined && known.replaced?.count !== replaced.count)
+      trace.tell({ kind: "member-replaced", id, count: replaced.count });
+  }
 }

@@ -4,6 +4,7 @@ import type { MemberSample, MemberStats } from "@copse/protocol";
 import { type DataLoss, dataLossText } from "../data-loss.ts";
 import type { Engine } from "../engine.ts";
 import type { Peers } from "../ensemble/peers.ts";
+import type { Replacements } from "../ensemble/replacements.ts";
 import type { Coordinator } from "../order/coordinator.ts";
 import { behindMsMax } from "../order/lag.ts";
 import type { Paces } from "../pace/paces.ts";
@@ -29,6 +30,7 @@ export interface ObservedState {
   readonly ensemble: { readonly limping: string | null };
   readonly outside?: string | undefined;
   readonly vanished: Pick<VanishedServers, "alerts">;
+  readonly replacements: Pick<Replacements, "alerts"> | null;
   readonly comparison: { readonly hashedPercent: number | null };
   readonly roster: { readonly role: string; readonly cluster: string };
 }
@@ -87,6 +89,7 @@ export class Observations {
       ...counted.tally.faults(),
       ...counted.tally.alerts,
       ...this.#state.vanished.alerts,
+      ...(this.#state.replacements?.alerts ?? []),
     ];
     const orderFault = this.#state.outside === undefined ? null : order.relayed.waitsFor;
     refusedClients.findFolder(counted.tree);

@@ -10,6 +10,7 @@ import { type DataLoss, dataLossText } from "../data-loss.ts";
 import type { Engine } from "../engine.ts";
 import type { Ensemble } from "../ensemble/ensemble.ts";
 import type { EngineMove } from "../ensemble/migration.ts";
+import type { Rejoining } from "../ensemble/rejoining.ts";
 import type { Roster } from "../ensemble/roster.ts";
 import type { Coordinator } from "../order/coordinator.ts";
 import { behindMsMax, behindText, Lag } from "../order/lag.ts";
@@ -30,6 +31,7 @@ export interface ReadinessState {
   readonly order: Pick<Engine, "committed">;
   readonly coordinator: Pick<Coordinator, "member">;
   readonly roster: Pick<Roster, "cluster">;
+  readonly rejoining: Pick<Rejoining, "waitsFor">;
   readonly ensemble: Pick<Ensemble, "isRemoved" | "waitsFor" | "lag" | "reportedAt">;
   readonly migration: Pick<EngineMove, "hasLeft">;
   readonly availability: Pick<Availability, "removed" | "draining">;
@@ -66,15 +68,16 @@ export class Readiness {
   }
 
   get checks(): readonly Check[] {
-    const { ensemble, availability, observed } = this.#state;
+    const { ensemble, availability, observed, rejoining } = this.#state;
     const { isServing, behindMs } = this;
     const { isRemoved, waitsFor } = ensemble;
     const isStalled = observed.stalledMs > stalledMsMax;
     const stalled = isStalled ? "no write was confirmed for a while" : null;
+    const removed = isRemoved ? (waitsFor ?? availability.removed.message) : null;
     return [
       ...(this.#state.dataLoss.hasHappened ? [{ name: "data", why: dataLossText }] : []),
       ...(this.#state.guard?.isHalted ? [{ name: "log", why: halted.message }] : []),
-      { name: "membership", why: isRemoved ? (waitsFor ?? availability.removed.message) : null },
+      { name: "membership", why: removed ?? (waitsFor === null ? rejoining.waitsFor : null) },
       { name: "draining", why: availability.draining?.message ?? null },
       { name: "quorum", why: isServing ? null : (waitsFor ?? "no quorum") },
       { name: "lag", why: behindMs > behindMsMax ? behindText(behindMs) : null },

@@ -40,6 +40,10 @@ export interface PeerFacts {
   /** True if it can commit early. An older build would close the link at an offer. */
   readonly takesOffers?: boolean;
   readonly canMoveTo?: EngineName;
+  /** True if it has no data, and wants to replace the directory that had its id. */
+  readonly asksToRejoin?: boolean;
+  /** By id: what the members that have asked to rejoin are waiting for. */
+  readonly rejoinWaits?: Readonly<Record<string, string>>;
 }
 
 export type PeerRefusal =
@@ -57,6 +61,8 @@ export type PeerRefusal =
     }
   /** `own`: the member that refuses. With `own-loss`, it has itself lost acknowledged entries. */
   | { readonly kind: "other-history" | "own-loss"; readonly member: string; readonly own: string }
+  /** An empty directory that has asked to rejoin. */
+  | { readonly kind: "rejoining"; readonly member: string; readonly waitsFor: string }
   /** `version`: of the table that lacks the member. */
   | { readonly kind: "not-a-member"; readonly member: string; readonly version: number }
   /**
@@ -97,6 +103,8 @@ export interface Peer {
   readonly recentRttsUs: number[];
   /** Null before its first status, and for an older build. */
   pace: MemberPace | null;
+  /** As in its newest status. */
+  absences?: Readonly<Record<string, number>> | undefined;
 }
 
 /** Refuses a member that the table lacks, or has with another directory. */
@@ -109,7 +117,8 @@ export function refusalByTable(
   if (facts.version > version) return null;
   const row = members.find(({ id }) => id === member);
   if (row === undefined) return { kind: "not-a-member", member, version };
-  if (row.directory === null || row.directory === facts.directory) return null;
+  const isOwn = row.directory === null || row.directory === facts.directory;
+  if (isOwn && row.successor === undefined) return null;
   return { kind: facts.isFounded ? "other-directory" : "empty-directory", member };
 }
 

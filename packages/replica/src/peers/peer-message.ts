@@ -92,6 +92,8 @@ export type PeerMessage =
       readonly refusals?: number | undefined;
       /** The sender takes no more clients. */
       readonly isStopping?: boolean;
+      /** By id: for how many milliseconds the sender has had no link with a member. */
+      readonly absences?: Readonly<Record<string, number>>;
     };
 
 export function encodePeerMessages(messages: readonly PeerMessage[]): string {
@@ -209,6 +211,7 @@ function decode(head: MessageHead, nextLines: NextLines): PeerMessage {
         ...(head["isStopping"] === true ? { isStopping: true } : {}),
         ...(head["refusals"] === undefined ? {} : { refusals: count(head["refusals"]) }),
         ...(head["lost"] === undefined ? {} : { lost: list(head["lost"]).map(text) }),
+        ...(head["absences"] === undefined ? {} : { absences: decodeCounts(head["absences"]) }),
       };
     case "survey":
     case "surveyed":
@@ -216,6 +219,10 @@ function decode(head: MessageHead, nextLines: NextLines): PeerMessage {
     default:
       return decodeEdgeMessage(head, nextLines);
   }
+}
+
+function decodeCounts(given: unknown): Record<string, number> {
+  return Object.fromEntries(Object.entries(record(given)).map(([id, one]) => [id, count(one)]));
 }
 
 /** Kinds that a peer may send; all others are internal. */

@@ -549,6 +549,15 @@ export const labelledRows: readonly LabelledRow[] = [
     ({ member }) => member.peers.map(({ id, isUp }) => [id, flag(isUp)]),
   ],
   [
+    "counter",
+    "member_replacements",
+    "own",
+    "Times that the hub has replaced a member that started without its data",
+    "peer",
+    ({ member }) =>
+      member.tree.ensemble.members.map(({ id, replaced }) => [id, replaced?.count ?? 0]),
+  ],
+  [
     "gauge",
     "peer_lag_txns",
     "own",

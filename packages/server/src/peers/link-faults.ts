@@ -11,6 +11,7 @@ import type { HandshakeError } from "./peer-handshake.ts";
 /** A member dials again within three seconds. */
 const lastsMs = 10_000;
 const settingsRemedy = "It runs, so correct the settings that the reason names.";
+const rejoinRemedy = "The hub replaces it by itself as soon as that wait is over.";
 const secondHubRemedy =
   "Stop the second hub, and keep its data if clients wrote to it. Then remove that member, and add it again with `peers` and an empty data directory.";
 
@@ -38,6 +39,7 @@ export class LinkFaults implements FaultSource {
         message,
         `Bring back any other member that is down. Then ${replacementSteps(peer)}.`,
       );
+    else if (own === "rejoining") this.#explain(peer, message, rejoinRemedy);
     else if (otherSecretOf !== null)
       this.#explain(peer, message, "Give all members the same peerSecretFile.");
     else

@@ -293,7 +293,7 @@ export class Handshake {
     const version = Number.isSafeInteger(given.version) ? given.version : 0;
     const time = Number.isSafeInteger(given.time) && given.time >= 0 ? given.time : 0;
     const isFounded = given.isFounded === true;
-    const { startPeer, zookeeper, lastIndex, canMoveTo } = given;
+    const { startPeer, zookeeper, lastIndex, canMoveTo, reads } = given;
     const isEdge = given.isEdge === true;
     if (isEdge !== isEdgeId(member))
       return this.#refuse("its id does not match its kind (member or edge)");
@@ -315,7 +315,9 @@ export class Handshake {
       ...(given.takesOffers === true ? { takesOffers: true } : {}),
       ...(canMoveTo === "raft" || canMoveTo === "etcd" ? { canMoveTo } : {}),
       ...(Number.isSafeInteger(lastIndex) && lastIndex! >= 0 ? { lastIndex: lastIndex! } : {}),
+      ...(Number.isSafeInteger(reads) ? { reads: reads! } : {}),
       ...evidenceIn(given),
+      ...rejoinFactsIn(given),
     };
   }
 
@@ -366,6 +368,16 @@ export class Handshake {
 }
 
 const factLengthMax = 1_024;
+
+function rejoinFactsIn(given: PeerFacts): Pick<PeerFacts, "asksToRejoin" | "rejoinWaits"> {
+  const waits = Object.entries(given.rejoinWaits ?? {}).filter(
+    ([, why]) => typeof why === "string" && why.length <= factLengthMax,
+  );
+  return {
+    ...(given.asksToRejoin === true && given.isFounded !== true && { asksToRejoin: true }),
+    ...(waits.length > 0 && { rejoinWaits: Object.fromEntries(waits) }),
+  };
+}
 
 export function isEdgeId(id: string): boolean {
   return /^edge-[a-z0-9][a-z0-9-]{0,31}$/.test(id);

@@ -31,6 +31,7 @@ export interface LinkedMember {
   readonly facts: PeerFacts;
   isOlder(member: string): boolean;
   refusal(facts: PeerFacts): PeerRefusal | null;
+  isReplaced?(facts: PeerFacts): boolean;
   hear?(facts: PeerFacts, hasFoundFork: boolean): void;
   submit(input: Input): void;
 }
@@ -46,6 +47,7 @@ const strangersPerAddressMax = 8;
 
 /** No member has this id. */
 const feeder = "";
+const replaced = "another data directory has its id";
 
 interface PeerDial {
   /** Tried in turn; some may be outdated. */
@@ -197,6 +199,7 @@ export class PeerMesh implements Mesh {
       const isListed = wanted.has(link.member) && !this.#unlisted.has(link.member);
       const why = isListed ? null : this.#linked.refusal(facts);
       if (why !== null) link.cut(refusalText(why));
+      else if (this.#linked.isReplaced?.(facts)) link.cut(replaced);
     }
     for (const [id, addresses] of wanted) {
       if (this.#dialling.has(id)) continue;
@@ -386,6 +389,8 @@ export class PeerMesh implements Mesh {
       },
       {
         onUp: (link, met, isProved) => {
+          // The table may have changed since the handshake was judged.
+          if (member.isReplaced?.(met)) return link.cut(replaced);
           this.#noteSecret(met.member, isProved);
           this.#faults.forget(met.member);
           const older = this.#up.get(met.member)?.link;

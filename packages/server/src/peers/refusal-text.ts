@@ -26,6 +26,8 @@ export function refusalText(refusal: PeerRefusal): string {
     case "other-directory":
     case "empty-directory":
       return `member ${member} has ${kind === "empty-directory" ? "an empty" : "another"} data directory, and may not vote with it. ${again(member)}`;
+    case "rejoining":
+      return `member ${member} has an empty data directory. To rejoin, it waits for ${refusal.waitsFor}`;
     case "other-history":
       return `the histories of members ${refusal.own} and ${member} differ: a member has voted with a damaged or older data directory`;
     case "own-loss":
@@ -39,5 +41,5 @@ export function refusalText(refusal: PeerRefusal): string {
 }
 
 function again(member: string): string {
-  return `To add it again, ${replacementSteps(member)}`;
+  return `To replace it, ${replacementSteps(member)}`;
 }

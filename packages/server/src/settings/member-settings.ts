@@ -53,6 +53,7 @@ export function memberSettings(
     compareMs,
     lostSessionMs: config.lostSessionMs,
     connectWaitMs: config.isForDevelopment === true ? typedConnectWaitMs : undefined,
+    rejoins: config.rejoins && config.outside === null && !isEdge,
     heldFormat: config.heldFormat,
     toleratesSlowMembers: config.toleratesSlowMembers,
     migrator: config.migrator,

@@ -4,15 +4,22 @@ import { ConfigError } from "../config-error.ts";
 import type { Storage } from "../disk/storage.ts";
 import type { ServerConfig } from "./config.ts";
 
-/** @throws ConfigError if --peers does not name this member */
+/** @throws ConfigError if --peers does not name this member, or with --rejoin no other member */
 export function purposeOf({
   member,
   peers,
   isJoining,
+  rejoins,
 }: ServerConfig): "alone" | "founding" | "joining" {
   if (isJoining) return "joining";
-  if (peers.every(({ id }) => id === member)) return "alone";
+  const isAlone = peers.every(({ id }) => id === member);
+  if (isAlone && rejoins)
+    throw new ConfigError(
+      "rejoin: `peers` must name the other members, or an empty data directory would found a second hub",
+    );
+  if (isAlone) return "alone";
   if (peers.some(({ id }) => id === member)) return "founding";
+  if (rejoins) return "joining";
   throw notNamed(member);
 }
 

@@ -238,6 +238,14 @@ export const settingTable = {
     field: "isJoining",
     isOf: "member",
   },
+  rejoin: {
+    group: "ensemble",
+    kind: "flag",
+    words:
+      "if the data directory is empty and the ensemble knows this id, let the hub replace the member; needs --peers",
+    field: "rejoins",
+    isOf: "member",
+  },
   tolerateSlowMembers: {
     group: "ensemble",
     kind: "flag",

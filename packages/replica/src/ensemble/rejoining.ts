@@ -1,0 +1,82 @@
+/**
+ * An empty member with `rejoin`, from its own side. It has no link until `replacements` has given
+ * it a place, so all that it knows is from the handshakes in which the others refuse it.
+ *
+ * Invariant: a replaced voter is not ready before it votes, because whoever waits for that may
+ * stop the next member.
+ */
+import type { Tree } from "@copse/tree";
+import { txnFormat } from "@copse/tree/internal";
+import type { PeerFacts } from "../peers/peer-facts.ts";
+import type { Clock } from "../ports.ts";
+import type { Trace } from "../trace.ts";
+import type { Consensus } from "./ensemble-options.ts";
+
+/** Members without a link shake hands at least every three seconds. */
+export const heardMsMax = 5_000;
+
+export interface RejoiningState {
+  readonly member: string;
+  readonly rejoins?: boolean;
+  readonly tree: Pick<Tree, "ensemble">;
+  readonly clock: Pick<Clock, "now">;
+  readonly consensus: Pick<Consensus, "isFounded">;
+  readonly trace: Trace | null;
+}
+
+export class Rejoining {
+  readonly #state: RejoiningState;
+  readonly #startedAt: number;
+  /** By the members with data that it has met lately. `why` is null until one has said it. */
+  readonly #heard: Map<string, { readonly why: string | null; readonly at: number }> = new Map();
+  #logged: string | null = null;
+
+  constructor(state: RejoiningState) {
+    this.#state = state;
+    this.#startedAt = state.clock.now();
+  }
+
+  get isAsking(): boolean {
+    return this.#state.rejoins === true && !this.#state.consensus.isFounded;
+  }
+
+  /** @param facts of a proved peer */
+  hear({ member, version, reads = 0, rejoinWaits }: PeerFacts): void {
+    if (!this.isAsking || version === 0) return void this.#heard.delete(member);
+    const why =
+      reads < txnFormat.replacements
+        ? `member ${member} to be upgraded, without \`holdFormat\``
+        : (rejoinWaits?.[this.#state.member] ?? this.#heard.get(member)?.why ?? null);
+    this.#heard.set(member, { why, at: this.#state.clock.now() });
+  }
+
+  look(): void {
+    const now = this.#state.clock.now();
+    for (const [id, { at }] of this.#heard) if (now - at > heardMsMax) this.#heard.delete(id);
+    const why = this.waitsFor;
+    if (why !== null && why !== this.#logged) this.#state.trace?.tell({ kind: "rejoining", why });
+    this.#logged = why;
+  }
+
+  /** True if its hub exists already. */
+  get hasHeardOfHub(): boolean {
+    return this.#heard.size > 0;
+  }
+
+  /** True until each running member has had the time to show that it has data. */
+  get isListening(): boolean {
+    return this.isAsking && this.#state.clock.now() - this.#startedAt < heardMsMax;
+  }
+
+  /** Why it is not a full member again yet, or null. */
+  get waitsFor(): string | null {
+    const { member, tree } = this.#state;
+    if (tree.ensemble.members.some(({ id, isCatchingUp }) => id === member && isCatchingUp))
+      return "has rejoined, and is catching up";
+    if (!this.isAsking || !this.hasHeardOfHub) return null;
+    // Always the same member's answer, so that the log has a line only for a real change.
+    const answers = [...this.#heard].sort(([one], [other]) => Number(one) - Number(other));
+    const why = answers.find(([, heard]) => heard.why !== null)?.[1].why;
+    return `has no data: to rejoin, it waits for ${why ?? "an answer of the other members"}`;
+  }
+}
