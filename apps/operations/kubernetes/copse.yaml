@@ -157,6 +157,8 @@ spec:
             - --admin-listen=0.0.0.0:9181
             - --peer-listen=0.0.0.0:7281
             - --peers=1=copse-0.copse-peers:7281,2=copse-1.copse-peers:7281,3=copse-2.copse-peers:7281
+            # The hub replaces a pod that starts with an empty volume.
+            - --rejoin
             # Not derived from hub-secret, so that a running hub can get that secret pod by pod.
             - --peer-secret-file=/etc/copse/peer-secret
             - --super-file=/etc/copse/super-hash

@@ -128,6 +128,8 @@ export function writeJoiningMember(
     peers: [...peers].map((entry) => entry.join("=")).join(","),
     peerListen: peer!.listen,
     join: true,
+    // A folder that exists may belong to a release that refuses this setting.
+    ...(kept === undefined && { rejoin: true }),
   };
   const outside: string[] = [];
   for (const file of filesOf(hub, model)) {
