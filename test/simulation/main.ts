@@ -1,6 +1,6 @@
 import { runMixed } from "./mixed.ts";
 import { runRecipes } from "./recipes.ts";
-import { runSeed } from "./run.ts";
+import { type RunReport, runSeed } from "./run.ts";
 
 export { runCanaries } from "./canaries.ts";
 export { parseJepsenHistory } from "./checkers/jepsen-history.ts";
@@ -21,6 +21,7 @@ export async function simulate(options: {
   isVerbose?: boolean;
   areRecipes?: boolean;
   isMixed?: boolean;
+  losesDisks?: boolean;
   members?: number;
 }): Promise<boolean> {
   const {
@@ -29,12 +30,15 @@ export async function simulate(options: {
     isVerbose = false,
     areRecipes = false,
     isMixed = false,
+    losesDisks,
     members,
   } = options;
-  const run = isMixed ? runMixed : runSeed;
+  const run = (seed: number): Promise<RunReport> =>
+    isMixed ? runMixed(seed, members, losesDisks) : runSeed(seed, members, undefined, losesDisks);
   const flags = [
     areRecipes && "--recipes ",
     isMixed && "--mixed ",
+    losesDisks && "--lost-disks ",
     members && `--members ${members} `,
   ];
   const faults: Record<string, number> = {};
@@ -42,7 +46,7 @@ export async function simulate(options: {
   const sums = { simulatedMs: 0, operations: 0, entries: 0, terms: 0 };
   const startedAt = performance.now();
   for (let seed = first; seed < first + seeds; seed++) {
-    const report = await (areRecipes ? runRecipes(seed) : run(seed, members));
+    const report = await (areRecipes ? runRecipes(seed) : run(seed));
     for (const [name, count] of Object.entries(report.faults))
       faults[name] = (faults[name] ?? 0) + count;
     for (const name of Object.keys(sums) as (keyof typeof sums)[]) sums[name] += report[name];

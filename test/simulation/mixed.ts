@@ -3,7 +3,11 @@ import { pathToFileURL } from "node:url";
 import { type RunReport, runSeed } from "./run.ts";
 
 /** Needs `provideReleasedBuild`. */
-export async function runMixed(seed: number, members?: number): Promise<RunReport> {
+export async function runMixed(
+  seed: number,
+  members?: number,
+  losesDisks?: boolean,
+): Promise<RunReport> {
   const { href } = pathToFileURL(process.env["COPSE_RELEASED_MEMBER"]!);
-  return runSeed(seed, members, await import(/* @vite-ignore */ href));
+  return runSeed(seed, members, await import(/* @vite-ignore */ href), losesDisks);
 }

@@ -14,8 +14,12 @@ export class Nemesis {
   readonly #kinds: readonly (() => string)[];
   #isOver = false;
   #hasRotted = false;
+  readonly #present: SimulatedMember["build"];
+  #mayDowngrade = true;
 
-  constructor(world: World, ensemble: SimulatedEnsemble, isAdministered: boolean) {
+  /** @param needsAllDisks true if members also leave, or lose their disks */
+  constructor(world: World, ensemble: SimulatedEnsemble, needsAllDisks: boolean) {
+    this.#present = ensemble.nodes[0]!.build;
     this.#world = world;
     this.#ensemble = ensemble;
     const { random } = world;
@@ -34,8 +38,7 @@ export class Nemesis {
       () => this.#jumpWall(),
       () => this.#doom(),
       () => this.#doom(),
-      // If members also leave, the damaged one could be needed.
-      ...(isAdministered || ensemble.nodes.length === 1 ? [] : [() => this.#rot()]),
+      ...(needsAllDisks || ensemble.nodes.length === 1 ? [] : [() => this.#rot()]),
     ];
     this.#kinds = all.filter(() => random.chance(0.6));
   }
@@ -105,12 +108,13 @@ export class Nemesis {
   /** Call it before the start. Each process begins with either build, and may change it. */
   changeBuilds(released: SimulatedMember["build"], random: Prng): void {
     const all = [...this.#ensemble.nodes, ...this.#ensemble.edges];
-    const present = all[0]!.build;
+    const present = this.#present;
     for (const node of all) node.build = random.pick([released, present]);
     const change = (): void => {
       if (this.#isOver) return;
       const node = random.pick(all);
       const name = node.build === released ? "upgrade" : "downgrade";
+      if (name === "downgrade" && !this.#mayDowngrade) return;
       this.#ensemble.crash(node);
       node.build = name === "upgrade" ? present : released;
       this.counts[name] = (this.counts[name] ?? 0) + 1;
@@ -118,6 +122,32 @@ export class Nemesis {
       this.#world.after(random.between(1_000, 5_000), change);
     };
     this.#world.after(random.between(1_000, 5_000), change);
+  }
+
+  /** Ends all downgrades, because the log may get a format that the last release can't read. */
+  upgradeForGood(node: SimulatedMember): void {
+    this.#mayDowngrade = false;
+    this.#upgrade(node);
+  }
+
+  get hasOlderMembers(): boolean {
+    return this.#ensemble.nodes.some(({ build }) => build !== this.#present);
+  }
+
+  finishUpgrade(): void {
+    for (const node of this.#ensemble.nodes) this.#upgrade(node);
+  }
+
+  #upgrade(node: SimulatedMember): void {
+    if (node.build === this.#present) return;
+    this.#ensemble.crash(node);
+    node.build = this.#present;
+    this.note("upgrade");
+    this.#ensemble.start(node);
+  }
+
+  note(fault: string): void {
+    this.counts[fault] = (this.counts[fault] ?? 0) + 1;
   }
 
   troubleEdges(random: Prng): void {
@@ -151,6 +181,8 @@ export class Nemesis {
     this.#ensemble.isRough = false;
     this.#ensemble.linkDelayMs = () => 0;
     this.#ensemble.heal();
+    // A member refuses an edge that can't read all its formats.
+    for (const edge of this.#ensemble.edges) this.#upgrade(edge);
     for (const node of [...this.#ensemble.nodes, ...this.#ensemble.edges]) {
       node.pausedUntil = 0;
       node.isDoomed = false;

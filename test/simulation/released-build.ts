@@ -9,6 +9,8 @@ export { digestOf } from "@copse/tree";
 import { Member } from "@copse/replica";
 // 0.13 draws no conclusions from a peer's facts.
 Member.prototype.hear ??= () => {};
+// Up to 0.14, no member is replaced.
+Member.prototype.isReplaced ??= () => false;
 export { Member };
 `;
 

@@ -11,6 +11,7 @@ import { Invariants, Violation, violate } from "./checkers/invariants.ts";
 import { verifyOutcomes } from "./checkers/outcomes.ts";
 import { maxima, verifySchemas } from "./checkers/schemas.ts";
 import { verifyStats } from "./checkers/stats.ts";
+import { LostDisks } from "./lost-disks.ts";
 import { Nemesis } from "./nemesis.ts";
 import { Workload } from "./workload.ts";
 
@@ -38,11 +39,15 @@ const keptRepliesMax = 16;
 const partedMs = 20_000;
 const settlingMs = 2_000;
 
-/** @param released another build, which members run at times */
+/**
+ * @param released another build, which members run at times
+ * @param losesDisks by default in every 32nd seed
+ */
 export async function runSeed(
   seed: number,
   count?: number,
   released?: SimulatedMember["build"],
+  losesDisks: boolean = seed % 32 === 27,
 ): Promise<RunReport> {
   const world = new World(seed);
   const { random } = world;
@@ -58,8 +63,13 @@ export async function runSeed(
   if (seed % 8 === 2) addEdges(ensemble);
   if (seed % 16 === 9) for (const node of ensemble.nodes) node.endsAlone = true;
   const workload = new Workload(world, ensemble, invariants);
-  const isAdministered = random.chance(0.5) && members > 1;
-  const nemesis = new Nemesis(world, ensemble, isAdministered);
+  const hasLosses = losesDisks && members > 2;
+  // An operator could leave a member with a lost disk as one of too few voters.
+  const isAdministered = random.chance(0.5) && members > 1 && !hasLosses;
+  const nemesis = new Nemesis(world, ensemble, isAdministered || hasLosses);
+  const losses = hasLosses
+    ? new LostDisks(world, ensemble, invariants, nemesis, new Prng(seed + 2))
+    : null;
   let failure: string | null = null;
   try {
     if (released !== undefined) nemesis.changeBuilds(released, new Prng(seed + 1));
@@ -85,6 +95,7 @@ export async function runSeed(
     look();
     await world.run(safetyMs, () => workload.failure !== null);
     if (workload.failure === null) {
+      await losses?.replace();
       await settle(world, ensemble, workload, nemesis, invariants);
       if (seed % 4 === 1 && ensemble.nodes.every(({ isLost }) => !isLost))
         await partInPart(world, ensemble, invariants);

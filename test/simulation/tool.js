@@ -49,6 +49,7 @@ async function simulate() {
     seed: flag("seed", undefined),
     isVerbose: given.includes("--verbose"),
     isMixed,
+    losesDisks: given.includes("--lost-disks") || undefined,
     members: flag("members", undefined),
     areRecipes: given.includes("--recipes"),
   }))

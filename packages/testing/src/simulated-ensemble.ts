@@ -7,6 +7,7 @@ import {
   openBudgets,
   openClassBudgets,
   openPolicy,
+  type PeerFacts,
   type PeerMessage,
 } from "@copse/replica";
 import { ClientNetwork } from "./client-network.ts";
@@ -41,6 +42,8 @@ export class SimulatedEnsemble {
   readonly #cut: Set<string> = new Set();
   /** By "low-high", with the process runs of both ends. */
   readonly #links: Map<string, string> = new Map();
+  /** By "from>to": the facts with which the newest link began. */
+  readonly #greetings: Map<string, PeerFacts> = new Map();
   readonly #quietUntil: Map<string, number> = new Map();
   /** Messages between members can be lost, duplicated and reordered. */
   isRough = true;
@@ -133,6 +136,7 @@ export class SimulatedEnsemble {
       directory: node.directory,
       founders,
       founding: isEdge || joins ? "never" : "all",
+      rejoins: node.rejoins,
       limits,
       timeoutMsMin: 1_000,
       timeoutMsMax: 120_000,
@@ -180,7 +184,10 @@ export class SimulatedEnsemble {
           world.after(world.random.between(1, 20), () => node.within(life, done));
         },
       },
-      mesh: { send: (to, messages) => this.#send(node, life, to, messages), connect: () => {} },
+      mesh: {
+        send: (to, messages) => this.#send(node, life, to, messages),
+        connect: () => this.#unlinkReplaced(node),
+      },
       schedule: (turn) =>
         void world.after(delays.turnMs, () =>
           run(() => {
@@ -289,29 +296,41 @@ export class SimulatedEnsemble {
   }
 
   lookAtLinks(): void {
-    const { linkMs, noticeMsMax } = this.#settings.delays;
+    const { linkMs } = this.#settings.delays;
     for (const [a, b] of this.#pairs()) {
       const name = linkName(a.id, b.id);
       const canStand = this.#canLink(a, b) && (a.feeders === null || this.#feederOf(a) === b);
       const lives = `${a.life} ${b.life}`;
       const present = this.#links.get(name);
-      if (present !== undefined && (!canStand || present !== lives)) {
-        this.#links.delete(name);
-        this.#quietUntil.set(name, this.#world.now + noticeMsMax);
-        for (const [one, other] of [
-          [a, b],
-          [b, a],
-        ] as const) {
-          const { life } = one;
-          this.#world.after(this.#world.random.between(0, noticeMsMax), () =>
-            one.within(life, () =>
-              one.member?.submit({ kind: "peer-down", member: other.id, why: "cut" }),
-            ),
-          );
-        }
-      }
+      if (present !== undefined && (!canStand || present !== lives)) this.#unlink(a, b);
       if (canStand && !this.#links.has(name))
         this.#world.after(this.#world.random.between(...linkMs), () => this.#link(a, b, lives));
+    }
+  }
+
+  #unlink(a: SimulatedMember, b: SimulatedMember): void {
+    const { noticeMsMax } = this.#settings.delays;
+    const name = linkName(a.id, b.id);
+    this.#links.delete(name);
+    this.#quietUntil.set(name, this.#world.now + noticeMsMax);
+    for (const [one, other] of [
+      [a, b],
+      [b, a],
+    ] as const) {
+      const { life } = one;
+      this.#world.after(this.#world.random.between(0, noticeMsMax), () =>
+        one.within(life, () =>
+          one.member?.submit({ kind: "peer-down", member: other.id, why: "cut" }),
+        ),
+      );
+    }
+  }
+
+  #unlinkReplaced(node: SimulatedMember): void {
+    for (const other of this.nodes) {
+      if (!this.#links.has(linkName(node.id, other.id))) continue;
+      const facts = this.#greetings.get(`${other.id}>${node.id}`)!;
+      if (node.member?.isReplaced(facts)) this.#unlink(node, other);
     }
   }
 
@@ -372,6 +391,7 @@ export class SimulatedEnsemble {
       return;
     }
     this.#links.set(name, lives);
+    this.#greetings.set(`${a.id}>${b.id}`, one).set(`${b.id}>${a.id}`, other);
     a.within(a.life, () => a.member?.submit({ kind: "peer-up", facts: other }));
     b.within(b.life, () =>
       b.member?.submit({ kind: a.feeders === null ? "peer-up" : "edge-up", facts: one }),

@@ -10,6 +10,8 @@ export class SimulatedMember {
   readonly speed: number;
   /** The id of its data directory. */
   directory: string;
+  /** As the setting `rejoin`. */
+  rejoins = false;
   wallOffset = 0;
   /** Change it only while the process is down. */
   build: MemberBuild = presentBuild;

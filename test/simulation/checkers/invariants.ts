@@ -79,10 +79,15 @@ export class Invariants implements EnsembleWatcher {
   readonly #seen: Map<string, { life: number; index: number }> = new Map();
   readonly leaders: Map<number, string> = new Map();
   readonly #ends: Map<number, { readonly index: number; readonly term: number }> = new Map();
+  /** By directory, as `#promised` and `#marks` are. */
   readonly #votes: Map<string, number> = new Map();
   readonly #promised: Map<string, number> = new Map();
   /** The highest mark that a stop of each member could have written. */
   readonly #marks: Map<string, number> = new Map();
+  /** The number of committed entries when each directory began. */
+  readonly #begun: Map<string, number> = new Map();
+  /** The same, when consensus last removed each member. */
+  readonly #removed: Map<string, number> = new Map();
   readonly #stateTime: StateTimeCheck = new StateTimeCheck();
   readonly #sniffed: Map<number, Sniffed> = new Map();
   /** The last sign of life of each session that its client knows, and the timeout. */
@@ -95,6 +100,7 @@ export class Invariants implements EnsembleWatcher {
 
   turned(node: SimulatedMember): void {
     if (node.feeders !== null) return this.#compareSometimes(node);
+    if (!this.#begun.has(node.directory)) this.#begun.set(node.directory, this.committed.length);
     this.#stateTime.look(this.ensemble, this.#world.now);
     const { raft } = node.member!.order;
     if (raft.role === "leader") {
@@ -107,7 +113,7 @@ export class Invariants implements EnsembleWatcher {
       this.leaders.set(raft.term, node.id);
       this.#checkAppendOnly(node);
     }
-    if (!node.hasForgotten && raft.term < (this.#promised.get(node.id) ?? 0))
+    if (!node.hasForgotten && raft.term < (this.#promised.get(node.directory) ?? 0))
       violate("S7", `member ${node.id} forgot a term it had promised something in`);
     const { log } = raft;
     if (
@@ -121,10 +127,10 @@ export class Invariants implements EnsembleWatcher {
     this.#compareSometimes(node);
   }
 
-  #checkMark({ id, member, hasForgotten }: SimulatedMember): void {
+  #checkMark({ id, directory, member, hasForgotten }: SimulatedMember): void {
     const { lastIndex, durablyCommitted } = member!.order;
-    const mark = Math.max(this.#marks.get(id) ?? 0, durablyCommitted);
-    this.#marks.set(id, mark);
+    const mark = Math.max(this.#marks.get(directory) ?? 0, durablyCommitted);
+    this.#marks.set(directory, mark);
     if (lastIndex < mark && !hasForgotten)
       violate(
         "S25",
@@ -172,7 +178,7 @@ export class Invariants implements EnsembleWatcher {
     if (sent.kind !== "raft") return;
     const { kind, term, to, isRejected, index } = sent.message;
     if (kind === "vote-reply" && !isRejected) {
-      const key = `${from.id} ${term}`;
+      const key = `${from.directory} ${term}`;
       const known = this.#votes.get(key);
       if (known !== undefined && known !== to)
         violate("S1", `member ${from.id} voted twice in term ${term}`);
@@ -243,8 +249,11 @@ export class Invariants implements EnsembleWatcher {
     this.#ends.set(term, { index: log.lastIndex, term: log.term(log.lastIndex)! });
   }
 
-  #promise({ id }: SimulatedMember, term: number): void {
-    this.#promised.set(id, Math.max(this.#promised.get(id) ?? 0, term));
+  #promise({ id, directory }: SimulatedMember, term: number): void {
+    const isFirst = directory === `directory-${id}`;
+    if (!isFirst && (this.#removed.get(id) ?? 0) <= this.#begun.get(directory)!)
+      violate("S26", `member ${id} takes part with a new directory, and was not removed before`);
+    this.#promised.set(directory, Math.max(this.#promised.get(directory) ?? 0, term));
   }
 
   #checkNewLeader(node: SimulatedMember): void {
@@ -286,6 +295,8 @@ export class Invariants implements EnsembleWatcher {
       violate("S3", `entry ${entry.index} is committed after ${this.committed.length + 1}`);
     this.committed.push(entry);
     if (entry.change !== null) this.#change = { index: entry.index, commit };
+    for (const { kind, member } of entry.change?.changes ?? [])
+      if (kind === "remove") this.#removed.set(String(member), this.committed.length);
     const { payload, time } = orderedEntry(entry);
     const excess = this.#stateTime.excess({ time, term: entry.term }, this.#world.now);
     if (excess > 0)
@@ -377,7 +388,7 @@ export class Invariants implements EnsembleWatcher {
   }
 
   #durable(node: SimulatedMember): Pick<ReturnType<typeof recover>, "snapshot" | "entries"> {
-    return recover(node.disk.durableCopy(), `directory-${node.id}`, () => {});
+    return recover(node.disk.durableCopy(), node.directory, () => {});
   }
 
   #sniff({ number }: ClientConnection): Sniffed {

@@ -1,0 +1,184 @@
+/**
+ * A member loses its disk, and starts again with an empty directory and `rejoin`. With five
+ * members, sometimes two do.
+ *
+ * The loss comes during the ordinary faults. Those leave no ten quiet seconds, so other faults
+ * follow them, aimed at each step of the replacement: the coordinator crashes or is cut off, the
+ * new member crashes, or the old directory returns for a while.
+ */
+import { payloadText } from "@copse/raft";
+import type {
+  FaultDisk,
+  Prng,
+  SimulatedEnsemble,
+  SimulatedMember,
+  World,
+} from "@copse/testing/simulation";
+import { type Invariants, violate } from "./checkers/invariants.ts";
+import type { Nemesis } from "./nemesis.ts";
+
+const lookMs = 4;
+/** Longer than a replacement waits, so that an older build has to prevent it. */
+const mixedMs = 12_000;
+const aimedMs = 35_000;
+const replacedMsMax = 120_000;
+
+interface Directory {
+  readonly id: string;
+  readonly files: FaultDisk;
+}
+
+export class LostDisks {
+  readonly #world: World;
+  readonly #ensemble: SimulatedEnsemble;
+  readonly #invariants: Invariants;
+  readonly #nemesis: Nemesis;
+  readonly #random: Prng;
+  /** For each member that has lost its disk, the directory that it is not running with. */
+  readonly #spare: Map<SimulatedMember, Directory> = new Map();
+  readonly #returned: Set<SimulatedMember> = new Set();
+  #stage = "";
+
+  constructor(
+    world: World,
+    ensemble: SimulatedEnsemble,
+    invariants: Invariants,
+    nemesis: Nemesis,
+    random: Prng,
+  ) {
+    this.#world = world;
+    this.#ensemble = ensemble;
+    this.#invariants = invariants;
+    this.#nemesis = nemesis;
+    this.#random = random;
+    for (const node of ensemble.nodes) node.rejoins = true;
+    for (let left = ensemble.nodes.length >= 5 && random.chance(0.4) ? 2 : 1; left > 0; left--)
+      world.after(random.between(4_000, 16_000), () => this.#lose());
+  }
+
+  /** Call it after the ordinary faults. It ends when all members vote again. */
+  async replace(): Promise<void> {
+    const world = this.#world;
+    const { nodes } = this.#ensemble;
+    this.#nemesis.stop();
+    this.#ensemble.isRough = true;
+    await world.run(world.now + replacedMsMax, () => this.#spare.size > 0);
+    if (this.#nemesis.hasOlderMembers) await world.run(world.now + mixedMs);
+    this.#nemesis.finishUpgrade();
+    const aimedUntil = world.now + aimedMs;
+    const look = (): void => {
+      if (world.now >= aimedUntil || this.#isWhole) return;
+      this.#strikeAtNewStage();
+      world.after(lookMs, look);
+    };
+    look();
+    if (this.#random.chance(0.3))
+      world.after(this.#random.between(0, 11_000), () => this.#bringBack(this.#victim()));
+    await world.run(world.now + replacedMsMax, () => this.#isWhole);
+    if (!this.#isWhole)
+      violate("L4", `not replaced: ${nodes.map(({ member }) => member?.waitsFor).join("; ")}`);
+    for (const node of this.#spare.keys()) node.isRotten = false;
+    this.#bringBack(this.#victim());
+    await world.run(world.now + replacedMsMax, () => this.#isWhole);
+  }
+
+  get #isWhole(): boolean {
+    const { members } = this.#invariants.reference.ensemble;
+    return (
+      this.#returned.size === 0 &&
+      this.#ensemble.nodes.every(({ id, directory }) =>
+        members.some((row) => row.id === id && row.directory === directory && row.isVoting),
+      )
+    );
+  }
+
+  #victim(): SimulatedMember {
+    return this.#random.pick([...this.#spare.keys()]);
+  }
+
+  #lose(): void {
+    const { nodes } = this.#ensemble;
+    // Until a member knows the directories of the others, it can't tell that one is new.
+    const isKnown = nodes.every(({ member }) => {
+      const rows = member?.tree.ensemble.members ?? [];
+      return rows.length > 0 && rows.every(({ directory }) => directory !== null);
+    });
+    if (!isKnown && this.#spare.size === 0) return void this.#world.after(200, () => this.#lose());
+    const node = this.#random.pick(nodes.filter((one) => !this.#spare.has(one)));
+    this.#nemesis.note("lost disk");
+    this.#nemesis.upgradeForGood(node);
+    this.#ensemble.crash(node);
+    this.#spare.set(node, { id: node.directory, files: node.disk.durableCopy() });
+    node.disk.wipe();
+    node.directory = `${node.directory}-new`;
+    // What it had stored counts as stored.
+    node.isRotten = true;
+    this.#restartSoon(node);
+  }
+
+  #strikeAtNewStage(): void {
+    const leader = this.#ensemble.nodes.find(({ member }) => member?.order.coordinates === true);
+    if (leader === undefined) return;
+    const { order, tree } = leader.member!;
+    const { log } = order.raft;
+    const pending = log.slice(Math.max(log.firstIndex, log.committed + 1));
+    const proposed = pending.filter(
+      ({ change, payload }) =>
+        change !== null || /"successor"|"isCatchingUp"/.test(payloadText(payload)),
+    );
+    const stage = JSON.stringify([tree.ensemble.version, order.members, proposed.length]);
+    const isNew = this.#stage !== "" && stage !== this.#stage;
+    this.#stage = stage;
+    if (!isNew || this.#random.chance(0.7)) return;
+    this.#random.pick([
+      () => this.#crash(leader, "crash of a replacing coordinator"),
+      () => this.#crash(leader, "crash of a replacing coordinator"),
+      () => this.#cutOff(leader),
+      () => this.#crash(this.#victim(), "crash of a rejoining member"),
+      () => this.#bringBack(this.#victim()),
+      () => this.#bringBack(this.#victim()),
+    ])();
+  }
+
+  #crash(node: SimulatedMember, fault: string): void {
+    this.#nemesis.note(fault);
+    this.#ensemble.crash(node);
+    this.#restartSoon(node);
+  }
+
+  #cutOff({ id }: SimulatedMember): void {
+    this.#nemesis.note("cut of a replacing coordinator");
+    for (const other of this.#ensemble.nodes) {
+      this.#ensemble.cut(id, other.id, true);
+      this.#ensemble.cut(other.id, id, true);
+    }
+    this.#world.after(this.#random.between(200, 3_000), () => this.#ensemble.heal());
+  }
+
+  #bringBack(node: SimulatedMember): void {
+    if (this.#returned.has(node)) return;
+    this.#nemesis.note("return of an old directory");
+    const { isRotten } = node;
+    node.isRotten = true;
+    this.#returned.add(node);
+    this.#swap(node);
+    this.#world.after(this.#random.between(200, 3_000), () => {
+      this.#swap(node);
+      this.#returned.delete(node);
+      node.isRotten = isRotten;
+    });
+  }
+
+  #swap(node: SimulatedMember): void {
+    const { id, files } = this.#spare.get(node)!;
+    this.#ensemble.crash(node);
+    this.#spare.set(node, { id: node.directory, files: node.disk.durableCopy() });
+    node.disk.restore(files);
+    node.directory = id;
+    this.#ensemble.start(node);
+  }
+
+  #restartSoon(node: SimulatedMember): void {
+    this.#world.after(this.#random.between(20, 2_000), () => this.#ensemble.start(node));
+  }
+}
