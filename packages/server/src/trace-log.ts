@@ -31,7 +31,7 @@ const lines: Readonly<Record<EventKind, readonly [LogLevel, string]>> = {
     "warn",
     "a member that started without its data was replaced: unless you caused that, check its disk",
   ],
-  rejoining: ["info", "this member is not a full member again yet"],
+  rejoining: ["info", "this member has started without data, and is not ready yet"],
   "session-opened": ["debug", "a session was opened"],
   "session-expired": ["debug", "a session has expired"],
   "session-closed": ["debug", "a session was closed"],

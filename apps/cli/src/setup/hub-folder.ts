@@ -48,7 +48,8 @@ export function placeOf(plan: HubPlan, member: PlannedMember): GivenSettings {
     // The proxy of `init` replaces the header, so its one address is always the client's.
     ...((front === "nginx" || front === "caddy" || prefixOf(url) !== "") && { proxyHops: 1 }),
     ...(front === "certificate" && { tlsCert: certificate!.cert, tlsKey: certificate!.key }),
-    ...(peer && { peers, peerListen: peer.listen, rejoin: true }),
+    ...(peer && { peers, peerListen: peer.listen }),
+    ...(members.length > 1 && { rejoin: true }),
   };
 }
 

@@ -104,7 +104,7 @@ function dataLossOf(id: string, why: string, members: ShownMembers): Problem {
   } as const;
   if (spareOf(members) >= 0) {
     const remedy =
-      "The other members have the tree. Stop it, remove it, and add it again with an empty data directory.";
+      "The other members have the tree. Stop it, and start it with an empty data directory and --rejoin.";
     return { ...about, remedy };
   }
   const remedy =

@@ -68,7 +68,7 @@ export class Rejoining {
     return this.isAsking && this.#state.clock.now() - this.#startedAt < heardMsMax;
   }
 
-  /** Why it is not a full member again yet, or null. */
+  /** Why it is not ready yet, or null. */
   get waitsFor(): string | null {
     const { member, tree } = this.#state;
     if (tree.ensemble.members.some(({ id, isCatchingUp }) => id === member && isCatchingUp))
@@ -77,6 +77,6 @@ export class Rejoining {
     // Always the same member's answer, so that the log has a line only for a real change.
     const answers = [...this.#heard].sort(([one], [other]) => Number(one) - Number(other));
     const why = answers.find(([, heard]) => heard.why !== null)?.[1].why;
-    return `has no data: to rejoin, it waits for ${why ?? "an answer of the other members"}`;
+    return `has no data, and waits for ${why ?? "an answer of the other members"}`;
   }
 }

@@ -111,12 +111,12 @@ export class Replacements {
     if (row.directory === null || row.directory === directory) return "its data";
     const older = members.find((one) => this.#isOlder(one));
     if (older !== undefined) return `member ${older.id} to be upgraded, without \`holdFormat\``;
-    if (!this.#isAbsent(row))
-      return `${absentMs / 1_000} s in which no member has a link with its former data directory`;
     const voters = members.filter(({ isVoting }) => isVoting);
     const running = voters.filter(({ id }) => this.#isRunning(id));
     if (coordinator.member === null || running.length * 2 <= voters.length)
       return "a quorum of the other members";
+    if (!this.#isAbsent(row))
+      return `${absentMs / 1_000} s in which no member has a link with its former data directory`;
     const other = members.find(
       (one) => one.successor !== undefined || (one.isCatchingUp === true && !this.#isAbsent(one)),
     );

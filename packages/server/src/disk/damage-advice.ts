@@ -10,7 +10,7 @@ import { DamagedLogError, LostEntriesError, NeedlessSegmentError } from "@copse/
 
 /** A peer shows only the first 500 characters of a refusal, which ends with this text. */
 export function replacementSteps(member: string): string {
-  return `stop member ${member}, move its data directory away, and start it with --rejoin`;
+  return `stop member ${member}, move its data directory away, and start it with --rejoin. If a member is too old for that setting, run copse member remove ${member}, then copse member add ${member} --peer HOST:PORT, which prints how to start it`;
 }
 
 export const forkSteps =

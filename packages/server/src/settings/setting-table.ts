@@ -259,7 +259,7 @@ export const settingTable = {
     kind: "number",
     value: "<n>",
     words:
-      "keep the whole hub from storing a newer format than this, so that you can still downgrade: 22 for release 0.13; the guide's Upgrading lists the others",
+      "keep the whole hub from storing a newer format than this, so that you can still downgrade: 22 for releases 0.13 and 0.14; the guide's Upgrading lists the others",
     defaultWords: "the newest format that all members read",
     field: "heldFormat",
     isOf: "member",
