@@ -56,6 +56,7 @@ describe("three members", () => {
     for (let at = 0; at < 100; at++) await client.set(`/n${at}`, "y".repeat(300));
     await ensemble.restart(wiped);
     const [, why = ""] = await wiped.process.printed(/"why":"([^"]*an empty data directory[^"]*)"/);
+    expect(why).toContain("start it with --rejoin");
     expect(why).toContain(`copse member remove ${wiped.id}, then copse member add ${wiped.id}`);
     expect(await metric(wiped.port, "copse_znodes")).toBe(3);
     const urls = ensemble.urls.join(",");

@@ -47,6 +47,30 @@ it("a member follows a leader that got a new data directory meanwhile", async ()
     expect(away.member!.refusal(facts)?.kind).toBe("other-directory");
 });
 
+it("a member that is added again gets no snapshot from before its removal", async () => {
+  const hub = await new TimedHub().start();
+  const { leader, ensemble } = hub;
+  const [replaced] = hub.followers;
+  const copse = await hub.connect(leader);
+  const reconfig = async (change: Parameters<typeof copse.reconfig>[0]): Promise<number> => {
+    await hub.until(copse.reconfig(change));
+    await hub.advance(1_000);
+    return leader.member!.tree.index;
+  };
+  const observer = { id: replaced.id, peer: `host:${replaced.id}`, role: "observer" } as const;
+  // The removal of an observer changes no voters, so it causes no snapshot by itself.
+  await reconfig({ add: [observer] });
+  ensemble.crash(replaced);
+  const removedAt = await reconfig({ remove: [replaced.id] });
+  await reconfig({ add: [observer] });
+  replaced.disk.wipe();
+  replaced.directory = "another";
+  ensemble.start(replaced);
+  await hub.advance(2_000);
+  const [installed] = hub.traced("snapshot-installed");
+  expect(installed).toMatchObject({ index: expect.toSatisfy((index) => index > removedAt) });
+});
+
 it.each([false, true])("an edge serves after its feeder fails (as candidate: %s)", async (runs) => {
   const hub = await new TimedHub().start();
   const { leader, ensemble } = hub;

@@ -1,4 +1,4 @@
-/** Eight fixed seeds, which cover all special situations. `seeds.timed.test.ts` runs more. */
+/** Nine fixed seeds, which cover all special situations. `seeds.timed.test.ts` runs more. */
 import { rmSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { bundle } from "../support/bundle.js";
@@ -15,7 +15,7 @@ afterAll(() => {
   rmSync(file);
 });
 
-it.each([16, 17, 18, 19, 20, 21, 22, 23])(
+it.each([16, 17, 18, 19, 20, 21, 22, 23, 27])(
   "pnpm simulate --seed %i keeps every invariant",
   async (seed) => {
     expect(await simulator.run("runSeed", seed)).toBeNull();

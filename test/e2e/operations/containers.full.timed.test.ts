@@ -53,7 +53,12 @@ describe.runIf(isHere)("in namespaces", () => {
 
   it("the guide restores the pods, and adds two", () => play("restoreAndGrow"));
 
-  it("the guide moves a member to a new volume", () => play("move"));
+  it("locks and writes survive a new volume for each pod in turn", async () => {
+    const { lost, pauseMs, readyMs } = await play("move");
+    expect(lost).toBe(0);
+    expect(pauseMs).toBeLessThan(3_000);
+    expect(Math.max(...(readyMs as number[]))).toBeLessThan(20_000);
+  });
 
   it("locks survive a lost node that stays in the Service", async () => {
     const { lost, lostAt10s, lostBehind, blocked } = await play("lostNode");

@@ -200,6 +200,8 @@ it("the first member of a grown hub never serves alone", { timeout: 120_000 }, a
     );
   const added = [await add("2"), await add("3")];
   expect(added.map(({ err }) => err.includes("add a third"))).toEqual([true, false]);
+  expect(settingsIn(/--config (\S+)/.exec(added[0]!.out)![1]!).rejoin).toBe(true);
+  expect(settingsIn(config).rejoin).toBeUndefined();
   await until(async () => (first.out + first.err).includes("would found a second hub"));
   const { peers } = settingsIn(config);
   expect(peers).toMatch(/^1=.*,2=.*,3=/);

@@ -27,4 +27,22 @@ export const damageMutations = [
     violates: /^S25:/,
     patches: [{ file: `${consensus}/log-evidence.ts`, from: "&& this.#staysOnlyVoter;", to: ";" }],
   },
+  {
+    name: "K4",
+    what: "an empty directory is linked before consensus has removed its member",
+    violates: /^S26:/,
+    among: [27, 32],
+    patches: [
+      {
+        file: "packages/replica/src/ensemble/replacements.ts",
+        from: 'role: "leaving", successor: { directory: facts.directory, role: row.role } }',
+        to: "directory: facts.directory, acknowledged: 0 }",
+      },
+      {
+        file: "packages/replica/src/ensemble/roster.ts",
+        from: "refusalOfCopy(members, facts, consensus.acknowledged(Number(member)))",
+        to: "null",
+      },
+    ],
+  },
 ];

@@ -149,21 +149,13 @@ const scenes: Record<string, () => Promise<unknown>> = {
 
   async move() {
     const set = await new PodSet(root).start();
-    const [first, , moved] = set.pods as [Container, Container, Container];
-    const [remove, add] = podCommandsIn("Move a member");
-    await first.run("copse create /kept 1");
-    await first.run(remove!);
-    await moved.signal("SIGTERM");
-    moved.unplug();
-    sh("rm -r volumes/copse-2");
-    const ready = set.add(2);
-    await set.pods[2]!.process.printed(/copse serves/);
-    await first.run(add!);
-    await ready;
-    assert.equal(await set.pods[2]!.run("copse get /kept"), "1");
-    // The other two are a majority only if the moved member votes.
-    await first.signal("SIGTERM");
-    await set.pods[2]!.run("copse set /kept 2 --timeout 60s");
+    const lost = await holders(asSuper);
+    const readyMs: number[] = [];
+    const pauseMs = await longestPauseMs(async () => {
+      for (const at of [2, 1, 0]) readyMs.push(await set.replace(at));
+    });
+    await set.pods[0]!.run("copse hash");
+    return { lost: lost(), pauseMs, readyMs };
   },
 
   async manifest() {

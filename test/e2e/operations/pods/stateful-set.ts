@@ -6,7 +6,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { IStatefulSet } from "kubernetes-models/apps/v1/StatefulSet";
 import { parseAllDocuments } from "yaml";
 import { Container } from "./container.ts";
-import { names, setService } from "./network.ts";
+import { names, setService, sh } from "./network.ts";
 
 /** How long the Service keeps a pod that is terminating, and DNS a pod's old address. */
 const serviceLagMs = 1_000;
@@ -54,6 +54,22 @@ export class PodSet {
       this.#serve();
       if (heedsMinReady && at > 0) await sleep((this.#set.spec!.minReadySeconds ?? 0) * 1_000);
     }
+  }
+
+  /**
+   * As a deletion of the pod and its volume. Returns the milliseconds from the new pod's start until
+   * it is ready.
+   */
+  async replace(at: number): Promise<number> {
+    const pod = this.pods[at]!;
+    this.#serve(pod);
+    assert.equal(await pod.signal("SIGTERM"), 0);
+    pod.unplug();
+    sh(`rm -r volumes/${this.#set.metadata!.name}-${at}`);
+    const from = performance.now();
+    await this.#run(at, 0);
+    this.#serve();
+    return Math.round(performance.now() - from);
   }
 
   /** Later pods get this argument too. */
