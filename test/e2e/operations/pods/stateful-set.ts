@@ -56,10 +56,7 @@ export class PodSet {
     }
   }
 
-  /**
-   * As a deletion of the pod and its volume. Returns the milliseconds from the new pod's start until
-   * it is ready.
-   */
+  /** Deletes the pod and its volume. Returns the milliseconds until the new pod is ready. */
   async replace(at: number): Promise<number> {
     const pod = this.pods[at]!;
     this.#serve(pod);
