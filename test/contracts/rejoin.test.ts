@@ -115,7 +115,11 @@ describe("[O25] an empty member with rejoin", () => {
   it("waits for the replacement of another member", async () => {
     const hub = await startHub({ members: 5 });
     const lost = hub.followers.slice(0, 2);
-    for (const node of lost) loseDisk(hub, node);
+    for (const node of lost) {
+      loseDisk(hub, node);
+      // It can't catch up at once.
+      node.disk.hang(13_000);
+    }
     const voting = (): number => lost.filter((node) => rowOf(hub, node)!.isVoting).length;
     let fewest = 2;
     await reach(hub, () => {

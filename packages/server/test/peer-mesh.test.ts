@@ -54,7 +54,7 @@ it("a member dials again if the other one never answers the TLS handshake", asyn
 });
 
 /** `failed` resolves when a dial has ended without a link. */
-function meshOf(member: string, refusal: PeerRefusal | null = null) {
+function meshOf(member: string, refusal: PeerRefusal | null = null, isReplaced = () => false) {
   const log = new EventEmitter();
   const logger = pino({}, { write: (line) => void log.emit(JSON.parse(line).msg) });
   const secrets = { secret: "s".repeat(32), otherSecret: null, isImplicit: false };
@@ -64,6 +64,7 @@ function meshOf(member: string, refusal: PeerRefusal | null = null) {
     facts: { ...place, isFounded: true, version: 1, founders: ["1", "2"], time: 0 },
     isOlder: () => false,
     refusal: () => refusal,
+    isReplaced,
     submit: () => {},
   });
   onTestFinished(() => mesh.stop());
@@ -93,6 +94,24 @@ it.each<[PeerRefusal, string[]]>([
   await failed;
   expect(mesh.faults.map(({ subject }) => subject)).toEqual(subjects);
 });
+
+it.each(["during the handshake", "later"])(
+  "[O26] a link ends if another directory gets its peer's id %s",
+  async (when) => {
+    let isReplaced = when !== "later";
+    const port = await meshOf("1").mesh.listen("127.0.0.1:0");
+    const { mesh, failed } = meshOf("2", null, () => isReplaced);
+    const peers = [{ id: "1", addresses: [`127.0.0.1:${port}`] }];
+    mesh.connect(peers, "");
+    if (!isReplaced) {
+      await expect.poll(() => mesh.isUp("1")).toBe(true);
+      isReplaced = true;
+      mesh.connect(peers, "");
+    }
+    await failed;
+    expect(mesh.isUp("1")).toBe(false);
+  },
+);
 
 it("a secret that can't be made is a fault of a running member, and not its end", async () => {
   const secrets = (): never => {
