@@ -115,11 +115,12 @@ describe("[O25] an empty member with rejoin", () => {
   it("waits for the replacement of another member", async () => {
     const hub = await startHub({ members: 5 });
     const lost = hub.followers.slice(0, 2);
-    for (const node of lost) {
-      loseDisk(hub, node);
-      // It can't catch up at once.
-      node.disk.hang(13_000);
-    }
+    for (const node of lost) loseDisk(hub, node);
+    // Each has its snapshot for a while before it votes.
+    hub.ensemble.linkDelayMs = (from, _, sent) => {
+      const isAck = sent.kind === "raft" && sent.message.kind === "append-reply";
+      return isAck && lost.some(({ id }) => id === from) ? 2_000 : 0;
+    };
     const voting = (): number => lost.filter((node) => rowOf(hub, node)!.isVoting).length;
     let fewest = 2;
     await reach(hub, () => {
