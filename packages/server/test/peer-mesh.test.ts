@@ -56,7 +56,7 @@ it("a member dials again if the other one never answers the TLS handshake", asyn
 /** `failed` resolves when a dial has ended without a link. */
 function meshOf(member: string, refusal: PeerRefusal | null = null, isReplaced = () => false) {
   const log = new EventEmitter();
-  const logger = pino({}, { write: (line) => void log.emit(JSON.parse(line).msg) });
+  const logger = pino({}, { write: (line) => void log.emit(JSON.parse(line).msg, line) });
   const secrets = { secret: "s".repeat(32), otherSecret: null, isImplicit: false };
   const mesh = new PeerMesh({ member, secrets: () => secrets, tls: null, logger });
   const place = { member, url: "", peer: "", directory: member, cluster: "c" };
@@ -108,7 +108,7 @@ it.each(["during the handshake", "later"])(
       isReplaced = true;
       mesh.connect(peers, "");
     }
-    await failed;
+    expect((await failed)[0]).toContain("another data directory has its id");
     expect(mesh.isUp("1")).toBe(false);
   },
 );

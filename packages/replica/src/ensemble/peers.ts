@@ -72,7 +72,10 @@ export class Peers {
 
   down(member: string): void {
     const { clock, tree } = this.#state;
-    if (this.#linked.delete(member)) this.#lostAt.set(member, clock.now());
+    const directory = this.#linked.get(member)?.facts.directory;
+    const known = tree.ensemble.members.find(({ id }) => id === member)?.directory ?? directory;
+    // Two empty members link with each other, which says nothing about their former directories.
+    if (this.#linked.delete(member) && directory === known) this.#lostAt.set(member, clock.now());
     for (const id of this.#lostAt.keys())
       if (!tree.ensemble.members.some((one) => one.id === id)) this.#lostAt.delete(id);
   }
