@@ -75,6 +75,8 @@ export interface Entry {
   readonly change: MembershipChange | null;
 }
 
+export type EntryId = Pick<Entry, "index" | "term">;
+
 export type Proposal = Pick<Entry, "kind" | "payload" | "change">;
 
 export interface HardState {

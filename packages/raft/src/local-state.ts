@@ -4,20 +4,23 @@
  *
  * Invariants:
  * - The term never falls, and only a new term clears the vote (R1, R5).
+ * - Entries and snapshots enter the log through `put` and `install`, so the host stores each one.
  * - A message that promises something about the disk leaves through `sendAfterStore` (R5).
  */
+import { Backlog } from "./backlog.ts";
 import { Electorate } from "./electorate.ts";
-import { type HardState, type MemberId, nobody, type SnapshotHead } from "./entry.ts";
+import { type Entry, type HardState, type MemberId, nobody, type SnapshotHead } from "./entry.ts";
 import { broken } from "./invariant.ts";
+import { Log } from "./log.ts";
 import { type Message, type MessageKind, message } from "./message.ts";
 import type { RaftOptions, RaftStart } from "./options.ts";
-import { RaftLog } from "./raft-log.ts";
 import type { ReadState } from "./ready.ts";
 
 export class LocalState {
   readonly id: MemberId;
   readonly options: RaftOptions;
-  readonly log: RaftLog;
+  readonly log: Log;
+  readonly backlog: Backlog;
   term: number;
   vote: MemberId;
   /** Follows the changes that are applied, not those that are only in the log. */
@@ -29,8 +32,9 @@ export class LocalState {
   constructor(options: RaftOptions, { hardState, base, configuration, entries }: RaftStart) {
     this.id = options.id;
     this.options = options;
-    this.log = new RaftLog(base, entries, options.applyBytesMax);
-    this.log.commitTo(hardState.commit);
+    this.log = new Log(base, entries);
+    this.log.commit(hardState.commit);
+    this.backlog = new Backlog(this.log, options.applyBytesMax);
     this.term = hardState.term;
     this.vote = hardState.vote;
     this.electorate = new Electorate(configuration);
@@ -50,8 +54,13 @@ export class LocalState {
     this.term = term;
   }
 
+  put(entry: Entry): void {
+    if (this.log.put(entry)) this.backlog.addEntry(entry.index);
+  }
+
   install(snapshot: SnapshotHead): void {
-    this.log.restore(snapshot);
+    this.log.restartAfter(snapshot);
+    this.backlog.addSnapshot(snapshot);
     this.electorate = new Electorate(snapshot.configuration);
   }
 

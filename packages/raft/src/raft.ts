@@ -35,7 +35,7 @@ import {
   transferContext,
 } from "./message.ts";
 import type { RaftOptions, RaftStart } from "./options.ts";
-import type { RaftLog } from "./raft-log.ts";
+import { RaftLog } from "./raft-log.ts";
 import type { Ready, RoleName } from "./ready.ts";
 import { Readys } from "./readys.ts";
 import { CandidateRole } from "./roles/candidate.ts";
@@ -46,6 +46,7 @@ import type { CurrentRole } from "./roles/role.ts";
 
 export class Raft {
   readonly #local: LocalState;
+  readonly #log: RaftLog;
   readonly #readys: Readys;
   #role: CurrentRole;
   #view: { role: CurrentRole; electorate: Electorate; members: Members } | null = null;
@@ -54,6 +55,7 @@ export class Raft {
 
   constructor(options: RaftOptions, start: RaftStart) {
     this.#local = new LocalState(options, start);
+    this.#log = new RaftLog(this.#local);
     this.#role = new FollowerRole(this.#local);
     this.#readys = new Readys(this.#local, this.#role);
   }
@@ -85,7 +87,7 @@ export class Raft {
   }
 
   get log(): RaftLog {
-    return this.#local.log;
+    return this.#log;
   }
 
   get hardState(): HardState {
@@ -120,7 +122,7 @@ export class Raft {
    * log.
    */
   found(snapshot: SnapshotHead): void {
-    if (this.log.lastIndex > 0) return;
+    if (this.#local.log.lastIndex > 0) return;
     this.#isQuiet = false;
     if (snapshot.term > this.term) this.#follow(snapshot.term);
     this.#local.install(snapshot);
@@ -313,7 +315,7 @@ export class Raft {
   applied({ committed }: Ready): void {
     if (committed.length === 0) return;
     this.#isQuiet = false;
-    this.log.appliedTo(committed.at(-1)!.index, sizeOfAll(committed));
+    this.#local.backlog.finishEntries(committed.at(-1)!.index, sizeOfAll(committed));
     this.#leader?.applied(committed);
     this.#concludeElection();
   }

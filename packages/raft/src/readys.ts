@@ -36,13 +36,13 @@ export class Readys {
 
   /** A new term comes with a new role, and a vote or a follower's entries come with a reply. */
   hasWork(role: CurrentRole): boolean {
-    const { log, messages, messagesAfterStore, reads } = this.#local;
+    const { log, backlog, messages, messagesAfterStore, reads } = this.#local;
     return (
       messages.length > 0 ||
       messagesAfterStore.length > 0 ||
       reads.length > 0 ||
-      log.hasEntriesToStore ||
-      log.hasEntriesToApply ||
+      backlog.hasEntriesToStore ||
+      backlog.hasEntriesToApply ||
       // A snapshot raises the commit too.
       log.committed !== this.#hardState.commit ||
       role !== this.#role ||
@@ -52,8 +52,12 @@ export class Readys {
 
   take(role: CurrentRole): Ready {
     const local = this.#local;
-    const { log, hardState, messages, messagesAfterStore, reads } = local;
-    const { entriesToStore: entries, snapshotToStore: snapshot, entriesToApply: committed } = log;
+    const { backlog, hardState, messages, messagesAfterStore, reads } = local;
+    const {
+      entriesToStore: entries,
+      snapshotToStore: snapshot,
+      entriesToApply: committed,
+    } = backlog;
     const { name, lead, written } = role;
     const before = this.#hardState;
     const number = ++this.#number;
@@ -76,7 +80,7 @@ export class Readys {
     this.#lead = lead;
     this.#written = written;
     this.#hardState = hardState;
-    log.handOut(committed);
+    backlog.handOut(committed);
     local.messages = [];
     local.messagesAfterStore = [];
     local.reads = [];
@@ -86,7 +90,7 @@ export class Readys {
   persisted(number: number, current: CurrentRole): void {
     while (this.#awaited.length > 0 && this.#awaited[0]!.number <= number) {
       const { role, written, snapshot } = this.#awaited.shift()!;
-      if (snapshot !== null) this.#local.log.storedSnapshot(snapshot.index);
+      if (snapshot !== null) this.#local.backlog.finishSnapshot(snapshot.index);
       if (role === current) current.synced(written);
     }
   }

@@ -62,8 +62,8 @@ export const mutations = [
     patches: [
       {
         file: `${raft}/roles/leader.ts`,
-        from: "log.commitMatching(term, electorate",
-        to: "log.commitTo(electorate",
+        from: "log.commitIfPresent({ index: electorate.reached(this.#matchOf), term })",
+        to: "log.commit(electorate.reached(this.#matchOf))",
       },
     ],
   },
@@ -74,7 +74,7 @@ export const mutations = [
     patches: [
       {
         file: `${raft}/roles/follower.ts`,
-        from: "if (!log.matches(logTerm, index))",
+        from: "if (!log.has(before))",
         to: "if (index > log.lastIndex)",
       },
     ],
@@ -85,8 +85,8 @@ export const mutations = [
     violates: /^S[345]:|but this log ends at/,
     patches: [
       {
-        file: `${raft}/raft-log.ts`,
-        from: "if (this.matches(term, index)) continue;",
+        file: `${raft}/log.ts`,
+        from: "if (this.has(entry)) return false;",
         to: "",
       },
     ],
@@ -99,7 +99,7 @@ export const mutations = [
     patches: [
       {
         file: `${raft}/roles/election.ts`,
-        from: "|| !local.log.isUpToDate(logTerm, index)",
+        from: "|| !isNewEnough",
         to: "",
       },
     ],
@@ -123,19 +123,19 @@ export const mutations = [
     violates: /^S3:/,
     patches: [
       {
-        file: `${raft}/raft-log.ts`,
-        from: "this.applying === this.committed ||",
-        to: "this.applying >= this.lastIndex ||",
+        file: `${raft}/backlog.ts`,
+        from: "next > this.#log.committed",
+        to: "next > this.#log.lastIndex",
       },
       {
-        file: `${raft}/raft-log.ts`,
-        from: "this.applying + 1, this.committed + 1,",
-        to: "this.applying + 1, this.lastIndex + 1,",
+        file: `${raft}/backlog.ts`,
+        from: "this.#applying + 1, this.#log.committed,",
+        to: "this.#applying + 1, this.#log.lastIndex,",
       },
       {
-        file: `${raft}/raft-log.ts`,
-        from: "if (index > this.committed) broken(",
-        to: "if (index > this.lastIndex) broken(",
+        file: `${raft}/backlog.ts`,
+        from: "if (lastIndex > this.#log.committed) broken(",
+        to: "if (lastIndex > this.#log.lastIndex) broken(",
       },
     ],
   },
@@ -209,14 +209,14 @@ export const mutations = [
     isRare: true,
     patches: [
       {
-        file: `${raft}/raft-log.ts`,
+        file: `${raft}/log.ts`,
         from: "this.#entries = [];",
-        to: "this.#entries = this.#entries.filter(({ index }) => index > snapshot.index);",
+        to: "this.#entries = this.#entries.filter(({ index }) => index > base.index);",
       },
       {
-        file: `${raft}/raft-log.ts`,
-        from: "this.#nextToStore = snapshot.index + 1;",
-        to: "this.#nextToStore = this.lastIndex + 1;",
+        file: `${raft}/backlog.ts`,
+        from: "this.#storeFrom = head.index + 1;",
+        to: "this.#storeFrom = this.#log.lastIndex + 1;",
       },
     ],
   },

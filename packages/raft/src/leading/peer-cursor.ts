@@ -83,7 +83,8 @@ export class PeerCursor implements Progress {
   rejected({ index, hint, logTerm }: Message): void {
     if (this.state === "snapshot") return;
     if (this.state === "probe" ? index !== this.next - 1 : index <= this.match) return;
-    const guess = logTerm === 0 ? hint : this.#local.log.findConflict(hint, logTerm).index;
+    const { log } = this.#local;
+    const guess = logTerm === 0 ? hint : log.lastWithin({ index: hint, term: logTerm }).index;
     this.#probeAfter(Math.min(guess, index - 1), true);
     this.#isCheckDue = true;
   }
@@ -118,7 +119,7 @@ export class PeerCursor implements Progress {
     if (mode.state === "snapshot") return;
     if (this.next < log.firstIndex) return this.#sendSnapshot();
     while (this.next <= log.lastIndex && !this.isPaused) {
-      const entries = log.slice(this.next, undefined, options.appendBytesMax);
+      const entries = log.read(this.next, log.lastIndex, options.appendBytesMax);
       this.#sendAppend(entries);
       if (mode.state === "probe") mode.hasCredit = false;
       else {
@@ -155,7 +156,7 @@ export class PeerCursor implements Progress {
     const { log } = this.#local;
     const index = this.next - 1;
     const commit = log.committed;
-    this.#local.send("append", this.id, { index, logTerm: log.term(index)!, entries, commit });
+    this.#local.send("append", this.id, { index, logTerm: log.termAt(index)!, entries, commit });
     this.#toldCommit = Math.max(this.#toldCommit, Math.min(commit, index + entries.length));
     this.#isCheckDue = false;
   }

@@ -33,7 +33,7 @@ export class CandidateRole {
       local.enterTerm(this.#term);
       local.vote = id;
     }
-    const request = { term: this.#term, index: log.lastIndex, logTerm: log.lastTerm, context };
+    const request = { term: this.#term, index: log.lastIndex, logTerm: log.last.term, context };
     for (const member of electorate.members)
       if (member !== id && electorate.isVoter(member)) local.send(this.#question, member, request);
   }
@@ -52,7 +52,7 @@ export class CandidateRole {
 
   receive({ kind, from, term, isRejected, commit, logTerm }: Message): StepResult {
     if (kind === `${this.#question}-reply`) {
-      if (isRejected) this.#local.log.commitMatching(logTerm, commit);
+      if (isRejected) this.#local.log.commitIfPresent({ index: commit, term: logTerm });
       // A late grant of a pre-vote may be for the term that has begun since.
       const isCurrent = isRejected || term === this.#term;
       if (isCurrent && !this.#answers.has(from)) this.#answers.set(from, !isRejected);

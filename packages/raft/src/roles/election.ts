@@ -5,7 +5,7 @@
  * as its own. Any two majorities share a voter, so a term has at most one leader (R1), and that
  * leader has every committed entry (R3).
  */
-import { type MemberId, nobody } from "../entry.ts";
+import { type EntryId, type MemberId, nobody } from "../entry.ts";
 import type { LocalState } from "../local-state.ts";
 import type { Message } from "../message.ts";
 import type { RaftOptions } from "../options.ts";
@@ -33,9 +33,14 @@ export class ElectionTimer {
  * change arrives with that commit. So a member that has applied all committed changes is at most
  * one electorate behind its log, and its majorities overlap with the newest (R7).
  */
-export function mayStand({ isVoter, log }: LocalState): boolean {
-  if (!isVoter || log.hasSnapshot) return false;
-  return log.slice(log.applied + 1, log.committed + 1).every(({ change }) => change === null);
+export function mayStand({ isVoter, log, backlog }: LocalState): boolean {
+  if (!isVoter || backlog.awaitsSnapshot) return false;
+  return log.read(backlog.applied + 1, log.committed).every(({ change }) => change === null);
+}
+
+/** Compares two logs by their last entries: the term decides, and then the length (paper, 5.4.1). */
+export function isAtLeastAsNew(one: EntryId, other: EntryId): boolean {
+  return (one.term - other.term || one.index - other.index) >= 0;
 }
 
 /**
@@ -46,7 +51,8 @@ export function answerCandidate(local: LocalState, lead: MemberId, request: Mess
   const { kind, from, term, logTerm, index } = request;
   // Only a pre-vote can be for a later term, in which this member has not voted yet.
   const isFree = term > local.term || (local.vote === nobody && lead === nobody);
-  if (!(isFree || local.vote === from) || !local.log.isUpToDate(logTerm, index)) {
+  const isNewEnough = isAtLeastAsNew({ index, term: logTerm }, local.log.last);
+  if (!(isFree || local.vote === from) || !isNewEnough) {
     refuseCandidate(local, request);
     return false;
   }
@@ -61,7 +67,7 @@ export function answerCandidate(local: LocalState, lead: MemberId, request: Mess
  */
 export function refuseCandidate(local: LocalState, request: Message): void {
   const { log } = local;
-  const news = local.isVoter ? {} : { commit: log.committed, logTerm: log.term(log.committed)! };
+  const news = local.isVoter ? {} : { commit: log.committed, logTerm: log.termAt(log.committed)! };
   local.sendAfterStore(replyKind(request), request.from, { isRejected: true, ...news });
 }
 

@@ -44,7 +44,7 @@ export class FollowerRole {
         local.sendAfterStore("append-reply", from, { index: local.log.committed });
         break;
       case "heartbeat":
-        local.log.commitTo(received.commit);
+        local.log.commit(received.commit);
         local.send("heartbeat-reply", from, { context });
         break;
       case "commit-offer":
@@ -76,13 +76,14 @@ export class FollowerRole {
     const { log } = this.#local;
     // That entry may be compacted, but the leader has all that is committed (R3).
     if (index < log.committed) return { index: log.committed };
-    if (!log.matches(logTerm, index)) {
-      const hint = log.findConflict(index, logTerm);
+    const before = { index, term: logTerm };
+    if (!log.has(before)) {
+      const hint = log.lastWithin(before);
       return { isRejected: true, index, hint: hint.index, logTerm: hint.term };
     }
     const end = index + entries.length;
-    log.append(entries);
-    log.commitTo(Math.min(commit, end));
+    for (const entry of entries) this.#local.put(entry);
+    log.commit(Math.min(commit, end));
     this.written = Math.max(this.written, end);
     return { index: end };
   }
@@ -94,13 +95,14 @@ export class FollowerRole {
   #catchUp(snapshot: SnapshotHead): void {
     const { id, log } = this.#local;
     if (!new Electorate(snapshot.configuration).has(id)) return;
-    log.commitMatching(snapshot.term, snapshot.index);
+    log.commitIfPresent(snapshot);
     if (snapshot.index > log.committed) this.#local.install(snapshot);
   }
 
   /** This disk completes the majority that the offer has counted (R13). */
   #commitOffered(): void {
-    this.#local.log.commitMatching(this.#local.term, Math.min(this.#offer, this.#synced));
+    const { log, term } = this.#local;
+    log.commitIfPresent({ index: Math.min(this.#offer, this.#synced), term });
   }
 
   /** Any leader may serve a proposal or a read, but a hand-over is meant for this term's leader. */

@@ -162,13 +162,13 @@ export class LeaderRole {
   #append({ kind, payload, change }: Proposal): void {
     const { log, term } = this.#local;
     const index = log.lastIndex + 1;
-    log.append([{ term, index, kind, payload, change }]);
+    this.#local.put({ term, index, kind, payload, change });
     this.#unappliedBytes += payload.length;
     if (change !== null) this.#changeIndex = index;
   }
 
   get #isChangePending(): boolean {
-    return this.#changeIndex > this.#local.log.applied;
+    return this.#changeIndex > this.#local.backlog.applied;
   }
 
   #accepts(change: MembershipChange): boolean {
@@ -206,7 +206,7 @@ export class LeaderRole {
    */
   #commit(): void {
     const { log, term, electorate } = this.#local;
-    log.commitMatching(term, electorate.reached(this.#matchOf));
+    log.commitIfPresent({ index: electorate.reached(this.#matchOf), term });
   }
 
   /** What `#commit` would commit if the peer had stored all that the leader has (R12), or 0. */
@@ -216,7 +216,7 @@ export class LeaderRole {
     if (state !== "replicate" || options.offersTo?.(id) !== true) return 0;
     // The copy of a learner adds nothing to the commit, so a learner gets no offer.
     const index = electorate.reached((voter) => this.#matchOf(voter === id ? this.lead : voter));
-    return index > log.committed && log.matches(term, index) ? index : 0;
+    return index > log.committed && log.has({ index, term }) ? index : 0;
   }
 
   /** Covers all that earlier leaders, this leader and its followers (R14) may have committed. */
