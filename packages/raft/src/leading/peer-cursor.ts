@@ -32,8 +32,12 @@ export class PeerCursor implements Progress {
   #mode: CursorMode = { state: "probe", hasCredit: true };
   /** How far the member can commit if all appends and offers arrive. Heartbeats repair a loss. */
   #toldCommit = 0;
-  /** True if the member is owed an append even without entries, whose answer shows what it has. */
-  #isCheckDue = false;
+  /** A probe must leave even if there are no entries to send with it. */
+  #isProbeDue = false;
+  /** An append must leave, even an empty one. Its answer shows whether earlier ones were lost. */
+  #isLossCheckDue = false;
+  /** The member has shown since the last append that it is alive, so it may get a snapshot. */
+  #hasAnswered = false;
 
   /** Guesses that the member lacks only the last entry. */
   constructor(local: LocalState, id: MemberId, isActive: boolean) {
@@ -86,14 +90,17 @@ export class PeerCursor implements Progress {
     const { log } = this.#local;
     const guess = logTerm === 0 ? hint : log.lastWithin({ index: hint, term: logTerm }).index;
     this.#probeAfter(Math.min(guess, index - 1), true);
-    this.#isCheckDue = true;
+    this.#isProbeDue = true;
+    this.#hasAnswered = true;
   }
 
   /** Appends have no timer. A member that is alive, but may lack entries, is asked again. */
   check(): void {
     const mode = this.#mode;
     if (mode.state === "probe") mode.hasCredit = true;
-    this.#isCheckDue = mode.state === "probe" || this.match < this.#local.log.lastIndex;
+    this.#isProbeDue = mode.state === "probe";
+    this.#isLossCheckDue = this.match < this.#local.log.lastIndex;
+    this.#hasAnswered = true;
   }
 
   /** The unanswered appends are probably lost, and so would more be. */
@@ -110,7 +117,13 @@ export class PeerCursor implements Progress {
     this.#mode = { state: "probe", hasCredit };
     this.next = Math.max(index, this.match) + 1;
     this.#toldCommit = 0;
-    this.#isCheckDue = false;
+    this.#awaitAnswer();
+  }
+
+  #awaitAnswer(): void {
+    this.#isProbeDue = false;
+    this.#isLossCheckDue = false;
+    this.#hasAnswered = false;
   }
 
   sendEntries(): void {
@@ -129,7 +142,7 @@ export class PeerCursor implements Progress {
         mode.unanswered.push({ lastIndex: this.next - 1, bytes });
       }
     }
-    if (this.#isCheckDue) this.#sendAppend(none);
+    if (this.#isProbeDue || this.#isLossCheckDue) this.#sendAppend(none);
   }
 
   /**
@@ -158,12 +171,12 @@ export class PeerCursor implements Progress {
     const commit = log.committed;
     this.#local.send("append", this.id, { index, logTerm: log.termAt(index)!, entries, commit });
     this.#toldCommit = Math.max(this.#toldCommit, Math.min(commit, index + entries.length));
-    this.#isCheckDue = false;
+    this.#awaitAnswer();
   }
 
   /** A snapshot is expensive, so it goes only to a member that has just answered (R8). */
   #sendSnapshot(): void {
-    if (!this.#isCheckDue || !this.isActive) return;
+    if (!this.#hasAnswered || !this.isActive) return;
     const snapshot = this.#local.options.snapshot();
     this.#mode = { state: "snapshot", index: snapshot.index };
     this.#local.send("snapshot", this.id, { snapshot });
