@@ -224,11 +224,14 @@ export class Raft {
   /**
    * Under R6, this member's campaigns don't spread its term. So it tells an older leader directly,
    * or it could never follow again, and an older pre-candidate, which could never get its vote.
+   * Nor does a former voter reach this term, but its news of a commit holds in any term (R7).
    */
   #answerOutdated(received: Message): void {
     const { checksQuorum, preVotes } = this.#local.options;
-    const { kind, from } = received;
+    const { kind, from, commit, logTerm } = received;
     if (kind === "pre-vote") refuseCandidate(this.#local, received);
+    else if (kind === "pre-vote-reply")
+      this.#local.log.commitIfPresent({ index: commit, term: logTerm });
     else if ((kind === "append" || kind === "heartbeat") && (checksQuorum || preVotes))
       this.#local.sendAfterStore("append-reply", from);
   }

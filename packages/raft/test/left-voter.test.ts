@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { type Entry, emptyConfiguration } from "../src/entry.ts";
 import { Raft, type RaftStart } from "../src/index.ts";
-import type { Message } from "../src/message.ts";
+import { type Message, message } from "../src/message.ts";
 import { options } from "./options.ts";
 
 const base = { index: 1, term: 1 };
@@ -19,6 +19,7 @@ const later: Entry = { kind: "normal", index: 3, term: 1, payload: "x", change: 
 function memberOf(
   id: number,
   start: Pick<RaftStart, "entries" | "configuration"> & { readonly commit: number },
+  term = 1,
 ): Raft {
   const own = {
     ...options,
@@ -28,7 +29,7 @@ function memberOf(
     snapshot: () => ({ ...base, configuration: joint }),
   };
   const { entries, configuration, commit } = start;
-  return new Raft(own, { hardState: { term: 1, vote: 0, commit }, base, configuration, entries });
+  return new Raft(own, { hardState: { term, vote: 0, commit }, base, configuration, entries });
 }
 
 function turn(raft: Raft): readonly Message[] {
@@ -43,18 +44,28 @@ function turn(raft: Raft): readonly Message[] {
 }
 
 describe("the only voter that is left", () => {
-  it("[R7] learns from a removed member with a longer log that it needs no other vote", () => {
-    const voter = memberOf(3, { entries: [leave], configuration: joint, commit: 1 });
-    const left = memberOf(1, { entries: [leave, later], configuration: joint, commit: 2 });
-    turn(left);
-    expect([...left.members.voters[0]]).toEqual([3]);
-    for (let round = 0; round < 4 && voter.role !== "leader"; round++) {
-      voter.campaign();
-      for (const asked of turn(voter).filter(({ to }) => to === 1)) left.step(asked);
-      for (const answer of turn(left).filter(({ to }) => to === 3)) voter.step(answer);
-      turn(voter);
-    }
-    expect(voter.role).toBe("leader");
+  it.each([1, 2])(
+    "[R7] learns in term %i from a removed member that it needs no other vote",
+    (term) => {
+      const voter = memberOf(3, { entries: [leave], configuration: joint, commit: 1 }, term);
+      const left = memberOf(1, { entries: [leave, later], configuration: joint, commit: 2 });
+      turn(left);
+      expect([...left.members.voters[0]]).toEqual([3]);
+      for (let round = 0; round < 4 && voter.role !== "leader"; round++) {
+        voter.campaign();
+        for (const asked of turn(voter).filter(({ to }) => to === 1)) left.step(asked);
+        for (const answer of turn(left).filter(({ to }) => to === 3)) voter.step(answer);
+        turn(voter);
+      }
+      expect(voter.role).toBe("leader");
+    },
+  );
+
+  it("[R7] commits for an old message only if it is a refusal that names its own entry", () => {
+    const voter = memberOf(3, { entries: [leave], configuration: joint, commit: 1 }, 3);
+    voter.step(message("pre-vote-reply", { isRejected: true, commit: 2, logTerm: 2 }, 1, 3, 2));
+    voter.step(message("append-reply", { isRejected: true, commit: 2, logTerm: 1 }, 1, 3, 2));
+    expect(voter.log.committed).toBe(1);
   });
 });
 
