@@ -6,7 +6,7 @@
  * - Each entry that the log takes is handed out to be stored, also at an index that had one before.
  * - Committed entries are handed out to be applied once, in order (R4), and none while a snapshot is
  *   not durable, because they build on its state.
- * - The entries that the host is applying fit in `applyBytesMax`, unless there is only one.
+ * - The entries that the host is applying fit in `applyBytesMax`, but an idle host always gets one.
  */
 import { type Entry, none, type SnapshotHead, sizeOf, sizeOfAll } from "./entry.ts";
 import { broken } from "./invariant.ts";
@@ -31,7 +31,7 @@ export class Backlog {
     this.#applied = this.#applying;
   }
 
-  /** The last entry that the host has been given to apply. */
+  /** The last entry that the host has been given to apply, or that a snapshot has. */
   get applying(): number {
     return this.#applying;
   }
@@ -59,7 +59,8 @@ export class Backlog {
   get hasEntriesToApply(): boolean {
     const next = this.#applying + 1;
     if (this.awaitsSnapshot || next > this.#log.committed) return false;
-    return this.#applyingBytes === 0 || sizeOf(this.#log.read(next, next)[0]!) <= this.#roomBytes;
+    const isIdle = this.#applied === this.#applying;
+    return isIdle || sizeOf(this.#log.read(next, next)[0]!) <= this.#roomBytes;
   }
 
   get entriesToApply(): readonly Entry[] {
@@ -80,6 +81,7 @@ export class Backlog {
   addSnapshot(head: SnapshotHead): void {
     this.#snapshot = { head, isHandedOut: false };
     this.#storeFrom = head.index + 1;
+    this.#applying = head.index;
   }
 
   /** The host has been given all that there is to store, and these entries to apply. */
@@ -93,7 +95,6 @@ export class Backlog {
   finishSnapshot(index: number): void {
     if (this.#snapshot?.head.index !== index) return;
     this.#snapshot = null;
-    this.#applying = index;
     this.#applied = index;
   }
 
@@ -101,7 +102,6 @@ export class Backlog {
   finishEntries(lastIndex: number, bytes: number): void {
     if (lastIndex > this.#log.committed) broken(`entry ${lastIndex} is beyond what is committed`);
     this.#applied = Math.max(this.#applied, lastIndex);
-    this.#applying = Math.max(this.#applying, lastIndex);
-    this.#applyingBytes = Math.max(0, this.#applyingBytes - bytes);
+    this.#applyingBytes -= bytes;
   }
 }
