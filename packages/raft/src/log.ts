@@ -99,10 +99,10 @@ export class Log {
     if (this.has(entry)) this.commit(entry.index);
   }
 
-  /** Makes that entry the base. It must be committed. */
+  /** Makes that entry the base. It must be committed, and after the present base. */
   dropThrough(index: number): void {
-    const dropped = this.#entries.splice(0, index - this.#base.index).at(-1);
-    if (dropped !== undefined) this.#base = { index, term: dropped.term };
+    const dropped = this.#entries.splice(0, index - this.#base.index);
+    this.#base = { index, term: dropped.at(-1)!.term };
   }
 
   /** Drops all entries for a snapshot, whose last entry is committed. */

@@ -326,3 +326,10 @@ describe("[R8] a snapshot", () => {
     expect(raft.ready().committed).toEqual([entryAt(8, 1)]);
   });
 });
+
+it("repeats a rejected probe, even if it has no entry to send with it", () => {
+  const leader = settledLeader();
+  leader.raft.reportUnreachable(2);
+  const sent = leader.hear("append-reply", 2, { isRejected: true, index: 2, hint: 1 });
+  expect(brief(sent)).toEqual(["append 2 after 2:"]);
+});
