@@ -48,6 +48,15 @@ it("X13: a second call adds its parts, so the client waits for the parts of both
   expect(run.out).toBe("quick\nslow\nclosed\n");
 });
 
+it("X13: a call after the signal closes its parts at once, and the client waits for them", async () => {
+  const late = '() => pause(50).then(() => copse.create("/late")).then(() => console.log("late"))';
+  const run = start(
+    `[{ close: () => pause(1).then(() => closeOnSignals(copse, [{ close: ${late} }])) }]`,
+  );
+  expect(await run.exited).toBe(0);
+  expect(run.out).toBe("late\nclosed\n");
+});
+
 long("X13: a part may take longer than 3 s while the hub answers, even if it blocks", async () => {
   const block = "Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 3_500)";
   const run = start(`[{ async close() {

@@ -23,6 +23,8 @@ const probeMs = 250;
 const sameInterruptMs = 100;
 /** The parts of every call for a client, which must wait for all of them. */
 const partLists: WeakMap<Copse, (readonly Closable[])[]> = new WeakMap();
+/** From the first signal on, the parts that are closing. */
+const closingsOf: WeakMap<Copse, Promise<void>[]> = new WeakMap();
 
 /**
  * At SIGTERM or SIGINT, closes all parts at once, waits for them, and closes the client, so that
@@ -41,6 +43,8 @@ export function closeOnSignals(copse: Copse, parts: readonly Closable[] = []): v
   const lists = partLists.get(copse) ?? [];
   partLists.set(copse, lists);
   lists.push(parts);
+  // A signal may arrive while the program is still starting.
+  closingsOf.get(copse)?.push(...parts.map(closePart));
   if (lists.length > 1) return;
   let firstAt: number | undefined;
   for (const signal of ["SIGTERM", "SIGINT"] as const)
@@ -56,15 +60,22 @@ export function closeOnSignals(copse: Copse, parts: readonly Closable[] = []): v
 }
 
 async function closeAll(copse: Copse, parts: readonly Closable[]): Promise<void> {
-  const closings = parts.map(async (part) => {
-    try {
-      await part.close();
-    } catch (error) {
-      console.error("copse: a part has failed to close:", error);
-    }
-  });
-  await whileReachable(copse, Promise.all(closings));
+  const closings = parts.map(closePart);
+  closingsOf.set(copse, closings);
+  const awaitAll = async (): Promise<void> => {
+    // The loop also visits the parts that a later call adds.
+    for (const closing of closings) await closing;
+  };
+  await whileReachable(copse, awaitAll());
   await copse.close();
+}
+
+async function closePart(part: Closable): Promise<void> {
+  try {
+    await part.close();
+  } catch (error) {
+    console.error("copse: a part has failed to close:", error);
+  }
 }
 
 /**
