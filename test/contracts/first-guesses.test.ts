@@ -32,6 +32,13 @@ it("create takes a definition, whose schema checks the value", async () => {
   await expect(copse.create("/plain", { any: 1 })).rejects.toThrow("data must be a string");
 });
 
+it("create refuses a definition without a value, as set does", async () => {
+  const copse = await new TestEnsemble().connect();
+  const limits = defineNode<{ limit: number }>("/limits");
+  await expect(copse.create(limits, undefined as never)).rejects.toThrow(TypeError);
+  expect(await copse.exists("/limits")).toBeNull();
+});
+
 it("a path is no definition, even if a library has given strings a format method", async () => {
   const copse = await new TestEnsemble().connect();
   Reflect.set(String.prototype, "format", () => "formatted");

@@ -62,16 +62,20 @@ type InCall<Use, Called, Stubbed> = Use extends { readonly isCall: NonNullable<u
 type AnyUse = { readonly isCall?: true };
 type CallUse = { readonly isCall: true };
 
-/** The path and data of a write. A path may be any object that is sent as a string. */
+/**
+ * The path and data of a write. A path may be any object that is sent as a string.
+ * @param data what is written if the node is a plain path
+ */
 function written(
   node: string | NodeDefinition<unknown>,
   value: unknown,
+  data: unknown = value,
 ): { path: string } & ReturnType<typeof encodeData> {
   const definition = node as NodeDefinition<unknown>;
   // Some libraries give every string a `format` method.
   return definition?.path && definition.format
     ? { path: definition.path, ...encodeData(definition.format(value)) }
-    : { path: node as string, ...encodeData(value as Data) };
+    : { path: node as string, ...encodeData(data as Data) };
 }
 
 /** The client's calls that read and write znodes. */
@@ -116,7 +120,7 @@ export class Operations extends OperatorCalls {
   }>;
   async create(
     node: string | NodeDefinition<unknown>,
-    data: unknown = null,
+    data?: unknown,
     options: CreateOptions = {},
   ): Promise<{ path: string; stat: Stat }> {
     checkOptions("create", options, createOptions);
@@ -131,7 +135,8 @@ export class Operations extends OperatorCalls {
       ...rest
     } = options;
     const kind = { ephemeral, sequential, container, ttl, acl, parents, counter };
-    const reply = await this.calls.write({ op: "create", ...written(node, data), ...kind }, rest);
+    const content = written(node, data, data ?? null);
+    const reply = await this.calls.write({ op: "create", ...content, ...kind }, rest);
     return { path: reply.path, stat: reply.stat };
   }
 
