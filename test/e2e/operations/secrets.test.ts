@@ -64,7 +64,11 @@ it.each([
   expect(err).not.toContain("hunter2");
 });
 
-it.each(["ws", "ftp"])("the client masks the password of a URL with %s", async (scheme) => {
-  const url = `${scheme}://ann:hunter2@127.0.0.1:1`;
+it.each([
+  "ws://ann:hunter2@127.0.0.1:1",
+  "ftp://ann:hunter2@127.0.0.1:1",
+  "ws://ann:hunter2/x@127.0.0.1:1",
+  "ann:hunter2@127.0.0.1:1",
+])("the client masks the password of %s", async (url) => {
   await expect(connect(url, { connectTimeoutMs: 50 })).rejects.toThrow("ann:***@127.0.0.1:1");
 });

@@ -26,9 +26,9 @@ export function withoutPasswords(text: string): string {
 /** @throws TypeError */
 export function givenUrls(urls: readonly string[]): string[] {
   const misfit = (given: unknown): never => {
-    throw new TypeError(
-      withoutPasswords(`connect needs URLs such as "ws://127.0.0.1:7181", but got ${given}`),
-    );
+    // A password with a slash makes a URL invalid, and has no clear end.
+    const shown = `${given}`.replace(/:(?!\/\/).*@/, ":***@");
+    throw new TypeError(`connect needs URLs such as "ws://127.0.0.1:7181", but got ${shown}`);
   };
   if (!Array.isArray(urls)) misfit(urls);
   if (urls.length === 0) misfit("an empty list");
