@@ -1,6 +1,5 @@
 /** The public error class. A brand identifies it across copies of this package. */
 import type { ErrorCode, Refusal, Reply, Stat } from "@copse/protocol";
-import { withoutPasswords } from "./transport/urls.ts";
 
 /** The code of a `CopseError`: a refusal by the hub, or a failure in the client. */
 export type CopseErrorCode =
@@ -74,7 +73,8 @@ export class CopseError extends Error {
     const head = message.startsWith(`${code}: `) ? "" : `${code}: `;
     const place = details.path === undefined ? "" : ` (${details.path})`;
     super(
-      `${head}${withoutPasswords(message)}${message.endsWith(place) ? "" : place}`,
+      // It hides the passwords of URLs.
+      `${head}${message.replace(/(:\/\/[^\s/:]*:)[^\s/"]*@/g, "$1***@")}${message.endsWith(place) ? "" : place}`,
       "cause" in details ? details : undefined,
     );
     this.code = code;

@@ -18,11 +18,6 @@ export function endpointUrl(url: string): string | null {
   }
 }
 
-/** Hides the passwords of the URLs in a message. */
-export function withoutPasswords(text: string): string {
-  return text.replace(/(:\/\/[^\s/:]*:)[^\s/"]*@/g, "$1***@");
-}
-
 /** @throws TypeError */
 export function givenUrls(urls: readonly string[]): string[] {
   const misfit = (given: unknown): never => {
