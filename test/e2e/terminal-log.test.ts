@@ -9,9 +9,15 @@ afterEach(killAll);
 async function logInTerminal(...flags: string[]): Promise<string> {
   const place = ["--data", temporaryFolder("log"), "--listen", `127.0.0.1:${await freePort()}`];
   const hub = inTerminal(["serve", ...place, ...flags]);
-  await hub.printed(/copse serves/);
-  await hub.printed(/this member leads now/);
-  return hub.out;
+  try {
+    await hub.printed(/copse serves/);
+    await hub.printed(/this member leads now/);
+    return hub.out;
+  } finally {
+    // A hub survives the end of its terminal, so it gets a Ctrl-C.
+    hub.child.stdin!.on("error", () => {}).write("\u0003");
+    await hub.exited;
+  }
 }
 
 it("a member and its edges print text in a terminal, without notes on unused features", async () => {
