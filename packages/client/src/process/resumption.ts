@@ -1,11 +1,15 @@
 /** What the thread and the watchdog need to ping or resume a session. No page loads it. */
 import type { ClientSession } from "../session/session.ts";
-import type { ThreadTerms } from "./thread.ts";
 
-export function resumptionOf({
-  facts,
-  urls,
-}: ClientSession): Pick<ThreadTerms, "urls" | "ping" | "greeting"> {
+export interface Resumption {
+  /** The client's own member first. */
+  readonly urls: readonly string[];
+  /** The side ping, and the connect that resumes the session. Both have the id 1. */
+  readonly ping: string;
+  readonly greeting: string;
+}
+
+export function resumptionOf({ facts, urls }: ClientSession): Resumption {
   const ping = JSON.stringify({ id: 1, op: "ping", session: facts.credentials });
   return { urls, ping, greeting: JSON.stringify(facts.greeting(1, [])) };
 }

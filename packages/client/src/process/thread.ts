@@ -12,6 +12,7 @@
  */
 import type { NameList } from "../transport/known-names.ts";
 import type { DialWay } from "./dial-ways.ts";
+import type { Resumption } from "./resumption.ts";
 import type { TrialTerms } from "./trial-ping.ts";
 
 /** The cells of the memory that both threads share for one session. Times are in milliseconds. */
@@ -33,17 +34,12 @@ export const cells = {
 export const blockedShare: number = 1 / 8;
 
 /** The message to the thread. It replaces earlier terms for the same session. */
-export interface ThreadTerms {
+export interface ThreadTerms extends Resumption {
   readonly id: string;
   readonly memory: BigInt64Array;
   readonly cluster: string | null;
-  /** The client's own member first. */
-  readonly urls: readonly string[];
-  /** The addresses that the client has found for them. */
+  /** The addresses that the client has found for its URLs. */
   readonly names?: NameList;
-  /** The side ping, and the connect that resumes the session. Both have the id 1. */
-  readonly ping: string;
-  readonly greeting: string;
   readonly timeoutMs: number;
   readonly blockedMsMax: number;
   /** The process is exiting. */
