@@ -73,8 +73,8 @@ export class CopseError extends Error {
     const head = message.startsWith(`${code}: `) ? "" : `${code}: `;
     const place = details.path === undefined ? "" : ` (${details.path})`;
     super(
-      // It hides the passwords of URLs.
-      `${head}${message.replace(/(:\/\/[^\s/:]*:)[^\s/"]*@/g, "$1***@")}${message.endsWith(place) ? "" : place}`,
+      // It hides the password in the URL of a hub.
+      `${head}${message.replace(/((?:ws|http)s?:\/\/[^\s/:]*:)[^\s/"]*@/g, "$1***@")}${message.endsWith(place) ? "" : place}`,
       "cause" in details ? details : undefined,
     );
     this.code = code;
