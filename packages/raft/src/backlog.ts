@@ -4,15 +4,15 @@
  *
  * Invariants:
  * - Each entry that the log takes is handed out to be stored, also at an index that had one before.
- * - Committed entries are handed out to be applied once, in order (R4), and none while a snapshot is
- *   not durable, because they build on its state.
+ * - Committed entries are handed out to be applied once, in order (R4), and none while a snapshot
+ *   is not durable, because they build on its state.
  * - The entries that the host is applying fit in `applyBytesMax`, but an idle host always gets one.
  */
 import { type Entry, none, type SnapshotHead, sizeOf, sizeOfAll } from "./entry.ts";
 import { broken } from "./invariant.ts";
 import type { Log } from "./log.ts";
 
-export class Backlog {
+export class HostBacklog {
   readonly #log: Log;
   readonly #applyBytesMax: number;
   /** From this index on, the host has not been given the log's entries to store. */

@@ -7,7 +7,7 @@
  * - Entries and snapshots enter the log through `put` and `install`, so the host stores each one.
  * - A message that promises something about the disk leaves through `sendAfterStore` (R5).
  */
-import { Backlog } from "./backlog.ts";
+import { HostBacklog } from "./backlog.ts";
 import { Electorate } from "./electorate.ts";
 import { type Entry, type HardState, type MemberId, nobody, type SnapshotHead } from "./entry.ts";
 import { broken } from "./invariant.ts";
@@ -20,7 +20,7 @@ export class LocalState {
   readonly id: MemberId;
   readonly options: RaftOptions;
   readonly log: Log;
-  readonly backlog: Backlog;
+  readonly backlog: HostBacklog;
   term: number;
   vote: MemberId;
   /** Follows the changes that are applied, not those that are only in the log. */
@@ -34,7 +34,7 @@ export class LocalState {
     this.options = options;
     this.log = new Log(base, entries);
     this.log.commit(hardState.commit);
-    this.backlog = new Backlog(this.log, options.applyBytesMax);
+    this.backlog = new HostBacklog(this.log, options.applyBytesMax);
     this.term = hardState.term;
     this.vote = hardState.vote;
     this.electorate = new Electorate(configuration);

@@ -38,7 +38,7 @@ export function mayStand({ isVoter, log, backlog }: LocalState): boolean {
   return log.read(backlog.applied + 1, log.committed).every(({ change }) => change === null);
 }
 
-/** Compares two logs by their last entries: the term decides, and then the length (paper, 5.4.1). */
+/** Compares two logs by their last entries: first the term, then the length (paper, 5.4.1). */
 export function isAtLeastAsNew(one: EntryId, other: EntryId): boolean {
   return (one.term - other.term || one.index - other.index) >= 0;
 }
