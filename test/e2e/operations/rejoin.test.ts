@@ -80,6 +80,7 @@ it("[O26] two empty members found no hub beside the third, even with --found", a
   ensemble.flagsOf = () => ["--rejoin", "--found"];
   await Promise.all(lost.map((member) => ensemble.restart(member)));
   for (const member of lost) await shows(member, /waits for a quorum of the other members/);
+  expect((await copse(intact.url, "status")).out).toContain("they get no quorum until you recover");
 });
 
 it("[O26] an empty member without peers refuses to start", async () => {

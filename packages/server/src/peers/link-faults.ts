@@ -11,7 +11,8 @@ import type { HandshakeError } from "./peer-handshake.ts";
 /** A member dials again within three seconds. */
 const lastsMs = 10_000;
 const settingsRemedy = "It runs, so correct the settings that the reason names.";
-const rejoinRemedy = "The hub replaces it by itself as soon as that wait is over.";
+const rejoinRemedy =
+  'The hub replaces it by itself as soon as that wait is over. If half of the voters or more have lost their data, they get no quorum until you recover the hub: see "A majority is lost for good" in the guide.';
 const secondHubRemedy =
   "Stop the second hub, and keep its data if clients wrote to it. Then remove that member, and add it again with `peers` and an empty data directory.";
 
