@@ -251,16 +251,22 @@ it("an open inspector survives five kills of the leading member", async () => {
   const urls = (await page.locator("html").getAttribute("data-members"))!.split(",");
   const own = urls[Number(/\d/.exec(leading!)![0]) - 1]!.replace("ws:", "http:");
   const inspector = await openPage(browser, own);
-  const shows = (up: number) =>
-    inspector.page.getByRole("link", { name: `Live · ${up} of 3 members` }).waitFor();
+  const shows = (state: string) =>
+    inspector.page.getByRole("link", { name: RegExp(`^Live · (${state})$`) }).waitFor();
   const press = async (name: string) => {
     await page.getByRole("button", { name }).click();
     await page.locator("#outcome", { hasNotText: "…" }).waitFor({ timeout: 60_000 });
   };
-  await shows(3);
+  await shows("3 of 3 members");
+  // Only the page's own member can give it the views, which it loads in its first moments.
+  const modules = (await (await fetch(new URL("/modules.json", own))).json()) as string[];
+  const isLoaded = (name: string) =>
+    performance.getEntriesByName(new URL(name, location.href).href).length > 0;
+  for (const name of modules)
+    await expect.poll(() => inspector.page.evaluate(isLoaded, name)).toBe(true);
   for (const name of ["Changes", "Services", "Jobs & locks", "Sessions", "Ensemble"]) {
     await press("leading member");
-    await shows(2);
+    await shows("2 of 3 members");
     await inspector.page
       .getByRole("navigation", { name: "Views" })
       .getByRole("link", { name })
@@ -269,7 +275,10 @@ it("an open inspector survives five kills of the leading member", async () => {
       .getByRole("heading", { name: name.replace("&", "and"), level: 2 })
       .waitFor();
     await press("Start them again");
-    await shows(3);
+    // With all members up, the header counts problems instead, and so many kills are one.
+    await shows("3 of 3 members|1 problem");
   }
+  await inspector.page.getByRole("link", { name: "Overview" }).click();
+  await inspector.page.getByText("The leader has changed more than three times").waitFor();
   expect(inspector.complaints.filter((one) => /^(error|console: policy)/.test(one))).toEqual([]);
 });
