@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { type Disk, recover, Wal } from "@copse/log";
 import { FileDisk } from "@copse/server";
 import { FaultDisk, World } from "@copse/testing/simulation";
-import { describe, expect, it, vi } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
 import { diskContract } from "./disk.ts";
 
@@ -85,6 +85,74 @@ describe("the real disk", () => {
       syncBuiltinESMExports();
     }
   });
+
+  const writeTo = (disk: Disk, kind: "append" | "commit", text: string): Promise<Error | null> =>
+    new Promise((resolve) =>
+      kind === "append"
+        ? disk.append("a.wal", disk.encode([text]), true, resolve)
+        : disk.commit("a.wal", disk.encode([text]), resolve),
+    );
+  const restoreFs = (): void => {
+    vi.restoreAllMocks();
+    syncBuiltinESMExports();
+  };
+
+  // Windows can't sync a folder.
+  it.runIf(process.platform !== "win32").each(["append", "commit"] as const)(
+    "reports each %s only when its bytes and the name of its file are synced",
+    async (kind) => {
+      const folder = temporaryFolder("disk");
+      onTestFinished(restoreFs);
+      const synced = new Set<unknown>();
+      const open = vi.spyOn(fs, "openSync").mock;
+      const openingOf = (fd: number) =>
+        open.calls[open.results.findLastIndex(({ value }) => value === fd)] ?? [];
+      for (const name of ["fsync", "fdatasync"] as const) {
+        const sync = fs[name];
+        vi.spyOn(fs, name).mockImplementation((fd, done) =>
+          sync(fd, (error) => {
+            synced.add(openingOf(fd)[0]);
+            done(error);
+          }),
+        );
+      }
+      const write = vi.spyOn(fs, "write").mock;
+      syncBuiltinESMExports();
+      const disk = new FileDisk(folder);
+      for (const text of ["one", "two"]) {
+        synced.delete(join(folder, "a.wal"));
+        expect(await writeTo(disk, kind, text)).toBeNull();
+        const [path, flags] = openingOf(write.lastCall![0]);
+        const syncsItself = (Number(flags) & fs.constants.O_DSYNC) !== 0;
+        const isSynced = { bytes: syncsItself || synced.has(path), name: synced.has(folder) };
+        expect(isSynced).toEqual({ bytes: true, name: true });
+      }
+      await disk.close();
+    },
+  );
+
+  it.each(["append", "commit"] as const)(
+    "completes each %s of which the system takes only a part at a time",
+    async (kind) => {
+      const folder = temporaryFolder("disk");
+      onTestFinished(restoreFs);
+      const { write } = fs;
+      const writeHalf = (
+        fd: number,
+        bytes: Uint8Array,
+        from: number,
+        length: number,
+        at: number | null,
+        done: () => void,
+      ): void => write(fd, bytes, from, Math.ceil(length / 2), at, done);
+      vi.spyOn(fs, "write").mockImplementation(writeHalf as typeof write);
+      syncBuiltinESMExports();
+      const disk = new FileDisk(folder);
+      for (const text of ["first ", "second"]) expect(await writeTo(disk, kind, text)).toBeNull();
+      await disk.close();
+      expect(readFileSync(join(folder, "a.wal"), "utf8").slice(0, 12)).toBe("first second");
+    },
+  );
 });
 
 describe("closing the real disk", () => {

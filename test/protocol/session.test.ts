@@ -92,6 +92,13 @@ describe("connect", () => {
     expect((await client.closed).code).toBe(4503);
   });
 
+  it("[S3] a read-only client is refused for such a lastZxid too", async () => {
+    const connect = { timeout: 900, lastZxid: 10_000_000, readOnly: true };
+    const client = await RawClient.connect(hub.url, connect);
+    expect(client.session).toMatchObject({ error: { code: "UNAVAILABLE" } });
+    expect((await client.closed).code).toBe(4503);
+  });
+
   it("[S4] names the cluster, and refuses sessions of another", async () => {
     const client = await RawClient.connect(hub.url, { cluster: "elsewhere", lastZxid: 10_000_000 });
     expect(client.session).toMatchObject({ cluster: hub.cluster, resumed: false });

@@ -61,6 +61,14 @@ describe("after a lost connection", () => {
     expect(outbox.remove(4)).toBeUndefined();
   });
 
+  it("reads and writes keep the order of their calls, whether they were sent or not", () => {
+    const sending = withRequests("write", "read", "write", "read", "write");
+    expect(sending.ids({ requests: 7 })).toEqual([1, 2, 3]);
+    sending.outbox.rewind();
+    sending.add("read");
+    expect(sending.ids()).toEqual([1, 2, 3, 4, 5, 6]);
+  });
+
   it("a write that was given up is sent again, but no read and nothing that was never sent", () => {
     const sending = withRequests("write", "read");
     sending.ids();

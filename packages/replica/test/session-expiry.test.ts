@@ -95,6 +95,19 @@ it("a pause and a resume give a session its full timeout again", () => {
   ]);
 });
 
+it.each([500, 3_000])(
+  "after a resume with a timeout of %i ms, each message counts with it",
+  (ms) => {
+    const expiry = new SessionExpiry(0);
+    expiry.start("s", 1_000, 0);
+    expiry.start("s", ms, 500);
+    expiry.touch("s", 900);
+    expect(expiry.remainingMs("s", 900)).toBe(ms);
+    expiry.restartAll(950);
+    expect(expiry.remainingMs("s", 950)).toBe(ms);
+  },
+);
+
 it("the end of a session leaves the timers of others alone", () => {
   const expiry = new SessionExpiry(0);
   for (const session of ["a", "b"]) expiry.start(session, 1_000, 0);

@@ -372,6 +372,19 @@ describe("snapshots", () => {
     );
   });
 
+  it.each<Step>([
+    creation("/a"),
+    { kind: "move", session: "s0" },
+    { kind: "close", session: "s0" },
+    { kind: "expire", session: "s0" },
+  ])("contain a session as it was before a later txn of the kind $kind", (later) => {
+    const tree = freshTree();
+    const whole = new SnapshotWriter(tree).piece(1_000_000);
+    const writer = new SnapshotWriter(tree);
+    expect(apply(tree, txnOf(tree, later), 2, 1).outcome).toBe("done");
+    expect(writer.piece(1_000_000)).toBe(whole);
+  });
+
   it("lead to the same state as the original after further txns", () => {
     fc.assert(
       fc.property(steps, steps, (before, after) => {
