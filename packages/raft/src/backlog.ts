@@ -13,13 +13,14 @@ import { broken } from "./invariant.ts";
 import type { Log } from "./log.ts";
 
 export class HostBacklog {
+  /** The last entry that the host has been given to apply, or that a snapshot has. */
+  applying: number;
+  applied: number;
   readonly #log: Log;
   readonly #applyBytesMax: number;
   /** From this index on, the host has not been given the log's entries to store. */
   #storeFrom: number;
-  #applying: number;
   #applyingBytes = 0;
-  #applied: number;
   #snapshot: { readonly head: SnapshotHead; isHandedOut: boolean } | null = null;
 
   /** @param log all of it is stored, and the host has the state of its base */
@@ -27,17 +28,8 @@ export class HostBacklog {
     this.#log = log;
     this.#applyBytesMax = applyBytesMax;
     this.#storeFrom = log.lastIndex + 1;
-    this.#applying = log.firstIndex - 1;
-    this.#applied = this.#applying;
-  }
-
-  /** The last entry that the host has been given to apply, or that a snapshot has. */
-  get applying(): number {
-    return this.#applying;
-  }
-
-  get applied(): number {
-    return this.#applied;
+    this.applying = log.firstIndex - 1;
+    this.applied = this.applying;
   }
 
   get awaitsSnapshot(): boolean {
@@ -53,19 +45,19 @@ export class HostBacklog {
   }
 
   get entriesToStore(): readonly Entry[] {
-    return this.hasEntriesToStore ? this.#log.read(this.#storeFrom, this.#log.lastIndex) : none;
+    return this.#log.read(this.#storeFrom, this.#log.lastIndex);
   }
 
   get hasEntriesToApply(): boolean {
-    const next = this.#applying + 1;
+    const next = this.applying + 1;
     if (this.awaitsSnapshot || next > this.#log.committed) return false;
-    const isIdle = this.#applied === this.#applying;
+    const isIdle = this.applied === this.applying;
     return isIdle || sizeOf(this.#log.read(next, next)[0]!) <= this.#roomBytes;
   }
 
   get entriesToApply(): readonly Entry[] {
     if (!this.hasEntriesToApply) return none;
-    return this.#log.read(this.#applying + 1, this.#log.committed, this.#roomBytes);
+    return this.#log.read(this.applying + 1, this.#log.committed, this.#roomBytes);
   }
 
   get #roomBytes(): number {
@@ -81,27 +73,27 @@ export class HostBacklog {
   addSnapshot(head: SnapshotHead): void {
     this.#snapshot = { head, isHandedOut: false };
     this.#storeFrom = head.index + 1;
-    this.#applying = head.index;
+    this.applying = head.index;
   }
 
   /** The host has been given all that there is to store, and these entries to apply. */
   handOut(toApply: readonly Entry[]): void {
     if (this.#snapshot !== null) this.#snapshot.isHandedOut = true;
     this.#storeFrom = this.#log.lastIndex + 1;
-    this.#applying += toApply.length;
+    this.applying += toApply.length;
     this.#applyingBytes += sizeOfAll(toApply);
   }
 
   finishSnapshot(index: number): void {
     if (this.#snapshot?.head.index !== index) return;
     this.#snapshot = null;
-    this.#applied = index;
+    this.applied = index;
   }
 
   /** The host may report entries that a snapshot has overtaken meanwhile. */
   finishEntries(lastIndex: number, bytes: number): void {
     if (lastIndex > this.#log.committed) broken(`entry ${lastIndex} is beyond what is committed`);
-    this.#applied = Math.max(this.#applied, lastIndex);
+    this.applied = Math.max(this.applied, lastIndex);
     this.#applyingBytes -= bytes;
   }
 }

@@ -10,18 +10,14 @@ import { type Entry, type EntryId, endWithin } from "./entry.ts";
 import { broken } from "./invariant.ts";
 
 export class Log {
+  committed: number;
   #base: EntryId;
   #entries: Entry[];
-  #committed: number;
 
   constructor(base: EntryId, entries: readonly Entry[]) {
     this.#base = base;
     this.#entries = [...entries];
-    this.#committed = base.index;
-  }
-
-  get committed(): number {
-    return this.#committed;
+    this.committed = base.index;
   }
 
   get firstIndex(): number {
@@ -81,7 +77,7 @@ export class Log {
   put(entry: Entry): boolean {
     const { index } = entry;
     if (this.has(entry)) return false;
-    if (index <= this.#committed) broken(`entry ${index} would replace what is committed`);
+    if (index <= this.committed) broken(`entry ${index} would replace what is committed`);
     if (index > this.lastIndex + 1) broken(`entry ${index} would leave a gap`);
     if (index <= this.lastIndex) this.#entries.length = index - this.firstIndex;
     this.#entries.push(entry);
@@ -91,7 +87,7 @@ export class Log {
   commit(index: number): void {
     if (index > this.lastIndex)
       broken(`entry ${index} is committed, but this log ends at ${this.lastIndex}`);
-    this.#committed = Math.max(this.#committed, index);
+    this.committed = Math.max(this.committed, index);
   }
 
   /** For news of a commit in another log, which may differ from this one. */
@@ -107,9 +103,9 @@ export class Log {
 
   /** Drops all entries for a snapshot, whose last entry is committed. */
   restartAfter(base: EntryId): void {
-    if (base.index < this.#committed) broken(`snapshot ${base.index} is behind the commit`);
+    if (base.index < this.committed) broken(`snapshot ${base.index} is behind the commit`);
     this.#base = base;
     this.#entries = [];
-    this.#committed = base.index;
+    this.committed = base.index;
   }
 }

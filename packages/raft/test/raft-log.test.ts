@@ -53,3 +53,9 @@ it("[R4] applies what follows a snapshot, although the entries before it were ne
   raft.persisted(raft.ready().number);
   expect(raft.ready().committed).toEqual([entryAt(8, 3)]);
 });
+
+it("lets a host move its cursors", () => {
+  const { raft } = follower({ terms: [1, 1, 1] });
+  Object.assign(raft.log, { committed: 4, applying: 3, applied: 2 });
+  expect([raft.log.applied, raft.ready().committed]).toEqual([2, [entryAt(4, 1)]]);
+});

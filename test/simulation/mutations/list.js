@@ -129,8 +129,8 @@ export const mutations = [
       },
       {
         file: `${raft}/backlog.ts`,
-        from: "this.#applying + 1, this.#log.committed,",
-        to: "this.#applying + 1, this.#log.lastIndex,",
+        from: "this.applying + 1, this.#log.committed,",
+        to: "this.applying + 1, this.#log.lastIndex,",
       },
       {
         file: `${raft}/backlog.ts`,

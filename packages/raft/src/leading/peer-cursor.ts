@@ -36,8 +36,8 @@ export class PeerCursor implements Progress {
   #isProbeDue = false;
   /** An append must leave, even an empty one. Its answer shows whether earlier ones were lost. */
   #isLossCheckDue = false;
-  /** The member has shown since the last append that it is alive, so it may get a snapshot. */
-  #hasAnswered = false;
+  /** Since the last append, a rejection or a check has asked for what the member lacks. */
+  #maySendSnapshot = false;
 
   /** Guesses that the member lacks only the last entry. */
   constructor(local: LocalState, id: MemberId, isActive: boolean) {
@@ -91,7 +91,7 @@ export class PeerCursor implements Progress {
     const guess = logTerm === 0 ? hint : log.lastWithin({ index: hint, term: logTerm }).index;
     this.#probeAfter(Math.min(guess, index - 1), true);
     this.#isProbeDue = true;
-    this.#hasAnswered = true;
+    this.#maySendSnapshot = true;
   }
 
   /** Appends have no timer. A member that is alive, but may lack entries, is asked again. */
@@ -100,7 +100,7 @@ export class PeerCursor implements Progress {
     if (mode.state === "probe") mode.hasCredit = true;
     this.#isProbeDue = mode.state === "probe";
     this.#isLossCheckDue = this.match < this.#local.log.lastIndex;
-    this.#hasAnswered = true;
+    this.#maySendSnapshot = true;
   }
 
   /** The unanswered appends are probably lost, and so would more be. */
@@ -123,7 +123,7 @@ export class PeerCursor implements Progress {
   #awaitAnswer(): void {
     this.#isProbeDue = false;
     this.#isLossCheckDue = false;
-    this.#hasAnswered = false;
+    this.#maySendSnapshot = false;
   }
 
   sendEntries(): void {
@@ -176,7 +176,7 @@ export class PeerCursor implements Progress {
 
   /** A snapshot is expensive, so it goes only to a member that has just answered (R8). */
   #sendSnapshot(): void {
-    if (!this.#hasAnswered || !this.isActive) return;
+    if (!this.#maySendSnapshot || !this.isActive) return;
     const snapshot = this.#local.options.snapshot();
     this.#mode = { state: "snapshot", index: snapshot.index };
     this.#local.send("snapshot", this.id, { snapshot });
