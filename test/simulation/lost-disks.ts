@@ -72,6 +72,10 @@ export class LostDisks {
       world.after(lookMs, look);
     };
     look();
+    // L4 needs an end of the faults too: each lost piece of a snapshot costs up to a minute.
+    world.after(aimedMs, () => {
+      this.#ensemble.isRough = false;
+    });
     if (this.#random.chance(0.3))
       world.after(this.#random.between(0, 11_000), () => this.#bringBack(this.#victim()));
     await world.run(world.now + replacedMsMax, () => this.#isWhole);
