@@ -84,6 +84,18 @@ export class LostDisks {
     for (const node of this.#spare.keys()) node.isRotten = false;
     this.#bringBack(this.#victim());
     await world.run(world.now + replacedMsMax, () => this.#isWhole);
+    this.#relinkEdges();
+  }
+
+  /**
+   * A real link that loses a message closes. Here it stays open, and the feeder waits with its
+   * repetition for as long as a slow link needs for all later entries, which can be minutes by now.
+   */
+  #relinkEdges(): void {
+    const ensemble = this.#ensemble;
+    for (const { id, feeders } of ensemble.edges)
+      for (const feeder of feeders!) ensemble.cut(id, feeder, true);
+    ensemble.heal();
   }
 
   get #isWhole(): boolean {
