@@ -86,6 +86,16 @@ describe("[O25] an empty member with rejoin", () => {
     expect(hub.traced("rejoining")[0]).toMatchObject({ member: node.id });
   });
 
+  it("says that it waits for its data, however long they take", async () => {
+    const hub = await startHub();
+    const [node] = hub.followers;
+    hub.ensemble.linkDelayMs = (_from, to, { kind }) =>
+      to === node.id && kind === "piece" ? 60_000 : 0;
+    loseDisk(hub, node);
+    await hub.advance(20_000);
+    expect(whyNotReady(node)).toContain("has no data, and waits for its data");
+  });
+
   it("stays an observer, and stays drained", async () => {
     const hub = await startHub();
     const [node] = hub.followers;

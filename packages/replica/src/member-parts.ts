@@ -152,7 +152,7 @@ export function connectedParts(
   const paces = new Paces({ ...given, peers });
   const placement = new Placement({ ...given, coordinator, peers, paces });
   const limping = new Limping({ ...given, coordinator, paces });
-  const rejoining = new Rejoining(given);
+  const rejoining = new Rejoining({ ...given, peers });
   const founding = new Founding(table, { ...given, peers, rejoining });
   const roster = new Roster(table, { ...given, coordinator, peers, founding });
   const replacements = host.guard && new Replacements({ ...given, coordinator, peers, roster });

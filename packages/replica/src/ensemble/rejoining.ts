@@ -11,6 +11,7 @@ import type { PeerFacts } from "../peers/peer-facts.ts";
 import type { Clock } from "../ports.ts";
 import type { Trace } from "../trace.ts";
 import type { Consensus } from "./ensemble-options.ts";
+import type { Peers } from "./peers.ts";
 
 /** Members without a link shake hands at least every three seconds. */
 export const heardMsMax = 5_000;
@@ -21,6 +22,7 @@ export interface RejoiningState {
   readonly tree: Pick<Tree, "ensemble">;
   readonly clock: Pick<Clock, "now">;
   readonly consensus: Pick<Consensus, "isFounded">;
+  readonly peers: Pick<Peers, "linked">;
   readonly trace: Trace | null;
 }
 
@@ -70,10 +72,14 @@ export class Rejoining {
 
   /** Why it is not ready yet, or null. */
   get waitsFor(): string | null {
-    const { member, tree } = this.#state;
+    const { member, tree, peers } = this.#state;
     if (tree.ensemble.members.some(({ id, isCatchingUp }) => id === member && isCatchingUp))
       return "has rejoined, and is catching up";
-    if (!this.isAsking || !this.hasHeardOfHub) return null;
+    if (!this.isAsking) return null;
+    // A link ends the handshakes, and a large snapshot outlasts what they have said.
+    if ([...peers.linked.values()].some(({ facts }) => facts.version > 0))
+      return "has no data, and waits for its data";
+    if (!this.hasHeardOfHub) return null;
     // Always the same member's answer, so that the log has a line only for a real change.
     const answers = [...this.#heard].sort(([one], [other]) => Number(one) - Number(other));
     const why = answers.find(([, heard]) => heard.why !== null)?.[1].why;
