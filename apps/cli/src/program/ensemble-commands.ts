@@ -46,7 +46,9 @@ export function addEnsembleCommands(program: Command, shared: FlagSource): void 
     .description("see and change the members of the ensemble");
   member
     .command("list")
-    .description("list the members, their roles and their zxids")
+    .description(
+      "list the members, their roles and their zxids; the leader and the followers vote, and observers don't",
+    )
     .action(() => listMembers(shared()));
   member
     .command("add <id>")
