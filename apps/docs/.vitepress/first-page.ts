@@ -19,7 +19,7 @@ export const hero = {
     alt: "The inspector shows who changed a value, and why",
   },
   actions: [
-    { theme: "brand", text: "Start in 60 seconds", link: "/start" },
+    { theme: "brand", text: "Start the tutorial", link: "/start" },
     { theme: "alt", text: "To production", link: "/production" },
   ],
 };
