@@ -30,7 +30,7 @@ export function metricsText() {
     "# All metrics",
     "",
     "Each member serves these metrics at `/metrics`, along with the standard metrics of a Node process",
-    "(`copse_process_*` and `copse_nodejs_*`). [Health, metrics and logs](./metrics.md#metrics) explains",
+    "(`copse_process_*` and `copse_nodejs_*`). [Monitoring](./metrics.md#metrics) explains",
     "which metrics to alert on.",
     "",
     "| metric | type | meaning |",
