@@ -25,16 +25,30 @@ afterAll(killAll);
 const textOf = (...names: string[]): string => readFileSync(join(...names), "utf8");
 const exposed = ["--advertise", "wss://copse.example.com"];
 
-it("the guide has the block of init, and apps/operations its unit", async () => {
+it("init names the three ports of each member", async () => {
+  const top = temporaryFolder("host-files");
+  const { out } = await copseOffline("init", top, "--members", "127.0.0.1:7181,127.0.0.1:7182");
+  expect(out).toContain(
+    "Member 2: clients at 127.0.0.1:7182, peers at 127.0.0.1:7282, /readyz at 127.0.0.1:9182.\n",
+  );
+  expect(JSON.parse(textOf(top, "127.0.0.1-7182/copse.json"))).toMatchObject({
+    peerListen: "127.0.0.1:7282",
+    adminListen: "127.0.0.1:9182",
+  });
+});
+
+it("the guide explains only settings that init writes for nginx", async () => {
   const top = temporaryFolder("host-files");
   await copseOffline("init", top, ...exposed, "--members", "10.0.0.1,10.0.0.2,10.0.0.3");
-  expect(textOf(root, "apps/docs/operating/deploying.md")).toContain(textOf(top, "nginx.conf"));
-  const caddy = planOf({
-    advertise: exposed[1],
-    proxy: "caddy",
-    members: "10.0.0.1,10.0.0.2,10.0.0.3",
-  });
-  expect(textOf(root, "apps/docs/operating/deploying.md")).toContain(proxyFileOf(caddy)!.text);
+  const section = textOf(root, "apps/docs/formats.md")
+    .split(/^## /m)
+    .find((text) => text.startsWith("The file for nginx"))!;
+  const named = section.match(/^\| `[^|]+/gm)!.flatMap((cell) => cell.match(/[\w$@=]+/g)!);
+  expect(named).toContain("max_fails=0");
+  expect(named.filter((word) => !textOf(top, "nginx.conf").includes(word))).toEqual([]);
+});
+
+it("apps/operations has the unit of init", async () => {
   await expect(unitOf({ name: null, needsLowPort: false, layout: "etc" })).toMatchFileSnapshot(
     join(root, "apps/operations/systemd/copse.service"),
   );

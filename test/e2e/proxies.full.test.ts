@@ -3,11 +3,13 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { WebSocket } from "ws";
+import { proxyFileOf } from "../../apps/cli/src/setup/host-files.ts";
+import { planOf } from "../../apps/cli/src/setup/hub-plan.ts";
 import { CertificateAuthority } from "../support/certificates.ts";
 import { type Hub, nativeUws, startHub, temporaryFolder } from "../support/hub.ts";
 import { mayUse } from "../support/machine.ts";
 import { freePort, killAll, Process, until } from "../support/processes.ts";
-import { guideBlockOf } from "../support/proxy-programs.ts";
+import { haproxyBlock } from "../support/proxy-programs.ts";
 import { RawClient } from "../support/raw-client.ts";
 import { transports } from "../support/transports.ts";
 
@@ -30,7 +32,11 @@ const proxies = {
     const own = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"]
       .map((kind) => `${kind}_temp_path ${folder}/${kind};`)
       .join("\n");
-    const block = withHub(guideBlockOf("nginx"), hub)
+    const plan = planOf({
+      advertise: "wss://copse.example.com",
+      members: "10.0.0.1,10.0.0.2,10.0.0.3",
+    });
+    const block = withHub(proxyFileOf(plan)!.text, hub)
       .replace("listen 443", `listen 127.0.0.1:${outer}`)
       .replace(/\S+fullchain\.pem/, cert)
       .replace(/\S+privkey\.pem/, key);
@@ -46,7 +52,7 @@ const proxies = {
     const { cert, key } = new CertificateAuthority().sign("localhost");
     const pair = join(folder, "copse.pem");
     writeFileSync(pair, readFileSync(cert, "utf8") + readFileSync(key, "utf8"));
-    const block = withHub(guideBlockOf("HAProxy"), hub)
+    const block = withHub(haproxyBlock(), hub)
       .replace("bind :443", `bind 127.0.0.1:${outer}`)
       .replace("/etc/haproxy/copse.pem", pair);
     const file = join(folder, "haproxy.cfg");

@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, it } from "vitest";
+import { codeWith } from "../support/guide-code.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { command, copse, freePort, killAll, Process, root, serve } from "../support/processes.ts";
 import { long } from "../support/sizes.ts";
@@ -39,16 +40,21 @@ it("the commands work, line by line", async () => {
   expect(printed.join("")).toContain("reverted 1 znode\n");
 });
 
-it("the lines for production end with the worker holding its lock, in a user's project", async () => {
+it("the guide's lines for one server end with the worker holding its lock, in a user's project", async () => {
   const [cwd, address] = [temporaryFolder("project"), `127.0.0.1:${await freePort()}`];
   mkdirSync(join(cwd, "node_modules/.bin"), { recursive: true });
   symlinkSync(root, join(cwd, "node_modules/copse"));
   symlinkSync(command, join(cwd, "node_modules/.bin/copse"));
   const worker = /import \{ connect \}[^`]*/.exec(readme)![0];
   writeFileSync(join(cwd, "worker.mjs"), worker.replace("127.0.0.1:7181", address));
-  const lines = /## In production[\s\S]*?```text\n([^`]*)/
-    .exec(readme)![1]!
-    .replace(" &\n", ` --listen ${address} --admin-listen 127.0.0.1:0 &\ntrap 'kill $!' EXIT\n`);
+  const lines = [
+    codeWith("start.md", "export PATH"),
+    codeWith("operating/deploying.md", "copse init hub"),
+    `${codeWith("operating/deploying.md", "serve --config hub").trim()} --listen ${address} --admin-listen 127.0.0.1:0 &`,
+    "trap 'kill $!' EXIT",
+    codeWith("production.md", "BILLING=$("),
+    codeWith("production.md", "node worker.mjs"),
+  ].join("\n");
   const env = { PATH: `${join(process.execPath, "..")}:/bin` };
   const typed = new Process("sh", ["-ec", lines], { cwd, env });
   expect(await typed.exited, typed.err).toBe(0);

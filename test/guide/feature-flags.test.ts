@@ -40,6 +40,6 @@ it("a component renders again when the share of its flag changes, and has its de
 });
 
 it("the guide shows the tested file", () => {
-  const page = readFileSync(join(docs, "feature-flags.md"), "utf8");
+  const page = readFileSync(join(docs, "examples.md"), "utf8");
   expect(page).toContain("<!-- file: ./snippets/flags.tsx");
 });

@@ -242,7 +242,7 @@ it("on a server, Vue's renders open nothing, and a module that is saved keeps on
 });
 
 it("the guide shows the tested files", () => {
-  const page = readFileSync(join(root, "apps/docs/frameworks.md"), "utf8");
+  const page = readFileSync(join(root, "apps/docs/examples.md"), "utf8");
   const names = [
     "web-config.ts",
     "plain.ts",

@@ -101,8 +101,8 @@ describe("the guide", () => {
   long("has a search that finds the right page first", () => {
     const wanted = {
       "Next.js": "/next#next-js",
-      staging: "/second-day#run-staging-beside-production",
-      rotate: "/second-day#rotate-the-signing-key",
+      staging: "/operating/deploying#run-staging-beside-production",
+      rotate: "/operating/access#rotate-the-signing-key",
       timeout: "/concepts/sessions#choosing-a-timeout",
     };
     const args = [join(docs, "tools/search.js"), ...Object.keys(wanted)];
@@ -131,7 +131,7 @@ describe("the guide", () => {
 
   it("has a part for each recipe, with its guarantees and its failures", () => {
     const parts = pages
-      .filter((page) => /^(recipes\/|rollouts)/.test(page) && page !== "recipes/failures.md")
+      .filter((page) => /^(recipes\/|rollouts)/.test(page) && page !== "recipes/options.md")
       .flatMap((page) =>
         textOf(page).split(/^(?=## (?!Guarantees|Failures|Token|How|Cost|A worker))/m),
       );
@@ -143,8 +143,8 @@ describe("the guide", () => {
   });
 
   it("has no untested code, except in languages for reading", () => {
-    // text: for reading, such as commands on several machines. html: the import map, which
-    // test/packaging uses in a page. bash and js: production.test.ts and test/packaging.
+    // text: for reading, such as commands on several machines. bash, js and html: the two timed
+    // tests of this folder, and test/packaging.
     const languages = new Set(
       pages.flatMap((page) => blocksOf(page).map(({ language }) => language)),
     );

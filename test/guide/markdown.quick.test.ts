@@ -74,6 +74,21 @@ it("no page has syntax that only the site understands", () => {
   expect(guide.filter((page) => siteSyntax.test(readFileSync(page, "utf8")))).toEqual([]);
 });
 
+it("the places that alerts, messages and the inspector name exist", () => {
+  const alerts = readFileSync(join(root, "apps/operations/prometheus/alerts.yaml"), "utf8");
+  const runbooks = [...alerts.match(/(?<=alert: )\w+/g)!, "Faults"];
+  // Released builds print these names too, so none may be renamed.
+  const links = [
+    ...runbooks.map((name) => `operating/runbooks.md#${name.toLowerCase()}`),
+    "operating/backup.md#backup-and-recovery",
+    "operating/backup.md#the-histories-differ",
+    "operating/upgrading.md#upgrading",
+    "inspector.md#roll-out-a-change",
+    "inspector.md#install-copse",
+  ];
+  expect(links.filter((link) => !isWorking(link, join(root, "apps/docs/index.md")))).toEqual([]);
+});
+
 it("the table of contents lists every page", () => {
   const first = join(root, "apps/docs/index.md");
   const contents = readFileSync(first, "utf8").split(/^## /m)[1]!;

@@ -1,30 +1,27 @@
 /**
- * Follows "From laptop to production" and "The second day" to the letter, from an empty folder:
- * with their names and addresses, the packed files, nginx, TLS and Chromium. A folder stands in for
- * S3.
+ * Follows the guide's pages on operating to the letter, from one server in an empty folder to three
+ * members: with their names and addresses, the packed files, nginx, TLS and Chromium. A folder
+ * stands in for S3.
  *
  * It is also the ordinary day: workers and readers run through these steps, further routines and
  * the runbooks. After each step, they must be unharmed, and `copse status` must exit with 0.
  */
-import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { type Browser, chromium, type Page } from "playwright";
+import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join, relative } from "node:path";
+import type { Browser, Page } from "playwright";
 import { build } from "vite";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { pagesIn } from "../../apps/docs/tools/examples.js";
 import { flagsOf } from "../released/record/surface.ts";
-import { CertificateAuthority } from "../support/certificates.ts";
-import { chromiumFlags } from "../support/chromium.ts";
-import { blocksIn } from "../support/guide-code.ts";
-import { temporaryFolder } from "../support/hub.ts";
+import { blocksOfPage, codeWith } from "../support/guide-code.ts";
 import { mayUse, mayUseAsRoot } from "../support/machine.ts";
-import { installPacks, packInto } from "../support/packs.ts";
-import { command, killAll, Process, root, until } from "../support/processes.ts";
-import { type Site, startSite } from "../support/site.ts";
+import { command, type Process, root, until } from "../support/processes.ts";
 import { long } from "../support/sizes.ts";
 import { allowSharedCaches, configureCaches, DayReaders } from "./day-readers.ts";
 import { followRunbooks, runbookLines } from "./day-runbooks.ts";
 import { routines, withoutStep } from "./day-steps.ts";
 import { DayWorkers } from "./day-workers.ts";
+import { ShopSite, stop } from "./shop-site.ts";
 
 const isHere = mayUseAsRoot(
   "the guide's way to production",
@@ -35,17 +32,38 @@ const isHere = mayUseAsRoot(
   ["rclone", "rclone"],
   ["openssl", "openssl"],
 );
-const blocks = ["production", "second-day"].flatMap((page) =>
-  blocksIn(readFileSync(join(root, `apps/docs/${page}.md`), "utf8")),
-);
-const addresses = ["10.0.0.101", "10.0.0.102", "10.0.0.103"];
+/** Each page with the words of its blocks, in the order of the day. */
+const steps = [
+  ["install.md", "npm install -g"],
+  ["operating/deploying.md", "copse init hub", "serve --config hub"],
+  ["production.md", "worker_connections", "BILLING=$("],
+  ["git.md", "git init"],
+  ["production.md", "node worker.mjs"],
+  ["operating/access.md", "copse revoke"],
+  ["operating/upgrading.md", "--update"],
+  ["operating/members.md", "--hub-peer", "copse serve", "nginx -s reload", "member remove"],
+  ["operating/access.md", "token list", "key rotate", "> reports.token", "key retire", "maria"],
+  ["operating/deploying.md", "init staging", "serve --config staging"],
+  ["git.md", "STAGING=", "export /config", ".shop.schema.json"],
+  ["operating/backup.md", "rclone"],
+  ["operating/metrics.md", "notify.mjs"],
+];
+const blocks = steps.flatMap(([page, ...all]) => all.map((words) => codeWith(page!, words)));
+const addresses = ["10.0.0.101", "10.0.0.102", "10.0.0.104"];
 const hubPage = "https://copse.example.com";
 
 const restore =
   "copse snapshot verify last.snap; rm -r hub/data; copse snapshot restore last.snap --data hub/data --id 1";
-const typedAllDay = [...blocks.map(({ code }) => code), ...routines, ...runbookLines, restore].join(
-  "\n",
-);
+const typedAllDay = [...blocks, ...routines, ...runbookLines, restore].join("\n");
+
+it("each block for a shell is a step of the day, or of the start pages", () => {
+  const elsewhere = /\/(start|production|runbooks)\.md$/;
+  const typed = pagesIn()
+    .filter((page) => !elsewhere.test(page))
+    .flatMap((page) => blocksOfPage(relative(join(root, "apps/docs"), page)))
+    .filter(({ language }) => language === "bash");
+  expect(typed.filter(({ code }) => !blocks.includes(code))).toEqual([]);
+});
 
 it("each command is a step of the day, or is listed with a reason", async () => {
   const names = (await flagsOf(command)).flatMap(
@@ -58,40 +76,20 @@ it("each command is a step of the day, or is listed with a reason", async () => 
   );
 });
 
-describe.runIf(isHere)("from laptop to the second day", { timeout: 300_000 }, () => {
-  const top = temporaryFolder("production");
-  const project = join(top, "shop");
+describe.runIf(isHere)("from one server to an ordinary day", { timeout: 300_000 }, () => {
+  const site = new ShopSite(addresses);
+  const { top, project, start, type } = site;
   const members = new Map<string, Process>();
-  let env: NodeJS.ProcessEnv;
-  let site: Site;
-  const running: Process[] = [];
+  const left = [...blocks];
   let readers: DayReaders;
   let workers: DayWorkers | undefined;
   let first: Process;
   let visitor: Page;
   let reports: Process;
-  let browser: Browser | undefined;
+  let browser: Browser;
 
-  /** Returns the next block of the page. The last test shows that none is left out. */
-  function next(language: string): string {
-    expect(blocks[0]?.language).toBe(language);
-    return blocks.shift()!.code;
-  }
-
-  function start(script: string, folder = project, address?: string): Process {
-    const [program = "", ...args] = site.enter(folder, address);
-    running.push(new Process(program, [...args, "bash", "-ec", script], { env, detached: true }));
-    return running.at(-1)!;
-  }
-
-  /** Keeps its variables for later blocks, as one terminal would. */
-  async function type(script: string): Promise<string> {
-    const typed = start(`set -a\n${script}\nenv -0 > ${top}/env`);
-    expect([script, await typed.exited, typed.err]).toEqual([script, 0, expect.any(String)]);
-    const pairs = readFileSync(join(top, "env"), "utf8").split("\0").slice(0, -1);
-    env = Object.fromEntries(pairs.map((pair) => pair.split(/=(.*)/s)));
-    return typed.out;
-  }
+  /** Returns the next block. A later test shows that none is left out. */
+  const next = (): string => left.shift()!;
 
   async function statusOf(path: string, ...flags: string[]): Promise<number> {
     const quiet = "-s -o /dev/null -w %{http_code}";
@@ -100,49 +98,7 @@ describe.runIf(isHere)("from laptop to the second day", { timeout: 300_000 }, ()
     return Number(asked.out);
   }
 
-  function install(): string {
-    const shims = join(top, "bin");
-    mkdirSync(shims);
-    writeFileSync(join(shims, "sudo"), '#!/bin/sh\nexec "$@"\n', { mode: 0o755 });
-    packInto(join(project, "packs"));
-    installPacks(project, join(project, "packs"), []);
-    return shims;
-  }
-
-  beforeAll(async () => {
-    const authority = new CertificateAuthority();
-    const { cert, key, ca } = authority.sign("copse", "copse.example.com");
-    const staging = authority.sign("staging", "staging.example.com");
-    const live = "letsencrypt/live/copse.example.com";
-    const shop = `server { listen 443 ssl; server_name shop.example.com; root /etc/shop;
-      ssl_certificate /etc/${live}/fullchain.pem; ssl_certificate_key /etc/${live}/privkey.pem; }`;
-    site = await startSite(addresses, {
-      hosts:
-        "127.0.0.1 localhost\n10.0.0.100 copse.example.com shop.example.com staging.example.com\n",
-      "letsencrypt/live/staging.example.com/fullchain.pem": readFileSync(staging.cert, "utf8"),
-      "letsencrypt/live/staging.example.com/privkey.pem": readFileSync(staging.key, "utf8"),
-      [`${live}/fullchain.pem`]: readFileSync(cert, "utf8"),
-      [`${live}/privkey.pem`]: readFileSync(key, "utf8"),
-      "nginx/conf.d/shop.conf": shop,
-    });
-    const person = { NAME: "Test", EMAIL: "test@example.com" };
-    env = {
-      PATH: `${install()}:${process.env["PATH"]}:/usr/sbin`,
-      HOME: top,
-      npm_config_prefix: top,
-      npm_config_offline: "true",
-      RCLONE_CONFIG_S3_TYPE: "local",
-      WEBHOOK: "http://127.0.0.1:8080/",
-      NODE_EXTRA_CA_CERTS: ca,
-      CURL_CA_BUNDLE: ca,
-      ...Object.fromEntries(
-        Object.entries(person).flatMap(([name, value]) =>
-          ["AUTHOR", "COMMITTER"].map((who) => [`GIT_${who}_${name}`, value]),
-        ),
-      ),
-    };
-    start("exec nginx -g 'daemon off;'");
-  }, 300_000);
+  beforeAll(() => site.open(), 300_000);
 
   async function expectHealthy(): Promise<void> {
     if (workers === undefined) return;
@@ -152,13 +108,7 @@ describe.runIf(isHere)("from laptop to the second day", { timeout: 300_000 }, ()
   }
   afterEach(expectHealthy, 120_000);
 
-  afterAll(async () => {
-    await browser?.close();
-    for (const { child } of running)
-      if (child.exitCode === null && child.signalCode === null)
-        process.kill(-child.pid!, "SIGKILL");
-    killAll();
-  });
+  afterAll(() => site.close());
 
   /** Each machine has only its own folder. */
   function startMember(serve: string, address: string): void {
@@ -187,23 +137,24 @@ describe.runIf(isHere)("from laptop to the second day", { timeout: 300_000 }, ()
   }
 
   it("install, init, and one member behind nginx", async () => {
-    await type(next("bash"));
-    const printed = await type(next("bash"));
-    const serve = next("bash").trim();
+    await type(next());
+    const printed = await type(next());
+    const serve = next().trim();
     expect(printed).toContain(serve);
     allowSharedCaches(join(project, "hub/copse.json"));
     first = start(serve);
     await until(async () => (await start("test -s /run/nginx.pid").exited) === 0);
-    await type(next("bash"));
+    await type(next().replace("live/", "hub/"));
     expect(await type("nginx -T")).toContain("worker_connections 16384;\n");
     await until(async () => (await statusOf("/config")) === 200);
   });
 
   it("tokens, configuration from git, and a worker", async () => {
-    await type(next("bash"));
-    expect(await type(next("bash"))).toContain("created /config/shop\n");
-    writeFileSync(join(project, "worker.mjs"), next("js"));
-    expect(await type(next("bash"))).toBe("billing, one at a time\n");
+    await type(next());
+    expect(await type(next())).toContain("created /config/shop\n");
+    const worker = codeWith("../../README.md", "withLock");
+    writeFileSync(join(project, "worker.mjs"), worker.replace(/"ws:.*?"/, "process.env.COPSE_URL"));
+    expect(await type(next())).toMatch(/^charging with fencing token \d+\n$/);
     expect(await type("git add hub; git ls-files hub")).not.toMatch(/secret/);
     await type("copse token create reports --role worker --config $HUB > reports.token");
     workers = new DayWorkers({ project, start, type });
@@ -211,14 +162,11 @@ describe.runIf(isHere)("from laptop to the second day", { timeout: 300_000 }, ()
   });
 
   it("a visitor's page follows the value, and an operator logs in", async () => {
-    writeFileSync(join(project, "page.js"), next("js"));
-    const html = '<!doctype html><h1></h1><script type="module" src="page.js"></script>';
-    writeFileSync(join(project, "index.html"), html);
-    await build({ root: project, configFile: false, logLevel: "error" });
+    writeFileSync(join(project, "index.html"), codeWith("start.md", "<h1>"));
+    const define = { "import.meta.env.VITE_COPSE_URL": JSON.stringify(site.env["COPSE_URL"]) };
+    await build({ root: project, configFile: false, logLevel: "error", define });
     await type("cp -r dist /etc/shop");
-    const program = process.env["COPSE_HEADLESS_CHROMIUM"] ?? chromium.executablePath();
-    const args = [...chromiumFlags, "--ignore-certificate-errors", "--no-proxy-server"];
-    browser = await chromium.launch({ executablePath: site.wrap(program), args });
+    browser = await site.launchBrowser();
     visitor = await browser.newPage();
     const operator = await browser.newPage();
     for (const page of [visitor, operator]) page.setDefaultTimeout(60_000);
@@ -228,34 +176,32 @@ describe.runIf(isHere)("from laptop to the second day", { timeout: 300_000 }, ()
     await operator.goto(`${hubPage}/#/n/config/shop?tab=history`);
     await operator.getByRole("button", { name: "Log in" }).first().click();
     await operator.locator("textarea:focus").waitFor();
-    await operator.keyboard.insertText(env["ADA"]!);
+    await operator.keyboard.insertText(
+      await type("copse token create ada --role admin --config $HUB"),
+    );
     await operator.getByRole("button", { name: "Log in" }).last().click();
     await operator.getByText("Announce the sale").first().waitFor();
     await operator.close();
   });
 
   it("a revoked worker is refused", async () => {
-    await type(next("bash"));
-    expect(await type(next("bash"))).toBe("token hub:billing is revoked\n");
+    expect(await type(next())).toBe("token hub:billing is revoked\n");
     const worker = start("COPSE_TOKEN=$BILLING node worker.mjs");
     expect([await worker.exited, worker.err]).toEqual([1, expect.stringContaining("AUTH_FAILED")]);
   });
 
-  it("the second day: members are added and replaced while a worker holds its lock", async () => {
-    writeFileSync(
-      join(project, "reports.mjs"),
-      blocks.find(({ language }) => language === "js")!.code,
-    );
+  it("members are added and replaced while a worker holds its lock", async () => {
+    writeFileSync(join(project, "reports.mjs"), codeWith("operating/access.md", "withLock"));
     readers = await DayReaders.start({ project, start, type });
     reports = start("node reports.mjs");
     await reports.printed(/holding the lock/);
 
-    expect(await type(next("bash"))).toBe("hub is up to date\n");
-    const added = await type(next("bash"));
-    const serve = next("bash").trim();
+    expect(await type(next())).toBe("hub is up to date\n");
+    const added = await type(next());
+    const serve = next().trim();
     expect(added).toContain(serve);
     for (const address of addresses.slice(0, 2)) startMember(serve, address);
-    const reload = next("bash");
+    const reload = next();
     await type(reload);
     await configureCaches({ project, start, type });
     await statusWhen(threeVoters);
@@ -273,7 +219,7 @@ describe.runIf(isHere)("from laptop to the second day", { timeout: 300_000 }, ()
 
     process.kill(-members.get(addresses[1]!)!.child.pid!, "SIGKILL");
     members.delete(addresses[1]!);
-    await type(next("bash"));
+    await type(next());
     startMember(serve, addresses[2]!);
     await type(reload);
     await statusWhen(threeVoters);
@@ -283,16 +229,13 @@ describe.runIf(isHere)("from laptop to the second day", { timeout: 300_000 }, ()
   });
 
   it("tokens are listed, and the key is rotated", async () => {
-    expect(await type(next("bash"))).toMatch(
-      /deploy +deployer .* valid\nbilling +worker .* revoked\n/,
-    );
-    next("js");
-    const old = env["DEPLOY"];
-    await copyAsTold(await type(next("bash")));
-    await type(next("bash"));
+    expect(await type(next())).toMatch(/deploy +deployer .* valid\nbilling +worker .* revoked\n/);
+    const old = site.env["DEPLOY"];
+    await copyAsTold(await type(next()));
+    await type(next());
     await workers!.deploy();
     await expectHealthy();
-    await workers!.duringRetirement(async () => copyAsTold(await type(next("bash"))));
+    await workers!.duringRetirement(async () => copyAsTold(await type(next())));
     await until(
       async () => (await statusOf("/config", `-H 'Authorization: Bearer ${old}'`)) === 401,
     );
@@ -300,27 +243,25 @@ describe.runIf(isHere)("from laptop to the second day", { timeout: 300_000 }, ()
   });
 
   it("a colleague follows a link, and a change goes from staging to production", async () => {
-    const maria = await browser!.newPage();
-    await maria.goto((await type(next("bash"))).trim());
+    const maria = await browser.newPage();
+    await maria.goto((await type(next())).trim());
     await maria.locator('summary[title="maria"]').waitFor();
-    await type(next("bash"));
-    await start(next("bash")).printed(/set up a new hub/);
-    await type(next("bash"));
+    await type(next());
+    await start(next()).printed(/set up a new hub/);
+    await type(next());
     await maria.goto("https://staging.example.com/");
     await maria.getByRole("heading", { name: "staging" }).waitFor();
     await maria.close();
-    expect(await type(next("bash"))).toMatch(
-      /- +"banner": "Winter sale"\n\+ +"banner": "Spring sale"/,
-    );
+    expect(await type(next())).toMatch(/- +"banner": "Winter sale"\n\+ +"banner": "Spring sale"/);
     await visitor.getByRole("heading", { name: "Spring sale" }).waitFor();
   });
 
   it("CI stores a schema, and a snapshot is uploaded", async () => {
-    await type(next("bash"));
+    await type(next());
     expect(
       await statusOf("/config/shop", `-X PUT -H "Authorization: Bearer $DEPLOY" -d '{"banner":1}'`),
     ).toBe(422);
-    await type(next("bash"));
+    await type(next());
     expect(readdirSync(join(project, "shop-backups/copse"))).toEqual([
       expect.stringMatching(/^copse-.*-1\.snap$/),
       "manual.snap",
@@ -332,8 +273,8 @@ describe.runIf(isHere)("from laptop to the second day", { timeout: 300_000 }, ()
     const hook = `require("http").createServer((asked, answer) => asked.on("data", (text) => console.log(JSON.parse(text).text)).on("end", () => answer.end())).listen(8080, "127.0.0.1", () => console.log("up"))`;
     const chat = start(`node --input-type=commonjs -e '${hook}'`);
     await chat.printed(/up/);
-    writeFileSync(join(project, "notify.mjs"), next("js"));
-    const line = next("bash");
+    writeFileSync(join(project, "notify.mjs"), codeWith("examples.md", "postNewChanges"));
+    const line = next();
     const position = `curl -s -H "Authorization: Bearer $(cat reports.token)" ${hubPage}/v1/znodes/jobs/notified`;
     const announce = (banner: string) =>
       type(`copse --token $DEPLOY set /config/shop '{"banner":"${banner}"}'`);
@@ -355,11 +296,6 @@ describe.runIf(isHere)("from laptop to the second day", { timeout: 300_000 }, ()
     (at < 3 ? it : long)(routine, async () => {
       await type(`(COPSE_TOKEN=$(copse token create ops --role admin --config $HUB); ${routine})`);
     });
-
-  async function stop({ child, exited }: Process): Promise<void> {
-    process.kill(-child.pid!, "SIGTERM");
-    await exited;
-  }
 
   it("the other members are restarted", async () => {
     for (const [address, member] of [...members]) {
@@ -391,13 +327,13 @@ describe.runIf(isHere)("from laptop to the second day", { timeout: 300_000 }, ()
       null,
     ]);
     expect(await type("copse --token-file reports.token ls /locks/reports")).toMatch(/^\S+\n$/);
-    expect(blocks).toEqual([]);
+    expect(left).toEqual([]);
   });
 
   long("a restore with stopped workers starts at once, and their tokens keep rising", async () => {
     await workers!.stop();
     await type("copse snapshot save last.snap --config $HUB");
-    await Promise.all([first, ...members.values()].map(stop));
+    await Promise.all([first, ...members.values()].map((member) => stop(member)));
     await type(restore);
     first = start("copse serve --config $HUB --found");
     await until(async () => (await statusOf("/config")) === 200);

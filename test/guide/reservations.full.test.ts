@@ -11,7 +11,7 @@ import { mayUse } from "../support/machine.ts";
 import { peerLibraries } from "../support/peer-libraries.js";
 import { Process, root } from "../support/processes.ts";
 
-const blocks = blocksIn(readFileSync(join(root, "apps/docs/recipes/reservations.md"), "utf8"));
+const blocks = blocksIn(readFileSync(join(root, "apps/docs/recipes/options.md"), "utf8"));
 const codeIn = (wanted: string) => blocks.find(({ language }) => language === wanted)!.code;
 const load = peerLibraries();
 const hub = await startHub();

@@ -1,15 +1,15 @@
 /** The guide's lines for Jest, Turborepo, esbuild and Next's standalone output work. */
-import { cpSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterEach, beforeAll, expect, it, onTestFinished } from "vitest";
-import { blocksIn } from "../support/guide-code.ts";
+import { blocksOfPage } from "../support/guide-code.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { freePort, killAll, Process, root, serve } from "../support/processes.ts";
 import { gitUrl, runIn, userEnv } from "../support/user-project.ts";
 import { copseOffline } from "../support/written-hub.ts";
 
 const app = temporaryFolder("tools");
-const guide = blocksIn(readFileSync(join(root, "apps/docs/with-your-app.md"), "utf8"));
+const guide = ["install.md", "embedding.md"].flatMap(blocksOfPage);
 const lineWith = (word: string): string => guide.find(({ code }) => code.includes(word))!.code;
 const shell = (line: string): Promise<string> =>
   runIn(app, "sh", "-c", `export PATH="$PWD/node_modules/.bin:$PATH"; exec 2>&1; ${line}`);

@@ -54,16 +54,19 @@ it.runIf(hasUws("a clone's start with uWebSockets.js"))(
 );
 
 describe.runIf(npm12 !== null && canUnshare)("with an empty cache and no network", () => {
-  beforeAll(() => shell(documentedLine("apps/docs/start.md", /^.* release:pack packs/m)));
+  beforeAll(() => shell(documentedLine("apps/docs/install.md", /^.* release:pack packs/m)));
 
   it.each([
-    ["start.md", "node_modules/.bin"],
-    ["production.md", "global/bin"],
-  ])("the line in %s installs the packed files", async (page, bin) => {
+    ["--offline", "node_modules/.bin"],
+    ["-g", "global/bin"],
+  ])("the guide's line with %s installs the packed files", async (flag, bin) => {
     const app = temporaryFolder("offline");
     writeFileSync(join(app, "package.json"), "{}");
     symlinkSync(join(clone, "packs"), join(app, "packs"));
-    const line = documentedLine(`apps/docs/${page}`, /npm install .*\*\.tgz/);
+    const line = documentedLine(
+      "apps/docs/install.md",
+      new RegExp(`npm install ${flag} .*\\*\\.tgz`),
+    );
     const empty = "npm_config_cache=cache npm_config_prefix=global";
     // npm retries for minutes if it wants the network.
     await shell(`${npm12}; ${empty} timeout -s KILL 300 unshare -n ${line}`, app);

@@ -27,7 +27,7 @@ const wanted = [url, ...others].join(" ");
 const typed = (page: string, pattern: RegExp) =>
   documentedLine(page, pattern).replace("git+URL", wanted);
 const readme = typed("README.md", /(?<=```text\n)[^`]*git\+URL/);
-const bun = typed("apps/docs/start.md", /bun add .*?git\+URL/);
+const bun = typed("apps/docs/install.md", /bun add .*?git\+URL/);
 /** `npm ci` builds a second time. */
 const installMsMax = 1_200_000;
 const npm12 = useNpm12();

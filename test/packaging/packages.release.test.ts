@@ -267,12 +267,15 @@ describe("installed in an empty folder", () => {
   });
 
   it("and in a page with the import map of the guide", async () => {
-    const guide = readFileSync(join(root, "apps/docs/frameworks.md"), "utf8");
+    const guide = readFileSync(join(root, "apps/docs/install.md"), "utf8");
     const map = /```html\n([\s\S]*?)```/.exec(guide)?.[1] ?? "";
     const script = `import { connect } from "copse/client"; import { withLock } from "copse/recipes/lock.js"; import { group } from "@copse/recipes/group.js";
+      import { defineFlags, flagValue } from "copse/openfeature/values";
       const copse = await connect(new URL(location).searchParams.get("hub"));
       const member = await group(copse, "/guide").join();
-      document.body.textContent = await withLock(copse, "/guide-lock", {}, async () => "locked");
+      await copse.create("/guide-flags", '{"word":"locked"}');
+      const { value } = await copse.get(defineFlags("/guide-flags"));
+      document.body.textContent = await withLock(copse, "/guide-lock", {}, async () => flagValue(value, "word", ""));
       await member.close(); await copse.close();`;
     const page = await serveFolder(
       installed,
@@ -287,17 +290,19 @@ describe("installed in an empty folder", () => {
   });
 
   it("the code of the README and the guide runs as pasted", async () => {
+    // Their programs need a browser or never end, so test/guide runs them in their own way.
+    const elsewhere = /^(start|pages|examples|operating\/access)\.md/;
     const pages = readdirSync(join(root, "apps/docs"), { recursive: true, encoding: "utf8" })
       .filter(
         (name) =>
-          name.endsWith(".md") && !/node_modules|^reference|^production|^second-day/.test(name),
+          name.endsWith(".md") && !/node_modules|^reference/.test(name) && !elsewhere.test(name),
       )
       .map((name) => `apps/docs/${name}`);
     let count = 0;
     // Each start of tsx takes a second, and test/guide runs the same blocks.
     for (const page of ["README.md", ...pages]) {
       const text = readFileSync(join(root, page), "utf8");
-      const language = text.includes("```js") ? "js" : "ts";
+      const language = pastedFrom(text, "ts", "") === null ? "js" : "ts";
       if (pastedFrom(text, language, "") === null) continue;
       const fresh = await startHub({ identityFile: identityFile() });
       const file = `page.m${language}`;

@@ -1,7 +1,8 @@
 /** The code in the pages of a guide, and the hub that it expects. */
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { temporaryFolder } from "./hub.ts";
+import { root } from "./processes.ts";
 
 export interface Block {
   readonly language: string;
@@ -13,6 +14,18 @@ export function blocksIn(text: string): Block[] {
   return [...text.matchAll(/^(<!-- file: \S+ -->\n)?```(\S*)\n([\s\S]*?)^```/gm)]
     .filter(([, fileMark]) => fileMark === undefined)
     .map(([, , language = "", code = ""]) => ({ language, code }));
+}
+
+/** The blocks of a page below `apps/docs`. */
+export function blocksOfPage(page: string): Block[] {
+  return blocksIn(readFileSync(join(root, "apps/docs", page), "utf8"));
+}
+
+/** The code of the only block of a page that has these words. */
+export function codeWith(page: string, words: string): string {
+  const found = blocksOfPage(page).filter(({ code }) => code.includes(words));
+  if (found.length !== 1) throw new Error(`${page} has ${found.length} blocks with ${words}`);
+  return found[0]!.code;
 }
 
 /** The blocks of a page as a reader pastes them, but for the hub's address; null without any. */

@@ -2,12 +2,9 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Certificate } from "./certificates.ts";
-import { root } from "./processes.ts";
+import { codeWith } from "./guide-code.ts";
 
-export function guideBlockOf(proxy: "nginx" | "HAProxy"): string {
-  const page = readFileSync(join(root, "apps/docs/operating/deploying.md"), "utf8");
-  return page.split(`\n## Behind ${proxy}\n`)[1]!.split("```text\n")[1]!.split("```")[0]!;
-}
+export const haproxyBlock = (): string => codeWith("formats.md", "frontend copse");
 
 /** Returns the command of a proxy that listens on loopback. */
 export function proxyCommand(proxy: string, top: string, { cert, key }: Certificate): string[] {
@@ -20,7 +17,7 @@ export function proxyCommand(proxy: string, top: string, { cert, key }: Certific
   }
   if (proxy === "haproxy") {
     writeFileSync(join(top, "copse.pem"), textOf(cert) + textOf(key));
-    const block = guideBlockOf("HAProxy").replace("/etc/haproxy", top);
+    const block = haproxyBlock().replace("/etc/haproxy", top);
     writeFileSync(file, block.replace("bind :", "bind 127.0.0.1:"));
     return ["haproxy", "-db", "-n", "1000", "-f", file];
   }

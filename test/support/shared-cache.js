@@ -6,7 +6,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 
-const guide = readFileSync(join(import.meta.dirname, "../../apps/docs/pages.md"), "utf8");
+const guide = readFileSync(
+  join(import.meta.dirname, "../../apps/docs/operating/caches.md"),
+  "utf8",
+);
 /** The code block of the guide that contains a word. */
 export const blockWith = (word) => guide.split(/```\w*/).find((block) => block.includes(word));
 

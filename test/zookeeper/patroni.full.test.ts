@@ -18,7 +18,7 @@ const programs = "/usr/lib/postgresql/15/bin";
 const isHere =
   mayUseAsRoot("Patroni", ["patroni", "patroni"]) &&
   mayInstall("Patroni", [`${programs}/postgres`], "postgresql-15");
-const guide = readFileSync(join(root, "apps/docs/operating/zookeeper.md"), "utf8");
+const guide = readFileSync(join(root, "apps/docs/examples.md"), "utf8");
 const config = /```text\n(scope:[\s\S]*?)```/.exec(guide)![1]!;
 
 interface Server {
