@@ -128,6 +128,9 @@ export class Nemesis {
   upgradeForGood(node: SimulatedMember): void {
     this.#mayDowngrade = false;
     this.#upgrade(node);
+    // No member sees an edge behind an edge, so the guide has operators upgrade that one first.
+    for (const edge of this.#ensemble.edges)
+      if (this.#ensemble.node(edge.feeders![0]!).feeders !== null) this.#upgrade(edge);
   }
 
   get hasOlderMembers(): boolean {
