@@ -103,10 +103,24 @@ it("a download of 8 s arrives in the same session, at the second attempt", async
   const copse = await connect(follower, 30_000);
   const { sessionId } = copse;
   await hub.until(copse.set("/", "x".repeat(200_000)));
+  await hub.advance(15_000); // The timer of the upload ends first.
   net.downBytesPerMs = 25;
   expect((await hub.until(copse.get("/"))).data).toHaveLength(200_000);
   expect(copse.sessionId).toBe(sessionId);
   expect(net.dials).toBe(2);
+});
+
+it("a client that has just resumed gives a busy member the full time", async () => {
+  const { hub, net, connect, follower } = await network();
+  const copse = await connect(follower, 15_000);
+  await hub.until(copse.exists("/lock", { watch: () => {} }));
+  let resumes = 0;
+  copse.onState((state) => {
+    if (state === "connected" && ++resumes === 1) net.heldUntil = copse.clock.now() + 4_000;
+  });
+  hub.kill(follower);
+  await hub.advance(10_000);
+  expect([copse.state, resumes]).toEqual(["connected", 1]);
 });
 
 it("calls share one timer", async () => {
