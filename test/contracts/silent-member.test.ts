@@ -113,7 +113,6 @@ it("a download of 8 s arrives in the same session, at the second attempt", async
 it("a client that has just resumed gives a busy member the full time", async () => {
   const { hub, net, connect, follower } = await network();
   const copse = await connect(follower, 15_000);
-  await hub.until(copse.exists("/lock", { watch: () => {} }));
   let resumes = 0;
   copse.onState((state) => {
     if (state === "connected" && ++resumes === 1) net.heldUntil = copse.clock.now() + 4_000;
