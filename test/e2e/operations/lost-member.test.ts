@@ -6,7 +6,7 @@ import { otherMemberUrls } from "../../../apps/cli/src/setup/other-members.ts";
 import { startInitHub } from "../../support/bound-holder.ts";
 import { EnsembleProcesses } from "../../support/ensemble.ts";
 import { temporaryFolder } from "../../support/hub.ts";
-import { copse, killAll } from "../../support/processes.ts";
+import { command, copse, killAll, Process } from "../../support/processes.ts";
 import { copseOffline } from "../../support/written-hub.ts";
 
 afterEach(killAll);
@@ -14,6 +14,8 @@ afterEach(killAll);
 it("with --config, each command tries the folder's other members, but not with --url", async () => {
   const { members, urls, configs } = await startInitHub();
   const run = (...words: string[]) => copseOffline(...words, ...configs[0]!);
+  const ready = `${urls[0]!.replace("ws", "http")}/v1?ready`;
+  await expect.poll(async () => (await fetch(ready)).ok).toBe(true);
   expect(await run("create", "/kept", "1")).toMatchObject({ code: 0, err: "" });
   await members[0]!.kill9();
   const tried = expect.stringContaining("the folder's other members are tried too");
@@ -26,6 +28,13 @@ it("with --config, each command tries the folder's other members, but not with -
     expect(await run(...words), words.join(" ")).toMatchObject({ code: 0 });
   expect(await run("ls", "/", "-o", "json")).toMatchObject({ code: 0, err: "" });
   expect((await run("ls", "/", "--url", urls[0]!, "--timeout", "200")).code).toBe(5);
+});
+
+it("with --config, a list in COPSE_URL isn't taken for a member that is down", async () => {
+  const { urls, configs } = await startInitHub();
+  const env = { COPSE_URL: urls.join() };
+  const run = new Process(process.execPath, [command, "ls", "/", ...configs[0]!], { env });
+  expect([await run.exited, run.err]).toEqual([0, ""]);
 });
 
 it("a copied folder doesn't lead to the hubs on this machine's loopback", async () => {

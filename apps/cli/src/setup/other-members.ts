@@ -14,6 +14,8 @@ const onLoopback = /^\w+:\/\/(127\.|localhost\b|0\.0\.0\.0|\[::1?\])/;
 
 /** Adds the other members to the folder's own URL, unless that URL is ready. */
 export async function withOtherMembers(config: string, flags: SharedFlags): Promise<SharedFlags> {
+  // With a list from COPSE_URL, the user has chosen the members to try.
+  if (flags.url.includes(",")) return flags;
   const others = otherMemberUrls(config).filter((url) => url !== flags.url);
   if (others.length === 0 || !(await isDown(flags.url))) return flags;
   if (flags.output === "text")
