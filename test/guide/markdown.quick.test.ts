@@ -82,6 +82,7 @@ it("the places that alerts, messages and the inspector name exist", () => {
     ...runbooks.map((name) => `operating/runbooks.md#${name.toLowerCase()}`),
     "operating/backup.md#backup-and-recovery",
     "operating/backup.md#the-histories-differ",
+    "operating/backup.md#a-majority-is-lost-for-good",
     "operating/upgrading.md#upgrading",
     "inspector.md#roll-out-a-change",
     "inspector.md#install-copse",

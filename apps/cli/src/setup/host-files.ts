@@ -1,6 +1,6 @@
 /**
- * The files of other programs that a hub needs: of its proxy, and of systemd. The guide's blocks
- * and the unit in apps/operations come from here too; tests compare them.
+ * The files of other programs that a hub needs: of its proxy, and of systemd. The unit in
+ * apps/operations comes from here too; a test compares them.
  */
 
 import { prefixOf } from "../settings/hub-prefix.ts";
