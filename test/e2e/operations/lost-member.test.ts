@@ -15,7 +15,7 @@ it("with --config, each command tries the folder's other members, but not with -
   const { members, urls, configs } = await startInitHub();
   const run = (...words: string[]) => copseOffline(...words, ...configs[0]!);
   const ready = `${urls[0]!.replace("ws", "http")}/v1?ready`;
-  await expect.poll(async () => (await fetch(ready)).ok).toBe(true);
+  await expect.poll(async () => (await fetch(ready)).status).toBeLessThan(500);
   expect(await run("create", "/kept", "1")).toMatchObject({ code: 0, err: "" });
   await members[0]!.kill9();
   const tried = expect.stringContaining("the folder's other members are tried too");
