@@ -57,7 +57,7 @@ it("goes on at another member, logged in, and claims no health once it reaches n
 
   await members[staying]!.kill9();
   const banner = page.locator("copse-alerts");
-  await banner.getByText("This page can't reach the hub.").waitFor();
+  await banner.getByText("This page could not connect").waitFor();
   const links = await banner
     .getByRole("link")
     .evaluateAll((all) => all.map((one) => one.getAttribute("href")));

@@ -18,8 +18,9 @@ const stateWords = {
   closed: "Closed: reload the page",
 } as const;
 
-/** The reasons of a failed dial, whose words come from the browser or point to its console. */
+/** The reasons of a failed dial. Those of a failed `fetch` are the browser's raw error. */
 const unreached = /^(TypeError|could not connect)|fetch|Load failed/i;
+const unreachedWords = "This page could not connect: the browser's console has the reason.";
 
 export class AlertsView extends PageElement {
   static override properties = reactive("members", "view", "isAsking", "isForeign");
@@ -100,7 +101,7 @@ export class AlertsView extends PageElement {
     if (connection !== "connected") {
       const isQuiet = this.isAsking || (connection === "connecting" && reason === null);
       if (isQuiet || copse.refusal?.code === "AUTH_FAILED") return nothing;
-      const why = unreached.test(reason ?? "") ? "This page can't reach the hub." : reason;
+      const why = unreached.test(reason ?? "") ? unreachedWords : reason;
       return notice(
         "warn",
         html`<span>${stateWords[connection]}</span><small>${why} ${this.#otherPages()}</small>`,
