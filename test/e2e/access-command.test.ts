@@ -53,6 +53,7 @@ test("the hub refuses clients without a credential, and accepts a token from a f
   expect((await copse(hub.url, "--token", ada, "whoami")).out).toContain("token acme:ada");
   const pasted = await copse(hub.url, "--token", ` ${ada}\n`, "whoami");
   expect(pasted.out).toContain("token acme:ada");
+  expect((await copse(hub.url, "--token", " ", "whoami")).code).toBe(6);
 });
 
 test("rules are set, printed, checked and explained", async () => {

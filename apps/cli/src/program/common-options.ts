@@ -175,7 +175,8 @@ export function addCommonOptions(program: Command): FlagSource {
     const [auth, superPassword, pasted, file] = (
       ["auth", "super", "token", "tokenFile"] as const
     ).map((name) => (isGiven(name) ? options[name] : undefined));
-    const token = pasted?.trim();
+    // White space alone stays a token that the hub refuses, because scripts know that exit code.
+    const token = pasted?.trim() || pasted;
     const isTyped = (name: string): boolean => program.getOptionValueSource(name) === "cli";
     const tokenFile = token && isTyped("token") && !isTyped("tokenFile") ? undefined : file;
     for (const [flag, value] of Object.entries({
