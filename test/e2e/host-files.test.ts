@@ -17,7 +17,7 @@ import { restoreInitSamples } from "../released/record/init.ts";
 import { CertificateAuthority } from "../support/certificates.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { mayUse, run } from "../support/machine.ts";
-import { killAll, root } from "../support/processes.ts";
+import { command, killAll, Process, root } from "../support/processes.ts";
 import { copseOffline } from "../support/written-hub.ts";
 
 afterAll(killAll);
@@ -25,11 +25,18 @@ afterAll(killAll);
 const textOf = (...names: string[]): string => readFileSync(join(...names), "utf8");
 const exposed = ["--advertise", "wss://copse.example.com"];
 
-it("init names the three ports of each member", async () => {
+it("init names the three ports of each member, but only in a terminal", async () => {
   const top = temporaryFolder("host-files");
-  const { out } = await copseOffline("init", top, "--members", "127.0.0.1:7181,127.0.0.1:7182");
-  expect(out).toContain(
-    "Member 2: clients at 127.0.0.1:7182, peers at 127.0.0.1:7282, /readyz at 127.0.0.1:9182.\n",
+  const members = ["--members", "127.0.0.1:7181,127.0.0.1:7182"];
+  const piped = await copseOffline("init", temporaryFolder("host-files"), ...members);
+  expect([piped.code, piped.out.includes("clients at")]).toEqual([0, false]);
+  mayUse("a terminal", ["script", "bsdutils"]);
+  // Without input, it asks no questions.
+  const line = `'${process.execPath}' '${command}' init '${top}' ${members.join(" ")} </dev/null`;
+  const shown = new Process("script", ["-qec", line, "/dev/null"]);
+  expect(await shown.exited).toBe(0);
+  expect(shown.out).toContain(
+    "Member 2: clients at 127.0.0.1:7182, peers at 127.0.0.1:7282, /readyz at 127.0.0.1:9182.",
   );
   expect(JSON.parse(textOf(top, "127.0.0.1-7182/copse.json"))).toMatchObject({
     peerListen: "127.0.0.1:7282",

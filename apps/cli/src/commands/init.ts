@@ -61,14 +61,16 @@ function summaryOf(top: string, plan: HubPlan): string {
       : "Visitors may follow /config. All else needs a token.",
     `Pages may connect from ${pages}; "origin" in ${settingsFile} lists further sites.`,
   ];
-  if (members.length > 1)
+  // Only for people, because scripts may read the piped lines by their position.
+  if (members.length > 1 && process.stdout.isTTY)
     lines.push(
       ...members.map(
         ({ address, peer, adminListen }, at) =>
           `Member ${at + 1}: clients at ${address}, peers at ${peer!.address}, /readyz at ${adminListen}.`,
       ),
-      "Members talk without encryption: keep their ports in a private network.",
     );
+  if (members.length > 1)
+    lines.push("Members talk without encryption: keep their ports in a private network.");
   if (privateNetworks.every((network) => trustProxy.includes(network)))
     lines.push(
       `Any machine of a private network may claim a client's address: put only the proxy's address into "trustProxy".`,
