@@ -27,6 +27,24 @@ describe("the real disk", () => {
 });
 
 describe("the real disk", () => {
+  it("needs no new memory for a log and a snapshot that are written at the same time", async () => {
+    const folder = temporaryFolder("disk");
+    const disk = new FileDisk(folder);
+    const memories = new Set<unknown>();
+    for (const [ofLog, ofSnapshot] of ["ab", "cd", "ef"]) {
+      const entries = disk.encode([ofLog!.repeat(50_000)]);
+      const piece = disk.encode([ofSnapshot!.repeat(100_000)]);
+      memories.add(entries.buffer).add(piece.buffer);
+      await Promise.all([
+        new Promise((done) => disk.commit("a.wal", entries, done)),
+        new Promise((done) => disk.append("a.snap", piece, false, done)),
+      ]);
+    }
+    const runsIn = (name: string) =>
+      readFileSync(join(folder, name), "utf8").replace(/(.)\1+/g, "$1");
+    expect([runsIn("a.wal"), runsIn("a.snap"), memories.size]).toEqual(["ace", "bdf", 2]);
+  });
+
   it("finishes a rewrite that a power cut interrupted", async () => {
     const folder = temporaryFolder("disk");
     writeFileSync(join(folder, "a.wal"), "one ");

@@ -2,7 +2,7 @@
  * Long texts in buffers, beside the heap, so that the garbage collector does not copy them.
  *
  * Invariant: a `BufferText` is immutable, and has the length and characters of its string. The
- * tree, the log, snapshots and messages share one.
+ * tree, the log, snapshots and messages share one. Only the text of `lend` must not be kept.
  */
 
 import { Buffer, isAscii } from "node:buffer";
@@ -110,6 +110,10 @@ export class BufferWriter extends ByteWriter {
   override end(): Piece {
     const bytes = this.release();
     return bytes.length >= keptUnitsMin ? keptCopy(bytes) : bytes.toString();
+  }
+
+  override lend(): Piece {
+    return new BufferText(this.release());
   }
 
   override release(): Buffer {

@@ -6,6 +6,7 @@
  * - A file gets its name only when it is complete and durable.
  * - A piece is requested only after the one before it is written, so a snapshot needs little memory
  *   and no long turn.
+ * - A piece is copied before the next is requested, so all pieces may share their memory.
  * - The newest two files stay, in case one is damaged, and older ones until their readers finish.
  */
 import type { Configuration, Part } from "@copse/raft";

@@ -158,6 +158,11 @@ export class SnapshotWriter {
 
   /** Returns about `bytesMax` after `head`, or null at the end. */
   keptPiece(bytesMax: number, head = ""): Piece | null {
+    return this.writePiece(bytesMax, head)?.end() ?? null;
+  }
+
+  /** Like `keptPiece`, but returns the writer that holds the piece. The caller empties it. */
+  writePiece(bytesMax: number, head: string): ByteWriter | null {
     const writer = this.#writer;
     const begin = (): ByteWriter => writer.text(writer.length === 0 ? head : "\n");
     const add = (line: Piece): void => void begin().piece(line);
@@ -185,7 +190,7 @@ export class SnapshotWriter {
       if (next === null) break;
       add(next);
     }
-    return writer.length === 0 ? null : writer.end();
+    return writer.length === 0 ? null : writer;
   }
 
   #creatorOf({ creator }: Znode, add: (line: string) => void): number {

@@ -122,6 +122,11 @@ export class ByteWriter {
     return textOfUnits(utf8Decode(this.release())!);
   }
 
+  /** Like `end`, but the text is valid only until the next write, which may save a copy. */
+  lend(): Piece {
+    return this.end();
+  }
+
   /** The result is valid until the next write. */
   protected release(): Uint8Array {
     const written = this.memory.subarray(0, this.length);

@@ -176,7 +176,7 @@ export class Compaction implements Snapshots {
     const configuration = given ?? order.configuration(index);
     const from = clock.now();
     const measuredPiece = (): Part | null =>
-      measure(() => pieces.next(this.#state.room.isTight ? hurriedUnits : pieceUnits));
+      measure(() => pieces.lend(this.#state.room.isTight ? hurriedUnits : pieceUnits));
     store.write({ index, term, configuration }, measuredPiece, (bytes) => {
       pieces.close();
       this.#snapshotBytes = bytes;

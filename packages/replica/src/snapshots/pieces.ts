@@ -13,6 +13,11 @@ export const pieceUnits = 114_688;
 
 export interface Pieces {
   readonly next: (units?: number) => Piece | null;
+  /**
+   * Like `next`, but the piece is valid only until the next call. New memory for each piece would
+   * make the garbage collector go through the whole tree several times in each snapshot.
+   */
+  readonly lend: (units: number) => Piece | null;
   readonly close: () => void;
 }
 
@@ -20,20 +25,25 @@ export function piecesOf(tree: Tree, buffer: ChangeBuffer): Pieces {
   const writer = new SnapshotWriter(tree);
   const lines = buffer.lines(snapshotFormatOf(tree));
   const bytes = tree.texts.writer();
-  const next = (units: number = pieceUnits): Piece | null =>
-    writer.keptPiece(units, "T") ?? bufferPiece(lines, bytes);
+  const write = (units: number): ByteWriter | null =>
+    writer.writePiece(units, "T") ?? writeBufferPiece(lines, bytes);
+  const next = (units: number = pieceUnits): Piece | null => write(units)?.end() ?? null;
+  const lend = (units: number): Piece | null => write(units)?.lend() ?? null;
   const close = (): void => {
     writer.close();
     lines.close();
   };
-  return { next, close };
+  return { next, lend, close };
 }
 
-function bufferPiece(lines: Iterator<Piece, undefined>, writer: ByteWriter): Piece | null {
+function writeBufferPiece(
+  lines: Iterator<Piece, undefined>,
+  writer: ByteWriter,
+): ByteWriter | null {
   while (writer.length < pieceUnits) {
     const next = lines.next();
     if (next.done) break;
     writer.text(writer.length === 0 ? "H" : "\n").piece(next.value);
   }
-  return writer.length === 0 ? null : writer.end();
+  return writer.length === 0 ? null : writer;
 }

@@ -37,6 +37,8 @@ interface FileWrite {
 const smallBytesMax = 8_192;
 const room: Uint8Array = new Uint8Array(65_536);
 const memoryBytesMax = 8_388_608;
+/** One for the log and one for a snapshot, which are written at the same time. */
+const memoriesMax = 2;
 /** With so many waiting operations, the files stay lost until a restart. */
 const waitingMax = 4_096;
 /** Each start removes the files `removed-N` with this suffix. */
@@ -54,9 +56,9 @@ export class FileDisk implements Disk {
   /** Null unless the files are lost. */
   #waiting: (() => void)[] | null = null;
   readonly #open: Map<string, OpenFile> = new Map();
-  /** The next record reuses it. */
-  #memory: Buffer | null = null;
-  /** Memory from `encode`: that of other buffers may be shared. */
+  /** Later records reuse them. The smallest is first. */
+  readonly #memories: Buffer[] = [];
+  /** Memory that `encode` has handed out: that of other buffers may be shared. */
   readonly #own: WeakSet<ArrayBufferLike> = new WeakSet();
   #removals = 0;
   #underWay = 0;
@@ -98,20 +100,21 @@ export class FileDisk implements Disk {
   }
 
   #acquireMemory(length: number): Buffer {
-    const memory = this.#memory;
-    if (memory !== null && memory.length >= length) {
-      this.#memory = null;
-      return memory;
-    }
-    const more = Buffer.allocUnsafeSlow(2 ** Math.ceil(Math.log2(length)));
-    this.#own.add(more.buffer);
-    return more;
+    const at = this.#memories.findIndex((memory) => memory.length >= length);
+    const memory =
+      at >= 0
+        ? this.#memories.splice(at, 1)[0]!
+        : Buffer.allocUnsafeSlow(2 ** Math.ceil(Math.log2(length)));
+    this.#own.add(memory.buffer);
+    return memory;
   }
 
   #giveBack({ buffer }: Uint8Array): void {
     const { byteLength } = buffer;
-    if (!this.#own.has(buffer) || byteLength > memoryBytesMax) return;
-    if (byteLength > (this.#memory?.length ?? 0)) this.#memory = Buffer.from(buffer);
+    if (!this.#own.delete(buffer) || byteLength > memoryBytesMax) return;
+    this.#memories.push(Buffer.from(buffer));
+    this.#memories.sort((one, other) => one.length - other.length);
+    if (this.#memories.length > memoriesMax) this.#memories.shift();
   }
 
   decode(bytes: Uint8Array): string {
