@@ -90,11 +90,11 @@ it.each([10_000, 15_000, 30_000])(
   },
 );
 
-it("an upload of 8 s keeps its connection", async () => {
+it.each([25, 8, 4, 2])("an upload of 12 s at %i kB/s keeps its connection", async (rate) => {
   const { net, connect, timed, follower } = await network();
   const copse = await connect(follower, 30_000);
-  net.upBytesPerMs = 25;
-  expect(await timed(copse.set("/", "x".repeat(200_000)))).toBeGreaterThan(8_000);
+  net.upBytesPerMs = rate;
+  expect(await timed(copse.set("/", "x".repeat(rate * 12_000)))).toBeGreaterThan(12_000);
   expect(net.dials).toBe(1);
 });
 
@@ -102,8 +102,7 @@ it("a download of 8 s arrives in the same session, at the second attempt", async
   const { hub, net, connect, follower } = await network();
   const copse = await connect(follower, 30_000);
   const { sessionId } = copse;
-  await hub.until(copse.set("/", "x".repeat(200_000)));
-  await hub.advance(15_000); // The timer of the upload ends first.
+  await hub.until((await hub.connect()).set("/", "x".repeat(200_000)));
   net.downBytesPerMs = 25;
   expect((await hub.until(copse.get("/"))).data).toHaveLength(200_000);
   expect(copse.sessionId).toBe(sessionId);

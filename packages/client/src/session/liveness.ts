@@ -67,9 +67,12 @@ export class Liveness {
     this.proveByWrite(this.#clock.now());
   }
 
-  /** Milliseconds until a request without any answer brings the ping forward. */
+  /**
+   * Milliseconds until a request without any answer brings the ping forward. It allows for an
+   * uplink of 2 kB/s, because this ping must not end an upload that the regular ping waits for.
+   */
   untilDoubt(sentAt: number): number {
-    const quietMs = Math.max(doubtMsMin, electionMsMax - this.#timeoutMs / 6) + this.#uplinkMs;
+    const quietMs = Math.max(doubtMsMin, electionMsMax - this.#timeoutMs / 6, this.#uplinkMs * 8);
     return Math.max(sentAt, this.heardAt) + quietMs - this.#clock.now();
   }
 
