@@ -131,3 +131,10 @@ it("takes over the addresses of a name that has moved", () => {
   for (const list of lists) names.adopt(list);
   expect(names.list()).toEqual(lists[1]);
 });
+
+it("accepts a look-up that answers with one address, although all were asked for", () => {
+  const names = knownNames((_, __, done) => done(null, "127.0.0.1", 4));
+  const done = vi.fn();
+  names.lookup({ mayBeOld: () => false })("hub", {}, done);
+  expect(done.mock.calls).toEqual([[null, "127.0.0.1", 4]]);
+});

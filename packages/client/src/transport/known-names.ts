@@ -77,16 +77,18 @@ export function knownNames(resolve: LookupFunction): KnownNames {
       const pending = { since: performance.now(), waiting: new Set([waiter]) };
       entry.pending = pending;
       mayPrepare = false;
-      resolve(name, options, (error, found) => {
+      resolve(name, options, (error, answer, family) => {
+        // A program's replacement of `dns.lookup` may ignore `all`.
+        const found = typeof answer === "string" ? [{ address: answer, family: family! }] : answer;
         const now = performance.now();
         const tookMs = now - pending.since;
         mayPrepare = tookMs < slowMs;
         entry.pending = null;
         entry.hasFailed = Boolean(error);
         entry.currentUntil = error || mayPrepare ? 0 : now + Math.min(tookMs, slowMsMax);
-        if (!error) entry.addresses = found as LookupAddress[];
+        if (!error) entry.addresses = found;
         else if (error.code === "ENOTFOUND") entry.addresses = null;
-        for (const one of pending.waiting) one(error, found as LookupAddress[]);
+        for (const one of pending.waiting) one(error, found);
       });
     },
 
