@@ -75,7 +75,7 @@ const swallowed: Record<string, readonly string[]> = {
     "shown: the tokens of an unreadable key are refused logins",
   ],
   "server/disk/damage-advice": [optional],
-  "server/disk/data-directory": [retried],
+  "server/disk/data-directory": [retried, "no member calls it; the command tries that address"],
   "server/disk/disk-use": ["shown if the directory is gone: the member has lost its data"],
   "server/disk/needed-files": ["shown: the member has still lost its data"],
   "server/disk/removal": ["the file is removed in another way"],

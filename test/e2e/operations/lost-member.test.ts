@@ -1,12 +1,11 @@
 /** The command works at the moment when a member goes. */
-import { mkdirSync, readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { afterEach, expect, it } from "vitest";
 import { otherMemberUrls } from "../../../apps/cli/src/setup/other-members.ts";
 import { startInitHub } from "../../support/bound-holder.ts";
 import { EnsembleProcesses } from "../../support/ensemble.ts";
 import { temporaryFolder } from "../../support/hub.ts";
-import { command, copse, killAll, Process } from "../../support/processes.ts";
+import { command, copse, freePort, killAll, Process } from "../../support/processes.ts";
 import { copseOffline } from "../../support/written-hub.ts";
 
 afterEach(killAll);
@@ -37,14 +36,25 @@ it("with --config, a list in COPSE_URL isn't taken for a member that is down", a
   expect([await run.exited, run.err]).toEqual([0, ""]);
 });
 
-it("a copied folder doesn't lead to the hubs on this machine's loopback", async () => {
+it("a folder leads to an address on loopback only while its member runs on this machine", async () => {
   const top = join(temporaryFolder("copied"), "hub");
-  const listed = "127.0.0.2:7181,127.0.0.3:7181,127.0.0.4:7181";
+  const port = await freePort();
+  const listed = [2, 3, 4].map((host) => `127.0.0.${host}:${port}`).join();
   const { out } = await copseOffline("init", top, "--members", listed, "-o", "json");
   const [own, second] = (JSON.parse(out) as { configs: string[] }).configs;
-  expect(otherMemberUrls(own!)).toEqual([]);
-  mkdirSync(join(dirname(second!), JSON.parse(readFileSync(second!, "utf8")).data));
-  expect(otherMemberUrls(own!)).toEqual(["ws://127.0.0.3:7181"]);
+  expect(await otherMemberUrls(own!)).toEqual([]);
+  const member = new Process(process.execPath, [
+    command,
+    "serve",
+    "--config",
+    second!,
+    "--admin-listen",
+    "127.0.0.1:0",
+  ]);
+  await member.printed(/copse serves/);
+  expect(await otherMemberUrls(own!)).toEqual([`ws://127.0.0.3:${port}`]);
+  await member.kill9();
+  expect(await otherMemberUrls(own!)).toEqual([]);
 });
 
 it.each(["follower", "leader"] as const)(

@@ -1,11 +1,10 @@
 /**
  * Where the other members of a hub's folder accept clients, for a command whose own member is down.
  *
- * Invariant: an address on loopback counts only if that member's data is on this machine, because
+ * Invariant: an address on loopback counts only if that member runs on this machine, because
  * the folder's token would otherwise reach whichever hub runs there.
  */
-import { existsSync } from "node:fs";
-import { settingTable } from "@copse/server";
+import { mayBeInUse, settingTable } from "@copse/server";
 import { note, type SharedFlags } from "../terminal.ts";
 import { directUrlsOf, WrittenHub, type WrittenMember } from "./written-hub.ts";
 
@@ -16,7 +15,7 @@ const onLoopback = /^\w+:\/\/(127\.|localhost\b|0\.0\.0\.0|\[::1?\])/;
 export async function withOtherMembers(config: string, flags: SharedFlags): Promise<SharedFlags> {
   // With a list from COPSE_URL, the user has chosen the members to try.
   if (flags.url.includes(",")) return flags;
-  const others = otherMemberUrls(config).filter((url) => url !== flags.url);
+  const others = (await otherMemberUrls(config)).filter((url) => url !== flags.url);
   if (others.length === 0 || !(await isDown(flags.url))) return flags;
   if (flags.output === "text")
     note(`copse: ${flags.url} is down or not ready, so the folder's other members are tried too`);
@@ -36,15 +35,18 @@ async function isDown(url: string): Promise<boolean> {
   }
 }
 
-/** Their own addresses are included, because all members may advertise one proxy that is down. */
-export function otherMemberUrls(config: string): string[] {
-  const urls = otherMembers(config).flatMap((member) => {
-    const direct = directUrlsOf(member).find((url) => !/\/(0\.0\.0\.0|\[::\]):/.test(url));
-    const { advertise = "", data = settingTable.data.default } = member.settings;
-    const isElsewhere = onLoopback.test(advertise) && !existsSync(data);
-    return [direct, isElsewhere ? "" : advertise].flatMap((url) => url || []);
-  });
-  return [...new Set(urls)];
+export async function otherMemberUrls(config: string): Promise<string[]> {
+  const urls = await Promise.all(otherMembers(config).map(urlsOf));
+  return [...new Set(urls.flat())];
+}
+
+/** Its own address is included, because all members may advertise one proxy that is down. */
+async function urlsOf(member: WrittenMember): Promise<string[]> {
+  const { advertise, data = settingTable.data.default } = member.settings;
+  const isHere = await mayBeInUse(data);
+  const counts = (url: string): boolean => isHere || !onLoopback.test(url);
+  const direct = directUrlsOf(member).filter((url) => !/\/(0\.0\.0\.0|\[::\]):/.test(url));
+  return [direct.find(counts), advertise].flatMap((url) => (url && counts(url) ? [url] : []));
 }
 
 function otherMembers(config: string): readonly WrittenMember[] {

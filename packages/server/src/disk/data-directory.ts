@@ -105,6 +105,18 @@ export async function lockDirectory(
   return () => release(lock);
 }
 
+/** Asks the lock without taking it. True also if it can't be asked, because its owner may run. */
+export async function mayBeInUse(path: string): Promise<boolean> {
+  if (!fs.existsSync(path)) return false;
+  try {
+    return await isAnswered(
+      process.platform === "win32" ? pipeOf(path) : socketPath(path, lockFile),
+    );
+  } catch {
+    return true; // The socket's path is too long from this working directory.
+  }
+}
+
 /** Older builds allowed other users access. */
 function closeToOthers(path: string): void {
   if (fs.statSync(path).uid !== process.getuid?.()) return;
@@ -130,10 +142,14 @@ async function acquireLock(path: string, token: () => string): Promise<net.Serve
   );
 }
 
-async function lockPipe(path: string): Promise<net.Server | null> {
-  // All spellings of a directory give the same name.
+/** All spellings of a directory give the same name. */
+function pipeOf(path: string): string {
   const real = fs.realpathSync.native(path).toLowerCase();
-  const pipe = `\\\\.\\pipe\\copse-${createHash("sha256").update(real).digest("hex")}`;
+  return `\\\\.\\pipe\\copse-${createHash("sha256").update(real).digest("hex")}`;
+}
+
+async function lockPipe(path: string): Promise<net.Server | null> {
+  const pipe = pipeOf(path);
   // Windows refuses a second listener, but Wine does not.
   return (await isAnswered(pipe)) ? null : listen(pipe);
 }
