@@ -8,6 +8,7 @@ import { appSamplesOf } from "./app-files.ts";
 import { exportsOf } from "./exports.ts";
 import { initSamplesOf } from "./init.ts";
 import { records } from "./records.ts";
+import { replacedMemberSamples } from "./replaced-member.ts";
 import { storeSamples } from "./stored.ts";
 import { surfaceOf } from "./surface.ts";
 
@@ -27,6 +28,7 @@ export async function record(commit: string): Promise<string> {
       "surface.json": json(await surfaceOf(command)),
       "stored.json.gz": gzipSync(json(stored)),
       "directory.json.gz": gzipSync(json(files)),
+      "replaced.json.gz": gzipSync(json(await replacedMemberSamples(command))),
       "init.json.gz": gzipSync(json(initSamplesOf(command))),
       "app.json.gz": gzipSync(json(await appSamplesOf(build))),
     };
