@@ -78,6 +78,15 @@ it.each([
   expect(copse.sessionId).toBe(sessionId);
 });
 
+it("ten small calls leave a silent member as soon as one", async () => {
+  const { hub, net, connect, timed, follower } = await network();
+  const copse = await connect(follower, 30_000);
+  net.silent = follower;
+  hub.kill(follower);
+  const calls = Array.from({ length: 10 }, () => copse.set("/", "x".repeat(100)));
+  expect(await timed(Promise.all(calls))).toBeLessThan(6_100);
+});
+
 it.each([10_000, 15_000, 30_000])(
   "with a timeout of %i ms, a client stays at a member that answers nothing during an election",
   async (timeoutMs) => {

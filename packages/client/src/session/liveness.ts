@@ -72,8 +72,8 @@ export class Liveness {
    * uplink of 2 kB/s, because this ping must not end an upload that the regular ping waits for.
    */
   untilDoubt(sentAt: number): number {
-    const quietMs = Math.max(doubtMsMin, electionMsMax - this.#timeoutMs / 6, this.#uplinkMs * 8);
-    return Math.max(sentAt, this.heardAt) + quietMs - this.#clock.now();
+    const quietMs = Math.max(electionMsMax, this.#uplinkMs * 8) - this.#timeoutMs / 6;
+    return Math.max(sentAt, this.heardAt) + Math.max(doubtMsMin, quietMs) - this.#clock.now();
   }
 
   get isPinging(): boolean {
@@ -118,8 +118,8 @@ export class Liveness {
       return "over";
     if (!isConnected) return "alive";
     if (this.#ping !== null) return this.#isSilent(steady) ? "silent" : "alive";
-    const spareMs = this.#spareMs;
-    return steady >= this.#deadline.steady - spareMs || wall >= this.#deadline.wall - spareMs
+    return steady >= this.#deadline.steady - this.#spareMs ||
+      wall >= this.#deadline.wall - this.#spareMs
       ? "due"
       : "alive";
   }
