@@ -1,7 +1,7 @@
 /** The command works at the moment when a member goes. */
 import { join } from "node:path";
 import { afterEach, expect, it } from "vitest";
-import { otherMemberUrls } from "../../../apps/cli/src/setup/other-members.ts";
+import { runningMemberUrls } from "../../../apps/cli/src/setup/other-members.ts";
 import { startInitHub } from "../../support/bound-holder.ts";
 import { EnsembleProcesses } from "../../support/ensemble.ts";
 import { temporaryFolder } from "../../support/hub.ts";
@@ -42,7 +42,7 @@ it("a folder leads to an address on loopback only while its member runs on this 
   const listed = [2, 3, 4].map((host) => `127.0.0.${host}:${port}`).join();
   const { out } = await copseOffline("init", top, "--members", listed, "-o", "json");
   const [own, second] = (JSON.parse(out) as { configs: string[] }).configs;
-  expect(await otherMemberUrls(own!)).toEqual([]);
+  expect(await runningMemberUrls(own!)).toEqual([]);
   const member = new Process(process.execPath, [
     command,
     "serve",
@@ -52,9 +52,28 @@ it("a folder leads to an address on loopback only while its member runs on this 
     "127.0.0.1:0",
   ]);
   await member.printed(/copse serves/);
-  expect(await otherMemberUrls(own!)).toEqual([`ws://127.0.0.3:${port}`]);
+  expect(await runningMemberUrls(own!)).toEqual([`ws://127.0.0.3:${port}`]);
   await member.kill9();
-  expect(await otherMemberUrls(own!)).toEqual([]);
+  expect(await runningMemberUrls(own!)).toEqual([]);
+});
+
+it("status also asks a member on loopback that keeps its data elsewhere", async () => {
+  const top = join(temporaryFolder("elsewhere"), "hub");
+  const port = await freePort();
+  const listed = [2, 3, 4].map((host) => `127.0.0.${host}:${port}`).join();
+  const { out } = await copseOffline("init", top, "--members", listed, "-o", "json");
+  const { configs } = JSON.parse(out) as { configs: string[] };
+  const members = configs.map((config) => {
+    const flags = ["--data", temporaryFolder("data"), "--admin-listen", "127.0.0.1:0"];
+    return new Process(process.execPath, [command, "serve", "--config", config, ...flags]);
+  });
+  await Promise.all(members.map((member) => member.printed(/copse serves/)));
+  expect((await copseOffline("create", "/founded", "--config", configs[0]!)).code).toBe(0);
+  await members[0]!.kill9();
+  expect(await copseOffline("status", "--timeout", "8s", "--config", configs[0]!)).toMatchObject({
+    code: 1,
+    out: expect.stringContaining("another member of the folder was asked"),
+  });
 });
 
 it.each(["follower", "leader"] as const)(

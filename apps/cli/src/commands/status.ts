@@ -36,7 +36,7 @@ export async function showStatus(
       throw error;
     // Lazy: it loads the code of a server.
     const { otherMemberUrls } = await import("../setup/other-members.ts");
-    const others = (await otherMemberUrls(config)).filter((url) => url !== shared.url);
+    const others = otherMemberUrls(config).filter((url) => url !== shared.url);
     if (others.length === 0) throw error;
     const unreachable: Problem = {
       kind: "down",

@@ -1,8 +1,9 @@
 /**
  * Where the other members of a hub's folder accept clients, for a command whose own member is down.
  *
- * Invariant: an address on loopback counts only if that member runs on this machine, because
- * the folder's token would otherwise reach whichever hub runs there.
+ * Invariant: an address on loopback counts only while that member's data directory is in use,
+ * because the folder's token would otherwise reach whichever hub runs there. `status` is exempt,
+ * because scripts rely on it for members on etcd or with `--data`, which don't use that directory.
  */
 import { mayBeInUse, settingTable } from "@copse/server";
 import { note, type SharedFlags } from "../terminal.ts";
@@ -15,7 +16,7 @@ const onLoopback = /^\w+:\/\/(127\.|localhost\b|0\.0\.0\.0|\[::1?\])/;
 export async function withOtherMembers(config: string, flags: SharedFlags): Promise<SharedFlags> {
   // With a list from COPSE_URL, the user has chosen the members to try.
   if (flags.url.includes(",")) return flags;
-  const others = (await otherMemberUrls(config)).filter((url) => url !== flags.url);
+  const others = (await runningMemberUrls(config)).filter((url) => url !== flags.url);
   if (others.length === 0 || !(await isDown(flags.url))) return flags;
   if (flags.output === "text")
     note(`copse: ${flags.url} is down or not ready, so the folder's other members are tried too`);
@@ -35,18 +36,24 @@ async function isDown(url: string): Promise<boolean> {
   }
 }
 
-export async function otherMemberUrls(config: string): Promise<string[]> {
-  const urls = await Promise.all(otherMembers(config).map(urlsOf));
-  return [...new Set(urls.flat())];
+/** Returns the URLs that every command may try. */
+export async function runningMemberUrls(config: string): Promise<string[]> {
+  const ofMember = async (member: WrittenMember): Promise<string[]> => {
+    const isHere = await mayBeInUse(member.settings.data ?? settingTable.data.default);
+    return urlsOf(member).filter((url) => isHere || !onLoopback.test(url));
+  };
+  return [...new Set((await Promise.all(otherMembers(config).map(ofMember))).flat())];
+}
+
+/** Returns the URLs that `status` asks. */
+export function otherMemberUrls(config: string): string[] {
+  return [...new Set(otherMembers(config).flatMap(urlsOf))];
 }
 
 /** Its own address is included, because all members may advertise one proxy that is down. */
-async function urlsOf(member: WrittenMember): Promise<string[]> {
-  const { advertise, data = settingTable.data.default } = member.settings;
-  const isHere = await mayBeInUse(data);
-  const counts = (url: string): boolean => isHere || !onLoopback.test(url);
-  const direct = directUrlsOf(member).filter((url) => !/\/(0\.0\.0\.0|\[::\]):/.test(url));
-  return [direct.find(counts), advertise].flatMap((url) => (url && counts(url) ? [url] : []));
+function urlsOf(member: WrittenMember): string[] {
+  const direct = directUrlsOf(member).find((url) => !/\/(0\.0\.0\.0|\[::\]):/.test(url));
+  return [direct, member.settings.advertise].flatMap((url) => url || []);
 }
 
 function otherMembers(config: string): readonly WrittenMember[] {
