@@ -5,7 +5,7 @@ import sys
 import threading
 
 from kazoo.client import KazooClient
-from kazoo.exceptions import ZookeeperError
+from kazoo.exceptions import AuthFailedError, ConnectionClosedError, ZookeeperError
 from kazoo.security import ACL, Id
 
 logging.disable(logging.CRITICAL)
@@ -24,10 +24,17 @@ def connect(login=None):
     retry = {"max_tries": -1, "max_delay": 1}
     zk = KazooClient(hosts, 20, sasl_options=options, read_only=True, connection_retry=retry)
     connected = threading.Event()
-    zk.add_listener(lambda state: connected.set())
+    states = []
+    zk.add_listener(lambda state: (states.append(zk.client_state), connected.set()))
     zk.start_async()
     connected.wait()
-    zk.exists("/")
+    try:
+        zk.exists("/")
+    except ConnectionClosedError:
+        # kazoo closes after a refused login, and from then on no call names that reason.
+        if "AUTH_FAILED" in states:
+            raise AuthFailedError()
+        raise
 
 
 def run(step, *words):
