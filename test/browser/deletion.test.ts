@@ -32,25 +32,18 @@ async function fill(path: string, length: number, prefix = "t-"): Promise<void> 
   );
 }
 
-/** The late answers move the button, and a click is lost if that happens in its middle. */
-async function untilPlanned(): Promise<void> {
-  await see("This deletes");
-  for (const text of ["Looking for held locks …", "Counting subscribers …"])
-    await page.locator("copse-delete").getByText(text).waitFor({ state: "detached" });
-}
-
 async function askOwn(path: string): Promise<void> {
   await visit(page, path);
   await page.getByText("More", { exact: true }).click();
   await press("Delete");
-  await untilPlanned();
+  await see("This deletes");
 }
 
 async function askAll(folder: string): Promise<void> {
   await visit(page, folder);
   await page.getByLabel("Select this page").click();
   await press("Delete selected …");
-  await untilPlanned();
+  await see("This deletes");
 }
 
 async function confirm(path: string): Promise<void> {
