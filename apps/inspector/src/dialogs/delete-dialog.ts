@@ -9,6 +9,7 @@ import { css, html, nothing, type TemplateResult } from "lit";
 import { guard } from "lit/directives/guard.js";
 import { refusalOf, tryUndoTxn, undoTxn } from "../changes/reversals.ts";
 import type { ActionOutcome } from "../model/edit.ts";
+import { patiently } from "../model/in-batches.ts";
 import { onlyFirstClick } from "../parts/clicks.ts";
 import { dialogStyles } from "../parts/form-styles.ts";
 import { hubName } from "../parts/hub-name.ts";
@@ -134,7 +135,7 @@ export class DeleteDialog extends ModalDialog {
         });
       // Below a history of the root, the hub would also undo the part that it has.
       const ephemerals = plan.znodes.filter(({ stat }) => stat.ephemeralOwner !== null);
-      const isUndoable = await tryUndoTxn(copse, zxid).then(
+      const isUndoable = await patiently(() => tryUndoTxn(copse, zxid)).then(
         (restored) => restored >= count - ephemerals.length,
         () => false,
       );

@@ -8,6 +8,7 @@
 import { type Copse, isCopseError } from "@copse/client";
 import { joinPath } from "@copse/client/path";
 import { commandOf } from "@copse/recipes/internal";
+import { inBatches, patiently } from "../model/in-batches.ts";
 import { type DoomedZnode, outlookOf, type UndoOutlook, uncertain } from "./undo-outlook.ts";
 
 /** Within a hub's default limits for a multi, its frame and its guards. */
@@ -46,11 +47,9 @@ export async function planDeletion(
   if (own !== null && (all === null || refused.size > 0))
     return { own, znodes: [], count: await sizeOf(copse, own), refused: [], outlook: uncertain };
   if (all === null) return null;
-  await Promise.all(
-    all.map(async ({ path, top }) => {
-      if (top === "/copse" || !(await copse.explain(path, "delete")).allowed) refused.add(top);
-    }),
-  );
+  await inBatches(all, async ({ path, top }) => {
+    if (top === "/copse" || !(await copse.explain(path, "delete")).allowed) refused.add(top);
+  });
   const znodes = all.filter(({ top }) => !refused.has(top));
   const outlook = await outlookOf(copse, znodes).catch(() => uncertain);
   return { own, znodes, count: znodes.length, refused: [...refused], outlook };
@@ -65,11 +64,9 @@ export async function deletePlanned(
   if (znodes.length === 0) return deleteCounted(copse, plan, options);
   // A znode that was created again may have its old version. Beyond the guards, a look has to do.
   const guard = znodes.slice(0, guardsMax).map(({ path, stat }) => ({ path, czxid: stat.czxid }));
-  await Promise.all(
-    znodes.slice(guardsMax).map(async ({ path, stat }) => {
-      if ((await copse.exists(path))?.czxid !== stat.czxid) throw changed;
-    }),
-  );
+  await inBatches(znodes.slice(guardsMax), async ({ path, stat }) => {
+    if ((await copse.exists(path))?.czxid !== stat.czxid) throw changed;
+  });
   // Its own page deletes any version, because a value that changes every second must be deletable.
   const ops = znodes.map(
     ({ path, stat }) =>
@@ -77,7 +74,7 @@ export async function deletePlanned(
   );
   try {
     const multi = { op: "multi", ops: ops.reverse() } as const;
-    const { zxid } = await copse.calls.write(multi, { ...options, guard });
+    const { zxid } = await patiently(() => copse.calls.write(multi, { ...options, guard }));
     return { zxid, count: ops.length };
   } catch (error) {
     // A hub may have a lower limit for a multi.
@@ -98,13 +95,13 @@ async function deleteCounted(
 ): Promise<DoneDeletion> {
   if (count !== null && (await sizeOf(copse, own!))! > count) throw changed;
   const request = { op: "delete", path: own!, recursive: true } as const;
-  const { zxid, deleted = 1 } = await copse.calls.write(request, options);
+  const { zxid, deleted = 1 } = await patiently(() => copse.calls.write(request, options));
   return { zxid, count: deleted };
 }
 
 async function sizeOf(copse: Copse, path: string): Promise<number | null> {
   try {
-    return (await copse.count(path)) + 1;
+    return (await patiently(() => copse.count(path))) + 1;
   } catch (error) {
     if (isCopseError(error, "NO_AUTH")) return null;
     throw error;
@@ -140,12 +137,12 @@ async function listSubtrees(
     }));
   };
   const found: DoomedZnode[] = [];
-  let level = (await Promise.all(tops.map(own))).flat();
+  let level = (await inBatches(tops, own)).flat();
   while (level.length > 0) {
     found.push(...level);
     if (level.reduce((sum, { stat }) => sum + stat.numChildren, found.length) > znodesMax)
       return null;
-    level = (await Promise.all(level.map(below))).flat();
+    level = (await inBatches(level, below)).flat();
   }
   return new Blob([found.map(({ path }) => path).join("")]).size > pathBytesMax ? null : found;
 }

@@ -8,6 +8,7 @@ import type { Copse, Stat } from "@copse/client";
 import { history } from "@copse/client/history";
 import { parentOf } from "@copse/client/path";
 import { historyBytesOf } from "../changes/history-policy.ts";
+import { inBatches, patiently } from "../model/in-batches.ts";
 import { policyPathOf, schemasAt, type ValueSchema } from "../model/policies.ts";
 import { jsonUnitsMax, parsed } from "../parts/kinds.ts";
 import { spelledOut } from "../parts/names.ts";
@@ -44,10 +45,9 @@ export async function outlookOf(
   };
   // A subtree may have further policies within it, or a history that this user may not see.
   const tops = [...new Set(lasting.map(({ top }) => top))];
-  if ((await Promise.all(tops.map((top) => look(top).catch(() => false)))).includes(false))
-    return uncertain;
+  if ((await inBatches(tops, look).catch(() => [false])).includes(false)) return uncertain;
   const used = [...new Set(policies.values())];
-  const rooms = await Promise.all(used.map((policy) => historyBytesOf(copse, policy)));
+  const rooms = await inBatches(used, (policy) => historyBytesOf(copse, policy));
   if (rooms.every((room) => room === 0))
     return () => "No history is kept, so it is deleted permanently.";
   if (rooms.some((room) => !room)) return uncertain;
@@ -66,7 +66,7 @@ export async function outlookOf(
     (await misfitIn(copse, lasting, topsWithPolicy));
   if (obstacle !== undefined) return () => `Undo can't restore it, because ${obstacle}.`;
   // A container goes with its last child, and a restored znode needs its parent.
-  if (!isLasting((await copse.exists(parentOf(tops[0]!)))!)) return uncertain;
+  if (!isLasting((await patiently(() => copse.exists(parentOf(tops[0]!))))!)) return uncertain;
   const rest =
     lasting.length < znodes.length ? ", except for ephemeral, container and TTL znodes" : "";
   return (why) =>
@@ -90,7 +90,7 @@ async function forbiddenIn(
   znodes: readonly DoomedZnode[],
 ): Promise<string | undefined> {
   for (const permission of ["write", "read", "create"] as const) {
-    const answers = await Promise.all(znodes.map(({ path }) => copse.explain(path, permission)));
+    const answers = await inBatches(znodes, ({ path }) => copse.explain(path, permission));
     const denied = znodes.find((_, at) => !answers[at]!.allowed);
     if (denied) return `you may not ${permission} ${spelledOut(denied.path)}`;
   }
@@ -104,7 +104,9 @@ async function misfitIn(
   topsWithPolicy: ReadonlySet<string>,
 ): Promise<string | undefined> {
   const folder = parentOf(znodes[0]!.top);
-  const lookups = new Map([folder, ...topsWithPolicy].map((top) => [top, schemasAt(copse, top)]));
+  const lookups = new Map(
+    [folder, ...topsWithPolicy].map((top) => [top, patiently(() => schemasAt(copse, top))]),
+  );
   const checks = new Map<ValueSchema, DraftCheck>();
   const fits = async ({ path, top }: DoomedZnode): Promise<boolean> => {
     const schema = (await (lookups.get(top) ?? lookups.get(folder)!))(path);
@@ -118,6 +120,6 @@ async function misfitIn(
     if (data.length > jsonUnitsMax) throw new Error("too long to be checked in the page");
     return parsed(data) !== undefined && checks.get(schema)!(data) === null;
   };
-  const misfit = znodes[(await Promise.all(znodes.map(fits))).indexOf(false)];
+  const misfit = znodes[(await inBatches(znodes, fits)).indexOf(false)];
   return misfit && `${spelledOut(misfit.path)} doesn't fit its schema`;
 }
