@@ -95,7 +95,8 @@ async function deleteCounted(
 ): Promise<DoneDeletion> {
   if (count !== null && (await sizeOf(copse, own!))! > count) throw changed;
   const request = { op: "delete", path: own!, recursive: true } as const;
-  const { zxid, deleted = 1 } = await patiently(() => copse.calls.write(request, options));
+  // It isn't repeated if it is throttled, because the count would be outdated by then.
+  const { zxid, deleted = 1 } = await copse.calls.write(request, options);
   return { zxid, count: deleted };
 }
 
