@@ -157,7 +157,7 @@ describe.each(clients)("a page with a %s", (client) => {
     const result = tryOut("en-US", { holdMs: 2_000 });
     await shows(page, english);
     await page.goto("about:blank");
-    // Without its goodbye, it "was lost". If it leaves within about 25 ms, that is an objection too.
+    // Without its goodbye, it "was lost". Leaving within about 25 ms is an objection too.
     expect((await result).reason).toMatch(
       /in the last of 4 holds$|^1 page left or stopped reading/,
     );

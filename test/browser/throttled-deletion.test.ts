@@ -1,4 +1,4 @@
-/** A deletion needs several requests for each znode, which may be more than a hub allows at once. */
+/** A deletion needs several requests for each znode, which may exceed the session's rate. */
 import { afterAll, expect, it, onTestFinished } from "vitest";
 import { launch, openPage } from "../support/chromium.ts";
 import { EnsembleProcesses } from "../support/ensemble.ts";
