@@ -1,5 +1,6 @@
 /** A request without any answer brings the ping forward, on simulated time. */
 import { type ClientPorts, Copse, type Transport } from "@copse/client";
+import { readSubtree } from "@copse/client/subtree";
 import { testEnsemble } from "@copse/testing";
 import { expect, it, onTestFinished } from "vitest";
 
@@ -116,6 +117,36 @@ it("a download of 8 s arrives in the same session, at the second attempt", async
   expect((await hub.until(copse.get("/"))).data).toHaveLength(200_000);
   expect(copse.sessionId).toBe(sessionId);
   expect(net.dials).toBe(2);
+});
+
+type Download = (copse: Copse) => Promise<unknown>;
+
+it.each<[string, Download]>([
+  ["a timeout", (copse) => copse.get("/", { timeoutMs: 10_000 })],
+  ["a signal", (copse) => copse.get("/", { signal: new AbortController().signal })],
+  [
+    "a timed write behind it",
+    (copse) => Promise.all([copse.get("/"), copse.create("/a", "", { timeoutMs: 10_000 })]),
+  ],
+  ["a subscription", (copse) => readSubtree(copse, "/")],
+])("a download of 8 s with %s is not requested twice", async (_, download) => {
+  const { hub, net, connect, timed, follower } = await network();
+  await hub.until((await hub.connect()).set("/", "x".repeat(200_000)));
+  const copse = await connect(follower, 30_000);
+  net.downBytesPerMs = 25;
+  expect(await timed(download(copse))).toBeGreaterThan(8_000);
+  expect(net.dials).toBe(1);
+});
+
+it.each<[string, Download]>([
+  ["a read", (copse) => copse.get("/")],
+  ["a write with a timeout", (copse) => copse.set("/", "later", { timeoutMs: 10_000 })],
+])("%s leaves a silent member early", async (_, call) => {
+  const { hub, net, connect, timed, follower } = await network();
+  const copse = await connect(follower, 30_000);
+  net.silent = follower;
+  hub.kill(follower);
+  expect(await timed(call(copse))).toBeLessThan(6_100);
 });
 
 it("a client that has just resumed gives a busy member the full time", async () => {

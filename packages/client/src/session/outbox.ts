@@ -19,6 +19,8 @@ export interface PendingRequest {
   /** A stored reply does not prove the session alive. */
   isResent: boolean;
   bytes?: number;
+  /** True for a call without a timeout or a signal. */
+  isPatient?: boolean;
   readonly settle: (reply: Reply | CopseError) => void;
 }
 
