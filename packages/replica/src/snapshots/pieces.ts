@@ -14,8 +14,8 @@ export const pieceUnits = 114_688;
 export interface Pieces {
   readonly next: (units?: number) => Piece | null;
   /**
-   * Like `next`, but the piece is valid only until the next call. New memory for each piece would
-   * make the garbage collector go through the whole tree several times in each snapshot.
+   * Like `next`, but the piece is valid only until the next call. With new memory for each piece,
+   * large writes beside a large tree take a third more CPU time.
    */
   readonly lend: (units: number) => Piece | null;
   readonly close: () => void;
