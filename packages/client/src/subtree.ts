@@ -4,6 +4,7 @@
 import type { AclItem } from "./calls/acl.ts";
 import type { CreateKind, Data, MultiOp } from "./calls/call.ts";
 import { raiseCounter } from "./calls/counters.ts";
+import { inBatches, patiently } from "./calls/in-batches.ts";
 import { isMasked } from "./calls/masked.ts";
 import type { Copse } from "./client.ts";
 import { CopseError, isCopseError } from "./errors.ts";
@@ -159,28 +160,25 @@ export async function withAcls(
   znodes: readonly CarriedZnode[],
 ): Promise<readonly CarriedZnode[]> {
   const carried: CarriedZnode[] = [];
-  for (let at = 0; at < znodes.length; at += batchOps) {
-    const batch = znodes.slice(at, at + batchOps);
-    const found = await Promise.all(
-      batch.map(({ path }) => copse.getAcl(absolutePath(top, path)).catch(orDeleted)),
-    );
-    for (const [index, access] of found.entries()) {
-      if (access === null) continue;
-      const { acl, default: defaultAcl, counter } = access;
-      const znode = batch[index]!;
-      // A masked ACL would match no client.
-      if ([...acl, ...(defaultAcl ?? [])].some(isMasked))
-        throw new CopseError("NO_AUTH", "no permission to read all of its ACL", {
-          path: absolutePath(top, znode.path),
-        });
-      const handedOn = defaultAcl === undefined ? {} : { defaultAcl };
-      carried.push({
-        ...znode,
-        kind: { ...znode.kind, acl },
-        ...handedOn,
-        ...(counter === 0 ? {} : { counter }),
+  const found = await inBatches(znodes, ({ path }) =>
+    copse.getAcl(absolutePath(top, path)).catch(orDeleted),
+  );
+  for (const [index, access] of found.entries()) {
+    if (access === null) continue;
+    const { acl, default: defaultAcl, counter } = access;
+    const znode = znodes[index]!;
+    // A masked ACL would match no client.
+    if ([...acl, ...(defaultAcl ?? [])].some(isMasked))
+      throw new CopseError("NO_AUTH", "no permission to read all of its ACL", {
+        path: absolutePath(top, znode.path),
       });
-    }
+    const handedOn = defaultAcl === undefined ? {} : { defaultAcl };
+    carried.push({
+      ...znode,
+      kind: { ...znode.kind, acl },
+      ...handedOn,
+      ...(counter === 0 ? {} : { counter }),
+    });
   }
   return carried;
 }
@@ -257,8 +255,8 @@ export async function writeSubtree(
     signal?.throwIfAborted();
     const changes = await changesOf(copse, top, batch, { conflict, overwritesAcls }, counterStarts);
     const first = changes[0]?.[0];
-    if (first?.op === "create") await createAncestors(copse, first.path);
-    if (changes.length > 0) await copse.multi(changes.flat());
+    if (first?.op === "create") await patiently(() => createAncestors(copse, first.path), signal);
+    if (changes.length > 0) await patiently(() => copse.multi(changes.flat()), signal);
     progress = {
       written: progress.written + changes.length,
       skipped: progress.skipped + batch.length - changes.length,
@@ -268,7 +266,8 @@ export async function writeSubtree(
   if (counters && conflict === "overwrite")
     for (const { path, counter = 0 } of all) {
       signal?.throwIfAborted();
-      if (counter > 0) await raiseCounter(copse, absolutePath(top, path), counter);
+      if (counter > 0)
+        await patiently(() => raiseCounter(copse, absolutePath(top, path), counter), signal);
     }
   return progress;
 }
@@ -342,9 +341,10 @@ async function checkLimits(
   });
   for (const { path: own, data } of new Set(largest)) {
     const path = absolutePath(top, own);
-    const op = (await copse.exists(path)) === null ? "create" : "set";
+    const op = (await patiently(() => copse.exists(path))) === null ? "create" : "set";
     if (path === "/" || (op === "set" && conflict !== "overwrite")) continue;
-    await copse.multi([failing, { op, path, data }], { why }).catch((error: unknown) => {
+    const trial = [failing, { op, path, data }] as const;
+    await patiently(() => copse.multi(trial, { why })).catch((error: unknown) => {
       if (!isCopseError(error)) throw error;
       if (error.code === "BAD_ARGUMENTS" || error.code === "TOO_LARGE") throw error;
     });
@@ -374,7 +374,7 @@ async function rehearse(
   const [first] = ops;
   if (first === undefined) return;
   if (first.op === "create") ops[0] = { ...first, parents: true };
-  await copse.multi([...ops, failing], { why }).catch((error: unknown) => {
+  await patiently(() => copse.multi([...ops, failing], { why })).catch((error: unknown) => {
     if (!isCopseError(error)) throw error;
     if (refusals.has(error.code) && error.index !== ops.length) throw error;
   });
@@ -457,7 +457,8 @@ async function presentOf(copse: Copse, paths: readonly string[]): Promise<Set<st
   const present = new Set<string>();
   for (let at = 0; at < paths.length; at += batchOps) {
     const batchPaths = paths.slice(at, at + batchOps);
-    const seen = await copse.read(batchPaths.map((path) => ({ op: "exists", path }) as const));
+    const looks = batchPaths.map((path) => ({ op: "exists", path }) as const);
+    const seen = await patiently(() => copse.read(looks));
     for (const [index, one] of seen.entries()) {
       if (isCopseError(one)) throw one;
       if (one.stat !== null) present.add(batchPaths[index]!);

@@ -4,6 +4,7 @@
  * Invariant: it downloads only what it prints, however many jobs wait.
  */
 import { type Copse, CopseError, isCopseError } from "@copse/client";
+import { inBatches } from "@copse/client/internal";
 import { nameOf, parentOf } from "@copse/client/path";
 import { jobFailureIn, jsonIn } from "@copse/protocol/layouts";
 import {
@@ -15,7 +16,6 @@ import {
   retryJob,
 } from "@copse/recipes/work-queue";
 import { UsageError } from "../exit-code.ts";
-import { inBatches } from "../in-batches.ts";
 import { note, print, printTable, type SharedFlags, shellWord, withClient } from "../terminal.ts";
 
 interface PrintedJob {

@@ -5,9 +5,9 @@
  * if it is still empty and unchanged.
  */
 import { type Copse, isCopseError, type LiveZnode } from "@copse/client";
+import { inBatches } from "@copse/client/internal";
 import { joinPath, nameOf, parentOf } from "@copse/client/path";
 import { readSubtree } from "@copse/client/subtree";
-import { inBatches } from "../in-batches.ts";
 import { note, print, printAll, type SharedFlags, withClient } from "../terminal.ts";
 
 export async function pruneLocks(

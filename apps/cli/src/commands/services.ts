@@ -1,9 +1,9 @@
 /** services: the instances that callers see, and an operator's way to take one out of traffic. */
 import { type Copse, CopseError, type LiveZnode } from "@copse/client";
+import { inBatches } from "@copse/client/internal";
 import { nameOf } from "@copse/client/path";
 import { listService, type ServiceListing, setDrained } from "@copse/recipes/service";
 import { UsageError } from "../exit-code.ts";
-import { inBatches } from "../in-batches.ts";
 import { pathOf } from "../settings/flags.ts";
 import { note, print, printTable, type SharedFlags, shellWord, withClient } from "../terminal.ts";
 

@@ -5,11 +5,11 @@
  * Invariant: a line is imported as it is meant, or a message names the line and the cause.
  */
 import { type Copse, isCopseError } from "@copse/client";
+import { inBatches } from "@copse/client/internal";
 import { absolutePath, parentOf, relativePath } from "@copse/client/path";
 import type { CarriedZnode, Conflict } from "@copse/client/subtree";
 import { parseSubtree, type SubtreeText } from "@copse/client/subtree-text";
 import { UsageError } from "../exit-code.ts";
-import { inBatches } from "../in-batches.ts";
 import { note } from "../terminal.ts";
 
 export interface NumberedText extends SubtreeText {

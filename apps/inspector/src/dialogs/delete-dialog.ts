@@ -4,12 +4,12 @@
  * Invariant: the outcome offers Undo only if a dry run of it restores every lasting znode.
  */
 import "./affected-view.ts";
+import { patiently } from "@copse/client/internal";
 import { parentOf } from "@copse/client/path";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { guard } from "lit/directives/guard.js";
 import { refusalOf, tryUndoTxn, undoTxn } from "../changes/reversals.ts";
 import type { ActionOutcome } from "../model/edit.ts";
-import { patiently } from "../model/in-batches.ts";
 import { onlyFirstClick } from "../parts/clicks.ts";
 import { dialogStyles } from "../parts/form-styles.ts";
 import { hubName } from "../parts/hub-name.ts";
@@ -43,6 +43,8 @@ export class DeleteDialog extends ModalDialog {
   /** Undefined while it is being made, and null if the selection is too large. */
   plan: DeletionPlan | null | undefined;
   why = "";
+  /** A plan takes seconds, in which the page's other requests are throttled. */
+  #planning: AbortController | undefined;
 
   open(selection?: ChildSelection): void {
     this.asked = { path: this.model.selectedPath, selection };
@@ -54,8 +56,11 @@ export class DeleteDialog extends ModalDialog {
 
   async #makePlan(asked: AskedDeletion): Promise<void> {
     this.plan = undefined;
+    this.#planning?.abort();
+    this.#planning = new AbortController();
     try {
-      const plan = await planDeletion(this.model.copse, asked.selection?.paths ?? asked.path);
+      const chosen = asked.selection?.paths ?? asked.path;
+      const plan = await planDeletion(this.model.copse, chosen, this.#planning.signal);
       if (asked === this.asked) this.plan = plan;
     } catch (error) {
       if (asked === this.asked) this.fail(error);
@@ -63,7 +68,10 @@ export class DeleteDialog extends ModalDialog {
   }
 
   override render(): TemplateResult {
-    return this.frame(this.asked && this.#form(this.asked), () => (this.asked = null));
+    return this.frame(this.asked && this.#form(this.asked), () => {
+      this.asked = null;
+      this.#planning?.abort();
+    });
   }
 
   #form({ path, selection }: AskedDeletion): TemplateResult {

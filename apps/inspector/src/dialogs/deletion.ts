@@ -6,9 +6,9 @@
  * counted instead, and counted again just before its deletion.
  */
 import { type Copse, isCopseError } from "@copse/client";
+import { inBatches, patiently } from "@copse/client/internal";
 import { joinPath } from "@copse/client/path";
 import { commandOf } from "@copse/recipes/internal";
-import { inBatches, patiently } from "../model/in-batches.ts";
 import { type DoomedZnode, outlookOf, type UndoOutlook, uncertain } from "./undo-outlook.ts";
 
 /** Within a hub's default limits for a multi, its frame and its guards. */
@@ -40,18 +40,20 @@ export interface DoneDeletion {
 export async function planDeletion(
   copse: Copse,
   chosen: string | readonly string[],
+  signal: AbortSignal,
 ): Promise<DeletionPlan | null> {
   const own = typeof chosen === "string" ? chosen : null;
   const refused = new Set<string>();
-  const all = await listSubtrees(copse, [chosen].flat(), refused);
+  const all = await listSubtrees(copse, [chosen].flat(), refused, signal);
   if (own !== null && (all === null || refused.size > 0))
     return { own, znodes: [], count: await sizeOf(copse, own), refused: [], outlook: uncertain };
   if (all === null) return null;
-  await inBatches(all, async ({ path, top }) => {
+  const check = async ({ path, top }: DoomedZnode): Promise<void> => {
     if (top === "/copse" || !(await copse.explain(path, "delete")).allowed) refused.add(top);
-  });
+  };
+  await inBatches(all, check, signal);
   const znodes = all.filter(({ top }) => !refused.has(top));
-  const outlook = await outlookOf(copse, znodes).catch(() => uncertain);
+  const outlook = await outlookOf(copse, znodes, signal).catch(() => uncertain);
   return { own, znodes, count: znodes.length, refused: [...refused], outlook };
 }
 
@@ -114,6 +116,7 @@ async function listSubtrees(
   copse: Copse,
   tops: readonly string[],
   refused: Set<string>,
+  signal: AbortSignal,
 ): Promise<readonly DoomedZnode[] | null> {
   const skip =
     (top: string) =>
@@ -138,12 +141,12 @@ async function listSubtrees(
     }));
   };
   const found: DoomedZnode[] = [];
-  let level = (await inBatches(tops, own)).flat();
+  let level = (await inBatches(tops, own, signal)).flat();
   while (level.length > 0) {
     found.push(...level);
     if (level.reduce((sum, { stat }) => sum + stat.numChildren, found.length) > znodesMax)
       return null;
-    level = (await inBatches(level, below)).flat();
+    level = (await inBatches(level, below, signal)).flat();
   }
   return new Blob([found.map(({ path }) => path).join("")]).size > pathBytesMax ? null : found;
 }

@@ -6,6 +6,7 @@
 import { spelledOut } from "../parts/names.ts";
 import "./affected-view.ts";
 import { type Copse, isCopseError } from "@copse/client";
+import { patiently } from "@copse/client/internal";
 import { absolutePath, nameOf } from "@copse/client/path";
 import {
   type CarriedZnode,
@@ -294,10 +295,12 @@ async function deleteUnchanged(
     return { op: "delete", path: absolutePath(top, path), version } as const;
   });
   for (let at = 0; at < ops.length; at += deletedAtOnce)
-    await copse.multi(ops.slice(at, at + deletedAtOnce)).catch((error: unknown) => {
-      const isChanged = raceCodes.some((code) => isCopseError(error, code));
-      throw isChanged ? changedMeanwhile() : error;
-    });
+    await patiently(() => copse.multi(ops.slice(at, at + deletedAtOnce))).catch(
+      (error: unknown) => {
+        const isChanged = raceCodes.some((code) => isCopseError(error, code));
+        throw isChanged ? changedMeanwhile() : error;
+      },
+    );
 }
 
 function changedMeanwhile(): Error {

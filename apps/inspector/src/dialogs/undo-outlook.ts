@@ -6,9 +6,9 @@
  */
 import type { Copse, Stat } from "@copse/client";
 import { history } from "@copse/client/history";
+import { inBatches, patiently } from "@copse/client/internal";
 import { parentOf } from "@copse/client/path";
 import { historyBytesOf } from "../changes/history-policy.ts";
-import { inBatches, patiently } from "../model/in-batches.ts";
 import { policyPathOf, schemasAt, type ValueSchema } from "../model/policies.ts";
 import { jsonUnitsMax, parsed } from "../parts/kinds.ts";
 import { spelledOut } from "../parts/names.ts";
@@ -33,6 +33,7 @@ export const uncertain: UndoOutlook = () => "Undo may not be able to restore all
 export async function outlookOf(
   copse: Copse,
   znodes: readonly DoomedZnode[],
+  signal: AbortSignal,
 ): Promise<UndoOutlook> {
   const lasting = znodes.filter(({ stat }) => isLasting(stat));
   const policies = new Map<string, string | null>();
@@ -45,9 +46,9 @@ export async function outlookOf(
   };
   // A subtree may have further policies within it, or a history that this user may not see.
   const tops = [...new Set(lasting.map(({ top }) => top))];
-  if ((await inBatches(tops, look).catch(() => [false])).includes(false)) return uncertain;
+  if ((await inBatches(tops, look, signal).catch(() => [false])).includes(false)) return uncertain;
   const used = [...new Set(policies.values())];
-  const rooms = await inBatches(used, (policy) => historyBytesOf(copse, policy));
+  const rooms = await inBatches(used, (policy) => historyBytesOf(copse, policy), signal);
   if (rooms.every((room) => room === 0))
     return () => "No history is kept, so it is deleted permanently.";
   if (rooms.some((room) => !room)) return uncertain;
@@ -62,8 +63,8 @@ export async function outlookOf(
   if (whyBytesMax < 0) return () => tooLarge;
   const obstacle =
     orphanIn(znodes) ??
-    (await forbiddenIn(copse, lasting)) ??
-    (await misfitIn(copse, lasting, topsWithPolicy));
+    (await forbiddenIn(copse, lasting, signal)) ??
+    (await misfitIn(copse, lasting, topsWithPolicy, signal));
   if (obstacle !== undefined) return () => `Undo can't restore it, because ${obstacle}.`;
   // A container goes with its last child, and a restored znode needs its parent.
   if (!isLasting((await patiently(() => copse.exists(parentOf(tops[0]!))))!)) return uncertain;
@@ -88,9 +89,10 @@ function orphanIn(znodes: readonly DoomedZnode[]): string | undefined {
 async function forbiddenIn(
   copse: Copse,
   znodes: readonly DoomedZnode[],
+  signal: AbortSignal,
 ): Promise<string | undefined> {
   for (const permission of ["write", "read", "create"] as const) {
-    const answers = await inBatches(znodes, ({ path }) => copse.explain(path, permission));
+    const answers = await inBatches(znodes, ({ path }) => copse.explain(path, permission), signal);
     const denied = znodes.find((_, at) => !answers[at]!.allowed);
     if (denied) return `you may not ${permission} ${spelledOut(denied.path)}`;
   }
@@ -102,6 +104,7 @@ async function misfitIn(
   copse: Copse,
   znodes: readonly DoomedZnode[],
   topsWithPolicy: ReadonlySet<string>,
+  signal: AbortSignal,
 ): Promise<string | undefined> {
   const folder = parentOf(znodes[0]!.top);
   const lookups = new Map(
@@ -120,6 +123,6 @@ async function misfitIn(
     if (data.length > jsonUnitsMax) throw new Error("too long to be checked in the page");
     return parsed(data) !== undefined && checks.get(schema)!(data) === null;
   };
-  const misfit = znodes[(await inBatches(znodes, fits)).indexOf(false)];
+  const misfit = znodes[(await inBatches(znodes, fits, signal)).indexOf(false)];
   return misfit && `${spelledOut(misfit.path)} doesn't fit its schema`;
 }

@@ -5,6 +5,7 @@
  */
 
 import { isCopseError } from "@copse/client";
+import { inBatches } from "@copse/client/internal";
 import { errorPatternOf } from "@copse/protocol/layouts";
 import { discardJob, retryJob } from "@copse/recipes/work-queue";
 import { css, html, nothing } from "lit";
@@ -25,7 +26,6 @@ const rowsMax = 10;
 const groupsMax = 5;
 const dataBytesMax = 4_096;
 const cellUnitsMax = 200;
-const writesMax = 50;
 const pauseMs = 2_000;
 
 interface JobRow {
@@ -203,8 +203,7 @@ export class JobsView extends PageElement {
     [this.asked, this.isBusy] = [null, true];
     await this.attempt(async () => {
       const jobs = await list();
-      for (let at = 0; at < jobs.length; at += writesMax)
-        await Promise.all(jobs.slice(at, at + writesMax).map(handle));
+      await inBatches(jobs, handle);
       return `${countOf(done, "job")} ${done === 1 ? "is" : "are"} ${isRetry ? "back in the queue" : "discarded"}.`;
     });
     this.isBusy = false;
