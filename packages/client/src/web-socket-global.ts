@@ -27,3 +27,6 @@ export function countUncaughtErrors(): number {
 
 /** Only a server reads one store in many requests. */
 export function watchStaleReads(_store: object, _path: string): void {}
+
+/** Such a WebSocket shows only whole messages, so a slow download looks like silence. */
+export const isDownloading: (() => boolean) | undefined = undefined;

@@ -5,12 +5,14 @@ import { performance } from "node:perf_hooks";
 import process from "node:process";
 import * as ws from "ws";
 import { isReply, messagesOf } from "./session/received.ts";
+import { watchDownloads } from "./transport/downloads.ts";
 import { hostNames } from "./transport/host-names.ts";
 import { inflateInline } from "./transport/inline-inflation.ts";
 import type { DialMemory } from "./transport/web-socket-transport.ts";
 
 export { watchStaleReads } from "./process/stale-reads.ts";
 export { countUncaughtErrors } from "./process/uncaught-errors.ts";
+export { isDownloading } from "./transport/downloads.ts";
 
 /** With the process id, so that an operator can tell the workers of one machine apart. */
 export function hostName(): string {
@@ -58,7 +60,10 @@ export class WebSocket extends ws.WebSocket {
     });
     const defaults = { perMessageDeflate, lookup, ...maskOptions() };
     super(url, protocol, { ...defaults, ...options });
-    this.once("open", () => inflateInline(this));
+    this.once("open", () => {
+      inflateInline(this);
+      watchDownloads(this);
+    });
     if (!process.listeners("exit").includes(runDue)) process.prependListener("exit", runDue);
   }
 
