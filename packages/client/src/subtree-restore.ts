@@ -4,6 +4,7 @@
 import { acrossCopies } from "./across-copies.ts";
 import type { AclItem } from "./calls/acl.ts";
 import type { MultiOp } from "./calls/call.ts";
+import { patiently } from "./calls/in-batches.ts";
 import type { Copse } from "./client.ts";
 import { CopseError, isCopseError } from "./errors.ts";
 import type { LiveZnode } from "./following/subscriptions.ts";
@@ -134,10 +135,12 @@ async function commit(copse: Copse, top: string, ops: readonly MultiOp[]): Promi
   const guarded = seen.filter(({ isDenied }) => !isDenied).slice(0, guardsMax);
   if (guarded.length < seen.length) await checkNotReplaced(copse, top, ops);
   const guard = guarded.map(({ path, stat }) => ({ path, czxid: stat.czxid }));
-  await copse.multi(ops.map(withParents), { guard }).catch(async (error: unknown) => {
-    if (isCopseError(error, "GUARD_FAILED")) await checkNotReplaced(copse, top, ops);
-    throw error;
-  });
+  await patiently(() => copse.multi(ops.map(withParents), { guard })).catch(
+    async (error: unknown) => {
+      if (isCopseError(error, "GUARD_FAILED")) await checkNotReplaced(copse, top, ops);
+      throw error;
+    },
+  );
 }
 
 /** @throws CopseError NO_NODE or BAD_VERSION, as for any other change since the plan */
@@ -194,7 +197,7 @@ async function changesOf(
     ? []
     : [{ op: "set", path, data: wanted.data, version: now.stat.version }];
   if (wanted.kind?.acl === undefined && wanted.defaultAcl === undefined) return set;
-  const { acl, default: handedOn, stat } = await copse.getAcl(path);
+  const { acl, default: handedOn, stat } = await patiently(() => copse.getAcl(path));
   const changes = {
     ...(wanted.kind?.acl === undefined || isSameAcl(wanted.kind.acl, acl)
       ? {}

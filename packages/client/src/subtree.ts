@@ -255,7 +255,7 @@ export async function writeSubtree(
     signal?.throwIfAborted();
     const changes = await changesOf(copse, top, batch, { conflict, overwritesAcls }, counterStarts);
     const first = changes[0]?.[0];
-    if (first?.op === "create") await patiently(() => createAncestors(copse, first.path), signal);
+    if (first?.op === "create") await createAncestors(copse, first.path);
     if (changes.length > 0) await patiently(() => copse.multi(changes.flat()), signal);
     progress = {
       written: progress.written + changes.length,
@@ -266,8 +266,7 @@ export async function writeSubtree(
   if (counters && conflict === "overwrite")
     for (const { path, counter = 0 } of all) {
       signal?.throwIfAborted();
-      if (counter > 0)
-        await patiently(() => raiseCounter(copse, absolutePath(top, path), counter), signal);
+      if (counter > 0) await raiseCounter(copse, absolutePath(top, path), counter);
     }
   return progress;
 }
@@ -447,8 +446,8 @@ function aclChange(
 
 async function createAncestors(copse: Copse, path: string): Promise<void> {
   const parent = parentOf(path);
-  if (parent === "/" || (await copse.exists(parent)) !== null) return;
-  await copse.create(parent, null, { parents: true }).catch((error: unknown) => {
+  if (parent === "/" || (await patiently(() => copse.exists(parent))) !== null) return;
+  await patiently(() => copse.create(parent, null, { parents: true })).catch((error: unknown) => {
     if (!isCopseError(error, "NODE_EXISTS")) throw error;
   });
 }

@@ -3,6 +3,7 @@
 import { createReadStream, createWriteStream } from "node:fs";
 import { pipeline } from "node:stream/promises";
 import { type Copse, CopseError, isCopseError } from "@copse/client";
+import { patiently } from "@copse/client/internal";
 import { absolutePath } from "@copse/client/path";
 import {
   type CarriedZnode,
@@ -51,7 +52,7 @@ export async function exportTree(
     await refusePartialExport(copse, path, shared);
     const carried = await carrySubtree(copse, path, { ephemerals });
     const znodes = acls && !isPlain ? await withAcls(copse, path, carried.znodes) : carried.znodes;
-    const salt = isPlain ? null : ((await copse.ensemble()).salt ?? "");
+    const salt = isPlain ? null : ((await patiently(() => copse.ensemble())).salt ?? "");
     const exact = formatSubtree(znodes, salt);
     const lines = file === undefined && process.stdout.isTTY ? [...exact].map(printable) : exact;
     const text = textOf(lines, znodes.length, shared.output === "json");

@@ -2,6 +2,7 @@
 import type { Copse } from "../client.ts";
 import { isCopseError } from "../errors.ts";
 import type { MultiOp } from "./call.ts";
+import { patiently } from "./in-batches.ts";
 
 const atOnce = 1_000;
 const passing = ".counting";
@@ -15,10 +16,11 @@ const why = "continues a sequence";
  * await raiseCounter(copse, "/config", 15);
  */
 export async function raiseCounter(copse: Copse, path: string, wanted: number): Promise<void> {
-  const { counter } = await copse.getAcl(path);
+  const { counter } = await patiently(() => copse.getAcl(path));
   if (!(wanted > counter)) return;
   try {
-    await copse.calls.write({ op: "raiseCounter", path, counter: wanted }, { why });
+    const request = { op: "raiseCounter", path, counter: wanted } as const;
+    await patiently(() => copse.calls.write(request, { why }));
   } catch (error) {
     if (!isCopseError(error, "UNIMPLEMENTED") && !isCopseError(error, "NO_AUTH")) throw error;
     await useNumbers(copse, path, wanted - counter);
@@ -31,6 +33,8 @@ async function useNumbers(copse: Copse, path: string, count: number): Promise<vo
     { op: "create", path: child, data: null },
     { op: "delete", path: child },
   ];
-  for (let left = count; left > 0; left -= atOnce)
-    await copse.multi(Array.from({ length: Math.min(left, atOnce) }, () => pair).flat(), { why });
+  for (let left = count; left > 0; left -= atOnce) {
+    const ops = Array.from({ length: Math.min(left, atOnce) }, () => pair).flat();
+    await patiently(() => copse.multi(ops, { why }));
+  }
 }
