@@ -35,6 +35,18 @@ it("keeps the connection while a write's answer waits behind a large change", as
   expect(line.connections).toBe(1);
 });
 
+it("keeps the connection if a download begins after the early ping", async () => {
+  const { line, copse } = await behindRelay();
+  await copse.create("/large", randomBytes(400_000).toString("base64"));
+  line.delayMs = 800;
+  const startedAt = performance.now();
+  const download = copse.get("/large");
+  line.downloadBytesPerSecond = 100_000;
+  await download;
+  expect(performance.now() - startedAt).toBeGreaterThan(3_500);
+  expect(line.connections).toBe(1);
+});
+
 it("leaves a silent connection early, also after a download", async () => {
   const { line, copse } = await behindRelay();
   await copse.create("/large", randomBytes(400_000).toString("base64"));

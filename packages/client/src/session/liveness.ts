@@ -6,6 +6,7 @@
  * sent. A write's answer may have arrived before the machine slept, so it extends only the steady
  * deadline.
  */
+import { isDownloading } from "#web-socket";
 import type { Clock } from "../transport/transport.ts";
 
 /** Milliseconds. */
@@ -152,7 +153,9 @@ export class Liveness {
 
   get #silentAt(): number {
     const answerMs = Math.min(answerMsMax + this.#uplinkMs, this.#timeoutMs / 6);
-    return Math.max(this.#ping!.sent.steady, this.heardAt) + answerMs;
+    // During a download, an early ping has as long as the regular one would have had.
+    const dueAt = isDownloading?.() ? this.#deadline.steady - this.#spareMs : 0;
+    return Math.max(this.#ping!.sent.steady, this.heardAt, dueAt) + answerMs;
   }
 
   get #uplinkMs(): number {
