@@ -62,7 +62,7 @@ async function network() {
     return ports.now() - since;
   };
   const follower = hub.members.find((id) => id !== hub.leader)!;
-  return { hub, net, connect, timed, follower };
+  return { hub, net, connect, timed, follower, transport };
 }
 
 // Its only URL is dialled again first, which takes half a second of these times.
@@ -128,6 +128,14 @@ it.each<[string, Download]>([
     "a timed write behind it",
     (copse) => Promise.all([copse.get("/"), copse.create("/a", "", { timeoutMs: 10_000 })]),
   ],
+  [
+    "a timed write after the early ping",
+    (copse) => {
+      const later = new Promise<void>((resolve) => void copse.clock.after(1_000, resolve));
+      const write = later.then(() => copse.create("/a", "", { timeoutMs: 10_000 }));
+      return Promise.all([copse.get("/"), write]);
+    },
+  ],
   ["a subscription", (copse) => readSubtree(copse, "/")],
 ])("a download of 8 s with %s is not requested twice", async (_, download) => {
   const { hub, net, connect, timed, follower } = await network();
@@ -141,8 +149,9 @@ it.each<[string, Download]>([
 it.each<[string, Download]>([
   ["a read", (copse) => copse.get("/")],
   ["a write with a timeout", (copse) => copse.set("/", "later", { timeoutMs: 10_000 })],
-])("%s leaves a silent member early", async (_, call) => {
-  const { hub, net, connect, timed, follower } = await network();
+])("%s leaves a silent member early, over a direct transport", async (_, call) => {
+  const { hub, net, connect, timed, follower, transport } = await network();
+  Object.assign(transport, { isDirect: true });
   const copse = await connect(follower, 30_000);
   net.silent = follower;
   hub.kill(follower);

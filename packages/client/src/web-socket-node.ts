@@ -12,7 +12,7 @@ import type { DialMemory } from "./transport/web-socket-transport.ts";
 
 export { watchStaleReads } from "./process/stale-reads.ts";
 export { countUncaughtErrors } from "./process/uncaught-errors.ts";
-export { isDownloading } from "./transport/downloads.ts";
+export { isDownloading, noteDownload } from "./transport/downloads.ts";
 
 /** With the process id, so that an operator can tell the workers of one machine apart. */
 export function hostName(): string {

@@ -6,7 +6,6 @@
  * sent. A write's answer may have arrived before the machine slept, so it extends only the steady
  * deadline.
  */
-import { isDownloading } from "#web-socket";
 import type { Clock } from "../transport/transport.ts";
 
 /** Milliseconds. */
@@ -34,7 +33,12 @@ export class Liveness {
   heardAt = 0;
   #timeoutMs = 0;
   #deadline: ClockReading = { steady: 0, wall: 0 };
-  #ping: { readonly id: number; readonly sent: ClockReading; isOverdue?: true } | null = null;
+  #ping: {
+    readonly id: number;
+    readonly sent: ClockReading;
+    readonly mustWait: (() => boolean) | undefined;
+    isOverdue?: true;
+  } | null = null;
 
   constructor(clock: Clock, bytesInFlight: () => number = () => 0) {
     this.#clock = clock;
@@ -81,8 +85,9 @@ export class Liveness {
     return this.#ping !== null;
   }
 
-  ping(id: number): void {
-    this.#ping = { id, sent: this.now };
+  /** @param mustWait of an early ping: while true, it has as long as the regular one would have */
+  ping(id: number, mustWait?: () => boolean): void {
+    this.#ping = { id, sent: this.now, mustWait };
   }
 
   /** An error is no proof of life. */
@@ -153,8 +158,7 @@ export class Liveness {
 
   get #silentAt(): number {
     const answerMs = Math.min(answerMsMax + this.#uplinkMs, this.#timeoutMs / 6);
-    // During a download, an early ping has as long as the regular one would have had.
-    const dueAt = isDownloading?.() ? this.#deadline.steady - this.#spareMs : 0;
+    const dueAt = this.#ping!.mustWait?.() ? this.#deadline.steady - this.#spareMs : 0;
     return Math.max(this.#ping!.sent.steady, this.heardAt, dueAt) + answerMs;
   }
 

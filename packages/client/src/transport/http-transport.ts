@@ -5,6 +5,7 @@
  * request is repeated with the same number, so that each frame is processed once. No frame
  * follows one that has reached another member: the client connects again instead.
  */
+import { noteDownload } from "#web-socket";
 import type { Socket, SocketEvents } from "./transport.ts";
 import { httpUrl, withQuery } from "./urls.ts";
 
@@ -116,6 +117,7 @@ class HttpClientSocket {
         clearTimeout(firstByteTimer);
         const lines = (rest + text).split("\n");
         rest = lines.pop() ?? "";
+        noteDownload?.(this, rest !== "");
         for (const line of lines) if (line !== "") this.#line(line);
       }
       if (isShared) await new Promise((resolve) => setTimeout(resolve, shareMs));
@@ -123,6 +125,7 @@ class HttpClientSocket {
       if (!signal.aborted) throw error;
     } finally {
       clearTimeout(firstByteTimer);
+      noteDownload?.(this, false);
     }
   }
 
