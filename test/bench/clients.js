@@ -14,12 +14,14 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
+import { documents } from "./documents.js";
 import { startCopse, startZooKeeper } from "./systems.js";
 
 const here = dirname(fileURLToPath(import.meta.url));
 const root = join(here, "../..");
 const inFlight = 64;
-const value = "x".repeat(100);
+const valueBytes = 100;
+const value = documents(valueBytes);
 const firstPort = 7_391;
 
 const packages = [
@@ -92,10 +94,10 @@ function systems(load) {
           pathToFileURL(join(root, "packages/client/dist/index.js")).href
         );
         const copse = await connect(`ws://127.0.0.1:${port}`);
-        await copse.create("/x", value);
+        await copse.create("/x", value());
         return {
           get: () => copse.get("/x"),
-          set: () => copse.set("/x", value),
+          set: () => copse.set("/x", value()),
           close: () => copse.close(),
         };
       },
@@ -117,10 +119,10 @@ function systems(load) {
               error ? reject(error) : resolve(results),
             ),
           );
-        await call("create", "/x", Buffer.from(value));
+        await call("create", "/x", Buffer.from(value()));
         return {
           get: () => call("getData", "/x"),
-          set: () => call("setData", "/x", Buffer.from(value), -1),
+          set: () => call("setData", "/x", Buffer.from(value()), -1),
           close: () => client.close(),
         };
       },
@@ -147,10 +149,10 @@ function systems(load) {
       open: async (port) => {
         const { Etcd3 } = load("etcd3");
         const client = new Etcd3({ hosts: `http://127.0.0.1:${port}` });
-        await client.put("x").value(value);
+        await client.put("x").value(value());
         return {
           get: () => client.get("x").string(),
-          set: () => client.put("x").value(value),
+          set: () => client.put("x").value(value()),
           close: () => client.close(),
         };
       },
@@ -168,10 +170,10 @@ function systems(load) {
         const { Kvm } = load("@nats-io/kv");
         const connection = await connect({ servers: `127.0.0.1:${port}` });
         const kv = await new Kvm(connection).create("bench");
-        await kv.put("x", value);
+        await kv.put("x", value());
         return {
           get: () => kv.get("x"),
-          set: () => kv.put("x", value),
+          set: () => kv.put("x", value()),
           close: () => connection.close(),
         };
       },
@@ -246,7 +248,7 @@ export async function runClients({ isQuick }) {
   }
   rmSync(folder, { recursive: true, force: true });
   console.log(
-    `one client, ${value.length} B, operations per second; ${inFlight} under way unless said otherwise; Node ${process.versions.node}\n`,
+    `one client, ${valueBytes} B, operations per second; ${inFlight} under way unless said otherwise; Node ${process.versions.node}\n`,
   );
   console.table(figures);
   return figures;

@@ -2,6 +2,7 @@
  * The costs of a crowd of pages for its server: to connect, to stay, to get a change, and to return
  * after `kill -9`. The pages share the machine with the server, so only CPU time is comparable.
  */
+
 import { execFileSync, fork } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -10,6 +11,7 @@ import { join } from "node:path";
 import { setTimeout as after } from "node:timers/promises";
 import { connect, hostPorts } from "@copse/client";
 import { exportJWK, generateKeyPair, SignJWT } from "jose";
+import { documentOf } from "./documents.js";
 import { residentBytes } from "./memory.js";
 import { origin, pageSocket } from "./page-socket.js";
 import { cpuUs, hasNats, startBare, startCopse, startNats } from "./systems.js";
@@ -92,7 +94,7 @@ export const writers = {
   },
   nats: (url, value) =>
     new Promise((closed) => {
-      const lines = `CONNECT {"verbose":false}\r\nPUB x ${value.length}\r\n${value}\r\nPING\r\n`;
+      const lines = `CONNECT {"verbose":false}\r\nPUB x ${Buffer.byteLength(value)}\r\n${value}\r\nPING\r\n`;
       const received = (text) => (text.includes("PONG") ? socket.close() : socket.send(lines));
       const socket = pageSocket(url, { opened: () => {}, received, closed });
     }),
@@ -137,11 +139,11 @@ export async function measureCrowd({ system, command, port, pages, ...more }) {
   for (let at = 0; isSecure && at < pages; at++) tokens.push(await security.sign(`user${at}`));
   let changes = 0;
   const change = async () => {
-    const value = `change ${++changes} `.padEnd(1_024, "x");
+    const value = documentOf(1_024, ++changes);
     await Promise.all([call("show", { value }), writers[system](url, value, token)]);
   };
   try {
-    if (system === "copse") await writers.copse(url, "first".padEnd(1_024, "x"), token);
+    if (system === "copse") await writers.copse(url, documentOf(1_024, ++changes), token);
     const warm = Math.round(pages * warmShare);
     const emptyBytes = residentBytes(server.pids[0]);
     await call("open", { pages: warm, tokens: tokens.splice(0, warm) });

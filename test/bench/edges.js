@@ -8,8 +8,10 @@
  * The clients use the client package and `ws`, in this process, on the same cores. The member and
  * its edges have separate CPU figures, from /proc.
  */
+
 import { readFileSync } from "node:fs";
 import { connect } from "@copse/client";
+import { documents } from "./documents.js";
 import { childrenOf, startCopse } from "./systems.js";
 
 const { folder, command, port, connections, edges, transport } = JSON.parse(
@@ -68,11 +70,11 @@ const openedMs = performance.now() - openedFrom;
 await pause(1_000);
 
 const [memberFrom, edgesFrom] = [cpuUs(member), edgesUs()];
-const text = "x".repeat(1_024);
+const value = documents(1_024);
 const times = [];
 for (let change = 1; change <= changes; change++) {
   const from = performance.now();
-  const setting = writer.set("/shown", `${change}${text}`);
+  const setting = writer.set("/shown", value());
   await until(() => heard >= change * connections);
   await setting;
   times.push(performance.now() - from);

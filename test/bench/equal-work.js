@@ -7,52 +7,50 @@
  */
 import { setTimeout as after } from "node:timers/promises";
 import { pipelined } from "./pipeline.js";
-import { frame, RawConnection } from "./raw-connection.js";
+import { copseRequests, RawConnection } from "./raw-connection.js";
 import { cpuUs } from "./systems.js";
 
-const data = "x".repeat(100);
 const [connections, outstanding] = [100, 10];
 /** Requests of each connection. */
 const [warming, inSlice] = [500, 100];
 const slices = 16;
 /** For a snapshot or a collection that the last slice has begun. */
 const restMs = 500;
-const works = {
-  get: { op: "get", path: "/q" },
-  set: { op: "set", path: "/q", data },
-  "set 10 kB": { op: "set", path: "/q", data: data.repeat(100) },
-  create: { op: "create", path: "/q/n-", sequential: true, data },
-};
 
-function request(connection, work, count) {
-  const fields = JSON.stringify(work).slice(1);
-  let left = count;
-  const next = () => {
-    if (left-- <= 0) return null;
-    const id = connection.nextId++;
-    return frame(`{"id":${id},"ack":${id - 1},${fields}`);
+/** `share` is of the usual number: a tenth of the long values already fills the log many times. */
+function worksOf() {
+  const [short, long] = [copseRequests(100), copseRequests(10_000)];
+  return {
+    get: { request: short.get, share: 1 },
+    set: { request: short.set, share: 1 },
+    "set 10 kB": { request: long.set, share: 0.1 },
+    create: { request: short.create, share: 1 },
   };
+}
+
+function send(connection, request, count) {
+  let left = count;
+  const next = () => (left-- > 0 ? request(connection.nextId++, connection) : null);
   return pipelined(connection, next, outstanding);
 }
 
 async function openHub(begin, build, port) {
-  const { ports, pids, end } = await begin(build, 1, port);
+  const { ports, pids, run, end } = await begin(build, 1, port);
+  // Creates the znodes.
+  await run({ work: "get", connections: 1, outstanding: 1, seconds: 0.01 });
   const opening = Array.from({ length: connections }, () => RawConnection.open(ports[0]));
   const opened = await Promise.all(opening);
-  await request(opened[0], { op: "create", path: "/q", data }, 1);
-  const load = (work, count) => Promise.all(opened.map((one) => request(one, work, count)));
+  const load = (request, count) => Promise.all(opened.map((one) => send(one, request, count)));
   return { load, cpuUs: () => cpuUs(pids[0]), end };
 }
 
 /** Returns the first hub's CPU divided by the second's. */
-async function ratioOf(hubs, work) {
-  // A tenth of the long values already fills the log several times.
-  const share = work.data?.length > data.length ? 0.1 : 1;
-  for (const { load } of hubs) await load(work, share * warming);
+async function ratioOf(hubs, { request, share }) {
+  for (const { load } of hubs) await load(request, share * warming);
   const from = hubs.map((hub) => hub.cpuUs());
   for (let slice = 0; slice < slices; slice++)
     for (const { load } of slice % 2 === 0 ? hubs : hubs.toReversed())
-      await load(work, share * inSlice);
+      await load(request, share * inSlice);
   await after(restMs);
   const [now, earlier] = hubs.map((hub, at) => hub.cpuUs() - from[at]);
   return now / earlier;
@@ -60,6 +58,7 @@ async function ratioOf(hubs, work) {
 
 /** Returns the table's lines. */
 export async function compareEqualWork({ begin, rounds, port }) {
+  const works = worksOf();
   const ratios = new Map(Object.keys(works).map((name) => [name, []]));
   for (let round = 0; round < rounds; round++) {
     const hubs = [await openHub(begin, "copse", port), await openHub(begin, "earlier", port + 10)];

@@ -3,6 +3,7 @@
  * Reads are serializable, like local reads elsewhere.
  */
 import net from "node:net";
+import { documents } from "./documents.js";
 
 const kind = { data: 0, headers: 1, settings: 4, ping: 6, windowUpdate: 8 };
 const flag = { endStream: 1, ack: 1, endHeaders: 4 };
@@ -75,10 +76,10 @@ function call(id, headers, message, isOpen = false) {
 /** Each connection uses its own names, because etcd has no sequential ones. */
 let connections = 0;
 
-export const etcdRequests = (data) => {
-  const value = field(2, Buffer.from(data));
+export const etcdRequests = (bytes) => {
+  const value = documents(bytes, (data) => field(2, Buffer.from(data)));
   const put = (id, path) =>
-    call(id, paths.put, Buffer.concat([field(1, Buffer.from(path)), value]));
+    call(id, paths.put, Buffer.concat([field(1, Buffer.from(path)), value()]));
   const serializable = Buffer.from([7 << 3, 1]);
   return {
     get: (id) =>

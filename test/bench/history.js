@@ -10,7 +10,7 @@ import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { inspectable, liveHeap } from "./memory.js";
 import { pipelined } from "./pipeline.js";
-import { frame, RawConnection } from "./raw-connection.js";
+import { copseRequests, frame, RawConnection } from "./raw-connection.js";
 import { startCopse } from "./systems.js";
 
 const { folder, command, port, znodes, changes } = JSON.parse(process.argv[2] ?? "{}");
@@ -50,15 +50,12 @@ async function measured(hasHistory, firstPort) {
   await create("/h", "");
   if (hasHistory) await create("/copse/history", policy);
   const empty = await liveHeap();
+  const { make, change } = copseRequests(100);
   let written = 0;
   const next = () => {
     if (written === znodes * changes) return null;
     const [round, znode] = [Math.floor(written / znodes), written++ % znodes];
-    const id = connection.nextId++;
-    const op = round === 0 ? "create" : "set";
-    const data = `${round} `.padEnd(100, "x");
-    const ack = Math.max(0, id - window);
-    return frame(`{"id":${id},"op":"${op}","path":"/h/${znode}","data":"${data}","ack":${ack}}`);
+    return (round === 0 ? make : change)(connection.nextId++, `/h/${znode}`, connection);
   };
   const from = performance.now();
   await pipelined(connection, next, window);

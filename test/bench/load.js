@@ -14,7 +14,7 @@
 import { readFileSync } from "node:fs";
 import { EtcdConnection, etcdRequests } from "./etcd-connection.js";
 import { pipelined } from "./pipeline.js";
-import { frame, RawConnection } from "./raw-connection.js";
+import { copseRequests, RawConnection } from "./raw-connection.js";
 import { ZooKeeperConnection, zookeeperRequests } from "./zookeeper-connection.js";
 
 const task = JSON.parse(process.argv[2] ?? "{}");
@@ -31,43 +31,27 @@ const {
   perSecond = null,
 } = task;
 const warmMs = Math.min(1_500, seconds * 300);
-const data = "x".repeat(bytes);
 const followed = "/bench/n0";
 
 const copse = {
   open: (port, isReader = work === "get") =>
     RawConnection.open(port, isReader ? { readOnly: true } : task.terms),
-  requests: {
-    get: (id) => frame(`{"id":${id},"op":"get","path":"/bench/n${id % 100}"}`),
-    set: (id) =>
-      frame(
-        `{"id":${id},"op":"set","path":"/bench/n${id % 100}","data":"${data}","ack":${id - 1}}`,
-      ),
-    create: (id) =>
-      frame(
-        `{"id":${id},"op":"create","path":"/bench/q/n-","sequential":true,"data":"${data}","ack":${id - 1}}`,
-      ),
-    make: (id, path) =>
-      frame(
-        `{"id":${id},"op":"create","path":"${path}","data":"${data}","ack":${Math.max(0, id - 1_000)}}`,
-      ),
-    follow: (id, path) => frame(`{"id":${id},"op":"subscribe","path":"${path}","scope":"node"}`),
-    change: (id, path) => frame(`{"id":${id},"op":"set","path":"${path}","data":"${data}"}`),
-  },
+  requestsOf: copseRequests,
   /** A change contains the data. */
   isReadAgain: false,
 };
 const zookeeper = {
   open: (port) => ZooKeeperConnection.open(port),
-  requests: zookeeperRequests(data),
+  requestsOf: zookeeperRequests,
   isReadAgain: true,
 };
 const etcd = {
   open: (port) => EtcdConnection.open(port),
-  requests: etcdRequests(data),
+  requestsOf: etcdRequests,
   isReadAgain: false,
 };
-const { open, requests, isReadAgain } = { copse, zookeeper, etcd }[system];
+const { open, requestsOf, isReadAgain } = { copse, zookeeper, etcd }[system];
+const requests = requestsOf(bytes);
 
 /** The members' CPU time since their start, in microseconds; NaN if it is unknown. */
 function serverCpu() {
@@ -90,7 +74,7 @@ async function prepare() {
       answered += replies;
       if (answered >= wanted.length) resolve();
     };
-    for (const path of wanted) setUp.write(requests.make(setUp.nextId++, path));
+    for (const path of wanted) setUp.write(requests.make(setUp.nextId++, path, setUp));
   });
   // A refusal would count as an answer, and is cheaper.
   if (system === "copse" && requests[work] !== undefined) {
@@ -225,7 +209,7 @@ async function fill() {
       at % 10_000 === 0
         ? `/bench/fill${at / 10_000}`
         : `/bench/fill${Math.floor(at / 10_000)}/n${at}`;
-    return requests.make(connection.nextId++, path);
+    return requests.make(connection.nextId++, path, connection);
   };
   await pipelined(connection, next, outstanding);
   return figures(task.znodes, [], from);
@@ -259,7 +243,7 @@ async function fanOut() {
       const round = new Promise((resolve) => {
         resolveRound = resolve;
       });
-      writer.write(requests.change(writer.nextId++, followed));
+      writer.write(requests.change(writer.nextId++, followed, writer));
       await round;
       times.push(performance.now() - sentAt);
     }

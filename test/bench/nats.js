@@ -6,6 +6,7 @@
  * copse syncs each write before it answers. antietcd writes to its disk twice a second and NATS
  * syncs every two minutes, so their puts are less safe.
  */
+
 import { spawn, spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { Agent, request } from "node:http";
@@ -14,12 +15,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect } from "@copse/client";
 import { WebSocket } from "ws";
+import { documents } from "./documents.js";
 import { accepts, cpuUs, startCopse, startNats } from "./systems.js";
 
 const packages = ["@nats-io/nats-core@3", "@nats-io/jetstream@3", "@nats-io/kv@3", "antietcd@1"];
-let written = 0;
-/** Always different, because antietcd reports no put without a change. */
-const value = () => `${++written}`.padEnd(1_024, "x");
+/** Each differs from the last, because antietcd reports no put without a change. */
+const value = documents(1_024);
 const inFlight = 64;
 const round = (number) => Math.round(number * 10) / 10;
 
@@ -58,7 +59,9 @@ async function antietcdSystem(folder, port) {
         if (response.statusCode !== 200) reject(new Error(`antietcd: ${response.statusCode}`));
         response.resume().on("end", resolve);
       });
-      sent.on("error", reject).end(JSON.stringify({ key, value: btoa(value()) }));
+      sent
+        .on("error", reject)
+        .end(JSON.stringify({ key, value: Buffer.from(value()).toString("base64") }));
     });
   await put();
   const follow = async (onChange) => {

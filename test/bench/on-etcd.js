@@ -4,27 +4,33 @@
  *
  * Argument: JSON with folder, command, port, writes. Prints JSON. Times are microseconds.
  */
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "@copse/client";
 import { Etcd } from "../../packages/etcd/dist/etcd.js";
+import { documents } from "./documents.js";
 import { startCopse, startEtcd } from "./systems.js";
 
 const { folder, command, port, writes } = JSON.parse(process.argv[2]);
 const turn = 100;
 /** Uncounted writes of each kind: the first thousand take three times as long. */
 const warmUp = 2_000;
-const value = "x".repeat(100);
+const value = documents(100);
 
 const etcd = await startEtcd(1, join(folder, "etcd"), port);
 const endpoint = `127.0.0.1:${etcd.ports[0]}`;
 const order = ["--order", `etcd://${endpoint}`, "--cluster", "bench"];
 const hub = await startCopse(command, 1, join(folder, "copse"), port + 100, order);
 const client = await connect(`ws://127.0.0.1:${hub.ports[0]}`);
-await client.create("/value", value);
+await client.create("/value", value());
 const access = new Etcd({ endpoints: [endpoint], tls: null, user: null });
-const put = () => access.txn({ compare: [], success: [{ request_put: { key: "/bench", value } }] });
-const set = () => client.set("/value", value);
+const put = () =>
+  access.txn({
+    compare: [],
+    success: [{ request_put: { key: "/bench", value: Buffer.from(value()) } }],
+  });
+const set = () => client.set("/value", value());
 
 /** Of the hub's process, in microseconds. */
 function cpuUs() {

@@ -91,7 +91,8 @@ const calls = {
 
   /** Waits until every page has the value. */
   async show({ value }) {
-    const lacks = (at) => !shown[at]?.includes(value);
+    const wanted = system === "sockets" ? JSON.stringify(value) : value;
+    const lacks = (at) => !shown[at]?.includes(wanted);
     const missing = new Set(sockets.map((_, at) => at).filter(lacks));
     if (missing.size === 0) return;
     await new Promise((resolve) => {

@@ -4,29 +4,61 @@
  *
  * Replies come in the order of requests, so the oldest send time is theirs.
  */
+import { randomInt } from "node:crypto";
 import net from "node:net";
+import { documents } from "./documents.js";
 
 const marks = { reply: Buffer.from('{"id":'), change: Buffer.from('{"sub":') };
 
-/** One masked frame, by default of text; a mask of zeros does not change the payload. */
+/** `ws` skips the unmasking for a mask of zeros, which no real client sends. */
+const newKey = () => randomInt(1, 2 ** 32) | 0;
+
+/** Masks the bytes from `start` on with the key's bytes, the highest first. */
+function mask(bytes, key, start, from = start, end = bytes.length) {
+  for (let at = from; at < end; at++) bytes[at] ^= key >>> (24 - 8 * ((at - start) & 3));
+  return bytes;
+}
+
+/** Returns a frame with its head, and room for the payload at its end. */
+function emptyFrame(firstByte, length, key) {
+  const keyAt = length < 126 ? 2 : length < 65_536 ? 4 : 10;
+  const bytes = Buffer.allocUnsafe(keyAt + 4 + length);
+  bytes[0] = firstByte;
+  bytes[1] = 0x80 | (keyAt === 2 ? length : keyAt === 4 ? 126 : 127);
+  if (keyAt === 4) bytes.writeUInt16BE(length, 2);
+  if (keyAt === 10) bytes.writeBigUInt64BE(BigInt(length), 2);
+  bytes.writeInt32BE(key, keyAt);
+  return bytes;
+}
+
+/** One masked frame, by default of text. */
 export function frame(text, firstByte = 0x81) {
-  const payload = Buffer.from(text);
-  const head =
-    payload.length < 126
-      ? Buffer.alloc(6)
-      : payload.length < 65_536
-        ? Buffer.alloc(8)
-        : Buffer.alloc(14);
-  head[0] = firstByte;
-  if (payload.length < 126) head[1] = 0x80 | payload.length;
-  else if (payload.length < 65_536) {
-    head[1] = 0x80 | 126;
-    head.writeUInt16BE(payload.length, 2);
-  } else {
-    head[1] = 0x80 | 127;
-    head.writeBigUInt64BE(BigInt(payload.length), 2);
-  }
-  return Buffer.concat([head, payload]);
+  const [payload, key] = [Buffer.from(text), newKey()];
+  const bytes = emptyFrame(firstByte, payload.length, key);
+  const start = bytes.length - payload.length;
+  bytes.set(payload, start);
+  return mask(bytes, key, start);
+}
+
+/** A value for `RawConnection.writeOf`, masked in advance so that sending it costs only a copy. */
+function maskedValue(data) {
+  const key = newKey();
+  return { key, literal: mask(Buffer.from(JSON.stringify(data)), key, 0) };
+}
+
+/** The key is turned, so that it reaches the value with its first byte. The texts are ASCII. */
+function frameAround(before, { key, literal }, after) {
+  const bits = 8 * (before.length & 3);
+  const turned = (key >>> bits) | (key << (32 - bits));
+  const length = before.length + literal.length + after.length;
+  const bytes = emptyFrame(0x81, length, turned);
+  const start = bytes.length - length;
+  const end = bytes.length - after.length;
+  bytes.latin1Write(before, start);
+  bytes.set(literal, start + before.length);
+  bytes.latin1Write(after, end);
+  mask(bytes, turned, start, start, start + before.length);
+  return mask(bytes, turned, start, end);
 }
 
 function count(payload, mark) {
@@ -44,6 +76,7 @@ export class RawConnection {
   /** Called with the number of replies and of changes, and the frame's payload. */
   onFrame = () => {};
   nextId = 1;
+  #answered = 0;
 
   static open(port, connect = {}) {
     return new Promise((resolve, reject) => {
@@ -60,6 +93,7 @@ export class RawConnection {
       connection.#onUp = () => {
         connection.onFrame = () => {
           connection.onFrame = () => {};
+          connection.#answered = 1;
           resolve(connection);
         };
         connection.send(
@@ -69,6 +103,14 @@ export class RawConnection {
         );
       };
     });
+  }
+
+  /**
+   * Returns the frame of a write. Like a real client, it acknowledges only the replies that have
+   * arrived, so the hub must keep the others.
+   */
+  writeOf(id, fields, value) {
+    return frameAround(`{"id":${id},${fields},"data":`, value, `,"ack":${this.#answered}}`);
   }
 
   send(text) {
@@ -111,8 +153,26 @@ export class RawConnection {
       if (bytes.length - at < head + length) break;
       const payload = bytes.subarray(at + head, at + head + length);
       at += head + length;
-      this.onFrame(count(payload, marks.reply), count(payload, marks.change), payload);
+      const replies = count(payload, marks.reply);
+      this.#answered += replies;
+      this.onFrame(replies, count(payload, marks.change), payload);
     }
     this.#rest = at < bytes.length ? Buffer.from(bytes.subarray(at)) : Buffer.alloc(0);
   }
+}
+
+/** Like `zookeeperRequests`. A write also needs its connection. */
+export function copseRequests(bytes) {
+  const value = documents(bytes, maskedValue);
+  const write = (op, id, path, connection, more = "") =>
+    connection.writeOf(id, `"op":"${op}","path":"${path}"${more}`, value());
+  return {
+    get: (id) => frame(`{"id":${id},"op":"get","path":"/bench/n${id % 100}"}`),
+    set: (id, connection) => write("set", id, `/bench/n${id % 100}`, connection),
+    create: (id, connection) =>
+      write("create", id, "/bench/q/n-", connection, ',"sequential":true'),
+    make: (id, path, connection) => write("create", id, path, connection),
+    follow: (id, path) => frame(`{"id":${id},"op":"subscribe","path":"${path}","scope":"node"}`),
+    change: (id, path, connection) => write("set", id, path, connection),
+  };
 }

@@ -15,9 +15,11 @@ import { ZooKeeperConnection, zookeeperRequests } from "./zookeeper-connection.j
 
 const holderCount = 30;
 const locksPerLook = 100;
+/** About the size of the znode of a lock. */
+const valueBytes = 20;
 const rivals = {
-  zookeeper: [ZooKeeperConnection, zookeeperRequests("x")],
-  etcd: [EtcdConnection, etcdRequests("x")],
+  zookeeper: [ZooKeeperConnection, zookeeperRequests(valueBytes)],
+  etcd: [EtcdConnection, etcdRequests(valueBytes)],
 };
 
 const peakMiB = ({ pids }) =>

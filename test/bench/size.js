@@ -11,12 +11,12 @@ import { readdirSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { inspectable, liveHeap, residentBytes } from "./memory.js";
 import { pipelined } from "./pipeline.js";
-import { frame, RawConnection } from "./raw-connection.js";
+import { copseRequests, frame, RawConnection } from "./raw-connection.js";
 import { startCopse, startZooKeeper } from "./systems.js";
 import { ZooKeeperConnection, zookeeperRequests } from "./zookeeper-connection.js";
 
 const { system, znodes, folder, command, port } = JSON.parse(process.argv[2] ?? "{}");
-const data = "x".repeat(100);
+const valueBytes = 100;
 /** Znodes below one parent, and requests in progress while the tree is filled. */
 const siblings = 100_000;
 const window = 500;
@@ -26,24 +26,15 @@ writeFileSync(config, JSON.stringify({ snapshotLogBytes: 67_108_864 }));
 const copse = {
   start: () => startCopse(command, 1, folder, port, ["--config", config], inspectable),
   open: (at) => RawConnection.open(at),
-  make: (id, path) =>
-    frame(
-      `{"id":${id},"op":"create","path":"${path}","data":"${data}","ack":${Math.max(0, id - window)}}`,
-    ),
-  set: (id, path, text) =>
-    frame(
-      `{"id":${id},"op":"set","path":"${path}","data":"${text}","ack":${Math.max(0, id - window)}}`,
-    ),
-  read: (id) => frame(`{"id":${id},"op":"exists","path":"/p0"}`),
+  ...copseRequests(valueBytes),
+  read: (id, path) => frame(`{"id":${id},"op":"exists","path":"${path}"}`),
 };
 const zookeeper = {
   start: () => startZooKeeper(1, folder, port),
   open: (at) => ZooKeeperConnection.open(at),
-  make: zookeeperRequests(data).make,
-  set: (id, path, text) => zookeeperRequests(text).change(id, path),
-  read: (id) => zookeeperRequests(data).read(id, "/p0"),
+  ...zookeeperRequests(valueBytes),
 };
-const { start, open, make, set, read } = { copse, zookeeper }[system];
+const { start, open, make, change, read } = { copse, zookeeper }[system];
 
 /** NaN if it is unknown. */
 async function liveBytes(pid) {
@@ -101,7 +92,7 @@ const probing = (async () => {
     const from = performance.now();
     await new Promise((resolve) => {
       probe.onFrame = resolve;
-      probe.write(read(probe.nextId++));
+      probe.write(read(probe.nextId++, "/p0"));
     });
     longestMs = Math.max(longestMs, performance.now() - from);
     await new Promise((resolve) => setTimeout(resolve, 1));
@@ -111,7 +102,8 @@ const probing = (async () => {
 let parent = 0;
 await pipelined(
   connection,
-  () => (parent * siblings < znodes ? make(connection.nextId++, `/p${parent++}`) : null),
+  () =>
+    parent * siblings < znodes ? make(connection.nextId++, `/p${parent++}`, connection) : null,
   window,
 );
 const from = performance.now();
@@ -119,7 +111,9 @@ let made = 0;
 await pipelined(
   connection,
   () =>
-    made < znodes ? make(connection.nextId++, `/p${Math.floor(made / siblings)}/n${made++}`) : null,
+    made < znodes
+      ? make(connection.nextId++, `/p${Math.floor(made / siblings)}/n${made++}`, connection)
+      : null,
   window,
 );
 const fillMs = performance.now() - from;
@@ -134,7 +128,7 @@ for (let isOver = false; !isOver; ) {
   let left = 20_000;
   await pipelined(
     connection,
-    () => (left-- > 0 ? set(connection.nextId++, "/p0/n1", data) : null),
+    () => (left-- > 0 ? change(connection.nextId++, "/p0/n1", connection) : null),
     window,
   );
   isOver = (await snapshots()) > before || performance.now() - snapshotFrom > 120_000;

@@ -7,10 +7,12 @@
  * Each figure is the longest turn of a round, including garbage collection: the median of all
  * rounds but the first, in which Node compiles the code. The goal is 20 ms.
  */
+
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { WebSocket } from "ws";
+import { documentOf } from "./documents.js";
 import { startCopse } from "./systems.js";
 
 const { folder, command, port, rounds } = JSON.parse(process.argv[2] ?? "{}");
@@ -71,7 +73,7 @@ for (const path of ["/open", "/many", "/hidden"])
 for (let at = 0; at < znodes; at += 1_000) {
   const below = (top, members) =>
     times(1_000, (next) => ({ op: "create", path: `${top}/${at + next}`, ...members }));
-  await admin.ask({ op: "multi", ops: below("/many", { acl: [everyone], data: "x".repeat(20) }) });
+  await admin.ask({ op: "multi", ops: below("/many", { acl: [everyone], data: documentOf(20) }) });
   await admin.ask({ op: "multi", ops: below("/hidden", { acl: [nobody] }) });
 }
 
@@ -80,6 +82,7 @@ const set = (at) => ({ op: "set", path: `/many/${at}`, data: String(at) });
 const acl = (at) =>
   times(3, (next) => ({ perms: ["read"], scheme: "ip", id: `10.${at >> 8}.${at & 255}.${next}` }));
 const MiB = 1_048_576;
+const longDocument = documentOf(MiB);
 const inBase64 = (byte, bytes = MiB) => ({
   op: "set",
   path: "/open",
@@ -117,7 +120,7 @@ const cases = {
     stranger.ask({ op: "restoreWatches", since: 1, data: times(10_000, (at) => `/many/${at}`) }),
   "1.2 MB of JSON that means nothing": () =>
     stranger.ask({ op: "get", path: "/open", junk: times(100_000, (at) => ({ at })) }),
-  "a value of 1 MiB": () => stranger.ask({ op: "set", path: "/open", data: "x".repeat(MiB) }),
+  "a value of 1 MiB": () => stranger.ask({ op: "set", path: "/open", data: longDocument }),
   "a value of 1 MiB, in base64": () => stranger.ask(inBase64(120)),
   "15 MiB in one read": () =>
     stranger.ask({ op: "read", ops: times(15, () => ({ op: "get", path: "/open" })) }),

@@ -4,6 +4,7 @@
  *
  * node subscribers.js '{"folder":"/tmp/x","command":"…/copse.js","port":7299,"connections":10000}'
  */
+import { documents } from "./documents.js";
 import { inspectable, liveHeap, residentBytes } from "./memory.js";
 import { frame, RawConnection } from "./raw-connection.js";
 import { startCopse } from "./systems.js";
@@ -16,6 +17,8 @@ const watchesPerConnection = 1_000;
 const { pids, stop } = await startCopse(command, 1, folder, port, [], inspectable);
 const [pid] = pids;
 const round = (value) => Math.round(value * 10) / 10;
+
+const literal = documents(1_024, JSON.stringify);
 
 function ask(connection, text) {
   return new Promise((resolve) => {
@@ -44,7 +47,7 @@ async function told(path, listeners) {
     }
   });
   const from = performance.now();
-  const writing = ask(writer, `"op":"set","path":"${path}","data":"${"y".repeat(1_024)}"`);
+  const writing = ask(writer, `"op":"set","path":"${path}","data":${literal()}`);
   await heard;
   const ms = performance.now() - from;
   await writing;
@@ -52,7 +55,7 @@ async function told(path, listeners) {
 }
 
 const writer = await RawConnection.open(port + 1);
-await ask(writer, `"op":"create","path":"/shown","data":"${"x".repeat(1_024)}"`);
+await ask(writer, `"op":"create","path":"/shown","data":${literal()}`);
 const before = { live: await liveHeap(), resident: residentBytes(pid) };
 const open = [];
 while (open.length < connections) {

@@ -2,8 +2,10 @@
  * One client that takes locks or does jobs, with copse or with its rivals. It runs a round for each
  * message of its parent, so that systems take turns and stay warm.
  */
+
 import { createRequire } from "node:module";
 import { peerLibraries } from "../support/peer-libraries.js";
+import { documents } from "./documents.js";
 import { zooKeeperSession } from "./zookeeper-session.js";
 
 const { kind, ports, command } = JSON.parse(process.argv[2]);
@@ -12,7 +14,7 @@ const ofBuild = (name) => import(createRequire(command ?? import.meta.url).resol
 const { connect } = await ofBuild("@copse/client");
 const { withLock } = await ofBuild("@copse/recipes/lock");
 const { workQueue } = await ofBuild("@copse/recipes/work-queue");
-const data = "x".repeat(100);
+const data = documents(100);
 let keys = 0;
 const newKey = () => `/locks/${kind}-${keys++}`;
 const hub = () => connect(`ws://127.0.0.1:${ports[0]}`);
@@ -24,11 +26,11 @@ const contenders = (open) => Promise.all(Array.from({ length: 9 }, (_, at) => op
 const kinds = {
   async set() {
     const copse = await hub();
-    return repeated(() => copse.set("/", data));
+    return repeated(() => copse.set("/", data()));
   },
   async "ZooKeeper's set"() {
     const { call } = await zooKeeperSession(ports[0]);
-    return repeated(() => call("setData", "/", Buffer.from(data), -1));
+    return repeated(() => call("setData", "/", Buffer.from(data()), -1));
   },
   async oneLock() {
     const clients = await contenders((port) => connect(`ws://127.0.0.1:${port}`));
@@ -73,7 +75,7 @@ const kinds = {
   },
   async "two sets"() {
     const copse = await hub();
-    return repeated(() => copse.set("/", data).then(() => copse.set("/", data)));
+    return repeated(() => copse.set("/", data()).then(() => copse.set("/", data())));
   },
   async redlock() {
     const load = peerLibraries();
@@ -84,14 +86,14 @@ const kinds = {
   async workQueue() {
     const jobs = workQueue(await hub(), "/jobs/bench", { jobsMax: Number.POSITIVE_INFINITY });
     return flowing(
-      () => jobs.put(data),
+      () => jobs.put(data()),
       (run, concurrency) => jobs.work(run, { concurrency }),
     );
   },
   async "workQueue behind 10 000 retries"() {
     const jobs = workQueue(await hub(), "/jobs/behind", { jobsMax: Number.POSITIVE_INFINITY });
     for (let batch = 0; batch < 100; batch++)
-      await Promise.all(Array.from({ length: 100 }, () => jobs.put(data)));
+      await Promise.all(Array.from({ length: 100 }, () => jobs.put(data())));
     await new Promise((resolve) => {
       let failures = 0;
       const onError = () => ++failures === 10_000 && resolve(worker.close());
@@ -99,7 +101,7 @@ const kinds = {
       const worker = jobs.work(fail, { concurrency: 64, retryMs: 3_600_000, onError });
     });
     return flowing(
-      () => jobs.put(data),
+      () => jobs.put(data()),
       (run, concurrency) => jobs.work(run, { concurrency }),
     );
   },
@@ -108,7 +110,7 @@ const kinds = {
     const connection = { host: "127.0.0.1", port: ports[0] };
     const jobs = new Queue("bench", { connection, defaultJobOptions: { removeOnComplete: true } });
     return flowing(
-      () => jobs.add("job", data),
+      () => jobs.add("job", data()),
       (run, concurrency) => new Worker("bench", run, { connection, concurrency }),
     );
   },

@@ -3,6 +3,7 @@
  * RawConnection.
  */
 import net from "node:net";
+import { documents } from "./documents.js";
 
 const sessionMs = 60_000;
 const eventXid = -1;
@@ -15,26 +16,31 @@ function int(value) {
 
 /** Bytes after their length, the format of buffers, strings and packets. */
 function sized(...parts) {
-  const body = Buffer.concat(parts);
-  return Buffer.concat([int(body.length), body]);
+  return Buffer.concat([int(parts.reduce((sum, { length }) => sum + length, 0)), ...parts]);
 }
 
 const text = (value) => sized(Buffer.from(value));
 const everybody = Buffer.concat([int(1), int(31), text("world"), text("anyone")]);
 
-export const zookeeperRequests = (data) => ({
-  get: (id) => sized(int(id), int(4), text(`/bench/n${id % 100}`), Buffer.from([0])),
-  set: (id) => sized(int(id), int(5), text(`/bench/n${id % 100}`), text(data), int(-1)),
-  create: (id) => sized(int(id), int(1), text("/bench/q/n-"), text(data), everybody, int(2)),
-  make: (id, path) => sized(int(id), int(1), text(path), text(data), everybody, int(0)),
-  /**
-   * A persistent watch, like that of a client that follows a value and reads it again at each
-   * event.
-   */
-  follow: (id, path) => sized(int(id), int(106), text(path), int(0)),
-  read: (id, path) => sized(int(id), int(4), text(path), Buffer.from([0])),
-  change: (id, path) => sized(int(id), int(5), text(path), text(data), int(-1)),
-});
+/** @param bytes of each value */
+export function zookeeperRequests(bytes) {
+  const value = documents(bytes, text);
+  const read = (id, path) => sized(int(id), int(4), text(path), Buffer.from([0]));
+  const change = (id, path) => sized(int(id), int(5), text(path), value(), int(-1));
+  return {
+    get: (id) => read(id, `/bench/n${id % 100}`),
+    set: (id) => change(id, `/bench/n${id % 100}`),
+    create: (id) => sized(int(id), int(1), text("/bench/q/n-"), value(), everybody, int(2)),
+    make: (id, path) => sized(int(id), int(1), text(path), value(), everybody, int(0)),
+    /**
+     * A persistent watch, like that of a client that follows a value and reads it again at each
+     * event.
+     */
+    follow: (id, path) => sized(int(id), int(106), text(path), int(0)),
+    read,
+    change,
+  };
+}
 
 export class ZooKeeperConnection {
   #socket;
