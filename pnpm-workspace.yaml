@@ -86,4 +86,5 @@ workspaceConcurrency: 1
 
 # No package may run a script at installation.
 onlyBuiltDependencies: []
+ignoredBuiltDependencies: [bufferutil]
 strictDepBuilds: false
