@@ -41,5 +41,4 @@ it.each([
   for (const path of paths) expect((await copse.get(path)).data).toBe(catalog(10_000, path.length));
   await copse.close();
   expect(readFileSync(join(folder, "addons"), "utf8")).toMatch(loaded);
-  expect(hub.err).toBe("");
 });

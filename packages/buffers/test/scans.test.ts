@@ -5,8 +5,8 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { large, shown } from "./odd-frames.ts";
 
-/** "ܐ" and "¢" contain the bytes of a backslash and of a quote with their highest bit set. */
-const plain = ["a", "n", "!", "#", "[", "]", "ܐ", "¢", "😀"];
+/** The bytes of "ܢ" are a backslash and a quote with their highest bit set. */
+const plain = ["a", "n", "!", "#", "[", "]", "ܢ", "¢", "😀"];
 const textOf = (...units: string[]): fc.Arbitrary<string> =>
   fc.string({ unit: fc.constantFrom(...units), maxLength: 60, size: "max" });
 const alignments = [0, 1, 2, 3];
