@@ -4,6 +4,7 @@
  */
 import { opNames } from "@copse/protocol";
 import type { Prng } from "@copse/testing/simulation";
+import { catalog } from "../support/catalog.js";
 
 export type Rubbish =
   | { readonly kind: "text"; readonly text: string }
@@ -134,6 +135,7 @@ export class RubbishMaker {
           '"/fuzz/s-"',
         ]);
       case "data":
+        if (chance(0.1)) return this.#escaped();
         return chance(0.02) ? `"${"x".repeat(pick([1_000, 100_000, 1_048_577]))}"` : '"some data"';
       case "data64":
         return pick(['"AAEC"', '"/w=="', '"!"']);
@@ -169,6 +171,12 @@ export class RubbishMaker {
       default:
         return pick(["true", "false", "0", "1", "3", '"x"']);
     }
+  }
+
+  /** A long JSON value, which the hub scans before it parses the frame. Half of them are bent. */
+  #escaped(): string {
+    const literal = JSON.stringify(catalog(5_000, 1 + this.#random.below(1_000)));
+    return this.#random.chance(0.5) ? this.#bend(literal) : literal;
   }
 
   /** Cuts, repeats or replaces a part of the text. */
