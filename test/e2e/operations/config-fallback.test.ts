@@ -1,4 +1,5 @@
 /** With `--config`, the folder's token goes only to the folder's hub. */
+import { once } from "node:events";
 import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { networkInterfaces } from "node:os";
@@ -156,6 +157,48 @@ it("a command goes on with the other members if another hub has its member's por
   await serve(await singleHub(urls[0]!.slice("ws://".length)));
   expect((await copseOffline("get", "/kept", ...configs[0]!, "--timeout", "20s")).code).toBe(0);
   expect((await copseOffline("status", ...configs[0]!)).out).toContain("another member");
+});
+
+it("unchanged copies of all members' folders don't hide the members", async () => {
+  const { members, configs } = await startInitHub();
+  await members[0]!.kill9();
+  for (const folder of configs.map(([, config]) => dirname(config!)))
+    cpSync(folder, `${folder}.bak`, { recursive: true, filter: (path) => !path.endsWith("/data") });
+  expect((await copseOffline("create", "/a", ...configs[0]!, "--timeout", "20s")).code).toBe(0);
+  expect((await copseOffline("status", ...configs[0]!)).out).toContain("another member");
+});
+
+it("a hub in an unchanged copy gets no write while the original is stopped", async () => {
+  const { configs } = await stoppedHub();
+  const copy = `${dirname(configs[1]!)}.bak/copse.json`;
+  cpSync(dirname(configs[1]!), dirname(copy), { recursive: true });
+  const { peers } = JSON.parse(readFileSync(copy, "utf8"));
+  edit(copy, { peers: undefined, peerListen: undefined, rejoin: undefined });
+  await serve(copy);
+  edit(copy, { peers });
+  expect((await copseOffline("create", "/a", "--config", configs[0]!, ...quickly)).code).toBe(5);
+  expect((await copseOffline("get", "/a", "--config", copy)).code).toBe(3);
+});
+
+it.each([
+  ["another member", 1],
+  ["its own member", 0],
+])("a command waits for %s that starts after it", async (_, late) => {
+  const { configs } = await stoppedHub();
+  const addresses = [await outerAddress(), await outerAddress()];
+  for (const [at, address] of addresses.entries())
+    edit(configs[at]!, { advertise: `ws://${address}` });
+  // Stands for members that aren't ready, and shows that the command has asked the other one.
+  const early = createServer((_request, response) => response.writeHead(503).end());
+  const [host, port] = addresses[1]!.split(":");
+  await once(early.listen(Number(port), host), "listening");
+  const words = ["ls", "/", "--config", configs[0]!, "--timeout", "10m"];
+  const run = new Process(process.execPath, [command, ...words]);
+  await once(early, "request");
+  await once(early.close(), "close");
+  const seen = await listener(addresses[late]!, ownHub);
+  await expect.poll(() => seen.connects, { timeout: 30_000 }).toBeGreaterThan(0);
+  await run.kill9();
 });
 
 it("a member of 0.15, which can't name its keys, counts as a hub", async () => {

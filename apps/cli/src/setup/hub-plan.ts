@@ -167,7 +167,7 @@ export function membersOf(list: string, portIfNone: number): readonly PlannedMem
     const bound = isIP(host.replace(/^\[|\]$/g, "")) !== 0 || isLoopback(host) ? host : "0.0.0.0";
     const peerPort = besidePort(port, toPeerPort);
     return {
-      folder: text.trim().replace(/[[\]]/g, "").replaceAll(":", "-"),
+      folder: folderNameFor(text.trim()),
       address: `${host}:${port}`,
       listen: `${bound}:${port}`,
       // Members on loopback share a machine, and may differ only in their address.
@@ -204,4 +204,9 @@ function adminListenOf(port: number, host: string = "127.0.0.1"): string {
 function besidePort(port: number, distance: number): number {
   if (port < 1_024) return portDefault + distance;
   return port + distance > 65_535 ? port - distance : port + distance;
+}
+
+/** Returns the name of the folder for the member at this address. */
+export function folderNameFor(address: string): string {
+  return address.replace(/[[\]]/g, "").replaceAll(":", "-");
 }
