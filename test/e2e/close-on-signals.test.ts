@@ -349,6 +349,29 @@ it.each([
   },
 );
 
+describe("a signal that a listener of `once` sends to its own process", () => {
+  const again = `process.once("SIGTERM", () => {
+    process.on("SIGUSR2", () => console.log("sent"));
+    process.kill(process.pid, "SIGTERM");
+    setTimeout(() => process.kill(process.pid, "SIGUSR2"), 50);
+  });`;
+
+  it("X13: lets a job finish", async () => {
+    const run = startWith(`${midJob("/once")} ${again} closeOnSignals(copse, [worker, stopping]);`);
+    await signal(run);
+    await run.printed(/sent/);
+    tell(run);
+    expect(await run.exited).toBe(143);
+    await expectNoJobs("/once");
+  });
+
+  long("X13: ends a stop that hangs", async () => {
+    const run = startWith(`${again} closeOnSignals(copse, [{ close: told }, stopping]);`);
+    await signal(run);
+    expect(await run.exited).toBe(143);
+  });
+});
+
 const withChannel: StdioOptions = ["pipe", "pipe", "pipe", "ipc"];
 const listenToParent = 'process.on("message", () => {});';
 
