@@ -1,7 +1,7 @@
 /**
  * The values of the loads: JSON documents that differ, a quarter of them not ASCII.
  *
- * A repeated letter would favour copse, which alone must find a value's escapes and check its UTF-8.
+ * A repeated letter would favour copse, which alone scans a value's escapes and UTF-8.
  */
 import { catalog } from "../support/catalog.js";
 

@@ -2,7 +2,7 @@
  * Finds the end of a JSON string literal with escapes, four bytes at a time.
  *
  * If the string is itself JSON, nearly all of its escapes are quotes. So a word is skipped if each
- * backslash in it is before a quote, and each quote after a backslash. Other words are read by bytes.
+ * backslash in it is before a quote, and each quote after a backslash. The rest is read by bytes.
  */
 import type { Buffer } from "node:buffer";
 import { isShortEscape } from "@copse/protocol";
