@@ -201,6 +201,19 @@ it.each([
   await run.kill9();
 });
 
+it("a read from the last running member doesn't wait for the others", async () => {
+  const { members, configs } = await startInitHub();
+  expect((await copseOffline("create", "/kept", ...configs[0]!)).code).toBe(0);
+  const ready = `${JSON.parse(readFileSync(configs[0]![1]!, "utf8")).listen}/v1?ready`;
+  for (const at of [1, 2]) {
+    await members[at]!.kill9();
+    edit(configs[at]![1]!, { advertise: `ws://${await outerAddress()}` });
+  }
+  const status = async (): Promise<number> => (await fetch(`http://${ready}`)).status;
+  await expect.poll(status, { timeout: 30_000 }).toBe(503);
+  expect((await copseOffline("get", "/kept", ...configs[0]!, "--timeout", "1h")).code).toBe(0);
+});
+
 it("a member of 0.15, which can't name its keys, counts as a hub", async () => {
   const listen = `127.0.0.1:${await freePort()}`;
   const config = await singleHub(listen);

@@ -26,18 +26,21 @@ export function onStopSignal(stop: () => Promise<void>, onForce: () => void): vo
   for (const signal of ["SIGTERM", "SIGINT"] as const) {
     const takeRepeat = watchRepeats(signal);
     const exit = (): never => process.exit(128 + constants.signals[signal]);
+    const force = (): void => {
+      onForce();
+      exit();
+    };
     process.on(signal, () => {
       if (first === undefined) {
         first = { signal, at: performance.now() };
         return void stops.push(stop());
       }
       const repeat = takeRepeat();
-      if (repeat === "maybe a deadline") setTimeout(exit, deadlineMsMax).unref();
+      if (repeat === "maybe a deadline") setTimeout(force, deadlineMsMax).unref();
       if (repeat !== null) return void Promise.allSettled(stops).then(exit);
       const isCtrlC = signal === "SIGINT" && first.signal === "SIGINT";
       if (isCtrlC && performance.now() - first.at < sameInterruptMs) return;
-      onForce();
-      exit();
+      force();
     });
   }
 }
