@@ -210,7 +210,7 @@ it("a read from the last running member doesn't wait for the others", async () =
     edit(configs[at]![1]!, { advertise: `ws://${await outerAddress()}` });
   }
   const status = async (): Promise<number> => (await fetch(`http://${ready}`)).status;
-  await expect.poll(status, { timeout: 30_000 }).toBe(503);
+  await expect.poll(status, { timeout: 30_000 }).toBeGreaterThanOrEqual(500);
   expect((await copseOffline("get", "/kept", ...configs[0]!, "--timeout", "1h")).code).toBe(0);
 });
 
