@@ -7,7 +7,7 @@ import { documents } from "./bench/documents.js";
 import { copseRequests, RawConnection } from "./bench/raw-connection.js";
 
 it.each([100, 1_024, 10_000])("has JSON documents of %d bytes that differ", (bytes) => {
-  const texts: string[] = Array.from({ length: 100 }, documents(bytes));
+  const texts = Array.from({ length: 100 }, documents(bytes));
   expect(new Set(texts).size).toBe(100);
   expect(new Set(texts.map((text) => Buffer.byteLength(text)))).toEqual(new Set([bytes]));
   expect(texts.filter((text) => text.length < bytes)).toHaveLength(25);

@@ -1,0 +1,2 @@
+export function documentOf(bytes: number, seed?: number): string;
+export function documents<T = string>(bytes: number, prepare?: (text: string) => T): () => T;
