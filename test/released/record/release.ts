@@ -11,6 +11,7 @@ import { records } from "./records.ts";
 import { replacedMemberSamples } from "./replaced-member.ts";
 import { storeSamples } from "./stored.ts";
 import { surfaceOf } from "./surface.ts";
+import { usedFolderSamples } from "./used-folder.ts";
 
 /** Returns the folder of the record. */
 export async function record(commit: string): Promise<string> {
@@ -30,6 +31,7 @@ export async function record(commit: string): Promise<string> {
       "directory.json.gz": gzipSync(json(files)),
       "replaced.json.gz": gzipSync(json(await replacedMemberSamples(command))),
       "init.json.gz": gzipSync(json(initSamplesOf(command))),
+      "used-folder.json.gz": gzipSync(json(await usedFolderSamples(command))),
       "app.json.gz": gzipSync(json(await appSamplesOf(build))),
     };
     mkdirSync(folder, { recursive: true });
