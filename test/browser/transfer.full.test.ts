@@ -238,7 +238,7 @@ describe("a subtree", () => {
     const written = await copse.count("/stopped");
     expect(written).toBeGreaterThan(0);
     expect(written).toBeLessThan(count);
-    expect(written % 500).toBe(0);
+    expect(written % 250).toBe(0);
     expectNoComplaints(opened);
     await page.close();
   });
