@@ -336,7 +336,7 @@ describe("every view", () => {
     for (const view of views) {
       await page.goto(`${ensemble.members[0]!.url.replace("ws:", "http:")}/${view}`);
       await page.reload();
-      await page.getByText(/^Live/).waitFor();
+      await page.getByRole("link", { name: /^Live/ }).waitFor();
       await page.getByRole("heading").nth(1).waitFor();
       await page.waitForFunction(
         () =>
