@@ -26,7 +26,7 @@ it("masks its writes at each alignment, and acknowledges only replies that have 
     for (const path of ["/a", "/ab", "/abc", "/abcd"]) {
       const id = connection.nextId++;
       const frame = change(id, path, connection);
-      expect(frame.includes(path)).toBe(false);
+      expect(frame.includes('"op":"set"')).toBe(false);
       connection.write(frame);
       const [message] = await once(socket, "message");
       expect(JSON.parse(message)).toEqual({ id, op: "set", path, data: next(), ack: 1 });
