@@ -51,8 +51,6 @@ const differences: Readonly<Record<string, Readonly<Record<string, string>>>> = 
 const programDifferences: Readonly<Record<string, string>> = {
   "no document and no output has a command that could download the npm package copse":
     "it reads the repository's own documents, which are not copied",
-  "the guide has the block of init, and apps/operations its unit":
-    "it compares the whole nginx file with the old guide, and the file accepts larger headers",
 };
 /** Its tests that use only what programs use, by the start of their paths. */
 const ofPrograms = [
