@@ -5,7 +5,6 @@ import { gzipSync } from "node:zlib";
 import { buildCommit } from "../../support/older-build.ts";
 import { killAll } from "../../support/processes.ts";
 import { appSamplesOf } from "./app-files.ts";
-import { exportsOf } from "./exports.ts";
 import { initSamplesOf } from "./init.ts";
 import { records } from "./records.ts";
 import { replacedMemberSamples } from "./replaced-member.ts";
@@ -20,12 +19,9 @@ export async function record(commit: string): Promise<string> {
   const command = buildCommit(commit);
   const build = join(command, "../../../..");
   try {
-    const { names, types } = exportsOf(build);
     const { files, ...stored } = await storeSamples(command, build);
     const json = (value: unknown): string => `${JSON.stringify(value, null, 1)}\n`;
     const texts = {
-      "exports.json": json(names),
-      "types.ts.gz": gzipSync(types),
       "surface.json": json(await surfaceOf(command)),
       "stored.json.gz": gzipSync(json(stored)),
       "directory.json.gz": gzipSync(json(files)),
