@@ -1,5 +1,5 @@
 /** The table of children: its order, and the deletion of a selection. */
-import { diagnose, gatherFacts } from "@copse/recipes/internal";
+import { diagnose, gatherFacts } from "@copse/analysis/diagnosis";
 import { lock } from "@copse/recipes/lock";
 import { workQueue } from "@copse/recipes/work-queue";
 import type { Page } from "playwright";

@@ -1,7 +1,7 @@
 /** Each alert that we ship has a counterpart in the diagnosis, or a reason to have none. */
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
-import { diagnose, gatherFacts, type HubFacts } from "@copse/recipes/internal";
+import { diagnose, gatherFacts, type HubFacts } from "@copse/analysis/diagnosis";
 import { TestEnsemble } from "@copse/testing";
 import { beforeAll, expect, it } from "vitest";
 import { type AlertSample, AlertWatch } from "../../packages/server/src/alarms/alert-watch.ts";

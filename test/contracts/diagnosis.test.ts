@@ -1,9 +1,9 @@
 /** The diagnosis names each cause and stays quiet about healthy programs, on simulated time. */
 import { once } from "node:events";
+import { diagnose, gatherFacts, holdingsOf, spareOf } from "@copse/analysis/diagnosis";
 import type { Copse, MemberStats } from "@copse/client";
 import { schedule } from "@copse/recipes/cron";
 import { election } from "@copse/recipes/election";
-import { diagnose, gatherFacts, holdingsOf, spareOf } from "@copse/recipes/internal";
 import { lock, tryLock } from "@copse/recipes/lock";
 import { own } from "@copse/recipes/own";
 import { readLock, writeLock } from "@copse/recipes/read-write-lock";

@@ -1,6 +1,7 @@
 /** The holders that a deletion would remove, as the command and the inspector name them. */
+
+import { holdersWithin } from "@copse/analysis/diagnosis";
 import { connect } from "@copse/client";
-import { holdersWithin } from "@copse/recipes/internal";
 import { expect, it, onTestFinished } from "vitest";
 import { startHub } from "../support/hub.ts";
 

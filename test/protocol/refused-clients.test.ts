@@ -1,9 +1,9 @@
 /** Reaches each limit of the configuration in turn, and finds it in the diagnosis. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { diagnose, gatherFacts } from "@copse/analysis/diagnosis";
 import { connect } from "@copse/client";
 import { defaultLimits } from "@copse/protocol";
-import { diagnose, gatherFacts } from "@copse/recipes/internal";
 import { openClassBudget } from "@copse/replica";
 import { hashPassword } from "@copse/server";
 import { afterAll, expect, it, onTestFinished } from "vitest";

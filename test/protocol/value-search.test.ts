@@ -1,6 +1,7 @@
 /** The search in values, over the wire and in the command. */
+
+import { searchValues } from "@copse/analysis/diagnosis";
 import { type Copse, CopseError, connect } from "@copse/client";
-import { searchValues } from "@copse/recipes/internal";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { copse, killAll } from "../support/processes.ts";
 import { startTeam, type Team } from "../support/team.ts";

@@ -1,6 +1,6 @@
 /** A merge of JSON has the changes of both sides, each at its own key or item, or is a conflict. */
 
-import { merge } from "@copse/values/merge";
+import { merge } from "@copse/analysis/merge";
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { isFull, sized } from "../../../test/support/sizes.ts";

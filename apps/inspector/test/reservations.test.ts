@@ -1,6 +1,7 @@
 /** The reservations that the inspector and the command list, from a simulated hub. */
+
+import { reservationsAt } from "@copse/analysis/diagnosis";
 import type { Copse } from "@copse/client";
-import { reservationsAt } from "@copse/recipes/internal";
 import { TestEnsemble } from "@copse/testing";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { findReservations } from "../src/model/reservations.ts";

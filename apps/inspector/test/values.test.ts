@@ -1,8 +1,8 @@
 /** The inspector's work on texts: changes in JSON, differences in words, and merges. */
 
-import { differencesOf } from "@copse/values/differences";
-import { withValue } from "@copse/values/json-text";
-import { merge } from "@copse/values/merge";
+import { differencesOf } from "@copse/analysis/differences";
+import { withValue } from "@copse/analysis/json-text";
+import { merge } from "@copse/analysis/merge";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 

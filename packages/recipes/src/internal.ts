@@ -1,26 +1,4 @@
 /** Exports for copse's own packages. These names may change in any release. */
-
-export { diagnose } from "./diagnosis/diagnose.ts";
-export { gatherFacts, type HubFacts } from "./diagnosis/facts.ts";
-export { holdersWithin } from "./diagnosis/holders.ts";
-export { isOnEtcd, isRunning, paceOf, spareOf, storesNothing } from "./diagnosis/links.ts";
-export { clientOf, holdingsOf, leasesAwaitedBy } from "./diagnosis/locks.ts";
-export { alertProblems, memberProblems, warningProblems } from "./diagnosis/members.ts";
-export { longWaitMs, type Problem, problemKinds } from "./diagnosis/problem.ts";
-export {
-  type ReservationRow,
-  reservationPages,
-  reservationsAt,
-} from "./diagnosis/reservation-rows.ts";
-export { searchValues, type ValueMatch } from "./diagnosis/value-search.ts";
-export { commandOf, countOf, shortId, spanOf } from "./diagnosis/wording.ts";
-export {
-  findWork,
-  type OwnersRow,
-  type ScheduleRow,
-  type WorkQueueRow,
-  type WorkRows,
-} from "./diagnosis/work-rows.ts";
 export { checkRolloutOptions } from "./rollouts/option-limits.ts";
 export { backoffMs } from "./waiting/backoff.ts";
 export { keepObserving } from "./waiting/observing.ts";

@@ -1,8 +1,8 @@
 /** On a hub of `copse init`, a limit warns before it refuses, and a refusal names its setting. */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { diagnose, gatherFacts } from "@copse/analysis/diagnosis";
 import { type Copse, connect } from "@copse/client";
-import { diagnose, gatherFacts } from "@copse/recipes/internal";
 import { reservations } from "@copse/recipes/reservations";
 import { signToken } from "@copse/server";
 import { afterAll, beforeAll, expect, it } from "vitest";

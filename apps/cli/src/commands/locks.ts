@@ -1,9 +1,9 @@
 /** locks and unlock: who holds and who waits, and breaking a lock. */
 
+import { leasesAwaitedBy } from "@copse/analysis/diagnosis";
 import { type Copse, CopseError, type ShownQueue } from "@copse/client";
 import { inBatches } from "@copse/client/internal";
 import { joinPath, standingOf } from "@copse/client/path";
-import { leasesAwaitedBy } from "@copse/recipes/internal";
 import { print, printTable, type SharedFlags, withClient } from "../terminal.ts";
 import { breakReservation } from "./reservations.ts";
 

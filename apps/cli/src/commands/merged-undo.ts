@@ -3,9 +3,10 @@
  *
  * Invariant: it reverts all of the txn's changes or none, and only the versions that it has read.
  */
+
+import { lateUndoOf } from "@copse/analysis/late-undo";
 import { type Copse, CopseError, type Guard } from "@copse/client";
 import { type HistoryChange, history, type UndoResult } from "@copse/client/history";
-import { lateUndoOf } from "@copse/values/late-undo";
 import { rehearse } from "../dry-run.ts";
 import { shellWord } from "../terminal.ts";
 

@@ -1,11 +1,12 @@
 /** locks --reservations, and unlock for a reservation. */
-import { type Copse, CopseError } from "@copse/client";
+
 import {
   type ReservationRow,
   reservationPages,
   reservationsAt,
   spanOf,
-} from "@copse/recipes/internal";
+} from "@copse/analysis/diagnosis";
+import { type Copse, CopseError } from "@copse/client";
 import { print, printTable, type SharedFlags, shellWord, withClient } from "../terminal.ts";
 
 const ownerCharactersMax = 60;

@@ -1,5 +1,5 @@
 /** search: the values that contain a text, printed as they are found. */
-import { countOf, searchValues } from "@copse/recipes/internal";
+import { countOf, searchValues } from "@copse/analysis/diagnosis";
 import { note, printAll, type SharedFlags, withClient } from "../terminal.ts";
 
 export async function search(wanted: string, top: string, shared: SharedFlags): Promise<void> {

@@ -1,5 +1,5 @@
 /** status: the diagnosis of the inspector's overview, for terminals and scripts. */
-import { isCopseError } from "@copse/client";
+
 import {
   countOf,
   diagnose,
@@ -7,7 +7,8 @@ import {
   type Problem,
   problemKinds,
   spareOf,
-} from "@copse/recipes/internal";
+} from "@copse/analysis/diagnosis";
+import { isCopseError } from "@copse/client";
 import { exitCode, UsageError } from "../exit-code.ts";
 import { findSecondHubs } from "../second-hubs.ts";
 import {

@@ -2,8 +2,9 @@
  * How far a notifier has posted. It is in a container znode, because those have no history and
  * don't show among the changes. A child keeps the hub from deleting that container.
  */
+
+import { parsed } from "@copse/analysis/kinds";
 import { type Copse, CopseError, type Guard, isCopseError } from "@copse/client";
-import { parsed } from "@copse/values/kinds";
 
 export interface NotifyPosition {
   /** All txns up to this zxid are posted. */

@@ -3,9 +3,9 @@
  * loaded when the row comes into view.
  */
 
+import { aclOf, isOfAccess, textOf } from "@copse/analysis/change-lines";
 import type { HistoryChange } from "@copse/client/history";
 import { parentOf } from "@copse/client/path";
-import { aclOf, isOfAccess, textOf } from "@copse/values/change-lines";
 import { html, nothing, type TemplateResult } from "lit";
 import { guard } from "lit/directives/guard.js";
 import { changesHash, viewHash, znodeHash } from "../model/route.ts";

@@ -1,8 +1,8 @@
 /** A change as a list shows it: one txn, from the history or from the recent changes. */
 
+import { isOfAccess } from "@copse/analysis/change-lines";
 import type { HistoryChange } from "@copse/client/history";
 import { parentOf } from "@copse/client/path";
-import { isOfAccess } from "@copse/values/change-lines";
 import type { LoggedChange } from "../model/change-log.ts";
 import { identityOf, identityText, pageName, personOf } from "../parts/people.ts";
 import { shortId } from "../parts/wording.ts";

@@ -6,11 +6,12 @@
  *   refuses it after any other change, and also a second time.
  * - An undo reverts its whole txn or nothing, whichever part of the txn a list has.
  */
+
+import { aclOf, textOf } from "@copse/analysis/change-lines";
+import { commandOf } from "@copse/analysis/diagnosis";
+import { lateUndoOf } from "@copse/analysis/late-undo";
 import { type Copse, isCopseError } from "@copse/client";
 import { type HistoryChange, history } from "@copse/client/history";
-import { commandOf } from "@copse/recipes/internal";
-import { aclOf, textOf } from "@copse/values/change-lines";
-import { lateUndoOf } from "@copse/values/late-undo";
 import { commonPathOf } from "./entries.ts";
 import { changesOfTxn, rangeOf, withData } from "./past-data.ts";
 

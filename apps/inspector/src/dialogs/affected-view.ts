@@ -5,9 +5,9 @@
  * Invariant: it says that there are none only if every znode and every member was asked.
  */
 
+import { holdersWithin } from "@copse/analysis/diagnosis";
 import { joinPath } from "@copse/client/path";
 import { subscribers } from "@copse/client/subscribers";
-import { holdersWithin } from "@copse/recipes/internal";
 import { html, nothing, type TemplateResult } from "lit";
 import { Poll } from "../model/poll.ts";
 import { spelledOut } from "../parts/names.ts";

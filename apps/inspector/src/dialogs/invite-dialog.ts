@@ -3,7 +3,7 @@
  *
  * Invariant: the page signs nothing and sends nothing. The hub's key stays where the command runs.
  */
-import { commandOf } from "@copse/recipes/internal";
+import { commandOf } from "@copse/analysis/diagnosis";
 import { html, type TemplateResult } from "lit";
 import "../parts/copying.ts";
 import { dialogStyles } from "../parts/form-styles.ts";

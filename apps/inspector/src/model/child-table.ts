@@ -4,9 +4,10 @@
  *
  * Invariant: a folder is sorted whole, or not at all.
  */
+
+import { fieldTextsOf } from "@copse/analysis/json-text";
 import type { Copse, Stat } from "@copse/client";
 import { joinPath } from "@copse/client/path";
-import { fieldTextsOf } from "@copse/values/json-text";
 import { compareNaturally } from "../parts/natural-order.ts";
 import { before } from "./child-rows.ts";
 import { childPage, includesText } from "./finding.ts";

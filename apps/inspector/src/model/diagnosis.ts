@@ -1,12 +1,13 @@
 /** The hub's diagnosis, which the header and the overview share so that they always agree. */
-import type { Copse } from "@copse/client";
+
 import {
   diagnose,
   gatherFacts,
   type HubFacts,
   type Problem,
   type WorkRows,
-} from "@copse/recipes/internal";
+} from "@copse/analysis/diagnosis";
+import type { Copse } from "@copse/client";
 import { noteHubTime } from "../parts/wording.ts";
 
 export interface Diagnosis extends Pick<HubFacts, "members" | "isAdmin"> {

@@ -1,8 +1,9 @@
 /** The queues of locks and elections. */
+
+import { leasesAwaitedBy } from "@copse/analysis/diagnosis";
 import type { Copse, ShownQueue } from "@copse/client";
 import { joinPath, nameOf, parentOf, standingOf } from "@copse/client/path";
 import { folderName } from "@copse/protocol/layouts";
-import { leasesAwaitedBy } from "@copse/recipes/internal";
 import { hubTime } from "../parts/wording.ts";
 import { before } from "./child-rows.ts";
 

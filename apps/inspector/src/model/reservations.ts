@@ -1,7 +1,8 @@
 /** The first reservations. A large tree is not searched to its end, so `/locks` comes first. */
+
+import { type ReservationRow, reservationPages } from "@copse/analysis/diagnosis";
 import type { Copse } from "@copse/client";
 import { locksRoot } from "@copse/protocol/layouts";
-import { type ReservationRow, reservationPages } from "@copse/recipes/internal";
 
 const rowsMax = 20;
 const requestsMax = 3;

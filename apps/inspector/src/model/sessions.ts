@@ -1,7 +1,8 @@
 /** The sessions of the ensemble, with their locks. */
+
+import { holdingsOf } from "@copse/analysis/diagnosis";
 import type { Copse, ShownSession } from "@copse/client";
 import { isSilentSession, silentMsOf } from "@copse/protocol/layouts";
-import { holdingsOf } from "@copse/recipes/internal";
 import { shortId } from "../parts/wording.ts";
 
 const sessionsMax = 1_000;

@@ -1,8 +1,9 @@
 /**
  * The short values of the znodes in view. A value is read again only after its znode has changed.
  */
+
+import { looksLikeJson } from "@copse/analysis/kinds";
 import type { Copse, Stat } from "@copse/client";
-import { looksLikeJson } from "@copse/values/kinds";
 import { binaryOf } from "../parts/data-forms.ts";
 
 const valueBytesMax = 256;

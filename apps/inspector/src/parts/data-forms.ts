@@ -1,7 +1,7 @@
 /** Formats data for display and editing. */
 
+import { looksLikeJson } from "@copse/analysis/kinds";
 import { formatJson } from "@copse/client/subtree-text";
-import { looksLikeJson } from "@copse/values/kinds";
 
 const indentsMax = 2_000_000;
 

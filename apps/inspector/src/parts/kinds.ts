@@ -2,6 +2,8 @@
  * Recognizes values that have a view of their own: feature flags, as `@copse/openfeature` reads
  * them, and the state of a cron job, as `@copse/recipes/cron` writes it.
  */
+
+import { textIn } from "@copse/analysis/kinds";
 import {
   type CronState,
   cronStateIn,
@@ -11,9 +13,8 @@ import {
   type JsonFields,
   lastRunOf,
 } from "@copse/protocol/layouts";
-import { textIn } from "@copse/values/kinds";
 
-export { hasFlags, jsonUnitsMax, parsed, textIn } from "@copse/values/kinds";
+export { hasFlags, jsonUnitsMax, parsed, textIn } from "@copse/analysis/kinds";
 export { type CronState, flagKindOf, isFields, isJobPath, type JsonFields, lastRunOf };
 
 /** A longer value without a schema is easier to read as JSON. */

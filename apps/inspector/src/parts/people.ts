@@ -2,8 +2,8 @@
 import type { Identity } from "@copse/client";
 import { html, type TemplateResult } from "lit";
 
+export { identityOf, personOf } from "@copse/analysis/people";
 export { inspectorName as pageName } from "@copse/protocol/layouts";
-export { identityOf, personOf } from "@copse/values/people";
 
 export function identityText({ scheme, id }: Pick<Identity, "scheme" | "id">): string {
   if (scheme === "super" || scheme === "admin") return scheme;

@@ -1,5 +1,5 @@
 /** Reads data that a user has typed. Only editors load it. */
-import { jsonFault } from "@copse/values/kinds";
+import { jsonFault } from "@copse/analysis/kinds";
 
 /** Preserves numbers and strings exactly. */
 export function onOneLine(text: string): string {

@@ -1,5 +1,5 @@
 /** Formats figures as text. */
-import { countOf, shortId, spanOf } from "@copse/recipes/internal";
+import { countOf, shortId, spanOf } from "@copse/analysis/diagnosis";
 
 export { countOf, shortId, spanOf };
 

@@ -1,7 +1,7 @@
 /** Shows the difference between two texts: in words, or line by line. */
 
-import { byteOrderMarkChanges, type Difference, differencesOf } from "@copse/values/differences";
-import { type Hunk, hunksOf } from "@copse/values/hunks";
+import { byteOrderMarkChanges, type Difference, differencesOf } from "@copse/analysis/differences";
+import { type Hunk, hunksOf } from "@copse/analysis/hunks";
 import { type CSSResult, css, html, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { pretty } from "../parts/data-forms.ts";
 import { jsonUnitsMax } from "../parts/kinds.ts";

@@ -1,6 +1,7 @@
 /** Checks a draft with the hub's own validator, so both give the same verdict. */
+
+import { nodeAt, pointerOf, treeOf } from "@copse/analysis/json-text";
 import { compileSchema, finished, sentenceOf, violationIn } from "@copse/schemas";
-import { nodeAt, pointerOf, treeOf } from "@copse/values/json-text";
 import type { ValueSchema } from "../model/policies.ts";
 
 const signs = { "<": "below", "<=": "at most", ">": "above", ">=": "at least" } as const;

@@ -3,11 +3,12 @@
  *
  * Invariant: the answer comes from the code that programs run.
  */
+
+import { effectOf } from "@copse/analysis/flag-words";
+import { shortened } from "@copse/analysis/shortened";
 import { evaluate, flagSet } from "@copse/openfeature/internal";
 import type { FlagSet } from "@copse/openfeature/values";
 import { flagKindOf, isFields } from "@copse/protocol/layouts";
-import { effectOf } from "@copse/values/flag-words";
-import { shortened } from "@copse/values/shortened";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { PageElement, reactive } from "../parts/page-element.ts";
 import { typedIn } from "./form-field.ts";

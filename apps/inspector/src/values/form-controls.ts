@@ -4,7 +4,7 @@
  * Invariant: typing never removes the control that is being typed in.
  */
 
-import { type JsonPlace, nodeAt, pointerOf, sourceOf } from "@copse/values/json-text";
+import { type JsonPlace, nodeAt, pointerOf, sourceOf } from "@copse/analysis/json-text";
 import { html, noChange, nothing, type TemplateResult } from "lit";
 import { live } from "lit/directives/live.js";
 import { type FormField, type FormState, idOf, isFixed, typedIn, valueAt } from "./form-field.ts";

@@ -1,6 +1,6 @@
 /** A field of a form, and the state that all fields share. */
 
-import { type JsonNode, type JsonPlace, pointerOf, sourceOf } from "@copse/values/json-text";
+import { type JsonNode, type JsonPlace, pointerOf, sourceOf } from "@copse/analysis/json-text";
 import type { DraftViolation } from "./draft-check.ts";
 import { type FieldShape, shapeOf, textIn } from "./shapes.ts";
 

@@ -1,22 +1,22 @@
 /** Feature flags in a form: their switches, shares and variants, and a new flag. */
 
-import { flagFaultOf } from "@copse/protocol/layouts";
-import { differencesOf } from "@copse/values/differences";
+import { differencesOf } from "@copse/analysis/differences";
 import {
   isSwitchedOn,
   rememberedShare,
   switchedOff,
   switchedOn,
   withShare,
-} from "@copse/values/flag-switch";
-import { effectOf, stateOf } from "@copse/values/flag-words";
+} from "@copse/analysis/flag-switch";
+import { effectOf, stateOf } from "@copse/analysis/flag-words";
 import {
   entriesOf,
   type JsonNode,
   type JsonPlace,
   nodeAt,
   sourceOf,
-} from "@copse/values/json-text";
+} from "@copse/analysis/json-text";
+import { flagFaultOf } from "@copse/protocol/layouts";
 import { html, noChange, nothing, type TemplateResult } from "lit";
 import { live } from "lit/directives/live.js";
 import { icon } from "../parts/icons.ts";

@@ -3,7 +3,7 @@
  * name of a new key, as it judges every draft.
  */
 
-import { entriesOf, nodeAt } from "@copse/values/json-text";
+import { entriesOf, nodeAt } from "@copse/analysis/json-text";
 import { html, nothing } from "lit";
 import { icon } from "../parts/icons.ts";
 import { isFields } from "../parts/kinds.ts";

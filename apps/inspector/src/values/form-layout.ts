@@ -1,6 +1,6 @@
 /** Chooses the control for each value, and lays out the members of objects and lists. */
 
-import { entriesOf, type JsonNode, nodeAt, sourceOf } from "@copse/values/json-text";
+import { entriesOf, type JsonNode, nodeAt, sourceOf } from "@copse/analysis/json-text";
 import { html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import { icon } from "../parts/icons.ts";

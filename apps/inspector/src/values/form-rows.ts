@@ -1,6 +1,6 @@
 /** The frame of a field or a group: its title, notes, problem, and the button that removes it. */
 
-import { type JsonPlace, nodeAt, pointerOf, sourceOf } from "@copse/values/json-text";
+import { type JsonPlace, nodeAt, pointerOf, sourceOf } from "@copse/analysis/json-text";
 import { html, nothing, type TemplateResult } from "lit";
 import { icon } from "../parts/icons.ts";
 import type { Markup } from "../parts/page-element.ts";

@@ -8,7 +8,7 @@
  * unasked.
  */
 
-import { type JsonNode, type JsonPlace, treeOf, withValue } from "@copse/values/json-text";
+import { type JsonNode, type JsonPlace, treeOf, withValue } from "@copse/analysis/json-text";
 import { html, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { live } from "lit/directives/live.js";
 import { parsed } from "../parts/kinds.ts";

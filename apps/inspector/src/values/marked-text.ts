@@ -4,7 +4,7 @@
  * Invariant: each changed part keeps its beginning and its end, wherever it is in the text.
  */
 
-import { hunksOf } from "@copse/values/hunks";
+import { hunksOf } from "@copse/analysis/hunks";
 import { html } from "lit";
 
 const equalUnitsMax = 72;

@@ -1,7 +1,7 @@
 /** The lists of a flag's `for`, as a part of its form: one for each key of the context. */
 
-import { fieldTextsOf, sourceOf, treeOf } from "@copse/values/json-text";
-import { entriesIn, entryText } from "@copse/values/listed-values";
+import { fieldTextsOf, sourceOf, treeOf } from "@copse/analysis/json-text";
+import { entriesIn, entryText } from "@copse/analysis/listed-values";
 import { html, noChange, type TemplateResult } from "lit";
 import { live } from "lit/directives/live.js";
 

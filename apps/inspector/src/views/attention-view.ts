@@ -1,8 +1,8 @@
 /** The hub's figures and diagnosis. Each problem links to the view that has its remedy. */
 
+import type { Problem } from "@copse/analysis/diagnosis";
 import { isCopseError } from "@copse/client";
 import { undo } from "@copse/client/history";
-import type { Problem } from "@copse/recipes/internal";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import { type Diagnosis, examine } from "../model/diagnosis.ts";

@@ -1,6 +1,7 @@
 /** The members on a circle, with the times of their disks and of the links between them. */
+
+import { type Problem, paceOf, storesNothing } from "@copse/analysis/diagnosis";
 import type { ShownMember } from "@copse/client";
-import { type Problem, paceOf, storesNothing } from "@copse/recipes/internal";
 import { type CSSResult, css, html, nothing, svg } from "lit";
 import type { Markup } from "../parts/page-element.ts";
 

@@ -1,7 +1,7 @@
 /** All work in one view: locks, elections, reservations, work queues, cron jobs and owners. */
 
+import { clientOf, findWork, longWaitMs, type WorkRows } from "@copse/analysis/diagnosis";
 import { encodeName, joinPath } from "@copse/client/path";
-import { clientOf, findWork, longWaitMs, type WorkRows } from "@copse/recipes/internal";
 import { html, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import { Poll } from "../model/poll.ts";

@@ -1,7 +1,7 @@
 /** The places of one queue. */
 
+import { clientOf } from "@copse/analysis/diagnosis";
 import { joinPath, standingOf } from "@copse/client/path";
-import { clientOf } from "@copse/recipes/internal";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import { Poll } from "../model/poll.ts";

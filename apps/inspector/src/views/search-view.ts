@@ -1,7 +1,7 @@
 /** The search in all names and values. Each request checks a limited number of znodes. */
 
+import { searchValues, type ValueMatch } from "@copse/analysis/diagnosis";
 import { isCopseError } from "@copse/client";
-import { searchValues, type ValueMatch } from "@copse/recipes/internal";
 import { css, html, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { findNames, includesText } from "../model/finding.ts";
 import { findLandmarks } from "../model/landmarks.ts";

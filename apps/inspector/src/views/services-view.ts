@@ -6,6 +6,7 @@
  * The services keep their order while the pointer is over them.
  */
 
+import { fieldTextsOf } from "@copse/analysis/json-text";
 import type { LiveZnode } from "@copse/client";
 import { nameOf, parentOf } from "@copse/client/path";
 import { servicesRoot } from "@copse/protocol/layouts";
@@ -15,7 +16,6 @@ import {
   type ServiceListing,
   setDrained,
 } from "@copse/recipes/service";
-import { fieldTextsOf } from "@copse/values/json-text";
 import { css, html, nothing } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import { includesText } from "../model/finding.ts";

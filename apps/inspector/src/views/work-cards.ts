@@ -1,6 +1,11 @@
 /** One row for each work queue, reservation, cron job and group of owners. */
 
-import type { OwnersRow, ReservationRow, ScheduleRow, WorkQueueRow } from "@copse/recipes/internal";
+import type {
+  OwnersRow,
+  ReservationRow,
+  ScheduleRow,
+  WorkQueueRow,
+} from "@copse/analysis/diagnosis";
 import { html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import { znodeLink } from "../parts/names.ts";

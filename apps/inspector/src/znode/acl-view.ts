@@ -1,7 +1,7 @@
 /** Who has access to a znode, and its ACL. */
 
+import { jsonFault } from "@copse/analysis/kinds";
 import { type AclItem, isCopseError, type Stat } from "@copse/client";
-import { jsonFault } from "@copse/values/kinds";
 import { css, html, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { type EffectiveAccess, effectiveAccess, plainNameOf } from "../model/access.ts";
 import type { AclDraft } from "../model/edit.ts";

@@ -3,8 +3,8 @@
  * columns sort the folder, and its rows can be selected and deleted.
  */
 
+import { fieldTextsOf } from "@copse/analysis/json-text";
 import { joinPath } from "@copse/client/path";
-import { fieldTextsOf } from "@copse/values/json-text";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import type { ChildSelection } from "../dialogs/delete-dialog.ts";

@@ -7,9 +7,9 @@
  *   another change unnoticed.
  */
 
+import { jsonFault, looksLikeJson } from "@copse/analysis/kinds";
 import { type Copse, isCopseError, type LiveZnode } from "@copse/client";
 import { nameOf } from "@copse/client/path";
-import { jsonFault, looksLikeJson } from "@copse/values/kinds";
 import { html, nothing, type TemplateResult } from "lit";
 import { type Edit, editable, editOf, type SavedEdit } from "../model/edit.ts";
 import type { ValueSchema } from "../model/policies.ts";
@@ -25,7 +25,7 @@ import type { TextEditor } from "../parts/text-editor.ts";
 import { bytesOfHex, onOneLine } from "../parts/typed-data.ts";
 import { audienceOf, outsidersOf } from "../values/audience.ts";
 import "../values/difference-view.ts";
-import { flagWarnings } from "@copse/values/flag-words";
+import { flagWarnings } from "@copse/analysis/flag-words";
 import type { DraftCheck, DraftViolation } from "../values/draft-check.ts";
 import { editStyles } from "./edit-styles.ts";
 
@@ -332,7 +332,7 @@ export class EditView extends PageElement {
   }
 
   async #merge(edit: Edit, theirs: LiveZnode): Promise<void> {
-    const { merge } = await import("@copse/values/merge");
+    const { merge } = await import("@copse/analysis/merge");
     if (edit.isHex || binaryOf(theirs) !== null)
       edit.problem = "Binary data can't be merged: choose one version.";
     else {

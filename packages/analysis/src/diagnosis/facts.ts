@@ -5,7 +5,6 @@
  */
 import { type Copse, isCopseError, type ShownQueue, type ShownSession } from "@copse/client";
 import type { RejectedValue } from "@copse/client/subscribers";
-import { messageOf } from "../waiting/report.ts";
 import { findWork, type WorkRows } from "./work-rows.ts";
 
 /** Queues that are searched for the locks of silent sessions. */
@@ -45,7 +44,7 @@ export async function gatherFacts(copse: Copse): Promise<HubFacts> {
   const noted = <Answer>(what: string, asked: Promise<Answer>): Promise<Answer | undefined> =>
     asked.catch((error: unknown) => {
       if (!isCopseError(error) || error.code === "CLOSED") throw error;
-      unanswered.push(`${what}: ${messageOf(error)}`);
+      unanswered.push(`${what}: ${(error as Error).message}`);
       return undefined;
     });
   const [{ time }, locks, work, ensemble, rejected, silent] = await Promise.all([
