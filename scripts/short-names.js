@@ -4,7 +4,7 @@
  *
  * A clone, the packed files and an installation from git all have them.
  */
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
@@ -15,6 +15,19 @@ export const exported = ["client", "recipes", "react", "openfeature", "testing",
 const manifestAt = (path) =>
   JSON.parse(readFileSync(fileURLToPath(new URL(`../${path}`, import.meta.url)), "utf8"));
 
+/** Only copse's own packages and tests import these paths. */
+export const ownPaths = ["./internal", "./simulation"];
+
+/**
+ * The modules of an exported package that users may import.
+ * @type {(name: string) => { path: string, file: string, types: string }[]}
+ */
+export function publicModulesOf(name) {
+  return Object.entries(manifestAt(`packages/${name}/package.json`).exports)
+    .filter(([path]) => !ownPaths.includes(path))
+    .map(([path, { default: file, types }]) => ({ path, file, types }));
+}
+
 /**
  * Writes `FOLDER/client/path.js` for `copse/client/path`, and so on.
  * @param {string} folder
@@ -22,14 +35,20 @@ const manifestAt = (path) =>
  * gives the import of the package `name`'s export `path`, which is `file`, for the module `at`
  */
 export function writeModules(folder, sourceOf) {
-  for (const name of exported) {
-    const { exports } = manifestAt(`packages/${name}/package.json`);
-    for (const [path, { default: file }] of Object.entries(exports)) {
+  const written = new Set();
+  for (const name of exported)
+    for (const { path, file } of publicModulesOf(name)) {
       const at = join(folder, name, path);
       const text = `export * from "${sourceOf({ name, path, file, at })}";\n`;
-      for (const end of [".js", ".d.ts"]) update(at + end, text);
+      for (const end of [".js", ".d.ts"]) {
+        update(at + end, text);
+        written.add(at + end);
+      }
     }
-  }
+  // An earlier build may have had more modules.
+  for (const file of readdirSync(folder, { recursive: true, encoding: "utf8" }))
+    if (/\.[jt]s$/.test(file) && !written.has(join(folder, file)))
+      rmSync(join(folder, file), { force: true });
 }
 
 /**
