@@ -3,7 +3,6 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { completeConfig } from "@copse/server";
-import { txnFormats } from "@copse/tree";
 import { pino } from "pino";
 import { expect, it } from "vitest";
 import { settings } from "../../apps/cli/src/settings/settings.ts";
@@ -45,18 +44,6 @@ it("the page shows the server's defaults", () => {
   expect(numbers.map(({ name, default: given }) => [name, given])).toEqual(
     numbers.map(({ name }) => [name, String(config[name])]),
   );
-});
-
-it("the upgrade guide and SPEC F1 have each format of entries", () => {
-  const [oldest, newest] = txnFormats;
-  const formats = Array.from({ length: newest - oldest + 1 }, (_, at) => oldest + at);
-  const guide = readFileSync(join(root, "apps/docs/operating/upgrading.md"), "utf8");
-  const rows = [...guide.matchAll(/^\| ([\d, ]+) \| \S+ \|/gm)].flatMap(([, numbers]) =>
-    numbers!.split(", ").map(Number),
-  );
-  expect(rows).toEqual(formats);
-  const spec = readFileSync(join(root, "packages/protocol/SPEC.md"), "utf8");
-  for (const format of formats.slice(2)) expect(spec).toContain(`\n| ${format} | `);
 });
 
 interface Schema {

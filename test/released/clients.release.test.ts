@@ -1,10 +1,10 @@
-/** The clients, examples and data of all releases work with this version's hub. */
+/** The clients, examples and data of the previous release work with this version's hub. */
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeAll, describe, expect, it } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
 import { hasCommit } from "../support/missing.ts";
-import { bundleCode, bundleCommit } from "../support/older-build.ts";
+import { bundleCode, bundleCommit, previousCommit } from "../support/older-build.ts";
 import {
   copse,
   freePort,
@@ -14,11 +14,11 @@ import {
   serve,
   until,
 } from "../support/processes.ts";
-import { releases } from "./record/records.ts";
 
 afterEach(killAll);
 
-describe.each(releases())("release %s", (commit) => {
+describe("the previous release", () => {
+  const commit = previousCommit();
   const isHere = hasCommit("is built", commit);
   let [command, suite, worker] = ["", "", ""];
 

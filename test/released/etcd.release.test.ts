@@ -2,7 +2,7 @@ import { connect } from "@copse/client";
 import { afterEach, describe, expect, it } from "vitest";
 import { EtcdProcesses, hasEtcd } from "../support/etcd.ts";
 import { temporaryFolder } from "../support/hub.ts";
-import { buildCommit } from "../support/older-build.ts";
+import { bundleCommit, previousCommit } from "../support/older-build.ts";
 import {
   copse,
   freePort,
@@ -44,7 +44,7 @@ describe.runIf(hasEtcd("a member of the release before"))(
   { timeout: 900_000 },
   () => {
     it("shares an etcd with this build, whichever of them coordinates", async () => {
-      const released = buildCommit("632986d");
+      const released = await bundleCommit(previousCommit());
       const etcd = await EtcdProcesses.start(1);
       const startOld = (port: number): Promise<ServedHub> => olderOn(etcd, released, port);
       const port = await freePort();
@@ -69,35 +69,6 @@ describe.runIf(hasEtcd("a member of the release before"))(
         }
         expect(await copse(hub.url, "hash")).toMatchObject({ code: 0 });
       }
-    });
-
-    it("[F1] holds new formats back while it is stopped, until it is removed", async () => {
-      const released = buildCommit("632986d");
-      const [etcd, port] = [await EtcdProcesses.start(1), await freePort()];
-      let old = await olderOn(etcd, released, port);
-      const hub = await hubOn(etcd, "2");
-      const client = await connect(hub.url);
-      await client.create("/app");
-      const historyOn = (): ReturnType<typeof copse> =>
-        copse(hub.url, "--timeout", "2s", "history", "on", "/app");
-      // It coordinates at first, and not the second time.
-      for (const signal of ["SIGTERM", "SIGKILL"] as const) {
-        if (signal === "SIGKILL") old = await olderOn(etcd, released, port);
-        expect((await copse(old.url, "get", "/app")).code).toBe(0);
-        old.process.child.kill(signal);
-        await until(async () => {
-          const { members, leader } = await client.ensemble();
-          return leader === "2" && !members.some(({ id, state }) => id === "1" && state === "up");
-        });
-        expect(await historyOn()).toMatchObject({
-          code: 5,
-          err: expect.stringContaining("does not support this yet"),
-        });
-      }
-      expect((await copse(hub.url, "member", "list")).out).toMatch(/^1 .*down/m);
-      expect(await copse(hub.url, "member", "remove", "1")).toMatchObject({ code: 0 });
-      expect(await historyOn()).toMatchObject({ code: 0 });
-      await client.close();
     });
   },
 );

@@ -1,5 +1,5 @@
 /**
- * The records of releases: what each one exports, accepts, prints and stores.
+ * The records of releases: what each one stores, and what the newest one accepts and prints.
  *
  * A record is made once, from a build of that release, and is never edited. Tests compare it with
  * this build, so they need neither the release nor the history of the repository.

@@ -1,12 +1,12 @@
 /** Builds a release, and writes its record. */
-import { existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { buildCommit } from "../../support/older-build.ts";
 import { killAll } from "../../support/processes.ts";
 import { appSamplesOf } from "./app-files.ts";
 import { initSamplesOf } from "./init.ts";
-import { records } from "./records.ts";
+import { records, releases } from "./records.ts";
 import { replacedMemberSamples } from "./replaced-member.ts";
 import { storeSamples } from "./stored.ts";
 import { surfaceOf } from "./surface.ts";
@@ -30,6 +30,7 @@ export async function record(commit: string): Promise<string> {
       "used-folder.json.gz": gzipSync(json(await usedFolderSamples(command))),
       "app.json.gz": gzipSync(json(await appSamplesOf(build))),
     };
+    for (const older of releases()) rmSync(join(records, older, "surface.json"), { force: true });
     mkdirSync(folder, { recursive: true });
     for (const [name, text] of Object.entries(texts)) writeFileSync(join(folder, name), text);
     return folder;

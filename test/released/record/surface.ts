@@ -113,10 +113,9 @@ interface SettingSchema {
   readonly properties?: Readonly<Record<string, SettingSchema>>;
 }
 
-/** The first release has no schema. Its settings are named after its flags. */
 async function settingsOf(command: string): Promise<string[]> {
   const run = new Process(process.execPath, [command, "config-schema"]);
-  if ((await run.exited) !== 0) return [];
+  if ((await run.exited) !== 0) throw new Error(run.err);
   const factsOf = (name: string, schema: SettingSchema): string[] => [
     ...[schema.type ?? []].flat().map((type) => `${name}: ${type}`),
     ...(schema.type === "number" ? [`${name}: integer`] : []),
