@@ -6,6 +6,7 @@ export interface MemoryDiskPorts {
   encode(text: string): Uint8Array;
   decode(bytes: Uint8Array): string;
   base64(bytes: Uint8Array): string;
+  crc32(bytes: Uint8Array): number;
   defer(run: () => void): void;
 }
 
@@ -42,9 +43,7 @@ export class MemoryDisk implements Disk {
   }
 
   crc32(bytes: Uint8Array): number {
-    let crc = 0xffffffff;
-    for (const byte of bytes) crc = (crc >>> 8) ^ crcTable[(crc ^ byte) & 0xff]!;
-    return (crc ^ 0xffffffff) >>> 0;
+    return this.#ports.crc32(bytes);
   }
 
   list(): readonly string[] {
@@ -135,9 +134,3 @@ export class MemoryDisk implements Disk {
     return file;
   }
 }
-
-const crcTable = Uint32Array.from({ length: 256 }, (_, byte) => {
-  let crc = byte;
-  for (let bit = 0; bit < 8; bit++) crc = crc & 1 ? (crc >>> 1) ^ 0xedb88320 : crc >>> 1;
-  return crc;
-});

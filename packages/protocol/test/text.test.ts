@@ -5,7 +5,6 @@ import { describe, expect, it } from "vitest";
 import { base64Decode, base64Encode, bytesIn, isBase64 } from "../src/text/base64.ts";
 import { fingerprint, fingerprintOfUtf8 } from "../src/text/fingerprint.ts";
 import { nestsWithin } from "../src/text/text.ts";
-import { textOfUnits } from "../src/text/units.ts";
 import { utf8Decode, utf8Encode, utf8Length } from "../src/text/utf8.ts";
 
 const units = fc
@@ -25,10 +24,6 @@ describe("text", () => {
 
   it("decodes UTF-8 strictly", { tags: "slow" }, () => {
     const strict = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
-    const decoded = (input: Uint8Array): string | null => {
-      const units = utf8Decode(input);
-      return units && textOfUnits(units);
-    };
     const host = (input: Uint8Array): string | null => {
       try {
         return strict.decode(input);
@@ -37,17 +32,17 @@ describe("text", () => {
       }
     };
     fc.assert(
-      fc.property(bytes, (input) => void expect(decoded(input)).toBe(host(input))),
+      fc.property(bytes, (input) => void expect(utf8Decode(input)).toBe(host(input))),
       { numRuns: 2_000 },
     );
     fc.assert(
       fc.property(
         fc.string({ unit: "binary" }),
-        (text) => void expect(decoded(Buffer.from(text))).toBe(Buffer.from(text).toString()),
+        (text) => void expect(utf8Decode(Buffer.from(text))).toBe(Buffer.from(text).toString()),
       ),
     );
-    for (const long of ["aé水🌲".repeat(5_000), "x".repeat(20_000), `${"x".repeat(4_095)}🌲y`]) {
-      expect(decoded(Buffer.from(long))).toBe(long);
+    for (const long of ["aé水🌲".repeat(5_000), "\ufeffx", `${"x".repeat(4_095)}🌲y`]) {
+      expect(utf8Decode(Buffer.from(long))).toBe(long);
       expect(Buffer.from(utf8Encode(long)).toString()).toBe(long);
     }
     for (const bad of [
@@ -71,6 +66,9 @@ describe("text", () => {
       expect(base64Encode(input)).toBe(text);
     };
     fc.assert(fc.property(bytes, check));
+    for (const digit of "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/")
+      for (const text of [`Y${digit}==`, `YW${digit}=`])
+        expect(isBase64(text)).toBe(Buffer.from(text, "base64").toString("base64") === text);
     for (const length of [3_071, 3_072, 3_073, 10_000])
       check(Uint8Array.from({ length }, (_, at) => at % 251));
     for (const bad of [

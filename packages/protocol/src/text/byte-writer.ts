@@ -2,7 +2,6 @@
 import { escapeInto } from "./byte-escapes.ts";
 import { fingerprintOfUtf8 } from "./fingerprint.ts";
 import { integerUnits } from "./literal.ts";
-import { textOfUnits } from "./units.ts";
 import { utf8Decode, utf8Encode } from "./utf8.ts";
 
 /** Text, or an object that writes it when it is sent. */
@@ -119,7 +118,7 @@ export class ByteWriter {
 
   /** Returns the text, and empties the writer. */
   end(): Piece {
-    return textOfUnits(utf8Decode(this.release())!);
+    return utf8Decode(this.release())!;
   }
 
   /** Like `end`, but the text is valid only until the next write, which may save a copy. */

@@ -4,8 +4,6 @@
  */
 import { base64Decode } from "./base64.ts";
 import { LongText, type Piece, type Text } from "./long-text.ts";
-import { copied } from "./text.ts";
-import { textOfUnits } from "./units.ts";
 import { isContinuation, utf8Decode } from "./utf8.ts";
 
 /** Extra characters of a literal that are always accepted. */
@@ -23,18 +21,17 @@ export function isBetterAsBase64(escapes: number, bytes: number): boolean {
 const partDigits = 57_344;
 
 /** Yields null for a part that is not UTF-8. */
-export function* unitsIn(json: string): Generator<Uint16Array | null, undefined> {
-  for (let from = 1; from < json.length - 1; from += partDigits) yield unitsAt(json, from);
+export function* partsIn(json: string): Generator<string | null, undefined> {
+  for (let from = 1; from < json.length - 1; from += partDigits) yield partAt(json, from);
 }
 
 /**
  * The last character may end in the next part, which skips its rest, so each byte is checked with
  * its character.
  */
-function unitsAt(json: string, from: number): Uint16Array | null {
+function partAt(json: string, from: number): string | null {
   const end = Math.min(from + partDigits + 4, json.length - 1);
-  // Reading a substring takes twice as long as reading a copy.
-  const bytes = base64Decode(copied(json.slice(from, end)));
+  const bytes = base64Decode(json.slice(from, end));
   let first = 0;
   // The part before has checked only three bytes of this one.
   const checked = from > 1 ? Math.min(3, bytes.length) : 0;
@@ -59,7 +56,7 @@ class LiteralPart implements Piece {
   }
 
   toString(): string {
-    return JSON.stringify(textOfUnits(unitsAt(this.#json, this.#from)!)).slice(1, -1);
+    return JSON.stringify(partAt(this.#json, this.#from)!).slice(1, -1);
   }
 }
 

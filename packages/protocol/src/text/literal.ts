@@ -16,12 +16,12 @@ export function nestedLiteral(json: string): string {
 
 /**
  * The characters that escapes add to a literal.
- * @param units well-formed
+ * @param text well-formed
  */
-export function escapesIn(units: Uint16Array): number {
+export function escapesIn(text: string): number {
   let escapes = 0;
-  for (let at = 0; at < units.length; at++) {
-    const unit = units[at]!;
+  for (let at = 0; at < text.length; at++) {
+    const unit = text.charCodeAt(at);
     if (unit < 0x20) escapes += unit > 0x07 && unit < 0x0e && unit !== 0x0b ? 1 : 5;
     else if (unit === 0x22 || unit === 0x5c) escapes++;
   }

@@ -1,4 +1,13 @@
-/** UTF-8, because the core has neither TextEncoder nor TextDecoder. */
+/** UTF-8, by the codecs that every host has. The core compiles without the host's types. */
+
+declare const TextEncoder: new () => { encode(text: string): Uint8Array };
+declare const TextDecoder: new (
+  encoding: "utf-8",
+  options: { fatal: true; ignoreBOM: true },
+) => { decode(bytes: Uint8Array): string };
+
+const encoder = /* @__PURE__ */ new TextEncoder();
+const decoder = /* @__PURE__ */ new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
 const ascii = /^[\0-\x7f]*$/;
 /** From this length on, a regular expression takes less time than a loop. */
@@ -24,58 +33,28 @@ function isLowSurrogate(unit: number): boolean {
   return unit >= 0xdc00 && unit < 0xe000;
 }
 
-const leads = [0, 0xc0, 0xe0, 0xf0];
-
 /** @param text well-formed */
 export function utf8Encode(text: string): Uint8Array {
-  const bytes = new Uint8Array(utf8Length(text));
-  for (let at = 0, to = 0; at < text.length; at++) {
-    const point = text.codePointAt(at)!;
-    if (point > 0xffff) at++;
-    const more = point < 0x80 ? 0 : point < 0x800 ? 1 : point < 0x10000 ? 2 : 3;
-    bytes[to++] = leads[more]! | (point >> (6 * more));
-    for (let rest = more - 1; rest >= 0; rest--)
-      bytes[to++] = 0x80 | ((point >> (6 * rest)) & 0x3f);
-  }
-  return bytes;
+  return encoder.encode(text);
 }
 
-/**
- * Strict: no overlong forms, no surrogates, nothing above U+10FFFF.
- * @returns UTF-16 units, or null
- */
-export function utf8Decode(bytes: Uint8Array): Uint16Array | null {
-  const units = new Uint16Array(bytes.length);
-  let count = 0;
-  for (let at = 0; at < bytes.length; ) {
-    const lead = bytes[at]!;
-    if (lead < 0x80) {
-      units[count++] = lead;
-      at++;
-      continue;
-    }
-    const more =
-      lead >= 0xc2 && lead < 0xe0
-        ? 1
-        : lead >= 0xe0 && lead < 0xf0
-          ? 2
-          : lead >= 0xf0 && lead < 0xf5
-            ? 3
-            : -1;
-    if (more < 0 || at + more >= bytes.length) return null;
-    let point = lead & (0x3f >> more);
-    for (let follow = 1; follow <= more; follow++) {
-      const byte = bytes[at + follow]!;
-      if (!isContinuation(byte)) return null;
-      point = (point << 6) | (byte & 0x3f);
-    }
-    if (more === 2 && (point < 0x800 || (point >= 0xd800 && point < 0xe000))) return null;
-    if (more === 3 && (point < 0x10000 || point > 0x10ffff)) return null;
-    if (more === 3) units[count++] = 0xd7c0 + (point >> 10);
-    units[count++] = more === 3 ? 0xdc00 | (point & 0x3ff) : point;
-    at += more + 1;
+/** Returns null for bytes that are not UTF-8. A byte order mark is part of the text. */
+export function utf8Decode(bytes: Uint8Array): string | null {
+  if (beginsAsBinary(bytes)) return null;
+  try {
+    return decoder.decode(bytes);
+  } catch {
+    return null;
   }
-  return units.subarray(0, count);
+}
+
+const probedBytes = 32;
+
+/** The decoder's exception takes 3 µs, ten times as long as all else for a short binary value. */
+function beginsAsBinary(bytes: Uint8Array): boolean {
+  for (let at = 0, before = 0; at < Math.min(bytes.length, probedBytes); before = bytes[at++]!)
+    if (isContinuation(bytes[at]!) ? before < 0x80 : before >= 0xc0) return true;
+  return false;
 }
 
 export function isContinuation(byte: number): boolean {
