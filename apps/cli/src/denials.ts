@@ -1,5 +1,7 @@
 /** The next step after a refusal of access or by a limit, which the hub's own message lacks. */
+
 import type { CopseError } from "@copse/client";
+import { claimsOf } from "@copse/client/internal";
 import { refusalDetails, settingOfLimit } from "@copse/protocol/layouts";
 import { type SharedFlags, shellWord } from "./terminal.ts";
 
@@ -40,11 +42,8 @@ function credentialAdvice(
     return "the command takes one of copse token create as COPSE_TOKEN";
   if (token === undefined) return null;
   if (reason === "expired") return "copse token create, or the token's issuer, makes a new one";
-  try {
-    const payload = Buffer.from(token.split(".")[1]!, "base64url").toString();
-    const { iss = null, aud = null } = JSON.parse(payload) as Record<string, unknown>;
-    return `the token has ${JSON.stringify({ iss, aud })}. Unless it is revoked, the hub's log has the reason`;
-  } catch {
-    return "the token is no JWT: was it copied whole?";
-  }
+  const claims = claimsOf(token);
+  if (claims === null) return "the token is no JWT: was it copied whole?";
+  const { iss = null, aud = null } = claims;
+  return `the token has ${JSON.stringify({ iss, aud })}. Unless it is revoked, the hub's log has the reason`;
 }

@@ -18,15 +18,12 @@ export function encodingWarnings(bytes: Buffer, file: string, remedy: string): r
 }
 
 function otherEncodingOf(bytes: Buffer): string | null {
-  // Without a byte-order mark, UTF-16 looks like any list of small numbers.
-  if (["fffe", "feff"].includes(bytes.toString("hex", 0, 2))) {
-    try {
-      return isProse(decodeText(bytes)) ? "UTF-16" : null;
-    } catch {
-      return null;
-    }
+  if (isUtf8(bytes)) return null;
+  try {
+    return isProse(decodeText(bytes)) ? "UTF-16" : null;
+  } catch {
+    if (!isProse(bytes.toString("latin1"))) return null;
   }
-  if (isUtf8(bytes) || !isProse(bytes.toString("latin1"))) return null;
   const text = bytes.toString();
   return `Latin-1 or another encoding that is not UTF-8 (${placeIn(text, text.indexOf("\ufffd"))})`;
 }

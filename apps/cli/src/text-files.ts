@@ -1,31 +1,22 @@
 /** Text files that users pass to commands. */
-import { readFileSync, readSync } from "node:fs";
+import { fstatSync, readFileSync } from "node:fs";
+import { buffer } from "node:stream/consumers";
 import { decodeText, jsonFaultAt, placeIn } from "@copse/client/subtree-text";
 import { UsageError } from "./exit-code.ts";
 
-const chunkBytes = 65_536;
-const inputPauseMs = 5;
-
-/** An import of `node:process` makes a pipe non-blocking, so a slow writer causes EAGAIN. */
-export function standardInput(): Buffer {
-  const [chunks, chunk] = [[] as Buffer[], Buffer.alloc(chunkBytes)];
-  for (;;) {
-    try {
-      const count = readSync(0, chunk);
-      if (count === 0) break;
-      chunks.push(Buffer.from(chunk.subarray(0, count)));
-    } catch (error) {
-      const { code } = error as NodeJS.ErrnoException;
-      // Windows reports the end of a pipe as an error.
-      if (code === "EOF") break;
-      if (code !== "EAGAIN") throw error;
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, inputPauseMs);
-    }
-  }
-  return Buffer.concat(chunks);
+/** @throws UsageError */
+export async function standardInput(): Promise<Buffer> {
+  // Node gives a folder as an empty stream, which would be stored as empty data.
+  if (fstatSync(0).isDirectory()) throw new UsageError("standard input is a folder");
+  return buffer(process.stdin);
 }
 
 /** @param file "-" is standard input @throws UsageError */
+export async function inputTextOf(file: string): Promise<string> {
+  return file === "-" ? decodeFile(await standardInput(), file) : textOf(file);
+}
+
+/** @throws UsageError */
 export function textOf(file: string): string {
   return decodeFile(bytesOf(file), file);
 }
@@ -33,7 +24,7 @@ export function textOf(file: string): string {
 /** @throws UsageError */
 export function bytesOf(file: string): Buffer {
   try {
-    return file === "-" ? standardInput() : readFileSync(file);
+    return readFileSync(file);
   } catch {
     throw new UsageError(`${file} can't be read`);
   }
@@ -55,6 +46,12 @@ export function jsonIn(text: string, file: string): unknown {
   } catch {
     throw new UsageError(`${inWords(file)} is not JSON: ${placeIn(text, jsonFaultAt(text))}`);
   }
+}
+
+/** Continues a sentence about a file, for an error of `readFileSync` or `decodeText`. */
+export function whyUnread(error: unknown): string {
+  const { code, message } = error as NodeJS.ErrnoException;
+  return code === undefined ? message : "can't be read";
 }
 
 export function inWords(file: string): string {

@@ -5,6 +5,7 @@
  * taken for another type. Sides are whole: only their view shortens them.
  */
 
+import { withoutByteOrderMark } from "@copse/client/internal";
 import { formatJson } from "@copse/client/subtree-text";
 import { flagFaultOf, flagKindOf, type JsonFields } from "@copse/protocol/layouts";
 import { isSwitchedOn, switchedOn, withShare } from "./flag-switch.ts";
@@ -26,7 +27,7 @@ export interface Difference {
 
 /** Null for texts that are better compared by lines. Empty if only layout or order differ. */
 export function differencesOf(was: string, is: string): readonly Difference[] | null {
-  const found = contentDifferences(was.replace(/^\ufeff/, ""), is.replace(/^\ufeff/, ""), true);
+  const found = contentDifferences(withoutByteOrderMark(was), withoutByteOrderMark(is), true);
   return found && [...byteOrderMarkChanges(was, is), ...found];
 }
 

@@ -1,4 +1,5 @@
 /** Says why programs can't evaluate a flag. It needs no parser, because each `set` loads it. */
+import { withoutByteOrderMark } from "@copse/client/internal";
 import { flagFaultOf, isFields, type JsonFields } from "@copse/protocol/layouts";
 import { hasFlags, parsed } from "./kinds.ts";
 import { shortened } from "./shortened.ts";
@@ -7,7 +8,7 @@ const nameUnitsMax = 80;
 
 /** Names each invalid flag of a value and its correction. */
 export function invalidFlagsIn(path: string, data: string): readonly string[] {
-  const value = parsed(data.replace(/^\ufeff/, ""));
+  const value = parsed(withoutByteOrderMark(data));
   if (!isFields(value) || !hasFlags(path, value)) return [];
   return Object.entries(value).flatMap(([name, flag]) => {
     const fault = isFields(flag) ? faultOf(flag) : null;

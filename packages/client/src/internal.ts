@@ -1,2 +1,4 @@
 /** Exports for copse's own packages. These names may change in any release. */
 export { inBatches, patiently } from "./calls/in-batches.ts";
+export { withoutByteOrderMark } from "./calls/text-file.ts";
+export { claimsOf } from "./calls/token-claims.ts";

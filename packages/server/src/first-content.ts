@@ -9,7 +9,6 @@
  *   member that stops in between goes on at its next start, and several may try at once.
  */
 
-import { readFileSync } from "node:fs";
 import { setTimeout as after } from "node:timers/promises";
 import {
   type ErrorCode,
@@ -29,7 +28,7 @@ import { InnerClient } from "./over-http/inner-client.ts";
 import { ruleRoots } from "./rule-roots.ts";
 import type { ServerConfig } from "./settings/config.ts";
 import type { FilelessConfig } from "./settings/fileless.ts";
-import { decodeText } from "./text-file.ts";
+import { readTextFile } from "./text-file.ts";
 import type { Lockout } from "./zookeeper/lockout.ts";
 
 const lookMs = 20;
@@ -51,10 +50,9 @@ export function checkFirstContent(config: FirstSettings): string | null {
   if (file === null) return config.givenRules ?? null;
   let text: string;
   try {
-    text = decodeText(readFileSync(file));
+    text = readTextFile(file);
   } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
-    throw new ConfigError(`first-rules: ${file} can't be read (${code})`);
+    throw new ConfigError(`first-rules: ${(error as Error).message}`);
   }
   const document = rulesIn(text) ?? "it is empty";
   if (typeof document === "string") throw new ConfigError(`first-rules: ${file}: ${document}`);

@@ -1,7 +1,13 @@
-/** Decodes UTF-8 or UTF-16. Bytes of other encodings become U+FFFD. */
-export function decodeText(bytes: Uint8Array): string {
-  const [first, second] = bytes;
-  const isLittle = (first === 0xff && second === 0xfe) || (first !== 0 && second === 0);
-  const isBig = (first === 0xfe && second === 0xff) || (first === 0 && second !== 0);
-  return new TextDecoder(isLittle ? "utf-16le" : isBig ? "utf-16be" : "utf-8").decode(bytes);
+/** The text files that settings name. */
+import { readFileSync } from "node:fs";
+import { decodeText } from "@copse/client/subtree-text";
+
+/** @throws Error that begins with the file's name */
+export function readTextFile(file: string): string {
+  try {
+    return decodeText(readFileSync(file));
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    throw new Error(`${file} ${code === undefined ? message : `can't be read (${code})`}`);
+  }
 }

@@ -6,7 +6,7 @@ import { lockoutSubject } from "@copse/protocol/layouts";
 import { ruleRoots } from "@copse/server/rule-roots";
 import { UsageError } from "../exit-code.ts";
 import { note, print, printLines, type SharedFlags, withClient } from "../terminal.ts";
-import { jsonIn, textOf } from "../text-files.ts";
+import { inputTextOf, jsonIn } from "../text-files.ts";
 
 const rulesPath = "/copse/rules";
 const lockoutMsMax = 5_000;
@@ -34,7 +34,7 @@ export async function setRules(
   { version, allowEmpty = false, createRoots = false }: SetRulesFlags,
   shared: SharedFlags,
 ): Promise<void> {
-  const text = textOf(file).replace(/^\s+$/, "");
+  const text = (await inputTextOf(file)).replace(/^\s+$/, "");
   if (text.trim() === "" && !allowEmpty)
     throw new UsageError(
       `${file === "-" ? "standard input" : file} is empty, which would remove all rules; copse rules remove does that, and so does --allow-empty`,
@@ -104,7 +104,7 @@ interface Case {
 
 /** Exit code 1 if a case differs. */
 export async function checkRules(file: string, shared: SharedFlags): Promise<void> {
-  const cases = casesOf(textOf(file), file);
+  const cases = casesOf(await inputTextOf(file), file);
   await withClient(shared, { readOnly: true }, async (copse) => {
     const wrong: (Case & { readonly because: string })[] = [];
     for (const one of cases) {

@@ -1,6 +1,7 @@
 /** token create signs with a folder's key or the hub's secret. token list needs a folder. */
 
 import { isCopseError } from "@copse/client";
+import { claimsOf } from "@copse/client/internal";
 import { type GivenSettings, ownKeysOf, signToken, UnknownRoleError } from "@copse/server";
 import { UsageError } from "../exit-code.ts";
 import { loginDaysDefault, ownIssuer, tokenDaysDefault, withImplied } from "../setup/roles.ts";
@@ -55,7 +56,7 @@ export async function createToken(
     iat,
     exp,
     copse_login_exp: loginExp,
-  } = JSON.parse(Buffer.from(token.split(".")[1]!, "base64url").toString());
+  } = claimsOf(token) as Record<"iat" | "exp" | "copse_login_exp", number>;
   const [issuedAt, expiresAt] = [timeOf(iat), timeOf(exp)];
   const loginExpiresAt = isLink ? timeOf(loginExp) : undefined;
   if (member !== null)

@@ -1,8 +1,9 @@
 /** The file of `--config`. An ignored setting would do harm, so all faults are errors. */
+
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { decodeText } from "@copse/client/subtree-text";
-import { type GivenSettings, ownershipAdvice, settingTable } from "@copse/server";
+import { type GivenSettings, ownershipAdvice } from "@copse/server";
+import { distance } from "fastest-levenshtein";
 import {
   findNodeAtLocation,
   getNodeValue,
@@ -12,20 +13,17 @@ import {
   printParseErrorCode,
 } from "jsonc-parser";
 import { UsageError } from "../exit-code.ts";
-import { noteLines } from "../terminal.ts";
+import { decodeFile } from "../text-files.ts";
 import { settingOf, settings } from "./settings.ts";
 
 const remarks = ["$schema", "$comment"];
 /** A pipe, as of `<(…)`, is empty after its first reading. */
 const piped = new Map<string, Buffer>();
-/** A command reads its file several times. */
-const warned = new Set<string>();
 
 /** @throws UsageError with all errors */
 export function readConfigFile(file: string): GivenSettings {
-  const { text, tree, isDecoded } = parseConfigFile(file);
+  const { text, tree } = parseConfigFile(file);
   const faults: string[] = [];
-  const guessed: string[] = [];
   const values = new Map<string, unknown>();
   for (const { offset, children = [] } of tree.children ?? []) {
     const name = String(children[0]?.value);
@@ -33,22 +31,10 @@ export function readConfigFile(file: string): GivenSettings {
     const value = settingOf(name)?.fromFile(getNodeValue(children[1]!));
     const fault = values.has(name) ? "is set twice" : faultOf(name, value);
     values.set(name, value);
-    // Only a warning, because released builds start with such a file.
-    for (const key of repeatedKeys(children[1]!)) {
-      const warning = `warning: ${place(file, text, key.offset)}: ${name}: ${key.value} is set twice, and the last value counts`;
-      if (!warned.has(warning)) noteLines(warning);
-      warned.add(warning);
-    }
     if (fault !== null) faults.push(`${place(file, text, offset)}: ${name}: ${fault}`);
-    else if (!isDecoded && JSON.stringify(getNodeValue(children[1]!)).includes("\ufffd"))
-      guessed.push(
-        `${place(file, text, offset)}: ${name}: is not UTF-8 text: save the file as UTF-8`,
-      );
+    for (const key of repeatedKeys(children[1]!))
+      faults.push(`${place(file, text, key.offset)}: ${name}: ${key.value} is set twice`);
   }
-  // Released builds read such letters as U+FFFD, and may have data under such a name.
-  if (guessed.length > 0 && existsSync(String(values.get("data") ?? settingTable.data.default)))
-    noteLines(`copse: ${guessed.join("\n")}`);
-  else faults.push(...guessed);
   if (faults.length > 0) throw new UsageError(faults.join("\n"));
   if (values.get("relativeTo") === "file")
     for (const [name, value] of values)
@@ -88,12 +74,10 @@ function placedFault(file: string, text: string, tree: Node, message: string): s
 interface ConfigText {
   readonly text: string;
   readonly tree: Node;
-  /** False if some letters are U+FFFD. */
-  readonly isDecoded: boolean;
 }
 
 function parseConfigFile(file: string): ConfigText {
-  const { text, isDecoded } = decodeConfig(bytesOf(file));
+  const text = decodeFile(bytesOf(file), file);
   const errors: ParseError[] = [];
   const tree = parseTree(text, errors, { disallowComments: true });
   const [first] = errors;
@@ -105,7 +89,7 @@ function parseConfigFile(file: string): ConfigText {
     throw new UsageError(`${place(file, text, first.offset)}: is not JSON: ${words}`);
   }
   if (tree?.type !== "object") throw new UsageError(`${file}: must be an object`);
-  return { text, tree, isDecoded };
+  return { text, tree };
 }
 
 function bytesOf(file: string): Buffer {
@@ -122,14 +106,6 @@ function bytesOf(file: string): Buffer {
     const advice = ownershipAdvice(isVisible ? file : dirname(file));
     if (advice !== null) error.message += `. ${advice}`;
     throw isVisible ? error : new UsageError(error.message);
-  }
-}
-
-function decodeConfig(bytes: Buffer): Pick<ConfigText, "text" | "isDecoded"> {
-  try {
-    return { text: decodeText(bytes), isDecoded: true };
-  } catch {
-    return { text: bytes.toString("utf8"), isDecoded: false };
   }
 }
 
@@ -151,7 +127,7 @@ function meant(name: string): string {
   const plain = (text: string): string => text.replace(/[^a-z0-9]/gi, "").toLowerCase();
   const wanted = plain(name);
   const [nearest] = settings
-    .map(({ name: known }) => ({ known, slips: slipsBetween(wanted, plain(known)) }))
+    .map(({ name: known }) => ({ known, slips: distance(wanted, plain(known)) }))
     .sort((a, b) => a.slips - b.slips);
   return nearest === undefined || nearest.slips > slipsMax(wanted)
     ? ""
@@ -160,18 +136,4 @@ function meant(name: string): string {
 
 function slipsMax({ length }: string): number {
   return Math.min(2, Math.floor(length / 3));
-}
-
-/** Levenshtein distance. */
-function slipsBetween(from: string, to: string): number {
-  let row = Array.from({ length: to.length + 1 }, (_, at) => at);
-  for (const [at, letter] of [...from].entries()) {
-    const next = [at + 1];
-    for (const [there, other] of [...to].entries())
-      next.push(
-        Math.min(row[there + 1]! + 1, next[there]! + 1, row[there]! + (letter === other ? 0 : 1)),
-      );
-    row = next;
-  }
-  return row.at(-1)!;
 }

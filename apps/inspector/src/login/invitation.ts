@@ -1,11 +1,11 @@
 /** Exchanges the short-lived token of a link for a login (SPEC.md, A19). */
-import { payloadOf } from "./token-claims.ts";
+import { claimsOf } from "@copse/client/internal";
 
 const exchangeMsMax = 10_000;
 
 /** Null if the token is no invitation, or the hub gives no login for it. */
 export async function loginFor(page: string, invitation: string): Promise<string | null> {
-  if (payloadOf(invitation)?.["copse_login_exp"] === undefined) return null;
+  if (claimsOf(invitation)?.["copse_login_exp"] === undefined) return null;
   try {
     const answer = await fetch(new URL("login.json", page), {
       method: "POST",
@@ -20,6 +20,6 @@ export async function loginFor(page: string, invitation: string): Promise<string
 
 /** True if `login` is the link's token, or was given in exchange for it. */
 export function isLoginOf(link: string, login: string | null): boolean {
-  const { copse_login_exp: exp, ...claims } = payloadOf(link) ?? {};
-  return link === login || JSON.stringify({ ...claims, exp }) === JSON.stringify(payloadOf(login));
+  const { copse_login_exp: exp, ...claims } = claimsOf(link) ?? {};
+  return link === login || JSON.stringify({ ...claims, exp }) === JSON.stringify(claimsOf(login));
 }

@@ -2,7 +2,7 @@
  * The token of a user who stays logged in. All tabs of the hub share it, and each logs out
  * when another removes it. Browsers that block storage throw, and then nothing is kept.
  */
-import { payloadOf } from "./token-claims.ts";
+import { claimsOf } from "@copse/client/internal";
 
 export class KeptToken {
   readonly #name: string;
@@ -45,7 +45,7 @@ export class KeptToken {
   isOfAnotherUser(token: string): boolean {
     try {
       const kept = localStorage.getItem(this.#name);
-      return kept !== null && payloadOf(kept)?.["sub"] !== payloadOf(token)?.["sub"];
+      return kept !== null && claimsOf(kept)?.["sub"] !== claimsOf(token)?.["sub"];
     } catch {
       return false;
     }

@@ -1,10 +1,11 @@
 /** The log-in form. */
+
+import { claimsOf } from "@copse/client/internal";
 import { css, html, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { formStyles } from "../parts/form-styles.ts";
 import { notice } from "../parts/notice.ts";
 import { type Markup, PageElement, reactive } from "../parts/page-element.ts";
 import type { Login } from "./login.ts";
-import { payloadOf } from "./token-claims.ts";
 
 const ways = { token: "With a token", password: "With a user and a password" } as const;
 
@@ -100,7 +101,7 @@ export class LoginView extends PageElement {
 /** The hub says only "expired" or "refused" (SPEC.md, A11). The token itself tells the rest. */
 function reasonOf(token: string | null): string {
   if (token === null) return "";
-  const { exp, iat, nbf, iss, sub } = payloadOf(token) ?? {};
+  const { exp, iat, nbf, iss, sub } = claimsOf(token) ?? {};
   const timeOf = (seconds: unknown): string => new Date(Number(seconds) * 1_000).toLocaleString();
   const now = Date.now() / 1_000;
   if (token.split(".").length !== 3 || iss === undefined)

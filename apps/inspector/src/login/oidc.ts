@@ -2,7 +2,7 @@
  * The login with an OpenID provider: an authorization code with PKCE (RFC 7636). A response is
  * valid only with the state and nonce that this tab sent.
  */
-import { payloadOf } from "./token-claims.ts";
+import { claimsOf } from "@copse/client/internal";
 
 export interface Provider {
   readonly issuer: string;
@@ -97,9 +97,9 @@ async function redeem(
       `The identity provider answered: ${String(tokenReply["error_description"] ?? tokenReply["error"] ?? answer.status)}`,
     );
   const { id_token: idToken, access_token: accessToken, refresh_token: refreshToken } = tokenReply;
-  if (nonce !== null && payloadOf(idToken)?.["nonce"] !== nonce)
+  if (nonce !== null && claimsOf(idToken)?.["nonce"] !== nonce)
     throw new Error("The identity provider's response belongs to another login.");
-  const token = [accessToken, idToken].find((one) => isFor(payloadOf(one), provider.audience));
+  const token = [accessToken, idToken].find((one) => isFor(claimsOf(one), provider.audience));
   if (token === undefined)
     throw new Error(`The identity provider gave no token for ${provider.audience.join(" or ")}.`);
   return {

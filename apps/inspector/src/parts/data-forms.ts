@@ -1,6 +1,7 @@
 /** Formats data for display and editing. */
 
 import { looksLikeJson } from "@copse/analysis/kinds";
+import { withoutByteOrderMark } from "@copse/client/internal";
 import { formatJson } from "@copse/client/subtree-text";
 
 const indentsMax = 2_000_000;
@@ -16,7 +17,7 @@ export function pretty(text: string): string {
 function formatIfJson(text: string): string {
   if (!looksLikeJson(text)) return text;
   try {
-    const json = text.replace(/^\ufeff/, "");
+    const json = withoutByteOrderMark(text);
     JSON.parse(json);
     return indentsOf(json) > indentsMax ? text : formatJson(json);
   } catch {

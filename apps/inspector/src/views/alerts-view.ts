@@ -1,9 +1,9 @@
 /** The banners above every view. They are the only place that explains a bad connection. */
 import type { ShownMember } from "@copse/client";
+import { claimsOf } from "@copse/client/internal";
 import { refusalDetails } from "@copse/protocol/layouts";
 import { css, html, nothing, type TemplateResult } from "lit";
 import type { Login } from "../login/login.ts";
-import { payloadOf } from "../login/token-claims.ts";
 import { otherPages } from "../model/other-members.ts";
 import type { ViewName } from "../model/route.ts";
 import { healthOf, levelOf } from "../parts/health.ts";
@@ -69,7 +69,7 @@ export class AlertsView extends PageElement {
     const { offer } = login;
     const user = personOf(this.model.copse.identities.get()) ?? login.user;
     if (offer === null || (user === null && !login.isCutOff)) return nothing;
-    const invited = String(payloadOf(offer)?.["sub"] ?? "another user");
+    const invited = String(claimsOf(offer)?.["sub"] ?? "another user");
     const decline = (): void => {
       login.offer = null;
       this.requestUpdate();

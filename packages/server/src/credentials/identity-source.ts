@@ -1,7 +1,6 @@
 /** Loads the identity file, and reloads it after a change of it or of a file with keys. */
 
 import { createHash } from "node:crypto";
-import { existsSync, readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import type { Anonymous, PolicySettings } from "@copse/replica";
 import type { Logger } from "pino";
@@ -9,7 +8,7 @@ import type { MemberFault } from "../alarms/fault.ts";
 import { ConfigError } from "../config-error.ts";
 import { ReloadedFiles } from "../reloaded-files.ts";
 import type { GivenIdentity } from "../settings/fileless.ts";
-import { decodeText } from "../text-file.ts";
+import { readTextFile } from "../text-file.ts";
 import { type IdentitySettings, noIdentitySettings, parseIdentityFile } from "./identity-file.ts";
 import type { CredentialProver } from "./prover.ts";
 import { leewayMs, TokenProver } from "./tokens.ts";
@@ -142,9 +141,7 @@ export class IdentitySource {
   #read(): void {
     const settings = readIdentityFile(this.#file!);
     // Also those that are still missing: a key may be copied after the file that names it.
-    const keyFiles = keyFilesIn(settings);
-    const places = (name: string): string[] => [resolve(name), resolve(dirname(this.#file!), name)];
-    this.#files.watch([this.#file!, ...keyFiles.flatMap(places)]);
+    this.#files.watch([this.#file!, ...keyFilesIn(settings)]);
     this.#become(settings);
   }
 
@@ -166,18 +163,12 @@ export function readIdentityFile(file: string | GivenIdentity): IdentitySettings
   }
   let text: string;
   try {
-    text = decodeText(readFileSync(file));
+    text = readTextFile(file);
   } catch (error) {
-    throw new ConfigError(
-      `identity: ${file} can't be read (${(error as NodeJS.ErrnoException).code})`,
-    );
+    throw new ConfigError(`identity: ${(error as Error).message}`);
   }
   const settings = parseIdentityFile(text);
-  // Released builds read them relative to the working directory.
-  const beside = (name: string): string => {
-    const path = resolve(dirname(file), name);
-    return existsSync(path) ? path : name;
-  };
+  const beside = (name: string): string => resolve(dirname(file), name);
   const issuers = settings.issuers.map((issuer) => {
     const { keys } = issuer;
     if ("secretFiles" in keys)

@@ -2,7 +2,6 @@
  * The keys of one issuer. Whatever strangers send, an issuer that answers gets at most one request
  * in `cooldownMs`. Known keys stay valid while it is down.
  */
-import { readFileSync } from "node:fs";
 import {
   type CryptoKey,
   createLocalJWKSet,
@@ -10,7 +9,7 @@ import {
   type JSONWebKeySet,
   type JWTHeaderParameters,
 } from "jose";
-import { decodeText } from "../text-file.ts";
+import { readTextFile } from "../text-file.ts";
 
 /** Returns none if the keys are unknown, and null if the issuer does not answer now. */
 const failureShownMs = 60_000;
@@ -110,7 +109,7 @@ export class RemoteKeySet {
 
 /** @throws Error if the file has no key */
 export function fileKeySet(file: string): KeyFinder {
-  const keys = new PublishedKeys(JSON.parse(decodeText(readFileSync(file))) as JSONWebKeySet);
+  const keys = new PublishedKeys(JSON.parse(readTextFile(file)) as JSONWebKeySet);
   return (header) => keys.find(header);
 }
 

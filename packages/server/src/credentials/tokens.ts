@@ -4,7 +4,6 @@
  */
 
 import { createHash, createPublicKey, type JsonWebKey, KeyObject } from "node:crypto";
-import { readFileSync } from "node:fs";
 import { nestingMax, nestsWithin, tokenBytesMax } from "@copse/protocol";
 import { ownIssuer } from "@copse/protocol/layouts";
 import type { Proof, SignedToken } from "@copse/replica";
@@ -17,7 +16,7 @@ import {
 } from "jose";
 import type { MemberFault } from "../alarms/fault.ts";
 import { ConfigError } from "../config-error.ts";
-import { decodeText } from "../text-file.ts";
+import { readTextFile } from "../text-file.ts";
 import type { ClaimMapping, IssuerSettings } from "./identity-file.ts";
 import { type LoginOutcome, loginClaim, loginFor } from "./invitations.ts";
 import { discover, fileKeySet, type KeyFinder, RemoteKeySet } from "./key-set.ts";
@@ -75,7 +74,7 @@ export class TokenIssuer {
       } else {
         this.#secrets = null;
         if ("jwksFile" in keys) {
-          held = decodeText(readFileSync(keys.jwksFile));
+          held = readTextFile(keys.jwksFile);
           this.#find = fileKeySet(keys.jwksFile);
           known = publicKeysIn(held);
         } else {
