@@ -9,12 +9,7 @@
  */
 import { type Copse, isCopseError, type MultiOp } from "@copse/client";
 import { absolutePath, parentOf, relativePath } from "@copse/client/path";
-import {
-  policiesWithin,
-  policyAt,
-  policyPathOf,
-  type StoredPolicy,
-} from "./commands/history-policy.ts";
+import { policiesWithin, policyAt, policyPathOf, type StoredPolicy } from "./history-policy.ts";
 import { note } from "./terminal.ts";
 
 export type JsonSchema = object | boolean;

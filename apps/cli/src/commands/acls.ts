@@ -2,6 +2,7 @@
 
 import type { AclItem, Permission, Scheme } from "@copse/client";
 import type { CarriedZnode } from "@copse/client/subtree";
+import { textOfAclItem } from "../acl-text.ts";
 import { UsageError } from "../exit-code.ts";
 import { print, type SharedFlags, withClient } from "../terminal.ts";
 
@@ -50,12 +51,6 @@ export async function setAcl(
       ...(version === undefined ? {} : { version }),
     });
   });
-}
-
-/** "+" joins identities that are all required. */
-export function textOfAclItem(item: AclItem): string {
-  const named = (item.all ?? [item]).map(({ scheme, id }) => `${scheme}:${id}`);
-  return `${named.join("+")}:${item.perms.join(",")}`;
 }
 
 function itemOf(text: string): AclItem {

@@ -16,6 +16,7 @@ import { type AppHub, isInUse, startAppHub } from "../serving/app-hub.ts";
 import { portDefault } from "../setup/hub-plan.ts";
 import { supervise } from "../supervision.ts";
 import { interruptSignal, print } from "../terminal.ts";
+import { applyFolder } from "./apply.ts";
 
 export interface DevFlags {
   readonly apply?: string;
@@ -44,7 +45,7 @@ export async function dev(command: readonly string[], flags: DevFlags): Promise<
   try {
     if (flags.data === undefined) writeFileSync(join(hub.data, ".gitignore"), "*\n");
     announceDevHub(hub.url);
-    if (apply !== undefined) stopApplying = await new SavedFiles(apply, hub).follow();
+    if (apply !== undefined) stopApplying = await new SavedFiles(apply, hub, applyFolder).follow();
     print(`copse serves ${hub.url}, the inspector is at ${hub.page}/`);
     if (interrupt.aborted) process.exitCode = exitCode.interrupted;
     else if (command.length === 0) await once(interrupt, "abort");

@@ -6,7 +6,7 @@ import type { Copse } from "@copse/client";
 import { history, type When } from "@copse/client/history";
 import { durationMs } from "@copse/server/duration";
 import { UsageError } from "../exit-code.ts";
-import { missingHistoryOf } from "./history-policy.ts";
+import { missingHistoryOf } from "../history-policy.ts";
 
 const secondMs = 1_000;
 

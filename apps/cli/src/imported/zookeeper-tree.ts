@@ -5,7 +5,7 @@ import type { AclItem } from "@copse/client";
 import { absolutePath, relativePath } from "@copse/client/path";
 import type { CarriedZnode } from "@copse/client/subtree";
 import { quotaIn, readDataFiles, type SourceZnode, ZookeeperSource } from "@copse/zookeeper";
-import { textOfAclItem } from "../commands/acls.ts";
+import { textOfAclItem } from "../acl-text.ts";
 import { UsageError } from "../exit-code.ts";
 import { note, progress } from "../terminal.ts";
 import { noteNeededSettings } from "./needed-settings.ts";

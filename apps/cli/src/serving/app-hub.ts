@@ -6,13 +6,13 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { InUseError, type ServerConfig, settingTable } from "@copse/server";
-import { type ServingProcess, startServing } from "../commands/serve.ts";
 import { UsageError } from "../exit-code.ts";
 import type { AppliedHub } from "../folders/saved-files.ts";
 import { readConfigFile } from "../settings/config-file.ts";
 import type { ServeFlags } from "../settings/environment.ts";
 import { accessTo } from "../setup/hub-access.ts";
 import type { SharedFlags } from "../terminal.ts";
+import { type ServingProcess, startServing } from "./serving-process.ts";
 
 export interface AppHubTerms {
   readonly port?: number | undefined;

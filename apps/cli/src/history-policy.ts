@@ -5,7 +5,7 @@
 import { type Copse, CopseError, isCopseError } from "@copse/client";
 import { parentOf } from "@copse/client/path";
 import { readSubtree } from "@copse/client/subtree";
-import { note, shellWord } from "../terminal.ts";
+import { note, shellWord } from "./terminal.ts";
 
 interface HistoryLimits {
   readonly versions?: number | undefined;
