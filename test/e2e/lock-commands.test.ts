@@ -21,10 +21,7 @@ afterAll(async () => {
 });
 
 it.each([
-  ["locks /emptied --yes", 2, "--yes needs --prune"],
   ["lock /l --bad -- echo -o json", 2, "error: unknown option"],
-  ["locks --prune --yes", 2, "--prune needs the path"],
-  ["locks / --prune --yes", 2, "--prune needs the path"],
   ["unlock /setting --token 1", 4, "it is no lock, but has data"],
 ])("%s is refused", async (line, code, fault) => {
   const err = expect.stringContaining(fault);

@@ -67,43 +67,6 @@ it("locks tells a semaphore's first waiter from the holder of a lock named queue
   await (await waiting).close();
 });
 
-it("locks --prune lists the folders that older clients left, and removes them only with --yes", async () => {
-  const left = async (path: string) =>
-    client.delete(
-      (
-        await client.create(`/old/${path}/lock-`, null, {
-          ephemeral: true,
-          sequential: true,
-          parents: true,
-        })
-      ).path,
-    );
-  const acl = [{ perms: ["read", "create", "delete"], scheme: "world", id: "anyone" }] as const;
-  await client.create("/old/own/acl", null, { acl, parents: true });
-  for (const path of ["a", "user/42/cart", "data", "quota", "own/acl", "q/jobs", "q/leases"])
-    await left(path);
-  await left("owned/keys/eu");
-  await client.create("/old/owned/workers", '{"recipe":"own"}');
-  await client.set("/old/data", "mine");
-  await client.create("/old/marker");
-  await client.create("/copse/quota/old/quota", '{"count":5}', { parents: true });
-  await lock(client, "/old/held");
-  const before = await client.count("/old");
-  const [listed, everywhere] = await Promise.all([
-    run("locks", "--prune", "/old"),
-    run("locks", "--prune", "--yes"),
-  ]);
-  expect([listed.out, everywhere.code]).toEqual([
-    "/old/a\n/old/user\n/old/user/42\n/old/user/42/cart\n",
-    2,
-  ]);
-  expect(await client.count("/old")).toBe(before);
-  expect((await run("locks", "--prune", "/old", "--yes")).out).toBe(
-    "removed 4 empty folders below /old\n",
-  );
-  expect(await client.count("/old")).toBe(before - 4);
-});
-
 it("a job that hangs is listed and freed, and one that has failed is shown and put back", async () => {
   const jobs = workQueue(client, "/resize");
   await jobs.put("a.png");

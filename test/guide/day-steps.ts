@@ -10,7 +10,6 @@ export const routines: readonly string[] = [
   "copse quota set /locks --count 1000; copse quota remove /locks",
   "copse setacl /locks world:anyone:rwcda",
   "copse history on /locks; copse history off /locks",
-  "copse locks --prune /locks --yes",
   `echo '{"type":"integer"}' > n.json; copse schema set /config/n n.json; copse schema remove /config/n`,
   "copse create /config/n 1; copse set /config/n 2; copse restore /config/n --at v0; copse forget /config/n",
   "copse export /config > all.ndjson; copse import /copy --file all.ndjson; copse rm /copy --recursive",

@@ -63,8 +63,7 @@ function addressIn(folder: string): DevAddress | null {
     if (process.getuid !== undefined && statSync(file).uid !== process.getuid()) return null;
     const { port, pid, begun, inode } = JSON.parse(readFileSync(file, "utf8"));
     if (!Number.isInteger(port) || !Number.isInteger(pid)) return null;
-    // Releases up to 0.8 write no inode.
-    const isCopy = inode !== undefined && inode !== inodeIn(folder);
+    const isCopy = inode !== inodeIn(folder);
     return { url: `ws://127.0.0.1:${port}`, isRunning: !isCopy && isRunning(pid, begun) };
   } catch {
     return null; // Most folders have no such file.

@@ -62,8 +62,7 @@ function summaryOf(top: string, plan: HubPlan): string {
       : "Visitors may follow /config. All else needs a token.",
     `Pages may connect from ${pages}; "origin" in ${settingsFile} lists further sites.`,
   ];
-  // Only for people, because scripts may read the piped lines by their position.
-  if (members.length > 1 && process.stdout.isTTY)
+  if (members.length > 1)
     lines.push(
       ...members.map(
         ({ address, peer, adminListen }, at) =>
@@ -85,12 +84,8 @@ function hostPartsOf(top: string, plan: HubPlan): readonly string[] {
   if (plan.front === "nowhere") return [];
   const proxy = proxyFileOf(plan);
   const service = serviceOf(plan.name);
-  const unit = `For systemd, install ${join(top, plan.members[0]!.folder, unitFile)} as ${service}.service. It expects that folder at /var/lib/${service}.`;
-  // Only for people, because scripts may read the piped lines by their position.
-  const user = process.stdout.isTTY
-    ? ` To give it a fixed user, which a disk of its own needs, follow ${dropInFile}.`
-    : "";
-  if (proxy === null) return [unit + user];
+  const unit = `For systemd, install ${join(top, plan.members[0]!.folder, unitFile)} as ${service}.service. It expects that folder at /var/lib/${service}. To give it a fixed user, which a disk of its own needs, follow ${dropInFile}.`;
+  if (proxy === null) return [unit];
   const isInFolder = plan.certificate !== null && pathWithin(top, plan.certificate.cert) !== null;
   return [
     `For ${plan.front} (${join(top, proxy.name)}):`,
@@ -100,7 +95,7 @@ function hostPartsOf(top: string, plan: HubPlan): readonly string[] {
           `${plan.front} reads the certificate from ${top}, so copy that folder instead of moving it.`,
         ]
       : []),
-    unit + user,
+    unit,
   ];
 }
 

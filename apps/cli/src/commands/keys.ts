@@ -27,7 +27,7 @@ export function rotateKey(config: string, { output }: SharedFlags): void {
   const taken = hub.members.flatMap((member) =>
     hub.keysOf(member).map(({ file }) => basename(file)),
   );
-  // It ends like the first key, so the .gitignore of older folders covers it on every machine.
+  // It ends like the first key, so a .gitignore for that key covers it on every machine.
   const nameOf = (count: number): string => `token-${count}-secret`;
   const isTaken = (name: string): boolean =>
     hub.members.some(({ identity }) => existsSync(join(dirname(identity), name)));

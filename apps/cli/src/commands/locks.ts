@@ -18,8 +18,6 @@ export async function listLocks(path: string, shared: SharedFlags): Promise<void
       all.filter((one) => one.path === path || one.path.startsWith(below)),
     );
     if (shared.output === "json") return print(JSON.stringify(queues));
-    // Scripts read the column `since`, which is the time of queueing even for a holder.
-    const { isTTY } = process.stdout;
     const rows = queues.flatMap((queue) => {
       const { path: at, places } = queue;
       const awaitsPermit = leasesAwaitedBy(queue, all) !== undefined;
@@ -34,13 +32,16 @@ export async function listLocks(path: string, shared: SharedFlags): Promise<void
           String(czxid),
           client ?? "–",
           session,
-          ...(isTTY ? [ctime, heldSince].map(localTime) : [new Date(ctime).toISOString()]),
+          localTime(ctime),
+          localTime(heldSince),
           data?.slice(0, dataCharactersMax) ?? "",
         ];
       });
     });
-    const times = isTTY ? ["queued", "holds since"] : ["since"];
-    printTable([["path", "place", "state", "token", "name", "session", ...times, "data"], ...rows]);
+    printTable([
+      ["path", "place", "state", "token", "name", "session", "queued", "holds since", "data"],
+      ...rows,
+    ]);
   });
 }
 

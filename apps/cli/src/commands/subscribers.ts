@@ -79,7 +79,7 @@ function printSubscribers(shown: ShownSubscribers): void {
     ["behind", "have an older one"],
     ["rejected", "can't use it"],
     ["silent", "did not answer in 2 s"],
-    ["unknown", "can't report: older clients, raw subscriptions, ?stream"],
+    ["unknown", "can't report: raw subscriptions, ?stream"],
   ] as const;
   const width = spaced(total).length;
   for (const [name, meaning] of meanings)

@@ -2,7 +2,7 @@
 
 import { isCopseError } from "@copse/client";
 import { claimsOf } from "@copse/client/internal";
-import { type GivenSettings, ownKeysOf, signToken, UnknownRoleError } from "@copse/server";
+import { type GivenSettings, ownKeysOf, signToken } from "@copse/server";
 import { UsageError } from "../exit-code.ts";
 import { loginDaysDefault, ownIssuer, tokenDaysDefault, withImplied } from "../setup/roles.ts";
 import { type RecordedToken, recordedTokens, recordToken } from "../setup/token-record.ts";
@@ -48,8 +48,6 @@ export async function createToken(
     ...(isLink && { loginMs }),
   };
   const token = await signToken(identity, terms).catch((error: unknown) => {
-    if (member !== null && error instanceof UnknownRoleError && error.role === "deployer")
-      error.message += `. copse init ${shellWord(member.folder)} --update adds it`;
     throw usageErrorOf(error);
   });
   const {

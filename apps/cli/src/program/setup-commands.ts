@@ -42,7 +42,7 @@ export function addSetupCommands(program: Command, shared: FlagSource): void {
     )
     .option("--tls-cert <file>", "the TLS certificate for copse, or with --proxy for the proxy")
     .option("--tls-key <file>", "the certificate's private key")
-    .option("--update", "update an existing folder to the roles and settings of this release")
+    .option("--update", "update a folder of the previous release to what this release writes")
     .action(async (dir: string, { update, ...flags }: InitAnswers & { update?: true }) => {
       if (update === undefined)
         return (await import("../commands/init.ts")).init(dir, flags, shared());

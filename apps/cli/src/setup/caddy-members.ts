@@ -2,19 +2,11 @@
  * The members in a Caddyfile. Caddy checks them by itself, quickly enough for a worker to resume
  * its session. If all checks fail, a request waits for a member, because they may only be busy.
  */
-import {
-  type BracedLines,
-  blocksOf,
-  codeOf,
-  depthOf,
-  idleConnectionsMax,
-  idleTimeout,
-  type MembersChange,
-} from "./proxy-blocks.ts";
+import { type BracedLines, blocksOf, codeOf, depthOf, type MembersChange } from "./proxy-blocks.ts";
 
-/** The lines that copse writes or has written. Other intervals and timeouts are the user's. */
+/** The lines that copse writes. Other intervals and timeouts are the user's. */
 const ownChecks =
-  /^((fail_duration|health_uri|health_status)\s.*|lb_try_duration (5|10)s|health_interval (250ms|[12]s)|health_timeout 1s)$/;
+  /^((health_uri|health_status)\s.*|lb_try_duration 10s|health_interval 250ms|health_timeout 1s)$/;
 /** Without the header, Caddy picks a member at random. */
 const byHeader = "header Copse-Affinity";
 const affinity = [
@@ -22,12 +14,6 @@ const affinity = [
   "@copse_http not header Sec-WebSocket-Version *",
   "request_header @copse_http Copse-Affinity {remote_host}",
 ];
-/**
- * Caddy has no default, so a request on a kept connection to a lost machine would wait until TCP
- * gives up. The hub's longest wait is 55 s.
- */
-const answerTimeout = "response_header_timeout 60s";
-const poolSize = `keepalive_idle_conns_per_host ${idleConnectionsMax}`;
 const fallbackMatcher = "@no_ready_member";
 /** Only errors before a member has seen the request, so that no write is repeated. */
 const unsentErrors = '`{err.message}.matches("^(no upstreams|dial )")`';
@@ -48,24 +34,15 @@ export function changeCaddy(lines: string[], change: MembersChange): boolean {
   const words = codeOf(lines[start]!).split(/\s+/).slice(1, -1);
   const matchers = words.filter((word) => /^[/@*]/.test(word));
   const addresses = change(words.slice(matchers.length));
-  const step = indent.slice(outerIndent.length);
-  const transport = inner.some((line) => /^transport\s/.test(codeOf(line)))
-    ? []
-    : ["transport http {", `${step}keepalive ${idleTimeout}`, step + poolSize, "}"];
   const [from, to] = addresses.length > 1 ? ["ip_hash", byHeader] : [byHeader, "ip_hash"];
   const kept = inner
     .filter((line) => !ownChecks.test(codeOf(line)))
     .map((line) => (codeOf(line) === `lb_policy ${from}` ? line.replace(from, to) : line));
   const isUnset = (setting: string): boolean =>
     !kept.some((line) => codeOf(line).split(/\s/)[0] === setting.split(" ")[0]);
-  const common = [...kept, ...transport.map((line) => indent + line)];
-  // Only in the transport that copse has written.
-  const pool = common.findIndex((line) => codeOf(line) === poolSize);
-  if (pool >= 0 && isUnset(answerTimeout))
-    common.splice(pool + 1, 0, indent + step + answerTimeout);
   const blockOf = (first: readonly string[], settings: readonly string[]): string[] => [
     `${outerIndent}${["reverse_proxy", ...first, ...addresses].join(" ")} {`,
-    ...common,
+    ...kept,
     ...settings.filter(isUnset).map((line) => indent + line),
     `${outerIndent}}`,
   ];

@@ -5,14 +5,14 @@
  * pretends to be a hub. Only TLS does that.
  */
 
-/** `older-hub` is a release that can't say which keys it has, or any hub if there is no key. */
-export type ProbeResult = "own-hub" | "older-hub" | "other-hub" | "other-program" | "nobody";
+/** `some-hub` is the answer of any hub to a probe without a key. */
+export type ProbeResult = "own-hub" | "some-hub" | "other-hub" | "other-program" | "nobody";
 
 /** By the first line of the answer, because other programs use the same statuses. */
 const hubAnswers: ReadonlyMap<string, ProbeResult> = new Map([
   ["This hub has that key.", "own-hub"],
   ["This hub lacks that key.", "other-hub"],
-  ["This is a WebSocket endpoint.", "older-hub"],
+  ["This is a WebSocket endpoint.", "some-hub"],
 ]);
 const tooManyRequests = 429;
 

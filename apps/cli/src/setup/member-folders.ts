@@ -114,8 +114,7 @@ export function writeJoiningMember(
     // A member may reach another at an address that only its own settings have.
     const own = [...peersOf(member)].filter(([other]) => other !== id && peers.has(other));
     const isChanged = writePeers(member, new Map([...peers, ...own]));
-    // The release of an older folder may refuse `rejoin`, so `init --update` adds it there.
-    if (isChanged && member.settings.hadDataFile !== undefined) writeRejoin(member);
+    if (isChanged) writeRejoin(member);
     return isChanged;
   });
   const kept = current.find(({ folder }) => resolve(folder) === resolve(path));
@@ -134,8 +133,7 @@ export function writeJoiningMember(
     peers: [...peers].map((entry) => entry.join("=")).join(","),
     peerListen: peer!.listen,
     join: true,
-    // A folder that exists may belong to a release that refuses this setting.
-    ...(kept === undefined && { rejoin: true }),
+    rejoin: kept?.settings.rejoin ?? true,
   };
   const outside: string[] = [];
   for (const file of filesOf(hub, model)) {

@@ -2,17 +2,7 @@
  * The members in a block for nginx. It has no health checks, so a request finds a working member by
  * itself: a member that is not ready passes it on, and a client whose dial hangs dials again.
  */
-import {
-  blocksOf,
-  codeOf,
-  idleConnectionsMax,
-  idleTimeout,
-  type MembersChange,
-} from "./proxy-blocks.ts";
-
-const connectionsNote = `# Each client needs two of nginx's connections, and Debian allows a worker only 768. So set
-# these in /etc/nginx/nginx.conf: worker_rlimit_nofile 16384; events { worker_connections 16384; }
-`;
+import { blocksOf, codeOf, type MembersChange } from "./proxy-blocks.ts";
 
 /** All hubs of one nginx define it in the same way, which nginx allows. */
 const affinity = "$copse_affinity";
@@ -45,29 +35,13 @@ export function changeNginx(lines: string[], change: MembersChange): boolean {
     if (!addresses.includes(address)) return [];
     return line.replace(/\smax_fails=\d+|(?=;)/, " max_fails=0");
   });
-  // nginx wants these lines after the method of balancing.
-  if (!inner.some((line) => codeOf(line).startsWith("keepalive")))
-    changed.push(
-      `${indent}keepalive ${idleConnectionsMax};`,
-      `${indent}keepalive_timeout ${idleTimeout};`,
-    );
   lines.splice(start + 1, inner.length, ...changed);
   if (addresses.length > 1) {
     const name = nameOf(lines[start]!);
     addFailover(lines, name);
     narrowAffinity(lines, name);
   }
-  allowLongHeaders(lines);
-  if (!lines.some((line) => line.includes("worker_connections")))
-    lines.unshift(...connectionsNote.trimEnd().split("\n"));
   return true;
-}
-
-/** By default, nginx refuses a header over 8 kB, such as a site's cookies. The hub takes 16 kB. */
-function allowLongHeaders(lines: string[]): void {
-  const at = lines.indexOf("  client_max_body_size 4m;");
-  if (at >= 0 && !lines.some((line) => line.includes("large_client_header_buffers")))
-    lines.splice(at + 1, 0, "  large_client_header_buffers 4 16k;");
 }
 
 /** Lets members pass requests on (SPEC.md, C20). */
@@ -105,9 +79,7 @@ function narrowAffinity(lines: string[], name: string): void {
   for (const location of blocksOf(lines, /^location\s+[^@\s].*\{$/)) {
     if (!location.inner.some((line) => passesTo(line, name))) continue;
     const quicker = location.inner.map((line) =>
-      line
-        .replace(/(?<=proxy_connect_timeout\s+)2s;/, `${connectTimeout};`)
-        .replace("error_page 502 = @any_member;", lastResort),
+      line.replace(/(?<=proxy_connect_timeout\s+)2s;/, `${connectTimeout};`),
     );
     lines.splice(location.start + 1, quicker.length, ...quicker);
   }

@@ -1,14 +1,6 @@
-/** What the files of nginx and Caddy have in common: blocks in braces, and idle connections. */
+/** What the files of nginx and Caddy have in common: blocks in braces. */
 
 export type MembersChange = (addresses: readonly string[]) => readonly string[];
-
-/**
- * A proxy that opens a connection for each request runs out of ports at a few hundred requests a
- * second. It must close an idle connection before the hub does, after 15 s (5 s before 0.10), or a
- * request could cross that close and fail with 502.
- */
-export const idleConnectionsMax = 256;
-export const idleTimeout = "4s";
 
 /** The lines between two braces. */
 export interface BracedLines {

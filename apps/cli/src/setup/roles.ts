@@ -13,12 +13,12 @@ export const roles = {
   service: "a worker that may register only as the service with its token's name",
 } as const;
 
-/** A deployer's token also has this role, so the rules of older hubs need no change. */
+/** A deployer's token also has the role editor, because the rules name only that role. */
 export function withImplied(given: readonly string[]): readonly string[] {
   return [...new Set([...given, ...(given.includes("deployer") ? ["editor"] : [])])];
 }
 
-export const schemaWriters: Readonly<Record<string, readonly string[]>> = {
+const schemaWriters: Readonly<Record<string, readonly string[]>> = {
   "/config": [`claim ${ownIssuer}:role=deployer`],
 };
 
@@ -54,8 +54,8 @@ function changes(role: keyof typeof roles): object {
 
 type RoleRule = readonly [path: string, ...allow: object[]];
 
-/** Grants of several rules add up, so these can be appended to the rules of an older hub. */
-export const serviceRules: readonly RoleRule[] = [
+/** Grants of several rules add up. */
+const serviceRules: readonly RoleRule[] = [
   ...workersRoots
     .filter((root) => root !== "/services")
     .map((root): RoleRule => [`${root}/**`, changes("service")]),
