@@ -55,20 +55,14 @@ describe("a file of --config", () => {
     await served.kill9();
   });
 
-  it("that is not Unicode is refused with the position, unless a hub has its data there", async () => {
+  it("that is not Unicode is refused with the position", async () => {
     const cwd = join(folder, `cwd-${files++}`);
     mkdirSync(cwd);
     const args = ["serve", "--config", saved(windows1252(config))];
     const refused = new Process(command, args, { cwd });
     expect(await refused.exited).toBe(2);
-    expect(refused.err).toContain(":2:3: data: is not UTF-8 text");
+    expect(refused.err).toContain("is not UTF-8 text (line 2, column");
     expect(readdirSync(cwd)).toEqual([]);
-    // A released build has created this directory.
-    mkdirSync(join(cwd, "data-caf\ufffd"));
-    const served = new Process(command, args, { cwd });
-    await served.printed(/copse serves/);
-    expect(served.err).toContain("is not UTF-8 text");
-    await served.kill9();
   });
 });
 

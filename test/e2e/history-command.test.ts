@@ -22,9 +22,9 @@ it("lists changes with their reasons, shows them, and restores old data", async 
   await run("create", "/config", '{"theme":"dark"}', "--why", "the first");
   await run("set", "/config", "oops");
   const { out } = await run("history", "/config");
-  const lines = out.trimEnd().split("\n");
-  expect(lines.map((line) => line.split("  ")[2])).toEqual(["changed", "created"]);
-  expect(lines[1]).toMatch(/\/config {2}copse command {2}the first$/);
+  const lines = out.trimEnd().split("\n").slice(1);
+  expect(lines.map((line) => line.split(/ {2,}/)[2])).toEqual(["changed", "created"]);
+  expect(lines[1]).toMatch(/\/config +v0 +copse command +the first$/);
   const shown = await run("diff", "/config");
   expect(shown.out).toContain('-   "theme": "dark"\n');
   expect(shown.out).toContain("+ oops\n");
@@ -186,8 +186,8 @@ it("restores the state of a line from the time that the line shows", async () =>
   }
   // Later writes must not be in the second of the last line.
   await until(async () => (await client.stats()).time > stat.mtime + 1_000);
-  const lines = (await run("history", "/timed")).out.trimEnd().split("\n").reverse();
-  const times = lines.map((line) => line.split("  ")[1]!);
+  const lines = (await run("history", "/timed")).out.trimEnd().split("\n").slice(1).reverse();
+  const times = lines.map((line) => line.split(/ {2,}/)[1]!);
   expect(times[2]).toMatch(/^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d$/);
   for (const [data, time] of times.entries()) {
     expect(await run("restore", "/timed", "--at", time)).toMatchObject({ code: 0 });

@@ -13,11 +13,10 @@ import { afterAll, expect, it } from "vitest";
 import { proxyFileOf, unitOf } from "../../apps/cli/src/setup/host-files.ts";
 import { planOf } from "../../apps/cli/src/setup/hub-plan.ts";
 import { withMembers } from "../../apps/cli/src/setup/proxy-members.ts";
-import { restoreInitSamples } from "../released/record/init.ts";
 import { CertificateAuthority } from "../support/certificates.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { mayUse, run } from "../support/machine.ts";
-import { command, killAll, Process, root } from "../support/processes.ts";
+import { killAll, root } from "../support/processes.ts";
 import { copseOffline } from "../support/written-hub.ts";
 
 afterAll(killAll);
@@ -25,16 +24,9 @@ afterAll(killAll);
 const textOf = (...names: string[]): string => readFileSync(join(...names), "utf8");
 const exposed = ["--advertise", "wss://copse.example.com"];
 
-it("init names the three ports of each member, but only in a terminal", async () => {
+it("init names the three ports of each member", async () => {
   const top = temporaryFolder("host-files");
-  const members = ["--members", "127.0.0.1:7181,127.0.0.1:7182"];
-  const piped = await copseOffline("init", temporaryFolder("host-files"), ...members);
-  expect([piped.code, piped.out.includes("clients at")]).toEqual([0, false]);
-  mayUse("a terminal", ["script", "bsdutils"]);
-  // Without input, it asks no questions.
-  const line = `'${process.execPath}' '${command}' init '${top}' ${members.join(" ")} </dev/null`;
-  const shown = new Process("script", ["-qec", line, "/dev/null"]);
-  expect(await shown.exited).toBe(0);
+  const shown = await copseOffline("init", top, "--members", "127.0.0.1:7181,127.0.0.1:7182");
   expect(shown.out).toContain(
     "Member 2: clients at 127.0.0.1:7182, peers at 127.0.0.1:7282, /readyz at 127.0.0.1:9182.",
   );
@@ -130,16 +122,18 @@ it("init --update keeps what an operator has added to nginx's members", async ()
   expect(textOf(top, "nginx.conf")).toBe(edited.replace("weight=3", "weight=3 max_fails=0"));
 });
 
-it("nginx's block of 0.11 becomes today's, and an operator's own timeout stays", () => {
-  const old = textOf(restoreInitSamples("5c61c02e").top, "members/nginx.conf");
-  const updated = (text: string) => withMembers(text, (all) => all)!;
-  const plan = planOf({ advertise: exposed[1], members: "10.0.0.1,10.0.0.2,10.0.0.3" });
-  expect(updated(old)).toBe(proxyFileOf(plan)!.text);
-  expect(updated(old.replace("timeout 2s", "timeout 1s"))).toBe(
-    updated(old).replace("250ms", "1s"),
+it("nginx's block for one member grows into that for three, and an operator's own timeout stays", () => {
+  const textFor = (answers: object) =>
+    proxyFileOf(planOf({ advertise: exposed[1], ...answers }))!.text;
+  const single = textFor({ listen: "10.0.0.1:7181" });
+  const grown = (text: string) =>
+    withMembers(text, () => [1, 2, 3].map((at) => `10.0.0.${at}:7181`))!;
+  expect(grown(single)).toBe(textFor({ members: "10.0.0.1,10.0.0.2,10.0.0.3" }));
+  expect(grown(single.replace("timeout 2s", "timeout 1s"))).toBe(
+    grown(single).replace(/timeout (250ms|2s)/g, "timeout 1s"),
   );
-  const undone = updated(old).replace("250ms", "2s").replace("hash $copse_affinity", "ip_hash");
-  expect(updated(undone)).toBe(undone);
+  const undone = grown(single).replace("250ms", "2s").replace("hash $copse_affinity", "ip_hash");
+  expect(grown(undone)).toBe(undone);
 });
 
 it("a Caddyfile keeps an operator's own policy and checks", () => {
@@ -151,10 +145,9 @@ it("a Caddyfile keeps an operator's own policy and checks", () => {
   );
 });
 
-it("a Caddyfile gets a timeout for answers, unless it has its own", () => {
+it("a Caddyfile has a timeout for answers, and keeps an operator's own", () => {
   const { text } = proxyFileOf(planOf({ advertise: exposed[1], proxy: "caddy", members: "a,b" }))!;
   expect(text.match(/response_header_timeout 60s/g)).toHaveLength(2);
-  expect(withMembers(text.replace(/.*response_header_timeout.*\n/g, ""), (all) => all)).toBe(text);
   const edited = text.replaceAll("timeout 60s", "timeout 5m");
   expect(withMembers(edited, (all) => all)).toBe(edited);
 });

@@ -1,6 +1,6 @@
-/** `copse init --update` on a folder that fb1369bf wrote, and the role that it adds. */
+/** `copse init --update` on folders of 0.16 and of older releases, and the role deployer. */
 
-import { appendFileSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Copse, connect } from "@copse/client";
 import { afterAll, beforeAll, expect, it } from "vitest";
@@ -9,7 +9,7 @@ import { temporaryFolder } from "../support/hub.ts";
 import { copse, freePort, killAll, until } from "../support/processes.ts";
 import { copseOffline, serveFolder, tokenFrom } from "../support/written-hub.ts";
 
-const { top: samples } = restoreInitSamples("fb1369bf");
+const { top: samples } = restoreInitSamples("650c19ab");
 const top = join(samples, "single");
 const config = join(top, "copse.json");
 const textOf = (...names: string[]): string => readFileSync(join(...names), "utf8");
@@ -35,23 +35,26 @@ afterAll(async () => {
   killAll();
 });
 
-it("init --update gives older folders the role deployer, snapshots and today's block", async () => {
-  const early = await onFolder("token", "create", "ci", "--role", "deployer");
-  expect(early).toMatchObject({ code: 2, err: expect.stringContaining("--update adds it") });
-  const members = join(samples, "members");
-  for (const { code, err } of await Promise.all(
-    [top, members].map((one) => copseOffline("init", one, "--update")),
-  ))
-    expect([code, err]).toEqual([0, ""]);
-  expect((await copseOffline("init", members, "--update")).out).toContain("is up to date");
-  expect(textOf(top, "Caddyfile")).not.toContain("fail_duration");
-  expect(textOf(members, "nginx.conf").match(/:7181 max_fails=0;/g)).toHaveLength(3);
-  expect(textOf(members, "nginx.conf")).toContain("Copse-Failover");
-  expect(JSON.parse(textOf(members, "10.0.0.3/copse.json"))).toMatchObject({
-    proxyHops: 1,
-    snapshotEvery: "6h",
+it.each(["single", "members"])(
+  "init --update finds the folder %s of 0.16 complete",
+  async (name) => {
+    const folder = join(samples, name);
+    expect(await copseOffline("init", folder, "--update")).toMatchObject({
+      code: 0,
+      out: `${folder} is up to date\n`,
+    });
+  },
+);
+
+it.each(["fb1369bf", "0b69d83a"])("init --update refuses the folder of %s", async (commit) => {
+  const folder = join(restoreInitSamples(commit).top, "members");
+  const texts = () => ["nginx.conf", "10.0.0.1/copse.json"].map((name) => textOf(folder, name));
+  const before = texts();
+  expect(await copseOffline("init", folder, "--update")).toMatchObject({
+    code: 2,
+    err: expect.stringContaining("--update with release 0.16 first"),
   });
-  expect(textOf(members, "10.0.0.3/identity.json")).toContain("role=deployer");
+  expect(texts()).toEqual(before);
 });
 
 it("[V2] a deployer changes schemas and values together, and nothing else; an editor gains nothing", async () => {
@@ -145,30 +148,4 @@ it("a folder whose secret for peers is not text can rotate its key", async () =>
   writeFileSync(join(folder, "peer-secret"), Buffer.alloc(48, 0xc0));
   const rotated = await copseOffline("key", "rotate", "--config", join(folder, "copse.json"));
   expect(rotated).toMatchObject({ code: 0, err: "" });
-});
-
-it("init --update leaves the settings of a hub on etcd valid", async () => {
-  const folder = join(restoreInitSamples("fb1369bf").top, "single");
-  const file = join(folder, "copse.json");
-  const etcd = { order: "raft,etcd://127.0.0.1:1", cluster: "shop" };
-  writeFileSync(file, JSON.stringify({ ...JSON.parse(textOf(file)), ...etcd }));
-  expect((await copseOffline("init", folder, "--update")).out).toContain("identity.json");
-  expect(textOf(file)).not.toContain("snapshotEvery");
-});
-
-it("init --update offers today's unit, and never overwrites an edited one", async () => {
-  const { top: released } = restoreInitSamples("0b69d83a");
-  const [plain, edited] = ["1", "2"].map((id) => join(released, `members/10.0.0.${id}`));
-  appendFileSync(join(edited!, "copse.service"), "# Edited.\n");
-  const before = textOf(edited!, "copse.service");
-  const { out } = await copseOffline("init", join(released, "members"), "--update");
-  expect(out).toMatch(/10\.0\.0\.1\/copse\.service: .*systemctl daemon-reload/);
-  expect(out).toMatch(/user\.conf: .*useradd --system copse/);
-  expect(textOf(plain!, "copse.service")).toMatch(/After=time-sync.target\nRequiresMountsFor=/);
-  expect(textOf(plain!, "copse.service.d/user.conf")).toContain("DynamicUser=no\nUser=copse\n");
-  expect(JSON.parse(textOf(plain!, "copse.json")).hadDataFile).toBe("had-data");
-  expect(textOf(edited!, "copse.service")).toBe(before);
-  expect(textOf(edited!, "copse.service.new")).toBe(textOf(plain!, "copse.service"));
-  const again = await copseOffline("init", join(released, "members"), "--update");
-  expect(again.out).toContain("is up to date");
 });

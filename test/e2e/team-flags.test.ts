@@ -198,7 +198,7 @@ it("undo --merge reverts one flag after another has changed, and history names e
   const listed = inTerminal(["--url", team.url, "history", path], { COPSE_TOKEN: tokens.editor });
   await listed.exited;
   expect(listed.out).toMatch(/gift-wrap: on → off .* too early[\s\S]*gift-wrap: off → on/);
-  expect((await as("editor", "history", path)).out).not.toContain("→");
+  expect((await as("editor", "history", path)).out).toContain("gift-wrap: on → off");
 });
 
 it("in a project whose copse dev has stopped, the error advises copse dev", async () => {

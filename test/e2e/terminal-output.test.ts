@@ -36,9 +36,7 @@ it("history has headings and versions", async () => {
   expect(await shown("history /app/web")).toMatch(
     /^zxid +time +change +path +version +by +why\n.* changed +\/app\/web +v1 +\w+ +night\n.* v0 /,
   );
-  expect(await piped("history /app/web")).toMatch(
-    /^\d+ {2}\S+ \S+ {2}changed {2}\/app\/web {2}\w+ {2}night\n.* {2}\/app\/web {2}\w+\n$/,
-  );
+  expect(await piped("history /app/web")).toBe(await shown("history /app/web"));
 });
 
 it("tree shows JSON without backslashes, but escapes control characters", async () => {
@@ -49,18 +47,24 @@ it("tree shows JSON without backslashes, but escapes control characters", async 
   expect(await piped("tree /app --data")).toContain('web  = "{\\"theme\\":\\"dark\\"}"');
 });
 
-it("a difference has colours, unless NO_COLOR is set", async () => {
+it("a difference has colours, unless the output is piped or a variable turns them off", async () => {
   const colored = await shown("diff /app/web");
   expect(colored).toContain('\u001b[31m-   "theme": "light"\u001b[39m\n\u001b[32m+   "theme"');
   const plain = await piped("diff /app/web");
   expect(plain).not.toContain("\u001b");
-  expect(await shown("diff /app/web", { NO_COLOR: "1" })).toBe(plain);
-  expect(await shown("diff /app/web", { FORCE_COLOR: "0" })).toBe(plain);
+  for (const variables of [
+    { NO_COLOR: "1" },
+    { FORCE_COLOR: "0" },
+    { FORCE_COLOR: "false" },
+    { NODE_DISABLE_COLORS: "1" },
+    { TERM: "dumb" },
+  ])
+    expect([variables, await shown("diff /app/web", variables)]).toEqual([variables, plain]);
 });
 
 it("history on says that 0 versions exclude the subtree", async () => {
   expect(await shown("history on /none --versions 0")).toMatch(/^\/none is excluded from the/m);
-  expect(await piped("history on /none --versions 0")).toBe("/none has a history\n");
+  expect(await piped("history on /none --versions 0")).toBe("/none is excluded from the history\n");
 });
 
 it("rm names the holders of locks before it deletes them", async () => {
@@ -68,13 +72,13 @@ it("rm names the holders of locks before it deletes them", async () => {
   expect(await shown("rm /doomed --recursive")).toMatch(/^warning: this breaks locks.*\ndeleted /);
 });
 
-it("a new hub's log speaks of no risen format, and hides the notes on unused features", async () => {
+it("a new hub's log hides the notes on unused features", async () => {
   const listen = `127.0.0.1:${await freePort()}`;
   const hub = inTerminal(["serve", "--data", temporaryFolder("new"), "--listen", listen]);
   await hub.printed(/copse serves/);
   await copse(`ws://${listen}`, "lock", "/locks/a", "--", "true");
-  await hub.printed(/format=\d+/);
-  expect(hub.out).not.toMatch(/risen|ws transport|serves a password|tornBytes/);
+  await hub.printed(/this member leads/);
+  expect(hub.out).not.toMatch(/ws transport|serves a password|tornBytes/);
 });
 
 it("locks tells the time of queueing from the time of holding", async () => {
@@ -90,7 +94,7 @@ it("locks tells the time of queueing from the time of holding", async () => {
   expect(heads).toEqual(["queued", "holds since"]);
   expect(Date.parse(holdsSince!)).toBeGreaterThan(Date.parse(queued!));
   expect(waiter[1]).toBe("–");
-  expect(await piped("locks")).toMatch(/ session +since +data\n.* \S+T\S+Z\n/);
+  expect(await piped("locks")).toMatch(/ session +queued +holds since +data\n/);
 });
 
 long("a dead member has no zxid", async () => {

@@ -52,8 +52,7 @@ describe("with unusual input", { tags: "slow" }, () => {
     expect(logOf(open).match(/\S+(?= admits everyone)/g)).toEqual(["https://*.vercel.app"]);
   });
 
-  it("settings may come through a pipe, and a repeated key is named", async () => {
-    const limits = '{"limits":{"dataBytes":5000,"dataBytes":6000}}';
+  it("settings may come through a pipe, and a repeated key is refused", async () => {
     const serving = [
       command,
       "serve",
@@ -62,15 +61,20 @@ describe("with unusual input", { tags: "slow" }, () => {
       "--listen",
       `127.0.0.1:${await freePort()}`,
     ];
-    const piped = new Process("bash", [
-      "-c",
-      'exec "$@" --config <(echo "$0")',
-      limits,
-      process.execPath,
-      ...serving,
+    const withLimits = (limits: string): Process =>
+      new Process("bash", [
+        "-c",
+        'exec "$@" --config <(echo "$0")',
+        `{"limits":{${limits}}}`,
+        process.execPath,
+        ...serving,
+      ]);
+    await withLimits('"dataBytes":5000').printed(/copse serves/);
+    const piped = withLimits('"dataBytes":5000,"dataBytes":6000');
+    expect([await piped.exited, piped.err]).toEqual([
+      2,
+      expect.stringContaining("limits: dataBytes is set twice"),
     ]);
-    await piped.printed(/copse serves/);
-    expect(piped.err).toContain("limits: dataBytes is set twice");
   });
 
   it("no write takes --config for an option of its own", async () => {
@@ -88,11 +92,11 @@ describe("with unusual input", { tags: "slow" }, () => {
       });
   });
 
-  it("history on keeps its sentence with -o json, and warns", async () => {
+  it("history on prints JSON with -o json", async () => {
     expect(await run("history", "on", "/j", "-o", "json")).toMatchObject({
       code: 0,
-      out: "/j has a history\n",
-      err: expect.stringContaining("has no output in JSON"),
+      out: '{"path":"/j","hasHistory":true}\n',
+      err: "",
     });
   });
 

@@ -5,6 +5,8 @@ import { command, Process } from "./processes.ts";
 export function inTerminal(words: readonly string[], variables: NodeJS.ProcessEnv = {}): Process {
   mayUse("a terminal", ["script", "bsdutils"]);
   const quoted = [process.execPath, command, ...words].map((word) => `'${word}'`);
-  const env = { ...process.env, NO_COLOR: "", TERM: "xterm", ...variables };
+  // Node reads these to decide about colours.
+  const unset = { NO_COLOR: undefined, FORCE_COLOR: undefined, CI: undefined };
+  const env = { ...process.env, ...unset, TERM: "xterm", ...variables };
   return new Process("script", ["-qec", `exec ${quoted.join(" ")}`, "/dev/null"], { env });
 }

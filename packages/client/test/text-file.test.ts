@@ -17,10 +17,21 @@ describe("a text file", () => {
     ["UTF-8", Buffer.from(text)],
     ["UTF-8 with a byte-order mark", Buffer.from(`\ufeff${text}`)],
     ["UTF-16 with a byte-order mark", Buffer.from(`\ufeff${text}`, "utf16le")],
-    ["UTF-16 without one", Buffer.from(text, "utf16le")],
     ["big-endian UTF-16", Buffer.from(`\ufeff${text}`, "utf16le").swap16()],
   ])("is read as %s", (_, bytes) => {
     expect(decodeText(bytes)).toBe(text);
+  });
+
+  it.each([
+    ["UTF-16 without a byte-order mark", Buffer.from("{}", "utf16le")],
+    ["such UTF-16 that begins in Cyrillic", Buffer.from("Да ", "utf16le")],
+    ["UTF-32", Buffer.from([0xff, 0xfe, 0, 0, 0x31, 0, 0, 0])],
+  ])("in %s is refused, with the way to save it", (_, bytes) => {
+    expect(() => decodeText(bytes)).toThrow(/zero bytes.*save it as UTF-8/);
+  });
+
+  it("that is marked as UTF-8 keeps its zero bytes, and a second mark", () => {
+    expect(decodeText(Buffer.from("\ufeff\ufeffa\0"))).toBe("\ufeffa\0");
   });
 
   it("that is not UTF-8 is refused, with the position of the first bad character", () => {
@@ -42,6 +53,7 @@ describe("the position of an error in JSON", () => {
     ["{} {}", 3],
     ["", 0],
     ["01", 0],
+    ["[1 /* one */]", 3],
     ['"a\nb"', 0],
   ])("%j", (json, offset) => {
     expect(jsonFaultAt(json)).toBe(offset);

@@ -72,15 +72,15 @@ describe("settings", () => {
       expect([origin, await faultOf({ origin: [origin] })]).toEqual([origin, ""]);
   });
 
-  it("that released builds accepted cause a warning at the start, and others end it", async () => {
-    const doubtful = ["--origin", "app.example.com", "--peers", ""];
-    const hub = await serve(at("doubtful"), await freePort(), ...doubtful);
-    await hub.process.printed(/origin: \\"app\.example\.com\\" is not an origin/);
-    expect(hub.process.err).toContain("--peers: is empty");
-    const data = ["--data", at("never")];
-    const flags = ["--listen", "127.0.0.1:0", "--admin-listen", "127.0.0.1:99999"];
-    const ended = new Process(process.execPath, [command, "serve", ...data, ...flags]);
-    expect([await ended.exited, ended.err]).toEqual([2, expect.stringContaining("admin-listen")]);
+  it.each([
+    ["--origin", "app.example.com", 'origin: "app.example.com" is not an origin'],
+    ["--advertise", "https://a.example.com", "does not begin with ws://"],
+    ["--peers", "", "--peers: is empty"],
+    ["--admin-listen", "127.0.0.1:99999", "admin-listen"],
+  ])("end a start: %s %j", async (flag, value, fault) => {
+    const flags = ["--data", at("never"), "--listen", "127.0.0.1:0", flag, value];
+    const ended = new Process(process.execPath, [command, "serve", ...flags]);
+    expect([await ended.exited, ended.err]).toEqual([2, expect.stringContaining(fault)]);
   });
 
   it("of a new member are refused by the hub if it would stop on connecting to that port", async () => {

@@ -71,7 +71,7 @@ export function hasStrayWildcard(text: string): boolean {
 }
 
 /** The origin as browsers send it. */
-export function normalOrigin(text: string): string {
+function normalOrigin(text: string): string {
   const origin = URL.canParse(text) ? new URL(text).origin : "null";
   // Origins of apps have schemes that `URL` does not know.
   return origin === "null" ? text.replace(/\/$/, "") : origin;
