@@ -230,14 +230,16 @@ describe.concurrent("drift", () => {
     });
   });
 
-  it("another order of YAML keys is a change, unless an older release stored the file that way", async () => {
+  it("another order of YAML keys is a change, also of keys that are numbers", async () => {
     await ada.create("/order/menu", '{"top":{"home":1,"shop":2}}', { parents: true });
     await ada.create("/order/codes", '[{"404":2,"500":1,"other":0}]');
     const folder = folderOf({
       "menu.yaml": "top: { shop: 2, home: 1 }",
       "codes.yaml": "- { other: 0, 500: 1, 404: 2 }",
     });
-    expect((await run("apply", folder, "--to", "/order")).out).toBe("changed /order/menu\n");
+    expect((await run("apply", folder, "--to", "/order")).out).toBe(
+      "changed /order/codes\nchanged /order/menu\n",
+    );
     expect(await dataOf("/order/menu")).toBe('{"top":{"shop":2,"home":1}}');
   });
 

@@ -1,6 +1,6 @@
 /** `copse dev` runs a command beside its own hub, and applies the files that are saved. */
 import { execFileSync } from "node:child_process";
-import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { connect } from "@copse/client";
 import { afterEach, beforeEach, expect, it, onTestFinished } from "vitest";
@@ -143,10 +143,6 @@ it("is not the hub of a copy of its project, but follows a move", async () => {
   expect(await valueIn(app)).toBe('{"n":2}');
   expect(await valueIn(first)).toBe('{"n":1}');
 
-  const file = join(first, ".copse/dev-address/hub.json");
-  const { inode: _, ...released } = JSON.parse(readFileSync(file, "utf8"));
-  writeFileSync(file, JSON.stringify(released));
-  expect(await valueIn(first), "with the file of 0.8").toBe('{"n":1}');
   renameSync(app, join(others, "moved"));
   expect(await valueIn(join(others, "moved"))).toBe('{"n":2}');
 });

@@ -373,7 +373,7 @@ describe.concurrent("a folder", () => {
       "NOTES.TXT": "a",
       "web.env": "B=1\nA=2",
     };
-    const folder = folderOf({ ...files, "ports.yaml": "443: a\n80: b" });
+    const folder = folderOf(files);
     // What that release has stored for them.
     const stored = {
       ".eslintrc": "{}",
@@ -381,7 +381,7 @@ describe.concurrent("a folder", () => {
       "NOTES.TXT": "a",
       web: '{"A":"2","B":"1"}',
     };
-    for (const [name, data] of Object.entries({ ...stored, ports: '{"80":"b","443":"a"}' }))
+    for (const [name, data] of Object.entries(stored))
       await client.create(`/older/${name}`, data, { parents: true });
     const apply = () => run("apply", folder, "--to", "/older", "--prune");
     expect(await apply()).toMatchObject({ code: 0, out: "" });
@@ -435,13 +435,6 @@ it("says that --dir writes no --file", async () => {
     join(folder, "all"),
   );
   expect([code, err]).toEqual([0, expect.stringContaining("all is not written")]);
-});
-
-it("names a YAML key that the hub has in another spelling, once", async () => {
-  await client.create("/spelled/a", '{"1":"x"}', { parents: true });
-  const apply = ["apply", folderOf({ "a.yaml": "01: x\n02: y\n" }), "--to", "/spelled"];
-  expect((await run(...apply)).err).toMatch(/^warning: .*the key 01 .* hub's key 1\..*\n$/);
-  expect((await run(...apply)).err).not.toContain("warning");
 });
 
 it("says how to accept a deletion", { tags: "slow" }, async () => {

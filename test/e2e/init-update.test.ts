@@ -13,8 +13,6 @@ const { top: samples } = restoreInitSamples("650c19ab");
 const top = join(samples, "single");
 const config = join(top, "copse.json");
 const textOf = (...names: string[]): string => readFileSync(join(...names), "utf8");
-const onFolder = (...args: string[]): ReturnType<typeof copse> =>
-  copse(url, ...args, "--config", config);
 const clients: Copse[] = [];
 let url = "";
 

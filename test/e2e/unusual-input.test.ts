@@ -77,6 +77,12 @@ describe("with unusual input", { tags: "slow" }, () => {
     ]);
   });
 
+  it("a folder as standard input is refused, and not stored as empty data", async () => {
+    const words = [process.execPath, command, "create", "/folder", "-", "--config", config];
+    const refused = new Process("bash", ["-c", 'exec "$@" < .', "bash", ...words]);
+    expect([await refused.exited, refused.err]).toEqual([2, "copse: standard input is a folder\n"]);
+  });
+
   it("no write takes --config for an option of its own", async () => {
     for (const words of [
       "history on /c",

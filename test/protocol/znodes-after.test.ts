@@ -179,7 +179,7 @@ describe.each(transports)("by %s", (transport) => {
   });
 
   it("[C2] a wildcard in an origin matches one leftmost label", async () => {
-    const { get } = await start({ origins: ["https://*.Preview.example.com/", "https://*.com"] });
+    const { get } = await start({ origins: ["https://*.Preview.example.com/"] });
     expect((await get("/a", { Origin: "https://pr-7.preview.example.com" })).status).toBe(200);
     for (const Origin of [
       ...["", "a.b.", "*.", ".", "evil"].map((start) => `https://${start}preview.example.com`),

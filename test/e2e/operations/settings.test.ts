@@ -73,7 +73,8 @@ describe("settings", () => {
   });
 
   it.each([
-    ["--origin", "app.example.com", 'origin: "app.example.com" is not an origin'],
+    ["--origin", "https://*--shop.netlify.app", "has a wildcard that is not like"],
+    ["--origin", "https://*.com", "has a wildcard that is not like"],
     ["--advertise", "https://a.example.com", "does not begin with ws://"],
     ["--peers", "", "--peers: is empty"],
     ["--admin-listen", "127.0.0.1:99999", "admin-listen"],

@@ -75,7 +75,7 @@ export function unknownVariables(kind: ServerKind): readonly string[] {
  * Returns the variables that a fault is about. A fault begins with its setting, or with the start
  * of several, such as `tls` or `timeouts`.
  */
-function variablesIn(fault: string, variables: GivenSettings): readonly string[] {
+export function variablesIn(fault: string, variables: GivenSettings): readonly string[] {
   const subject = /^[\w-]+/.exec(fault.replaceAll("`", ""))?.[0].replaceAll("-", "").toLowerCase();
   if (subject === undefined) return [];
   const isExact = settings.some(({ name }) => name.toLowerCase() === subject);

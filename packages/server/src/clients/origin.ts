@@ -70,8 +70,18 @@ export function hasStrayWildcard(text: string): boolean {
   return text.replace(/^https?:\/\/\*\.(?=([\w-]+\.)+[a-z]|localhost\b)/i, "").includes("*");
 }
 
+/** Returns the origin that a host name without a scheme most likely means, or null. */
+export function completedOrigin(text: string): string | null {
+  if (text === "null" || !webOrigin.test(`https://${text}`) || !URL.canParse(`https://${text}`))
+    return null;
+  const isLocal = hostOf(`https://${text}`) === "localhost";
+  return new URL(`${isLocal ? "http" : "https"}://${text}`).origin;
+}
+
 /** The origin as browsers send it. */
-function normalOrigin(text: string): string {
+export function normalOrigin(text: string): string {
+  const completed = completedOrigin(text);
+  if (completed !== null) return completed;
   const origin = URL.canParse(text) ? new URL(text).origin : "null";
   // Origins of apps have schemes that `URL` does not know.
   return origin === "null" ? text.replace(/\/$/, "") : origin;
