@@ -46,7 +46,7 @@ it("locks shows the holder's process and data, and lock --wait 0 tries once", as
     run("lock", "/free", "--wait", "0", "--", "true"),
   ]);
   expect(listed.out).toContain(`${hostname()} (pid ${process.pid}) copse/`);
-  expect(listed.out).toMatch(/Z +invoice 7\S+\[2J\n$/);
+  expect(listed.out).toMatch(/:\d\d +invoice 7\S+\[2J\n$/);
   expect([listed.out.includes("\u001b"), busy.err, free.code]).toEqual([
     false,
     expect.stringContaining("is held"),
@@ -217,7 +217,7 @@ it("locks shows every holder of a semaphore behind a long queue", async () => {
   for (let count = 0; count < 2; count++) await semaphore(client, "/few", { permits: 2 });
   const { out } = await run("locks", "/few");
   await crowd.close();
-  expect(out.match(/ holds /g)).toHaveLength(2);
+  expect(out.match(/ holds +\d/g)).toHaveLength(2);
 });
 
 it("jobs --retry all accepts a queue in which no job has failed", async () => {

@@ -104,7 +104,7 @@ export class ServiceFile {
 }
 
 function hostAndPortOf(address: string): string | null {
-  // Released instances may have registered a host and a port alone.
+  // The address is free text, so it may be a host and a port alone.
   const text = address.includes("://") ? address : `tcp://${address}`;
   if (!URL.canParse(text) || /\s/.test(text)) return null;
   const { hostname, port, protocol } = new URL(text);
