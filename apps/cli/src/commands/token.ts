@@ -1,7 +1,8 @@
 /** token create signs with a folder's key or the hub's secret. token list needs a folder. */
 
 import { isCopseError } from "@copse/client";
-import { type GivenSettings, ownKeysOf, signToken, UnknownRoleError } from "@copse/server";
+import { claimsOf } from "@copse/client/internal";
+import { type GivenSettings, ownKeysOf, signToken } from "@copse/server";
 import { UsageError } from "../exit-code.ts";
 import { loginDaysDefault, ownIssuer, tokenDaysDefault, withImplied } from "../setup/roles.ts";
 import { type RecordedToken, recordedTokens, recordToken } from "../setup/token-record.ts";
@@ -47,15 +48,13 @@ export async function createToken(
     ...(isLink && { loginMs }),
   };
   const token = await signToken(identity, terms).catch((error: unknown) => {
-    if (member !== null && error instanceof UnknownRoleError && error.role === "deployer")
-      error.message += `. copse init ${shellWord(member.folder)} --update adds it`;
     throw usageErrorOf(error);
   });
   const {
     iat,
     exp,
     copse_login_exp: loginExp,
-  } = JSON.parse(Buffer.from(token.split(".")[1]!, "base64url").toString());
+  } = claimsOf(token) as Record<"iat" | "exp" | "copse_login_exp", number>;
   const [issuedAt, expiresAt] = [timeOf(iat), timeOf(exp)];
   const loginExpiresAt = isLink ? timeOf(loginExp) : undefined;
   if (member !== null)

@@ -25,7 +25,7 @@ export class OriginList {
     this.#localPages = localPages;
     this.#own = own;
     this.#urls = urls;
-    this.#origins = new Set(origins.filter((one) => !hasStrayWildcard(one)).map(normalOrigin));
+    this.#origins = new Set(origins.map(normalOrigin));
   }
 
   /**
