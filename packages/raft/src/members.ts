@@ -2,15 +2,8 @@
  * The members as a host sees them, and functions over that view. Consensus decides nothing from
  * this file: each function passes its question to `electorate`.
  */
-import { ascending, Electorate, endOfJoint, majorityReach, type VoteResult } from "./electorate.ts";
-import {
-  type Configuration,
-  emptyConfiguration,
-  type MemberChange,
-  type MemberId,
-  type MembershipChange,
-} from "./entry.ts";
-import type { Window } from "./options.ts";
+import { ascending, type Electorate, majorityReach } from "./electorate.ts";
+import type { MemberId } from "./entry.ts";
 
 export type Voters = ReadonlySet<MemberId>;
 /** Voters of the new and, while it is joint, of the old configuration. */
@@ -60,30 +53,6 @@ export function viewOf(
   };
 }
 
-function newProgress(lastIndex: number, isLearner: boolean): Progress {
-  return new Progress({ next: Math.max(lastIndex, 1), isLearner });
-}
-
-export function restoreMembers(from: Configuration, lastIndex: number, _window?: Window): Members {
-  return viewOf(new Electorate(from), (_, isLearner) => newProgress(lastIndex, isLearner));
-}
-
-export const noMembers: Members = restoreMembers(emptyConfiguration, 0);
-
-export function configurationOf(members: Members): Configuration {
-  return {
-    voters: ascending(members.voters[0]),
-    outgoing: ascending(members.voters[1]),
-    learners: ascending(members.learners),
-    learnersNext: ascending(members.learnersNext),
-    autoLeave: members.autoLeave,
-  };
-}
-
-export function isJoint({ voters }: Members): boolean {
-  return voters[1].size > 0;
-}
-
 export function votersOf(voters: JointVoters): MemberId[] {
   return ascending(new Set([...voters[0], ...voters[1]]));
 }
@@ -94,46 +63,4 @@ export function committedBy(voters: Voters, acked: AckedIndexOf): number {
 
 export function jointCommitted(voters: JointVoters, acked: AckedIndexOf): number {
   return Math.min(committedBy(voters[0], acked), committedBy(voters[1], acked));
-}
-
-export function voteResult(voters: Voters, votes: ReadonlyMap<MemberId, boolean>): VoteResult {
-  return jointVoteResult([voters, new Set()], votes);
-}
-
-export function jointVoteResult(
-  voters: JointVoters,
-  votes: ReadonlyMap<MemberId, boolean>,
-): VoteResult {
-  return new Electorate(configurationOf({ ...noMembers, voters })).resultOf(votes);
-}
-
-/** Shows what a change would do. Each method throws a MembershipError for an invalid change. */
-export class Changer {
-  readonly #electorate: Electorate;
-  readonly #progressOf: (member: MemberId, isLearner: boolean) => Progress;
-
-  constructor(members: Members, lastIndex: number, _window?: Window) {
-    this.#electorate = new Electorate(configurationOf(members));
-    this.#progressOf = (member, isLearner) => {
-      const { state, match, next, isActive, isPaused } =
-        members.progress.get(member) ?? newProgress(lastIndex, isLearner);
-      return new Progress({ state, match, next, isActive, isPaused, isLearner });
-    };
-  }
-
-  change(change: MembershipChange): Members {
-    return viewOf(this.#electorate.after(change), this.#progressOf);
-  }
-
-  simple(changes: readonly MemberChange[]): Members {
-    return viewOf(this.#electorate.afterSteps(changes, null), this.#progressOf);
-  }
-
-  enterJoint(autoLeave: boolean, changes: readonly MemberChange[]): Members {
-    return viewOf(this.#electorate.afterSteps(changes, { autoLeave }), this.#progressOf);
-  }
-
-  leaveJoint(): Members {
-    return this.change(endOfJoint);
-  }
 }

@@ -6,15 +6,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { hasOracle } from "../../../test/support/missing.ts";
-import {
-  Changer,
-  configurationOf,
-  jointCommitted,
-  jointVoteResult,
-  type Members,
-  MembershipError,
-  noMembers,
-} from "../src/index.ts";
+import { jointCommitted, type Members, MembershipError } from "../src/index.ts";
+import { Changer, configurationOf, jointVoteResult, noMembers } from "./member-adapters.ts";
 
 const folder = join(import.meta.dirname, "../../../../shared/oracles/etcd-raft");
 const kinds = { v: "add-voter", l: "add-learner", r: "remove", u: "update" } as const;

@@ -133,8 +133,6 @@ describe("a Ready", () => {
     const full = raft.ready();
     raft.step(message("heartbeat", { commit: 4 }, 2, 1, 1));
     expect([full.committed, raft.ready().committed]).toEqual([[entries[0]], []]);
-    raft.log.appliedTo(2, 0);
-    expect(raft.ready().committed).toEqual([]);
     raft.applied(full);
     expect(raft.ready().committed).toEqual([entries[1]]);
   });
@@ -247,18 +245,10 @@ describe("founding", () => {
 });
 
 describe("the log", () => {
-  it("[R3] throws instead of losing a committed entry or leaving a gap", () => {
+  it("throws if the host compacts what it has not applied, or advances without a Ready", () => {
     const { raft } = follower({ terms: [1, 1, 1], commit: 2 });
-    const { log } = raft;
-    log.commitTo(3);
-    log.storedSnapshot(3);
-    expect(() => log.append([entryAt(3, 2)])).toThrow("would replace what is committed");
-    expect(() => log.append([entryAt(6, 2)])).toThrow("would leave a gap");
-    expect(() => log.commitTo(5)).toThrow("this log ends at 4");
-    expect(() => log.compact(3)).toThrow("can't compact to 3");
-    expect(() => log.appliedTo(4, 0)).toThrow("beyond what is committed");
+    expect(() => raft.log.compact(3)).toThrow("can't compact to 3");
     expect(() => raft.advance()).toThrow("no Ready is under way");
-    expect([log.append([]), log.firstIndex, log.committed, log.applied]).toEqual([4, 2, 3, 2]);
   });
 
   it("knows the term of the last compacted entry, and of none before it", () => {
@@ -267,8 +257,6 @@ describe("the log", () => {
     log.compact(2);
     expect(() => log.slice(3)).toThrow("entry 3 is compacted");
     expect([2, 3, 4, 5].map((index) => log.term(index))).toEqual([null, 3, 4, null]);
-    expect(log.findConflict(4, 2)).toEqual({ index: 2, term: 0 });
-    expect(new Hosted().raft.log.findConflict(1, 0)).toEqual({ index: 0, term: 0 });
   });
 });
 

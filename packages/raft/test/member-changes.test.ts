@@ -1,24 +1,21 @@
 /** Which changes of members are accepted, and what they do (R7). */
 import { describe, expect, it } from "vitest";
 import {
-  Changer,
   type Configuration,
-  configurationOf,
   emptyConfiguration,
   type MembershipChange,
   message,
-  restoreMembers,
 } from "../src/index.ts";
 import { brief, changeOf, Hosted, newLeader, settledLeader } from "./hosted.ts";
+import { Changer, configurationOf, restoreMembers } from "./member-adapters.ts";
 
 const leave = changeOf("remove");
 const joint = { voters: [1, 2], outgoing: [1, 2, 3] };
 const explicit: MembershipChange = { ...changeOf("add-voter", 4), transition: "explicit" };
 
 function changed(from: Partial<Configuration>, change: MembershipChange): Configuration {
-  const window = { countMax: 1, bytesMax: 0 };
-  const members = restoreMembers({ ...emptyConfiguration, voters: [1, 2, 3], ...from }, 1, window);
-  return configurationOf(new Changer(members, 1, window).change(change));
+  const members = restoreMembers({ ...emptyConfiguration, voters: [1, 2, 3], ...from }, 1);
+  return configurationOf(new Changer(members, 1).change(change));
 }
 
 describe("[R7] a change", () => {
@@ -60,7 +57,7 @@ describe("[R7] a change", () => {
 
 it("[R7] a simple change of two voters is refused", () => {
   const { members } = new Hosted().raft;
-  const changer = new Changer(members, 1, { countMax: 1, bytesMax: 0 });
+  const changer = new Changer(members, 1);
   expect(() => changer.simple(changeOf("remove", 2, 3).changes)).toThrow("more than one voter");
 });
 

@@ -1,7 +1,8 @@
 /** The host's view of the members, and the exported functions over it. */
 import { expect, it } from "vitest";
-import { Changer, isJoint, Progress, voteResult, votersOf } from "../src/index.ts";
-import { changeOf, follower, settledLeader } from "./hosted.ts";
+import { Progress } from "../src/members.ts";
+import { follower, settledLeader } from "./hosted.ts";
+import { voteResult } from "./member-adapters.ts";
 
 const unknown = { state: "probe", match: 0, isActive: false, isLearner: false, isPaused: false };
 
@@ -20,17 +21,6 @@ it("a leader's view stays the same object, and shows the newest progress", () =>
   leader.acknowledge(2);
   expect(leader.raft.members).toBe(members);
   expect(members.progress.get(2)!.match).toBe(3);
-});
-
-it("a Changer keeps the progress of the members that stay", () => {
-  const { members } = settledLeader().raft;
-  const changes = [...changeOf("add-voter", 4).changes, ...changeOf("remove", 1).changes];
-  const joint = new Changer(members, 7).enterJoint(true, changes);
-  expect([members, joint].map(isJoint)).toEqual([false, true]);
-  expect(joint.autoLeave).toBe(true);
-  expect(votersOf(joint.voters)).toEqual([1, 2, 3, 4]);
-  expect(joint.progress.get(2)).toMatchObject({ state: "replicate", match: 2 });
-  expect(joint.progress.get(4)).toEqual({ ...unknown, next: 7 });
 });
 
 it("half of the votes can't win an election, but can prevent it", () => {

@@ -2,22 +2,19 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { MemberChange } from "../src/entry.ts";
+import { jointCommitted, type Members, MembershipError } from "../src/index.ts";
+import { committedBy } from "../src/members.ts";
 import {
   Changer,
-  committedBy,
   configurationOf,
   isJoint,
-  jointCommitted,
   jointVoteResult,
-  type Members,
-  MembershipError,
   noMembers,
   restoreMembers,
   voteResult,
-} from "../src/index.ts";
+} from "./member-adapters.ts";
 
 const ids = fc.uniqueArray(fc.integer({ min: 1, max: 7 }), { maxLength: 7 });
-const window = { countMax: 10, bytesMax: 0 };
 
 describe("quorums", () => {
   it("[R3] commit what a majority has, and no more", () => {
@@ -102,12 +99,10 @@ describe("configurations", () => {
   it("[R7] keep their invariants: a simple change moves one voter at most, a refusal changes nothing, snapshots restore them", () => {
     fc.assert(
       fc.property(fc.array(step, { minLength: 1, maxLength: 30 }), (steps) => {
-        let members: Members = new Changer(noMembers, 1, window).simple([
-          { kind: "add-voter", member: 1 },
-        ]);
+        let members: Members = new Changer(noMembers, 1).simple([{ kind: "add-voter", member: 1 }]);
         for (const { way, changes, autoLeave } of steps) {
           const before = JSON.stringify([configurationOf(members), [...members.progress.keys()]]);
-          const changer = new Changer(members, 5, window);
+          const changer = new Changer(members, 5);
           try {
             const next =
               way === "simple"
@@ -133,7 +128,7 @@ describe("configurations", () => {
           }
           check(members);
           const configuration = configurationOf(members);
-          const restored = restoreMembers(configuration, 9, window);
+          const restored = restoreMembers(configuration, 9);
           check(restored);
           expect(configurationOf(restored)).toEqual(configuration);
         }

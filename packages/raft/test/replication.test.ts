@@ -288,7 +288,6 @@ describe("[R8] a snapshot", () => {
       expect(member.raft.log).toMatchObject({
         firstIndex: 4,
         lastIndex: 3,
-        lastTerm: 2,
         committed: 3,
         applied: 3,
       });

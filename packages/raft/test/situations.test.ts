@@ -1,13 +1,8 @@
 /** The outcomes of situations with several members, whatever messages lead there. */
 import { describe, expect, it } from "vitest";
-import {
-  configurationOf,
-  emptyConfiguration,
-  emptyStart,
-  type Message,
-  Raft,
-} from "../src/index.ts";
+import { emptyConfiguration, emptyStart, type Message, Raft } from "../src/index.ts";
 import { changeOf, Hosted, type HostedSetup, upTo } from "./hosted.ts";
+import { configurationOf } from "./member-adapters.ts";
 import { options } from "./options.ts";
 
 /** Members with instant disks, on a network that keeps the order of messages. */
@@ -101,10 +96,11 @@ class Network {
   /** All members follow that leader and have applied its whole log, and the leader knows it. */
   expectInStep(lead = 1): void {
     const { log, members } = this.at(lead);
-    const { lastIndex, lastTerm } = log;
+    const { lastIndex } = log;
     for (const raft of this.members) {
       expect(raft.lead).toBe(lead);
-      expect(raft.log).toMatchObject({ lastIndex, lastTerm, applied: lastIndex });
+      expect(raft.log).toMatchObject({ lastIndex, applied: lastIndex });
+      expect(raft.log.term(lastIndex)).toBe(log.term(lastIndex));
       expect(configurationOf(raft.members)).toEqual(configurationOf(members));
       expect(members.progress.get(raft.id)).toMatchObject({ state: "replicate", match: lastIndex });
     }

@@ -1,7 +1,8 @@
 /** What released members rely on ("The peers' wire" in SPEC.md), unless a rule's test shows it. */
 import { expect, it } from "vitest";
-import { configurationOf, emptyConfiguration, MembershipError } from "../src/index.ts";
+import { emptyConfiguration, MembershipError } from "../src/index.ts";
 import { changeOf, entryAt, follower, Hosted, newLeader, settledLeader } from "./hosted.ts";
+import { configurationOf } from "./member-adapters.ts";
 
 const unused = {
   index: 0,
