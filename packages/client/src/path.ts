@@ -44,7 +44,7 @@ export function encodeName(text: string): string {
         if (code < 0x80) return `%${hex.padStart(2, "0")}`;
         return code >= 0xd800 && code <= 0xdfff ? `%u${hex}` : encodeURIComponent(character);
       })
-      // Released clients would take such a name for a waiter of the lock above it.
+      // Such a name would look like a waiter of the lock above it.
       .replace(/((?:^|-)(?:lock|candidate|latch|lease))-(?=\d+$)/, "$1%2D")
       .replace(/^(read|write)-/, "$1%2D")
   );

@@ -1,5 +1,5 @@
 /**
- * The reader: the client's stores for public values, without a session (SPEC.md, N12 to N19). This
+ * The reader: the client's stores for public values, without a session (SPEC.md, N12 to N18). This
  * file has its API, and `reader/sources` decides where the values come from.
  */
 import type { Copse } from "./client.ts";

@@ -12,7 +12,7 @@ import {
   type Scheme,
   type ShownEnsemble,
   type Stat,
-  type Updated,
+  type UpdateResult,
   type Znode,
 } from "../src/index.ts";
 
@@ -36,7 +36,7 @@ describe("the types of", () => {
   it("stores and updates: undefined only if the value may be missing", () => {
     expectTypeOf<ReturnType<typeof bareStore>>().toEqualTypeOf<NodeStore<Web | undefined>>();
     expectTypeOf<ReturnType<typeof storeWithInitial>>().toEqualTypeOf<NodeStore<Web>>();
-    expectTypeOf<Awaited<ReturnType<typeof raise>>>().toEqualTypeOf<Updated<Web>>();
+    expectTypeOf<Awaited<ReturnType<typeof raise>>>().toEqualTypeOf<UpdateResult<Web>>();
   });
 
   it("batches: one result for each op, in the same order", () => {
@@ -112,7 +112,7 @@ async function choices(
   await copse.set(Shop, { ...value, tags: ["a", "c"] });
   // @ts-expect-error no number
   await copse.set(Shop, { ...value, limit: "1" });
-  // Correct programs of released builds, in which the compiler widens the literal.
+  // Correct programs, in which the compiler widens the literal.
   const widened = { ...value, theme: "dark", tags: ["a"] };
   await copse.set(Shop, widened);
   await copse.set(Shop, { ...value, theme: String(value.theme), tags: ["a"] });

@@ -43,9 +43,9 @@ export class PublishedStatus {
     void this.#lease.say(encodePeerMessages(messages)).catch(() => {}); // It counts as missing.
   }
 
-  publishIfDue(isAlwaysWanted: boolean): void {
-    const isWanted = isAlwaysWanted || this.#essence !== this.#published.essence;
-    if (isWanted && performance.now() - this.#published.at >= statusMs) this.publish();
+  publishIfDue(): void {
+    const hasChanged = this.#essence !== this.#published.essence;
+    if (hasChanged && performance.now() - this.#published.at >= statusMs) this.publish();
   }
 
   /** The lease may be a new one, without the earlier messages. */

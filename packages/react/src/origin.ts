@@ -12,9 +12,8 @@ interface KnownOrigin<T> {
   readonly isAwaited: boolean;
   readonly value: T;
   readonly stat: Stat | null;
-  /** Clients before 0.10 lack these two. */
-  catchUp?(): void;
-  readonly stable?: Store<T>;
+  catchUp(): void;
+  readonly stable: Store<T>;
 }
 
 type RenderedState<T> = Pick<Store<T>, "status" | "error" | "stat"> & { readonly value: T };

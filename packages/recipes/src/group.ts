@@ -3,6 +3,7 @@
  * expires.
  */
 import type { Copse, Store } from "@copse/client";
+import { nameOf } from "@copse/client/path";
 import {
   type KeepOptions,
   type PersistentEphemeral,
@@ -11,7 +12,6 @@ import {
 import { checkCall, childPath } from "./waiting/arguments.ts";
 import { newId } from "./waiting/ids.ts";
 import { liveChildren } from "./waiting/live-children.ts";
-import { nameOf } from "./waiting/paths.ts";
 
 /** A member of a group. */
 export interface GroupMember {

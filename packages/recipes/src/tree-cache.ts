@@ -10,10 +10,10 @@ import {
   type Stat,
   type Store,
 } from "@copse/client";
+import { nameOf, parentOf } from "@copse/client/path";
 import { type Draft, enableMapSet, freeze, produce } from "immer";
 import { checkCall } from "./waiting/arguments.ts";
 import { isBudgetFull, keepObserving } from "./waiting/observing.ts";
-import { nameOf, parentOf } from "./waiting/paths.ts";
 
 /** A znode with its descendants, in a `treeCache`. */
 export interface CachedZnode {

@@ -2,17 +2,11 @@
 import type { Copse, Guard, StoreOptions } from "@copse/client";
 import { describe, expectTypeOf, it } from "vitest";
 import { counter } from "../src/counter.ts";
-import { type Run, type Schedule, schedule } from "../src/cron.ts";
+import { schedule } from "../src/cron.ts";
 import { election, type Term } from "../src/election.ts";
 import { type Lock, lock, type tryLock, withLock } from "../src/lock.ts";
-import { type ServiceRegistration, type Services, services } from "../src/service.ts";
-import {
-  type ExtendableJob,
-  type QueueWorker,
-  type Workable,
-  type WorkQueue,
-  workQueue,
-} from "../src/work-queue.ts";
+import { type ServiceRegistration, services } from "../src/service.ts";
+import { type ExtendableJob, type QueueWorker, workQueue } from "../src/work-queue.ts";
 
 describe("the types of", () => {
   it("a lock: a token, a guard and a signal; null if `try` fails", () => {
@@ -29,23 +23,7 @@ describe("the types of", () => {
     expectTypeOf(work).returns.resolves.toEqualTypeOf<"done">();
   });
 
-  it("wrappers and stubs: they need no `extend`, which calls with `holdMs` have", () => {
-    type Recipes = [typeof lock, typeof withLock, typeof schedule];
-    const stubs = (held: Lock, run: Run, scheduled: Schedule): Recipes => [
-      async () => held,
-      (_copse, _path, _options, work) => work(held),
-      (_copse, _path, _times, job) => {
-        job(run);
-        return scheduled;
-      },
-    ];
-    const wrappers: Recipes = [
-      (copse, path, options) => lock(copse, `/app${path}`, options),
-      (...given) => withLock(...given),
-      (copse, path, times, job, options) =>
-        schedule(copse, path, times, (run) => job(run), options),
-    ];
-    expectTypeOf(stubs).returns.toEqualTypeOf(wrappers);
+  it("calls with `holdMs` have `extend`", () => {
     const timed = async (copse: Copse, { hydrated }: StoreOptions<string>) => {
       (await lock(copse, "/a", { holdMs: 1 })).extend();
       await withLock<void>(copse, "/a", { holdMs: 1 }, async (held) => held.extend());
@@ -60,20 +38,17 @@ describe("the types of", () => {
     expectTypeOf(work).returns.resolves.toBeNumber();
   });
 
-  it("a work queue: types that are derived from it have `extend`, and a stub needs none", () => {
-    const wrapper: typeof workQueue = (copse, path, options) =>
-      workQueue(copse, `/a${path}`, options);
+  it("a work queue: types that are derived from it have `extend`", () => {
     const program = (copse: Copse) => {
-      const queue = wrapper(copse, "/q");
+      const queue = workQueue(copse, "/q");
       const run: Parameters<typeof queue.work>[0] = (job) => job.extend();
       expectTypeOf(queue.take).returns.resolves.toEqualTypeOf<ExtendableJob>();
       return queue.work(run);
     };
     expectTypeOf(program).returns.toEqualTypeOf<QueueWorker>();
-    expectTypeOf<WorkQueue & Workable>().toExtend<ReturnType<typeof workQueue>>();
   });
 
-  it("a registry: types that are derived from it have `call`, and a stub needs none", () => {
+  it("a registry: types that are derived from it have `call`", () => {
     const wrapper: typeof services = (copse, options) => services(copse, options);
     const program = (copse: Copse) => {
       const registry = wrapper(copse);
@@ -82,7 +57,6 @@ describe("the types of", () => {
       return found.call(({ url }) => url);
     };
     expectTypeOf(program).returns.resolves.toBeString();
-    expectTypeOf<Services>().toExtend<ReturnType<typeof services>>();
   });
 
   it("an election: one term after the other", () => {

@@ -23,17 +23,19 @@ function run<Result>(steps: Steps<Result>): { result: () => Result; inputs: numb
 it("counts each of 10 000 participants once, although two members report them", () => {
   const lines = (marks: number): ParticipantLine[] =>
     Array.from({ length: 10_000 }, (_, at) => [`p${at}`, at, marks, ""]);
-  const lists = [mark.lost, mark.present].map((marks) => ({ participants: lines(marks) }));
+  const lists = [mark.lost, mark.present].map((marks) => ({
+    participants: lines(marks),
+    details: [],
+  }));
   const { result, inputs } = run<TrialCounts>(
     (function* () {
-      return yield* countTrial(yield* sightingsOf(lists, 100, 0), 100, 2);
+      return yield* countTrial(yield* sightingsOf(lists), 100);
     })(),
   );
   expect(result().trial).toMatchObject({
     canary: { total: 100, lost: 0 },
-    present: 10_000,
-    lowest: [0, 1],
   });
+  expect(result().shown.control).toMatchObject({ total: 9_900, lost: 0 });
   expect(inputs).toBeGreaterThan(20);
 });
 

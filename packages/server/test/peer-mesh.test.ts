@@ -62,7 +62,6 @@ function meshOf(member: string, refusal: PeerRefusal | null = null, isReplaced =
   const place = { member, url: "", peer: "", directory: member, cluster: "c" };
   mesh.start({
     facts: { ...place, isFounded: true, version: 1, founders: ["1", "2"], time: 0 },
-    isOlder: () => false,
     refusal: () => refusal,
     isReplaced,
     submit: () => {},

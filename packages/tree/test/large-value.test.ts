@@ -10,14 +10,7 @@ import {
 } from "@copse/protocol";
 import { describe, expect, it } from "vitest";
 import { apply } from "../src/apply.ts";
-import { isLarge, largePrintOf } from "../src/large-value.ts";
-import {
-  encodeEntry,
-  encodeLargeEntry,
-  encodeLargeTxn,
-  encodeTxn,
-  type LargeTxn,
-} from "../src/released-encoders.ts";
+import { isLarge, type LargeWrite, largePrintOf } from "../src/large-value.ts";
 import { SnapshotLoader, SnapshotWriter, snapshotFormatOf } from "../src/snapshot.ts";
 import { Tree } from "../src/tree.ts";
 import { decodeTxns, printOf, type WriteTxn, writeAndPrint } from "../src/txn.ts";
@@ -36,7 +29,7 @@ function largeTxn(
   tree: Tree,
   message: Record<string, unknown>,
   guards: WriteTxn["guards"] = [],
-): LargeTxn {
+): WriteTxn & { readonly write: LargeWrite } {
   const txn = writeTxn(tree, "s", decoded(message) as WriteTxn["write"]);
   if (!isLarge(txn.write)) throw new Error("the value is not large");
   return {
@@ -96,8 +89,6 @@ describe("large values", () => {
         expect(decodeTxns(entryOf(txns))).toEqual(txns);
         expect(JSON.parse(entryOf(txns)).format).toBe(8);
       }
-      expect(encodeEntry([encodeTxn(txn)], 8)).toBe(entryOf([txn]));
-      expect(encodeLargeEntry(encodeLargeTxn(txn), 8).join("")).toBe(entryOf([txn]));
       expect(formatOf(txn)).toBe(8);
     }
   });

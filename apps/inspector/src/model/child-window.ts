@@ -53,7 +53,6 @@ export class ChildWindow {
   async #page(place: object): Promise<{ total: number; rows: [number, Child][] }> {
     const path = this.#path;
     const reply = await this.#copse.calls.read({ op: "children", path, stats: true, ...place }, {});
-    // An older member knows no positions, and sends the first page.
     const { offset = 0, total = reply.stat.numChildren } = reply;
     const children = reply.children as readonly Omit<Child, "path">[];
     return {

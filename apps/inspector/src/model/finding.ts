@@ -42,8 +42,7 @@ export async function childPage(
     } as const;
     const reply = await copse.calls.read(request, {});
     const listed = reply.children as ChildPage["children"];
-    // An older member ignores the filter.
-    children.push(...listed.filter(({ name }) => includesText(name, contains)));
+    children.push(...listed);
     next = reply.more ? (reply.after ?? listed.at(-1)?.name) : undefined;
     if (next === undefined || children.length === limit)
       return { children, total: reply.stat.numChildren, next };

@@ -50,7 +50,7 @@ export class Permissions {
         );
       this.#changed();
     } catch {
-      // An older server does not support this check.
+      // Without an answer, every action stays enabled, and the hub refuses what it must.
     }
   }
 }

@@ -1,7 +1,6 @@
 /** The search in all names and values. Each request checks a limited number of znodes. */
 
 import { searchValues, type ValueMatch } from "@copse/analysis/diagnosis";
-import { isCopseError } from "@copse/client";
 import { css, html, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { findNames, includesText } from "../model/finding.ts";
 import { findLandmarks } from "../model/landmarks.ts";
@@ -193,10 +192,7 @@ export class SearchView extends PageElement {
       }
       values.state = { kind: values.matches.length < shownMax ? "done" : "stopped" };
     } catch (error) {
-      const why = isCopseError(error, "UNIMPLEMENTED")
-        ? "Values were not searched, because the hub runs 0.7 or older."
-        : sentence(error);
-      if (!signal.aborted) values.state = { kind: "failed", why };
+      if (!signal.aborted) values.state = { kind: "failed", why: sentence(error) };
     }
   }
 

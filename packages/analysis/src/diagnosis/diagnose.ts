@@ -52,7 +52,7 @@ export function diagnose(facts: HubFacts): readonly Problem[] {
 }
 
 function rejectedValue({ path, mzxid, count, reason = "", share }: RejectedValue): Problem {
-  // Members of 0.8 don't count a share, so their rejections could be the most.
+  // The share is counted by a second question, which a member may have missed.
   const isCounted = share !== undefined && share.rejecting >= count;
   const part = isCounted
     ? `${share.rejecting.toLocaleString("en")} of ${countOf(share.subscribers, "subscriber")}`

@@ -45,7 +45,7 @@ export function refusalProblems({ members, edges = [] }: MembersAndEdges): Probl
     reports.flatMap((one) => one.refused ?? []),
     ({ code, reason }) => [code ?? reason],
   );
-  const problems = [
+  return [
     ...floods.map(({ sum }) => floodProblem(sum)),
     ...refused
       .filter(({ sum }) => sum.refusals >= refusalsMin || sum.silent)
@@ -53,14 +53,6 @@ export function refusalProblems({ members, edges = [] }: MembersAndEdges): Probl
         refusalProblem({ ...sum, clients: parts.flatMap(({ clients }) => clients) }),
       ),
   ];
-  if (reports.some((one) => one.floods !== undefined && one.refused === undefined))
-    problems.push({
-      kind: "unchecked",
-      severity: "note",
-      text: "Not checked: refused clients and alerts on members and edges that run 0.7",
-      remedy: "Upgrade them.",
-    });
-  return problems;
 }
 
 /** The largest sum comes first. */

@@ -32,7 +32,7 @@ export async function* reservationPages(
   } while (after !== undefined);
 }
 
-/** Leaves out other znodes, which a hub up to 0.9 finds too. */
+/** Leaves out the paths that have no reservation. */
 export async function reservationsAt(
   copse: Copse,
   paths: readonly string[],

@@ -18,9 +18,10 @@ export async function* searchValues(
   let after: string | undefined;
   do {
     const page = await copse.calls.read({ op: "search", values: true, path, contains, after }, {});
+    const { lines = [] } = page;
     after = page.after;
     yield {
-      matches: page.lines!.map((line, at) => ({ path: page.paths[at]!, ...line })),
+      matches: lines.map((line, at) => ({ path: page.paths[at]!, ...line })),
       looked: page.looked,
     };
   } while (after !== undefined);

@@ -19,8 +19,7 @@ export class LinkSubscription implements ZnodeSource {
   constructor(znode: FollowedZnode, link: ReaderLink, onRefused: () => void) {
     this.#link = link;
     const stat = znode.held?.stat;
-    // A GET from a hub of 0.7 has no czxid, and has lost a byte order mark that deltas would count.
-    const known = stat?.czxid ? { known: stat.mzxid, knownTime: stat.mtime } : {};
+    const known = stat ? { known: stat.mzxid, knownTime: stat.mtime } : {};
     link.send({ op: "sync" }, ({ error }) => error && link.fail());
     link.send({ op: "subscribe", path: znode.path, scope: "node", ...known }, (reply) => {
       this.#sub = reply.sub;

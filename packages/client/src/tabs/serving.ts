@@ -8,15 +8,15 @@ import type { Transport } from "../transport/transport.ts";
 import { Relay, type Seat } from "./relay.ts";
 
 export type TabMessage =
-  /** The tab reads frames for several tabs. */
-  | { readonly from: string; readonly url: string; readonly shares?: true }
+  /** Without `shares`, a serving tab of 0.16 would send each frame twice. */
+  | { readonly from: string; readonly url: string; readonly shares: true }
   | { readonly from: string; readonly text: string }
   | { readonly from: string };
 
 export type HolderMessage =
   | { readonly serves: true }
   | { readonly to: string; readonly opened: true }
-  | { readonly to: string | readonly string[]; readonly text: string }
+  | { readonly to: readonly string[]; readonly text: string }
   | { readonly to: string; readonly code: number; readonly reason: string };
 
 export function lockOf(name: string, tab: string): string {
@@ -40,15 +40,10 @@ function serve(name: string, transport: Transport): void {
   const channel = new BroadcastChannel(name);
   const post = (outgoing: HolderMessage): void => channel.postMessage(outgoing);
   const seats = new Map<string, Seat>();
-  const older = new Set<string>();
-  const relay = new Relay(transport, (ids, text) => {
-    post({ to: ids, text });
-    for (const id of ids) if (older.has(id)) post({ to: id, text });
-  });
+  const relay = new Relay(transport, (ids, text) => post({ to: ids, text }));
   const leave = (tab: string): void => {
     const seat = seats.get(tab);
     seats.delete(tab);
-    older.delete(tab);
     if (seat !== undefined) relay.leave(seat);
   };
   channel.onmessage = ({ data }: MessageEvent<TabMessage | HolderMessage>) => {
@@ -62,7 +57,6 @@ function serve(name: string, transport: Transport): void {
       };
       const seat = { id: tab, close };
       seats.set(tab, seat);
-      if (data.shares === undefined) older.add(tab);
       void navigator.locks.request(lockOf(name, tab), () => leave(tab));
       post({ to: tab, opened: true });
       relay.join(seat, data.url);

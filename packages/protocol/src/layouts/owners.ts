@@ -17,7 +17,7 @@ export interface FailingKeys {
 export interface WorkerDescription {
   readonly partitions: number | undefined;
   readonly data: string | undefined;
-  /** Undefined for a worker of an older release, which confirms nobody. */
+  /** Undefined if the data names no known phase. Such a worker gets no keys. */
   readonly phase: WorkerPhase | undefined;
   /** The token of the newest member that it has confirmed. */
   readonly seen: number;

@@ -149,7 +149,7 @@ export interface Results extends WriteResults {
     readonly paths: readonly string[];
     readonly looked: number;
     readonly after?: string;
-    /** With `values`: the first match in each of `paths`. Members up to 0.7 lack it. */
+    /** With `values`: the first match in each of `paths`. */
     readonly lines?: readonly {
       /** The number of the line, from 1. */
       readonly line: number;

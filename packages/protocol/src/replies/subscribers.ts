@@ -161,22 +161,14 @@ export interface ShownEvidence {
 export interface ShownTrial {
   /** The participants that have the new value. */
   readonly canary: GroupCounts;
-  /** Participants that are here now, in both groups. */
-  readonly present: number;
-  /** Those of the canary group that have shown it long enough, and never had trouble with it. */
-  readonly content: number;
-  /** The lowest buckets of those present, in rising order. */
-  readonly lowest: readonly number[];
-  /** The highest bucket of those present; null if there is none. */
-  readonly highest: number | null;
   /** The canary group's reasons for rejections. */
   readonly reasons: readonly ShownReason[];
   /** The members and edges that answered, each with a mark of its present run. */
   readonly answered: readonly string[];
-  /** For each kind that has had participants. Hubs of older builds lack this and `outside`. */
-  readonly evidence?: readonly ShownEvidence[];
+  /** For each kind that has had participants. */
+  readonly evidence: readonly ShownEvidence[];
   /** Subscribers that were asked and do not take part. */
-  readonly outside?: number;
+  readonly outside: number;
 }
 
 /** A value that subscribers of the answering members and edges reject. */

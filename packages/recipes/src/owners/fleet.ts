@@ -1,7 +1,7 @@
 /** One worker's view of the workers, the keys, their locks and their crashes. */
 import { type Change, type Copse, CopseError, type LiveZnode, type Observer } from "@copse/client";
+import { nameOf, parentOf } from "@copse/client/path";
 import { keepObserving } from "../waiting/observing.ts";
-import { nameOf, parentOf } from "../waiting/paths.ts";
 import { type ListedWorker, workerIn } from "./workers.ts";
 
 type FleetFolder = "workers" | "keys" | "owners" | "crashes";

@@ -259,13 +259,13 @@ export class Driver {
     const { holdMs, min } = this.#options;
     const wish = { ask, shownMs: wholeHoldMs(holdMs), lowest: Math.max(2, min || defaultMinMax) };
     const counts = await this.#canaries.count(wish, this.#signal);
-    if (ask) this.#outside = counts.map(({ trial }) => trial.outside ?? 0);
+    if (ask) this.#outside = counts.map(({ trial }) => trial.outside);
     return counts;
   }
 }
 
 function audienceOf({ counts: { path, total, trial } }: ZnodeTrial): RolloutAudience {
-  return { path, total, outside: trial.outside ?? 0 };
+  return { path, total, outside: trial.outside };
 }
 
 /** The sizes are those of the verdict: a visitor who opens many pages is one participant. */

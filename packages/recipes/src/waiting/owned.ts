@@ -9,7 +9,7 @@ import {
   type Data,
   isCopseError,
 } from "@copse/client";
-import { parentOf } from "./paths.ts";
+import { parentOf } from "@copse/client/path";
 
 /** The option of every recipe that creates znodes. */
 export interface OwnedOptions {

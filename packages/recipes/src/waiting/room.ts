@@ -6,8 +6,8 @@
  * folder is persistent.
  */
 import { isCopseError } from "@copse/client";
+import { parentOf } from "@copse/client/path";
 import { createOwned } from "./owned.ts";
-import { parentOf } from "./paths.ts";
 
 export const createInRoom: typeof createOwned = async (copse, path, data, options) => {
   if ((options.acl ?? copse.acl) !== undefined) return createOwned(copse, path, data, options);

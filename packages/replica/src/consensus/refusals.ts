@@ -9,7 +9,7 @@ export class Refusals {
   #count = 0;
   /** The end of the log at the newest refusal that is not counted yet. */
   #refusedAt: number | null = null;
-  /** Each peer's own count; undefined for an older build. */
+  /** Each peer's own count; undefined if it reports none. */
   readonly #ofPeers: Map<number, number | undefined> = new Map();
 
   /** Undefined if this leader reports no refusals. */

@@ -52,8 +52,8 @@ export class Feed {
     this.#options = options;
   }
 
-  followed(index: number, zxid: number, sentAt?: number): void {
-    if (sentAt !== undefined) this.#clockOffsetMs = sentAt - this.#options.clock.now();
+  followed(index: number, zxid: number, sentAt: number): void {
+    this.#clockOffsetMs = sentAt - this.#options.clock.now();
     this.zxid = zxid;
     if (this.#match === null) this.#sent = index;
     else if (index <= this.#match) return;

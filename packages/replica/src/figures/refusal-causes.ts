@@ -32,7 +32,7 @@ export const expectedCodes: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   "UNAVAILABLE",
   "OUTCOME_UNKNOWN",
   "RECONFIG_IN_PROGRESS",
-  // A newer client then uses an older op.
+  // The client asks for an op of a newer release.
   "UNIMPLEMENTED",
 ]);
 

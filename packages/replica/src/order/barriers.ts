@@ -25,10 +25,7 @@ interface Ticket {
   attempt: number;
 }
 
-/**
- * Marks in a context, which older builds return unread. They treat a ping as a read, which is
- * slower but safe.
- */
+/** Marks in a context. */
 const pingMark = "ping ";
 const aliveMark = " alive";
 /** The wait for an answer doubles with each attempt, up to this multiple. */

@@ -12,7 +12,7 @@ export interface Order {
   propose(payload: Payload): void;
   /**
    * A count that changes after the engine has refused proposals, once it accepts them again. Absent
-   * while it may drop them silently, as a leader or feeder of an older build does.
+   * while it may drop them silently.
    */
   readonly refusals?: number | undefined;
   /**

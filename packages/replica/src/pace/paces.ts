@@ -2,7 +2,7 @@
  * The paces of all members: this member's own, and those in the last status of its peers.
  *
  * Invariant: a member without a recent pace is never healthy, so nothing moves to a member that is
- * silent or runs an older build.
+ * silent.
  */
 import type { MemberPace, ShownPace } from "@copse/protocol";
 import type { Tree } from "@copse/tree";

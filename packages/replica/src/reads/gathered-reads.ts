@@ -154,12 +154,11 @@ export class GatheredReads {
     const { tree, visibility, member } = this.#state;
     switch (read.op) {
       case "subscribers": {
-        const { path, asks, trial } = read;
+        const { path, asks } = read;
         const { mzxid, version } = tree.find(path)!;
         const asked = { version, share: canaryOf(tree, path)?.share ?? null };
-        const shownMs = trial?.shownMs ?? 0;
         return {
-          question: { about: "subscribers", path, zxid: tree.zxid, mzxid, asks, shownMs },
+          question: { about: "subscribers", path, zxid: tree.zxid, mzxid, asks },
           resultOf: (survey: SurveyResult<SubscribersAnswer>) =>
             countSubscribers(read, asked, survey, visibility.isAdmin(connection.caller)),
         };

@@ -9,12 +9,10 @@
 import type { ParticipantReport } from "@copse/protocol/internal";
 import type { Connection } from "../connections/connection.ts";
 
-/** Bits. Older builds know those up to `lost`. */
+/** Bits. */
 export const mark = {
   present: 1,
   showing: 2,
-  /** It has answered that it has shown the canary long enough. */
-  patient: 4,
   /** The value of its group. */
   rejected: 8,
   /** In this hold. */
@@ -137,7 +135,7 @@ export class ParticipantRecord {
   }
 
   /** A participant that has not answered since `askedAt` is silent until its next report. */
-  line(now: number, hold: number, askedAt: number | null, patientMs: number): ParticipantLine {
+  line(now: number, hold: number, askedAt: number | null): ParticipantLine {
     const { participant, bucket, shownMs, rejected, failed } = this.report;
     if (this.#presence === "here" && askedAt !== null && this.#heardAt < askedAt)
       this.#presence = "silent";
@@ -146,7 +144,6 @@ export class ParticipantRecord {
     const marks =
       this.#presenceMark(now) |
       (isShowing ? mark.showing : 0) |
-      (isShowing && askedAt !== null && shownMs >= patientMs ? mark.patient : 0) |
       (rejected === null ? 0 : mark.rejected) |
       (failed === null ? 0 : hasFailed ? mark.failed : mark.failedBefore) |
       (this.#isPage ? mark.page : 0) |

@@ -22,11 +22,11 @@ import { clientName, reporterOf } from "./reasons.ts";
 
 export { mark, type ParticipantLine } from "./participant-record.ts";
 
-/** What one member knows of a rollout. Members of older builds send only `participants`. */
+/** What one member knows of a rollout. */
 export interface ParticipantList {
   readonly participants: readonly ParticipantLine[];
   /** One for each line. */
-  readonly details?: readonly ParticipantDetails[];
+  readonly details: readonly ParticipantDetails[];
   /** Since the hold began. */
   readonly heldMs?: number;
 }
@@ -116,17 +116,14 @@ export class Participants {
     this.#byConnection.delete(connection);
   }
 
-  /**
-   * @param askedAt when all were asked to report; null if they were not
-   * @param shownMs for the mark `patient`
-   */
-  list(path: string, askedAt: number | null, shownMs: number): ParticipantList {
+  /** @param askedAt when all were asked to report; null if they were not */
+  list(path: string, askedAt: number | null): ParticipantList {
     const trial = this.#trialAt(path);
-    if (trial === null) return { participants: [] };
+    if (trial === null) return { participants: [], details: [] };
     const now = this.#state.clock.now();
     const records = [...trial.participants.values()];
     return {
-      participants: records.map((record) => record.line(now, trial.hold, askedAt, shownMs)),
+      participants: records.map((record) => record.line(now, trial.hold, askedAt)),
       details: records.map((record) => record.details(now)),
       heldMs: Math.round(now - trial.holdAt),
     };

@@ -35,7 +35,6 @@ export interface SubscribersQuestion {
   readonly zxid: number;
   readonly mzxid: number;
   readonly asks: boolean;
-  readonly shownMs: number;
 }
 
 export interface SubscribersAnswer extends ParticipantList {
@@ -210,10 +209,10 @@ export class Reports {
     round: RoundResult | null,
     askedAt: number | null,
   ): void {
-    const { path, shownMs } = question;
+    const { path } = question;
     give({
       round,
-      ...this.#participants.list(path, askedAt, shownMs),
+      ...this.#participants.list(path, askedAt),
       story: this.authors.of(path),
     });
   }

@@ -14,7 +14,7 @@ import { type CountedReason, clientName, Reasons } from "./reasons.ts";
 export interface RoundResult {
   readonly counts: Omit<SubscriberCounts, "total">;
   readonly reasons: readonly CountedReason[];
-  /** The anonymous visitors among them, if the hub is exposed. Older builds send none. */
+  /** The anonymous visitors among them, if the hub is exposed. */
   readonly visitors?: readonly (readonly [address: string, current: number, reporting: number])[];
   /** Subscribers without a participant. */
   readonly outside?: number;

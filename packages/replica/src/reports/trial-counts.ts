@@ -1,6 +1,6 @@
 /**
  * Counts the participants of a rollout in its two groups, for the present hold. `copse subscribers`
- * shows these counts, and the drivers of released builds decide by them.
+ * shows these counts, and the driver of a rollout reads the canary group's.
  *
  * Invariant: a reporter counts once in each group, with the trouble of all its participants.
  */
@@ -13,28 +13,19 @@ import { linesPerStep, type Sighting } from "./sightings.ts";
 
 export interface TrialCounts {
   readonly shown: ShownCanary;
-  readonly trial: Pick<ShownTrial, "canary" | "present" | "content" | "lowest" | "highest">;
+  readonly trial: Pick<ShownTrial, "canary">;
   /** The reasons of the canary group, in the whole rollout. */
   readonly reasons: Reasons;
 }
 
-const troubles = mark.rejected | mark.failed | mark.failedBefore | mark.lost;
-
-export function* countTrial(
-  sightings: readonly Sighting[],
-  share: number,
-  lowestWanted: number,
-): Steps<TrialCounts> {
+export function* countTrial(sightings: readonly Sighting[], share: number): Steps<TrialCounts> {
   /** The marks of each reporter. */
   const canary = new Map<string, number>();
   const control = new Map<string, number>();
-  /** The lowest bucket of each reporter that is present. */
-  const lowest = new Map<string, number>();
   const reasons = new Reasons();
   const hasReason = new Set<string>();
   /** One message for all errors with the same cause. */
   const examples = new Map<string, string>();
-  let highest: number | null = null;
   for (const [
     at,
     { id, bucket, marks, reporter: address, reason, client },
@@ -50,9 +41,6 @@ export function* countTrial(
     if (marks & mark.earlier) continue;
     const group = bucket < share ? canary : control;
     group.set(reporter, (group.get(reporter) ?? 0) | marks);
-    if ((marks & mark.present) === 0) continue;
-    lowest.set(reporter, Math.min(bucket, lowest.get(reporter) ?? bucket));
-    highest = Math.max(highest ?? bucket, bucket);
   }
   yield;
   const { total, ...trouble } = countsOf(canary);
@@ -63,13 +51,7 @@ export function* countTrial(
       ...trouble,
       control: countsOf(control),
     },
-    trial: {
-      canary: { total, ...trouble },
-      present: lowest.size,
-      content: count(canary, mark.patient, troubles),
-      lowest: [...Uint32Array.from(lowest.values()).sort().subarray(0, lowestWanted)],
-      highest,
-    },
+    trial: { canary: { total, ...trouble } },
     reasons,
   };
 }
@@ -83,9 +65,8 @@ function countsOf(group: ReadonlyMap<string, number>): GroupCounts {
   };
 }
 
-function count(group: ReadonlyMap<string, number>, wanted: number, unwanted = 0): number {
+function count(group: ReadonlyMap<string, number>, wanted: number): number {
   let found = 0;
-  for (const marks of group.values())
-    if ((marks & wanted) !== 0 && (marks & unwanted) === 0) found++;
+  for (const marks of group.values()) if ((marks & wanted) !== 0) found++;
   return found;
 }
