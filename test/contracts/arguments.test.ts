@@ -1,6 +1,6 @@
 /** Recipes explain the mistakes of a program without types. */
 
-import { type ClientPorts, type Copse, open } from "@copse/client";
+import { type ClientPorts, Copse, open } from "@copse/client";
 import { asOf, forget } from "@copse/client/history";
 import { barrier } from "@copse/recipes/barrier";
 import { counter } from "@copse/recipes/counter";
@@ -55,6 +55,17 @@ it("an unknown option gets one warning, with the right name", async () => {
     'copse: lock ignores the unknown option "timeoutMs". Did you mean waitMs?',
     expect.stringContaining("Did you mean delayMs?"),
     expect.stringContaining('"priority". It has delayMs, key'),
+  ]);
+});
+
+it("a client that gets `timeoutMs` warns, and names the option of the session", async () => {
+  const { clock } = await new TestEnsemble().connect();
+  const warned = vi.spyOn(console, "warn").mockImplementation(() => {});
+  onTestFinished(() => warned.mockRestore());
+  const copse = new Copse("ws://member-1", { ports: clock, timeoutMs: 5_000 } as object);
+  await copse.close();
+  expect(warned.mock.calls.flat()).toEqual([
+    'copse: connect ignores the unknown option "timeoutMs". Did you mean sessionTimeoutMs?',
   ]);
 });
 

@@ -469,7 +469,7 @@ describe("a watch that is set before the client is connected", () => {
 function busyAtFirst(copse: Copse): Copse {
   const create = copse.create.bind(copse);
   const known = new Set<string>();
-  const busyCreate: typeof create = async (path, ...given) => {
+  const busyCreate = async (...[path, ...given]: Parameters<typeof create>) => {
     if (known.has(path)) return create(path, ...given);
     known.add(path);
     throw new CopseError("THROTTLED", "too many requests");

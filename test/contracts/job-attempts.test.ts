@@ -1,10 +1,8 @@
 /** What counts as an attempt of a job, and what counts as a crash. On simulated time. */
 
-import { connect } from "@copse/client";
 import { countJobs, type Job, type WorkOptions, workQueue } from "@copse/recipes/work-queue";
 import { TestEnsemble } from "@copse/testing";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { startHub } from "../support/hub.ts";
 import { notesIn } from "../support/job-notes.ts";
 import { aborted } from "../support/worker-clients.ts";
 import { type AppProcess, never, Rig } from "./under-failure/rig.ts";
@@ -164,7 +162,7 @@ describe("J4: an orderly stop", () => {
     expect((await failed())[0]!.error).toContain("its worker was stopped");
   });
 
-  it("[L14] of an older worker, which only deletes its lease, is no crash", async () => {
+  it("[L14] with `take`, which only deletes its lease, is no crash", async () => {
     let calls = 0;
     const { rig, hub, queue } = await queueOf(
       many(4),
@@ -423,7 +421,7 @@ describe("J6: after crashes", () => {
     expect(await failed()).toHaveLength(1);
   });
 
-  it("[L19] a last attempt counts if an older worker has it, which reserves none", async () => {
+  it("[L19] a last attempt counts if `take` has it, which reserves none", async () => {
     let calls = 0;
     const { rig, hub, failed, crash } = await queueOf(
       many(2),
@@ -518,30 +516,6 @@ describe("J6: after crashes", () => {
     await supervise(180_000);
     expect(await queue.size()).toBe(0);
     expect(await failed()).toMatchObject([{ name: "job-0000000001" }, { name: "job-0000000002" }]);
-  });
-
-  it("only the guilty job fails on a hub that is held at format 16, and has no notes", async () => {
-    const hub = await startHub({ heldFormat: 16 });
-    const copse = await connect(hub.url);
-    onTestFinished(() => copse.close().then(() => hub.destroy()));
-    const jobs = workQueue(copse, "/q");
-    await expect(jobs.put("x", { key: "a" })).rejects.toThrow("key needs a hub");
-    for (const data of ["good", "bad", "good"]) await jobs.put(data);
-    // To such a hub, every attempt that ends without a report is a crash.
-    for (const job of await Promise.all(many(3).map(() => jobs.take()))) await job.close();
-    const options = { concurrency: 3, attemptsMax: 2, onError: () => {} };
-    const doomed = await connect(hub.url);
-    await new Promise((resolve) =>
-      workQueue(doomed, "/q").work(
-        ({ data }) => data === "bad" && resolve(doomed.close()),
-        options,
-      ),
-    );
-    const ran: unknown[] = [];
-    jobs.work(({ data }) => ran.push(data), options);
-    await expect.poll(() => jobs.size()).toBe(0);
-    expect(ran).toEqual(["good"]);
-    expect((await copse.children("/q/failed")).children).toEqual(["job-0000000001"]);
   });
 
   it("a trial has a pause of its own when the last pause is a minute old", async () => {

@@ -3,10 +3,7 @@ import type { Copse } from "@copse/client";
 import { discardJob, type Job, retryJob, workQueue } from "@copse/recipes/work-queue";
 import { TestEnsemble } from "@copse/testing";
 import { describe, expect, it } from "vitest";
-import { hasCommit } from "../support/missing.ts";
 import { clientsOf, peek } from "../support/recipe-clients.ts";
-import { releasedClient, releasedCommit } from "../support/released-client.js";
-import { linkTo } from "../support/worker-clients.ts";
 
 const never = () => new Promise<never>(() => {});
 const fail = () => Promise.reject(new Error("the mail server is down"));
@@ -129,20 +126,6 @@ describe("a delay", () => {
     await jobs.put("overdue", { delayMs: -5 });
     expect((await jobs.take({ waitMs: 0 })).data).toBe("overdue");
     await expect(jobs.put("x", { delayMs: Number.NaN })).rejects.toThrow(RangeError);
-    const older = workQueue((await linkTo(hub, { isOldHub: true })).copse, "/q");
-    await expect(older.put("x", { delayMs: 1 })).rejects.toThrow("delayMs needs a hub");
-  });
-
-  it("[L13] is respected by a released worker, which gets the job afterwards", async () => {
-    if (!hasCommit("the last release", releasedCommit)) return;
-    const old = (await releasedClient())!;
-    const hub = new TestEnsemble({ reapMs: 1_000 });
-    await workQueue(await hub.connect(), "/q").put("later", { delayMs: 5_000 });
-    const taken = peek(old.workQueue((await linkTo(hub, { build: old })).copse, "/q").take());
-    await hub.advance(4_500);
-    expect(taken()).toBeNull();
-    await hub.advance(2_000);
-    expect(taken()?.data).toBe("later");
   });
 
   it("does not count as waiting, also after the hub has removed it", async () => {

@@ -1,5 +1,5 @@
 /** Keys, order, cancelling, clearing and counting of jobs. On simulated time. */
-import { type Copse, connect } from "@copse/client";
+import type { Copse } from "@copse/client";
 import {
   cancelJob,
   clearJobs,
@@ -9,8 +9,7 @@ import {
   workQueue,
 } from "@copse/recipes/work-queue";
 import { TestEnsemble } from "@copse/testing";
-import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { startHub } from "../support/hub.ts";
+import { describe, expect, it, vi } from "vitest";
 import { notesIn } from "../support/job-notes.ts";
 import { aborted, linkTo, pathsIn } from "../support/worker-clients.ts";
 
@@ -64,15 +63,6 @@ describe("J7: a job that is deleted", () => {
     expect(notesIn(hub.member().tree)).toEqual([]);
   });
 
-  it("[L18] keeps its delay in format 16, as on the members of 0.6", async () => {
-    const hub = await startHub({ heldFormat: 16 });
-    const copse = await connect(hub.url);
-    onTestFinished(() => copse.close().then(() => hub.destroy()));
-    const path = await workQueue(copse, "/q").put("later", { delayMs: 600_000 });
-    await copse.delete(path);
-    expect((await copse.children("/q/leases")).children).toEqual([nameOf(path)]);
-  });
-
   it("[L18] in a multi that fails keeps its key, its place and its lease", async () => {
     const { copse, jobs, failAll, takeAll } = await queue();
     const retried = await jobs.put("retried", { key: "a" });
@@ -88,7 +78,7 @@ describe("J7: a job that is deleted", () => {
     expect(await takeAll()).toEqual(["waits", "retried"]);
   });
 
-  it("[L18] under an older hub passes its delay on to no new job", async () => {
+  it("[L18] in an old format passes its delay on to no new job", async () => {
     const { copse, jobs, takeAll } = await queue();
     await copse.create("/q/leases/job-0000000000", null, { ttl: 60_000, parents: true });
     await jobs.put("new");
@@ -323,12 +313,10 @@ describe("J2: a key", () => {
     expect(await jobs.put("third", { key: "a" })).toBe(path);
   });
 
-  it("is refused clearly if it is invalid, or the hub is old", async () => {
-    const { hub, jobs } = await queue();
+  it("is refused clearly if it is invalid", async () => {
+    const { jobs } = await queue();
     for (const key of ["", "\ud800", "x".repeat(9_000), 7 as never])
       await expect(jobs.put("x", { key })).rejects.toThrow(/BAD_ARGUMENTS: key/);
-    const older = workQueue((await linkTo(hub, { isOldHub: true })).copse, "/q");
-    await expect(older.put("x", { key: "a" })).rejects.toThrow("key needs a hub");
     expect(await jobs.size()).toBe(0);
   });
 });

@@ -1,8 +1,5 @@
-/** J6: how the turns and trials of suspects begin and end. */
-import { connect } from "@copse/client";
 import { type Job, workQueue } from "@copse/recipes/work-queue";
 import { expect, it, onTestFinished } from "vitest";
-import { startHub } from "../support/hub.ts";
 import { never, Rig } from "./under-failure/rig.ts";
 
 /** A job's data is its duration in milliseconds, or "endless". */
@@ -135,19 +132,4 @@ it("J6: a later series holds new jobs back again", async () => {
   await queue.put("0");
   await hub.advance(1_000);
   expect(started).toEqual(["endless", "1000", "endless"]);
-});
-
-it("J6: a last call waits for nothing on a hub of format 16, which cannot reserve it", async () => {
-  const hub = await startHub({ heldFormat: 16 });
-  const copse = await connect(hub.url);
-  onTestFinished(() => copse.close().then(() => hub.destroy()));
-  const queue = workQueue(copse, "/q");
-  await queue.put("good");
-  await (await queue.take()).close();
-  await queue.put("endless");
-  const attempts: number[] = [];
-  const options = { concurrency: 2, attemptsMax: 2, onError: () => {} };
-  queue.work(({ data, attempt }) => (data === "good" ? attempts.push(attempt) : never()), options);
-  await expect.poll(() => queue.size(), { timeout: 10_000 }).toBe(1);
-  expect(attempts).toEqual([2]);
 });

@@ -1,13 +1,12 @@
 /** Work queues, also in the situations that other queues have had reports about. */
 import { getEventListeners } from "node:events";
 import type { Copse } from "@copse/client";
+import { lock } from "@copse/recipes/lock";
 import { type Job, retryJob, workQueue } from "@copse/recipes/work-queue";
 import { TestEnsemble } from "@copse/testing";
 import { describe, expect, it } from "vitest";
 import { contend } from "../support/contention.ts";
-import { hasCommit } from "../support/missing.ts";
 import { clientsOf, ghosts, peek, quiet } from "../support/recipe-clients.ts";
-import { releasedClient, releasedCommit } from "../support/released-client.js";
 import { aborted, linkTo, pathsIn } from "../support/worker-clients.ts";
 
 const after = (hub: TestEnsemble, ms: number) =>
@@ -108,36 +107,24 @@ describe("a work queue", () => {
     expect(getEventListeners(signal, "abort")).toHaveLength(0);
   });
 
-  it("[L10] keeps a lease that a released worker deletes when it gives up a take", async () => {
-    if (!hasCommit("the last release", releasedCommit)) return;
-    const old = (await releasedClient())!;
+  it("[L10] keeps a lease that another session deletes with a guard in `takers`", async () => {
     const hub = new TestEnsemble();
-    const [copse, released] = [await hub.connect(), (await linkTo(hub, { build: old })).copse];
-    const [jobs, oldJobs] = [workQueue(copse, "/q"), old.workQueue(released, "/q")];
-    await oldJobs.put("job");
-    const givingUp = new AbortController();
-    let job: Job | undefined;
-    const { get } = released;
-    released.get = (async (path: string, options: object) => {
-      job = await jobs.take();
-      givingUp.abort(new Error("enough"));
-      return get.call(released, path as never, options);
-    }) as unknown as Copse["get"];
-    await expect(oldJobs.take({ signal: givingUp.signal })).rejects.toThrow("enough");
-    await hub.advance(100);
-    expect([job?.attempt, job?.signal.aborted]).toEqual([1, false]);
-    await job!.close();
-    released.get = get;
-    const again = await oldJobs.take();
-    await again.close();
-    expect([again.attempt, (await jobs.take()).attempt]).toEqual([2, 3]);
+    const [copse, other] = [await hub.connect(), await hub.connect()];
+    const jobs = workQueue(copse, "/q");
+    await jobs.put("job");
+    const job = await jobs.take();
+    const { guard } = await lock(other, "/q/takers");
+    await expect(other.delete(job.guard.path, { guard })).rejects.toMatchObject({
+      code: "GUARD_FAILED",
+    });
+    expect(job.signal.aborted).toBe(false);
   });
 });
 
-describe.each([false, true])("work (older hub: %s)", (isOldHub) => {
+describe("work", () => {
   it("lets other jobs go first, repeats after growing delays, and keeps the last error", async () => {
     const hub = new TestEnsemble();
-    const { copse } = await linkTo(hub, { isOldHub });
+    const copse = await hub.connect();
     const jobs = workQueue(copse, "/q");
     for (const data of ["bad", "good"]) await jobs.put(data);
     const from = hub.now();
@@ -177,7 +164,7 @@ describe.each([false, true])("work (older hub: %s)", (isOldHub) => {
 
   it("runs at most `concurrency` jobs, and its close waits for them", async () => {
     const hub = new TestEnsemble();
-    const { copse } = await linkTo(hub, { isOldHub });
+    const copse = await hub.connect();
     const jobs = workQueue(copse, "/q");
     for (let count = 0; count < 5; count++) await jobs.put("job");
     const running: Job[] = [];

@@ -11,8 +11,9 @@ import { TestEnsemble } from "@copse/testing";
 import { digestOf, SnapshotLoader, SnapshotWriter } from "@copse/tree";
 import { describe, expect, it } from "vitest";
 import { hasCommit } from "../support/missing.ts";
+import { previousCommit } from "../support/older-build.ts";
+import { previousClient } from "../support/previous-client.ts";
 import { clientsOf, peek, quiet } from "../support/recipe-clients.ts";
-import { releasedClient, releasedCommit } from "../support/released-client.js";
 import { reloaded } from "../support/reloaded.ts";
 import { linkTo, pathsIn } from "../support/worker-clients.ts";
 
@@ -153,15 +154,14 @@ describe("requests", () => {
   });
 });
 
-describe("a queue with older clients and hubs", () => {
-  it("has one holder at a time, in order", async () => {
-    if (!hasCommit("the last release", releasedCommit)) return;
-    const old = (await releasedClient())!;
+describe("a queue that other clients share", () => {
+  it("has one holder at a time, in order, with a client of the previous release", async () => {
+    if (!hasCommit("the previous release", previousCommit())) return;
+    const old = await previousClient();
     const hub = new TestEnsemble();
     const takes = [
       [await linkTo(hub), lock],
       [await linkTo(hub, { build: old }), old.lock],
-      [await linkTo(hub, { isOldHub: true }), lock],
       [await linkTo(hub), lock],
     ] as const;
     const waits = [];
@@ -181,21 +181,12 @@ describe("a queue with older clients and hubs", () => {
     expect(pathsIn(hub)).toEqual(["/l"]);
   });
 
-  it("[L4] keeps the folder of the leases while a released client waits for a permit", async () => {
-    if (!hasCommit("the last release", releasedCommit)) return;
-    const old = (await releasedClient())!;
-    const hub = new TestEnsemble();
-    const [copse, released] = [await hub.connect(), await linkTo(hub, { build: old })];
-    const lease = await semaphore(copse, "/s", { permits: 1 });
-    // The lease ends between the two reads of the released client.
-    const { exists } = released.copse;
-    released.copse.exists = async (path, options) => {
-      const stat = await exists.call(released.copse, path, options);
-      if (path === "/s/leases") await lease.close();
-      return stat;
-    };
-    await (await hub.until(old.semaphore(released.copse, "/s", { permits: 1 }))).close();
-    expect(pathsIn(hub)).toEqual(["/s", "/s/queue"]);
+  it("[L4] keeps the folder of the leases while a client has a place in `queue`", async () => {
+    const { hub, a, b } = await twoClients();
+    const lease = await semaphore(a, "/s", { permits: 1 });
+    await lock(b, "/s/queue");
+    await lease.close();
+    expect(pathsIn(hub)).toContain("/s/leases");
   });
 
   it("[L4] never gives the name of a broken lock to the next holder", async () => {
@@ -318,31 +309,28 @@ describe("a try", () => {
     }
   });
 
-  it.each([false, true])(
-    "with waitMs 0 takes what is free, and nothing else (older hub: %s)",
-    async (isOldHub) => {
-      const hub = new TestEnsemble();
-      const { copse } = await linkTo(hub, { isOldHub });
-      const jobs = workQueue(copse, "/q");
-      await jobs.put("job");
-      const once = { waitMs: 0 };
-      const gate = barrier(copse, "/gate");
-      const tries = [
-        () => lock(copse, "/l", once),
-        () => writeLock(copse, "/rw", once),
-        () => multiLock(copse, ["/a", "/b"], once),
-        () => semaphore(copse, "/s", { ...once, permits: 1 }),
-        () => jobs.take(once),
-        () => gate.passed(once).then(() => gate.raise()),
-      ];
-      const startedAt = hub.now();
-      for (const attempt of tries) {
-        await attempt();
-        await expect(attempt()).rejects.toMatchObject({ code: "TIMEOUT" });
-      }
-      expect(hub.now()).toBe(startedAt);
-    },
-  );
+  it("with waitMs 0 takes what is free, and nothing else", async () => {
+    const hub = new TestEnsemble();
+    const copse = await hub.connect();
+    const jobs = workQueue(copse, "/q");
+    await jobs.put("job");
+    const once = { waitMs: 0 };
+    const gate = barrier(copse, "/gate");
+    const tries = [
+      () => lock(copse, "/l", once),
+      () => writeLock(copse, "/rw", once),
+      () => multiLock(copse, ["/a", "/b"], once),
+      () => semaphore(copse, "/s", { ...once, permits: 1 }),
+      () => jobs.take(once),
+      () => gate.passed(once).then(() => gate.raise()),
+    ];
+    const startedAt = hub.now();
+    for (const attempt of tries) {
+      await attempt();
+      await expect(attempt()).rejects.toMatchObject({ code: "TIMEOUT" });
+    }
+    expect(hub.now()).toBe(startedAt);
+  });
 
   it("waits through a short outage, and names the hub after a long one", async () => {
     const hub = new TestEnsemble();
@@ -375,30 +363,21 @@ describe("a try", () => {
 });
 
 describe("names", () => {
-  it.each([false, true])(
-    "[L2] of other locks never block one (older hub: %s)",
-    async (isOldHub) => {
-      const hub = new TestEnsemble();
-      const { copse } = await linkTo(hub, { isOldHub });
-      await copse.create("/l");
-      // The last one is the name that the next place would get.
-      const names = [
-        "lock-0000000000",
-        "my-lock-0",
-        "write-access",
-        "s/leases/x",
-        "lock-0000000005",
-      ];
-      for (const name of names.slice(0, isOldHub ? -1 : undefined)) await lock(copse, `/l/${name}`);
-      const once = { waitMs: 0 };
-      const held = [
-        await lock(copse, "/l", once),
-        await readLock(copse, "/l", once),
-        await semaphore(copse, "/l/s", { ...once, permits: 1 }),
-      ];
-      expect(held.map(({ isHeld }) => isHeld)).toEqual([true, true, true]);
-    },
-  );
+  it("[L2] of other locks never block one", async () => {
+    const hub = new TestEnsemble();
+    const copse = await hub.connect();
+    await copse.create("/l");
+    // The last one is the name that the next place would get.
+    const names = ["lock-0000000000", "my-lock-0", "write-access", "s/leases/x", "lock-0000000005"];
+    for (const name of names) await lock(copse, `/l/${name}`);
+    const once = { waitMs: 0 };
+    const held = [
+      await lock(copse, "/l", once),
+      await readLock(copse, "/l", once),
+      await semaphore(copse, "/l/s", { ...once, permits: 1 }),
+    ];
+    expect(held.map(({ isHeld }) => isHeld)).toEqual([true, true, true]);
+  });
 });
 
 it("the longest wait for a lock or a permit is a figure, without candidates", async () => {

@@ -31,7 +31,6 @@ describe("several locks", () => {
     });
     await one.close();
     const held = await second;
-    expect(held.token).toBeGreaterThan(first.token);
     expect(held.tokenOf("/l/a")).toBeGreaterThan(first.tokenOf("/l/a"));
     expect(() => held.tokenOf("/l/c")).toThrow(RangeError);
     expect(() => multiLock(a, [])).toThrow(RangeError);
@@ -56,7 +55,10 @@ describe("several locks", () => {
 
 describe("under cuts, lost sessions and restarts", () => {
   it("several locks never have two holders, and their tokens grow", { tags: "slow" }, async () => {
-    const take = (copse: Copse) => multiLock(copse, ["/shared/b", "/shared/a"]);
+    const take = async (copse: Copse) => {
+      const held = await multiLock(copse, ["/shared/b", "/shared/a"]);
+      return Object.assign(held, { token: held.tokenOf("/shared/a") });
+    };
     const { hub, mostAtOnce, tokens } = await contend({
       speeds: [0.95, 1, 1.05],
       rounds: 40,

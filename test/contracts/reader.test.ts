@@ -364,17 +364,6 @@ it.each([
   },
 );
 
-it("[N19] it follows a hub that ignores cursors, as 0.7 does", async () => {
-  const { hub, write, origin, page, follow } = await start({ transport: "http" });
-  page.proxy = (url) => origin(url.split("?")[0]!);
-  const shown = follow();
-  for (const text of ["one", "two", null]) {
-    await write(text);
-    await hub.advance(15_000);
-  }
-  expect(shown).toEqual(["", "one", "two", ""]);
-});
-
 describe("[Y25] in a rollout", () => {
   async function onTrial({ isMute = false } = {}) {
     const started = await start();

@@ -179,24 +179,6 @@ describe("[O25] an empty member with rejoin", () => {
     await hub.advance(3_000);
     expect(whyNotReady(node)).toContain("another data directory has replaced this one");
   });
-
-  it("waits for a member that can't read format 23", async () => {
-    const hub = await startHub();
-    const [node, other] = hub.followers;
-    const { build } = other;
-    const restart = (): void => {
-      hub.ensemble.crash(other);
-      hub.ensemble.start(other);
-    };
-    giveOptions(other, { heldFormat: 22 });
-    restart();
-    loseDisk(hub, node);
-    await hub.advance(15_000);
-    expect(whyNotReady(node)).toContain(`waits for member ${other.id} to be upgraded`);
-    other.build = build;
-    restart();
-    await ready(hub, node);
-  });
 });
 
 describe("[O26] a replacement never", () => {

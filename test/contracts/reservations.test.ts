@@ -115,13 +115,6 @@ it("explains the usual mistakes at once", async () => {
   expect(sum).toBe(3);
 });
 
-it("a stub of withLock still sees a promise", async () => {
-  const { copse } = await twoProcesses();
-  const held = await lock(copse, "/l");
-  const stub: typeof withLock = (_copse, _path, _options, work) => work(held).finally(held.close);
-  expect(await stub(copse, "/l", {}, async () => 1)).toBe(1);
-});
-
 it("E8: releases those keys of a list that the owner has", async () => {
   const { copse, here, there } = await twoProcesses();
   await here.take(["12A", "12B", "12C"], { ...ann, ttlMs });

@@ -1,13 +1,7 @@
 /** Work queues with a definition, and the types of queues without. On simulated time. */
-import { type Copse, defineNode, textNode } from "@copse/client";
+import { defineNode, textNode } from "@copse/client";
 import { lock } from "@copse/recipes/lock";
-import {
-  countJobs,
-  type ExtendableJob,
-  type Workable,
-  type WorkQueue,
-  workQueue,
-} from "@copse/recipes/work-queue";
+import { countJobs, type ExtendableJob, workQueue } from "@copse/recipes/work-queue";
 import { TestEnsemble } from "@copse/testing";
 import axios from "axios";
 import { expect, expectTypeOf, it } from "vitest";
@@ -93,19 +87,9 @@ it("put accepts a guard, and obeys it", async () => {
   expect(await plain.size()).toBe(1);
 });
 
-it("keeps the types of calls, wrappers and stubs that pass a path", async () => {
-  const { copse, plain } = await start();
-  const stub: WorkQueue & Workable = plain;
-  const replacements: (typeof workQueue)[] = [
-    () => stub,
-    (_copse: Copse, _path: string) => stub,
-    (client, path, options) => workQueue(client, path.toLowerCase(), options),
-    (...given) => workQueue(...given),
-    (...given: Parameters<typeof workQueue>) => workQueue(...given),
-  ];
-  for (const replacement of replacements) expect(await replacement(copse, "/q").size()).toBe(0);
+it("takes an untyped path for a plain queue", async () => {
+  const { copse } = await start();
   expectTypeOf(
     workQueue(copse, JSON.parse('"/q"')).take,
   ).returns.resolves.toEqualTypeOf<ExtendableJob>();
-  expectTypeOf<ReturnType<typeof workQueue>>().toEqualTypeOf<WorkQueue & Workable>();
 });

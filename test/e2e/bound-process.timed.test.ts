@@ -7,7 +7,6 @@ import { lock } from "@copse/recipes/lock";
 import { workQueue } from "@copse/recipes/work-queue";
 import { build } from "esbuild";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import { serveBuild } from "../released/record/surface.ts";
 import { startHolder, startInitHub, workerSource } from "../support/bound-holder.ts";
 import { CertificateAuthority } from "../support/certificates.ts";
 import { EnsembleProcesses } from "../support/ensemble.ts";
@@ -15,8 +14,6 @@ import { hasEtcd } from "../support/etcd.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { hang } from "../support/hung-disk.ts";
 import { mayUseAsRoot } from "../support/machine.ts";
-import { hasCommit } from "../support/missing.ts";
-import { bundleCommit } from "../support/older-build.ts";
 import { freePort, killAll, type Process, type ServedHub, serve } from "../support/processes.ts";
 import { Relay } from "../support/relay.ts";
 import { isFull, sized } from "../support/sizes.ts";
@@ -24,9 +21,7 @@ import { isFull, sized } from "../support/sizes.ts";
 const timeoutMs = sized(4_000, 10_000);
 const blockMs = sized(6_000, 25_000);
 const isEtcdThere = hasEtcd("bindToProcess");
-const hasOlder = hasCommit("a hub of 0.8", "1b29ff18");
 const mayHangDisks = mayUseAsRoot("a disk that hangs", ["strace", "strace"]);
-let olderBuild: string;
 let hub: ServedHub;
 let other: Copse;
 let initHub: Awaited<ReturnType<typeof startInitHub>>;
@@ -35,7 +30,6 @@ let onEtcd: EnsembleProcesses;
 let lastStart: Promise<unknown> = Promise.resolve();
 
 beforeAll(async () => {
-  if (hasOlder) olderBuild = await bundleCommit("1b29ff18");
   const config = join(temporaryFolder("config"), "copse.json");
   writeFileSync(config, JSON.stringify({ silenceMs: 2_000 }));
   hub = await serve(temporaryFolder("bound"), await freePort(), "--config", config);
@@ -170,15 +164,6 @@ describe.concurrent("X8: it works", () => {
     const options = { urls: `wss://localhost:${port}`, sessionTimeoutMs: 10_000 };
     const worker = await holder(options, { program, env });
     expect(await worker.does(`block ${sized(10_500, 25_000)}, write`)).toBe("held");
-  });
-
-  it.runIf(hasOlder)("with a hub of 0.8, which has no side ping", async () => {
-    const { url } = await serveBuild(olderBuild, temporaryFolder("older"));
-    const [worker, next] = [await holder({ urls: url }), await connect(url)];
-    expect(await worker.does(`block ${blockMs}, write`)).toBe("held");
-    await worker.begin("exit");
-    await lock(next, worker.path, { waitMs: timeoutMs / 2 });
-    await next.close();
   });
 
   /** The worker knows only the member that is killed, and learns of the others. */

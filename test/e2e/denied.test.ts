@@ -1,5 +1,5 @@
 /** Denied, missing, empty and null data look different to a client. */
-import { type AclItem, type ChangeItem, type Copse, connect, defineNode } from "@copse/client";
+import { type AclItem, type Change, type Copse, connect, defineNode } from "@copse/client";
 import { presence } from "@copse/recipes/presence";
 import { treeCache } from "@copse/recipes/tree-cache";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -112,7 +112,7 @@ describe.each([
       "NO_AUTH",
       "1",
     ]);
-    const seen: ChangeItem[] = [];
+    const seen: Change[] = [];
     while (seen.filter(({ kind }) => kind === "denied").length < 2)
       seen.push((await changes.next()).value!);
     expect(seen.map(({ kind, path }) => [kind, path])).toEqual([

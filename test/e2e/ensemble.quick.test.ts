@@ -99,7 +99,7 @@ describe("three members", () => {
     const others = ensemble.members.filter((member) => member !== leader);
     const live = await connect(
       others.map(({ url }) => url),
-      { timeoutMs: 4_000 },
+      { sessionTimeoutMs: 4_000 },
     );
     await live.create("/alive", null, { ephemeral: true });
     await live.create("/value", "old");

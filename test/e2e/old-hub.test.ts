@@ -7,7 +7,7 @@ import { afterEach, beforeAll, expect, it } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
 import { hasCommit } from "../support/missing.ts";
 import { oldHubs, serveBuild } from "../support/old-hub.ts";
-import { buildCommit } from "../support/older-build.ts";
+import { buildCommit, previousCommit } from "../support/older-build.ts";
 import { command, copse, freePort, killAll, serve } from "../support/processes.ts";
 import { beforeRelease } from "../support/sizes.ts";
 
@@ -70,16 +70,19 @@ it("is restored from its backup", async () => {
   await expectWhole((await serve(restored, await freePort())).port, token);
 });
 
-beforeRelease("opens the long log of 0.13, which opens this build's files too", async () => {
-  if (!hasCommit("the release with a long log", "fbec866c")) return;
-  const released = buildCommit("fbec866c");
-  for (const [make, next] of [
-    [oldHubs(released), command],
-    [oldHub, released],
-  ] as const) {
-    const { data, token } = await make();
-    const port = await freePort();
-    await serveBuild(next, data, port);
-    await expectWhole(port, token);
-  }
-});
+beforeRelease(
+  "opens the long log of the previous release, which opens this build's files too",
+  async () => {
+    if (!hasCommit("the release with a long log", previousCommit())) return;
+    const released = buildCommit(previousCommit());
+    for (const [make, next] of [
+      [oldHubs(released), command],
+      [oldHub, released],
+    ] as const) {
+      const { data, token } = await make();
+      const port = await freePort();
+      await serveBuild(next, data, port);
+      await expectWhole(port, token);
+    }
+  },
+);

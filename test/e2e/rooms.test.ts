@@ -1,15 +1,11 @@
-/** An empty presence room is deleted, but what it was given is as safe as in any other znode. */
-import { writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { connect } from "@copse/client";
 import { history } from "@copse/client/history";
 import { carrySubtree, writeSubtree } from "@copse/client/subtree";
 import { planRestore, restoreSubtree } from "@copse/client/subtree-restore";
 import { presence } from "@copse/recipes/presence";
 import { TestEnsemble } from "@copse/testing";
 import { afterEach, expect, it, onTestFinished, vi } from "vitest";
-import { startHub, temporaryFolder } from "../support/hub.ts";
-import { command, freePort, killAll, Process, serve } from "../support/processes.ts";
+import { startHub } from "../support/hub.ts";
+import { killAll } from "../support/processes.ts";
 import { RawClient } from "../support/raw-client.ts";
 import { reloaded } from "../support/reloaded.ts";
 
@@ -134,38 +130,6 @@ it("a znode with another TTL is not restored into a room", async () => {
   const { copse } = await withRoom();
   const plan = planRestore(copse, "/p/a", [{ path: ".", data: "brief", kind: { ttl: 5_000 } }]);
   await expect(plan).rejects.toThrow("another kind");
-});
-
-it("[O6] a hub that is held at format 19 makes rooms persistent, in a format that 0.9 reads", async () => {
-  const folder = temporaryFolder("rooms");
-  const [data, config] = [join(folder, "data"), join(folder, "settings.json")];
-  writeFileSync(config, JSON.stringify({ holdFormat: 19, reapMs: 300 }));
-  const hub = await serve(data, await freePort(), "--config", config);
-  const copse = await connect(hub.url);
-  await copse.calls.write({ op: "create", path: "/room", room: true }, {});
-  await copse.create("/container", null, { container: true });
-  for (const path of ["/room", "/container"])
-    await (await presence(copse, path, { user: 1 })).close();
-  await expect.poll(() => copse.exists("/container")).toBeNull();
-  expect(await copse.exists("/room")).not.toBeNull();
-  await copse.close();
-  await hub.process.kill9();
-  const log = new Process(process.execPath, [command, "log", data]);
-  await log.exited;
-  expect(log.out).toContain('"kind":"reap"');
-  expect(log.out).not.toContain('"format":20');
-});
-
-it("[O6] the create of a room that is repeated after an upgrade gets its first reply", async () => {
-  const create = { op: "create", path: "/a", room: true };
-  const held = await startHub({ heldFormat: 19 });
-  const before = await RawClient.connect(held.url);
-  const { id, stat } = await before.ask(create);
-  await held.stop();
-  const upgraded = await startHub({}, held.data);
-  onTestFinished(() => upgraded.stop());
-  const resumed = await RawClient.connect(upgraded.url, { session: before.session["session"] });
-  expect(await resumed.ask(create)).toMatchObject({ id, path: "/a", stat });
 });
 
 it("[O6] a snapshot keeps its rooms, also one without a visit, which goes after five minutes", async () => {

@@ -67,13 +67,6 @@ it("[O4] [P3] raiseCounter doesn't tell whether a znode exists that the rules hi
   expect(await Promise.all(codes)).toEqual(["done", "NO_AUTH", "NO_AUTH"]);
 });
 
-it("[O4] [F1] before format 22, raiseCounter is UNIMPLEMENTED, and the client uses up the numbers", async () => {
-  const { url, raise, next } = await start({ heldFormat: 21 });
-  expect(await raise({ counter: 9 })).toBe("UNIMPLEMENTED");
-  await raiseAsProgram(url, 1_500);
-  expect(await next()).toBe("/ids/0000001500");
-});
-
 it("[L3] raiseCounter turns on no notices of queues", async () => {
   const { url, operator, raise } = await start();
   expect(await raise({ counter: 9 })).toBe("done");

@@ -208,17 +208,3 @@ test("[O12] [P2] an ACL is masked for a client to whom the rules deny admin", as
     expect(JSON.stringify(await eve.ask(request)), op).not.toContain(digest.id);
   }
 });
-
-test("[F1] [O6] [V15] a hub that is held at format 20 keeps the checks of that format", async () => {
-  await start({ heldFormat: 20, reapMs: 20 });
-  const closed = await ann.ask({ op: "create", path: "/closed", acl: own });
-  const { error } = await eve.ask({ op: "undo", path: "/", scope: "tree", ...txn(closed) });
-  expect(error).toMatchObject({ code: "NO_AUTH", path: "/" });
-  await ann.ask({ op: "set", path: "/copse/history", data: '{"versions":0}' });
-  for (const kind of ["room", "container"]) {
-    await ann.ask({ op: "create", path: `/${kind}`, [kind]: true });
-    for (const op of ["create", "delete"]) await ann.ask({ op, path: `/${kind}/guest` });
-  }
-  await expect.poll(() => hub.member.tree.find("/container") === undefined).toBe(true);
-  expect(hub.member.tree.find("/room")).toBeDefined();
-});

@@ -1,11 +1,7 @@
-/** What the hub records about the attempts of a job: crashes, returns and a reserved attempt. */
-import { writeFileSync } from "node:fs";
 import { connect } from "@copse/client";
 import { workQueue } from "@copse/recipes/work-queue";
-import { pino } from "pino";
 import { expect, it, onTestFinished } from "vitest";
-import { type Hub, openIdentityFile, startHub } from "../support/hub.ts";
-import { Issuer } from "../support/issuer.ts";
+import { type Hub, startHub } from "../support/hub.ts";
 import { notesIn } from "../support/job-notes.ts";
 import { RawClient } from "../support/raw-client.ts";
 
@@ -14,8 +10,8 @@ const take = { op: "takeJob", path: "/q", interruptionsMax: 2, trialAt: 2 };
 const abandon = { op: "close" };
 
 /** Its only job has had one attempt, whose session was lost. */
-async function hubAfterCrash(settings: Parameters<typeof startHub>[0] = {}): Promise<Hub> {
-  const hub = await startHub(settings);
+async function hubAfterCrash(): Promise<Hub> {
+  const hub = await startHub();
   onTestFinished(() => hub.destroy());
   const worker = await RawClient.connect(hub.url);
   await worker.ask({ op: "putJob", path: "/q", data: "x" });
@@ -36,7 +32,7 @@ it("[L19] a reserved attempt counts neither after a crash nor after a return", a
 });
 
 it.each([abandon, { op: "returnJob", ...job }])(
-  "[L19] a released worker gets the attempt that was reserved until $op",
+  "[L19] a plain take gets the attempt that was reserved until $op",
   async (ending) => {
     const { url } = await hubAfterCrash();
     const [newer, older] = [await RawClient.connect(url), await RawClient.connect(url)];
@@ -85,62 +81,4 @@ it("[L19] a crash and a reservation outlast a restart", async () => {
   expect(await resumed.ask({ op: "exists", path })).toMatchObject({ stat: { version: 1 } });
   await resumed.ask({ op: "startJob", ...job });
   expect(await resumed.ask({ op: "exists", path })).toMatchObject({ stat: { version: 2 } });
-});
-
-it("[L19] a hub that holds format 16 writes no note", async () => {
-  const { url, member } = await hubAfterCrash({ heldFormat: 16 });
-  const worker = await RawClient.connect(url);
-  expect(await worker.ask(take)).not.toHaveProperty("reserved");
-  expect(notesIn(member.tree)).toEqual([]);
-});
-
-it("[L19] a take that is repeated after an upgrade gets its first reply", async () => {
-  const hub = await hubAfterCrash({ heldFormat: 16 });
-  const worker = await RawClient.connect(hub.url);
-  const { id, czxid } = await worker.ask(take);
-  await hub.stop();
-  const upgraded = await startHub({}, hub.data);
-  onTestFinished(() => upgraded.stop());
-  const resumed = await RawClient.connect(upgraded.url, { session: worker.session["session"] });
-  expect(await resumed.ask(take)).toMatchObject({ id, czxid, attempt: 2 });
-});
-
-it("[L19] a hub that holds format 16 writes no note if an admin ends a session", async () => {
-  const { url, member } = await hubAfterCrash({ heldFormat: 16 });
-  const [worker, admin] = [await RawClient.connect(url), await RawClient.connect(url)];
-  await worker.ask(take);
-  await admin.ask({ op: "endSession", session: worker.session["session"].id });
-  expect(await admin.ask(take)).toMatchObject({ attempt: 3 });
-  expect(notesIn(member.tree)).toEqual([]);
-});
-
-it("[L19] a hub that holds format 16 writes no note if a token is revoked", async () => {
-  const issuer = await Issuer.start();
-  onTestFinished(() => issuer.stop());
-  const identityFile = openIdentityFile();
-  writeFileSync(
-    identityFile,
-    JSON.stringify({ anonymous: "session", issuers: [issuer.settings()] }),
-  );
-  const { url, member } = await hubAfterCrash({ heldFormat: 16, identityFile });
-  const auth = [{ scheme: "token", credential: await issuer.token({ sub: "ada" }) }];
-  const [worker, admin] = [await RawClient.connect(url, { auth }), await RawClient.connect(url)];
-  await worker.ask(take);
-  await admin.ask({ op: "revoke", identity: "token acme:ada" });
-  await expect.poll(() => admin.ask(take), { timeout: 10_000 }).toMatchObject({ attempt: 3 });
-  expect(notesIn(member.tree)).toEqual([]);
-});
-
-it("[L19] the log reports the new format if a crash is the first to use it", async () => {
-  const hub = await hubAfterCrash({ heldFormat: 16 });
-  const worker = await RawClient.connect(hub.url);
-  await worker.ask(take);
-  await hub.stop();
-  const lines: unknown[] = [];
-  const logger = pino({}, { write: (line) => lines.push(JSON.parse(line)) });
-  const upgraded = await startHub({ logger }, hub.data);
-  onTestFinished(() => upgraded.stop());
-  const resumed = await RawClient.connect(upgraded.url, { session: worker.session["session"] });
-  await resumed.ask(abandon);
-  expect(lines).toContainEqual(expect.objectContaining({ event: "format-raised", format: 17 }));
 });

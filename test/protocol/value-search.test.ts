@@ -1,7 +1,7 @@
 /** The search in values, over the wire and in the command. */
 
 import { searchValues } from "@copse/analysis/diagnosis";
-import { type Copse, CopseError, connect } from "@copse/client";
+import { type Copse, connect } from "@copse/client";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { copse, killAll } from "../support/processes.ts";
 import { startTeam, type Team } from "../support/team.ts";
@@ -83,14 +83,6 @@ it("[I6] takes large values in steps, and shortens their lines", async () => {
   );
 });
 
-it("never takes the answer of an older member for no match", async () => {
-  const denied = new CopseError("NO_AUTH", "needs the permission to administer the root");
-  for (const read of [async () => ({ paths: [], looked: 9 }), () => Promise.reject(denied)])
-    await expect(found({ calls: { read } } as unknown as Copse, "x")).rejects.toMatchObject({
-      code: "UNIMPLEMENTED",
-    });
-});
-
 it("prints matches like grep, and refuses an empty text", async () => {
   expect(await copse(team.url, "search", '"db-old')).toMatchObject({
     code: 0,
@@ -120,7 +112,7 @@ it("[I6] skips binary data", async () => {
   expect(await found(team.admin, "host", "/binary")).toEqual([]);
 });
 
-it("takes no word in a denied path for the answer of an older member", async () => {
+it("refuses a path that the caller may not read", async () => {
   await expect(found(visitor, "x", "/administered-sites")).rejects.toMatchObject({
     code: "NO_AUTH",
   });

@@ -5,7 +5,6 @@ import { previousCommit } from "../support/older-build.ts";
 import { sized } from "../support/sizes.ts";
 import { clientOf } from "./links/builds.ts";
 import { lossIn } from "./links/comparison.ts";
-import { referenceFor } from "./links/differences.ts";
 import { play } from "./links/play.ts";
 import { type Scene, sceneOf } from "./links/scene.ts";
 
@@ -17,7 +16,7 @@ describe.runIf(hasCommit("the client of the last release", previous))("a client"
     const seeds = Array.from({ length: sized(200, 2_500) }, (_, step) => 1 + step);
     const losses = [];
     for (const scene of [...seeds, ...failedOnce].map(sceneOf)) {
-      const older = await clientOf(referenceFor(scene, previous));
+      const older = await clientOf(previous);
       losses.push(await lossIn(scene, older, await clientOf(null)));
     }
     expect(losses.filter((loss) => loss !== null)).toEqual([]);

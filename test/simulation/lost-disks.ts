@@ -22,7 +22,7 @@ import type { Nemesis } from "./nemesis.ts";
 import type { Workload } from "./workload.ts";
 
 const lookMs = 4;
-/** Longer than a replacement waits, so that an older build has to prevent it. */
+/** Longer than a replacement waits, so that members of both builds take part in it. */
 const mixedMs = 12_000;
 const aimedMs = 35_000;
 /** An operator goes on for up to this long, which covers each step of a replacement. */

@@ -3,12 +3,19 @@
  * seeds.
  */
 
-import { describe, expect, it } from "vitest";
+import { beforeAll, describe, expect, it } from "vitest";
+import { hasCommit } from "../support/missing.ts";
+import { previousCommit } from "../support/older-build.ts";
 import { sized } from "../support/sizes.ts";
 import { runRecipes } from "./recipes.ts";
+import { provideReleasedClient } from "./released-build.ts";
 
 const seedsMax = sized(5, 20);
 const batch = 5;
+
+beforeAll(async () => {
+  if (hasCommit("clients of the last release", previousCommit())) await provideReleasedClient();
+}, 120_000);
 
 describe("recipes under faults", () => {
   for (let first = 1; first <= seedsMax; first += batch) {

@@ -1,4 +1,6 @@
 /** Clients use the recipes while members crash, links break and sessions are lost (README.md). */
+
+import { pathToFileURL } from "node:url";
 import { Copse, type Guard, isCopseError } from "@copse/client";
 import { counter } from "@copse/recipes/counter";
 import { doubleBarrier } from "@copse/recipes/double-barrier";
@@ -9,7 +11,7 @@ import { readLock, writeLock } from "@copse/recipes/read-write-lock";
 import { semaphore } from "@copse/recipes/semaphore";
 import { type Job, workQueue } from "@copse/recipes/work-queue";
 import { type Prng, SimulatedEnsemble, World } from "@copse/testing/simulation";
-import { type ClientBuild, releasedClient } from "../support/released-client.js";
+import type { ClientBuild } from "../support/previous-client.ts";
 import { Violation, violate } from "./checkers/invariants.ts";
 import { Nemesis } from "./nemesis.ts";
 import { Owners } from "./owners.ts";
@@ -45,12 +47,18 @@ const jobsOfEach = 6;
  */
 const lastJobsWaitMs = 20_000;
 
+/** Without `provideReleasedClient`, as for mutations, all clients are of this build. */
+async function releasedClient(): Promise<Build> {
+  const file = process.env["COPSE_RELEASED_CLIENT"];
+  return file === undefined ? present : import(/* @vite-ignore */ pathToFileURL(file).href);
+}
+
 export async function runRecipes(seed: number): Promise<RunReport> {
   const world = new World(seed);
   const nobody = { turned: () => {}, sent: () => {}, toServer: () => {}, toClient: () => {} };
   const ensemble = new SimulatedEnsemble(world, 3, chooseFaults(world), nobody);
   const nemesis = new Nemesis(world, ensemble, false);
-  const run = new Run(world, ensemble, (await releasedClient()) ?? present);
+  const run = new Run(world, ensemble, await releasedClient());
   let failure: string | null = null;
   try {
     for (const node of ensemble.nodes) ensemble.start(node);
@@ -134,8 +142,7 @@ class Run {
       lock: (copse, _, build) => this.#contend("lock", 1, () => build.lock(copse, "/lock"), copse),
       "a lock for each key": (copse) => this.#lockKeys(copse),
       owners: (copse) => owners.work(copse),
-      "multi-lock": (copse) =>
-        this.#contend("multi-lock", 1, () => multiLock(copse, ["/m/b", "/m/a"]), copse),
+      "multi-lock": (copse) => this.#contend("multi-lock", 1, () => lockBoth(copse), copse),
       semaphore: (copse, _, build) =>
         this.#contend(
           "semaphore",
@@ -297,8 +304,7 @@ class Run {
       await copse
         .create("/guarded", null, { guard: held.guard, timeoutMs: 2_000 })
         .catch(unlessCopse);
-    // Released clients abort too late then.
-    if (copse instanceof Copse && this.#random.chance(0.15)) await this.#endOtherwise(held, copse);
+    if (this.#random.chance(0.15)) await this.#endOtherwise(held, copse);
     leave();
     const wasLost = held.signal.aborted;
     await held.close();
@@ -375,7 +381,7 @@ class Run {
     const queue = build.workQueue(copse, "/queue");
     for (let number = 0; number < jobsOfEach; number++) {
       this.#put++;
-      const delay = build === present && number === 1 ? { delayMs: 300 } : {};
+      const delay = number === 1 ? { delayMs: 300 } : {};
       await queue.put(`job ${this.#put}`, delay).catch(() => this.#unknown++);
     }
     const finish = async (job: Job, giveBack: () => unknown): Promise<void> => {
@@ -397,7 +403,7 @@ class Run {
       await finish(job, job.close).finally(job.close);
       return true;
     };
-    if (build === present && this.#random.chance(0.5)) {
+    if (this.#random.chance(0.5)) {
       const failure = new Error("try again");
       const onError = (error: unknown): void =>
         void (error === failure || isCopseError(error) || this.#fail(error));
@@ -406,7 +412,6 @@ class Run {
       while (!this.#isOver) await this.#pause(200, 200);
       await worker.close();
     }
-    // A released worker that gives up a take deletes a lease.
     await this.#repeat(async () => void (await take(this.#random.pick([5, 20, 3_000]))));
     for (let hasMore = true; hasMore; ) {
       hasMore = await take(lastJobsWaitMs).catch((error: unknown) => {
@@ -435,4 +440,9 @@ class Run {
 
 function unlessCopse(error: unknown): void {
   if (!isCopseError(error)) throw error;
+}
+
+async function lockBoth(copse: Copse): Promise<Holding> {
+  const held = await multiLock(copse, ["/m/b", "/m/a"]);
+  return Object.assign(held, { token: held.tokenOf("/m/a") });
 }

@@ -36,12 +36,12 @@ async function checkHistory() {
 
 async function simulate() {
   const isMixed = given.includes("--mixed");
-  if (isMixed) {
+  if (isMixed || given.includes("--recipes")) {
     // The code that bundles a release imports the built packages.
     await import("../../scripts/build.js");
     const file = resolve(import.meta.dirname, "released-build.ts");
     const { module } = await runnerImport(file, { logLevel: "error" });
-    await module.provideReleasedBuild();
+    await (isMixed ? module.provideReleasedBuild() : module.provideReleasedClient());
   }
   const { simulate: run } = await load();
   return (await run({

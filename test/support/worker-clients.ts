@@ -1,7 +1,7 @@
-/** Clients of a `TestEnsemble` whose traffic a test counts, delays or makes look older. */
+/** Clients of a `TestEnsemble` whose traffic a test counts or delays. */
 import { type ConnectOptions, Copse, type Transport } from "@copse/client";
 import type { TestEnsemble } from "@copse/testing";
-import type { ClientBuild } from "./released-client.js";
+import type { ClientBuild } from "./previous-client.ts";
 
 export interface Link {
   readonly copse: Copse;
@@ -13,12 +13,10 @@ export interface Link {
 
 interface LinkOptions extends ConnectOptions {
   readonly build?: Pick<ClientBuild, "Copse">;
-  /** The hub seems to lack the ops of queues. */
-  readonly isOldHub?: boolean;
 }
 
 export async function linkTo(hub: TestEnsemble, options: LinkOptions = {}): Promise<Link> {
-  const { build = { Copse }, isOldHub = false, ...rest } = options;
+  const { build = { Copse }, ...rest } = options;
   const lender = await hub.connect();
   await hub.until(lender.close());
   const ports = lender.clock as NonNullable<ConnectOptions["ports"]>;
@@ -34,7 +32,7 @@ export async function linkTo(hub: TestEnsemble, options: LinkOptions = {}): Prom
       close: () => socket.close(),
       send: (text) => {
         for (const { op } of [JSON.parse(text)].flat()) if (op !== "ping") sent.push(op);
-        socket.send(isOldHub ? text.replace(/"op":"(acquire|\w+Job)"/g, '"op":"unknown"') : text);
+        socket.send(text);
       },
     };
   };

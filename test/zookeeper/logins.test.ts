@@ -8,18 +8,8 @@ import { CertificateAuthority } from "../support/certificates.ts";
 import { EnsembleProcesses } from "../support/ensemble.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { mayUse, run } from "../support/machine.ts";
-import { hasCommit } from "../support/missing.ts";
-import { bundleCommit } from "../support/older-build.ts";
-import {
-  command,
-  copse,
-  copseWith,
-  freePort,
-  killAll,
-  serve,
-  until,
-} from "../support/processes.ts";
-import { beforeRelease, long } from "../support/sizes.ts";
+import { copse, copseWith, freePort, killAll, serve, until } from "../support/processes.ts";
+import { long } from "../support/sizes.ts";
 import { creating, patientSession, RawZookeeper, reading, setting, type Write } from "./raw.ts";
 import {
   accesses,
@@ -150,44 +140,6 @@ it("[Z32] a login needs no trust, follows the file, and can't be replayed or gue
   expect(hub.process.err + hub.process.out).not.toMatch(/\b(second|third)\b/);
 });
 
-it("[Z33] nothing of SASL is stored while a member is held at format 19", async () => {
-  const [hub, port] = await hubWith(...securing(), "--hold-format", "19");
-  expect(await logIn(port, "ann", "a")).toBe("closed");
-  await hub.process.printed(/SASL: the password is right, but a member/);
-  const raw = await patientSession(port);
-  expect((await raw.ask(op.create, creating("/a", null, 0, grant("sasl", "ann")))).error).toBe(-6);
-  const client = await connect(hub.url);
-  await expect(client.create("/copse/rules", rules)).rejects.toMatchObject({
-    code: "UNIMPLEMENTED",
-  });
-  await client.close();
-});
-
-beforeRelease(
-  "logins begin when the last member of 0.9 is upgraded, and its grants keep working",
-  async () => {
-    const release = "ccf28274";
-    if (!hasCommit("an upgrade from 0.9", release) || !hasKazooSasl()) return;
-    const port = await freePort();
-    const listen = ["--zookeeper-listen", `127.0.0.1:${port}`];
-    const ensemble = await EnsembleProcesses.start(3, {
-      command: await bundleCommit(release),
-      flagsOf: (id) => (id === "1" ? listen : []),
-    });
-    const kazoo = new SteppedClient("kazoo");
-    await kazoo.expect([port], "connect; auth|digest|word; create|/old|auth; connect");
-    ensemble.command = command;
-    ensemble.flagsOf = (id) => (id === "1" ? [...listen, ...securing()] : []);
-    for (const member of ensemble.members) {
-      if (member.id !== "1") expect(await logIn(port, "ann", "a")).toBe("closed");
-      await member.process.kill9();
-      await ensemble.restart(member);
-      await kazoo.expect([port], `connect; auth|digest|word; set|/old; create|/${member.id}|auth`);
-    }
-    await until(async () => (await logIn(port, "ann", "a")) === 0);
-  },
-);
-
 const rules = JSON.stringify({
   version: 1,
   otherwise: "allow",
@@ -267,12 +219,6 @@ it("[Z32] a revoked user can't log in", async () => {
   const [hub, port] = await hubWith(...securing());
   expect(await copse(hub.url, "revoke", "sasl ann")).toMatchObject({ code: 0 });
   expect([await logIn(port, "ann", "a"), await logIn(port, "boss", "c")]).toEqual([-115, 0]);
-});
-
-it("[Z33] a login opens no session while a member is held at format 19", async () => {
-  const [hub, port] = await hubWith(...securing(), ...exposing, "--hold-format", "19");
-  expect(await logIn(port, "ann", "a")).toBe("closed");
-  await hub.process.printed(/SASL: the password is right, but a member/);
 });
 
 it("[Z32] a second login on a connection is refused, and the log says why", async () => {

@@ -2,7 +2,8 @@
 import fc from "fast-check";
 import { expect } from "vitest";
 import { hasCommit } from "../../support/missing.ts";
-import { releasedClient } from "../../support/released-client.js";
+import { previousCommit } from "../../support/older-build.ts";
+import { previousClient } from "../../support/previous-client.ts";
 import { seed } from "../../support/seed.ts";
 import { sized } from "../../support/sizes.ts";
 import { programs } from "./program.ts";
@@ -14,13 +15,12 @@ export const timeout = 600_000;
 /** Shrinking ends in time to report the violation, which a timeout would hide. */
 const shrinkingEndsMs = timeout - 120_000;
 
-const lastRelease = "1175efa0";
 const batchSize = 10;
 export const batches = Array.from({ length: sized(2, 34) }, (_, batch) => seed + batch);
 
 export async function holdFor(hasFailures: boolean, seed: number): Promise<void> {
-  if (!hasCommit("waiters of 0.7", lastRelease)) return;
-  const released = (await releasedClient(lastRelease))!;
+  if (!hasCommit("waiters of the previous release", previousCommit())) return;
+  const released = await previousClient();
   const property = fc.asyncProperty(programs(hasFailures), async (program) => {
     expect((await run(program, build, { released })).violations).toEqual({});
   });

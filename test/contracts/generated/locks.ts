@@ -1,7 +1,7 @@
 /** Workers take one lock, semaphore or read-write lock again and again, some of them with 0.7. */
 import { type Copse, isCopseError } from "@copse/client";
 import type { Lock } from "@copse/recipes/lock";
-import type { ClientBuild } from "../../support/released-client.js";
+import type { ClientBuild } from "../../support/previous-client.ts";
 import type { Program } from "./program.ts";
 import type { Model, Stage, Worker } from "./stage.ts";
 

@@ -2,7 +2,7 @@
 import type { ClientPorts } from "@copse/client";
 import { onTestFinished, vi } from "vitest";
 import { ownPorts } from "../../support/own-ports.ts";
-import type { ClientBuild } from "../../support/released-client.js";
+import type { ClientBuild } from "../../support/previous-client.ts";
 import { pathsIn } from "../../support/worker-clients.ts";
 import { adapters } from "../under-failure/adapters.ts";
 import { AppProcess, Rig } from "../under-failure/rig.ts";

@@ -6,7 +6,7 @@
  */
 import type { Copse } from "@copse/client";
 import type { OwnPorts } from "../../support/own-ports.ts";
-import type { ClientBuild } from "../../support/released-client.js";
+import type { ClientBuild } from "../../support/previous-client.ts";
 import { type AppProcess, never, type Rig } from "../under-failure/rig.ts";
 import type { Fault, Program, Step, Stop } from "./program.ts";
 

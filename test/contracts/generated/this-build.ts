@@ -1,4 +1,4 @@
-/** The client and the recipes in one module, as `releasedClient` gives those of a release. */
+/** The client and the recipes in one module, which `previousClient` bundles for that release. */
 export * from "@copse/client";
 export * from "@copse/recipes/cron";
 export * from "@copse/recipes/election";

@@ -91,7 +91,7 @@ describe.runIf(isHere)("etcd", () => {
   it("that does not answer affects everyone except readers", async () => {
     const ensemble = await EnsembleProcesses.start(1);
     const [member] = ensemble.members as [MemberProcess];
-    const writer = await connect(member.url, { timeoutMs: 60_000 });
+    const writer = await connect(member.url, { sessionTimeoutMs: 60_000 });
     await writer.create("/a", "kept");
     const reader = await connect(member.url, { readOnly: true });
     expect(await ready(member)).toBe(200);
@@ -169,7 +169,7 @@ describe.runIf(isHere)("the sessions of a member", () => {
     const [dying, ...others] = ensemble.members as [MemberProcess, MemberProcess, MemberProcess];
     const lost = await RawClient.connect(`${dying.url}/v1`, { timeout: 4_000 });
     await lost.ask({ op: "create", path: "/lost", ephemeral: true });
-    const moving = await connect([dying.url, others[0].url], { timeoutMs: 4_000 });
+    const moving = await connect([dying.url, others[0].url], { sessionTimeoutMs: 4_000 });
     await moving.create("/kept", null, { ephemeral: true });
     const witness = await connect(others[1].url);
     const { czxid } = (await witness.exists("/lost"))!;

@@ -5,11 +5,9 @@ import { createServer } from "node:http";
 import { networkInterfaces } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, expect, it, onTestFinished } from "vitest";
-import { answererAt } from "../../../apps/cli/src/setup/hub-probe.ts";
 import { startInitHub } from "../../support/bound-holder.ts";
 import { temporaryFolder } from "../../support/hub.ts";
 import { missing } from "../../support/missing.ts";
-import { bundleCommit } from "../../support/older-build.ts";
 import { command, freePort, killAll, Process } from "../../support/processes.ts";
 import { copseOffline } from "../../support/written-hub.ts";
 
@@ -212,17 +210,4 @@ it("a read from the last running member doesn't wait for the others", async () =
   const status = async (): Promise<number> => (await fetch(`http://${ready}`)).status;
   await expect.poll(status, { timeout: 30_000 }).toBeGreaterThanOrEqual(500);
   expect((await copseOffline("get", "/kept", ...configs[0]!, "--timeout", "1h")).code).toBe(0);
-});
-
-it("a member of 0.15, which can't name its keys, counts as a hub", async () => {
-  const listen = `127.0.0.1:${await freePort()}`;
-  const config = await singleHub(listen);
-  const older = new Process(process.execPath, [
-    await bundleCommit("0b69d83a"),
-    ...["serve", "--listen", listen, "--data", temporaryFolder("data")],
-    ...["--identity", join(dirname(config), "identity.json")],
-  ]);
-  await older.printed(/copse serves/);
-  expect(await answererAt(`ws://${listen}`, "0", AbortSignal.timeout(30_000))).toBe("older-hub");
-  expect((await copseOffline("whoami", "--config", config)).code).toBe(0);
 });

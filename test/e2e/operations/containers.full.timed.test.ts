@@ -6,15 +6,14 @@ import { condaPrograms } from "../../support/conda.ts";
 import { temporaryFolder } from "../../support/hub.ts";
 import { mayUseAsRoot, run } from "../../support/machine.ts";
 import { hasCommit } from "../../support/missing.ts";
-import { buildCommit } from "../../support/older-build.ts";
+import { buildCommit, previousCommit } from "../../support/older-build.ts";
 import { killAll, Process, root } from "../../support/processes.ts";
 
 afterAll(killAll);
 
-/** The last release whose manifest has no variables. */
-const release = "ccf28274";
+const release = previousCommit();
 const isHere =
-  hasCommit("0.9", release) &&
+  hasCommit("the previous release", release) &&
   mayUseAsRoot(
     "pods",
     ["ip", "iproute2"],
@@ -67,8 +66,8 @@ describe.runIf(isHere)("in namespaces", () => {
   });
 
   it.each([
-    ["a rolling update without minReadySeconds, with clients of 0.9", "update"],
-    ["the change from the manifest of 0.9", "upgrade"],
+    ["a rolling update without minReadySeconds, with clients of the previous release", "update"],
+    ["the change from the manifest of the previous release", "upgrade"],
   ])("locks and writes survive %s", async (_, scene) => {
     const { lost, pauseMs } = await play(scene);
     expect(lost).toBe(0);

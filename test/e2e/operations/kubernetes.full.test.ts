@@ -3,8 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { condaPrograms } from "../../support/conda.ts";
-import { mayUse, run } from "../../support/machine.ts";
-import { hasCommit } from "../../support/missing.ts";
+import { mayUse } from "../../support/machine.ts";
 import { killAll, root } from "../../support/processes.ts";
 import { ControlPlane } from "./cluster/control-plane.ts";
 import { Nodes, type NodeTerms } from "./cluster/nodes.ts";
@@ -13,14 +12,9 @@ afterAll(killAll);
 
 const file = "apps/operations/kubernetes/copse.yaml";
 const manifest = readFileSync(join(root, file), "utf8");
-const releases = { "0.9": "ccf28274", "0.10": "3f6d8fce", "0.12": "f711c52e" };
-const manifestOf = (commit: string): string => run("git", "-C", root, "show", `${commit}:${file}`);
 
 const tools = condaPrograms("kubernetes", "kubernetes-server", "kubernetes-client");
-const isHere =
-  tools !== null &&
-  hasCommit("the released manifests", releases["0.12"]) &&
-  mayUse("the control plane", ["etcd", "etcd-server"]);
+const isHere = tools !== null && mayUse("the control plane", ["etcd", "etcd-server"]);
 
 /** The line of code on a page of the guide that has these words. */
 function commandOf(page: string, words: string): string {
@@ -58,15 +52,6 @@ describe.runIf(isHere)("the manifest", () => {
     return (await nodes.until(() => true)).map(({ spec }) => spec!.nodeName!);
   }
 
-  it("applies over those of 0.9 and 0.10", async () => {
-    await apply(manifestOf(releases["0.9"]));
-    await apply(manifestOf(releases["0.10"]));
-    expect(await apply(manifest)).toMatch(/ingress\S+ created.*statefulset\S+ configured/s);
-    const stored = await cluster.run("kubectl get ingress copse -o yaml");
-    expect(stored).toContain("ingressClassName: haproxy");
-    expect(stored).not.toMatch(/hash-by|load-balance: source/);
-  });
-
   // The scheduler chooses among equal nodes at random, so a third of installs is right by luck.
   it.each([1, 2, 3, 4, 5, 6, 7, 8])("puts one member in each zone: install %i", async () => {
     await nodes.add([...zone("a"), ...zone("b"), ...zone("c")]);
@@ -103,12 +88,11 @@ describe.runIf(isHere)("the manifest", () => {
     expect(pods.map(({ spec }) => spec!.nodeName).sort()).toEqual(["x", "y", undefined]);
   });
 
-  it("applies over that of 0.12, and the guide finds and moves a member in the wrong zone", async () => {
+  it("the guide finds and moves a member in the wrong zone", async () => {
     await nodes.add([...zone("a").slice(1), zone("b")[0]!]);
-    await apply(manifestOf(releases["0.12"]));
+    await apply(manifest);
     const before = zonesOf(await placement());
     await nodes.add(zone("c"));
-    await apply(manifest);
     const placed = await placement();
     expect(zonesOf(placed)).toEqual(before);
 

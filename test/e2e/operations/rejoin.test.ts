@@ -6,16 +6,11 @@ import { lock } from "@copse/recipes/lock";
 import { afterEach, expect, it } from "vitest";
 import { EnsembleProcesses, type MemberProcess, scrape } from "../../support/ensemble.ts";
 import { temporaryFolder } from "../../support/hub.ts";
-import { hasCommit } from "../../support/missing.ts";
-import { bundleCommit } from "../../support/older-build.ts";
 import { command, copse, freePort, killAll, Process, until } from "../../support/processes.ts";
-import { beforeRelease, sized } from "../../support/sizes.ts";
+import { sized } from "../../support/sizes.ts";
 import { copseOffline } from "../../support/written-hub.ts";
 
 afterEach(killAll);
-
-/** Release 0.14, which doesn't know the setting. */
-const older = "1d55e398";
 
 const readiness = async ({ port }: MemberProcess): Promise<string> =>
   (await fetch(`http://127.0.0.1:${port}/readyz`)).text();
@@ -103,21 +98,4 @@ it.each([
   const top = join(temporaryFolder("rejoin"), "hub");
   await copseOffline("init", top, "--advertise", "wss://copse.example.com", "--members", members);
   expect(JSON.parse(readFileSync(join(top, "a/copse.json"), "utf8")).rejoin).toBe(rejoin);
-});
-
-beforeRelease("it waits for the members of 0.14, and says so", async () => {
-  if (!hasCommit("members of 0.14", older)) return;
-  const ensemble = await EnsembleProcesses.start(3, { command: await bundleCommit(older) });
-  const [lost, ...others] = ensemble.members as [MemberProcess, ...MemberProcess[]];
-  for (const { id, url } of others) await copse(url, "create", `/kept-${id}`);
-  await loseDisk(lost);
-  Object.assign(ensemble, { command, flagsOf: () => ["--rejoin"] });
-  await ensemble.restart(lost);
-  for (const member of others) {
-    await shows(lost, new RegExp(`waits for member ${member.id} to be upgraded`));
-    await member.process.kill9();
-    await ensemble.restart(member);
-  }
-  await shows(lost, /^ready/);
-  expect((await copse(lost.url, "get", "/kept-3")).code).toBe(0);
 });

@@ -7,7 +7,7 @@ import { lock } from "@copse/recipes/lock";
 import { afterEach, expect, it } from "vitest";
 import { temporaryFolder } from "../../support/hub.ts";
 import { hasCommit } from "../../support/missing.ts";
-import { bundleCommit } from "../../support/older-build.ts";
+import { bundleCommit, previousCommit } from "../../support/older-build.ts";
 import { command, freePort, killAll, Process, until } from "../../support/processes.ts";
 import { long } from "../../support/sizes.ts";
 
@@ -277,10 +277,10 @@ it("[A10] an old token locks out no other client that counts as a proxy", async 
 });
 
 it.each([`${secret}\n${nextSecret}`, secret])(
-  "secrets on two lines work with a member and a token of 0.10 (%#)",
+  "secrets on two lines work with a member and a token of the previous release (%#)",
   async (former) => {
-    if (!hasCommit("0.10", "3f6d8fce")) return;
-    const older = await bundleCommit("3f6d8fce");
+    if (!hasCommit("the previous release", previousCommit())) return;
+    const older = await bundleCommit(previousCommit());
     const [one, other] = [await place(), await place()];
     const peers = [`127.0.0.1:${await freePort()}`, `127.0.0.1:${await freePort()}`];
     const of = (at: number, SECRET: string) => ({

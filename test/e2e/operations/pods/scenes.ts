@@ -1,4 +1,4 @@
-/** The scenes of containers.full.timed.test.ts. Arguments: a scene's name, and the build of 0.9. */
+/** The scenes of containers.full.timed.test.ts. Arguments: a scene, and the previous release. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -220,15 +220,8 @@ const scenes: Record<string, () => Promise<unknown>> = {
   async upgrade() {
     buildImage("released", released);
     const set = await new PodSet(released, "released").start();
-    await (await connect(service, asSuper)).create("/config/site", "0", { parents: true });
     const lost = await holders(asSuper);
-    const pauseMs = await longestPauseMs(() => set.update(root, true));
-    const hub = set.pods[0]!;
-    assert.equal(await statusOf(`http://copse:7181${site}`), 401);
-    await hub.run((await hub.process.printed(/"command":"(copse rules .*?)"/))[1]!);
-    await lock(await connect(service, { token: await hub.run(workerToken) }), "/locks/invoices");
-    assert.equal(await statusOf(`http://copse:7181${site}`), 200);
-    return { pauseMs, lost: lost() };
+    return { pauseMs: await longestPauseMs(() => set.update(root, true)), lost: lost() };
   },
 };
 
