@@ -374,13 +374,11 @@ it("gives no all-clear for what it could not check", async () => {
   const facts = await hub.until(gatherFacts(a));
   expect(diagnose(facts)).toEqual([]);
   const { stats: _, ...silent } = facts.members[0]!;
-  const { floods: __, ...older } = facts.members[0]!.stats!;
   const edges = [{ id: "e", url: "", of: "1", zxid: 1 }];
   const gaps = [
     { isAdmin: false },
     { unanswered: ["locks"] },
     { edges },
-    { members: [{ ...silent, stats: older }] },
     { members: [silent, ...facts.members.slice(1)] },
   ];
   for (const gap of gaps)

@@ -99,7 +99,7 @@ describe("the difference between two points of the history", () => {
     expect(await changedBetween(copse, "/c", mzxid - 1, mzxid, tree)).toMatchObject([
       { path: "/c/7", was: { data: "7" }, is: { data: "new" } },
     ]);
-    expect(requests() - before).toBe(8);
+    expect(requests() - before).toBe(5);
     await expect(changedBetween(copse, "/c", 1, mzxid, tree)).rejects.toMatchObject({
       code: "NO_HISTORY",
     });

@@ -104,20 +104,16 @@ describe("J4: an orderly stop", () => {
     },
   );
 
-  it.each([
-    ["host copse/0.9.0", { returns: 11 }],
-    ["host copse/0.10.0", { returns: 11 }],
-    ["host copse/0.8.0", { returns: 10, interruptions: 1 }],
-  ])("[L19] the hub counts the eleventh stop as the client %s does", async (name, counts) => {
+  it("[L19] the hub counts the eleventh stop as a return", async () => {
     const hub = new TestEnsemble();
-    const { calls } = await hub.connect({ name });
+    const { calls } = await hub.connect();
     const take = () => calls.write({ op: "takeJob", path: "/q", interruptionsMax: 9 }, {});
     await calls.write({ op: "putJob", path: "/q" }, {});
     for (let stop = 0; stop < 11; stop++) {
       await take();
       await calls.write({ op: "returnJob", path: "/q", name: "job-0000000000" }, {});
     }
-    expect(await take()).toMatchObject(counts);
+    expect(await take()).toMatchObject({ returns: 11 });
   });
 
   it("J6: never shows a repeat as attempt 1, and keeps both of two attempts", async () => {

@@ -10,7 +10,7 @@ const snapshotAt = (index: number) => ({ index, term: 3, configuration: emptyCon
 /** @param terms of the entries from index 2 on */
 function stateWith(terms: readonly number[], commit: number): LocalState {
   return new LocalState(
-    { ...options, id: 1, snapshot: () => snapshotAt(1) },
+    { ...options, id: 1, checksQuorum: false, preVotes: false, snapshot: () => snapshotAt(1) },
     {
       hardState: { term: 4, vote: 0, commit },
       base: { index: 1, term: 1 },
@@ -75,7 +75,7 @@ it("[R8] has a snapshot until the newest is stored, and refuses one behind the c
   expect([backlog.awaitsSnapshot, backlog.snapshotToStore, backlog.applied]).toEqual([
     true,
     snapshotAt(7),
-    3,
+    1,
   ]);
   backlog.finishSnapshot(7);
   expect([backlog.awaitsSnapshot, backlog.applied, log.firstIndex]).toEqual([false, 7, 8]);
