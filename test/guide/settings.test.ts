@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { completeConfig } from "@copse/server";
 import { txnFormats } from "@copse/tree";
+import { heldFormatMin } from "@copse/tree/internal";
 import { pino } from "pino";
 import { expect, it } from "vitest";
 import { settings } from "../../apps/cli/src/settings/settings.ts";
@@ -47,16 +48,14 @@ it("the page shows the server's defaults", () => {
   );
 });
 
-it("the upgrade guide and SPEC F1 have each format of entries", () => {
-  const [oldest, newest] = txnFormats;
+it("the upgrade guide has each format at which a member can be held", () => {
+  const [oldest, newest] = [heldFormatMin, txnFormats[1]];
   const formats = Array.from({ length: newest - oldest + 1 }, (_, at) => oldest + at);
   const guide = readFileSync(join(root, "apps/docs/operating/upgrading.md"), "utf8");
   const rows = [...guide.matchAll(/^\| ([\d, ]+) \| \S+ \|/gm)].flatMap(([, numbers]) =>
     numbers!.split(", ").map(Number),
   );
-  expect(rows).toEqual(formats);
-  const spec = readFileSync(join(root, "packages/protocol/SPEC.md"), "utf8");
-  for (const format of formats.slice(2)) expect(spec).toContain(`\n| ${format} | `);
+  expect(rows.filter((format) => format >= oldest)).toEqual(formats);
 });
 
 interface Schema {

@@ -77,7 +77,7 @@ async function meet(
       });
     }
   };
-  say({ copse: "peer", from: asMember, to, nonce: "n", formats: { peer: [2, 2], txn: [1, 3] } });
+  say({ copse: "peer", from: asMember, to, nonce: "n", formats: { peer: [2, 2], txn: [1, 23] } });
   await next(1);
   const nonces = `n ${said[0]?.nonce ?? ""}`;
   const hmac = (purpose: string): Buffer =>
@@ -158,8 +158,7 @@ describe("a secret", () => {
     const wrong = await meet(ensemble.peerAddress("1"), "2", "1", "another secret altogether");
     expect(wrong.said[0]).not.toHaveProperty("proof");
     expect(wrong.said[1]).toEqual({ refused: "its secret does not match" });
-    // A build of format 1 would get the proof first, but none is known here: member 4 is configured
-    // and was never seen.
+    // In format 1 the acceptor proves first, so that format is refused.
     const socket = await dialed(ensemble.peerAddress("1"));
     const reader = new PeerFrameReader();
     const answer = new Promise<Said>((resolve) =>
@@ -180,7 +179,7 @@ describe("a secret", () => {
       ),
     );
     expect(await answer).not.toHaveProperty("proof");
-    expect((await answer).refused).toContain("format 1");
+    expect((await answer).refused).toContain("its peer format is 1 to 1");
     socket.destroy();
     wrong.socket.destroy();
   });

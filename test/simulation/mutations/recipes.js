@@ -42,8 +42,9 @@ const list = [
   },
   {
     name: "R4",
-    what: "a free permit is granted past the holder of the turn",
-    violates: /^S19:/,
+    what: "a free permit is granted past a waiter",
+    // None of 60 seeds finds it.
+    foundBy: "test/protocol/queues.test.ts",
     patches: [
       {
         file: `${tree}/operations/acquire.ts`,

@@ -1,10 +1,8 @@
 /**
  * Takes a permit of a semaphore, or joins its waiters (SPEC.md, L22).
  *
- * Invariants:
- * - A newcomer leaves a permit for every waiter. So it never takes one that a waiter has been
- *   promised, or that a released client at the head of the queue has seen.
- * - Released clients create the same two znodes, so they share the semaphore.
+ * Invariant: a newcomer leaves a permit for every waiter, so it never takes one that a waiter has
+ * been promised.
  */
 import { type Guard, isRefusal, parentOf, type Refusal, type Results } from "@copse/protocol";
 import { type Acquire, folderName } from "@copse/protocol/internal";
