@@ -14,7 +14,13 @@ interface Break {
   readonly lines: readonly string[];
 }
 
-export const breaks: readonly Break[] = [];
+export const breaks: readonly Break[] = [
+  {
+    step: "`copse locks --prune` is gone",
+    of: "surface",
+    lines: ["copse locks --prune", "copse locks --yes", "copse locks --why VALUE"],
+  },
+];
 
 export function expectOnlyListed(of: string, found: readonly string[]): void {
   const listed = breaks.flatMap((one) => (one.of === of ? one.lines : []));

@@ -35,31 +35,6 @@ export function pastedFrom(text: string, language: string, url: string): string 
   return blocks.length === 0 ? null : code.replaceAll("ws://127.0.0.1:7181", url);
 }
 
-/** All TypeScript of a released page as one module, with the clients that it assumes, or null. */
-export function moduleIn(text: string, url: string): string | null {
-  const code = blocksIn(text)
-    .filter(({ language }) => language === "ts")
-    .map((block) => block.code);
-  if (code.length === 0) return null;
-  const imports = code.flatMap((block) => block.match(/^import .*$/gm) ?? []);
-  const body = code
-    .map((block) => block.replace(/^import .*$/gm, ""))
-    .join("\n")
-    .replaceAll('"ws://127.0.0.1:7181"', "url");
-  const isConnecting = /const copse = (?:await connect|open)/.test(body);
-  return [
-    ...new Set(imports),
-    'import { connect as connectGuide, type Copse as GuideCopse } from "@copse/client";',
-    `const url = ${JSON.stringify(url)};`,
-    /^const other =/m.test(body) ? "" : "const other: GuideCopse = await connectGuide(url);",
-    isConnecting ? "" : "const copse: GuideCopse = await connectGuide(url);",
-    body,
-    "await other.close();",
-    isConnecting ? "void url;" : "await copse.close();",
-    "export {};",
-  ].join("\n");
-}
-
 export function identityFile(): string {
   const folder = temporaryFolder("guide");
   const secret = "a secret of the guide, of over 32 bytes";
