@@ -1,9 +1,10 @@
 /** Files of the log as the tests write and damage them. */
 import { crc32 } from "node:zlib";
-import { type Disk, type MemoryDisk, type SnapshotPlace, Wal, type WalOptions } from "@copse/log";
+import { type Disk, type MemoryDisk, type SnapshotPlace, Wal } from "@copse/log";
 import { type Entry, emptyConfiguration, type Payload } from "@copse/raft";
 import { memoryDisk } from "../../../test/support/memory-disk.ts";
 import { encodeRecord } from "../src/record.ts";
+import type { WalOptions } from "../src/wal.ts";
 
 export const directory = "d1";
 

@@ -1,10 +1,10 @@
 /**
  * Acknowledged entries survive a crash. A torn end of the log is cut off; other damage is refused.
  */
+
 import {
   CorruptLogError,
   type MemoryDisk,
-  noHardState,
   type RecoveredLog,
   recover,
   type SnapshotPlace,
@@ -15,6 +15,7 @@ import { type Entry, emptyConfiguration } from "@copse/raft";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { memoryDisk } from "../../../test/support/memory-disk.ts";
+import { noHardState } from "../src/recovery.ts";
 
 const directory = "d1";
 

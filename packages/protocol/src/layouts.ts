@@ -11,14 +11,31 @@ export * from "./layouts/canaries.ts";
 export * from "./layouts/clients.ts";
 export * from "./layouts/cron.ts";
 export * from "./layouts/fallbacks.ts";
-export * from "./layouts/fields.ts";
+export { fieldsOf, isFields, type JsonFields, jsonIn } from "./layouts/fields.ts";
 export * from "./layouts/flag-faults.ts";
 export * from "./layouts/flags.ts";
 export * from "./layouts/folders.ts";
 export * from "./layouts/hash.ts";
-export * from "./layouts/jobs.ts";
+export {
+  errorPatternOf,
+  forgivenStopsMax,
+  isJobPath,
+  type JobNote,
+  jobErrorName,
+  jobFailureIn,
+  jobNumberIn,
+  keySuffix,
+  keySuffixIn,
+} from "./layouts/jobs.ts";
 export * from "./layouts/limit-settings.ts";
-export * from "./layouts/owners.ts";
-export * from "./layouts/refusal-details.ts";
+export {
+  fleetIn,
+  fleetText,
+  partitionsMax,
+  type WorkerDescription,
+  type WorkerPhase,
+  workerDescriptionIn,
+} from "./layouts/owners.ts";
+export { refusalDetails, withoutCounts } from "./layouts/refusal-details.ts";
 export * from "./layouts/reservations.ts";
 export * from "./layouts/services.ts";

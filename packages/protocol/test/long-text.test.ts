@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { ItemList, jsonReplies, LongText, type Text } from "../src/index.ts";
+import { jsonReplies, LongText, type Text } from "../src/index.ts";
+import { ItemList } from "../src/text/long-text.ts";
 
 const joined = (text: Text): string => (typeof text === "string" ? text : text.pieces.join(""));
 const bytesOf = (text: Text): number =>

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { nestedLiteral } from "../src/index.ts";
+import { nestedLiteral } from "../src/text/literal.ts";
 
 it("a JSON string inside a JSON string is escaped like by the host", () => {
   fc.assert(

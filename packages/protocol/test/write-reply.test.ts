@@ -2,7 +2,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import {
-  encodeReply,
   jsonReplies,
   keptReply,
   MultiReply,
@@ -11,6 +10,7 @@ import {
   type WriteResult,
   writeDone,
 } from "../src/index.ts";
+import { encodeReply } from "../src/replies/reply.ts";
 
 const integer = fc.oneof(
   fc.maxSafeInteger(),

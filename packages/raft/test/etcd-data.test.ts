@@ -6,7 +6,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { hasOracle } from "../../../test/support/missing.ts";
-import { jointCommitted, type Members, MembershipError } from "../src/index.ts";
+import { jointCommitted, MembershipError } from "../src/index.ts";
+import type { Members } from "../src/members.ts";
 import { Changer, configurationOf, jointVoteResult, noMembers } from "./member-adapters.ts";
 
 const folder = join(import.meta.dirname, "../../../../shared/oracles/etcd-raft");

@@ -1,10 +1,8 @@
 /** What a member promises to its host: each Ready, the results of `step`, and broken invariants. */
 import { describe, expect, it } from "vitest";
+import { limitSize, sizeOf } from "../src/entry.ts";
 import {
   emptyConfiguration,
-  emptyStart,
-  isReply,
-  limitSize,
   type MessageKind,
   message,
   Parts,
@@ -12,8 +10,9 @@ import {
   payloadText,
   Raft,
   type Ready,
-  sizeOf,
 } from "../src/index.ts";
+import { isReply } from "../src/message.ts";
+import { emptyStart } from "../src/options.ts";
 import { brief, changeOf, entryAt, follower, Hosted, newLeader, settledLeader } from "./hosted.ts";
 import { options } from "./options.ts";
 

@@ -2,6 +2,7 @@
  * One member whose peers are played by the test. Its log begins after entry 1 of term 1, it is
  * member 1, and it has the voters 1, 2 and 3 unless the test says otherwise.
  */
+
 import {
   type Configuration,
   type Entry,
@@ -14,8 +15,8 @@ import {
   message,
   Raft,
   type RaftOptions,
-  type ReadState,
 } from "../src/index.ts";
+import type { ReadState } from "../src/ready.ts";
 import { options } from "./options.ts";
 
 export interface HostedSetup extends Partial<Configuration>, Partial<HardState> {

@@ -2,8 +2,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { MemberChange } from "../src/entry.ts";
-import { jointCommitted, type Members, MembershipError } from "../src/index.ts";
-import { committedBy } from "../src/members.ts";
+import { jointCommitted, MembershipError } from "../src/index.ts";
+import { committedBy, type Members } from "../src/members.ts";
 import {
   Changer,
   configurationOf,

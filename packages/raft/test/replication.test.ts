@@ -1,7 +1,8 @@
 /** What a leader sends to a follower that is behind, and what the follower does with it. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { emptyConfiguration, type Message, message, type SnapshotHead } from "../src/index.ts";
+import type { SnapshotHead } from "../src/entry.ts";
+import { emptyConfiguration, type Message, message } from "../src/index.ts";
 import {
   brief,
   changeOf,

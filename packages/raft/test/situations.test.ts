@@ -1,6 +1,7 @@
 /** The outcomes of situations with several members, whatever messages lead there. */
 import { describe, expect, it } from "vitest";
-import { emptyConfiguration, emptyStart, type Message, Raft } from "../src/index.ts";
+import { emptyConfiguration, type Message, Raft } from "../src/index.ts";
+import { emptyStart } from "../src/options.ts";
 import { changeOf, Hosted, type HostedSetup, upTo } from "./hosted.ts";
 import { configurationOf } from "./member-adapters.ts";
 import { options } from "./options.ts";

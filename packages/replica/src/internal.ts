@@ -1,5 +1,5 @@
 /** Exports for copse's own packages. These names may change in any release. */
 export { heldFormatMin } from "@copse/tree/internal";
 export { FairQueue } from "./fair-queue.ts";
-export { type ForeignTree, type ForeignZnode, foreignState } from "./snapshots/foreign-state.ts";
+export { type ForeignTree, foreignState } from "./snapshots/foreign-state.ts";
 export { zxidStepAt } from "./snapshots/stored-state.ts";

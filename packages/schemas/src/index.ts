@@ -6,4 +6,4 @@ export { compileSchema, type PatternTotal } from "./compile.ts";
 export { violationIn } from "./evaluate.ts";
 export { ignoredConstraintsIn, withoutAnnotations } from "./inert.ts";
 export { finished, type SchemaEffort } from "./task.ts";
-export { sentenceOf, type Violation } from "./violation.ts";
+export { sentenceOf } from "./violation.ts";

@@ -1,6 +1,8 @@
 /** A violation has its place and its bound as fields, so that no caller parses a message. */
-import { compileSchema, finished, sentenceOf, type Violation, violationIn } from "@copse/schemas";
+
+import { compileSchema, finished, sentenceOf, violationIn } from "@copse/schemas";
 import { expect, it } from "vitest";
+import type { Violation } from "../src/violation.ts";
 
 function violationOf(schema: object, value: unknown): Violation {
   const root = finished(compileSchema(schema));

@@ -8,7 +8,7 @@ const unitMs = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 } as co
 /** A duration with its unit, for JSON schemas. */
 export const durationPattern = "^\\d+(\\.\\d+)?(ms|s|m|h|d)$";
 
-export type DurationUnit = keyof typeof unitMs;
+type DurationUnit = keyof typeof unitMs;
 
 /**
  * Returns whole milliseconds, or null if the text is no duration.

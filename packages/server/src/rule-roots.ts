@@ -4,7 +4,7 @@
  * imports nothing, so that the command can use it without loading the server.
  */
 
-export interface RuleRoot {
+interface RuleRoot {
   readonly path: string;
   /** True if a rule grants the creation of the root itself, as `/config/**` does. */
   readonly isGranted: boolean;

@@ -8,19 +8,13 @@ export {
 export { withoutPassword } from "./digests.ts";
 export { JuteError, JuteReader, JuteWriter } from "./jute.ts";
 export { LongPacketError, Packets } from "./packets.ts";
-export {
-  configText,
-  type ListedEnsemble,
-  type ListedMember,
-  listingOf,
-  portsOf,
-} from "./requests/ensemble.ts";
+export { configText, type ListedEnsemble, listingOf, portsOf } from "./requests/ensemble.ts";
 export { quotaIn } from "./requests/quota-znodes.ts";
 export { DigestChallenge, type DigestVerdict } from "./sasl/digest-md5.ts";
 export { JaasError, jaasUsers } from "./sasl/jaas.ts";
-export { newSession, ownerOf, type SessionKey } from "./sessions.ts";
+export { ownerOf, type SessionKey } from "./sessions.ts";
 export { readDataFiles } from "./source/data-files.ts";
 export { ZookeeperSource } from "./source/server-source.ts";
 export type { SourceZnode } from "./source/source-znode.ts";
 export { Traffic } from "./traffic.ts";
-export { type HubMessage, messagesOf, zookeeperWire } from "./wire.ts";
+export { messagesOf, zookeeperWire } from "./wire.ts";
