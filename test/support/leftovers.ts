@@ -27,6 +27,8 @@ mkdirSync(folder, { recursive: true });
 // If its last `stat` was that of a socket, such as a hub's lock, Node 20 does not resolve the links
 // of the next import, and loads a package twice.
 statSync(folder);
+// Hubs with credentials keep files in the state folder.
+process.env["XDG_STATE_HOME"] = join(folder, "state");
 const variables = { ...process.env };
 
 afterAll(async () => {

@@ -73,7 +73,9 @@ export class EtcdHealth {
     const since = this.#failing?.since ?? now;
     // gRPC's status for a server that can't be reached.
     const verb = error?.startsWith("14 ") === true ? "does not answer" : "refuses writes";
-    const reason = now - since > failingMsMin ? `etcd ${verb} (${error})` : null;
+    // No election ends that, and each write that is accepted meanwhile has to wait for space.
+    const isFull = error?.includes("database space exceeded") === true;
+    const reason = isFull || now - since > failingMsMin ? `etcd ${verb} (${error})` : null;
     this.#failing = error === null ? null : { since, reason };
     return (this.#failing?.reason ?? null) !== before;
   }

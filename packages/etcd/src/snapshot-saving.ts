@@ -4,6 +4,7 @@
  */
 import { setTimeout as after } from "node:timers/promises";
 import type { FedMember } from "@copse/replica";
+import { compact } from "./compaction.ts";
 import type { Etcd } from "./etcd.ts";
 import type { FedEntries } from "./fed-entries.ts";
 import type { SharedSnapshots } from "./shared-snapshots.ts";
@@ -26,6 +27,8 @@ export class SnapshotSaving {
   /** Of the entries since the last save. */
   #bytes = 0;
   #isSaving = false;
+  /** Why the newest compaction has failed. */
+  compactionFailure: string | null = null;
 
   constructor(options: SavingOptions, etcd: Pick<Etcd, "compact">, snapshots: SharedSnapshots) {
     this.#options = options;
@@ -37,8 +40,13 @@ export class SnapshotSaving {
     this.#bytes += units + entries * entryBytes;
   }
 
+  async #compact(revision: number): Promise<void> {
+    if (this.#options.compacts && revision > 0)
+      this.compactionFailure = await compact(this.#etcd, revision);
+  }
+
   saveIfDue(member: FedMember, fed: Pick<FedEntries, "placeOf">, isUp: () => boolean): void {
-    const { snapshotBytes, compacts, warn } = this.#options;
+    const { snapshotBytes, warn } = this.#options;
     if (this.#isSaving || this.#bytes < snapshotBytes) return;
     const reading = member.readState();
     const place = fed.placeOf(reading.place.index);
@@ -50,11 +58,11 @@ export class SnapshotSaving {
         reading.close();
         this.#isSaving = false;
       });
-      if (compacts && until > 0) await this.#etcd.compact(until);
+      await this.#compact(until);
       // An idle log may never get the next snapshot.
       await after(trimAfterMs, null, { ref: false });
       const covered = isUp() ? await this.#snapshots.trimCovered(place) : 0;
-      if (compacts && covered > 0) await this.#etcd.compact(covered);
+      await this.#compact(covered);
     };
     saveAndTrim().catch((error: Error) =>
       warn(`a snapshot could not be saved to etcd: ${error.message}`),

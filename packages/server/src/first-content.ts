@@ -25,6 +25,7 @@ import type { ClientSockets } from "./clients/client-sockets.ts";
 import { ConfigError } from "./config-error.ts";
 import { hasRoleRules } from "./credentials/role-rules.ts";
 import { InnerClient } from "./over-http/inner-client.ts";
+import { repeatedKeyFault } from "./repeated-keys.ts";
 import { ruleRoots } from "./rule-roots.ts";
 import type { ServerConfig } from "./settings/config.ts";
 import type { FilelessConfig } from "./settings/fileless.ts";
@@ -56,6 +57,8 @@ export function checkFirstContent(config: FirstSettings): string | null {
   }
   const document = rulesIn(text) ?? "it is empty";
   if (typeof document === "string") throw new ConfigError(`first-rules: ${file}: ${document}`);
+  const repeated = repeatedKeyFault(text);
+  if (repeated !== null) throw new ConfigError(`first-rules: ${file}: ${repeated}`);
   return text;
 }
 

@@ -16,7 +16,7 @@ import { engineOf } from "./disk/replacement.ts";
 import type { MetricList } from "./metrics/metric-list.ts";
 import { type Server, startServer } from "./server.ts";
 import type { ServerConfig } from "./settings/config.ts";
-import type { OutsideOrder } from "./settings/outside-order.ts";
+import { type OutsideOrder, ownCompaction } from "./settings/outside-order.ts";
 
 /** One cluster in an etcd. It is a port, so that only users of etcd load its client. */
 export interface EtcdEngine {
@@ -26,6 +26,8 @@ export interface EtcdEngine {
   readonly hasDirectory: boolean;
   /** `moved`: the cluster has left etcd. */
   standing(): Promise<"there" | "moved" | "none">;
+  /** True if the member is set to compact etcd, but its user may not. */
+  forbidsCompaction(): Promise<boolean>;
   order(options: {
     readonly member: string;
     readonly snapshotBytes: number;
@@ -56,6 +58,10 @@ export async function startOnEngine(
   etcd: EtcdEngine | null,
 ): Promise<Server> {
   if (etcd === null) return startServer(config);
+  if (await Promise.race([etcd.forbidsCompaction(), after(queryMsMax, false, { ref: false })]))
+    throw new ConfigError(
+      `etcd-compact: this etcd lets only the role root compact, so it would grow until all writes stop. ${ownCompaction}`,
+    );
   const server = new MovingServer(config, etcd);
   await server.start();
   return server;

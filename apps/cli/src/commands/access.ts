@@ -39,7 +39,12 @@ export async function setRules(
     throw new UsageError(
       `${file === "-" ? "standard input" : file} is empty, which would remove all rules; copse rules remove does that, and so does --allow-empty`,
     );
-  if (text.trim() !== "") jsonIn(text, file);
+  if (text.trim() !== "") {
+    jsonIn(text, file);
+    // Lazy: it loads the code of a server.
+    const repeated = (await import("@copse/server")).repeatedKeyFault(text);
+    if (repeated !== null) throw new UsageError(`rules: ${repeated}`);
+  }
   await withClient(shared, {}, async (copse) => {
     await copse
       .set(rulesPath, text, version === undefined ? {} : { version })

@@ -1,12 +1,15 @@
 /** init --update: gives a folder of the previous release what `init` writes today. */
-import { existsSync, readdirSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { noteExistingData, settingTable } from "@copse/server";
 import { UsageError } from "../exit-code.ts";
 import { settingsFile } from "../setup/hub-folder.ts";
+import { appRule } from "../setup/roles.ts";
 import {
   completeGitignore,
   peersOf,
   WrittenHub,
+  type WrittenMember,
   writePeers,
   writeRejoin,
 } from "../setup/written-hub.ts";
@@ -37,11 +40,41 @@ export function updateFolder(top: string, { output }: SharedFlags): void {
     if (writeRejoin(member))
       added.push("`rejoin`, so that the hub replaces it if it loses its data");
     if (added.length > 0) changes.set(file, `${added.join("; ")}. Restart the member`);
+    const { hadDataFile, data = settingTable.data.default } = member.settings;
+    if (noteExistingData(hadDataFile!, data))
+      changes.set(hadDataFile!, "so that the member notices a missing disk");
     if (completeGitignore(folder))
       changes.set(join(folder, ".gitignore"), "further keys, and what the member writes");
   }
-  if (output === "json") return print(JSON.stringify({ changed: [...changes.keys()] }));
-  if (changes.size === 0) return print(`${top} is up to date`);
+  const commands = appCommands(hub.own);
+  if (output === "json")
+    return print(
+      JSON.stringify({ changed: [...changes.keys()], ...(commands.length > 0 && { commands }) }),
+    );
   const lines = [...changes].map(([file, what]) => `    ${file}: ${what}`);
-  printAll(["Changed these files. Copy each to its machine:", "", ...lines]);
+  if (changes.size === 0) print(`${top} is up to date`);
+  else printAll(["Changed these files. Copy each to its machine:", "", ...lines]);
+  if (commands.length > 0)
+    printAll([
+      "",
+      "A new hub has /app, a private place with a history, which workers and editors may change.",
+      "Unless this hub has a /app already, these commands add it:",
+      "",
+      ...commands.map((command) => `    ${command}`),
+    ]);
+}
+
+/** They add to the hub's present rules, which may differ from the folder's first rules. */
+function appCommands({ config, settings: { firstRules } }: WrittenMember): readonly string[] {
+  const hasRule =
+    firstRules !== undefined &&
+    existsSync(firstRules) &&
+    readFileSync(firstRules, "utf8").includes(`"${appRule.path}"`);
+  if (hasRule) return [];
+  const flag = `--config ${shellWord(config)}`;
+  const edit = `sed 's|"rules" *: *\\[|&${JSON.stringify(appRule)},|'`;
+  return [
+    `copse rules get ${flag} | ${edit} | copse rules set - --create-roots ${flag}`,
+    `copse history on /app ${flag}`,
+  ];
 }

@@ -11,6 +11,7 @@ import {
 import { isCopseError } from "@copse/client";
 import { exitCode, UsageError } from "../exit-code.ts";
 import { findSecondHubs } from "../second-hubs.ts";
+import type { OtherMembers } from "../setup/other-members.ts";
 import {
   print,
   printAll,
@@ -32,14 +33,15 @@ export async function showStatus(
     );
   if (config === undefined || shared.isUrlGiven) return examine(shared, ignored);
   // Lazy: it loads the code of a server.
-  const { otherMemberUrls, takeoverOf } = await import("../setup/other-members.ts");
+  const { otherMembersOf, takeoverOf } = await import("../setup/other-members.ts");
   const takeover = await takeoverOf(config, shared);
   try {
     if (takeover !== null) throw takeover;
     await examine(shared, ignored);
   } catch (error) {
     if (takeover === null && !isCopseError(error, "UNAVAILABLE")) throw error;
-    const others = await otherMemberUrls(config, shared);
+    const { urls: others, plain } = await otherMembersOf(config, shared);
+    if (others.length === 0 && plain.length > 0) return showWithoutToken(shared, plain);
     if (others.length === 0) throw error;
     const unreachable: Problem = {
       kind: "down",
@@ -53,6 +55,21 @@ export async function showStatus(
       },
     );
   }
+}
+
+/** Nothing else is known, so `--ignore` doesn't turn this problem into an all-clear. */
+function showWithoutToken(shared: SharedFlags, members: OtherMembers["plain"]): void {
+  const states = members.map(({ url, isReady }) => `${url} is ${isReady ? "ready" : "not ready"}`);
+  const problem: Problem = {
+    kind: "down",
+    severity: "error",
+    text: `${withoutPasswords(shared.url)} does not answer. Other members of the folder do, but got no token, because they have no TLS: ${states.join(", ")}`,
+    remedy:
+      "Check the proxy. For the whole status, run this command on a member's machine, with --url and that member's own address.",
+  };
+  process.exitCode = exitCode.failed;
+  if (shared.output === "json") print(JSON.stringify({ ok: false, problems: [problem] }));
+  else printAll([`error: ${problem.text}`, `  ${problem.remedy}`]);
 }
 
 /** @param known problems that the hub can't see itself */

@@ -70,7 +70,6 @@ function flagsOf({ port, data, config }: AppHubTerms): ServeFlags {
     return {
       ...place,
       listen: `127.0.0.1:${port ?? 0}`,
-      firstHistory: ["/config"],
       logLevel: "error",
     };
   if (port === undefined) return { ...place, config };

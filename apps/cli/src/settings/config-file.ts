@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { type GivenSettings, ownershipAdvice } from "@copse/server";
+import { type GivenSettings, ownershipAdvice, repeatedKeys } from "@copse/server";
 import { distance } from "fastest-levenshtein";
 import {
   findNodeAtLocation,
@@ -40,16 +40,6 @@ export function readConfigFile(file: string): GivenSettings {
     for (const [name, value] of values)
       if (isPath(name) && value !== "") values.set(name, resolve(dirname(file), value as string));
   return Object.fromEntries(values);
-}
-
-function* repeatedKeys({ type, children: properties = [] }: Node): Generator<Node> {
-  if (type !== "object") return;
-  const seen = new Set<string>();
-  for (const { children: [key, value] = [] } of properties) {
-    if (seen.has(key!.value)) yield key!;
-    seen.add(key!.value);
-    yield* repeatedKeys(value!);
-  }
 }
 
 function isPath(name: string): boolean {

@@ -1,6 +1,6 @@
 /** The settings for etcd. */
 import type { EtcdAccess } from "@copse/etcd";
-import { ConfigError, type GivenSettings } from "@copse/server";
+import { ConfigError, type GivenSettings, refuseComments } from "@copse/server";
 import { readCa, readPair, readText } from "./server-config.ts";
 
 const scheme = "etcd://";
@@ -72,6 +72,8 @@ export function etcdOf(flags: GivenSettings): EtcdSettings | null {
 
 function userIn(file: string): { readonly name: string; readonly password: string } {
   const text = readText("etcd-user-file", file).trim();
+  // The first line ends with a password, which may have any characters.
+  refuseComments(text.replace(/^[^\s#;/]+:.*/, ""), `etcd-user-file: ${file}`);
   const colon = text.indexOf(":");
   if (colon < 1) throw new ConfigError(`etcd-user-file: ${file} must contain NAME:PASSWORD`);
   return { name: text.slice(0, colon), password: text.slice(colon + 1) };

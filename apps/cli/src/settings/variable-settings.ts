@@ -1,8 +1,9 @@
 /**
- * Settings from variables: `trustProxy` is `COPSE_HUB_TRUST_PROXY`. A wrong value is an error. An
- * unknown name is not, because Kubernetes sets such variables for a Service named copse-hub.
+ * Settings from variables: `trustProxy` is `COPSE_HUB_TRUST_PROXY`. A wrong value is an error, and
+ * so is an unknown name, because the hub would run without the setting that was meant.
  */
 import type { GivenSettings } from "@copse/server";
+import { closest, distance } from "fastest-levenshtein";
 import { UsageError } from "../exit-code.ts";
 import {
   hubVariables,
@@ -14,6 +15,8 @@ import {
 import { type Setting, settings } from "./settings.ts";
 
 export type ServerKind = "member" | "edge";
+
+const slipsMax = 2;
 
 export function variableOf(name: string): string {
   return variablePrefix + name.replace(/[A-Z]/g, "_$&").toUpperCase();
@@ -65,10 +68,24 @@ export function switchOf(text: string): boolean | undefined {
   return /^(true|1|yes|on)$/i.test(text) ? true : undefined;
 }
 
-export function unknownVariables(kind: ServerKind): readonly string[] {
-  const known = settingsOf(kind).map(({ name }) => variableOf(name));
+/** An edge accepts a member's settings, because both may share one environment. @throws UsageError */
+export function refuseUnknownVariables(kind: ServerKind): void {
+  const known = (kind === "edge" ? settings : settingsOf(kind)).map(({ name }) => variableOf(name));
   known.push(secretVariable, secretFileVariable, privateVariable);
-  return [...hubVariables.keys()].filter((name) => !known.includes(name));
+  const faults = [...hubVariables]
+    .filter(([name, value]) => !known.includes(name) && !isOfKubernetes(name, value))
+    .map(([name]) => {
+      const meant = closest(name, known);
+      const advice = distance(name, meant) <= slipsMax ? `it is ${meant}` : "remove the variable";
+      return `${name}: this ${kind} has no such setting; ${advice}`;
+    });
+  if (faults.length > 0) throw new UsageError(faults.join("\n"));
+}
+
+/** Kubernetes sets these for each Service whose name is copse-hub, or begins with that. */
+function isOfKubernetes(name: string, value: string): boolean {
+  if (name.endsWith("_PORT") && /^(tcp|udp|sctp):\/\//.test(value)) return true;
+  return /_SERVICE_(HOST|PORT(_\w+)?)$|_PORT_\d+_(TCP|UDP|SCTP)(_PROTO|_PORT|_ADDR)?$/.test(name);
 }
 
 /**

@@ -1,5 +1,5 @@
 /** The answers to `copse init`, checked and completed: the addresses, and the end of TLS. */
-import { isIP } from "node:net";
+import { BlockList, isIP } from "node:net";
 import { resolve } from "node:path";
 import { isLoopback } from "@copse/server";
 import { UsageError } from "../exit-code.ts";
@@ -85,6 +85,7 @@ export function planOf(answers: InitAnswers): HubPlan {
     members === undefined
       ? [singleOf(listen ?? `${front === "certificate" ? "0.0.0.0" : loopback}:${port}`)]
       : membersOf(members, port);
+  for (const { peer } of planned) if (peer !== null) refusePublicPeer(peer.address, "--members");
   const isHere = planned.every(({ listen: at }) => isLoopback(endpointOf(at, "--listen").host));
   if (isLocal && !isHere)
     throw new UsageError("other machines reach this hub, so it needs TLS: --advertise wss://HOST");
@@ -111,6 +112,25 @@ export function planOf(answers: InitAnswers): HubPlan {
     trustProxy: answers.trustProxy ?? (isProxied ? proxies : []),
     members: planned,
   };
+}
+
+/** With the range that VPNs such as Tailscale use, and link-local addresses. */
+const unroutedNetworks = [
+  ...privateNetworks.slice(1),
+  ...["127.0.0.0/8", "100.64.0.0/10", "169.254.0.0/16", "::1/128", "fc00::/7", "fe80::/10"],
+];
+
+/** Members prove their secret, but send values without encryption. @throws UsageError */
+export function refusePublicPeer(address: string, flag: string): void {
+  const host = endpointOf(address, flag).host.replace(/^\[|\]$/g, "");
+  const familyOf = (ip: string): "ipv4" | "ipv6" => (isIP(ip) === 6 ? "ipv6" : "ipv4");
+  const unrouted = new BlockList();
+  for (const [ip, bits] of unroutedNetworks.map((network) => network.split("/")))
+    unrouted.addSubnet(ip!, Number(bits), familyOf(ip!));
+  if (isIP(host) !== 0 && !unrouted.check(host, familyOf(host)))
+    throw new UsageError(
+      `${flag}: ${host} is a public address, and members send values to each other without encryption: name addresses of a private network or a VPN, such as 10.0.0.1`,
+    );
 }
 
 /** Accepts what people copy from a browser, too. @throws UsageError */

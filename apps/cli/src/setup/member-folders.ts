@@ -21,6 +21,7 @@ import {
   membersOf,
   type PlannedMember,
   privateNetworks,
+  refusePublicPeer,
   toPeerPort,
 } from "./hub-plan.ts";
 import { currentMembers, recordJoining, recordRemoval } from "./removed-members.ts";
@@ -61,6 +62,8 @@ export function joiningMemberOf(
   const same = currentMembers(hub).find((one) => one.id === id && peersOf(one).get(id) === peer);
   const listen = given ?? same?.settings.listen;
   const { host, port } = endpointOf(peer, "--peer");
+  if (same === undefined && hub.own.settings.peerTlsCert === undefined)
+    refusePublicPeer(peer, "--peer");
   const usual = endpointOf(hub.own.settings.listen ?? "127.0.0.1:7181", "listen").port;
   const own = listen === undefined ? null : endpointOf(listen, "--listen");
   const clientPort = own?.port ?? (usual < 1_024 ? usual : port - toPeerPort);

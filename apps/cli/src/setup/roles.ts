@@ -6,8 +6,8 @@ export { ownIssuer };
 
 export const roles = {
   reader: "reads /config and /services",
-  worker: "a reader that also changes /locks, /election, /cron, /jobs and /services",
-  editor: "a reader that also changes /config",
+  worker: "a reader that also changes /app, /locks, /election, /cron, /jobs and /services",
+  editor: "a reader that also changes /config and /app",
   admin: "may do everything",
   deployer: "an editor that also stores the schemas below /config",
   service: "a worker that may register only as the service with its token's name",
@@ -21,6 +21,8 @@ export function withImplied(given: readonly string[]): readonly string[] {
 const schemaWriters: Readonly<Record<string, readonly string[]>> = {
   "/config": [`claim ${ownIssuer}:role=deployer`],
 };
+
+export const firstHistory: readonly string[] = ["/config", "/app"];
 
 export const tokenDaysDefault = 365;
 export const loginDaysDefault = 30;
@@ -54,6 +56,12 @@ function changes(role: keyof typeof roles): object {
 
 type RoleRule = readonly [path: string, ...allow: object[]];
 
+/** The private place for an application's own data. */
+export const appRule: { readonly path: string; readonly allow: readonly object[] } = {
+  path: "/app/**",
+  allow: [changes("worker"), changes("service"), changes("editor")],
+};
+
 /** Grants of several rules add up. */
 const serviceRules: readonly RoleRule[] = [
   ...workersRoots
@@ -78,6 +86,7 @@ export function rulesOf(isPrivate: boolean): string {
   const rules: readonly RoleRule[] = [
     ["/", everyRole],
     ["/config/**", isPrivate ? everyRole : visitors, changes("editor")],
+    [appRule.path, ...appRule.allow],
     ...workersRoots.map(
       (root): RoleRule =>
         root === "/services"

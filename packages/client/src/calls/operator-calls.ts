@@ -145,7 +145,7 @@ export class OperatorCalls extends EventTarget {
   }
 
   /**
-   * Revokes an identity. `before: 0` removes the revocation.
+   * Revokes an identity. The hub keeps the later `before`, but 0 removes the revocation.
    * @param options.before spares credentials issued later, in milliseconds since the epoch
    * @example await copse.revoke("token acme:mallory");
    */

@@ -6,7 +6,8 @@
  * - From the proof on, the member runs no turn. It stores the proof, and only then ends its
  *   process, so that the next start is refused without any peer.
  * - An only voter whose settings or table name other members first gives them time to object,
- *   because its directory may be a copy from before they joined. It never waits for longer.
+ *   because its directory may be a copy from before they joined. With `needsPeers`, it
+ *   waits without end while `peers` names a member that its log doesn't know, and none is linked.
  */
 import {
   checkMark,
@@ -31,6 +32,7 @@ interface GuardState extends EvidenceState {
   readonly disk: Disk;
   readonly clock: Clock;
   readonly founders: readonly PeerAddress[];
+  readonly needsPeers?: boolean;
   readonly onFatal: (error: Error) => void;
 }
 
@@ -59,9 +61,23 @@ export class LogGuard {
   get isWaiting(): boolean {
     const { order, founders } = this.#state;
     const { raft } = order;
-    if (this.#hasWaited || raft.role !== "follower" || !isOnlyVoter(raft)) return false;
+    if (raft.role !== "follower" || !isOnlyVoter(raft)) return false;
+    if (this.#hasWaited) return this.#unknownPeers.length > 0;
     const named = [...founders.map(({ id }) => Number(id)), ...raft.members.progress.keys()];
     return named.some((id) => id !== raft.id && !this.#linked.has(id));
+  }
+
+  /** Why it still waits after the time for objections. */
+  get waitsFor(): string | null {
+    if (!this.#hasWaited || !this.isWaiting) return null;
+    return `\`peers\` names member ${this.#unknownPeers.join(" and ")}, but this member's data knows no such member and no peer answers, so the data may be a copy from before the hub grew. Start the other members. If this is the hub's only member, remove them from \`peers\`, or start it once with \`found\``;
+  }
+
+  get #unknownPeers(): readonly string[] {
+    const { needsPeers, founders, tree, order } = this.#state;
+    if (needsPeers !== true || this.#linked.size > 0) return [];
+    const known = [String(order.raft.id), ...tree.ensemble.members.map(({ id }) => id)];
+    return founders.map(({ id }) => id).filter((id) => !known.includes(id));
   }
 
   tick(): void {

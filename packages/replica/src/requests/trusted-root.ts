@@ -1,7 +1,7 @@
 /**
  * Clients from a trusted network expect a root in which everyone creates and deletes znodes, but an
  * exposed hub begins with a root that everyone only reads. Their txns that need no other permission
- * are judged as an admin's. Rules, or another ACL of the root, end that.
+ * are judged as an admin's. Rules that restrict anything, or another ACL of the root, end that.
  */
 import { parentOf, type Write } from "@copse/protocol";
 import { type Authenticate, adminIdentity, type Proof, type Tree } from "@copse/tree";
@@ -17,7 +17,7 @@ export function needsOpenRoot(write: Write | Authenticate, { root, rules }: Tree
     if (op.op === "create" && !op.isSequential) created.add(op.path);
     return op.op === "create" || (op.op === "delete" && !op.isRecursive);
   });
-  if (!isAllowed || rules !== null) return false;
+  if (!isAllowed || rules?.allowsAll === false) return false;
   return root.acl.items.every(({ scheme, perms }) => scheme === "world" && perms.join() === "read");
 }
 

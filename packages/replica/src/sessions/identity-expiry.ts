@@ -29,6 +29,7 @@ import type { Tally } from "../tally.ts";
 import { type CrashFormatState, formatOfCrash } from "./crash-format.ts";
 import type { GracePeriods } from "./grace-periods.ts";
 import { type AccessPolicy, holderKeyOf } from "./policy.ts";
+import { isShutOut, lacksRules, noRules } from "./rules-gate.ts";
 
 export interface IdentityExpiryState extends CrashFormatState {
   readonly agenda: Agenda;
@@ -128,6 +129,18 @@ export class IdentityExpiry {
     for (const connection of connections) if (connection.isAdmitted) this.#concern(connection);
   }
 
+  /** Call it when the rules may be gone, before a client can read what they have hidden. */
+  judgeWithoutRules(connections: Iterable<Connection>): void {
+    if (!lacksRules(this.#state)) return;
+    for (const connection of [...connections]) this.#closeIfShutOut(connection);
+  }
+
+  #closeIfShutOut(connection: Connection): void {
+    const { isAdmitted, isClosed, isTrusted, caller } = connection;
+    if (isAdmitted && !isClosed && !isTrusted && isShutOut(this.#state, caller))
+      connection.close(closeCode.unavailable, noRules.message);
+  }
+
   /** Removes expired permissions before any data is sent. */
   beginTurn(): void {
     if (this.#watched.size === 0) return;
@@ -190,8 +203,10 @@ export class IdentityExpiry {
           closeCode.authenticationFailed,
           "the hub no longer accepts this credential",
         );
-      else if (isTrusted || isLetIn) connection.pump();
-      else
+      else if (isTrusted || isLetIn) {
+        this.#closeIfShutOut(connection);
+        if (!connection.isClosed) connection.pump();
+      } else
         connection.close(
           closeCode.authenticationFailed,
           "the client has no credential that allows this connection",

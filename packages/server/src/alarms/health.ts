@@ -25,6 +25,7 @@ export class Health {
   scheduled: ScheduledSnapshots | null = null;
   first: { readonly isPending: boolean } | null = null;
   lone: { readonly why: string | null } | null = null;
+  rules: { readonly why: string | null } | null = null;
   isStopping = false;
 
   constructor(watched: HealthSources) {
@@ -39,12 +40,14 @@ export class Health {
         ? `the disk has not answered for ${Math.round(stalledMs / 1_000)} s`
         : null;
     const own = this.member?.checks ?? [];
+    const unruled = this.rules?.why ?? null;
     // Other failures explain better why a member can't write yet.
     const isSettingUp = this.first?.isPending === true && own.every(({ why }) => why === null);
     return [
       { name: "process", why: process ?? (isSettingUp ? "starting" : null) },
       { name: "disk", why: disk },
       ...own,
+      ...(unruled === null ? [] : [{ name: "rules", why: unruled }]),
     ];
   }
 

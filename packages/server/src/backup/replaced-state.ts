@@ -43,7 +43,7 @@ export async function enterDirectory(
   try {
     await replaceFiles(path, "move", async (folder) => {
       await copyState(folder, token, firstPlace(voters), pieces);
-      writeIdentity(folder, { directory: token, cluster: null, member });
+      writeIdentity(folder, { directory: token, cluster: null, member, isRestored: true });
     });
   } finally {
     await release();

@@ -2,6 +2,7 @@
 import { isReserved, pathFault } from "@copse/protocol";
 import type { Anonymous } from "@copse/replica";
 import { ConfigError } from "../config-error.ts";
+import { repeatedKeyFault } from "../repeated-keys.ts";
 import { isTrustedUrl } from "./key-set.ts";
 
 export type KeySource =
@@ -78,6 +79,8 @@ export function parseIdentityFile(text: string): IdentitySettings {
   } catch (error) {
     throw new ConfigError(`identity: the file is not JSON: ${(error as Error).message}`);
   }
+  const repeated = repeatedKeyFault(text);
+  if (repeated !== null) throw new ConfigError(`identity: ${repeated}`);
   const top = objectOf(input, "identity", ["issuers", "anonymous", "admins", "schemas", "page"]);
   const issuers = listOf(top["issuers"] ?? [], "issuers").map((one, at) =>
     issuerOf(one, `issuers[${at}]`),

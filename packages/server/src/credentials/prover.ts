@@ -4,7 +4,6 @@ import type { Credential, Identity } from "@copse/protocol";
 import { type AuthOutcome, adminIdentity, type Proof, type Trace } from "@copse/replica";
 import type { Logger } from "pino";
 import type { MemberFault } from "../alarms/fault.ts";
-import { logLineOf } from "../alarms/secret-faults.ts";
 import { TokenBucket } from "../rates.ts";
 import { traceLog } from "../trace-log.ts";
 import { Failures } from "./failures.ts";
@@ -39,6 +38,8 @@ export class CredentialProver {
   throttled = 0;
   /** Runs a check at once, or when a new hub has its first rules. */
   schedule: (check: () => void) => void = (check) => check();
+  /** For the revocations that a restored hub has not repeated yet. */
+  isRevoked: (proof: Proof) => boolean = () => false;
 
   constructor(
     superHash: string | null,
@@ -55,7 +56,7 @@ export class CredentialProver {
   become(settings: IdentitySettings): void {
     this.#tokens = new TokenProver(settings.issuers, this.#tokens);
     this.#settings = settings;
-    for (const fault of this.#tokens.keyFaults) this.#logger.warn(logLineOf(fault));
+    for (const { text, remedy } of this.#tokens.keyFaults) this.#logger.warn(`${text}. ${remedy}`);
   }
 
   get faults(): readonly MemberFault[] {
@@ -128,7 +129,10 @@ export class CredentialProver {
     // others. Unlike a password, a signature can't be guessed.
     if (isOver && address !== "") return throttle();
     void this.#tokens.prove(credential, Date.now()).then((outcome) => {
-      if ("proof" in outcome) return done({ proofs: [outcome.proof] });
+      if ("proof" in outcome)
+        return done(
+          this.isRevoked(outcome.proof) ? { wrong: "refused" } : { proofs: [outcome.proof] },
+        );
       if (isOver && "wrong" in outcome && outcome.wrong === "refused") return throttle();
       const why = "why" in outcome ? outcome.why : outcome.unavailable;
       this.logRefusal("a token was refused", address, why);

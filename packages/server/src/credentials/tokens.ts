@@ -20,7 +20,7 @@ import { readTextFile } from "../text-file.ts";
 import type { ClaimMapping, IssuerSettings } from "./identity-file.ts";
 import { type LoginOutcome, loginClaim, loginFor } from "./invitations.ts";
 import { discover, fileKeySet, type KeyFinder, RemoteKeySet } from "./key-set.ts";
-import { keyIn, readSecretFile, type SecretFile } from "./secret-file.ts";
+import { keyFaults, keyIn, readSecretFile } from "./secret-file.ts";
 
 export type TokenOutcome =
   | { readonly proof: Proof }
@@ -33,6 +33,11 @@ export const idBytesMax = 256;
 const identitiesMax = 64;
 const loneSurrogate = /\p{Surrogate}/u;
 const latest = Number.MAX_SAFE_INTEGER;
+
+interface SecretFile {
+  readonly bytes: Buffer;
+  readonly faults: readonly MemberFault[];
+}
 
 interface VerifiedToken {
   /** Null if it is nested too deep. */
@@ -317,10 +322,9 @@ async function keysUrl(keys: IssuerSettings["keys"], issuer: string): Promise<st
 const secretRule = "A trailing newline in the file is not part of the secret";
 
 export function secretIn(file: string): SecretFile {
-  const { bytes, faults } = readSecretFile("key", file);
-  const secret = keyIn(bytes);
+  const secret = keyIn(readSecretFile(file));
   if (secret.length < 32) throw new Error(`a secret must have at least 32 bytes. ${secretRule}`);
-  return { bytes: secret, faults };
+  return { bytes: secret, faults: keyFaults(file, secret) };
 }
 
 /** Characters of a claim in the log. */

@@ -19,7 +19,7 @@ export const forkSteps =
 /** Programs rely on the error's class and on its exit code, so only its text grows. */
 export function withAdvice<Thrown>(error: Thrown, path: string, member: string): Thrown {
   if (!(error instanceof DamagedLogError)) return error;
-  const data = /^[\w@%+=:,./\\-]+$/.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`;
+  const data = shellPath(path);
   if (error instanceof NeedlessSegmentError) {
     const steps = `Move ${error.segments.join(" and ")} out of ${data}, start again, and check the disk.`;
     error.message += `\nA snapshot has all entries of that file, so nothing is lost. ${steps}`;
@@ -62,4 +62,8 @@ function newestSnapshot(path: string, damage: string): { name: string; time: Dat
     // The damage itself must still be reported.
     return null;
   }
+}
+
+export function shellPath(path: string): string {
+  return /^[\w@%+=:,./\\-]+$/.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`;
 }

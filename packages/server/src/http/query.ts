@@ -1,6 +1,6 @@
 /**
  * The parts of a request's target. Every switch of every route is read here, so that `=false` means
- * the same everywhere. Unknown names are ignored, because clients add them to bypass caches.
+ * the same everywhere. A read ignores unknown names, because clients add them to bypass caches.
  */
 
 /** The request is malformed. The message is for its sender. */
@@ -32,6 +32,13 @@ export class Query {
 
   constructor(query: string) {
     this.#values = new URLSearchParams(query);
+  }
+
+  /** @throws RequestFault if it has another name */
+  allowOnly(names: readonly string[], advice: string): void {
+    const other = [...this.#values.keys()].find((name) => !names.includes(name));
+    if (other !== undefined)
+      throw new RequestFault(`${JSON.stringify(other.slice(0, 40))} is no parameter of ${advice}`);
   }
 
   hasDifferentValues(name: string): boolean {

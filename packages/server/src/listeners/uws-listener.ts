@@ -226,10 +226,11 @@ function exchangeOf(
       let bytes = 0;
       onGone = () => resolve("broken off");
       response.onData((chunk, isLast) => {
+        // What is dropped takes no memory.
+        if (bytes <= bytesMax) came(chunk.byteLength);
         bytes += chunk.byteLength;
         if (bytes > bytesMax || isGone) chunks = [];
         else chunks.push(Buffer.from(new Uint8Array(chunk)));
-        came(chunk.byteLength);
         if (isLast) resolve(bytes > bytesMax ? "too long" : Buffer.concat(chunks));
       });
     });

@@ -1,5 +1,4 @@
 /** What a hub without a folder, as in a container, gets beside its settings. */
-import type { MemberFault } from "../alarms/fault.ts";
 
 /** Stands in for an identity file and its key files. */
 export interface GivenIdentity {
@@ -21,8 +20,6 @@ export interface FilelessConfig {
   readonly localPages?: LocalPages;
   /** Further secrets of the members, which are accepted, and tried if `peerSecret` is refused. */
   readonly peerSecretAliases?: readonly string[];
-  /** What is wrong with the secret that these are derived from. */
-  readonly secretFaults?: readonly MemberFault[];
   /** The clients' port answers `/healthz` despite `adminListen`, as platforms expect. */
   readonly hasPublicLiveness?: boolean;
 }

@@ -1,9 +1,21 @@
 /** An external engine that orders for members, and feeds them as members feed edges. */
 import type { EngineName } from "@copse/protocol";
 import type { FedMember, Mesh } from "@copse/replica";
+import type { MemberFault } from "../alarms/fault.ts";
 
 export interface OutsideOrder extends Mesh {
   readonly name: EngineName;
+  readonly compactionFailure?: string | null;
   start(member: FedMember): void;
   stop(): Promise<void>;
+}
+
+export const ownCompaction =
+  "Remove --etcd-compact, and start etcd with --auto-compaction-retention=1h";
+
+export function outsideFaults(outside: OutsideOrder | null): readonly MemberFault[] {
+  const why = outside?.compactionFailure ?? null;
+  if (why === null) return [];
+  const text = `etcd can't be compacted, so it grows until all writes stop: ${why}`;
+  return [{ subject: "etcd is not compacted", text, remedy: `${ownCompaction}.` }];
 }

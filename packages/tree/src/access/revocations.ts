@@ -34,6 +34,10 @@ export class Revocations {
     return true;
   }
 
+  of(identity: string): KeptRevocation | undefined {
+    return this.#byIdentity.get(identity);
+  }
+
   lift(identity: string): void {
     this.#byIdentity.delete(identity);
   }

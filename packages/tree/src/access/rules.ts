@@ -65,6 +65,11 @@ export class Rules {
     }
   }
 
+  /** True for the rules of a hub that relies on ACLs alone. */
+  get allowsAll(): boolean {
+    return this.#document.otherwise === "allow" && this.#document.rules.length === 0;
+  }
+
   grants(
     path: string,
     permission: Permission,

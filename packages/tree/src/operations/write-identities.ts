@@ -30,7 +30,7 @@ import { removeEphemerals } from "./operation.ts";
 import type { Work } from "./work.ts";
 
 /** Clocks differ, so a token may be issued slightly after the txn's time. */
-const issuedAheadMsMax = 60_000;
+export const issuedAheadMsMax = 60_000;
 
 const identitiesMaxDefault = 64;
 
