@@ -30,6 +30,7 @@ writeFileSync(identityFile, JSON.stringify({ anonymous: "session" }));
 const hub = await startCopse(command, 1, folder, port, [
   // Behind a proxy, the limits for strangers apply.
   ...["--trust-proxy", "10.0.0.1", "--super-file", superFile, "--identity", identityFile],
+  ...["--first-rules", join(import.meta.dirname, "../support/acl-only-rules.json")],
 ]);
 
 async function connect(members = {}) {

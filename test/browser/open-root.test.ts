@@ -2,7 +2,7 @@ import type { Browser } from "playwright";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { launch, openPage } from "../support/chromium.ts";
 import { metric } from "../support/ensemble.ts";
-import { openIdentityFile, temporaryFolder } from "../support/hub.ts";
+import { aclOnlyRulesFile, openIdentityFile, temporaryFolder } from "../support/hub.ts";
 import { copse, freePort, killAll, serve } from "../support/processes.ts";
 
 let browser: Browser;
@@ -19,6 +19,7 @@ it("an unprotected root is reported in the log, the metrics and the page, with t
   const port = await freePort();
   const before = await serve(data, port);
   expect(await copse(before.url, "create", "/from-before")).toMatchObject({ code: 0 });
+  await copse(before.url, "rules", "set", aclOnlyRulesFile);
   before.process.child.kill("SIGTERM");
   await before.process.exited;
   const exposed = ["--origin", "https://app.example.com", "--identity", openIdentityFile()];

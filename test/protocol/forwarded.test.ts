@@ -60,3 +60,13 @@ it.each([
   await member.ask(1, { id: 3, op: "logout" });
   expect(member.sent.includes("1 closed with 4401")).toBe(closes);
 });
+
+it.each(transports)("[A5] takes a foreign Host for a proxy over %s", async (transport) => {
+  const hub = await startHub({ uws: transport === "ws" ? null : await nativeUws() });
+  const codeFor = async (Host: string): Promise<unknown> =>
+    (await (await open(hub, { Host })).ask({ op: "connect" }))["error"]?.code;
+  for (const host of ["shop.example", "localhost.example:80", "203.0.113.9", "[2001:db8::1]:80"])
+    expect(await codeFor(host), host).toBe("AUTH_FAILED");
+  for (const host of ["localhost:5173", "App.localhost", "127.0.0.1:1", "[::1]:8080"])
+    expect(await codeFor(host), host).toBeUndefined();
+});

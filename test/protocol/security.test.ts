@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { openPolicy } from "@copse/replica";
 import { hashPassword } from "@copse/server";
 import { afterEach, describe, expect, it } from "vitest";
-import { type Hub, nativeUws, startHub, temporaryFolder } from "../support/hub.ts";
+import { aclOnlyRules, type Hub, nativeUws, startHub, temporaryFolder } from "../support/hub.ts";
 import { type Message, RawClient } from "../support/raw-client.ts";
 import { RecordedMember } from "../support/recorded-member.ts";
 import { transports } from "../support/transports.ts";
@@ -273,11 +273,12 @@ it("a writer of schemas gets no other right of an admin", async () => {
     policy: { ...openPolicy, isTrusting: false, schemaWriters },
   });
   await member.connect(1, { auth: [{ scheme: "super", credential: "super" }] });
+  await member.ask(1, { id: 2, ...aclOnlyRules });
   await member.connect(2, { auth: [{ scheme: "token", credential: "ci" }] });
   const path = "/copse/history/team";
   const limits = { versions: 5, bytes: 100_000 };
-  const { zxid } = await member.ask(1, { id: 2, op: "create", path: "/team" });
-  await member.ask(1, { id: 3, op: "create", path, data: JSON.stringify(limits), parents: true });
+  const { zxid } = await member.ask(1, { id: 3, op: "create", path: "/team" });
+  await member.ask(1, { id: 4, op: "create", path, data: JSON.stringify(limits), parents: true });
   let id = 1;
   const codeOf = async (fields: Message, changed: Message = {}): Promise<string> => {
     const data = JSON.stringify({ ...limits, schema: { a: true }, ...changed });
@@ -294,11 +295,12 @@ it("a writer of schemas gets no other right of an admin", async () => {
 it("[I2] only an admin ends a reader, and only by its id of this run", async () => {
   const member = await RecordedMember.serving({ policy: { ...openPolicy, isTrusting: false } });
   await member.connect(1, { auth: [{ scheme: "super", credential: "super" }] });
+  await member.ask(1, { id: 2, ...aclOnlyRules });
   await member.connect(2);
   await member.connect(3, { readOnly: true });
-  const [{ id }] = (await member.ask(1, { id: 2, op: "sessions" }))["readers"];
+  const [{ id }] = (await member.ask(1, { id: 3, op: "sessions" }))["readers"];
   const end = async (connection: number, session: string): Promise<string | undefined> =>
-    (await member.ask(connection, { id: 3, op: "endSession", session }))["error"]?.code;
+    (await member.ask(connection, { id: 4, op: "endSession", session }))["error"]?.code;
   expect(await end(2, id)).toBe("NO_AUTH");
   expect(await end(1, id.replace(".b.", ".earlier."))).toBe("BAD_ARGUMENTS");
   expect(await end(1, id)).toBeUndefined();

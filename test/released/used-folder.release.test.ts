@@ -25,6 +25,9 @@ it.each([...releases().filter((commit) => existsSync(join(records, commit, name)
     const { firstPost } = await startNotifier(command, join(whole, "copse.json"));
     expect(await firstPost).toBe("not posted");
 
+    // Releases from 0.17 on have this file.
+    if (commit === "this build") expect(files).toHaveProperty(["had-data.revocations"]);
+
     rmSync(join(emptied, "data"), { recursive: true });
     const words = [command, "serve", "--config", join(emptied, "copse.json")];
     const refused = new Process(process.execPath, words);

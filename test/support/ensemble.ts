@@ -3,7 +3,14 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { EtcdProcesses } from "./etcd.ts";
 import { temporaryFolder } from "./hub.ts";
-import { command as builtCommand, edgeFlags, freePort, Process, until } from "./processes.ts";
+import {
+  command as builtCommand,
+  edgeFlags,
+  freePort,
+  Process,
+  rulesFlags,
+  until,
+} from "./processes.ts";
 
 export interface MemberProcess {
   readonly id: string;
@@ -148,6 +155,7 @@ export class EnsembleProcesses {
       "--log-level",
       "warn",
       ...(this.command === builtCommand ? edgeFlags([...order, ...this.flagsOf(id)]) : []),
+      ...rulesFlags(this.flagsOf(id)),
       ...this.flagsOf(id),
     ]);
   }

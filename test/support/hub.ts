@@ -1,9 +1,10 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import {
   completeConfig,
   findUws,
+  isTrusting,
   type Server,
   type ServerConfig,
   startServer,
@@ -42,8 +43,18 @@ export async function startHub(
     throw error;
   };
   const uws = settings.tls == null ? await carrier() : null;
+  const config = completeConfig({
+    dataDirectory: data,
+    port: 0,
+    logger: silent,
+    onFatal,
+    uws,
+    ...settings,
+  });
+  // A test of a hub without rules passes `firstRules: null`.
+  const needsRules = !isTrusting(config) && !("firstRules" in settings || "givenRules" in settings);
   const server = await startServer(
-    completeConfig({ dataDirectory: data, port: 0, logger: silent, onFatal, uws, ...settings }),
+    needsRules ? { ...config, firstRules: aclOnlyRulesFile } : config,
   );
   // If a skip interrupts a file's set-up, no hook stops its hub before the folder is deleted.
   afterFile.add(server.stop);
@@ -72,3 +83,11 @@ export function openIdentityFile(): string {
   writeFileSync(file, '{"anonymous":"session"}');
   return file;
 }
+
+/** The rules of an exposed hub that relies on ACLs alone. */
+export const aclOnlyRulesFile: string = join(import.meta.dirname, "acl-only-rules.json");
+export const aclOnlyRules = {
+  op: "create",
+  path: "/copse/rules",
+  data: readFileSync(aclOnlyRulesFile, "utf8"),
+} as const;

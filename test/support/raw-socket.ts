@@ -11,7 +11,7 @@ const handshake = {
 
 function upgradeText(headers: Record<string, string>): string {
   const lines = Object.entries({ ...handshake, ...headers }).map((pair) => pair.join(": "));
-  return ["GET /v1 HTTP/1.1", "Host: x", ...lines, "", ""].join("\r\n");
+  return ["GET /v1 HTTP/1.1", "Host: localhost", ...lines, "", ""].join("\r\n");
 }
 
 /** Returns the HTTP status, 101 if the upgrade succeeds. */

@@ -166,7 +166,7 @@ export class FirstContent {
       ...histories.map((path) => ({ path: historyRoot + (path === "/" ? "" : path), data: "{}" })),
       ...roots.map((path) => ({ path })),
     ].map((znode) => ({ op: "create", ...znode, parents: true }));
-    const failure = await ask("multi", { ops, why });
+    const failure = ops.length === 0 ? null : await ask("multi", { ops, why });
     if (failure === null)
       this.#config.logger.info({ hasRules: rules !== null, roots, histories }, "set up a new hub");
     // Another member may have been quicker.

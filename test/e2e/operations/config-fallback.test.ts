@@ -83,7 +83,7 @@ it.each(["ls", "status"])("%s doesn't try a removed member", async (name) => {
   expect(seen.connects).toBeGreaterThan(0);
 });
 
-it("only status goes from TLS to a plain address on another machine", async () => {
+it("no token goes from TLS to a plain address on another machine", async () => {
   const { configs } = await stoppedHub();
   const [address, advertise] = [await outerAddress(), `wss://127.0.0.1:${await freePort()}`];
   for (const config of configs) edit(config, { advertise });
@@ -91,8 +91,11 @@ it("only status goes from TLS to a plain address on another machine", async () =
   const seen = await listener(address, ownHub);
   expect((await copseOffline("ls", "/", "--config", configs[0]!, ...quickly)).code).toBe(5);
   expect(seen.connects).toBe(0);
-  await copseOffline("status", "--config", configs[0]!, ...quickly);
-  expect(seen.connects).toBeGreaterThan(0);
+  expect(await copseOffline("status", "--config", configs[0]!, ...quickly)).toMatchObject({
+    code: 1,
+    out: expect.stringContaining(`ws://${address} is ready`),
+  });
+  expect(seen.connects).toBe(0);
 });
 
 it("each command goes from a TLS proxy that is down to a member on this machine", async () => {

@@ -4,7 +4,7 @@ import { closeSync, openSync } from "node:fs";
 import { connect } from "@copse/client";
 import { afterEach, expect, it } from "vitest";
 import { EnsembleProcesses } from "../../support/ensemble.ts";
-import { openIdentityFile, temporaryFolder } from "../../support/hub.ts";
+import { aclOnlyRulesFile, openIdentityFile, temporaryFolder } from "../../support/hub.ts";
 import {
   command,
   copse,
@@ -97,6 +97,7 @@ it("names clients that are refused without a credential, and the setting that ac
   const data = temporaryFolder("refused");
   const before = await serve(data, await freePort());
   expect(await copse(before.url, "create", "/from-before")).toMatchObject({ code: 0 });
+  await copse(before.url, "rules", "set", aclOnlyRulesFile);
   before.process.child.kill("SIGTERM");
   await before.process.exited;
   const exposed = ["--origin", "https://app.example.com"];

@@ -1,4 +1,4 @@
-/** Stray text in a file of secrets is reported, and the password of a URL is never printed. */
+/** Stray text in a file of secrets is refused or reported, and no password is printed. */
 import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "@copse/client";
@@ -9,24 +9,18 @@ import { command, copse, freePort, killAll, Process, until } from "../../support
 
 afterEach(killAll);
 
-it("members link by a comment in the peers' secret, and warn until the steps are done", async () => {
-  const folder = temporaryFolder("secret");
-  const comment = "# Managed by Ansible, do not edit";
-  const real = "the-real-secret-of-the-peers";
-  const file = join(folder, "secret");
-  writeFileSync(file, `${comment}\n${real}\n`);
+it("running members keep their secret if its file gets a comment, and status says so", async () => {
+  const file = join(temporaryFolder("secret"), "secret");
+  const real = "the-real-secret-of-the-peers\n";
+  writeFileSync(file, real);
   const ensemble = await EnsembleProcesses.start(2, { flags: ["--peer-secret-file", file] });
   const [first] = ensemble.members;
-  await first!.process.printed(/looks like a comment.*Then make that secret the first line/);
-  const status = () => copse(first!.url, "status");
-  const warned = await until(async () => {
-    const result = await status();
-    return /^warning: peer-secret-file: a line looks like a comment/m.test(result.out) && result;
-  });
-  expect(warned.code).toBe(1);
-  expect(warned.out + first!.process.err).not.toContain("Ansible");
-  writeFileSync(file, `${real}\n`);
-  await until(async () => !(await status()).out.includes("looks like a comment"));
+  const status = async (): Promise<string> => (await copse(first!.url, "status")).out;
+  writeFileSync(file, `# Managed by Ansible, do not edit\n${real}`);
+  await until(async () => (await status()).includes("line 1 has a comment"));
+  expect((await status()) + first!.process.err).not.toContain("Ansible");
+  writeFileSync(file, real);
+  await until(async () => !(await status()).includes("has a comment"));
   expect((await copse(first!.url, "create", "/linked")).code).toBe(0);
 });
 
@@ -76,23 +70,20 @@ it.each([
 const realSecret = "a-real-secret-of-more-than-32-characters";
 
 it.each([
-  ["# This file is managed by the platform team, do not edit\nSECRET", "warning", 1],
-  ["SECRET # rotated monthly, ask the platform team before you change it", "warning", 1],
-  ["# This file is managed by the platform team\nSECRET", "note", 0],
-  ["SECRET", null, 0],
-])("the log and status report %j as the hub's secret", async (comment, severity, code) => {
+  ["# This file is managed by the platform team, do not edit\nSECRET", 1],
+  ["SECRET # rotated monthly, ask the platform team before you change it", 1],
+  ["SECRET\n# This file is managed by the platform team", 2],
+])("%j is refused as the hub's secret", async (content, line) => {
   const file = join(temporaryFolder("hub-secret"), "secret");
-  writeFileSync(file, `${comment.replace("SECRET", realSecret)}\n`);
+  writeFileSync(file, `${content.replace("SECRET", realSecret)}\n`);
   const env = { COPSE_HUB_SECRET_FILE: file, COPSE_HUB_LISTEN: `127.0.0.1:${await freePort()}` };
-  const run = (...words: string[]) => new Process(process.execPath, [command, ...words], { env });
-  const hub = run("serve", "--data", temporaryFolder("data"));
-  await hub.printed(/copse serves/);
-  const status = run("status");
-  expect(await status.exited).toBe(code);
-  const line = "COPSE_HUB_SECRET_FILE: a line looks like a comment";
-  expect(new RegExp(`^(\\w+): ${line}`, "m").exec(status.out)?.[1] ?? null).toBe(severity);
-  await until(async () => hub.err.includes(line) === (severity !== null));
-  expect(status.out + hub.err).not.toMatch(/platform team|real-secret/);
+  const words = [command, "serve", "--data", temporaryFolder("data")];
+  const hub = new Process(process.execPath, words, { env });
+  expect(await hub.exited).toBe(2);
+  expect(hub.err).toContain(`COPSE_HUB_SECRET_FILE: line ${line} has a comment`);
+  expect(hub.err).not.toMatch(/platform team|real-secret/);
+  writeFileSync(file, `${realSecret}\n`);
+  await new Process(process.execPath, words, { env }).printed(/copse serves/);
 });
 
 const token = "eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiJhbm4ifQ.hunter2";

@@ -33,7 +33,7 @@ async function overHttp(
   const { connection } = (await opened.json()) as { connection: string };
   const headers = { "Copse-Connection": connection };
   await fetch(`${url}?n=1`, { method: "POST", headers, body: connect });
-  const named = `HTTP/1.1\r\nHost: x\r\nCopse-Connection: ${connection}\r\n`;
+  const named = `HTTP/1.1\r\nHost: localhost\r\nCopse-Connection: ${connection}\r\n`;
   const socket = createConnection(port, "127.0.0.1");
   await once(socket, "connect");
   return {

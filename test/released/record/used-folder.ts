@@ -1,6 +1,6 @@
 /**
- * A folder of `copse init` whose hub has run, so it has the file `had-data`. The hub has the
- * position of `copse notify`, and one change that the notifier hasn't posted.
+ * A folder of `copse init` whose hub has run, so it has `had-data` and its revocations. The hub has
+ * the position of `copse notify`, and one change that the notifier hasn't posted.
  */
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -29,6 +29,7 @@ export async function usedFolderSamples(command: string): Promise<Record<string,
   notifier.child.kill("SIGTERM");
   await notifier.exited;
   copse("set", "/config/sample", "2", "--why", "not posted", "--config", config);
+  copse("revoke", "sample", "--config", config);
   await hub.kill9();
   return filesIn(folder);
 }

@@ -68,7 +68,7 @@ export function switchOf(text: string): boolean | undefined {
   return /^(true|1|yes|on)$/i.test(text) ? true : undefined;
 }
 
-/** An edge accepts a member's settings, because both may share one environment. @throws UsageError */
+/** An edge accepts a member's settings, because both may share an env file. @throws UsageError */
 export function refuseUnknownVariables(kind: ServerKind): void {
   const known = (kind === "edge" ? settings : settingsOf(kind)).map(({ name }) => variableOf(name));
   known.push(secretVariable, secretFileVariable, privateVariable);

@@ -7,7 +7,8 @@ import type { Logger } from "pino";
 import type { FaultSource, MemberFault } from "./fault.ts";
 
 const text = "this hub has no rules, so it serves only admins";
-const remedy = `Set them as an admin, with copse rules set FILE. To rely on ACLs alone, FILE is {"version":1,"otherwise":"allow","rules":[]}`;
+const aclsAlone = JSON.stringify({ version: 1, otherwise: "allow", rules: [] });
+const remedy = `Set them as an admin, with copse rules set FILE. To rely on ACLs alone, FILE is ${aclsAlone}`;
 
 export class MissingRules implements FaultSource {
   readonly #member: Member;

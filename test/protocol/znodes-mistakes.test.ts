@@ -1,0 +1,40 @@
+/** A mistaken write over HTTP changes nothing. */
+import { describe, expect, it } from "vitest";
+import { nativeUws, startHub } from "../support/hub.ts";
+import { transports } from "../support/transports.ts";
+
+describe.each(transports)("over %s", (transport) => {
+  async function start(): Promise<
+    (method: string, target: string, body?: string) => Promise<Response>
+  > {
+    const { page } = await startHub({ uws: transport === "ws" ? null : await nativeUws() });
+    return (method, target, body) =>
+      fetch(`${page}/v1/znodes${target}`, { method, body: body ?? null });
+  }
+
+  it("[N7] a write with an unknown parameter or a final slash gets 400", async () => {
+    const send = await start();
+    await send("PUT", "/users/ann", "1");
+    for (const [method, target, words] of [
+      ["PUT", "/users/ann?verison=99", "verison"],
+      ["PUT", "/users/ann?recursive", "which takes version, ttl, why"],
+      ["PUT", "/users/ann/", "slash"],
+      ["PUT", "/users/ann?ttl=3600", "such as 30s"],
+      ["DELETE", "/users/?recursive", "slash"],
+      ["DELETE", "/users%2F?recursive", "slash"],
+      ["DELETE", "/users/ann?ttl=1s", "which takes version, recursive, why"],
+    ] as const) {
+      const answer = await send(method, target, "2");
+      expect([answer.status, await answer.text()]).toEqual([400, expect.stringContaining(words)]);
+    }
+    expect(await (await send("GET", "/users/ann/?cache=1")).text()).toBe("1");
+    expect((await send("PUT", "/users/ann?version=0&why=test", "2")).status).toBe(200);
+    expect((await send("DELETE", "/users?recursive")).status).toBe(204);
+  });
+
+  it("a PUT of 20 MB gets 413", async () => {
+    const send = await start();
+    expect((await send("PUT", "/a", "x".repeat(20_000_000))).status).toBe(413);
+    expect((await send("PUT", "/a", "x".repeat(1_000_000))).status).toBe(201);
+  });
+});
