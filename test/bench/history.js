@@ -48,7 +48,11 @@ async function measured(hasHistory, firstPort) {
   const create = (path, data) =>
     ask(connection, { op: "create", path, data, parents: true, ack: connection.nextId - 1 });
   await create("/h", "");
-  if (hasHistory) await create("/copse/history", policy);
+  if (hasHistory) {
+    // A new hub of this build has that znode already.
+    await create("/copse/history", policy).catch(() => {});
+    await ask(connection, { op: "set", path: "/copse/history", data: policy });
+  }
   const empty = await liveHeap();
   const { make, change } = copseRequests(100);
   let written = 0;

@@ -35,7 +35,7 @@ it("an empty hub offers a value, the code that follows it and the guide, and sho
   await button(page, "Save").click();
   await program.printed(/"new-checkout":true/);
   const client = await connect(hub.url);
-  expect(await client.exists("/copse/history/config/flags")).not.toBeNull();
+  expect(await client.exists("/copse/history/config")).not.toBeNull();
   await client.close();
   await page.getByRole("link", { name: "Guide" }).click();
   await page.getByRole("heading", { name: "Change a value" }).waitFor();

@@ -374,7 +374,7 @@ describe("import and export", () => {
     expect(await run("get", "/config/web")).toBe(
       `${readFileSync(join(root, "apps/examples/config.json"), "utf8")}\n`,
     );
-    const all = (await run("export", "/"))
+    const all = (await copse(hub.url, "export", "/")).out
       .trim()
       .split("\n")
       .slice(1, -1)

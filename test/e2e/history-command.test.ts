@@ -13,7 +13,14 @@ let hub: ServedHub;
 const run = (...args: string[]): ReturnType<typeof copse> => copse(hub.url, ...args);
 
 beforeAll(async () => {
-  hub = await serve(temporaryFolder("history"), await freePort(), "--log-level", "error");
+  hub = await serve(
+    temporaryFolder("history"),
+    await freePort(),
+    "--log-level",
+    "error",
+    "--first-history",
+    "/config",
+  );
 });
 afterAll(killAll);
 

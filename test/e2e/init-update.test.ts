@@ -34,12 +34,16 @@ afterAll(async () => {
 });
 
 it.each(["single", "members"])(
-  "init --update finds the folder %s of 0.16 complete",
+  "init --update completes the folder %s of 0.16 once",
   async (name) => {
     const folder = join(samples, name);
+    const { changed } = JSON.parse(
+      (await copseOffline("init", folder, "--update", "-o", "json")).out,
+    );
+    expect(changed.filter((file: string) => !file.endsWith(".gitignore"))).toEqual([]);
     expect(await copseOffline("init", folder, "--update")).toMatchObject({
       code: 0,
-      out: `${folder} is up to date\n`,
+      out: expect.stringMatching(/ is up to date\n.*copse history on \/app/s),
     });
   },
 );

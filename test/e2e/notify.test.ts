@@ -24,7 +24,7 @@ async function setUp(policy = "{}") {
   const hub = await serve(temporaryFolder("notify"), await freePort(), "--name", "staging");
   const copse = await connect(hub.url, { name: "ann" });
   onTestFinished(() => copse.close());
-  await copse.create("/copse/history/config", policy, { parents: true });
+  await copse.set("/copse/history/config", policy);
   await copse.create("/config/flags", '{"gift-wrap":false,"n":0}', { parents: true });
   const chat = {
     asked: [] as Post[],

@@ -15,7 +15,6 @@ let client: Copse;
 beforeAll(async () => {
   ({ url } = await serve(temporaryFolder("terminal"), await freePort(), "--log-level", "error"));
   client = await connect(url, { name: "ann" });
-  await client.create("/copse/history/app", "{}", { parents: true });
   await client.create("/app/web", '{"theme":"light"}', { parents: true });
   await client.set("/app/web", '{"theme":"dark"}', { why: "night" });
 });

@@ -63,7 +63,7 @@ export async function startTeam(members = 1, more: readonly string[] = []): Prom
   const credential = await token("root", "admin");
   const admin = await connect(url, { auth: () => [{ scheme: "token", credential }] });
   const policy = JSON.stringify({ schema: { shop: shopSchema } });
-  await admin.create("/copse/history/config", policy, { parents: true });
+  await admin.set("/copse/history/config", policy);
   await admin.create("/config/flags", JSON.stringify(flags), { parents: true });
   await admin.create("/config/shop", shop);
   await admin.create("/secrets", "for admins");
@@ -72,6 +72,8 @@ export async function startTeam(members = 1, more: readonly string[] = []): Prom
     { scheme: "claim", id: "acme:role=editor", perms: ["read", "write", "create", "delete"] },
   ];
   const rules = { version: 1, otherwise: "deny", rules: [{ path: "/config/**", allow }] };
+  // An exposed hub of the tests starts with rules.
+  if ((await admin.exists("/copse/rules")) !== null) await admin.delete("/copse/rules");
   await admin.create("/copse/rules", JSON.stringify(rules));
   const close = async (): Promise<void> => {
     await admin.close();

@@ -118,7 +118,8 @@ describe.runIf(hasZooKeeper())("a snapshot of ZooKeeper", () => {
             { ttl: 600_000 },
           ]);
         expect(await client.quotas()).toMatchObject([{ path: "/app", softCount: 7 }]);
-        await client.create("/copse/history/app", "{}", { parents: true });
+        if ((await client.exists("/copse/history/app")) === null)
+          await client.create("/copse/history/app", "{}", { parents: true });
         const { path, stat } = await client.create("/app/n-", null, { sequential: true });
         expect([path, stat.czxid > zxid]).toEqual(["/app/n-0000000502", true]);
         expect((await history(client, path)).changes).toMatchObject([{ zxid: stat.czxid }]);

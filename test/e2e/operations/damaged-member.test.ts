@@ -274,9 +274,9 @@ it("the first member of a grown hub neither leads nor serves with older data", a
   await Promise.all(running.map(stop));
   const advice = await refusal(words);
 
-  // Without its peers, the copy looks like a single member's own. Its log outgrows theirs.
+  // With `found`, the copy leads without its peers. Its log outgrows theirs.
   putBack();
-  first = await started(words);
+  first = await started([...words, "--found"]);
   await write(url, "split", 200);
   await Promise.all(others.map((other) => started(other.words)));
   expect(await first.exited).toBe(1);

@@ -377,6 +377,8 @@ describe("an export of the whole tree", () => {
   it("names the omitted parts of the system's own tree", async () => {
     const hub = await started();
     await copse(hub.url, "create", "/from");
+    for (const path of ["/copse/history/app", "/copse/history/config", "/copse/history"])
+      await copse(hub.url, "rm", path);
     expect((await copse(hub.url, "export", "/")).err).toBe("");
     await copse(hub.url, "quota", "set", "/from", "--count", "9");
     expect((await copse(hub.url, "export", "/")).err).toBe(

@@ -21,12 +21,12 @@ function hub(): Promise<Copse> {
 }
 
 export async function countOrders(): Promise<number> {
-  return (await (await hub()).exists("/jobs/orders", { linearizable: true }))?.numChildren ?? 0;
+  return (await (await hub()).exists("/app/orders", { linearizable: true }))?.numChildren ?? 0;
 }
 
 export async function placeOrder(): Promise<void> {
   const copse = await hub();
   await withLock(copse, "/locks/stock", async ({ guard }) => {
-    await copse.create("/jobs/orders/order-", "fern", { sequential: true, parents: true, guard });
+    await copse.create("/app/orders/order-", "fern", { sequential: true, parents: true, guard });
   });
 }
