@@ -11,7 +11,9 @@ let ensemble: EnsembleProcesses;
 let ann: Copse;
 
 beforeAll(async () => {
-  ensemble = await EnsembleProcesses.start(1, { flags: ["--log-level", "error"] });
+  ensemble = await EnsembleProcesses.start(1, {
+    flags: ["--log-level", "error", "--first-history", "/config"],
+  });
   ann = await connect(ensemble.urls, {
     auth: () => [{ scheme: "digest", credential: "ann:secret" }],
   });

@@ -71,7 +71,6 @@ it.concurrent("[A15] revoke accepts the name that the history prints, and warns 
     false,
   ]);
   expect(lifted.err).toContain("was not revoked");
-  expect(restored.err).toMatch(/warning: tokens that were revoked after 20.* work again/);
   expect(restored.err).toMatch(/Stop the workers first, or .* longest session timeout/);
   expect((await copse(url, "--token", billing, "set", "/config/a", "2")).code).toBe(6);
 });

@@ -131,7 +131,7 @@ describe("with unusual input", { tags: "slow" }, () => {
 
   it("a DELETE of a folder names ?recursive", async () => {
     await client.create("/d/a", null, { parents: true });
-    const answer = await fetch(`http://127.0.0.1:${hub.port}/v1/znodes/d?recurse`, {
+    const answer = await fetch(`http://127.0.0.1:${hub.port}/v1/znodes/d`, {
       method: "DELETE",
     });
     expect(await answer.text()).toContain("?recursive");

@@ -76,7 +76,7 @@ it("records its step at SIGINT, and all its steps in one znode", async () => {
   const worker = await startWorker(hub.url, step);
   expect(await worker.exited).toBe(0);
   const client = await connect(hub.url);
-  const { children } = await client.childrenWithStats("/jobs").finally(() => client.close());
+  const { children } = await client.childrenWithStats("/app").finally(() => client.close());
   expect(children.map(({ stat }) => stat.version + 1)).toEqual([worker.out.match(/step/g)!.length]);
 });
 
@@ -120,7 +120,7 @@ long("records a step of 30 s during which it got SIGTERM", async () => {
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 30_000);`;
   const worker = await startWorker(hub.url, step);
   expect(await worker.exited).toBe(0);
-  expect((await copse(hub.url, "ls", "/jobs")).out).toContain("sent-");
+  expect((await copse(hub.url, "ls", "/app")).out).toContain("sent-");
 });
 
 /** Prints when its signal aborts. The clock is the same for all processes of a machine. */

@@ -88,6 +88,11 @@ export class EnsembleProcesses {
     const leader = await ensemble.leader();
     // With etcd, members appear in the table only after their start.
     await until(async () => (await peersOf(leader.port)) === count - 1 + (options.away ?? 0));
+    // A test's first write would keep the members from writing their first rules and histories.
+    for (const { port } of ensemble.members)
+      await until(
+        async () => !(await isSettingUp(port, rulesFlags(ensemble.flagsOf("1")).length > 0)),
+      );
     return ensemble;
   }
 
@@ -177,4 +182,9 @@ export function figureIn(text: string, name: string): number {
 async function peersOf(port: number): Promise<number> {
   const text = await (await fetch(`http://127.0.0.1:${port}/metrics`)).text();
   return text.match(/^copse_peer_up\{/gm)?.length ?? 0;
+}
+
+async function isSettingUp(port: number, needsRules: boolean): Promise<boolean> {
+  const answer = await fetch(`http://127.0.0.1:${port}/readyz`);
+  return (await answer.text()).includes("starting") || (needsRules && answer.status === 503);
 }
