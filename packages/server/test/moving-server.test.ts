@@ -10,6 +10,7 @@ it("a state that can't be copied to etcd is closed", async () => {
   const etcd: Partial<EtcdEngine> = {
     isFirst: false,
     hasDirectory: true,
+    forbidsCompaction: async () => false,
     standing: async () => "none",
     prepare: async (state) => {
       state.close = closed.mockImplementation(state.close.bind(state));

@@ -42,7 +42,8 @@ export async function setRules(
   if (text.trim() !== "") {
     jsonIn(text, file);
     // Lazy: it loads the code of a server.
-    const repeated = (await import("@copse/server")).repeatedKeyFault(text);
+    const { repeatedKeyFault } = await import("@copse/server");
+    const repeated = repeatedKeyFault(text);
     if (repeated !== null) throw new UsageError(`rules: ${repeated}`);
   }
   await withClient(shared, {}, async (copse) => {
