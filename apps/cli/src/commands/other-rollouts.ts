@@ -53,7 +53,7 @@ export async function settleRollouts(
     if (ops.some((op) => op.path === path && op.op !== "check")) {
       // A second rollout of the znode is refused.
       if (flags.rollout !== true) note(`this ${ends} ${rollout}`);
-    } else if (isSpecified(path) && author?.name === applierName) {
+    } else if (isSpecified(path) && author?.name?.startsWith(applierName)) {
       if (flags.dryRun !== true) await withdraw(copse, path, startedAt);
       note(`this ${ends} ${rollout}: the folder does not have its value`);
     } else note(`warning: ${rollout} goes on, and may change it; copse withdraw ${path} ends it`);

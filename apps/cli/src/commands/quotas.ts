@@ -1,7 +1,7 @@
 /** quota: limits for subtrees. */
 import { isCopseError } from "@copse/client";
 import { UsageError } from "../exit-code.ts";
-import { note, print, printTable, type SharedFlags, withClient } from "../terminal.ts";
+import { print, printTable, type SharedFlags, withClient } from "../terminal.ts";
 
 export interface QuotaFlags {
   readonly count?: number;
@@ -47,15 +47,12 @@ export async function setQuota(
     throw new UsageError("give at least one limit, such as --count 100");
   const at = quotaPath(path);
   await withClient(shared, {}, async (client) => {
-    const data = JSON.stringify(quota);
+    let data = JSON.stringify(quota);
     await client.create(at, data, { parents: true }).catch(async (error: unknown) => {
       if (!isCopseError(error, "NODE_EXISTS")) throw error;
       const before = await client.get(at);
+      data = JSON.stringify({ ...JSON.parse(before.data ?? "{}"), ...JSON.parse(data) });
       await client.set(at, data, { version: before.stat.version });
-      const given = JSON.parse(data) as object;
-      for (const [name, bound] of Object.entries(JSON.parse(before.data ?? "{}") as object))
-        if (!Object.hasOwn(given, name))
-          note(`warning: the quota replaces one with ${name} ${bound}, which no longer applies`);
     });
     print(shared.output === "json" ? data : `${path} has a quota`);
   });

@@ -2,7 +2,7 @@
  * revoke and revoked.
  *
  * The hub revokes any name, because a token may never have been used. So a typo would succeed and
- * end nothing, and the command warns about a name that the hub has not seen.
+ * end nothing, and the command fails after it has revoked a name that the hub has not seen.
  */
 import { type Copse, isCopseError } from "@copse/client";
 import { history } from "@copse/client/history";
@@ -27,6 +27,10 @@ export async function revoke(
   { before, keepSessions, lift = false, config }: RevokeFlags,
   shared: SharedFlags,
 ): Promise<void> {
+  if (given.startsWith("x509 ") && !lift)
+    throw new UsageError(
+      "a certificate can't be revoked: it works until it expires or its CA is removed. Remove its grants from the rules instead",
+    );
   const created = await createdIn(config).catch((error: unknown) => {
     if (!(error instanceof UsageError)) throw error;
     // The list only helps with names, so it must not keep a revocation back.
@@ -50,21 +54,17 @@ export async function revoke(
       ...when,
       ...(keepSessions === undefined ? {} : { keepSessions }),
     });
-    if (shared.output === "text") print(`${identity} is ${lift ? "no longer revoked" : "revoked"}`);
-    if (identity.startsWith("x509 ") && !lift)
-      note(
-        "warning: a revocation has no effect on a certificate, which works until it expires or its CA is removed",
-      );
-    if (lift && time !== undefined)
-      note("warning: --lift ignores --before: the credentials of all times work again");
     // Most users of another issuer have never been here.
     const isName = identity !== given || identity.startsWith(`token ${ownIssuer}:`);
+    if (isName && !lift && !known.has(identity))
+      throw new Error(
+        `${identity} is revoked, but this name is unknown: it has no session, and no change in the history. If it is a typo, the token that you meant still works. With --config, the names of copse token list are known`,
+      );
+    if (shared.output === "text") print(`${identity} is ${lift ? "no longer revoked" : "revoked"}`);
+    if (lift && time !== undefined)
+      note("warning: --lift ignores --before: the credentials of all times work again");
     if (lift && !known.has(identity))
       note(`warning: ${identity} was not revoked; copse revoked lists what is`);
-    else if (isName && !known.has(identity))
-      note(
-        `warning: this name is unknown: ${identity} has no session, and no change in the history. If it is a typo, the token that you meant still works`,
-      );
     if (identity !== given && !lift && time === undefined)
       note("so are its tokens of the next 60 s, because clocks differ: wait, or take a new name");
   });

@@ -8,7 +8,7 @@ import { parse } from "dotenv";
 
 export interface EnvContent {
   readonly variables: Readonly<Record<string, string>>;
-  /** Skipped and cut lines. They never quote a value, which may be a secret. */
+  /** Lines that dotenv skips or cuts. They never quote a value, which may be a secret. */
   readonly faults: readonly (readonly [line: number, words: string])[];
 }
 
@@ -37,15 +37,19 @@ export function readEnv(text: string): EnvContent {
     const value = raw.replace(marks, (_, inner) => names.get(Number(inner))!);
     for (let at = lastLineOf(marked, line, raw); at >= line; at--) unread.delete(at);
     const earlier = found.get(name)?.[0];
-    if (earlier !== undefined) faults.push([earlier, `skipped: line ${line} sets ${name} again`]);
-    if (isCut(assignment.exec(lines[line - 1]!)![3]!, value))
+    if (earlier !== undefined)
+      faults.push([earlier, `line ${line} sets ${name} again: remove one`]);
+    const written = assignment.exec(lines[line - 1]!)![3]!;
+    if (/^\s*[=:]\s*(['"])(?!.*\1)/.test(written) && /^['"]/.test(value) && !value.includes("\n"))
+      faults.push([line, `the quote of ${name} is never closed: write ${name}='…'`]);
+    else if (isCut(written, value))
       faults.push([
         line,
-        `the value of ${name} is cut at #, which begins a comment; quote it to keep the rest`,
+        `# begins a comment inside the value of ${name}: write ${name}='…' with quotes, or a space before the #`,
       ]);
     found.set(name, [line, value]);
   }
-  for (const line of unread) faults.push([line, "skipped: it is not NAME=VALUE"]);
+  for (const line of unread) faults.push([line, "write NAME=VALUE, or begin a comment with #"]);
   const variables = Object.fromEntries([...found].map(([name, [, value]]) => [name, value]));
   return { variables, faults: faults.sort(([one], [other]) => one - other) };
 }

@@ -4,9 +4,15 @@ import { readEnv } from "./env-reading.ts";
 const parse = (text: string): Readonly<Record<string, string>> => readEnv(text).variables;
 
 /** The former text with changed lines, then a new text. */
-export function* envTextsOf(object: object, former: string): Generator<string> {
+export function* envTextsOf(
+  object: object,
+  former: string,
+  mayRewrite: boolean,
+): Generator<string> {
   const wanted = new Map(Object.entries(object).map(([name, value]) => [name, String(value)]));
   const known = parse(former);
+  const isWritable = ([, value]: [string, string]): boolean => quoted(value) !== null;
+  if (![...wanted].every((entry) => known[entry[0]] === entry[1] || isWritable(entry))) return;
   const kept = former
     .trimEnd()
     .split(/\r\n?|\n/)
@@ -23,7 +29,7 @@ export function* envTextsOf(object: object, former: string): Generator<string> {
   // A changed value of several lines leaves its later lines behind.
   const hasLeftovers = readEnv(patched).faults.length > readEnv(former).faults.length;
   if (former.trim() !== "" && !hasLeftovers) yield patched;
-  yield `${linesOf([...wanted]).join("\n")}\n`;
+  if (mayRewrite && [...wanted].every(isWritable)) yield `${linesOf([...wanted]).join("\n")}\n`;
 }
 
 /** With the spaces before it. A `#` between quotes belongs to the value. */
@@ -31,11 +37,19 @@ function commentIn(line: string): string {
   return /^(?:[^#'"`]|(['"`])(?:(?!\1).)*\1)*?(\s+#.*)$/.exec(line)?.[2] ?? "";
 }
 
-/** dotenv has no escape for a quote, so the value decides which one encloses it. */
 function lineOf(name: string, value: string): string {
-  if (/^[\w./:@,+-]*$/.test(value)) return `${name}=${value}`;
+  return `${name}=${quoted(value)}`;
+}
+
+/**
+ * dotenv has no escape for a quote, so the value decides which one encloses it. Null if a shell
+ * that reads the file would expand or run a part of every form that dotenv reads.
+ */
+function quoted(value: string): string | null {
+  if (/^[\w./:@,+-]*$/.test(value)) return value;
   const escaped = value.replaceAll("\n", "\\n").replaceAll("\r", "\\r");
-  const quote = ["'", '"', "`"].find((one) => !value.includes(one)) ?? "'";
-  const forms = [`${quote}${escaped}${quote}`, `"${escaped}"`, `${quote}${value}${quote}`];
-  return `${name}=${forms.find((form) => parse(`A=${form}`)["A"] === value) ?? value}`;
+  const single = value.includes("'") ? [] : [`'${value}'`];
+  const double = /["$`\\]/.test(value) ? [] : [`"${escaped}"`];
+  const forms = escaped === value ? [...single, ...double] : [...double, ...single];
+  return forms.find((form) => parse(`A=${form}`)["A"] === value) ?? null;
 }

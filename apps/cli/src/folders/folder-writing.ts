@@ -2,11 +2,12 @@
  * Writes a subtree into a folder. Files that exist keep their name and format, and stay as they are
  * if they have the value. All names are checked before the first file is written.
  */
-import { existsSync, lstatSync, mkdirSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, lstatSync, mkdirSync, realpathSync, rmSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { nameOf } from "@copse/client/path";
 import type { CarriedZnode } from "@copse/client/subtree";
-import { UsageError } from "../exit-code.ts";
+import { HeldError, UsageError } from "../exit-code.ts";
+import { replaceFile } from "../whole-files.ts";
 import { bytesIn, contentFor, type FileData, isSameValue, usualEndingOf } from "./file-values.ts";
 import {
   type FolderListing,
@@ -37,23 +38,36 @@ interface FolderPlan {
 
 /**
  * @param znodes parents first; an ancestor may be missing
+ * @param isUncommitted true for a file that git couldn't bring back
  * @returns remarks for the user
- * @throws UsageError
+ * @throws UsageError, HeldError
  */
-export function writeFolder(top: string, znodes: readonly CarriedZnode[]): readonly string[] {
+export async function writeFolder(
+  top: string,
+  znodes: readonly CarriedZnode[],
+  isUncommitted: (file: string) => boolean,
+): Promise<readonly string[]> {
   const listing = existsSync(top)
     ? listFolder(top, new Set(znodes.map(({ path }) => path)))
     : { files: new Map(), folders: new Map(), schemas: new Map(), skipped: [], formerPaths: [] };
   refuseSharedFiles(listing, znodes);
   const { removed, folders, written, links, remarks } = planOf(top, listing, znodes);
+  const relinked = [...links].filter(([file, bytes]) => !bytesIn(file).equals(bytes));
+  const edited = [...removed, ...written.keys(), ...relinked.map(([file]) => file)].filter(
+    (file) => basename(file) !== placeholder && isUncommitted(file),
+  );
+  if (edited.length > 0)
+    throw new HeldError(
+      `nothing was written, because ${edited[0]}${edited.length > 1 ? ` and ${edited.length - 1} more files have` : " has"} uncommitted changes: commit or stash them first`,
+    );
   for (const file of removed) rmSync(file, { force: true });
   for (const folder of folders.values()) mkdirSync(folder, { recursive: true });
-  for (const [file, bytes] of written) writeFileSync(file, bytes);
+  for (const [file, bytes] of written) await replaceFile(file, bytes);
   // The target of a link may be the file of another znode, or outside the folder.
   for (const [file, bytes] of links) {
     if (existsSync(file) && bytesIn(file).equals(bytes)) continue;
     rmSync(file);
-    writeFileSync(file, bytes);
+    await replaceFile(file, bytes);
     remarks.push(`a file replaces the link ${file}`);
   }
   return remarks;
@@ -142,13 +156,15 @@ function planOf(top: string, listing: FolderListing, znodes: readonly CarriedZno
 /** Returns false if the file's format can't hold the value. */
 function update(plan: FolderPlan, place: ValueFile, data: FileData): boolean {
   const former = bytesIn(place.file);
-  const bytes = contentFor(data, place, former);
+  const hasHandwork = /(^|\s)(#|&\S)/.test(former.toString());
+  const bytes = contentFor(data, place, former, !hasHandwork);
+  if (bytes === null && contentFor(data, place, former) !== null)
+    throw new UsageError(
+      `nothing was written, because ${place.file} would lose its comments or anchors: change it by hand, or delete it first`,
+    );
   if (bytes === null) return false;
   if (lstatSync(place.file).isSymbolicLink()) plan.links.set(place.file, bytes);
   if (bytes === former || plan.links.has(place.file)) return true;
-  const comments = (content: Buffer): number => content.toString().match(/^\s*#/gm)?.length ?? 0;
-  if (place.ending !== "" && isEdited(place) && comments(bytes) < comments(former))
-    plan.remarks.push(`${place.file} has lost comments`);
   plan.written.set(place.file, bytes);
   return true;
 }

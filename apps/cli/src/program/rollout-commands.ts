@@ -2,8 +2,7 @@
 
 import { type Command, InvalidArgumentError } from "commander";
 import { listRollouts, showSubscribers, withdrawRollout } from "../commands/subscribers.ts";
-import { duration, integer } from "../settings/flags.ts";
-import { note } from "../terminal.ts";
+import { duration, durationWithUnit, integer } from "../settings/flags.ts";
 import { type FlagSource, whyOption } from "./common-options.ts";
 
 export function addRolloutCommands(program: Command, shared: FlagSource): void {
@@ -43,23 +42,13 @@ export function withRolloutFlags(command: Command): Command {
     .option(
       "--hold <time>",
       "with --rollout: the duration of each step, such as 30s (default: 1m)",
-      hold,
+      durationWithUnit,
     )
     .option(
       "--min <n>",
       "with --rollout: subscribers that must try each znode (default: a tenth, from 1 to 10)",
       integer,
     );
-}
-
-/** A bare number is milliseconds, as in all flags, but whoever types 60 means seconds. */
-function hold(text: string): number {
-  const ms = duration(text);
-  if (/^\s*\d+\s*$/.test(text))
-    note(
-      `warning: --hold ${ms} has no unit, so it means ${ms} ms; write ${ms}s for seconds, or ${ms}ms`,
-    );
-  return ms;
 }
 
 function percent(text: string): number {
