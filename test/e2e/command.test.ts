@@ -73,8 +73,8 @@ describe("znodes", () => {
     expect(await run("quota", "list")).toMatch(/^\/bounded +2 of – \/ 2 +5 of 4 \/ –, over$/m);
     expect(await copse(hub.url, "quota", "set", "/bounded", "--count", "3")).toMatchObject({
       code: 0,
-      err: "warning: the quota replaces one with softBytes 4, which no longer applies\n",
     });
+    expect(await run("quota", "list")).toMatch(/^\/bounded +2 of – \/ 3 +5 of 4 \/ –, over$/m);
     await run("create", "/bounded/b");
     await run("quota", "remove", "/bounded");
     await run("create", "/bounded/c");
@@ -398,7 +398,7 @@ describe("lock and elect", () => {
       "--",
       "sh",
       "-c",
-      "echo $COPSE_TOKEN $COPSE_ZNODE; exit 7",
+      "echo $COPSE_FENCING_TOKEN $COPSE_ZNODE; exit 7",
     );
     expect(code).toBe(7);
     expect(out).toMatch(/^\d+ \/locks\/cli\/lock-0000000000\n$/);
@@ -523,7 +523,7 @@ it("import --replace refuses --conflict skip", async () => {
 });
 
 it("create --sequential puts the number after a last slash", async () => {
-  expect(await run("create", "/numbers/")).toBe("/numbers\n");
+  expect(await run("create", "/numbers")).toBe("/numbers\n");
   expect(await run("create", "/numbers/", "--sequential")).toBe("/numbers/0000000000\n");
 });
 

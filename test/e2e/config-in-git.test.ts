@@ -27,19 +27,14 @@ function folderOf(files: Readonly<Record<string, string>>): string {
   return write(temporaryFolder("files"), files);
 }
 
-/** @param seconds from now, because git's times have whole seconds */
-function commit(folder: string, subject: string, seconds = 0): string {
-  const env = {
-    ...process.env,
-    GIT_COMMITTER_DATE: `${Math.floor(Date.now() / 1e3) + seconds} +0000`,
-  };
+function commit(folder: string, subject: string): string {
   const person = ["-c", "user.name=Test", "-c", "user.email=test@example.com"];
   for (const args of [
     ["init", "-q"],
     ["add", "-A"],
     [...person, "commit", "-qm", subject],
   ])
-    execFileSync("git", args, { cwd: folder, env });
+    execFileSync("git", args, { cwd: folder });
   return folder;
 }
 
@@ -57,21 +52,21 @@ it("names each change by hand that it would overwrite, and --on-drift chooses", 
   const repository = temporaryFolder("drift");
   const folder = join(repository, "config");
   const apply = (...flags: string[]) => run("apply", folder, "--to", "/h/d", "--prune", ...flags);
-  commit(write(repository, { "config/flag.yaml": "on: false" }), "Add the flag", -20);
+  commit(write(repository, { "config/flag.yaml": "on: false" }), "Add the flag");
   write(folder, {
     "flag.yaml": "on: true",
     "gone/a.txt": "1",
     "title.txt": "old",
     "old/a.txt": "",
   });
-  commit(repository, "Switch it on", -10);
+  commit(repository, "Switch it on");
   expect(await apply("--on-drift", "fail")).toMatchObject({ code: 0 });
 
   await ada.set("/h/d/flag", '{"on":false}', { why: "checkout is down" });
   await ada.delete("/h/d/gone", { recursive: true });
   await ada.create("/h/d/old/mine", "1");
   rmSync(join(folder, "old"), { recursive: true });
-  commit(write(repository, { "config/title.txt": "new" }), "Another title", 5);
+  commit(write(repository, { "config/title.txt": "new" }), "Another title");
   const failed = await apply("--on-drift", "fail");
   expect(failed).toMatchObject({ code: 4, out: "" });
   expect(failed.err.match(/^\S+ was \w+/gm)).toEqual([
@@ -87,18 +82,19 @@ it("names each change by hand that it would overwrite, and --on-drift chooses", 
 
   expect((await apply("--on-drift", "keep")).out).toBe("deleted /h/d/old/a\nchanged /h/d/title\n");
   // The hotfix goes into git, and a later commit switches the flag on again, on purpose.
-  commit(write(repository, { "config/flag.yaml": "on: false" }), "Keep it off", 10);
-  commit(write(repository, { "config/flag.yaml": "on: true" }), "It is repaired", 15);
-  const { code, err } = await apply();
+  commit(write(repository, { "config/flag.yaml": "on: false" }), "Keep it off");
+  await apply("--on-drift", "keep");
+  commit(write(repository, { "config/flag.yaml": "on: true" }), "It is repaired");
+  const { code, err } = await apply("--on-drift", "overwrite");
   expect([code, err.match(/^\S+(?= was)/gm)]).toEqual([
     0,
     ["/h/d/gone", "/h/d/gone/a", "/h/d/old/mine"],
   ]);
-  expect(err).toContain("warning: overwriting these 3 changes");
+  expect(err).toContain("overwriting these 3 changes");
   expect([await dataOf("/h/d/flag"), await dataOf("/h/d/old")]).toEqual(['{"on":true}', undefined]);
 
   await ada.create("/plain/title", "1", { parents: true });
-  expect((await run("apply", folder, "--to", "/plain", "--on-drift", "fail")).code).toBe(3);
+  expect((await run("apply", folder, "--to", "/plain")).code).toBe(4);
 });
 
 it("--dry-run ends as the real run does, and writes nothing", async () => {
@@ -188,12 +184,12 @@ describe.concurrent("drift", () => {
     expect([await hotfix.exited, await dataOf("/h/hand/flag")]).toEqual([0, "off"]);
     await ada.create("/h/hand/maintenance");
     const err = expect.stringMatching(
-      /flag was changed outside.*\n.*maintenance was created outside/,
+      /flag was changed outside.*\n.*\n.*maintenance was created outside/,
     );
     expect(await apply()).toMatchObject({ code: 4, err });
   });
 
-  it("is found after the hotfix has left the history, unless a commit has the value", async () => {
+  it("is found after the hotfix has left the history", async () => {
     await ada.create("/copse/history/lost", "{}", { parents: true });
     const folder = commit(folderOf({ "flags.txt": "on", "web.txt": "1" }), "Begin");
     const apply = () => run("apply", folder, "--to", "/lost", "--on-drift", "fail");
@@ -206,7 +202,7 @@ describe.concurrent("drift", () => {
     expect(applied).toMatchObject({
       code: 4,
       err: expect.stringMatching(
-        /\.git: .*\n\/lost\/flags was changed.*left the history.*\n.*this change/,
+        /flags was changed outside apply\n +applied on, file on, hub off\n.*this change/,
       ),
     });
     expect(listed).toMatchObject({
@@ -226,7 +222,7 @@ describe.concurrent("drift", () => {
     expect(await apply({ "a.txt": "2" })).toEqual({ code: 0, out: "changed /own/a\n", err: "" });
     expect(await apply({ "b.txt": "2" })).toMatchObject({
       code: 4,
-      err: expect.stringContaining("left the history"),
+      err: expect.stringContaining("what apply last wrote there is unknown"),
     });
   });
 
@@ -237,7 +233,7 @@ describe.concurrent("drift", () => {
       "menu.yaml": "top: { shop: 2, home: 1 }",
       "codes.yaml": "- { other: 0, 500: 1, 404: 2 }",
     });
-    expect((await run("apply", folder, "--to", "/order")).out).toBe(
+    expect((await run("apply", folder, "--to", "/order", "--on-drift", "overwrite")).out).toBe(
       "changed /order/codes\nchanged /order/menu\n",
     );
     expect(await dataOf("/order/menu")).toBe('{"top":{"shop":2,"home":1}}');
@@ -341,7 +337,16 @@ it("schema set succeeds above a znode that may not be read", async () => {
 
 it("a dry run refuses the steps that its rollout would refuse", async () => {
   await ada.create("/steps/a", "1", { parents: true });
-  const words = ["apply", folderOf({ "a.txt": "2" }), "--to", "/steps", "--rollout", "--dry-run"];
+  const words = [
+    "apply",
+    folderOf({ "a.txt": "2" }),
+    "--to",
+    "/steps",
+    "--rollout",
+    "--dry-run",
+    "--on-drift",
+    "overwrite",
+  ];
   expect((await run(...words, "--steps", "50,10")).code).toBe(2);
   expect((await run(...words, "--steps", "10,50")).code).toBe(0);
 });
@@ -351,7 +356,15 @@ it("a dry run refuses a second rollout of a znode", async () => {
   const line = `set /second/a 2 --rollout --min 0 --url ${hub.url}`;
   const first = new Process(process.execPath, [command, ...line.split(" ")]);
   await first.printed(/1 %/);
-  const words = ["apply", folderOf({ "a.txt": "3" }), "--to", "/second", "--rollout"];
+  const words = [
+    "apply",
+    folderOf({ "a.txt": "3" }),
+    "--to",
+    "/second",
+    "--rollout",
+    "--on-drift",
+    "overwrite",
+  ];
   const runs = await Promise.all([run(...words), run(...words, "--dry-run")]);
   first.child.kill("SIGINT");
   await first.exited;

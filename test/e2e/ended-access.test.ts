@@ -65,7 +65,7 @@ it.concurrent("[A15] revoke accepts the name that the history prints, and warns 
     asAdmin("revoke", "nobody", "--lift"),
     copse(url, "snapshot", "restore", snapshot, "--data", temporaryFolder("restored")),
   ]);
-  expect(typo).toMatchObject({ code: 0, err: expect.stringContaining("this name is unknown") });
+  expect(typo).toMatchObject({ code: 1, err: expect.stringContaining("this name is unknown") });
   expect([named.out, named.err.includes("warning")]).toEqual([
     "token hub:billing is revoked\n",
     false,

@@ -100,15 +100,15 @@ it("the log of npm start tells a ZooKeeper client's user which port it needs", a
   expect(hub.err.match(/--zookeeper-listen/g)).toHaveLength(1);
 });
 
-it("create warns about a TTL that looks like seconds, and keeps its meaning", async () => {
+it("create refuses a TTL without a unit", async () => {
   const { url } = await serve(temporaryFolder("mistakes"), await freePort());
   const runs = await Promise.all(
-    ["60", "60ms", "60000", "60 -o json"].map((words, at) =>
+    ["3600", "60ms -o json"].map((words, at) =>
       copse(url, "create", `/${at}`, "--ttl", ...words.split(" ")),
     ),
   );
-  expect(runs.map(({ err }) => err)).toEqual([expect.stringContaining("--ttl 60s"), "", "", ""]);
-  expect(JSON.parse(runs[3]!.out).stat.ttl).toBe(60);
+  expect(runs.map(({ err }) => err)).toEqual([expect.stringContaining("3600s or 3600ms"), ""]);
+  expect(JSON.parse(runs[1]!.out).stat.ttl).toBe(60);
 });
 
 it("setacl takes the last default and a plus in a user, and a backup ignores a leftover", async () => {

@@ -11,6 +11,7 @@ import { copse, freePort, killAll, type ServedHub, serve } from "../support/proc
 let hub: ServedHub;
 let client: Copse;
 const run = (...args: string[]): ReturnType<typeof copse> => copse(hub.url, ...args);
+const overwrite = ["--on-drift", "overwrite"];
 
 function folderOf(
   files: Readonly<Record<string, string | Uint8Array>>,
@@ -87,7 +88,7 @@ it("keeps equal data, and deletes only with --prune", async () => {
   expect((await run("apply", folder, "--to", "/config")).out).toBe("changed /config/web\n");
   const again = await run("apply", folder, "--to", "/config");
   expect([again.out, again.err]).toEqual(["", `/config already matches ${folder}\n`]);
-  const pruned = await run("apply", folder, "--to", "/config", "--prune");
+  const pruned = await run("apply", folder, "--to", "/config", "--prune", ...overwrite);
   expect(pruned.out).toContain("deleted /config/other\n");
   expect(Object.keys(await valuesAt("/config")).sort()).toEqual([".", "api", "web"]);
 });
@@ -104,9 +105,11 @@ it("keeps each digit of long numbers, and applies a change of the last one", asy
     web: '{"id":9007199254740993,"limits":[1,16,2.5]}',
   });
   writeFileSync(join(folder, "api.json"), '{"id":9007199254740992}');
-  const dry = await run("apply", folder, "--to", "/long", "--dry-run");
+  const dry = await run("apply", folder, "--to", "/long", "--dry-run", ...overwrite);
   expect(dry.out).toContain('-   "id": 9007199254740993\n+   "id": 9007199254740992\n');
-  expect((await run("apply", folder, "--to", "/long")).out).toBe("changed /long/api\n");
+  expect((await run("apply", folder, "--to", "/long", ...overwrite)).out).toBe(
+    "changed /long/api\n",
+  );
 });
 
 it("leaves alone what other clients write meanwhile", async () => {
@@ -195,14 +198,24 @@ it("reports the file, the line and the column of an error, and writes nothing", 
 it("prunes with a folder without values only if a flag allows it, and never at an empty path", async () => {
   await client.create("/pruned/a", "1", { parents: true });
   for (const files of [{}, { ".gitkeep": "", "sub/.gitkeep": "" }])
-    expect(await run("apply", folderOf(files), "--to", "/pruned", "--prune")).toMatchObject({
+    expect(
+      await run("apply", folderOf(files), "--to", "/pruned", "--prune", ...overwrite),
+    ).toMatchObject({
       code: 2,
       err: expect.stringContaining("--allow-empty"),
     });
   const unset = await run("apply", folderOf({ "a.txt": "1" }), "--to", "", "--prune");
   expect([unset.code, unset.err]).toEqual([2, expect.stringContaining("the path is empty")]);
   expect(await client.exists("/pruned/a")).not.toBeNull();
-  const allowed = await run("apply", folderOf({}), "--to", "/pruned", "--prune", "--allow-empty");
+  const allowed = await run(
+    "apply",
+    folderOf({}),
+    "--to",
+    "/pruned",
+    "--prune",
+    ...overwrite,
+    "--allow-empty",
+  );
   expect(allowed.out).toBe("deleted /pruned/a\n");
 });
 
@@ -213,7 +226,7 @@ it("reads YAML and .env files as their own tools do, and names what it skips", a
     "several.yml": "a: 1\n---\nb: 2\n---\n",
     "closed.yaml": "a: 1\n---\n",
     "aliases.yaml": `- &a 1\n${aliases}`,
-    "WEB.YAML": "# old Mac\ra: 1\rb: no\r",
+    "WEB.YAML": "# old Mac\ra: 1\rb: 'no'\r",
     "vars.env": 'A=1\n   \nB=2\nC="{\\"id\\":1}"\n#OLD=x',
     "icon.ico": new Uint8Array([65, 0, 66, 0, 10, 0]),
     ".env.production": "A=1",
@@ -227,7 +240,6 @@ it("reads YAML and .env files as their own tools do, and names what it skips", a
       "skipped .env: its name begins with a dot",
       "skipped .env.production: its name begins with a dot",
       "skipped .gitlab-ci.yml: its name begins with a dot",
-      'WEB.YAML: line 3, column 4: no is read as "no"; versions of YAML differ here',
       "several.yml has 2 documents: its value is a list of them",
     ],
   ]);
@@ -334,7 +346,7 @@ it("shows one changed flag among 1 000 equal objects as two lines", async () => 
 });
 
 describe.concurrent("a folder", () => {
-  it("has every name of a .env file, and a warning for each line that is skipped or cut", async () => {
+  it("has every name of a .env file, and is refused for each line that dotenv would skip or cut", async () => {
     const lines = [
       "Logging:Level=warn",
       "hosts[0]=a",
@@ -352,14 +364,15 @@ describe.concurrent("a folder", () => {
     ];
     const folder = folderOf({ "app.env": [...lines, ...fine].join("\n") });
     const { err } = await run("apply", folder, "--to", "/env");
-    expect(JSON.parse((await client.get("/env/app")).data!)).toEqual({
-      ...{ "Logging:Level": "warn", "hosts[0]": "a", GRÖSSE: "3", PASSWORD: "abc" },
-      ...{ KEY: "one\ntwo=2\nthree\nfour", A: "2", B: "x#y" },
-    });
-    expect(err.match(/line \d+: \w+ \w*/g)).toEqual(["line 4: the value"]);
-    expect(err.match(/line \d+(?=: skipped)/g)).toEqual(["line 5", "line 9"]);
+    expect(err.match(/(?<=app\.env: )line \d+/g)).toEqual(["line 4", "line 5", "line 9"]);
     expect(err).not.toContain("abc");
-    await client.set("/env/app", '{"Logging:Level":"info","hosts[0]":"a"}');
+    folderOf({ "app.env": [...lines.slice(0, 3), ...fine.slice(0, -1)].join("\n") }, folder);
+    await run("apply", folder, "--to", "/env");
+    expect(JSON.parse((await client.get("/env/app")).data!)).toEqual({
+      ...{ "Logging:Level": "warn", "hosts[0]": "a", GRÖSSE: "3" },
+      ...{ KEY: "one\ntwo=2\nthree\nfour", A: "1", B: "x#y" },
+    });
+    await client.set("/env/app", (await client.get("/env/app")).data!.replace("warn", "info"));
     await run("export", "/env", "--dir", folder);
     expect(readFileSync(join(folder, "app.env"), "utf8")).toMatch(
       /^Logging:Level=info\nhosts\[0\]=a\n/,
@@ -383,7 +396,7 @@ describe.concurrent("a folder", () => {
     };
     for (const [name, data] of Object.entries(stored))
       await client.create(`/older/${name}`, data, { parents: true });
-    const apply = () => run("apply", folder, "--to", "/older", "--prune");
+    const apply = () => run("apply", folder, "--to", "/older", "--prune", ...overwrite);
     expect(await apply()).toMatchObject({ code: 0, out: "" });
     folderOf({ "NOTES.TXT": "b", "NEW.TXT": "c" }, folder);
     expect((await apply()).out).toBe("created /older/NEW\nchanged /older/NOTES.TXT\n");
@@ -395,21 +408,20 @@ describe.concurrent("a folder", () => {
     await client.create("/closed/web", "1", { acl });
     await client.setAcl("/closed", acl);
     expect(
-      await run("apply", folderOf({ "web.txt": "2" }), "--to", "/closed", "--dry-run"),
+      await run(
+        "apply",
+        folderOf({ "web.txt": "2" }),
+        "--to",
+        "/closed",
+        "--dry-run",
+        ...overwrite,
+      ),
     ).toMatchObject({
       code: 0,
       out: expect.stringContaining("- 1\n+ 2\n"),
       err: expect.stringContaining("no verdict"),
     });
   });
-});
-
-it("stores null for an empty YAML file, with a warning", async () => {
-  const folder = folderOf({ "a.yaml": "", "b.yaml": "---\n", "c.yaml": "null\n" });
-  const { code, err } = await run("apply", folder, "--to", "/blank");
-  expect(code).toBe(0);
-  expect(err.match(/\w\.yaml is empty/g)).toEqual(["a.yaml is empty", "b.yaml is empty"]);
-  for (const name of "abc") expect((await client.get(`/blank/${name}`)).data).toBe("null");
 });
 
 it("exports through a link to a folder only while both znodes of a file agree", async () => {

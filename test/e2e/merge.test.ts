@@ -56,18 +56,19 @@ describe("a feature flag", () => {
   const variants = '{"banner":{"variants":{"on":true,"off":false},"defaultVariant":"off"}}';
 
   it.each([
-    [share, '{"share":0,"on":{"text":"Sale"},"off":null}', 'null has deleted its "off"'],
-    ["{}", '{"share":5,"on":null,"off":1}', 'null has deleted its "on"'],
-    [variants, '{"defaultVariant":null}', 'null has deleted its "defaultVariant"'],
-    [share, '{"text":"Sale"}', "keeps its share"],
+    [share, '{"share":0,"on":{"text":"Sale"},"off":null}', 'null deletes its "off"'],
+    ["{}", '{"share":5,"on":null,"off":1}', 'null deletes its "on"'],
+    [variants, '{"defaultVariant":null}', 'null deletes its "defaultVariant"'],
+    [share, '{"text":"Sale"}', "keep its share"],
     [share, '{"text":"Sale"}', '"share":0,"for":null'],
-    [share, '{"text":"Sale","description":"for all"}', "keeps its share"],
-    [variants, '{"share":50,"on":true,"off":false}', "keeps its variants"],
-  ])("in %s gets a warning for %s", async (before, flag, words) => {
+    [share, '{"text":"Sale","description":"for all"}', "keep its share"],
+    [variants, '{"share":50,"on":true,"off":false}', "keep its variants"],
+  ])("in %s needs --force for %s", async (before, flag, words) => {
     const path = await stored(before);
     const { code, out, err } = await merge(path, `{"banner":${flag}}`);
-    expect([code, out]).toEqual([0, `${path} has version 1\n`]);
-    expect(err).toMatch(new RegExp(`warning: the flag "banner" .*${words}`));
+    expect([code, out]).toEqual([1, ""]);
+    expect(err).toMatch(new RegExp(`the flag "banner" .*${words}`));
+    expect((await merge(path, `{"banner":${flag}}`, "--force")).out).toContain("has version 1");
   });
 
   it.each([
@@ -76,7 +77,7 @@ describe("a feature flag", () => {
     [share, '{"share":null,"on":null,"off":null,"text":"Sale"}', '{"text":"Sale"}'],
     [share, "true", "true"],
     ['{"banner":{"share":5,"off":1}}', '{"off":null}', '{"share":5}'],
-  ])("in %s gets none for %s", async (before, flag, after) => {
+  ])("in %s accepts %s", async (before, flag, after) => {
     const path = await stored(before);
     expect((await merge(path, `{"banner":${flag}}`)).err).toBe("");
     expect(await dataAt(path)).toBe(`{"banner":${after}}`);

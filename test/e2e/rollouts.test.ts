@@ -297,17 +297,14 @@ describe("the command", () => {
       ...apply,
       "--rollout",
       "--hold",
-      "60000",
+      "1m",
     ]);
     await applying.printed(/1 of 1/);
     write("old");
     expect((await copse(hub.url, ...apply, "--why", "revert")).err).toContain(
       "this ends the rollout of /reverted/a",
     );
-    expect([await applying.exited, applying.err]).toEqual([
-      7,
-      expect.stringContaining("warning: --hold 60000 has no unit"),
-    ]);
+    expect(await applying.exited).toBe(7);
     const driver = driving("/reverted/a");
     await driver.printed(/1 of 1/);
     expect((await copse(hub.url, ...apply)).err).toMatch(

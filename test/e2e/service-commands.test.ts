@@ -354,9 +354,8 @@ it("a file keeps its last newline through apply and follow, which HAProxy needs"
     /updated/,
   );
   expect(textOf("haproxy.cfg")).toBe(text);
-  // Without a check it is exact, even for a client that can see who wrote it.
   await begin("admin", "follow", "/config/haproxy", "--file", "exact.cfg").printed(/updated/);
-  expect(textOf("exact.cfg")).toBe(text.trimEnd());
+  expect(textOf("exact.cfg")).toBe(text);
 });
 
 it("follow adds no newline to applied JSON, or to a single line", async () => {
@@ -373,11 +372,10 @@ it("follow adds no newline to applied JSON, or to a single line", async () => {
 });
 
 it.each([
-  ["unchecked", [], "a\nb"],
-  ["accepted", ["--check", "true"], "a\nb"],
-  ["refused", ["--check", endsWithNewline], "a\nb\n"],
+  ["unchecked", [], "a\nb\n"],
+  ["refused", ["--check", `! ${endsWithNewline}`], "a\nb"],
 ])(
-  "follow writes a program's text exactly, unless the check refuses it (%s)",
+  "follow ends the last of several lines, unless the check refuses that (%s)",
   async (name, check, text) => {
     await admin.create(`/config/${name}`, "a\nb", { parents: true });
     await begin("reader", "follow", `/config/${name}`, "--file", name, ...check).printed(/updated/);

@@ -31,29 +31,25 @@ describe.each([
   ['{"share":120,"on":true,"off":false}', "its share must be from 0 to 100"],
 ])("the invalid flag %s", (flag, correction) => {
   const data = `{"fine":true,"new-cart":${flag}}`;
-  const warned = { code: 0, err: expect.stringMatching(/^warning: .*“new-cart” is invalid/m) };
+  const refused = { code: 1, err: expect.stringContaining(correction) };
 
-  it("gets a warning from set and create", async () => {
-    const created = await as("editor", "create", "/config/typo", data);
+  it("is refused by set and create, unless it was there before", async () => {
+    expect(await as("editor", "create", "/config/typo", data)).toMatchObject(refused);
+    await as("editor", "create", "/config/typo", "{}");
     onTestFinished(() => team.admin.delete("/config/typo").then(() => {}));
-    expect(created).toMatchObject({ ...warned, out: "/config/typo\n" });
-    expect(created.err).toContain(correction);
-    expect(await as("editor", "set", "/config/typo", data)).toMatchObject(warned);
-    expect((await as("editor", "set", "/config/typo", '{"fine":{"share":5}}')).err).toBe("");
-    expect(await as("editor", "set", "/config/typo", "--merge", data)).toMatchObject(warned);
+    expect(await as("editor", "set", "/config/typo", data)).toMatchObject(refused);
+    expect(await as("editor", "set", "/config/typo", "--merge", data)).toMatchObject(refused);
+    expect((await as("editor", "set", "/config/typo", data, "--force")).code).toBe(0);
+    expect((await as("editor", "set", "/config/typo", "--merge", '{"fine":false}')).code).toBe(0);
   });
 
-  it("gets a warning from check and apply, which fail with --strict", async () => {
+  it("is refused by check and apply", async () => {
     const folder = temporaryFolder("typo");
     writeFileSync(join(folder, "flags.yaml"), data);
-    const apply = ["apply", folder, "--to", "/config/strict"];
-    expect(await as("editor", "check", folder)).toMatchObject(warned);
-    const checked = await as("editor", "check", folder, "--strict");
+    const checked = await as("editor", "check", folder);
     expect(checked).toMatchObject({ code: 1, out: expect.stringContaining(correction) });
-    expect((await as("editor", ...apply, "--strict")).code).toBe(1);
+    expect(await as("editor", "apply", folder, "--to", "/config/strict")).toMatchObject(refused);
     expect(await team.admin.exists("/config/strict")).toBeNull();
-    expect(await as("editor", ...apply)).toMatchObject(warned);
-    await team.admin.delete("/config/strict", { recursive: true });
   });
 
   it("is a problem in status while a visitor's store follows it", async () => {
@@ -74,14 +70,9 @@ describe("a colleague's change by hand, beside a pull request", () => {
     const top = temporaryFolder("repository");
     const [folder, to] = [join(top, "config"), `/config/git-${++count}`];
     const file = join(folder, "flags.yaml");
-    let seconds = -20;
     const git = (...words: string[]): void => {
-      const env = {
-        ...process.env,
-        GIT_COMMITTER_DATE: `${Math.floor(Date.now() / 1e3) + seconds} +0000`,
-      };
       const person = ["-c", "user.name=Test", "-c", "user.email=test@example.com"];
-      execFileSync("git", [...person, ...words], { cwd: top, env, stdio: "ignore" });
+      execFileSync("git", [...person, ...words], { cwd: top, stdio: "ignore" });
     };
     const commit = (from: string, into: string): void => {
       writeFileSync(file, readFileSync(file, "utf8").replace(from, into));
@@ -94,11 +85,10 @@ describe("a colleague's change by hand, beside a pull request", () => {
     git("commit", "-m", "Add the flags");
     const apply = (role: keyof typeof tokens, ...flags: string[]) =>
       as(role, "apply", folder, "--to", to, ...flags);
-    await apply("editor");
+    await apply("admin");
     git("checkout", "-b", "work");
     if (earlier !== undefined) commit(...earlier);
     await as("editor", "set", `${to}/flags`, "--merge", JSON.stringify(byHand));
-    seconds = 5;
     const squash = (): void => {
       git("checkout", "main");
       git("merge", "--squash", "work");
@@ -110,19 +100,16 @@ describe("a colleague's change by hand, beside a pull request", () => {
   it("is refused until the folder contains it, also after a squash merge", async () => {
     const { folder, to, commit, squash, apply } = await repository({ a: true });
     commit("b: false", "b: true");
-    const lacking = expect.stringMatching(
-      /^warning: .*flags may have a change from outside apply/m,
-    );
-    expect(await apply("reader", "--dry-run")).toMatchObject({ code: 0, err: lacking });
+    expect((await apply("reader", "--dry-run")).code).toBe(4);
     expect((await apply("editor", "--on-drift", "fail")).code).toBe(4);
     await as("editor", "export", to, "--dir", folder);
     commit("b: false", "b: true");
     squash();
-    expect((await apply("reader", "--dry-run")).err).not.toContain("warning");
-    expect((await apply("editor", "--on-drift", "fail")).code).toBe(0);
+    expect((await apply("reader", "--dry-run")).code).toBe(0);
+    expect((await apply("admin")).code).toBe(0);
     expect(await valueAt(`${to}/flags`)).toEqual({ a: true, b: true, c: false });
     commit("c: false", "c: true");
-    expect((await apply("reader", "--dry-run")).err).not.toContain("warning");
+    expect((await apply("reader", "--dry-run")).code).toBe(0);
   });
 
   it("is refused if the folder contains only the later of two changes", async () => {
@@ -130,29 +117,22 @@ describe("a colleague's change by hand, beside a pull request", () => {
     await as("editor", "set", `${to}/flags`, "--merge", '{"c":true}');
     commit("b: false\nc: false", "b: true\nc: true");
     expect((await apply("editor", "--on-drift", "fail")).code).toBe(4);
-    expect((await apply("reader", "--dry-run")).err).toContain("warning");
+    expect((await apply("reader", "--dry-run")).code).toBe(4);
   });
 
-  it("gets no warning once a pull request that began before it contains it", async () => {
+  it("passes once a pull request that began before it contains it", async () => {
     const { commit, apply } = await repository({ a: true }, ["b: false", "b: true"]);
-    expect((await apply("reader", "--dry-run")).err).toContain("warning");
+    expect((await apply("reader", "--dry-run")).code).toBe(4);
     commit("a: false", "a: true");
-    expect((await apply("reader", "--dry-run")).err).not.toContain("warning");
+    expect((await apply("reader", "--dry-run")).code).toBe(0);
   });
 
   it("is accepted after a typo was corrected", async () => {
     const { to, commit, apply } = await repository({ a: true });
-    await as("editor", "set", `${to}/flags`, '{"a":true,');
+    await as("editor", "set", `${to}/flags`, '{"a":true,', "--force");
     await as("editor", "set", `${to}/flags`, '{"a":true,"b":false,"c":false}');
     commit("a: false\nb: false", "a: true\nb: true");
     expect((await apply("editor", "--on-drift", "fail")).code).toBe(0);
-  });
-
-  it("is refused if it was taken back after the folder copied it", async () => {
-    const { to, commit, apply } = await repository({ a: true });
-    await as("editor", "set", `${to}/flags`, "--merge", '{"a":false}');
-    commit("a: false\nb: false", "a: true\nb: true");
-    expect((await apply("editor", "--on-drift", "fail")).code).toBe(4);
   });
 
   it("is refused if the znode was created again without a key of the folder", async () => {
@@ -212,4 +192,7 @@ it("in a project whose copse dev has stopped, the error advises copse dev", asyn
   const read = new Process(process.execPath, [command, "ls", "/", "--timeout", "100"], { cwd });
   expect(await read.exited).toBe(5);
   expect(read.err).toContain("again with: copse dev");
+  const write = new Process(process.execPath, [command, "set", "/a", "1"], { cwd });
+  expect(await write.exited).toBe(5);
+  expect(write.err).toContain("this project's hub is not running");
 });

@@ -67,11 +67,6 @@ it("history on says that 0 versions exclude the subtree", async () => {
   expect(await piped("history on /none --versions 0")).toBe("/none is excluded from the history\n");
 });
 
-it("rm names the holders of locks before it deletes them", async () => {
-  await lock(client, "/doomed/lock");
-  expect(await shown("rm /doomed --recursive")).toMatch(/^warning: this breaks locks.*\ndeleted /);
-});
-
 it("a new hub's log hides the notes on unused features", async () => {
   const listen = `127.0.0.1:${await freePort()}`;
   const hub = inTerminal(["serve", "--data", temporaryFolder("new"), "--listen", listen]);

@@ -58,18 +58,18 @@ describe("a value", () => {
     await client.close();
     // The mark of other text is part of the user's data.
     writeFileSync(file, "\ufefftext");
-    await copse(hub.url, "set", "/marked", "--file", file);
+    await copse(hub.url, "set", "/marked", "--file", file, "--force");
     expect((await copse(hub.url, "get", "/marked")).out).toBe("\ufefftext\n");
   });
 
-  it("that empties a znode, or replaces JSON with other text, causes a warning", async () => {
+  it("that empties a znode, or replaces JSON with other text, needs --force", async () => {
     await copse(hub.url, "set", "/config", '{"a":1}', "--create");
     const text = await copse(hub.url, "set", "/config", "{a:1}");
-    expect(text).toMatchObject({ code: 0, out: "/config has version 1\n" });
-    expect(text.err).toMatch(/^warning: \/config held JSON, and the new value is not JSON/);
+    expect(text).toMatchObject({ code: 1, err: expect.stringContaining("/config holds JSON") });
     const empty = await copseWith("", hub.url, "set", "/config", "-");
-    expect(empty).toMatchObject({ code: 0, out: "/config has version 2\n" });
-    expect(empty.err).toMatch(/^warning: \/config is empty now; it had 5 bytes/);
+    expect(empty).toMatchObject({ code: 1, err: expect.stringContaining("new value is empty") });
+    const forced = await copse(hub.url, "set", "/config", "", "--force");
+    expect(forced.out).toBe("/config has version 1\n");
     for (const value of ["", "text", "more text", '{"a":1}', "5"])
       expect((await copse(hub.url, "set", "/config", value)).err).toBe("");
   });
@@ -99,7 +99,7 @@ describe("a time", () => {
       );
       return JSON.parse(out).stat?.ttl;
     };
-    expect(await ttl("--ttl", "1500")).toBe(1_500);
+    expect(await ttl("--ttl", "1500ms")).toBe(1_500);
     expect(await ttl("--ttl", "1.5h", "--timeout", "5s")).toBe(5_400_000);
     expect(await copse(hub.url, "--timeout", "soon", "ls")).toMatchObject({
       code: 2,

@@ -33,10 +33,10 @@ describe.each([
     });
   });
 
-  it("takes its own flag after the program, with a warning", async () => {
+  it("refuses its own flag after the program", async () => {
     const { code, out, err } = await run(`${wrapper} echo ran ${own}`);
-    expect([code, out]).toEqual([0, expect.stringMatching(/^ran$/m)]);
-    expect(err).toMatch(new RegExp(`^warning: copse takes ${own.split(" ")[0]} .* -- before echo`));
+    expect([code, out]).toEqual([2, ""]);
+    expect(err).toContain(`to pass ${own.split(" ")[0]} to echo, write -- before echo`);
   });
 
   it("shows -- in its usage", async () => {
@@ -56,12 +56,12 @@ it.each([
 it.each([
   ["echo a -l", 2, "to pass -l to echo"],
   ["echo a --help", 2, "to pass --help to echo"],
-  ["echo a -o out.txt", 2, "copse takes -o"],
-  ["echo a -ojson", 0, "copse takes -o"],
-  ["echo a -o json", 0, "copse takes -o"],
-  ["echo a -- b", 0, "copse takes -- for"],
-  ["-o json echo a --why x", 0, "copse takes --why"],
-  ["echo a --auth=ann:secret", 0, "copse takes --auth for"],
+  ["echo a -o out.txt", 2, "to pass -o to echo"],
+  ["echo a -ojson", 2, "to pass -o to echo"],
+  ["echo a -o json", 2, "to pass -o to echo"],
+  ["echo a -- b", 2, "to pass -- to echo"],
+  ["-o json echo a --why x", 2, "to pass --why to echo"],
+  ["echo a --auth=ann:secret", 2, "to pass --auth to echo"],
 ])("lock /l %s names --", async (words, code, said) => {
   const ran = await run(`lock /l ${words}`);
   expect([ran.code, ran.err]).toEqual([code, expect.stringContaining(said)]);

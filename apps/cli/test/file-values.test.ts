@@ -75,7 +75,7 @@ it.each([
   ["a: &a 1\n---\nb: *a", "line 3, column 4: no anchor &a"],
   ["<<: text", "<< merges only mappings"],
   [`- &a0 x\n${laughs.join("\n")}`, "over 16777216 characters"],
-  ["[".repeat(20_000), "is not YAML"],
+  ["[".repeat(20_000), "500 levels"],
 ])("refuses the YAML of case %#", (text, words) => {
   expect(outcomeOf(text)).toEqual({ refusal: expect.stringContaining(words) });
 });
@@ -101,17 +101,17 @@ it("needs linear time for keys and aliases", () => {
 });
 
 it.each(["mode: 0644", "zip: 08989", "most: 1_000", "country: NO", "# nothing"])(
-  "warns that tools differ on %j",
+  "has a doubt about %j",
   (text) => {
-    expect(valueIn(Buffer.from(text), yaml).remarks).toEqual([expect.stringMatching(/^a\.yaml/)]);
+    expect(valueIn(Buffer.from(text), yaml).doubts).toEqual([expect.stringMatching(/^a\.yaml/)]);
   },
 );
 
 it.each(["", "\r\n", "\ufeff", "---", "---\n# later\n", "%YAML 1.2\n---\n...\n", "---\n---\n"])(
-  "warns that the YAML %j is empty",
+  "has a doubt about the empty YAML %j",
   (text) => {
-    const remarks = ["a.yaml is empty: its value is null"];
-    expect(valueIn(Buffer.from(text), yaml)).toEqual({ data: "null", remarks });
+    const doubts = [expect.stringContaining("the file has no value")];
+    expect(valueIn(Buffer.from(text), yaml)).toEqual({ data: "null", remarks: [], doubts });
   },
 );
 
@@ -122,7 +122,7 @@ it.each([
   ["--- !!str", '""'],
   ["{}", "{}"],
 ])("takes the YAML %j as intended", (text, data) => {
-  expect(valueIn(Buffer.from(text), yaml)).toEqual({ data, remarks: [] });
+  expect(valueIn(Buffer.from(text), yaml)).toEqual({ data, remarks: [], doubts: [] });
 });
 
 it("reads and rewrites a .env file from Windows with a key of several lines", () => {
@@ -130,7 +130,7 @@ it("reads and rewrites a .env file from Windows with a key of several lines", ()
   const former = Buffer.from("\ufeffexport A=1\r\nKEY='-----BEGIN\r\nab==\r\n-----END'\r\n");
   const values = { A: "1", KEY: "-----BEGIN\nab==\n-----END" };
   expect(JSON.parse(String(valueIn(former, env).data))).toEqual(values);
-  for (const changed of [{ A: "2" }, { KEY: "a\nb" }, { B: `'"\\n` }]) {
+  for (const changed of [{ A: "2" }, { KEY: "a\nb" }, { B: `"\\n` }]) {
     const json = JSON.stringify({ ...values, ...changed });
     expect(valueIn(contentFor(json, env, former)!, env).data).toBe(json);
   }
@@ -220,4 +220,14 @@ it("takes a key that looks like a huge number as a name", () => {
   expect(outcomeOf("123e456: a")).toEqual({ json: '{"123e456":"a"}' });
   for (const text of ["a: 123e456", "&k 123e456: *k"])
     expect(outcomeOf(text)).toHaveProperty("refusal");
+});
+
+it.each([
+  ["it's", 'A="it\'s"\n'],
+  ["$HOME\n`id`", "A='$HOME\n`id`'\n"],
+  ["it's $HOME", "null"],
+  [`it's "so"`, "null"],
+])("writes %j into a .env file only so that a shell expands nothing", (A, wanted) => {
+  const written = contentFor(JSON.stringify({ A }), { file: "a.env", ending: ".env" }, null);
+  expect(String(written)).toBe(wanted);
 });

@@ -1,0 +1,229 @@
+/** What the hub remembers of `apply`, with the roles of `copse init`. */
+import { readdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { type Copse, connect } from "@copse/client";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { temporaryFolder } from "../support/hub.ts";
+import { command, copse, killAll, Process, root } from "../support/processes.ts";
+import { Repository } from "../support/repository.ts";
+import { startWritten, tokenFrom } from "../support/written-hub.ts";
+
+let url: string;
+let admin: Copse;
+const tokens = { admin: "", deployer: "", editor: "", reader: "" };
+type Role = keyof typeof tokens;
+const as = (role: Role, ...words: string[]) => copse(url, "--token", tokens[role], ...words);
+const dataAt = async (path: string) => (await admin.get(path).catch(() => undefined))?.data;
+
+beforeAll(async () => {
+  const hub = await startWritten();
+  url = hub.url;
+  for (const role of Object.keys(tokens) as Role[])
+    tokens[role] = await tokenFrom(hub.config, role, role);
+  admin = await connect(url, { token: tokens.admin });
+});
+afterAll(async () => {
+  await admin.close();
+  killAll();
+});
+
+let count = 0;
+async function deployed(files: Record<string, string>) {
+  const [repository, to] = [new Repository(files), `/config/site-${++count}`];
+  const apply = (...flags: string[]) =>
+    as("deployer", "apply", repository.folder, "--to", to, ...flags);
+  expect((await apply()).code).toBe(0);
+  return { repository, to, apply };
+}
+
+it("shows all three values of a key, and keep applies the other keys", async () => {
+  const { repository, to, apply } = await deployed({ "web.yaml": "a: 1\nb: 1\n" });
+  await admin.set(`${to}/web`, '{"a":2,"b":1}');
+  repository.commit({ "web.yaml": "a: 3\nb: 3\n" });
+  const err = expect.stringContaining("a: applied 1, file 3, hub 2");
+  expect(await apply()).toMatchObject({ code: 4, err });
+  await apply("--on-drift", "keep");
+  expect(await dataAt(`${to}/web`)).toBe('{"a":2,"b":3}');
+  expect((await apply()).code).toBe(4);
+});
+
+it("outside git, a kept hotfix stays drift, and the other keys don't", async () => {
+  const folder = temporaryFolder("plain");
+  const apply = (text: string, ...flags: string[]) => {
+    writeFileSync(join(folder, "web.json"), text);
+    return as("editor", "apply", folder, "--to", "/config/plain", ...flags);
+  };
+  await apply('{"a":1,"b":1}');
+  await admin.set("/config/plain/web", '{"a":2,"b":1}');
+  await apply('{"a":1,"b":2}', "--on-drift", "keep");
+  expect((await apply('{"a":1,"b":3}')).code).toBe(4);
+  expect((await apply('{"a":2,"b":3}')).code).toBe(0);
+});
+
+it("is no value of the subtree", async () => {
+  const { to, apply } = await deployed({ "a.txt": "1" });
+  expect((await admin.children(to)).children).toEqual(["a"]);
+  expect(await apply("--prune")).toMatchObject({ code: 0, out: "" });
+});
+
+it("refuses an old commit unless it may overwrite, and a dry run only warns", async () => {
+  const { repository, to, apply } = await deployed({ "a.txt": "1" });
+  repository.commit({ "a.txt": "2" });
+  await apply();
+  repository.git("checkout", "HEAD~");
+  const err = expect.stringContaining("doesn't descend");
+  expect(await apply()).toMatchObject({ code: 4, err });
+  expect(await apply("--dry-run", "--strict")).toMatchObject({ code: 0, err });
+  await apply("--on-drift", "overwrite");
+  expect(await dataAt(`${to}/a`)).toBe("1");
+});
+
+it("says what a shallow clone must fetch", async () => {
+  const { repository, to } = await deployed({ "a.txt": "1" });
+  repository.commit({ "a.txt": "2" });
+  const clone = temporaryFolder("shallow");
+  repository.git("clone", "--depth", "1", `file://${repository.top}`, clone);
+  const apply = () => as("deployer", "apply", join(clone, "config"), "--to", to);
+  expect(await apply()).toMatchObject({ code: 4, err: expect.stringContaining("--unshallow") });
+  repository.git("-C", clone, "fetch", "--unshallow");
+  expect((await apply()).code).toBe(0);
+});
+
+it("takes uncommitted files as a change by hand", async () => {
+  const { repository, apply } = await deployed({ "a.txt": "1" });
+  repository.write({ "a.txt": "2" });
+  expect((await apply()).code).toBe(0);
+  repository.git("checkout", ".");
+  expect((await apply()).code).toBe(4);
+});
+
+it("keeps a hotfix that takes back an editor's apply, which stores no commit", async () => {
+  const { repository, to, apply } = await deployed({ "a.txt": "1" });
+  repository.commit({ "a.txt": "2" });
+  expect((await as("editor", "apply", repository.folder, "--to", to)).code).toBe(0);
+  await admin.set(`${to}/a`, "1");
+  expect((await apply()).code).toBe(4);
+});
+
+it("doesn't count a commit whose apply was killed before its values", async () => {
+  const { repository, to, apply } = await deployed({ "a.txt": "1" });
+  repository.commit({ "a.txt": "2" });
+  const words = ["apply", repository.folder, "--to", to, "--rollout", "--min", "0"];
+  const env = { ...process.env, COPSE_URL: url, COPSE_TOKEN: tokens.deployer };
+  const killed = new Process(process.execPath, [command, ...words], { env });
+  await killed.printed(/1 %/);
+  await killed.kill9();
+  expect(await apply()).toMatchObject({ code: 0, out: `changed ${to}/a\n` });
+});
+
+it("finds the base behind links, and after the folder has moved", async () => {
+  const { repository, to, apply } = await deployed({ "../shared/a.txt": "1", "own.txt": "1" });
+  symlinkSync("../shared/a.txt", join(repository.folder, "file.txt"));
+  symlinkSync("../shared", join(repository.folder, "folder"));
+  repository.commit({});
+  await apply();
+  repository.git("mv", "config", "values");
+  repository.commit({ "../shared/a.txt": "2" });
+  const moved = await as("deployer", "apply", join(repository.top, "values"), "--to", to);
+  expect(moved).toMatchObject({ code: 0, out: `changed ${to}/file\nchanged ${to}/folder/a\n` });
+});
+
+describe("a flag that was switched off in the inspector", () => {
+  const share = (percent: number) => `{"cart":{"share":${percent},"on":true,"off":false}}`;
+  const off = (percent: number) => ({
+    cart: {
+      variants: { on: true, off: false },
+      defaultVariant: "off",
+      metadata: { share: percent },
+    },
+  });
+
+  it("stays off with keep and gets the new share, and a plain false accepts it", async () => {
+    const { repository, to, apply } = await deployed({ "flags.json": share(10) });
+    await admin.set(`${to}/flags`, JSON.stringify(off(10)));
+    repository.commit({ "flags.json": share(50) });
+    expect((await apply()).code).toBe(4);
+    await apply("--on-drift", "keep");
+    expect(JSON.parse((await dataAt(`${to}/flags`))!)).toEqual(off(50));
+    repository.commit({ "flags.json": '{"cart":true}' });
+    expect((await apply()).code).toBe(4);
+    repository.commit({ "flags.json": '{"cart":false}' });
+    expect((await apply()).code).toBe(0);
+  });
+});
+
+it("never applies a file that git ignores, unless it ignores the whole folder", async () => {
+  const files = {
+    "../.gitignore": ".env\n*.local.yaml\ndist\n",
+    "a.txt": "1",
+    "../dist/b.txt": "2",
+  };
+  const secrets = { ".env": "KEY=secret", "db.local.yaml": "key: secret" };
+  const { repository, to } = await deployed({ ...files, ...secrets });
+  expect([await dataAt(to), await dataAt(`${to}/db.local`)]).toEqual([null, undefined]);
+  await as("deployer", "apply", join(repository.top, "dist"), "--to", to);
+  expect(await dataAt(`${to}/b`)).toBe("2");
+});
+
+it("fails if it may not store a schema, except in a reader's dry run", async () => {
+  const { repository, to, apply } = await deployed({ "a.json": "1" });
+  repository.commit({ "a.json": "2", ".a.schema.json": '{"type":"number"}' });
+  const words = ["apply", repository.folder, "--to", to];
+  expect((await as("editor", ...words)).code).toBe(6);
+  expect((await as("reader", ...words, "--dry-run")).code).toBe(0);
+  expect((await apply()).out).toBe(`changed ${to}/a\n`);
+});
+
+it("runs the guide's workflow", async () => {
+  const guide = readFileSync(join(root, "apps/docs/git.md"), "utf8");
+  const [compare, deploy] = [...guide.matchAll(/npx --no -- copse (apply .*)/g)].map(
+    ([, line]) => line!,
+  );
+  const repository = new Repository({ "shop.yaml": "banner: Winter\nlimit: 1\n" });
+  const job = (role: Role, line: string) =>
+    as(role, ...line.split(" ").map((word) => (word === "config" ? repository.folder : word)));
+  const codes = async () => [
+    (await job("reader", compare!)).code,
+    (await job("deployer", deploy!)).code,
+  ];
+  expect(await codes()).toEqual([0, 0]);
+  await admin.set("/config/shop", '{"banner":"Winter","limit":0}');
+  repository.commit({ "shop.yaml": "banner: Spring\nlimit: 1\n" });
+  expect(await codes()).toEqual([4, 4]);
+  repository.commit({ "shop.yaml": "banner: Spring\nlimit: 0\n" });
+  expect(await codes()).toEqual([0, 0]);
+});
+
+describe("an export", () => {
+  it("refuses to overwrite an uncommitted edit, but leaves one in another file", async () => {
+    const { repository, to } = await deployed({ "a.txt": "1" });
+    await admin.set(`${to}/a`, "2");
+    repository.write({ "a.txt": "edited", "new.txt": "1" });
+    const words = ["export", to, "--dir", repository.folder];
+    expect((await as("editor", ...words)).code).toBe(4);
+    repository.git("checkout", ".");
+    expect((await as("editor", ...words)).code).toBe(0);
+    const modes = ["a.txt", "new.txt"].map((name) => statSync(join(repository.folder, name)).mode);
+    expect(modes[0]).toBe(modes[1]);
+  });
+
+  it("is whole and private, or leaves the former file", async () => {
+    const folder = temporaryFolder("backup");
+    const file = join(folder, "all");
+    writeFileSync(file, "former");
+    expect((await as("editor", "export", "/", "--file", file)).code).toBe(6);
+    expect(readFileSync(file, "utf8")).toBe("former");
+    for (const words of [
+      ["export", "/"],
+      ["get", "/config"],
+    ]) {
+      expect((await as("admin", ...words, "--file", file)).code).toBe(0);
+      expect([statSync(file).mode & 0o777, readdirSync(folder)]).toEqual([0o600, ["all"]]);
+      rmSync(file);
+    }
+  });
+});
+
+it("refuses to revoke a certificate", async () => {
+  expect((await as("admin", "revoke", "x509 CN=ann")).code).toBe(2);
+});
