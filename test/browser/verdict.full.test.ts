@@ -136,7 +136,18 @@ it("with --min 0 for a file without participants, withdraws another that crashes
   for (const name of ["shop", "unread"]) writeFileSync(join(folder, `${name}.txt`), "new");
   const all = await workers(3, crash);
   expect(
-    await drive(3, "apply", folder, "--to", "/config", "--min", "0", "--steps", "1"),
+    await drive(
+      3,
+      "apply",
+      folder,
+      "--to",
+      "/config",
+      "--on-drift=overwrite",
+      "--min",
+      "0",
+      "--steps",
+      "1",
+    ),
   ).toMatchObject({
     code: 7,
     out: expect.stringContaining(

@@ -290,9 +290,8 @@ it("Delete and rm -r name the holders below the path, and no others", async () =
   }
   await page.close();
   expect(await command(hub.url, "rm", "-r", "/old/a")).toMatchObject({
-    code: 0,
-    out: "deleted /old/a and 2 below\n",
-    err: expect.stringMatching(/working: shop-2 holds \/old\/a\/1\n$/),
+    code: 4,
+    err: expect.stringContaining("working: shop-2 holds /old/a/1. Stop them"),
   });
   expect((await command(hub.url, "rm", "-r", "/idle")).err).toBe("");
 });

@@ -20,7 +20,7 @@ afterAll(killAll);
 it("lists changes with their reasons, shows them, and restores old data", async () => {
   expect(await run("history", "on", "/config", "--versions", "5")).toMatchObject({ code: 0 });
   await run("create", "/config", '{"theme":"dark"}', "--why", "the first");
-  await run("set", "/config", "oops");
+  await run("set", "/config", "oops", "--force");
   const { out } = await run("history", "/config");
   const lines = out.trimEnd().split("\n").slice(1);
   expect(lines.map((line) => line.split(/ {2,}/)[2])).toEqual(["changed", "created"]);
@@ -75,32 +75,29 @@ it("writes the reason of an operator's command to the audit log", async () => {
   const hubPeer = ["--hub-peer", `127.0.0.1:${await freePort()}`];
   const commands = [
     ["time", "step"],
-    ["lock", "/lock", "true"],
+    ["lock", "/lock", "--", "true"],
     ["member", "add", "2", "--observer", "--peer", `127.0.0.1:${await freePort()}`, ...hubPeer],
     ["member", "remove", "2"],
   ];
   for (const words of commands) {
     const why = `because of ${words[0]} ${words[1]}`;
-    expect(await copse(url, ...words, "--why", why)).toMatchObject({ code: 0 });
+    expect(await copse(url, ...words.toSpliced(2, 0, "--why", why))).toMatchObject({ code: 0 });
     await expect.poll(() => readFileSync(file, "utf8"), { timeout: 10_000 }).toContain(why);
   }
 });
 
-long(
-  "accepts a path without its first slash or with one at its end, as other commands do",
-  async () => {
-    for (const path of ["plain", "/plain/", "plain/"]) {
-      expect(await run("history", "on", path)).toMatchObject({
-        code: 0,
-        out: "/plain has a history\n",
-      });
-      await run("set", path, path, "--create");
-      expect((await run("history", path)).out).toContain("  /plain  ");
-      expect(await run("history", "off", path)).toMatchObject({ code: 0 });
-    }
-    expect(await run("history", "on")).toMatchObject({ code: 2 });
-  },
-);
+long("accepts a path without its first slash, as other commands do", async () => {
+  for (const path of ["plain", "/plain"]) {
+    expect(await run("history", "on", path)).toMatchObject({
+      code: 0,
+      out: "/plain has a history\n",
+    });
+    await run("set", path, path, "--create");
+    expect((await run("history", path)).out).toContain("  /plain  ");
+    expect(await run("history", "off", path)).toMatchObject({ code: 0 });
+  }
+  expect(await run("history", "on")).toMatchObject({ code: 2 });
+});
 
 it("gives a former state also while others write, and of large bytes", async () => {
   const [client, other] = [await connect(hub.url), await connect(hub.url)];

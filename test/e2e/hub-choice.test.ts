@@ -25,6 +25,7 @@ it("--config wins over the environment of another hub", async () => {
     expect([await run.exited, run.err]).toEqual([0, expect.stringContaining("not COPSE_URL")]);
     return run.out;
   };
+  await tokenFrom(staging.config, "me", "reader");
   await onStaging("revoke me");
   expect(await onStaging("revoked")).toContain("hub:me");
   expect((await copse(production.url, "--token", token!, "revoked")).out).toBe(

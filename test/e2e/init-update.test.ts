@@ -75,7 +75,7 @@ it("[V2] a deployer changes schemas and values together, and nothing else; an ed
   expect((await apply(20)).out).toBe("changed /config/limit\n");
   await expect(deployer.set("/config/limit", "21")).rejects.toMatchObject({ code: "SCHEMA" });
   expect(await apply(30, editorToken)).toMatchObject({
-    code: 1,
+    code: 6,
     err: expect.stringContaining("a deployer"),
   });
 

@@ -93,6 +93,11 @@ it.each(["rm -r /tenants/", "set /tenants/ 1", "create /tenants/new/", "history 
   },
 );
 
+it("rm -r of the root, as from /$ID, deletes nothing", async () => {
+  await run("set /stays 1 --create");
+  expect([(await run("rm -r / --force")).code, await exists("/stays")]).toEqual([2, true]);
+});
+
 it("rm -r of a held lock needs --force", async () => {
   await lock(client, "/held/lock");
   expect((await run("rm -r /held")).code).toBe(4);

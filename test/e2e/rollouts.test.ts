@@ -170,6 +170,7 @@ describe("the command", () => {
     mkdirSync(files);
     writeFileSync(join(files, "shop.json"), '{"locale":"en-GB"}');
     writeFileSync(join(files, "gone.json"), "1");
+    await copse(hub.url, "history", "on", "/config");
     await copse(hub.url, "apply", files, "--to", "/config");
     const next = join(folder, "next");
     mkdirSync(next);
@@ -286,7 +287,7 @@ describe("the command", () => {
     const write = (text: string): void => writeFileSync(join(files, "a.txt"), text);
     mkdirSync(files);
     write("old");
-    const apply = ["apply", files, "--to", "/reverted"];
+    const apply = ["apply", files, "--to", "/reverted", "--on-drift", "overwrite"];
     await copse(hub.url, ...apply);
     const store = await page(hub.url, "/reverted/a");
     write("new");

@@ -35,7 +35,7 @@ describe("a value", () => {
       Buffer.from(""),
     ]) {
       writeFileSync(file, bytes);
-      await copse(hub.url, "set", "/exact", "--create", "--file", file);
+      await copse(hub.url, "set", "/exact", "--create", "--force", "--file", file);
       writeFileSync(file, "other");
       expect((await copse(hub.url, "get", "/exact", "--file", file)).out).toBe("");
       expect(readFileSync(file)).toEqual(bytes);

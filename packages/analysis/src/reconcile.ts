@@ -1,6 +1,6 @@
 /**
  * Compares, key by key, what `apply` last wrote (the base), what the file says, and what the hub
- * has. A key gets the file's value if the hub has that value or the base. Any other key has drifted.
+ * has. A key gets the file's value if the hub has that value or the base. Other keys have drifted.
  *
  * Invariants:
  * - `kept` has the hub's value for each drifted key, and the file's value for all other keys.

@@ -3,9 +3,9 @@
  * the `const` of a znode that never exists. So a deployer may write it, the subtree's readers may
  * read it, it is no value, and members of every release store it.
  *
- * Invariant: a commit counts from the txn of its values on. A deployer's txn can't hold both schemas
- * and values, so the record goes first, and names a znode that this txn will change. While that
- * znode is unchanged, as during a rollout or after a crash, the previous commit counts.
+ * Invariant: a commit counts from the txn of its values on. A deployer's txn can't hold both
+ * schemas and values, so the record goes first, and names a znode that this txn will change. While
+ * that znode is unchanged, as during a rollout or after a crash, the previous commit counts.
  */
 import { type Copse, isCopseError, type MultiOp } from "@copse/client";
 import { joinPath, parentOf, relativePath } from "@copse/client/path";

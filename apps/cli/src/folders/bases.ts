@@ -16,10 +16,10 @@ import { type FileData, valueIn } from "./file-values.ts";
 import type { CommittedFile } from "./git-folder.ts";
 
 /** Null for a znode without data, and undefined for a missing znode. */
-export type ZnodeState = FileData | null | undefined;
+export type ComparedData = FileData | null | undefined;
 
 /** Null if it is unknown. */
-export type KnownBase = { readonly state: ZnodeState } | null;
+export type KnownBase = { readonly state: ComparedData } | null;
 
 /** The client of a txn that has values of the folder beside changes by hand, so it is no base. */
 export const keeperName: string = `${applierName} --on-drift keep`;
@@ -31,7 +31,7 @@ export function isByApply({ by }: HistoryChange): boolean {
 /** @param present the file's present value, because git may have converted its line ends */
 export function committedBase(
   file: CommittedFile | null | undefined | "unknown",
-  present: ZnodeState,
+  present: ComparedData,
 ): KnownBase {
   if (file === "unknown") return null;
   if (file == null) return { state: file };
@@ -52,7 +52,7 @@ export async function historyBase(
   copse: Copse,
   path: string,
   changes: readonly HistoryChange[],
-  present: ZnodeState,
+  present: ComparedData,
 ): Promise<KnownBase> {
   const [last] = changes;
   if (last === undefined ? present === undefined : isByApply(last)) return { state: present };
@@ -86,7 +86,7 @@ export function visibleHistory(
   );
 }
 
-export function stateOf(znode: PastZnode | null): ZnodeState {
+export function stateOf(znode: PastZnode | null): ComparedData {
   if (znode === null) return undefined;
   return znode.data64 === undefined ? (znode.data ?? null) : Buffer.from(znode.data64, "base64");
 }
