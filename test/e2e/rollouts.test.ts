@@ -170,6 +170,7 @@ describe("the command", () => {
     mkdirSync(files);
     writeFileSync(join(files, "shop.json"), '{"locale":"en-GB"}');
     writeFileSync(join(files, "gone.json"), "1");
+    await copse(hub.url, "history", "on", "/config");
     await copse(hub.url, "apply", files, "--to", "/config");
     const next = join(folder, "next");
     mkdirSync(next);
@@ -286,7 +287,7 @@ describe("the command", () => {
     const write = (text: string): void => writeFileSync(join(files, "a.txt"), text);
     mkdirSync(files);
     write("old");
-    const apply = ["apply", files, "--to", "/reverted"];
+    const apply = ["apply", files, "--to", "/reverted", "--on-drift", "overwrite"];
     await copse(hub.url, ...apply);
     const store = await page(hub.url, "/reverted/a");
     write("new");
@@ -297,17 +298,14 @@ describe("the command", () => {
       ...apply,
       "--rollout",
       "--hold",
-      "60000",
+      "1m",
     ]);
     await applying.printed(/1 of 1/);
     write("old");
     expect((await copse(hub.url, ...apply, "--why", "revert")).err).toContain(
       "this ends the rollout of /reverted/a",
     );
-    expect([await applying.exited, applying.err]).toEqual([
-      7,
-      expect.stringContaining("warning: --hold 60000 has no unit"),
-    ]);
+    expect(await applying.exited).toBe(7);
     const driver = driving("/reverted/a");
     await driver.printed(/1 of 1/);
     expect((await copse(hub.url, ...apply)).err).toMatch(
