@@ -85,6 +85,16 @@ describe.each([
   });
 });
 
+it("two providers, each with its boundary, commit only the hub's value", async () => {
+  const { paintsUpTo, seen } = await visit(
+    "slow",
+    `const part = (Provider) => h(Provider, { url }, waiting(h(Value)));
+    render(h("div", null, part(ReaderProvider), part(CopseProvider)));`,
+  );
+  await paintsUpTo("true value\n\ntrue value");
+  expect(await seen("commits")).toEqual(["true value"]);
+});
+
 it("a server renders the default, and the page hydrates it without an error", async () => {
   const Value = () =>
     createElement("p", null, useNode("/a", { initial: "default", suspense: true }).value);

@@ -66,8 +66,9 @@ it("a page shows its last values without a network, and only to the same user", 
   await before.stop();
   expect(await first(page, "?user=ann")).toEqual([2, "cached"]);
   expect(await first(page, "?user=bob")).toEqual([0, "waiting"]);
-  // With credentials, the application must name the user.
-  expect(await first(page, "")).toEqual([0, "waiting"]);
+  const refusal = page.waitForEvent("pageerror");
+  await page.goto(served.url);
+  expect((await refusal).message).toContain("needs a cache with a user");
 
   const after = await startHub({ port }, data);
   const again = await connect(after.url);

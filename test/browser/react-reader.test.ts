@@ -90,7 +90,7 @@ it("on a server it renders useNode, and a hook that needs a session says so", ()
 
 it("useStore hydrates in a lazy part, with a cache, after ready(), and with atFirst", async () => {
   const html =
-    "<p>none waiting</p><p>none waiting</p><p>first cached</p><p>first waiting</p><p>own live</p>";
+    "<p>none waiting</p><p>none waiting</p><p>first cached</p><p>first live</p><p>own live</p>";
   const { writer, page, shows } = await visit(
     `const reader = openReader(url);
     const stores = [{}, { cache: localCache(), rollout: canaries() }, { hydrated }, {}, {}].map(

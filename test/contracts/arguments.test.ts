@@ -1,7 +1,11 @@
-/** Recipes explain the mistakes of a program without types. */
+/** The client and the recipes refuse the mistakes of a program without types. */
 
 import { type ClientPorts, Copse, open } from "@copse/client";
+import { localCache } from "@copse/client/cache";
 import { asOf, forget } from "@copse/client/history";
+import { openReader } from "@copse/client/reader";
+import { liveValues } from "@copse/client/server";
+import { writeSubtree } from "@copse/client/subtree";
 import { barrier } from "@copse/recipes/barrier";
 import { counter } from "@copse/recipes/counter";
 import { schedule } from "@copse/recipes/cron";
@@ -10,7 +14,7 @@ import { election, lead, observeLeader } from "@copse/recipes/election";
 import { group } from "@copse/recipes/group";
 import { lock, tryLock, withLock } from "@copse/recipes/lock";
 import { multiLock } from "@copse/recipes/multi-lock";
-import { own } from "@copse/recipes/own";
+import { own, partitionOf } from "@copse/recipes/own";
 import { persistentEphemeral } from "@copse/recipes/persistent-ephemeral";
 import { presence } from "@copse/recipes/presence";
 import { readLock, writeLock } from "@copse/recipes/read-write-lock";
@@ -18,9 +22,9 @@ import { rollout } from "@copse/recipes/rollout";
 import { semaphore } from "@copse/recipes/semaphore";
 import { services } from "@copse/recipes/service";
 import { treeCache } from "@copse/recipes/tree-cache";
-import { discardJob, type Job, workQueue } from "@copse/recipes/work-queue";
+import { discardJob, workQueue } from "@copse/recipes/work-queue";
 import { TestEnsemble } from "@copse/testing";
-import { expect, it, onTestFinished, vi } from "vitest";
+import { expect, it } from "vitest";
 import { linkTo } from "../support/worker-clients.ts";
 
 it("withLock needs no options", async () => {
@@ -44,29 +48,9 @@ it("swapped arguments get the right order", async () => {
   expect(() => workQueue(copse, "/q").work(options, run)).toThrow("work(fn, options)");
 });
 
-it("an unknown option gets one warning, with the right name", async () => {
+it("an option that is undefined counts as missing", async () => {
   const copse = await new TestEnsemble().connect();
-  const warned = vi.spyOn(console, "warn").mockImplementation(() => {});
-  onTestFinished(() => warned.mockRestore());
-  for (const path of ["/a", "/b"])
-    await lock(copse, path, { timeoutMs: 1, data: "", gone: undefined } as object);
-  await workQueue(copse, "/q").put("x", { delay: 1, priority: 1 } as object);
-  expect(warned.mock.calls.flat()).toEqual([
-    'copse: lock ignores the unknown option "timeoutMs". Did you mean waitMs?',
-    expect.stringContaining("Did you mean delayMs?"),
-    expect.stringContaining('"priority". It has delayMs, key'),
-  ]);
-});
-
-it("a client that gets `timeoutMs` warns, and names the option of the session", async () => {
-  const { clock } = await new TestEnsemble().connect();
-  const warned = vi.spyOn(console, "warn").mockImplementation(() => {});
-  onTestFinished(() => warned.mockRestore());
-  const copse = new Copse("ws://member-1", { ports: clock, timeoutMs: 5_000 } as object);
-  await copse.close();
-  expect(warned.mock.calls.flat()).toEqual([
-    'copse: connect ignores the unknown option "timeoutMs". Did you mean sessionTimeoutMs?',
-  ]);
+  expect((await lock(copse, "/a", { data: "", gone: undefined } as object)).isHeld).toBe(true);
 });
 
 const nothing = () => {};
@@ -172,44 +156,85 @@ function openOffline(urls: string, clock: Copse["clock"]): Promise<void> {
   return open(urls, { ports: { ...(clock as ClientPorts), transport } }).close();
 }
 
-it.each<[string | null, (copse: Copse) => unknown]>([
-  ['"ttlMs". Did you mean ttl?', (copse) => copse.create("/a", "", untyped({ ttlMs: 5 }))],
+it.each<[string, (copse: Copse) => unknown]>([
+  ["{ version: 0 }", (copse) => copse.set("/", "", untyped(0))],
+  ['no option "verison"', (copse) => copse.set("/", "", untyped({ verison: 0 }))],
+  ["store.ready()", (copse) => copse.set("/", "", untyped({ version: copse.store("/").version }))],
+  ["store.ready()", (copse) => copse.multi([untyped({ op: "delete", path: "/a", version: null })])],
+  ["Did you mean acl?", (copse) => copse.create("/a", "", untyped({ acls: [] }))],
+  ["Did you mean acl?", (copse) => copse.update("/a", () => "", untyped({ acls: [] }))],
+  ["Did you mean ttl?", (copse) => copse.create("/a", "", untyped({ ttlMs: 5 }))],
   ["Did you mean ttl?", (copse) => copse.multi([untyped({ op: "create", path: "/a", ttlMs: 5 })])],
-  ["set ignores a number", (copse) => copse.set("/", "", untyped(3))],
-  [
-    "Did you mean sessionTimeoutMs?",
-    ({ clock }) =>
-      open("ws://member-1", untyped({ sessionTimeout: 1, ports: clock as ClientPorts })),
-  ],
-  [null, (copse) => copse.create("/a", "", { ttl: Number.POSITIVE_INFINITY })],
-  ["ttl is NaN", (copse) => copse.create("/a", "", { ttl: Number.NaN })],
-  [null, ({ clock }) => openOffline("ws://a/copse,ws://b/copse", clock)],
-  [null, ({ clock }) => openOffline("ws://a,ws://b/v1", clock)],
+  ["ttl must be a number", (copse) => copse.create("/a", "", { ttl: Number.NaN })],
+  ["ttl must be a number", (copse) => copse.create("/a", "", untyped({ ttl: "10s" }))],
+  ['"keep"', (copse) => copse.revoke("token a:b", untyped({ keep: true }))],
+  ['"dry"', (copse) => forget(copse, "/a", untyped({ dry: true }))],
+  ['"default"', (copse) => copse.store("/a", untyped({ default: "" }))],
+  ["keep or drop", (copse) => copse.store("/a", untyped({ whenDenied: "hide" }))],
+  ["store(defineNode(path))", (copse) => copse.store("/a", untyped({ initial: {} }))],
+  ['"users"', () => localCache(untyped({ users: "ann" }))],
+  ['"token"', () => openReader("ws://a", untyped({ token: "x" }))],
+  ['"cached"', () => liveValues("ws://a", untyped({ cached: true }))],
+  ["fail or skip", (copse) => writeSubtree(copse, "/a", [], untyped({ conflict: "keep" }))],
+  ["Did you mean sessionTimeoutMs?", () => open("ws://a", untyped({ sessionTimeout: 1 }))],
+  ["Did you mean sessionTimeoutMs?", () => new Copse("ws://a", untyped({ timeoutMs: 1 }))],
   ["no chroot", ({ clock }) => openOffline("ws://a,ws://b/staging", clock)],
-  ["It never waits", (copse) => tryLock(copse, "/l", untyped({ timeout: 5 }))],
+  ["Did you mean waitMs?", (copse) => lock(copse, "/l", untyped({ timeoutMs: 1 }))],
   ["It never waits", (copse) => tryLock(copse, "/l", untyped({ waitMs: 5 }))],
   ["connect has", (copse) => lock(copse, "/l", untyped({ sessionTimeoutMs: 5 }))],
   ["It has acl", (copse) => lock(copse, "/l", untyped({ releaseOnExit: true }))],
-  ["Use session or connection", (copse) => lock(copse, "/l", untyped({ policy: "socket" }))],
+  ["session or connection", (copse) => lock(copse, "/l", untyped({ policy: "socket" }))],
+  ["holdMs must", (copse) => lock(copse, "/l", { holdMs: Number.NaN })],
+  ["holdMs must", (copse) => multiLock(copse, ["/l"], untyped({ holdMs: "2000" }))],
+  ["stopMs must", (copse) => own(copse, "/o", untyped({ stopMs: "500" }), nothing)],
+  ["timeZone is empty", (copse) => schedule(copse, "/c", "* * * * *", nothing, { timeZone: "" })],
+  ["Did you mean delayMs?", (copse) => workQueue(copse, "/q").put("", untyped({ delay: 1 }))],
   ["work has attemptsMax", (copse) => workQueue(copse, "/q").put("", untyped({ attempts: 3 }))],
-  [null, async (copse) => copse.set("/", "", await lock(copse, "/l", untyped({ waitMs: "50" })))],
+  ["String(id)", () => partitionOf(untyped(42), 16)],
+  ["check its port", (copse) => services(copse).register("a", { url: "http://host:undefined" })],
+])("a mistaken argument is a TypeError that says %s, and nothing is sent", async (advice, call) => {
+  const { copse, sent } = await linkTo(new TestEnsemble());
+  const error = await (async () => call(copse))().catch((thrown) => thrown);
+  expect(error).toBeInstanceOf(TypeError);
+  expect(`${error}`).toContain(advice);
+  await copse.sync();
+  expect(sent).toEqual(["sync"]);
+});
+
+it("a misspelled option beside a lock's fields is refused", async () => {
+  const copse = await new TestEnsemble().connect();
+  const options = untyped({ ...(await lock(copse, "/l")), verison: 0 });
+  await expect(copse.set("/", "", options)).rejects.toThrow('no option "verison"');
+});
+
+it.each<[string, (copse: Copse) => unknown]>([
+  ["no TTL", (copse) => copse.create("/a", "", { ttl: Number.POSITIVE_INFINITY })],
+  ["URLs with paths", ({ clock }) => openOffline("ws://a/copse,ws://b/copse", clock)],
+  ["a URL with /v1", ({ clock }) => openOffline("ws://a,ws://b/v1", clock)],
+  ["a lock as options", async (copse) => copse.set("/", "", await lock(copse, "/l"))],
+  ["several locks as options", async (copse) => copse.set("/", "", await multiLock(copse, ["/l"]))],
+  ["a write lock as options", async (copse) => copse.set("/", "", await writeLock(copse, "/l"))],
   [
-    null,
+    "a job as options",
     async (copse) => {
       const queue = workQueue(copse, "/q");
       await queue.put("");
       await copse.set("/", "", await queue.take());
     },
   ],
-  [null, async (copse) => copse.set("/", "", await persistentEphemeral(copse, "/e", ""))],
-  [null, (copse) => multiLock(copse, untyped(new Set(["/a", "/b"])))],
-  [null, (copse) => workQueue(copse, "/q", untyped({ leaseMs: "soon" })).put("")],
-  [null, (copse) => copse.update("/a", () => "", untyped({ ttl: 5 }))],
-])("a call that worked still does, with the warning %s", async (warning, call) => {
-  const warned = vi.spyOn(console, "warn").mockImplementation(() => {});
-  onTestFinished(() => warned.mockRestore());
-  await call(await new TestEnsemble().connect());
-  expect(warned.mock.calls.flat()).toEqual(warning ? [expect.stringContaining(warning)] : []);
+  [
+    "an ephemeral as options",
+    async (copse) => copse.set("/", "", await persistentEphemeral(copse, "/e", "")),
+  ],
+  [
+    "a group's member as options",
+    async (copse) => copse.set("/", "", await group(copse, "/g").join()),
+  ],
+  ["a set of paths", (copse) => multiLock(copse, untyped(new Set(["/a", "/b"])))],
+  ["a TTL for an update", (copse) => copse.update("/a", () => "", untyped({ ttl: 5 }))],
+  ["an address without HTTP", (copse) => services(copse).register("a", { url: "db:5432" })],
+])("a call with %s works", async (_, call) => {
+  await expect(new TestEnsemble().connect().then(call)).resolves.not.toBeNull();
 });
 
 it("takes a signal of null for no signal, as fetch does", async () => {
@@ -246,34 +271,6 @@ it("an array of one path is that lock, also for a waiter", async () => {
   const waiting = lock(await hub.connect(), untyped(["/l"]), { waitMs: 1_000 });
   hub.after(100, first.close);
   expect((await hub.until(waiting)).path).toBe("/l/lock-0000000001");
-});
-
-it.each([
-  ["2000", true, 0],
-  [Number.NaN, false, 1],
-])("a time limit of %o, as from the environment, works", async (ms, isLimit, warnings) => {
-  const warned = vi.spyOn(console, "warn").mockImplementation(() => {});
-  onTestFinished(() => warned.mockRestore());
-  const hub = new TestEnsemble();
-  const copse = await hub.connect();
-  const queue = workQueue(copse, "/q", untyped({ leaseMs: ms }));
-  await Promise.all([queue.put(""), queue.put("")]);
-  const holders: { signal: AbortSignal }[] = [
-    await lock(copse, "/l", untyped({ holdMs: ms })),
-    await multiLock(copse, ["/a", "/b"], untyped({ holdMs: ms })),
-    await queue.take(),
-    await new Promise<Job>((taken) =>
-      queue.work((job) => new Promise(() => taken(job)), { onError: nothing }),
-    ),
-  ];
-  await hub.advance(1_900);
-  expect(holders.map(({ signal }) => signal.aborted)).toEqual(Array(4).fill(false));
-  await hub.advance(200);
-  expect(holders.map(({ signal }) => signal.aborted)).toEqual(Array(4).fill(isLimit));
-  for (const name of ["holdMs", "leaseMs"])
-    expect(warned.mock.calls.filter(([text]) => text.includes(`${name} is NaN`))).toHaveLength(
-      warnings,
-    );
 });
 
 it("a BigInt counts as its number", async () => {

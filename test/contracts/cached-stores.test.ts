@@ -99,12 +99,13 @@ it("after a login by `auth()`, only a cache with a user gets values", async () =
   await hub.until(copse.auth({ scheme: "super", credential: "secret" }));
   await copse.create("/a", "private");
   const old = { data: "", stat: (await copse.get("/")).stat };
-  const caches = [cacheOf(old), { ...cacheOf(old), user: "ann" }];
-  for (const cache of caches) await copse.store("/a", { cache }).ready();
-  expect(caches.map(({ kept }) => kept?.data)).toEqual([undefined, "private"]);
+  expect(() => copse.store("/a", { cache: cacheOf(old) })).toThrow("needs a cache with a user");
+  const cache = { ...cacheOf(old), user: "ann" };
+  await copse.store("/a", { cache }).ready();
+  expect(cache.kept?.data).toBe("private");
 });
 
-it.each([null, undefined, "ann"])("a visitor lacks the cached values of user %s", async (user) => {
+it("a visitor lacks the cached values of a user", async () => {
   await using hub = new TestEnsemble();
   const copse = await hub.connect({ auth: () => [{ scheme: "super", credential: "secret" }] });
   await copse.create("/a", "private");
@@ -114,7 +115,7 @@ it.each([null, undefined, "ann"])("a visitor lacks the cached values of user %s"
     setItem: (key: string, text: string) => kept.set(key, text),
     removeItem: (key: string) => kept.delete(key),
   } as never;
-  await copse.store("/a", { cache: localCache({ storage, user: user as string }) }).ready();
+  await copse.store("/a", { cache: localCache({ storage, user: "ann" }) }).ready();
   const visitors = hub.client().store("/a", { cache: localCache({ storage }) });
-  expect([visitors.get(), kept.size]).toEqual(["", user ? 1 : 0]);
+  expect([visitors.get(), kept.size]).toEqual(["", 1]);
 });

@@ -140,14 +140,10 @@ describe("subscriptions", () => {
       live("now");
       return () => void running--;
     });
-    for (let time = 0; time < 2; time++) {
-      await store.ready();
-      expect([store.get(), running]).toEqual(["now", 0]);
-    }
-    const stop = store.subscribe(() => {});
+    store.subscribe(() => {})();
+    expect([store.get(), running]).toEqual(["now", 0]);
+    for (let time = 0; time < 2; time++) await store.ready();
     expect(running).toBe(1);
-    stop();
-    expect(running).toBe(0);
   });
 
   it("and watches end with the client, and report another cluster", async () => {

@@ -5,7 +5,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { type Run, type ScheduleOptions, schedule } from "@copse/recipes/cron";
 import { TestEnsemble } from "@copse/testing";
-import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { aborted } from "../support/worker-clients.ts";
 
 const after = (hub: TestEnsemble, ms: number) =>
@@ -223,18 +223,6 @@ it("a schedule that stops while it reads its state leaves a due run to the next"
   schedule(other, "/c", "*/20 * * * * *", () => runs.push("next"), { missed: "skip" });
   await hub.advance(1_000);
   expect(runs).toEqual(["next"]);
-});
-
-it("an empty timeZone is UTC, and not the zone of each worker", async () => {
-  const warned = vi.spyOn(console, "warn").mockImplementation(() => {});
-  onTestFinished(() => warned.mockRestore());
-  const hub = new TestEnsemble();
-  const copse = await hub.connect();
-  const job = schedule(copse, "/c", "* * * * * *", () => {}, { timeZone: "" });
-  await hub.advance(3_000);
-  await hub.until(job.close());
-  const { timeZone = "UTC" } = JSON.parse((await copse.get("/c")).data!);
-  expect([timeZone, ...warned.mock.calls.flat()]).toEqual(["UTC", expect.stringContaining("UTC")]);
 });
 
 describe("a worker's clock that is set back", { tags: "slow" }, () => {

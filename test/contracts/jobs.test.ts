@@ -257,7 +257,7 @@ describe("work", () => {
     await hub.advance(100);
     await worker.close();
     expect([errors, await jobs.size()]).toEqual([[], 0]);
-    for (const options of [{ concurrency: 0 }, { attemptsMax: 0 }, { retryMs: Number.NaN }])
+    for (const options of [{ concurrency: 0 }, { attemptsMax: 0 }, { retryMs: -1 }])
       expect(() => jobs.work(() => {}, options)).toThrow(RangeError);
   });
 });

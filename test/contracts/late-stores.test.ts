@@ -34,11 +34,13 @@ it("[Y23] keeps a rendered value that is newer than its lagging client's", async
   expect(firstValueOf(page.store(textNode("/a")))).toBe("old");
 });
 
-it("[Y23] takes no flags with a fault from a store that did not check them", async () => {
+it("[Y23] checks the flags that it takes from a store that did not", async () => {
   const { hub, page } = await withValue('{"new":{"share":110,"on":true,"off":false}}');
   page.store(textNode("/a")).subscribe(ignore);
   await hub.advance(100);
-  expect(firstValueOf(page.store(defineFlags("/a")))).toBeUndefined();
+  const late = page.store(defineFlags("/a"));
+  firstValueOf(late);
+  expect(late.error?.code).toBe("SCHEMA");
 });
 
 it("[Y23] parses nothing if the other store has a rendered value without its data", async () => {

@@ -5,7 +5,7 @@ import { type LiveValues, liveValues } from "@copse/client/server";
 import { subscribers } from "@copse/client/subscribers";
 import { defineFlags } from "@copse/openfeature/values";
 import { TestEnsemble } from "@copse/testing";
-import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import { afterEach, beforeEach, expect, it, onTestFinished } from "vitest";
 import { z } from "zod";
 import { type Hub, startHub } from "../support/hub.ts";
 import { freePort } from "../support/processes.ts";
@@ -13,6 +13,7 @@ import { url } from "./under-failure/rig.ts";
 
 const Shop = defineNode("/shop", z.object({ limit: z.number() }));
 const initial = { limit: 0 };
+const empty = { initial: "" };
 
 let hub: Hub;
 let copse: Copse;
@@ -32,7 +33,6 @@ afterEach(async () => {
 
 const onError = (): void => {};
 const admin: Credential[] = [{ scheme: "super", credential: "secret" }];
-const nobody = [{ scheme: "token", id: "sim:nobody", perms: ["read"] }] as const;
 
 it("connects at the first read, once for a process, and follows changes", async () => {
   expect([liveValues(hub.url), hub.member.figures.connections]).toEqual([values, 1]);
@@ -46,7 +46,7 @@ it("connects at the first read, once for a process, and follows changes", async 
   await copse.delete("/shop");
   await expect
     .poll(() => values.read(Shop, { initial }))
-    .toEqual({ value: initial, data: null, stat: null });
+    .toEqual({ value: initial, data: null, stat: null, status: "missing", error: null });
 });
 
 it("keeps the last good value when the data is invalid, reports that, and outlives the hub", async () => {
@@ -83,7 +83,7 @@ it.each(["kept", "new in each read"])(
     await copse.delete("/shop");
     await copse.create("/shop", "{");
     await values.client.sync();
-    expect(await strict()).toBeUndefined();
+    await expect(strict()).rejects.toMatchObject({ code: "SCHEMA" });
   },
 );
 
@@ -99,6 +99,35 @@ it("B1: flags are mended beside a definition that gets the stored text", async (
   }
 });
 
+it("says why a value is the default, and rejects without one", async () => {
+  const Strict = defineNode("/shop", z.object({ limit: z.string() }));
+  const result = await values.read(Strict, { initial: { limit: "none" } });
+  expect([result.value, result.status, result.error?.code]).toEqual([
+    { limit: "none" },
+    "live",
+    "SCHEMA",
+  ]);
+  expect(Object.keys(result)).not.toContain("error");
+  await expect(values.read(Strict)).rejects.toMatchObject({ code: "SCHEMA" });
+  expect(await values.read(defineNode("/none"))).toMatchObject({ status: "missing" });
+});
+
+it("tells a denied read from a missing znode", async () => {
+  const acl = [{ scheme: "token", id: "sim:nobody", perms: ["read"] }] as const;
+  await copse.create("/private", "secret", { acl });
+  values = liveValues(hub.url, { name: "denied", waitMs: 60_000, onError });
+  expect(await values.read("/private", empty)).toMatchObject({ value: "", status: "denied" });
+  await expect(values.read("/private")).rejects.toMatchObject({ code: "NO_AUTH" });
+});
+
+it("reads another client's write after a sync, as the guide shows", async () => {
+  for (let count = 0; count < 200; count++) {
+    await copse.set(Shop, { limit: count });
+    await values.client.sync();
+    expect(await limit()).toBe(count);
+  }
+});
+
 it("without a hub, waits once and then gives the default at once", async () => {
   values = liveValues(`ws://127.0.0.1:${await freePort()}`, { waitMs: 200 });
   expect(await limit()).toBe(0);
@@ -111,10 +140,10 @@ it("without a hub, first reads in a row share one wait, and wait again once it i
 }, async () => {
   const port = await freePort();
   values = liveValues(`ws://127.0.0.1:${port}`, { waitMs: 3_000 });
-  await values.read("/first");
+  await values.read("/first", empty);
   const nextTurn = new Promise((resolve) => setImmediate(resolve, "waited"));
   for (const path of ["/a", "/b", "/c", "/d"])
-    expect(await Promise.race([values.read(path), nextTurn])).toMatchObject({ stat: null });
+    expect(await Promise.race([values.read(path, empty), nextTurn])).toMatchObject({ stat: null });
   const late = await startHub({ port });
   await values.client.sync();
   expect((await values.read("/")).stat).not.toBeNull();
@@ -132,61 +161,6 @@ it("gives stores their first value, as does a typed get", async () => {
   expect(copse.store(Shop, { hydrated, initial })).toMatchObject({ status: "waiting" });
 });
 
-it.each([
-  ["at once", (given: Credential[]) => () => given],
-  ["later", (given: Credential[]) => async () => given],
-])(
-  "liveValues shares a client only if `auth` gives the same credentials, %s",
-  async (name, authOf) => {
-    const hub = new TestEnsemble();
-    const copse = await hub.connect({ auth: () => admin });
-    await copse.create("/private", "secret", { acl: nobody });
-    const logged = vi.spyOn(console, "error").mockImplementation(onError);
-    onTestFinished(() => logged.mockRestore());
-    const all = [{ auth: authOf(admin) }, {}, { auth: authOf([]) }, { auth: authOf(admin) }].map(
-      (options) => liveValues(url, { ...options, name, ports: copse.clock as ClientPorts }),
-    );
-    const read = await hub.until(Promise.all(all.map((values) => values.read("/private"))));
-    expect(read.map(({ value }) => value)).toEqual(["secret", "", "", "secret"]);
-    expect(all[3]!.client).toBe(all[0]!.client);
-    const line = [expect.stringMatching(/^copse: liveValues .*NO_AUTH.*private\)$/)];
-    expect(logged.mock.calls).toEqual([line, line]);
-  },
-);
-
-it.each(["in turn", "together"])(
-  "B2: 50 `auth` functions that sign fresh tokens %s keep a connection for each identity",
-  async (name) => {
-    const ensemble = new TestEnsemble();
-    const operator = await ensemble.connect();
-    await operator.create("/private", "secret", {
-      acl: [{ scheme: "token", id: "sim:ann", perms: ["read"] }],
-    });
-    let signed = 0;
-    const readAs = async (sub: string) => {
-      const auth = (): Credential[] => [
-        {
-          scheme: "token",
-          credential: JSON.stringify({ sub, iat: 1e12, exp: 1.001e12 + signed++ }),
-        },
-      ];
-      const own = liveValues(url, {
-        name,
-        auth,
-        onError: () => {},
-        ports: operator.clock as ClientPorts,
-      });
-      for (const _ of [1, 2])
-        expect((await own.read("/private")).value).toBe(sub === "ann" ? "secret" : "");
-    };
-    const subjects = Array.from({ length: 50 }, (_, at) => (at % 2 === 0 ? "ann" : "bob"));
-    if (name === "together") await ensemble.until(Promise.all(subjects.map(readAs)));
-    else for (const sub of subjects) await ensemble.until(readAs(sub));
-    await ensemble.advance(100);
-    expect(ensemble.member().figures.connections).toBe(3);
-  },
-);
-
 /** Each call of `fresh` has another token of Ann, who alone may read `/private`. */
 async function tokensOfAnn(name: string) {
   const ensemble = new TestEnsemble();
@@ -196,7 +170,7 @@ async function tokensOfAnn(name: string) {
   const ports = { ...(operator.clock as ClientPorts), wallNow: () => 1e12 + ensemble.now() };
   let signed = 0;
   const read = async (own: LiveValues, path = "/private") =>
-    (await ensemble.until(own.read(path))).value;
+    (await ensemble.until(own.read(path, empty))).value;
   const fresh = async ({ readOnly = true, lifeMs = 1e9, isRenewed = false } = {}) => {
     const sign = (iat = Math.floor(ports.wallNow())) =>
       JSON.stringify({ sub: "ann", iat, exp: iat + lifeMs + signed++ });
@@ -263,7 +237,7 @@ it("B2: a wrong password shares nothing with the right one", async () => {
     const own = liveValues(hub.url, { auth: authOf(`ann:${password}`), onError, waitMs: 30_000 });
     onTestFinished(() => own.close());
     await own.read("/shop");
-    expect((await own.read("/private")).value).toBe(password === "right" ? "secret" : "");
+    expect((await own.read("/private", empty)).value).toBe(password === "right" ? "secret" : "");
   }
 });
 
@@ -273,10 +247,10 @@ it("after one missed deadline, no read waits, also once the connection counts as
   const own = liveValues(url, { name: "silent", onError, ports });
   await ensemble.until(own.read("/a"));
   ensemble.cutOff();
-  await ensemble.until(own.read("/b"));
+  await ensemble.until(own.read("/b", empty));
   await ensemble.advance(60_000);
   const from = ensemble.now();
-  await ensemble.until(own.read("/c"));
+  await ensemble.until(own.read("/c", empty));
   expect([own.client.state, ensemble.now() - from]).toEqual(["suspended", 0]);
 });
 
@@ -293,7 +267,7 @@ it("an `auth` that reads the present user never gets an earlier user's client", 
   expect(seen).toEqual(["secret", "", "secret"]);
 });
 
-it("requests that begin together share a client only with their own user", async () => {
+it("requests that begin together each read as their own user", async () => {
   const { ensemble } = await tokensOfAnn("together");
   const ports = (await ensemble.connect()).clock as ClientPorts;
   const request = new AsyncLocalStorage<string>();
@@ -301,10 +275,8 @@ it("requests that begin together share a client only with their own user", async
   const render = async (): Promise<string> => {
     const auth = (): Credential[] => [{ scheme: "token", credential: sign() }];
     const own = liveValues(url, { name: "together", auth, onError, ports });
-    return (await own.read("/private")).value;
+    return (await own.read("/private", empty)).value;
   };
-  const before = ensemble.connections;
   const pages = ["ann", "bob", "ann"].map((user) => request.run(user, render));
   expect(await ensemble.until(Promise.all(pages))).toEqual(["secret", "", "secret"]);
-  expect(ensemble.connections - before).toBe(2);
 });

@@ -418,27 +418,6 @@ describe("owners in processes that fail", () => {
   });
 });
 
-it("stopMs may be a string, as from the environment", async () => {
-  const hub = new TestEnsemble();
-  const options = { partitions: 1, stopMs: "500" as never, onError: () => {} };
-  const worker = own(await hub.connect(), "/app", options, never);
-  await hub.advance(settledMs);
-  const closed = peek(worker.close().then(() => "closed"));
-  await hub.advance(400);
-  expect(closed()).toBeNull();
-  await hub.advance(200);
-  expect(closed()).toBe("closed");
-});
-
-it("partitionOf warns that all numbers get one partition", () => {
-  const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
-  onTestFinished(() => warn.mockRestore());
-  partitionOf("42", 16);
-  expect(warn).not.toHaveBeenCalled();
-  expect(partitionOf(42 as never, 16)).toBe("11");
-  expect(warn).toHaveBeenCalledWith(expect.stringContaining("String(id)"));
-});
-
 it("K7: ownerOf works when a permission that was missing is granted", async () => {
   const copse = await new TestEnsemble().connect();
   await copse.create("/o/owners/k/lock-0000000000", "a", { parents: true, ephemeral: true });

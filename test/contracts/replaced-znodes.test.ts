@@ -87,12 +87,13 @@ it("a restore continues the sequence numbers of a znode that exists", async () =
   expect((await copse.create("/top/n-", "", { sequential: true })).path).toBe("/top/n-0000000002");
 });
 
-it("a restore succeeds although a sequence can't be continued", async () => {
+it("a restore says that its data is written, but that a sequence can't be continued", async () => {
   const copse = await new TestEnsemble().connect();
   const acl = [{ scheme: "world", id: "anyone", perms: ["read", "write", "create"] }] as const;
   await copse.create("/top", "old", { acl });
   const znodes = [{ path: ".", data: "new", counter: 3 }];
-  await restoreSubtree(copse, "/top", await planRestore(copse, "/top", znodes, { counters: true }));
+  const plan = await planRestore(copse, "/top", znodes, { counters: true });
+  await expect(restoreSubtree(copse, "/top", plan)).rejects.toThrow("the data is restored, but");
   expect((await copse.get("/top")).data).toBe("new");
 });
 

@@ -97,8 +97,6 @@ it("gives up at timeoutMs, and at its signal", async () => {
 });
 
 it("explains the usual mistakes at once", async () => {
-  const warned = vi.spyOn(console, "warn").mockImplementation(() => {});
-  onTestFinished(() => warned.mockRestore());
   const { copse, here } = await twoProcesses();
   await expect(here.take("a", ann as never)).rejects.toThrow("ttlMs must be");
   await expect(here.take("a", { owner: "", ttlMs })).rejects.toThrow("owner must be");
@@ -107,9 +105,7 @@ it("explains the usual mistakes at once", async () => {
   expect(() => open("ws://127.0.0.1:7181", { auth: "TOKEN" as never })).toThrow("{ token }");
   const extend: (given: unknown) => void = (await lock(copse, "/l", { holdMs: 1_000 })).extend;
   extend("a chunk of a stream");
-  expect(warned).not.toHaveBeenCalled();
-  for (const ms of [20_000, 30_000]) extend(ms);
-  expect(warned.mock.calls).toEqual([[expect.stringContaining("extend ignores its number")]]);
+  expect(() => extend(20_000)).toThrow("extend takes no number");
   const sum: number =
     (await withLock(copse, "/s", () => 1)) + (await withLock(copse, "/s", {}, () => 2));
   expect(sum).toBe(3);

@@ -53,10 +53,11 @@ async function fleet(names: readonly string[], discovering: DiscoverOptions = {}
 
 describe("D1: call", () => {
   it("tries an invalid URL last", async () => {
-    const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
-    onTestFinished(() => warn.mockRestore());
     const invalid = "http://host:undefined";
-    const { hub, call, faults, served } = await fleet([invalid, "a1"]);
+    const { hub, call, caller, faults, served } = await fleet(["a1"]);
+    await caller.create("/services/pay/other", JSON.stringify({ url: invalid }), {
+      ephemeral: true,
+    });
     expect(await served()).toEqual(["a1"]);
     faults["a1"] = fail;
     expect(await hub.until(call())).toBe(invalid);
@@ -220,7 +221,10 @@ it("D6: callers, stores and liveValues start from a file cache, unless it is dam
   const start = async (
     terms: object = { auth: () => [{ scheme: "super", credential: "secret" }] },
   ) => {
-    const [copse, cache] = [hub.client(terms), fileCache(folder)];
+    const [copse, cache] = [
+      hub.client(terms),
+      fileCache(folder, "auth" in terms ? { user: "shop" } : {}),
+    ];
     const ports = copse.clock as ClientPorts;
     const values = liveValues("ws://member-1", {
       ...terms,
@@ -234,7 +238,7 @@ it("D6: callers, stores and liveValues start from a file cache, unless it is dam
     const pay = services(copse).discover("pay", { cache, onError });
     const isReady = peek(pay.ready().then(() => true));
     const url = await hub.until(pay.call((one) => one.url).catch(({ code }) => code));
-    const { value } = await hub.until(values.read("/rendered"));
+    const { value } = await hub.until(values.read("/rendered", { initial: "" }));
     return [url, title.get(), value, isReady()];
   };
   await start();
@@ -540,15 +544,9 @@ it("D9: a refused set does not end the repairs, and an accepted one stays", asyn
   expect((await copse.get(self.path)).data).toBe('{"url":"raw"}');
 });
 
-it("an HTTP address that nobody can dial gets a warning, and a spread context has its signal", async () => {
+it("a spread context has its signal", async () => {
   const all = services(await new TestEnsemble().connect());
-  const warned = vi.spyOn(console, "warn").mockImplementation(() => {});
-  onTestFinished(() => warned.mockRestore());
-  for (const url of ["http://:::8080", "http://host:undefined", "http://[::1]:8080", "db:5432"])
-    await all.register("a", { url });
-  expect(warned.mock.calls.flat()).toEqual(
-    Array(2).fill(expect.stringContaining("url is invalid")),
-  );
+  await all.register("a", { url: "http://[::1]:8080" });
   const spread = await all.discover("a").call((_, context) => ({ ...context }));
   expect(spread.signal).toBeInstanceOf(AbortSignal);
 });

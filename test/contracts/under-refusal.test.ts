@@ -229,7 +229,7 @@ it.each(["reconnect", "auth", "auth below a hidden path"])(
     await admin.set("/app", "new");
     await copse.sync();
     if (way === "reconnect") hub.dropConnections();
-    else await hub.until(copse.auth({ scheme: "token", credential: token }));
+    await hub.until(copse.auth({ scheme: "token", credential: token }));
     await hub.advance(3_000);
     hub.dropConnections();
     await hub.advance(3_000);

@@ -42,18 +42,13 @@ describe("with signed tokens", () => {
     return { hub, copse, path, ann, bob, forged: `${ann.slice(0, -8)}AAAAAAAA` };
   }
 
-  it("B4: a store takes back a cached value when the hub refuses its new token", async () => {
-    const { hub, copse, path, bob, forged } = await start();
-    const cache = fileCache(temporaryFolder("cache"));
-    await copse.store(path, { cache }).ready();
-    const stores = [forged, bob, "x"].map((token) => {
-      const client = open(hub.url, { token });
-      onTestFinished(() => client.close());
-      return client.store(path, { cache });
-    });
-    const shown = () => stores.map((store) => store.get());
-    expect(shown()).toEqual(["secret", "", ""]);
-    await expect.poll(shown).toEqual(["", "", ""]);
+  it("B4: a forged token gets nothing from a cache", async () => {
+    const { hub, copse, path, forged } = await start();
+    const folder = temporaryFolder("cache");
+    await copse.store(path, { cache: fileCache(folder, { user: "ann" }) }).ready();
+    const client = open(hub.url, { token: forged });
+    onTestFinished(() => client.close());
+    expect(() => client.store(path, { cache: fileCache(folder) })).toThrow("a cache with a user");
   });
 
   it("the guide's GET gives a value only to its user, and a store can hydrate it", async () => {
@@ -82,70 +77,56 @@ async function simulated() {
   const sign = (sub: string, exp = 1.001e12 + signed++) => JSON.stringify({ sub, iat: 1e12, exp });
   const valuesOf = (options: LiveValuesOptions) => liveValues(url, { ports, onError, ...options });
   const read = async (options: LiveValuesOptions, path = "/private") =>
-    (await hub.until(valuesOf(options).read(path))).value;
+    (await hub.until(valuesOf(options).read(path, { initial: "" }))).value;
   return { hub, copse, stat, sign, valuesOf, read, cache: fileCache(temporaryFolder("cache")) };
 }
 
-describe.each([
+it.each([
   ["token", (token: string) => ({ token })],
   ["auth", (token: string) => ({ auth: () => asToken(token) })],
   ["an async auth", (token: string) => ({ auth: async () => asToken(token) })],
-])("a cache without a user, with %s", (_, optionsOf) => {
-  it.each(["this release", "0.11"])("B4: an entry of %s serves a renewed token", async (writer) => {
-    const { hub, stat, sign, read, cache } = await simulated();
-    const readWith = (token: string) => read({ ...optionsOf(token), cache });
-    cache.write(`auth ${url} /private`, { data: "secret", stat });
-    if (writer !== "0.11") expect(await readWith(sign("ann"))).toBe("secret");
-    for (const refused of ["x", sign("ann", 1)]) expect(await readWith(refused)).toBe("");
-    hub.kill("1");
-    expect([await readWith(sign("ann")), await readWith("y")]).toEqual(["secret", ""]);
-    if (writer !== "0.11") expect(await readWith(sign("bob"))).toBe("");
-  });
-
-  it("B4: a server that restarts with an expired token has that token's values", async () => {
-    const { hub, sign, valuesOf, read, cache } = await simulated();
-    const token = sign("ann", 1e12 + 60_000);
-    const first = { ...optionsOf(token), cache };
-    await read(first);
-    await hub.until(valuesOf(first).close());
-    await hub.advance(200_000);
-    const restarted = { ...optionsOf(token), cache, name: "restarted" };
-    expect([await read(restarted), await read(restarted, "/public")]).toEqual(["secret", ""]);
-  });
+])("B4: with %s, a cache needs a user, and then serves a renewed token", async (_, optionsOf) => {
+  const { hub, sign, read, valuesOf, cache: unnamed } = await simulated();
+  expect(() => valuesOf({ ...optionsOf(sign("ann")), cache: unnamed })).toThrow(TypeError);
+  const cache = fileCache(temporaryFolder("cache"), { user: "ann" });
+  expect(await read({ ...optionsOf(sign("ann")), cache })).toBe("secret");
+  hub.kill("1");
+  expect(await read({ ...optionsOf(sign("ann")), cache })).toBe("secret");
 });
 
-it("B4: a wrong password gets nothing from the cache", async () => {
-  const { hub, cache } = await simulated();
-  const storeOf = (credential: string) =>
-    hub.client({ auth: () => [{ scheme: "super", credential }] }).store("/private", { cache });
-  await hub.until(storeOf("secret").ready());
-  expect([storeOf("secret").get(), storeOf("wrong").get()]).toEqual(["secret", ""]);
-});
-
-it("B4: while auth fails, only a cache with a user serves, and each client of the other warns", async () => {
+it("B4: a cache without a user keeps nothing after a later login", async () => {
   const { hub, sign, cache } = await simulated();
-  const shown = [];
-  for (const one of [fileCache(temporaryFolder("cache"), { user: "ann" }), cache]) {
-    const storeOf = (auth: () => Promise<Credential[]>) =>
-      hub.client({ auth }).store("/private", { cache: one });
-    await hub.until(storeOf(async () => asToken(sign("ann"))).ready());
-    const store = storeOf(() => Promise.reject(new Error("the issuer is down")));
-    await hub.advance(10_000);
-    shown.push(store.get(), warnings.filter((line) => line.includes("{ user }")).length);
-  }
-  expect(shown).toEqual(["secret", 0, "", 2]);
+  const copse = await hub.connect();
+  copse.store("/private", { cache }).subscribe(() => {});
+  await hub.until(copse.auth(asToken(sign("ann"))[0]!));
+  await hub.advance(100);
+  expect(hub.client().store("/private", { cache }).get()).toBe("");
 });
 
-it("B4: a cache without a user warns at a healthy start, if auth is asynchronous", async () => {
-  const { hub, sign, cache, read } = await simulated();
-  const auth = () => asToken(sign("ann"));
-  await (await hub.connect({ auth })).store("/private", { cache }).ready();
-  expect(warnings).toEqual([]);
-  await (await hub.connect({ auth: async () => auth() })).store("/private", { cache }).ready();
-  expect(await read({ auth: async () => auth(), cache })).toBe("secret");
-  expect(warnings).toEqual(Array(2).fill(expect.stringContaining("{ user }")));
-  expect(await read({ auth: async () => asToken(sign("bob")), cache })).toBe("");
+it("B4: while auth fails, a cache with a user serves", async () => {
+  const { hub, sign } = await simulated();
+  const cache = fileCache(temporaryFolder("cache"), { user: "ann" });
+  const storeOf = (auth: () => Promise<Credential[]>) =>
+    hub.client({ auth }).store("/private", { cache });
+  await hub.until(storeOf(async () => asToken(sign("ann"))).ready());
+  const store = storeOf(() => Promise.reject(new Error("the issuer is down")));
+  await hub.advance(10_000);
+  expect(store.get()).toBe("secret");
 });
+
+it.each(["expired", "revoked"])(
+  "B2: a later call with a token that is %s gets nothing",
+  async (how) => {
+    const { hub, sign, read } = await simulated();
+    const admin = await hub.connect({ auth: () => [{ scheme: "super", credential: "secret" }] });
+    const ports = { ...(admin.clock as ClientPorts), wallNow: () => 1e12 + hub.now() };
+    const options = { ports, token: sign("ann", how === "expired" ? 1e12 + 60_000 : undefined) };
+    expect(await read(options)).toBe("secret");
+    if (how === "revoked") await hub.until(admin.revoke("token sim:ann"));
+    await hub.advance(70_000);
+    expect(await read(options)).toBe("");
+  },
+);
 
 it("options that are getters of a class apply beside auth", async () => {
   const { hub, copse, sign } = await simulated();
@@ -169,7 +150,7 @@ it("options that are getters of a class apply beside auth", async () => {
   expect((await page.get("/private")).data).toBe("secret");
 });
 
-it("a client without a private cache needs no BigInt, in its syntax or at run time", async () => {
+it("a client needs no BigInt, in its syntax or at run time", async () => {
   const { warnings: ofBundler } = await build({
     stdin: { contents: 'export * from "@copse/client"', resolveDir: import.meta.dirname },
     ...{ bundle: true, write: false, format: "esm", target: "es2017" },
@@ -179,18 +160,6 @@ it("a client without a private cache needs no BigInt, in its syntax or at run ti
   vi.stubGlobal("BigInt", undefined);
   onTestFinished(() => void vi.unstubAllGlobals());
   expect((await hub.connect({ token: sign("ann") })).state).toBe("connected");
-});
-
-it("B4: after auth(), a cache without a user keeps nothing and warns, except for a renewal", async () => {
-  const { hub, sign, cache } = await simulated();
-  const shown = [];
-  for (const options of [{}, { token: sign("ann") }]) {
-    const copse = await hub.connect(options);
-    await hub.until(copse.auth(asToken(sign("ann"))[0]!));
-    for (const path of ["/private", "/public"]) await copse.store(path, { cache }).ready();
-    shown.push(hub.client(options).store("/private", { cache }).get());
-  }
-  expect([shown, warnings]).toEqual([["", "secret"], [expect.stringContaining("{ user }")]]);
 });
 
 it("B5: idle clients close, but not a client that is read or that the program has", async () => {
@@ -208,50 +177,43 @@ it("B5: idle clients close, but not a client that is read or that the program ha
   expect((await hub.until(early.read("/public"))).value).toBe("second");
   await hub.advance(100);
   expect([hub.member().figures.connections, client.state]).toEqual([101, "connected"]);
-  expect(warnings).toEqual([expect.stringContaining("many subjects")]);
+  expect(warnings).toEqual([expect.stringContaining("too many clients")]);
 });
 
 it.each(["is down", "is up"])(
   "B5: 200 tenants keep their values if the hub %s",
   { tags: "slow" },
   async (how) => {
-    const { hub, sign, read } = await simulated();
-    const tokens = Array.from({ length: 200 }, (_, at) => sign(`${at}`));
+    const { hub, sign, valuesOf } = await simulated();
+    const tenants = Array.from({ length: 200 }, (_, at) => valuesOf({ token: sign(`${at}`) }));
     const roundMs = async (): Promise<number> => {
       const from = hub.now();
-      for (const token of tokens) expect(await read({ token }, "/public")).toBe("first");
+      for (const one of tenants) expect((await hub.until(one.read("/public"))).value).toBe("first");
       return hub.now() - from;
     };
     await roundMs();
     if (how === "is down") hub.kill("1");
     expect(await roundMs()).toBeLessThan(200 * 100);
-    // Tenants that return keep their clients.
-    expect(await roundMs()).toBe(0);
   },
 );
 
-it.each([
-  ["ann", "secret", []],
-  ["bob", "", [expect.stringContaining("another subject")]],
-])("B6: one auth function signs for ann, and then for %s", async (next, value, warned) => {
-  const { hub, sign, read } = await simulated();
+it("B6: each call with one auth function reads as the user of that call", async () => {
+  const { sign, read } = await simulated();
   let subject = "ann";
   const auth = () => asToken(sign(subject));
   expect(await read({ auth })).toBe("secret");
-  subject = next;
-  for (const step of ["kill", "start"] as const) {
-    hub[step]("1");
-    await hub.advance(20_000);
-    expect(await read({ auth })).toBe(value);
-  }
-  expect([await read({ auth }, "/public"), warnings]).toEqual(["first", warned]);
+  subject = "bob";
+  expect(await read({ auth })).toBe("");
 });
 
-it("B6: an inline auth gets one warning if it signs new tokens", async () => {
-  const { sign, read } = await simulated();
-  const fixed = sign("ann");
-  for (let request = 0; request < 15; request++) await read({ auth: () => asToken(fixed) });
-  expect(warnings).toEqual([]);
-  for (let request = 0; request < 15; request++) await read({ auth: () => asToken(sign("ann")) });
-  expect(warnings).toEqual([expect.stringContaining("once, outside the handler")]);
+it("B6: the result of a call never becomes another user", async () => {
+  const { hub, sign, valuesOf } = await simulated();
+  let subject = "bob";
+  const values = valuesOf({ auth: () => asToken(sign(subject)) });
+  const read = async () => (await hub.until(values.read("/private", { initial: "" }))).value;
+  expect(await read()).toBe("");
+  subject = "ann";
+  hub.dropConnections();
+  await hub.advance(20_000);
+  expect(await read()).toBe("");
 });

@@ -1,4 +1,4 @@
-/** Processes that read values for rendering: when they exit, and when they get a warning. */
+/** Processes that read values for rendering: when they exit, and what they read. */
 import { join } from "node:path";
 import { type Copse, connect } from "@copse/client";
 import { afterAll, beforeAll, expect, it } from "vitest";
@@ -35,7 +35,6 @@ it("B3: idle live values let the process exit, but reads and a close finish firs
     for (const path of ["/a", "/b"]) await print(values, path);
     await values.close();
     await print(values, "/c");
-    // Other credentials with the same identities share a client.
     const ann = { scheme: "digest", credential: "ann:secret" };
     for (const all of [[ann], [ann, ann]]) await print(liveValues(url, { waitMs, auth: () => all }), "/a");
     await print(liveValues("ws://127.0.0.1:${await freePort()}", { waitMs: 100 }), "/a");`);
@@ -56,18 +55,15 @@ it("B3: a program that uses the client runs until it closes", async () => {
   expect([await program.exited, program.out]).toEqual([0, expect.stringContaining("live")]);
 });
 
-it("get() in each request warns once, unless the store has a listener or is refreshed", async () => {
+it("after one ready(), get() has the current value in each request", async () => {
   const program = run(`
     const reader = openReader(url);
-    const [stale, followed, refreshed] = ["/a", "/b", "/c"].map((path) => reader.store(path));
-    for (const store of [stale, followed]) await store.ready();
-    followed.subscribe(() => {});
-    for (let request = 0; request < 4; request++) {
-      await refreshed.ready();
-      for (const store of [refreshed, refreshed, stale, followed]) store.get();
-      await new Promise(setImmediate);
-    }
+    const store = reader.store("/c");
+    await store.ready();
+    console.log(store.get());
+    while (store.get() !== "new") await new Promise((resolve) => setTimeout(resolve, 10));
     await reader.close();`);
-  expect(await program.exited).toBe(0);
-  expect(program.err).toMatch(/^copse: the store of \/a .*subscribe.*liveValues.*\n$/);
+  await program.printed(/\/c/);
+  await copse.set("/c", "new");
+  expect([await program.exited, program.err]).toEqual([0, ""]);
 });

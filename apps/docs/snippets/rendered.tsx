@@ -6,7 +6,7 @@ import { Web } from "./web-config.ts";
 
 interface Props {
   readonly url: string;
-  /** On the server: `await liveValues(url).read(Web)`. */
+  /** On the server: `await liveValues(url).read(Web, { initial })`. */
   readonly hydrated: HydratedValue;
 }
 

@@ -1,4 +1,5 @@
 /** Browser caches of last good values, shown before a page is connected. */
+import { checkNames } from "./calls/arguments.ts";
 import type { CachedValue, ValueCache } from "./following/store.ts";
 import { isCount } from "./session/received.ts";
 
@@ -34,13 +35,11 @@ export interface IdbCache extends ValueCache {
  * console.log(title.get());
  * await copse.close();
  */
-export function localCache({
-  user,
-  storage,
-}: {
-  readonly user?: string;
-  readonly storage?: ValueStorage;
-} = {}): LocalCache {
+export function localCache(
+  options: { readonly user?: string; readonly storage?: ValueStorage } = {},
+): LocalCache {
+  checkNames("localCache", options, ["user", "storage"]);
+  const { user, storage } = options;
   const prefixes = prefixesOf(user);
   const withStorage = <T>(use: (kept: ValueStorage) => T, otherwise: T): T => {
     try {
@@ -100,7 +99,9 @@ export interface KeyValueStore {
  * const idb = await import("idb-keyval");
  * const map = copse.store("/config/map", { cache: idbCache(idb, { user: "ann" }) });
  */
-export function idbCache(idb: KeyValueStore, { user }: { readonly user?: string } = {}): IdbCache {
+export function idbCache(idb: KeyValueStore, options: { readonly user?: string } = {}): IdbCache {
+  checkNames("idbCache", options, ["user"]);
+  const { user } = options;
   const prefixes = prefixesOf(user);
   const attempt = async <T>(use: () => Promise<T>): Promise<T | null> => {
     try {

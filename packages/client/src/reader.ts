@@ -2,6 +2,7 @@
  * The reader: the client's stores for public values, without a session (SPEC.md, N12 to N18). This
  * file has its API, and `reader/sources` decides where the values come from.
  */
+import { checkChoice, checkNames } from "./calls/arguments.ts";
 import type { Copse } from "./client.ts";
 import type { NodeDefinition } from "./following/node-schema.ts";
 import { createStore, type StoreOptions, storeArguments } from "./following/store.ts";
@@ -38,30 +39,6 @@ export interface CopseReader {
   close(): Promise<void>;
 }
 
-/** By name: the values that an option may have, or "any". */
-type KnownOptions = Readonly<Record<string, "any" | readonly unknown[]>>;
-
-const readerOptions: KnownOptions = {
-  ports: "any",
-  transport: ["auto", "http"],
-  whenHidden: ["sleep", "follow"],
-};
-const storeOptions: KnownOptions = {
-  initial: "any",
-  whenDenied: "any",
-  cache: "any",
-  hydrated: "any",
-  rollout: "any",
-};
-
-function checkOptions(options: object, known: KnownOptions): void {
-  for (const [name, value] of Object.entries(options)) {
-    const allowed = known[name] ?? [];
-    if (value !== undefined && allowed !== "any" && !allowed.includes(value))
-      throw new TypeError(`a reader does not support this ${name} option: see open()`);
-  }
-}
-
 /**
  * Opens a reader: a small client for pages, which follows the values that anonymous visitors may
  * read. It has stores, but no session, credentials or writes. It returns at once, and no failure of
@@ -77,14 +54,15 @@ export function openReader(
   urls: string | readonly string[],
   options: ReaderOptions = {},
 ): CopseReader {
-  checkOptions(options, readerOptions);
+  checkNames("a reader", options, ["transport", "whenHidden", "ports"]);
+  checkChoice("transport", options.transport, "auto", "http");
+  checkChoice("whenHidden", options.whenHidden, "sleep", "follow");
   const ports = options.ports ?? { ...hostClock, transport: plainWebSocket };
   // The first GET keeps its URL, which a page may have preloaded.
   const [first, ...others] = givenUrls(urlList(urls));
   const sources = new ReaderSources([first!, ...shuffled(others, ports.random)], ports, options);
-  const place = { url: `${urlList(urls)}`, reports: sources.reports };
+  const place = { url: `${urlList(urls)}`, reports: sources.reports, records: new Map() };
   const store = (node: string | NodeDefinition<unknown>, given: StoreOptions<unknown> = {}) => {
-    checkOptions(given, storeOptions);
     if (given.rollout && options.transport === "http")
       throw new TypeError('the rollout option needs a WebSocket: remove transport: "http"');
     const [definition, initial] = storeArguments(node, given);

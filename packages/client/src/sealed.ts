@@ -2,13 +2,14 @@
  * Values that the hub can't read, sealed with AES-GCM for their path. The hub could return an older
  * one.
  */
+import { checkNames } from "./calls/arguments.ts";
 import { decodeBase64, encodeBase64 } from "./calls/base64.ts";
 import type { UpdateResult } from "./calls/call.ts";
 import type { Copse } from "./client.ts";
 import { CopseError } from "./errors.ts";
 import { LiveStore, type NodeStore, type StoreSink } from "./following/live-store.ts";
 import type { NodeDefinition } from "./following/node-schema.ts";
-import type { Rejection } from "./following/reports.ts";
+import { PathRecord } from "./following/path-record.ts";
 import { revise } from "./updates/revision.ts";
 
 /** The text of an error may quote the secret. */
@@ -102,46 +103,53 @@ export class Sealed {
   }
 
   /** Returns a store of the decrypted value. */
-  store<T>(node: NodeDefinition<T>, { initial }: { readonly initial: T }): NodeStore<T> {
+  store<T>(node: NodeDefinition<T>, options: { readonly initial: T }): NodeStore<T> {
+    checkNames("store", options, ["initial"]);
+    const { initial } = options;
+    const { user } = this.#copse.calls;
     let source: LiveStore<string>;
-    let opened: { readonly data: string; readonly value: T } | undefined;
-    let rejection: Rejection | undefined;
+    /** Of the decrypted data, which no other store may see. */
+    let record = new PathRecord();
+    let recordUser = user.get();
+    const show = (): void => {
+      const { good, error } = record.choose(node);
+      store.show("live", good ? (good.value as T) : initial, error, good?.version.stat);
+    };
     const follow = (sink: StoreSink<T>): (() => void) => {
+      if (recordUser !== user.get()) [record, recordUser] = [new PathRecord(), user.get()];
       // An earlier source would call no listener if the hub only confirms its value.
-      source = this.#copse.store(node.path) as LiveStore<string>;
+      const own = this.#copse.store(node.path) as LiveStore<string>;
+      source = own;
       let newest = 0;
-      const stop = source.subscribe((data) => {
+      const stop = own.subscribe((sealedData) => {
         const state = ++newest; // An older one may take longer to open.
-        if (source.status === "missing") sink.missing();
-        else if (source.status === "denied") sink.denied(node.path);
+        const { status, stat, error } = own;
+        if (status === "missing") {
+          record.accept(undefined, false);
+          sink.missing();
+        } else if (status === "denied") sink.denied(node.path);
         // The source tries again after a full budget, so it must still be stopped.
-        else if (source.status === "failed")
-          sink.failed(source.error!, source.error!.code === "QUOTA_EXCEEDED");
-        else if (rejection && rejection.mzxid === source.stat?.mzxid)
-          store.revert(rejection.error, rejection.mzxid, "live");
-        else if (source.status === "live")
-          this.open(node.path, data)
-            .then((text) => {
+        else if (status === "failed") sink.failed(error!, error!.code === "QUOTA_EXCEEDED");
+        else if (status === "live")
+          this.open(node.path, sealedData).then(
+            (data) => {
               if (state !== newest) return;
-              if (opened?.data !== data) opened = { data, value: node.parse(text) };
-              sink.live(opened.value, source.stat!);
-            })
-            .catch((fault) => {
-              if (state !== newest) return;
-              sink.invalid(fault);
-              source.fault(fixedReason);
-            });
+              record.accept({ data, stat: stat! }, false);
+              show();
+            },
+            (fault) => state === newest && sink.invalid(fault),
+          );
       });
       return () => {
         newest++;
         stop();
       };
     };
-    const store: LiveStore<T> = new LiveStore(initial, follow, {
+    const store: LiveStore<T> = new LiveStore(initial, follow, user, {
       faulted: () => source.fault(fixedReason),
       rejected: (error, mzxid) => {
-        if (mzxid >= (source.stat?.mzxid ?? 0)) rejection = { error, mzxid };
-        store.revert(error, mzxid);
+        record.reject(mzxid, error);
+        show();
       },
     });
     return store;

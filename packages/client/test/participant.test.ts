@@ -23,7 +23,7 @@ it.each([
   };
   const seat = {
     countsErrors: false,
-    stable: { reason: undefined, stat: null, ready: async () => {} },
+    stable: { reason: undefined, stat: null, load: async () => {} },
     prepare: vi.fn(async () => () => ignore),
     shown: () => undefined,
     hide: () => ignore,

@@ -3,7 +3,6 @@
 import type { Copse } from "@copse/client";
 import type { CopseReader } from "@copse/client/reader";
 import { type Context, createContext, useContext, useEffect, useState } from "react";
-import { noteOpened } from "./opening.ts";
 import { closeAfterRenewals } from "./renewals.ts";
 
 /** The reader or client of the nearest provider. It is undefined outside of all providers. */
@@ -23,36 +22,35 @@ interface ProviderProps<Client> {
 }
 
 /**
- * Returns a provider's client: its `value`, or one that lives as long as the provider and its URL.
+ * Returns a provider's client: its `value`, or one that lives as long as the provider, its URL and
+ * its user.
  * @param provider its name, for a warning
  */
 export function useProvided<Client extends CopseReader>(
   provider: string,
   { url, value }: ProviderProps<Client>,
   open: (url: string | readonly string[]) => Client,
+  user?: string,
 ): Client | null {
-  const [own, setOwn] = useState<Client | null>(null);
-  /** By its URLs: a client that is about to be closed. */
+  const [own, setOwn] = useState<readonly [key: string, Client] | null>(null);
+  /** By its key: a client that is about to be closed. */
   const [leaving] = useState(() => new Map<string, Client>());
-  const urls = JSON.stringify(url);
+  const key = `${url} ${user}`;
   // biome-ignore lint/correctness/useExhaustiveDependencies: options are new in each render
   useEffect(() => {
     if (url === undefined) return;
     // Strict mode repeats this effect whenever a `Suspense` above reveals the provider. With a new
     // client, the hooks would suspend again, without end.
-    const client = leaving.get(urls) ?? open(url);
-    leaving.delete(urls);
-    noteOpened();
-    setOwn(client);
+    const client = leaving.get(key) ?? open(url);
+    leaving.delete(key);
+    setOwn([key, client]);
     return () => {
       setOwn(null);
-      leaving.set(urls, client);
+      leaving.set(key, client);
       // Hooks with a canary leave in a microtask that is not queued yet, and must report first.
-      queueMicrotask(() =>
-        queueMicrotask(() => leaving.delete(urls) && closeAfterRenewals(client)),
-      );
+      queueMicrotask(() => queueMicrotask(() => leaving.delete(key) && closeAfterRenewals(client)));
     };
-  }, [urls]);
+  }, [key]);
   const hasNoHub = url === undefined && value === undefined;
   useEffect(() => {
     if (!hasNoHub || hasWarned) return;
@@ -60,8 +58,10 @@ export function useProvided<Client extends CopseReader>(
     console.warn(
       `copse: ${provider} has no url, so the page shows only defaults. Was a variable such as VITE_COPSE_URL missing in the build?`,
     );
-  }, [hasNoHub, provider]);
-  return url === undefined ? (value ?? null) : own;
+  });
+  if (url === undefined) return value ?? null;
+  // The effects of children run first, and must not get the former user's client.
+  return own?.[0] === key ? own[1] : null;
 }
 
 /** Returns what makes stores here; null on the server and at first. */

@@ -13,44 +13,51 @@ import {
   createElement,
   Fragment,
   type ReactNode,
+  useInsertionEffect,
   useLayoutEffect,
   useState,
   useSyncExternalStore,
 } from "react";
 
-/** True from a hook's wait until a provider has opened its client. */
+/** True from a wait that has kept its provider from mounting, until a provider mounts. */
 let isAwaited = false;
-
-/** @throws a promise */
-export function suspendUntilOpen(): never {
-  isAwaited = true;
-  throw Promise.resolve();
-}
-
-export function noteOpened(): void {
-  isAwaited = false;
-}
 
 export const never = (): (() => void) => () => {};
 
 /**
- * Returns whether the provider's hooks must wait, and what it renders.
+ * Returns the function with which the provider's hooks must wait, if any, and what it renders.
  * @param lacksClient true while its effect has not opened a client
  */
-export function useOpening(lacksClient: boolean, children: ReactNode): [boolean, ReactNode] {
+export function useOpening(
+  lacksClient: boolean,
+  children: ReactNode,
+): [suspend: (() => never) | false, ReactNode] {
   const isInBrowser = useSyncExternalStore(
     never,
     () => true,
     () => false,
   );
   const [isHurried] = useState(isAwaited && isInBrowser);
+  const [own] = useState<{ hasMounted: boolean; suspend(): never }>({
+    hasMounted: false,
+    suspend: (): never => {
+      // A provider with its own `Suspense` mounts in this task, and must not hurry other providers.
+      throw Promise.resolve().then(() => {
+        isAwaited ||= !own.hasMounted;
+      });
+    },
+  });
+  useInsertionEffect(() => {
+    own.hasMounted = true;
+    isAwaited = false;
+  }, [own]);
   // Only a mount may wait: a suspended update would never run the effect.
   const [mayWait, setMayWait] = useState(isInBrowser && !isHurried);
   if (mayWait && !lacksClient) setMayWait(false);
   const shown = isHurried
     ? createElement(Fragment, null, createElement(EffectsFirst), children)
     : children;
-  return [lacksClient && mayWait, shown];
+  return [lacksClient && mayWait && own.suspend, shown];
 }
 
 /** A change of state makes React run the provider's effect before the browser paints. */

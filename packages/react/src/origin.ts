@@ -2,18 +2,20 @@
  * What `useStore` concludes from the origin of a znode's store: what a server has rendered for it,
  * and whether a component creates it again in each render. Other stores are taken as they are.
  */
-import type { Stat, Store } from "@copse/client";
+import type { CopseError, Stat, Store, StoreStatus } from "@copse/client";
 import { useState } from "react";
 
 /** The client's `StoreOrigin`, which is no part of its API. */
 interface KnownOrigin<T> {
-  readonly place: { readonly user?: number };
+  readonly place: { readonly user?: { get(): number } };
   readonly path: string;
   readonly isAwaited: boolean;
   readonly value: T;
   readonly stat: Stat | null;
   catchUp(): void;
-  readonly stable: Store<T>;
+  readonly stable: Store<T> & {
+    show(status: StoreStatus, value: T, error: CopseError | null): void;
+  };
 }
 
 type RenderedState<T> = Pick<Store<T>, "status" | "error" | "stat"> & { readonly value: T };
@@ -31,7 +33,7 @@ export function originOf<T>(store: Store<T>): KnownOrigin<T> | undefined {
 /** Returns the state that matches the server's HTML. A server itself renders the present state. */
 export function hydrationState<T>(store: Store<T>): RenderedState<T> | undefined {
   const origin = originOf(store);
-  if (origin === undefined || !("document" in globalThis)) return undefined;
+  if (!origin || !("document" in globalThis)) return undefined;
   if (!hydrationStates.has(store)) hydrationStates.set(store, renderedState(store, origin));
   return hydrationStates.get(store) as RenderedState<T>;
 }
@@ -39,7 +41,7 @@ export function hydrationState<T>(store: Store<T>): RenderedState<T> | undefined
 function renderedState<T>(store: Store<T>, origin: KnownOrigin<T>): RenderedState<T> {
   const { status, error, stat } = store;
   // An app that awaits `ready()` before it hydrates does so because its server does.
-  const wasAwaited = origin.isAwaited && status !== "cached" && origin.stat === null;
+  const wasAwaited = origin.isAwaited && status !== "cached" && !origin.stat;
   if (wasAwaited) return { value: store.get(), status, error, stat };
   return {
     value: origin.value,
@@ -63,7 +65,7 @@ export function useSteadyStore<T>(given: Store<T>): Store<T> {
     readonly repeats?: number;
   }>({ kept: given });
   const [origin, before] = [originOf(given), originOf(kept)];
-  if ((given === kept && repeats === 0) || origin === undefined) return given;
+  if ((given === kept && repeats === 0) || !origin) return given;
   const isSameZnode = origin.place === before?.place && origin.path === before.path;
   if (!isSameZnode || given === kept || given === candidate) {
     setStores({ kept: given });

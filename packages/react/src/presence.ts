@@ -10,9 +10,10 @@ import {
 import { nanoid } from "nanoid";
 import { useEffect, useRef, useState } from "react";
 import { useClientFor } from "./context.ts";
+import { never } from "./opening.ts";
 import { type StoreState, useStore } from "./store.ts";
 
-const noParticipants = liveStore<readonly Participant<never>[]>([], () => () => {});
+const noParticipants = liveStore<readonly Participant<never>[]>([], never);
 
 /** Enters the room at `path`, and returns the other participants. */
 export function usePresence<User>(
@@ -28,10 +29,10 @@ export function usePresence<User>(
   const text = JSON.stringify(options.user);
   const published = useRef(text);
   const [attempt, setAttempt] = useState(0);
-  const isRefused = room === null && error !== null;
+  const isRefused = !room && error;
   // biome-ignore lint/correctness/useExhaustiveDependencies: enters again only for another room
   useEffect(() => {
-    if (copse === null) return;
+    if (!copse) return;
     published.current = text;
     let isHere = true;
     const entering = presence(copse, path, { ...options, id });
@@ -51,7 +52,7 @@ export function usePresence<User>(
   }, [isRefused, text]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the text is the user
   useEffect(() => {
-    if (room === null || published.current === text) return;
+    if (!room || published.current === text) return;
     published.current = text;
     room.update(options.user).then(
       () => setError(null),
@@ -59,5 +60,5 @@ export function usePresence<User>(
     );
   }, [room, text]);
   const shown = useStore(room?.others ?? noParticipants);
-  return error === null ? shown : { ...shown, status: "failed", error };
+  return error ? { ...shown, status: "failed", error } : shown;
 }

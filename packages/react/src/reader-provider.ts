@@ -4,7 +4,7 @@ import type { HydratedValue } from "@copse/client";
 import { type CopseReader, openReader, type ReaderOptions } from "@copse/client/reader";
 import { createElement, type ReactElement, type ReactNode } from "react";
 import { storesContext, useProvided } from "./context.ts";
-import { type FollowRendered, useRendered } from "./rendered.ts";
+import { useRendered } from "./rendered.ts";
 
 /** The props of `ReaderProvider`. */
 export interface ReaderProviderProps {
@@ -26,17 +26,6 @@ export interface ReaderProviderProps {
  */
 export function ReaderProvider(props: ReaderProviderProps): ReactElement {
   const reader = useProvided("ReaderProvider", props, (url) => openReader(url, props.options));
-  const inner = useRendered(reader, props, follow);
+  const inner = useRendered(reader, props);
   return createElement(storesContext.Provider, { value: reader }, inner);
 }
-
-/** The store knows the server's version, so that a shared cache can't give it an older value. */
-const follow: FollowRendered<CopseReader> = (reader, path, keep, hydrated) => {
-  const unparsed = { path, parse: (data: string | null) => data, format: String };
-  const store = reader.store(unparsed, { hydrated });
-  return store.subscribe((data = null) => {
-    const { status, stat, error } = store;
-    if (status === "missing") keep(new Map());
-    else keep(status === "live" && stat && !error ? new Map([[path, { data, stat }]]) : null);
-  });
-};

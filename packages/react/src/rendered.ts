@@ -1,10 +1,13 @@
 /**
  * The values that a server has rendered, for all hooks below a provider.
  *
- * A layout outlives its pages, so these values get old. The provider follows their paths, and a
- * component that mounts later begins with the present value.
+ * A layout outlives its pages, so these values get old. The provider follows their paths, so the
+ * client has a record of each, from which a component that mounts later takes the present value.
+ *
+ * Invariant: a value that was rendered for one user doesn't reach the next.
  */
-import type { HydratedValue, LiveZnode } from "@copse/client";
+import type { HydratedValue } from "@copse/client";
+import type { CopseReader } from "@copse/client/reader";
 import {
   type Context,
   createContext,
@@ -13,34 +16,23 @@ import {
   type ReactNode,
   useEffect,
   useMemo,
+  useState,
 } from "react";
 import { useOpening } from "./opening.ts";
 
 type HydratedValues = Readonly<Record<string, HydratedValue>> | undefined;
 
-/** A path's znode, unless it is missing. It is null if the znode is hidden or the client fails. */
-type PathState = ReadonlyMap<
-  string,
-  Pick<LiveZnode, "data" | "stat"> & { readonly isDenied?: boolean }
-> | null;
-
-/** A path has a state once the hub has answered. */
 export type RenderedValues = readonly [
-  hydrated?: HydratedValues,
-  states?: ReadonlyMap<string, PathState>,
-  /** The provider is about to open its client (`opening.ts`). */
-  isOpening?: boolean,
+  /** Returns the server's value for a hook, given the hook's own option. */
+  hydratedAt: (path: string, own?: HydratedValue) => HydratedValue | undefined,
+  user?: string | undefined,
+  /** Suspends, if the provider is about to open its client (`opening.ts`). */
+  suspend?: (() => never) | false,
 ];
 
-/** Follows a path until the returned function is called. */
-export type FollowRendered<Client> = (
-  client: Client,
-  path: string,
-  keep: (state: PathState) => void,
-  hydrated: HydratedValue,
-) => () => void;
-
-export const renderedContext: Context<RenderedValues> = createContext<RenderedValues>([]);
+export const renderedContext: Context<RenderedValues> = createContext<RenderedValues>([
+  (_path, own) => own,
+]);
 
 interface RenderedProps {
   readonly url?: unknown;
@@ -49,28 +41,34 @@ interface RenderedProps {
 }
 
 /** Returns the provider's children inside that context. */
-export function useRendered<Client>(
-  client: Client | null,
+export function useRendered(
+  client: CopseReader | null,
   { url, hydrated, children }: RenderedProps,
-  follow: FollowRendered<Client>,
+  user?: string,
 ): ReactElement {
-  const [isOpening, shown] = useOpening(client === null && url !== undefined, children);
-  const paths = JSON.stringify(Object.keys({ ...hydrated }));
-  // biome-ignore lint/correctness/useExhaustiveDependencies: new subscriptions begin without states
-  const states = useMemo(() => new Map<string, PathState>(), [client, paths]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `states` is new for other paths
+  const [suspend, shown] = useOpening(!client && url !== undefined, children);
+  /** By the stat of a value: the first user who got it. */
+  const [users] = useState(() => new WeakMap<object, string | undefined>());
+  const value = useMemo((): RenderedValues => {
+    const hydratedAt: RenderedValues[0] = (path, given = hydrated?.[path]) => {
+      const stat = Object(given?.stat);
+      // A token may arrive after the first render, and is then that of the server's user.
+      const owner = users.get(stat) ?? user;
+      users.set(stat, owner);
+      return owner === user ? given : undefined;
+    };
+    return [hydratedAt, user, suspend];
+  }, [hydrated, users, user, suspend]);
+  const paths = Object.keys({ ...hydrated });
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only other paths need other stores
   useEffect(() => {
-    if (client === null) return;
-    const stops = Object.entries({ ...hydrated }).map(([path, value]) =>
-      follow(client, path, (state) => states.set(path, state), value),
+    const stops = paths.map((path) =>
+      // With the server's version, a reader takes no older value from a shared cache.
+      client?.store(path, { hydrated: value[0](path) }).subscribe(() => {}),
     );
     return () => {
-      for (const stop of stops) stop();
+      for (const stop of stops) stop?.();
     };
-  }, [client, states]);
-  const value = useMemo(
-    () => [hydrated, states, isOpening] as const,
-    [hydrated, states, isOpening],
-  );
+  }, [client, `${paths}`]);
   return createElement(renderedContext.Provider, { value }, shown);
 }

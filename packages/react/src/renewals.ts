@@ -5,6 +5,7 @@
  * connected. Without the renewal, each later visit would render the same value.
  */
 import type { CopseReader, Store } from "@copse/client/reader";
+import { originOf } from "./origin.ts";
 
 const waitMsMax = 10_000;
 
@@ -12,7 +13,12 @@ const pending: WeakMap<CopseReader, Set<Promise<unknown>>> = new WeakMap();
 
 export function renew(copse: CopseReader, store: Store<unknown>): void {
   const all = pending.get(copse) ?? new Set();
-  const forget = (): boolean => all.delete(renewal);
+  // Without a listener, `ready` would follow the znode for good. A canary must not get this one.
+  const stop = originOf(store)!.stable.subscribe(() => {});
+  const forget = (): void => {
+    all.delete(renewal);
+    stop();
+  };
   const renewal = store.ready().then(forget, forget);
   pending.set(copse, all.add(renewal));
 }
@@ -20,7 +26,7 @@ export function renew(copse: CopseReader, store: Store<unknown>): void {
 export function closeAfterRenewals(copse: CopseReader): void {
   const all = [...(pending.get(copse) ?? [])];
   const close = (): void => void copse.close();
-  if (all.length === 0) return close();
+  if (!all[0]) return close();
   const cancel = copse.clock.after(waitMsMax, close);
   void Promise.all(all).then(cancel).then(close);
 }

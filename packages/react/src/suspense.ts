@@ -1,56 +1,58 @@
-/** Stores for suspended components. React discards their state. */
-
+/**
+ * Follows a znode for suspended components, whose state React discards. The client's record of the
+ * path then has the value for their next render.
+ */
 import type { CopseReader, Store } from "@copse/client/reader";
 import { originOf } from "./origin.ts";
 
 /** Time for the component to subscribe. */
 const keptMs = 5_000;
 
-interface PendingStore {
+interface PendingValue {
+  /** Null once the hub has answered. */
+  answer: Promise<void> | null;
   readonly store: Store<unknown>;
-  readonly answer: Promise<void>;
   /** On the client's clock. */
   readonly since: number;
-  isReady: boolean;
 }
 
-const awaited: WeakMap<CopseReader, Map<string, PendingStore>> = new WeakMap();
+/** By user and path. */
+const awaited: WeakMap<CopseReader, Map<string, PendingValue>> = new WeakMap();
 
-/** @throws a promise until the store is ready, or `waitMs` has passed */
-export function whenReady(
+/** @throws a promise until the hub has answered for the store's path, or `waitMs` has passed */
+export function suspendUntilReady(
   copse: CopseReader,
-  key: string,
   store: Store<unknown>,
   waitMs: number | undefined,
-): Store<unknown> {
+): void {
   const { clock } = copse;
-  const all = awaited.get(copse) ?? new Map<string, PendingStore>();
+  const { place, path, stable } = originOf(store)!;
+  const key = `${place.user?.get()} ${path}`;
+  const all = awaited.get(copse) ?? new Map<string, PendingValue>();
   awaited.set(copse, all);
-  let found = all.get(key);
-  if (found === undefined) {
+  if (!all.has(key)) {
     // A canary that only this listener has would count as healthy.
-    const stop = (originOf(store)?.stable ?? store).subscribe(() => {});
+    const stop = stable.subscribe(() => {});
     const ready = (): void => {
-      entry.isReady = true;
+      entry.answer = null;
       setTimeout(() => {
         all.delete(key);
         stop();
       }, keptMs);
     };
-    const entry: PendingStore = {
+    const entry: PendingValue = {
       store,
       answer: store.ready().then(ready, ready),
       since: clock.now(),
-      isReady: false,
     };
     all.set(key, entry);
-    found = entry;
   }
-  const { isReady, answer, since } = found;
-  if (isReady) return found.store;
+  const { answer, since, store: asked } = all.get(key)!;
+  // A failure ends the record, so only the store that has asked knows of it.
+  if (asked.status === "failed") return stable.show("failed", store.get(), asked.error);
+  if (!answer) return;
   if (waitMs === undefined) throw answer;
   const leftMs = since + waitMs - clock.now();
   if (leftMs > 0)
     throw Promise.race([answer, new Promise<void>((end) => clock.after(leftMs, end))]);
-  return store;
 }

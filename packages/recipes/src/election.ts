@@ -12,7 +12,7 @@ import {
   type OutageOptions,
   reportOutages,
 } from "@copse/client";
-import { checkCall, placeOptions } from "./waiting/arguments.ts";
+import { checkCall, checkOptions, placeOptions } from "./waiting/arguments.ts";
 import { Backoff } from "./waiting/backoff.ts";
 import { campaign, candidateKind } from "./waiting/campaign.ts";
 import type { Naming } from "./waiting/naming.ts";
@@ -150,6 +150,7 @@ export function observeLeader(
   options: { readonly signal?: AbortSignal | undefined } = {},
 ): AsyncGenerator<Leader | null, void> {
   refuseFunction("observeLeader takes no function: use for await", [options]);
+  checkOptions("observeLeader", options, ["signal"]);
   return leaders(copse, path, options);
 }
 

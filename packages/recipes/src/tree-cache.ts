@@ -56,39 +56,46 @@ export function treeCache(
   const { data = true, whenDenied = "keep" } = options;
   const isKept = whenDenied === "keep";
   let known: CachedZnode | null = null;
-  return liveStore<CachedZnode | null>(null, (sink) => {
-    const show = (next: CachedZnode | null): void => {
-      known = next;
-      if (next === null) sink.missing();
-      else sink.live(next);
-    };
-    let isDenied = false;
-    const stop = keepObserving(
-      copse,
-      path,
-      { scope: "tree", data },
-      {
-        state: (znodes, _zxid, isHidden) => {
-          isDenied = isHidden || znodes.get(path)?.isDenied === true;
-          if (!isDenied) return show(built(znodes, path, known, isKept));
-          if (!isKept) known = null;
-          sink.denied(path, !isKept);
+  let user = copse.calls.user.get();
+  return liveStore<CachedZnode | null>(
+    null,
+    (sink) => {
+      // Hidden descendants keep their last data, but only for one user.
+      if (user !== copse.calls.user.get()) [known, user] = [null, copse.calls.user.get()];
+      const show = (next: CachedZnode | null): void => {
+        known = next;
+        if (next === null) sink.missing();
+        else sink.live(next);
+      };
+      let isDenied = false;
+      const stop = keepObserving(
+        copse,
+        path,
+        { scope: "tree", data },
+        {
+          state: (znodes, _zxid, isHidden) => {
+            isDenied = isHidden || znodes.get(path)?.isDenied === true;
+            if (!isDenied) return show(built(znodes, path, known, isKept));
+            if (!isKept) known = null;
+            sink.denied(path, !isKept);
+          },
+          changes: (changes) => {
+            if (isDenied && !changes.some((one) => one.path === path && one.znode === null)) return;
+            const next = withChanges(known, changes, path);
+            isDenied = next?.isDenied === true;
+            if (isDenied) sink.denied(path, !isKept);
+            else show(next);
+          },
+          failed: (error) => {
+            if (!isBudgetFull(error)) stop();
+            sink.failed(error, isBudgetFull(error));
+          },
         },
-        changes: (changes) => {
-          if (isDenied && !changes.some((one) => one.path === path && one.znode === null)) return;
-          const next = withChanges(known, changes, path);
-          isDenied = next?.isDenied === true;
-          if (isDenied) sink.denied(path, !isKept);
-          else show(next);
-        },
-        failed: (error) => {
-          if (!isBudgetFull(error)) stop();
-          sink.failed(error, isBudgetFull(error));
-        },
-      },
-    );
-    return stop;
-  });
+      );
+      return stop;
+    },
+    copse,
+  );
 }
 
 function built(

@@ -28,7 +28,7 @@ describe("the types of", () => {
       (await lock(copse, "/a", { holdMs: 1 })).extend();
       await withLock<void>(copse, "/a", { holdMs: 1 }, async (held) => held.extend());
       schedule(copse, "/a", "* * * * *", (run) => run.extend(), { holdMs: 1 });
-      return Number(hydrated?.stat.version);
+      return Number(hydrated?.stat?.version);
     };
     expectTypeOf(timed).returns.resolves.toBeNumber();
   });

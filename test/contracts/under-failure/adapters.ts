@@ -214,7 +214,8 @@ export const adapters: readonly RecipeAdapter[] = [
     prepare: prepareValue,
     start: ({ options, onError }, rig) => {
       const values = liveValues(url, { ...options, onError, name: `server ${providers++}` });
-      const read = async () => Number(/\d+/.exec((await values.read("/app/value")).value));
+      const read = async () =>
+        Number(/\d+/.exec((await values.read("/app/value", { initial: "" })).value));
       void read();
       return { works: () => arrives(rig, read), close: () => values.close() };
     },

@@ -15,6 +15,7 @@ import { decodeBase64 } from "./base64.ts";
 import {
   type CallOptions,
   type Calls,
+  checkedCalls,
   type PageOptions,
   resultOf,
   type WriteOptions,
@@ -25,10 +26,13 @@ import type { MemberWanted, Page, SearchPage } from "./inspection.ts";
 export class OperatorCalls extends EventTarget {
   /** Raw requests of the protocol, for recipes. */
   readonly calls: Calls;
+  /** @internal */
+  protected readonly checked: Pick<Calls, "read" | "write">;
 
   constructor(calls: Calls) {
     super();
     this.calls = calls;
+    this.checked = checkedCalls(calls);
   }
 
   /**
@@ -36,7 +40,7 @@ export class OperatorCalls extends EventTarget {
    * @example const quotas = await copse.quotas();
    */
   async quotas(options: CallOptions = {}): Promise<readonly ShownQuota[]> {
-    return (await this.calls.read({ op: "quotas" }, options)).quotas;
+    return (await this.checked.read({ op: "quotas" }, options)).quotas;
   }
 
   /**
@@ -50,7 +54,7 @@ export class OperatorCalls extends EventTarget {
     stats,
     ...options
   }: CallOptions & { compare?: boolean; stats?: boolean } = {}): Promise<ShownEnsemble> {
-    return resultOf(await this.calls.read({ op: "ensemble", compare, stats }, options));
+    return resultOf(await this.checked.read({ op: "ensemble", compare, stats }, options));
   }
 
   /**
@@ -67,7 +71,7 @@ export class OperatorCalls extends EventTarget {
       missing?: readonly string[];
     }
   > {
-    const reply = await this.calls.read({ op: "sessions", after, limit }, options);
+    const reply = await this.checked.read({ op: "sessions", after, limit }, options);
     return { readers: [], more: false, ...resultOf(reply) };
   }
 
@@ -81,7 +85,7 @@ export class OperatorCalls extends EventTarget {
       queues: readonly ShownQueue[];
     }
   > {
-    const reply = await this.calls.read({ op: "queues", after, limit }, options);
+    const reply = await this.checked.read({ op: "queues", after, limit }, options);
     return { more: false, ...resultOf(reply) };
   }
 
@@ -90,7 +94,7 @@ export class OperatorCalls extends EventTarget {
    * @example const watchers = await copse.watchers("/config/title");
    */
   async watchers(path: string, options: CallOptions = {}): Promise<readonly ShownWatcher[]> {
-    return (await this.calls.read({ op: "watchers", path }, options)).watchers;
+    return (await this.checked.read({ op: "watchers", path }, options)).watchers;
   }
 
   /**
@@ -103,7 +107,7 @@ export class OperatorCalls extends EventTarget {
     { after, limit, ...options }: PageOptions = {},
   ): Promise<SearchPage> {
     const message = { op: "search", path, contains, after, limit } as const;
-    return { after: null, ...resultOf(await this.calls.read(message, options)) };
+    return { after: null, ...resultOf(await this.checked.read(message, options)) };
   }
 
   /**
@@ -123,7 +127,7 @@ export class OperatorCalls extends EventTarget {
     wanted: { history?: number; changes?: number; persistent?: boolean },
     options: CallOptions = {},
   ): Promise<Results["stats"]> {
-    return this.calls.read({ op: "stats", ...wanted }, options);
+    return this.checked.read({ op: "stats", ...wanted }, options);
   }
 
   /**
@@ -140,7 +144,7 @@ export class OperatorCalls extends EventTarget {
     /** True if another chunk follows. */
     readonly more: boolean;
   }> {
-    const { data64, more = false } = await this.calls.read({ op: "snapshot", offset }, options);
+    const { data64, more = false } = await this.checked.read({ op: "snapshot", offset }, options);
     return { data: decodeBase64(data64), more };
   }
 
@@ -158,7 +162,7 @@ export class OperatorCalls extends EventTarget {
     }: WriteOptions & { before?: number; keepSessions?: boolean } = {},
   ): Promise<void> {
     const sessions = keepSessions === true ? "keep" : undefined;
-    await this.calls.write({ op: "revoke", identity, before, sessions }, options);
+    await this.checked.write({ op: "revoke", identity, before, sessions }, options);
   }
 
   /**
@@ -166,7 +170,7 @@ export class OperatorCalls extends EventTarget {
    * @example const identities = (await copse.revoked()).map(({ identity }) => identity);
    */
   async revoked(options: CallOptions = {}): Promise<readonly Revocation[]> {
-    return (await this.calls.read({ op: "revoked" }, options)).list;
+    return (await this.checked.read({ op: "revoked" }, options)).list;
   }
 
   /**
@@ -177,7 +181,7 @@ export class OperatorCalls extends EventTarget {
    *   if (id !== copse.sessionId) await copse.endSession(id);
    */
   async endSession(session: string, options: WriteOptions = {}): Promise<void> {
-    await this.calls.write({ op: "endSession", session }, options);
+    await this.checked.write({ op: "endSession", session }, options);
   }
 
   /**
@@ -201,7 +205,7 @@ export class OperatorCalls extends EventTarget {
     },
     options: WriteOptions = {},
   ): Promise<ShownEnsemble> {
-    return resultOf(await this.calls.write({ op: "reconfig", ...change }, options));
+    return resultOf(await this.checked.write({ op: "reconfig", ...change }, options));
   }
 
   /**
@@ -210,6 +214,6 @@ export class OperatorCalls extends EventTarget {
    * @example const now = await copse.stepTime();
    */
   async stepTime(options: WriteOptions = {}): Promise<number> {
-    return (await this.calls.write({ op: "stepTime" }, options)).time;
+    return (await this.checked.write({ op: "stepTime" }, options)).time;
   }
 }

@@ -33,7 +33,7 @@ export interface TrialSeat {
   readonly stable: {
     readonly reason: string | undefined;
     readonly stat: { readonly mzxid: number } | null;
-    ready(): Promise<void>;
+    load(): Promise<void>;
   };
   /** Rejects if the store can't use the canary. */
   prepare(canary: CanaryData): Promise<Switch>;
@@ -386,7 +386,7 @@ export class RolloutParticipant {
     let canary: CanaryData;
     try {
       canary = await download;
-      for (const { stable } of fresh) await stable.ready();
+      for (const { stable } of fresh) await stable.load();
     } catch {
       // The next step, question or connection tries again.
       this.#downloads.delete(prepared);

@@ -41,7 +41,7 @@ export interface SessionEvents {
   frameEnded(): void;
   /** A last message spares other clients the session's timeout. */
   leaving(mayReturn: boolean): void;
-  identities(hasLostAny: boolean, hasGainedAny: boolean): void;
+  identities(hasLostAny: boolean, hasGainedAny: boolean, isOtherUser: boolean): void;
   /** A permanent refusal. */
   refused(error: CopseError): void;
 }

@@ -1,10 +1,5 @@
-/**
- * Explains the mistakes that a program without types can make in the call of a recipe.
- *
- * Invariant: only a call that can't work is refused. An option that is ignored gets a warning.
- */
+/** Refuses the mistakes that a program without types can make in the call of a recipe. */
 import { type Copse, CopseError, checkOptions as checkNames } from "@copse/client";
-import { warnOnce } from "./report.ts";
 
 export const placeOptions: readonly string[] = ["acl", "data", "policy", "signal"];
 export const waitOptions: readonly string[] = [...placeOptions, "waitMs", "holdMs"];
@@ -23,31 +18,30 @@ const homes: readonly (readonly [RegExp, string])[] = [
   [/^(workQueue|put) (attempts|retr|concurrency)/, "work has attemptsMax, retryMs and concurrency"],
   [/^tryLock (wait|timeout)/, "It never waits, but lock has waitMs"],
 ];
-/** The first is the default. */
-const choices = { policy: ["session", "connection"], naming: ["copse", "curator"] };
+const choices = {
+  policy: ["session", "connection"],
+  naming: ["copse", "curator"],
+  whenDenied: ["keep", "drop"],
+};
 
 /** @throws TypeError, RangeError */
 export function checkOptions(call: string, options: object, known: readonly string[]): void {
   checkNoFunction(call, options);
+  const given = (options ?? {}) as Readonly<Record<string, unknown>>;
+  const waitMs = given["waitMs"] ?? 0;
+  if ((typeof waitMs !== "number" || Number.isNaN(waitMs)) && known.includes("waitMs"))
+    throw new (typeof waitMs === "number" ? RangeError : TypeError)(
+      `waitMs must be a number of milliseconds: ${call}(…, { waitMs: 5_000 })`,
+    );
   checkNames(call, options, known, (name) => {
     const names = synonyms.find(([words]) => words.test(name))?.[1].split(" ");
     const meant = names?.find((one) => known.includes(one));
     if (meant !== undefined) return `Did you mean ${meant}?`;
     return homes.find(([words]) => words.test(`${call} ${name}`))?.[1];
   });
-  const given = (options ?? {}) as Readonly<Record<string, string | undefined>>;
-  if (Number.isNaN(Number(given["waitMs"] ?? 0)) && known.includes("waitMs"))
-    throw new RangeError(`waitMs must be a number of milliseconds: ${call}(…, { waitMs: 5_000 })`);
-  for (const name of ["policy", "naming"] as const) {
-    const value = given[name];
-    if (value && known.includes(name) && !choices[name].includes(value))
-      checkNames(
-        call,
-        { [`${name}: ${value}`]: true },
-        [],
-        () => `Use ${choices[name].join(" or ")}`,
-      );
-  }
+  for (const [name, allowed] of Object.entries(choices))
+    if (given[name] !== undefined && !allowed.includes(given[name] as string))
+      throw new TypeError(`${name} of ${call} must be ${allowed.join(" or ")}`);
 }
 
 /**
@@ -74,7 +68,7 @@ export function checkCall(
   checkOptions(call, options, known);
 }
 
-/** Released programs may pass anything whose text is a path, such as redlock's array of one. */
+/** Anything whose text is a path counts, such as redlock's array of one. */
 export function isOnePath(path: unknown): boolean {
   if (Array.isArray(path)) return path.length === 1 && isOnePath(path[0]);
   return typeof path === "string" || String(path).startsWith("/");
@@ -89,17 +83,10 @@ function checkNoFunction(call: string, given: unknown): void {
   throw new TypeError(`${call} takes no function: ${right}`);
 }
 
-/**
- * Returns a time limit as a number, or undefined for none. Limits often come from the environment:
- * as text, or as NaN if the variable isn't set.
- * @throws RangeError
- */
-export function limitIn(name: string, given: unknown): number | undefined {
-  if (given === undefined) return undefined;
-  if (Number.isNaN(given)) return void warnOnce(`${name} is NaN, so there is no time limit`);
-  const ms = typeof given === "string" ? Number(given) : given;
-  if (typeof ms === "number" && ms > 0) return ms;
-  throw new RangeError(`${name} must be above 0, and a number: { ${name}: 60_000 }`);
+/** @throws RangeError unless the time limit is positive, or undefined for none */
+export function limitIn(name: string, ms: number | undefined): number | undefined {
+  if (ms === undefined || ms > 0) return ms;
+  throw new RangeError(`${name} must be above 0: { ${name}: 60_000 }`);
 }
 
 /** @throws TypeError unless the function and the options are in their places */
