@@ -20,6 +20,11 @@ export const breaks: readonly Break[] = [
     of: "surface",
     lines: ["copse locks --prune", "copse locks --yes", "copse locks --why VALUE"],
   },
+  {
+    step: "A missing file exits with 2",
+    of: "surface",
+    lines: ["import /y --file /none exits with 1"],
+  },
 ];
 
 export function expectOnlyListed(of: string, found: readonly string[]): void {

@@ -1,4 +1,6 @@
 /** Exports for copse's own packages. These names may change in any release. */
+
+export { contentsOf } from "./calls/carried.ts";
 export { inBatches, patiently } from "./calls/in-batches.ts";
 export { withoutByteOrderMark } from "./calls/text-file.ts";
 export { claimsOf } from "./calls/token-claims.ts";
