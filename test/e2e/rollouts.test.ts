@@ -28,8 +28,11 @@ import { long } from "../support/sizes.ts";
 const clients: Copse[] = [];
 
 async function page(url: string, path: string, name = "page"): Promise<ReturnType<Copse["store"]>> {
-  clients.push(await connect(url, { name, readOnly: true }));
-  const store = clients.at(-1)!.store(path, { rollout: canaries({ errors: false }) });
+  const client = await connect(url, { name, readOnly: true });
+  clients.push(client);
+  // An edge may not have the znode yet.
+  await client.sync();
+  const store = client.store(path, { rollout: canaries({ errors: false }) });
   store.subscribe(() => {});
   await store.ready();
   return store as never;

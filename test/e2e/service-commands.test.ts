@@ -191,7 +191,12 @@ it("D12: a list has only hosts and ports, and becomes empty only by draining", a
     "http://[::1]:81/;#",
   ];
   const other = await connect(url, { token: tokens["admin"]! });
-  for (const one of urls) await services(other).register("odd", { url: one, weight: 0.5 });
+  // `register` refuses some of them, but another program may write them.
+  for (const [at, one] of urls.entries())
+    await other.create(`/services/odd/${at}`, JSON.stringify({ url: one, weight: 0.5 }), {
+      ephemeral: true,
+      parents: true,
+    });
   const following = begin(
     "reader",
     "follow",

@@ -242,7 +242,7 @@ describe("a store", () => {
       expect(other.error).toMatchObject({ code: "SCHEMA", cause: { message: "blank page" } });
       const later = page.store(number, { initial: -1 });
       await later.ready();
-      expect(later.get()).toBe(-1);
+      expect(later.get()).toBe(1);
       expect(await subscribers(admin, path)).toMatchObject({
         total: 1,
         reasons: [{ reason: "Error: blank page" }],

@@ -3,8 +3,13 @@
  *
  * Tabs share the subscription to a path: a later tab first has its own, and joins theirs when it
  * has the same state. Each tab receives the same messages as on its own connection.
+ *
+ * Invariant: a tab that has logged out never reads with the login of another tab.
  */
 import type { Socket, Transport } from "../transport/transport.ts";
+
+/** The close code that tells a tab to use its own connections. */
+export const aloneCode = 4999;
 
 type RelayMessage = Readonly<Record<string, unknown>>;
 
@@ -55,7 +60,10 @@ export class Relay {
   #isOpen = false;
   #welcome: RelayMessage | null = null;
   #arriving: (() => void)[] = [];
-  #isLoggedOut = false;
+  #isAnonymous = false;
+  /** True once a tab has connected with credentials. */
+  #hasUser = false;
+  readonly #loggedOut: WeakSet<Seat> = new WeakSet();
   #count = 0;
   readonly #pendingReplies: Map<number, (reply: RelayMessage) => void> = new Map();
   readonly #feeds: Map<string, TabFeed> = new Map();
@@ -111,7 +119,14 @@ export class Relay {
     }
     if (op === "participate")
       this.#trials.set(seat, (this.#trials.get(seat) ?? new Map()).set(message["path"], message));
-    if (op === "logout") this.#isLoggedOut = true;
+    if (op === "logout") {
+      this.#isAnonymous = true;
+      this.#loggedOut.add(seat);
+    }
+    if (op === "auth") {
+      this.#loggedOut.delete(seat);
+      for (const other of [...this.#seats]) if (this.#loggedOut.has(other)) this.#sendAlone(other);
+    }
     // Each tab answers a question of the hub.
     const request = op === "report" ? { ...message, of: this.#seats.size } : message;
     this.#sendRequest(request, (reply) => {
@@ -127,9 +142,19 @@ export class Relay {
     this.#trials.delete(seat);
   }
 
+  #sendAlone(seat: Seat): void {
+    // The connection of the others is healthy.
+    this.#welcomed.add(seat);
+    this.leave(seat);
+    seat.close(aloneCode, "this tab has logged out");
+  }
+
   #connect(seat: Seat, message: RelayMessage): void {
-    const { id, lastZxid = 0 } = message;
-    if (this.#isLoggedOut && message["auth"] !== undefined) {
+    const { id, auth, lastZxid = 0 } = message;
+    if (auth) this.#hasUser = true;
+    else if (this.#hasUser) return this.#sendAlone(seat);
+    else this.#isAnonymous = true;
+    if (auth && this.#isAnonymous) {
       // Only the connect that opens a connection reaches the hub.
       this.#socket?.close();
       return this.#lost(1001, "a tab logs in again");
@@ -311,7 +336,7 @@ export class Relay {
   #forget(): void {
     this.#socket = null;
     this.#greeting = null;
-    this.#isOpen = this.#isLoggedOut = false;
+    this.#isOpen = this.#isAnonymous = false;
     this.#welcome = null;
     this.#arriving = [];
     for (const all of [

@@ -1,13 +1,16 @@
 /** A tab's connection to the tab or worker that serves all tabs. */
 import type { Socket, Transport } from "../transport/transport.ts";
+import { aloneCode } from "./relay.ts";
 import { type HolderMessage, lockOf, type TabMessage } from "./serving.ts";
 
 /** A tab that hangs can't be replaced until it ends. */
 const answerMsMax = 4_000;
 
-/** @param own connects this tab alone when no other answers */
+/** @param own connects this tab alone when no other answers, or after its logout */
 export function tabTransport(name: string, own: Transport): Transport {
+  let isLoggedOut = false;
   return (url, events) => {
+    if (isLoggedOut) return own(url, events);
     const tab = crypto.randomUUID();
     const channel = new BroadcastChannel(name);
     let isOpen = false;
@@ -30,6 +33,7 @@ export function tabTransport(name: string, own: Transport): Transport {
     };
     const reportClose = (code: number, reason: string): void => {
       end();
+      isLoggedOut = code === aloneCode;
       events.closed(code, reason);
     };
     channel.onmessage = ({ data }: MessageEvent<TabMessage | HolderMessage>) => {
