@@ -167,6 +167,8 @@ describe.each(transports)("a znode over HTTP, by %s", (transport) => {
 
   it("[N6] refuses foreign host names that point to this machine", async () => {
     expect(await statusFor({ Host: "rebound.example" })).toBe(421);
+    expect(await statusFor({ Host: "app.localhost:5173" })).toBe(200);
+    expect(await statusFor({ Host: "localhost.example" })).toBe(421);
     expect(await statusFor({ Host: "rebound.example", Authorization: basicOf("x:y") })).toBe(421);
     expect(await statusFor({ Host: "rebound.example", Authorization: "Bearer x" })).toBe(401);
     expect(await statusFor({ Host: `localhost:${hub.port}` })).toBe(200);

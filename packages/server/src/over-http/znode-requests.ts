@@ -126,7 +126,7 @@ export class ZnodeRequests {
       certificate !== null || /^bearer /i.test(exchange.header("authorization") ?? "");
     const isOurs =
       isIP(host.replace(/^\[|\]$/g, "")) !== 0 ||
-      host === "localhost" ||
+      /(^|\.)localhost$/.test(host) ||
       origins.allows(`https://${host}`) ||
       origins.allows(`https://${exchange.header("host")}`) ||
       origins.allows(`http://${exchange.header("host")}`);
