@@ -2,11 +2,12 @@
 import { readdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Copse, connect } from "@copse/client";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { startHub } from "@copse/hub";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { temporaryFolder } from "../support/hub.ts";
-import { command, copse, killAll, Process, root } from "../support/processes.ts";
+import { command, copse, freePort, killAll, Process, root } from "../support/processes.ts";
 import { Repository } from "../support/repository.ts";
-import { startWritten, tokenFrom } from "../support/written-hub.ts";
+import { copseOffline, startWritten, tokenFrom } from "../support/written-hub.ts";
 
 let url: string;
 let admin: Copse;
@@ -126,6 +127,84 @@ it("finds the base behind links, and after the folder has moved", async () => {
   repository.commit({ "../shared/a.txt": "2" });
   const moved = await as("deployer", "apply", join(repository.top, "values"), "--to", to);
   expect(moved).toMatchObject({ code: 0, out: `changed ${to}/file\nchanged ${to}/folder/a\n` });
+});
+
+it("remembers the commit of each subtree that parallel jobs apply", async () => {
+  const repository = new Repository({ "a.txt": "1" });
+  const tops = ["a", "b", "c", "d"].map((name) => `parallel-${name}`);
+  const jobs = tops.map((top) =>
+    as("deployer", "apply", repository.folder, "--to", `/config/${top}`),
+  );
+  expect((await Promise.all(jobs)).map(({ code }) => code)).toEqual([0, 0, 0, 0]);
+  const { schema } = JSON.parse((await dataAt("/copse/history/config"))!);
+  expect(tops.filter((top) => !(`${top}/.copse-apply` in schema))).toEqual([]);
+});
+
+it("finds the base of each folder that is applied to one subtree", async () => {
+  const { repository, to, apply } = await deployed({ "a.txt": "1", "../live/b.txt": "1" });
+  const both = async () => [
+    (await as("deployer", "apply", join(repository.top, "live"), "--to", to)).code,
+    (await apply()).code,
+  ];
+  await both();
+  repository.commit({ "a.txt": "2", "../live/b.txt": "2" });
+  expect(await both()).toEqual([0, 0]);
+  await admin.set(`${to}/b`, "hotfix");
+  expect(await both()).toEqual([4, 0]);
+});
+
+it("applies values and schemas to a top whose commit the caller may not store", async () => {
+  const repository = new Repository({
+    "config/from-root.json": "1",
+    "config/.from-root.schema.json": '{"type":"number"}',
+  });
+  const err = expect.stringContaining("doesn't remember this commit");
+  const applied = await as("deployer", "apply", repository.folder, "--to", "/");
+  expect(applied).toMatchObject({ code: 0, out: "created /config/from-root\n", err });
+});
+
+it("remembers the commit of a deployer from whom the rules hide a subfolder", async () => {
+  await admin.create("/config/team/hidden", "secret", { parents: true });
+  const before = (await dataAt("/copse/rules"))!;
+  onTestFinished(async () => void (await admin.set("/copse/rules", before)));
+  const document = JSON.parse(before) as { rules: { path: string }[] };
+  const rules = document.rules.flatMap((rule) =>
+    rule.path === "/config/**"
+      ? ["/config", "/config/team", "/config/team/shown/**"].map((path) => ({ ...rule, path }))
+      : rule,
+  );
+  await admin.set("/copse/rules", JSON.stringify({ ...document, rules }));
+  const repository = new Repository({ "shown/a.txt": "1" });
+  const apply = () => as("deployer", "apply", repository.folder, "--to", "/config/team", "--prune");
+  expect((await apply()).code).toBe(0);
+  repository.commit({ "shown/a.txt": "2" });
+  await apply();
+  repository.git("checkout", "HEAD~");
+  expect(await apply()).toMatchObject({ code: 4, err: expect.stringContaining("doesn't descend") });
+  expect(await dataAt("/config/team/hidden")).toBe("secret");
+});
+
+it("applies values if the policy has no room for another commit", async () => {
+  const schema = { filler: { const: "x".repeat(65_400) } };
+  await admin.create("/copse/history/config/full", JSON.stringify({ schema }));
+  const { folder } = new Repository({ "a.txt": "1" });
+  const err = expect.stringContaining("doesn't remember this commit");
+  const applied = await as("deployer", "apply", folder, "--to", "/config/full");
+  expect(applied).toMatchObject({ code: 0, err });
+});
+
+it("startHub with a config applies no file that git ignores", async () => {
+  const { top, folder } = new Repository({
+    "../.gitignore": ".env\n*.local.yaml\n",
+    "a.txt": "1",
+    ".env": "KEY=secret",
+    "db.local.yaml": "key: secret",
+  });
+  await copseOffline("init", join(top, "hub"), "--listen", `127.0.0.1:${await freePort()}`);
+  const hub = await startHub({ config: join(top, "hub/copse.json"), apply: folder });
+  onTestFinished(() => hub.close());
+  const exported = await copse(hub.url, "tree", "/config", "--data");
+  expect(exported).toMatchObject({ code: 0, out: expect.not.stringContaining("secret") });
 });
 
 describe("a flag that was switched off in the inspector", () => {

@@ -8,7 +8,8 @@
  * are stored without their annotations if the policy would not fit otherwise.
  */
 import { type Copse, isCopseError, type MultiOp } from "@copse/client";
-import { absolutePath, parentOf, relativePath } from "@copse/client/path";
+import { absolutePath, nameOf, parentOf, relativePath } from "@copse/client/path";
+import { HeldError } from "./exit-code.ts";
 import { policiesWithin, policyAt, policyPathOf, type StoredPolicy } from "./history-policy.ts";
 import { note } from "./terminal.ts";
 
@@ -26,7 +27,15 @@ export interface SchemaChanges {
   readonly ops: readonly MultiOp[];
   /** Puts the former policies back, unless another client has changed them since. */
   revert(): Promise<void>;
+  /** Plans again if another client has changed the policies, but none of these schemas. */
+  replanned(): Promise<SchemaChanges | null>;
 }
+
+/** The znode whose schema is the record of the applied commit. It never exists. */
+export const recordName = ".copse-apply";
+
+/** One writer of a policy wins each round. */
+const attemptsMax = 50;
 
 /** Of a policy, as a JSON string (SPEC.md, V20). */
 export const policyUnitsMax = 65_536;
@@ -75,8 +84,9 @@ export async function schemaPlaceOf(
   let hasUnreadable = false;
   for (let top = fixed; ; top = parentOf(top)) {
     const policy = await policyAt(copse, top).catch((error: unknown) => {
-      // A policy is as readable as its path.
-      if (!isCopseError(error, "NO_AUTH") || top === fixed) throw error;
+      // A policy is as readable as its path, and rules that list znodes don't name a record.
+      const isNeeded = top === fixed && nameOf(top) !== recordName;
+      if (!isCopseError(error, "NO_AUTH") || isNeeded) throw error;
       hasUnreadable = true;
       return null;
     });
@@ -164,5 +174,42 @@ export async function planSchemas(
     paths,
     ops: writes.map(([write]) => write),
     revert: async () => void (await copse.multi(writes.map(([, opposite]) => opposite))),
+    replanned: async () => {
+      let isOutdated = false;
+      for (const { top, policy, keys } of edits.values()) {
+        const now = await policyAt(copse, top);
+        isOutdated ||= now?.version !== policy?.version;
+        const [was, is] = [policy, now].map((one) =>
+          JSON.stringify(keys.map((key) => one?.settings?.schema?.[key])),
+        );
+        if (was !== is)
+          throw new HeldError(
+            "nothing was applied, because another apply was faster: run it again",
+          );
+      }
+      return isOutdated ? planSchemas(copse, wanted) : null;
+    },
   };
+}
+
+/**
+ * Subtrees share a policy, so parallel jobs may write it at once. Returns what was sent.
+ * @throws CopseError, HeldError
+ */
+export async function sendSchemas(
+  changes: SchemaChanges,
+  send: (ops: readonly MultiOp[]) => Promise<unknown>,
+  attemptsLeft: number = attemptsMax,
+): Promise<SchemaChanges> {
+  try {
+    await send(changes.ops);
+    return changes;
+  } catch (error) {
+    // A deployer's write of an outdated version gets NO_AUTH.
+    const mayBeOutdated =
+      isCopseError(error) && ["BAD_VERSION", "NODE_EXISTS", "NO_AUTH"].includes(error.code);
+    const again = mayBeOutdated && attemptsLeft > 1 ? await changes.replanned() : null;
+    if (again === null) throw error;
+    return sendSchemas(again, send, attemptsLeft - 1);
+  }
 }

@@ -10,25 +10,26 @@
 import { type Copse, isCopseError, type MultiOp } from "@copse/client";
 import { joinPath, parentOf, relativePath } from "@copse/client/path";
 import { isFields } from "@copse/protocol/layouts";
-import { type JsonSchema, schemaPlaceOf } from "../stored-schemas.ts";
+import { type JsonSchema, recordName, schemaPlaceOf } from "../stored-schemas.ts";
 import type { FolderCommit } from "./git-folder.ts";
 
 export interface AppliedCommit extends FolderCommit {
   /** The hub's zxid just before that apply. */
   readonly zxid: number;
+  /** The last commits of the repository's other folders that go to this subtree, newest first. */
+  readonly others: readonly FolderCommit[];
 }
 
+const otherFoldersMax = 8;
+
 export function recordPathOf(to: string): string {
-  return joinPath(to, ".copse-apply");
+  return joinPath(to, recordName);
 }
 
 export async function appliedCommitOf(copse: Copse, to: string): Promise<AppliedCommit | null> {
   const path = recordPathOf(to);
-  const place = await schemaPlaceOf(copse, path).catch((error: unknown) => {
-    if (isCopseError(error, "NO_AUTH")) return null;
-    throw error;
-  });
-  const schema = place?.policy?.settings?.schema?.[relativePath(place.top, path)];
+  const place = await schemaPlaceOf(copse, path);
+  const schema = place.policy?.settings?.schema?.[relativePath(place.top, path)];
   const record = isFields(schema) ? schema["const"] : null;
   if (!isFields(record)) return null;
   const { witness, stamp, previous } = record;
@@ -43,7 +44,11 @@ export async function recordOf(
   previous: AppliedCommit | null,
   ops: readonly MultiOp[],
 ): Promise<JsonSchema> {
-  const record = { ...commit, zxid: copse.zxid };
+  const others = (previous === null ? [] : [previous, ...previous.others])
+    .filter(({ folder }) => folder !== commit.folder)
+    .slice(0, otherFoldersMax)
+    .map((one) => ({ commit: one.commit, folder: one.folder }));
+  const record = { ...commit, zxid: copse.zxid, ...(others.length > 0 && { others }) };
   // Other clients create and delete children more often than they set this very znode.
   const op = ops.find((one) => one.op === "set") ?? ops[0];
   if (op === undefined) return { const: record };
@@ -61,11 +66,20 @@ async function stampOf(copse: Copse, path: string): Promise<string> {
   return stat === null ? "missing" : `${stat.mzxid} ${stat.cversion}`;
 }
 
-/** The record is untrusted, and its fields become arguments of git. */
 function commitIn(record: unknown): AppliedCommit | null {
+  const own = folderCommitIn(record);
+  if (own === null || !isFields(record)) return null;
+  const { zxid, others } = record;
+  const listed = Array.isArray(others) ? others.slice(0, otherFoldersMax) : [];
+  if (typeof zxid !== "number") return null;
+  return { ...own, zxid, others: listed.flatMap((one) => folderCommitIn(one) ?? []) };
+}
+
+/** The record is untrusted, and its fields become arguments of git. */
+function folderCommitIn(record: unknown): FolderCommit | null {
   if (!isFields(record)) return null;
-  const { commit, folder, zxid } = record;
+  const { commit, folder } = record;
   if (typeof commit !== "string" || !/^[\da-f]{40,64}$/.test(commit)) return null;
   if (typeof folder !== "string" || /\p{Cc}/u.test(folder)) return null;
-  return typeof zxid === "number" ? { commit, folder, zxid } : null;
+  return { commit, folder };
 }
