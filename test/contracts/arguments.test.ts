@@ -1,6 +1,6 @@
 /** The client and the recipes refuse the mistakes of a program without types. */
 
-import { type ClientPorts, Copse, open } from "@copse/client";
+import { type ClientPorts, Copse, type Guard, open } from "@copse/client";
 import { localCache } from "@copse/client/cache";
 import { asOf, forget } from "@copse/client/history";
 import { openReader } from "@copse/client/reader";
@@ -190,6 +190,7 @@ it.each<[string, (copse: Copse) => unknown]>([
   ["timeZone is empty", (copse) => schedule(copse, "/c", "* * * * *", nothing, { timeZone: "" })],
   ["Did you mean delayMs?", (copse) => workQueue(copse, "/q").put("", untyped({ delay: 1 }))],
   ["work has attemptsMax", (copse) => workQueue(copse, "/q").put("", untyped({ attempts: 3 }))],
+  ["a key must be a string", (copse) => workQueue(copse, "/q").put("", untyped({ key: 42 }))],
   ["String(id)", () => partitionOf(untyped(42), 16)],
   ["check its port", (copse) => services(copse).register("a", { url: "http://host:undefined" })],
 ])("a mistaken argument is a TypeError that says %s, and nothing is sent", async (advice, call) => {
@@ -199,6 +200,36 @@ it.each<[string, (copse: Copse) => unknown]>([
   expect(`${error}`).toContain(advice);
   await copse.sync();
   expect(sent).toEqual(["sync"]);
+});
+
+it.each<[string, (copse: Copse) => Promise<unknown>]>([
+  [
+    "Did you mean lingerMs?",
+    async (copse) => (await register(copse)).leave(untyped({ linger: 0 })),
+  ],
+  [
+    "It has zone, triesMax",
+    (copse) =>
+      services(copse)
+        .discover("a")
+        .call(nothing, untyped({ tries: 1 })),
+  ],
+])("a mistaken option of a service says %s", async (advice, call) => {
+  const hub = new TestEnsemble();
+  await expect(hub.until(hub.connect().then(call))).rejects.toThrow(advice);
+});
+
+it.each<[string, (copse: Copse) => Promise<{ path: string; guard: Guard }>]>([
+  ["an ephemeral", (copse) => persistentEphemeral(copse, "/e", "")],
+  ["a group's member", (copse) => group(copse, "/g").join()],
+  ["a registration", register],
+])("%s as options guards the write", async (_, make) => {
+  const copse = await new TestEnsemble().connect();
+  const handle = await make(copse);
+  await copse.update("/a", () => "guarded", handle);
+  const deleted = copse.delete(handle.path);
+  await expect(copse.set("/a", "late", handle)).rejects.toMatchObject({ code: "GUARD_FAILED" });
+  await deleted;
 });
 
 it("a misspelled option beside a lock's fields is refused", async () => {
@@ -229,6 +260,13 @@ it.each<[string, (copse: Copse) => unknown]>([
   [
     "a group's member as options",
     async (copse) => copse.set("/", "", await group(copse, "/g").join()),
+  ],
+  [
+    "a signal's name for leave",
+    async (copse) => {
+      const left = (await register(copse)).leave(untyped("SIGTERM"));
+      await Promise.race([left, copse.sync()]);
+    },
   ],
   ["a set of paths", (copse) => multiLock(copse, untyped(new Set(["/a", "/b"])))],
   ["a TTL for an update", (copse) => copse.update("/a", () => "", untyped({ ttl: 5 }))],

@@ -83,6 +83,16 @@ describe.each([false, true])("[Y27] with readOnly: %s", (readOnly) => {
     page.logout().catch(ignore);
     expect(store.get()).toBe("");
   });
+
+  it("a logout that has timed out drops the values when the outage is noticed", async () => {
+    const { hub, page, mounted } = await annReads({ readOnly });
+    const { store } = mounted(page.store("/ann"));
+    await hub.advance(100);
+    hub.cutOff(page);
+    await expect(hub.until(page.logout({ timeoutMs: 100 }))).rejects.toThrow("TIMEOUT");
+    await hub.advance(25_000);
+    expect(store.get()).toBe("");
+  });
 });
 
 it("[Y27] a store keeps its value if the same user only loses a right", async () => {

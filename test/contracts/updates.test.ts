@@ -310,6 +310,12 @@ describe("a typed set", () => {
     const refused = { code: "SCHEMA", data: json(stored) };
     expect(await set({ limit: 1, owner: eve }, { version: 0 })).toEqual(refused);
   });
+  it.each([null, ""])("with a version fills a znode whose data is %j", async (data) => {
+    const Limit = defineNode(`/value-${paths++}`, z.object({ limit: z.number() }));
+    await copse.create(Limit.path, data);
+    await copse.set(Limit, { limit: 1 }, { version: 0 });
+    expect((await copse.get(Limit.path)).data).toBe('{"limit":1}');
+  });
   it("with another version is refused", async () => {
     expect(await set(raised, { version: 1 })).toEqual({ code: "BAD_VERSION", data: json(stored) });
   });
