@@ -80,3 +80,29 @@ it("another user's token gets another client, and a renewed token keeps the sess
   const ofBob = commits.filter(({ name }) => name === "bob");
   expect(ofBob.filter(({ value, id }) => value !== "" || id === "acme:ann")).toEqual([]);
 });
+
+it("the app's next client doesn't get what the server has read for the first", async () => {
+  const hub = await startHub();
+  const admin = await connect(hub.url);
+  await admin.create("/ann", "private");
+  const script = `
+    import { createElement as h } from "react";
+    import { createRoot } from "react-dom/client";
+    import { open } from "@copse/client";
+    import { CopseProvider, useNode } from "@copse/react";
+    const hydrated = { "/ann": ${JSON.stringify(await admin.get("/ann"))} };
+    const Page = ({ name }) => h("p", null, name + ": " + useNode("/ann").value);
+    const root = createRoot(document.body);
+    window.show = (name) =>
+      root.render(h(CopseProvider, { value: open("${hub.url}"), hydrated }, h(Page, { name })));`;
+  await admin.close();
+  await hub.destroy();
+  const served = await serveBundledPage(join(root, "apps/docs"), script);
+  const page = await (await launch()).newPage();
+  onTestFinished(() => page.close().then(() => served.close()));
+  await page.goto(served.url);
+  await page.evaluate('show("ann")');
+  await page.getByText("ann: private").waitFor();
+  await page.evaluate('show("bob")');
+  expect(await page.getByText("bob:").textContent()).toBe("bob: ");
+});

@@ -74,7 +74,8 @@ describe("three members", () => {
         (await metric(wiped.port, "copse_zxid")) ===
         (await metric((await ensemble.leader()).port, "copse_zxid")),
     );
-    expect(await metric(wiped.port, "copse_znodes")).toBe(303);
+    // Also three of the system, and three for the first histories.
+    expect(await metric(wiped.port, "copse_znodes")).toBe(306);
     await client.close();
   });
 

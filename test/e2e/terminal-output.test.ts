@@ -73,6 +73,9 @@ it("a new hub's log hides the notes on unused features", async () => {
   await copse(`ws://${listen}`, "lock", "/locks/a", "--", "true");
   await hub.printed(/this member leads/);
   expect(hub.out).not.toMatch(/ws transport|serves a password|tornBytes/);
+  // A hub outlives its terminal, because SIGHUP only reloads it.
+  hub.child.stdin!.write("\x03");
+  await hub.exited;
 });
 
 it("locks tells the time of queueing from the time of holding", async () => {

@@ -45,6 +45,18 @@ test("[A18] a new hub gets them once; what an admin removes does not come back",
   await again.destroy();
 });
 
+test("[A18] an empty hub takes first rules that are added at its second start", async () => {
+  const hub = await startHub({ firstRules: null, firstHistory: ["/config"] });
+  await hub.stop();
+  const firstRules = rulesFile([{ path: "/config/**", allow: allow("read", "create") }]);
+  const again = await startHub({ firstRules, firstHistory: ["/config"], dataDirectory: hub.data });
+  const copse = await connect(again.url);
+  expect(await copse.exists("/copse/rules")).not.toBeNull();
+  expect(await copse.exists("/config")).not.toBeNull();
+  await copse.close();
+  await again.destroy();
+});
+
 test("[A18] rules that the hub would refuse keep it from starting", async () => {
   const firstRules = rulesFile([{ path: "config", allow: allow("read") }]);
   await expect(startHub({ firstRules })).rejects.toThrow(/first-rules: .*rules\[0\]\.path/);

@@ -316,30 +316,33 @@ it("a new tab has its identity after the logout of another tab", async () => {
   expect((await (await openTab({ token })).get("/ann")).data).toBe("private");
 });
 
-it.each(["a new tab", "a login"])("a tab that has logged out gains nothing from %s", async (way) => {
-  const { hub, writer, sharing, openTab } = await simulatedTabs();
-  const acl = [{ scheme: "token", id: "sim:ann", perms: ["read"] }] as const;
-  await writer.create("/ann", "private", { acl });
-  const token = JSON.stringify({ sub: "ann", iat: 1e12, exp: 2e12 });
-  let isAlone = false;
-  const transport: Transport = (url, events) =>
-    (isAlone ? sharing.toHub : sharing.transport)(url, {
-      ...events,
-      closed: (code, reason) => {
-        isAlone ||= code === aloneCode;
-        events.closed(code, reason);
-      },
-    });
-  const ports = { ...(writer.clock as ClientPorts), transport };
-  const leaving = await hub.until(connect("ws://member-1", { token, readOnly: true, ports }));
-  let other = await openTab({ token });
-  await hub.until(leaving.logout());
-  if (way === "a new tab") other = await openTab({ token });
-  else await hub.until(other.auth({ scheme: "token", credential: token }));
-  await hub.advance(10_000);
-  expect((await other.get("/ann")).data).toBe("private");
-  await expect(leaving.get("/ann")).rejects.toMatchObject({ code: "NO_AUTH" });
-});
+it.each(["a new tab", "a login"])(
+  "a tab that has logged out gains nothing from %s",
+  async (way) => {
+    const { hub, writer, sharing, openTab } = await simulatedTabs();
+    const acl = [{ scheme: "token", id: "sim:ann", perms: ["read"] }] as const;
+    await writer.create("/ann", "private", { acl });
+    const token = JSON.stringify({ sub: "ann", iat: 1e12, exp: 2e12 });
+    let isAlone = false;
+    const transport: Transport = (url, events) =>
+      (isAlone ? sharing.toHub : sharing.transport)(url, {
+        ...events,
+        closed: (code, reason) => {
+          isAlone ||= code === aloneCode;
+          events.closed(code, reason);
+        },
+      });
+    const ports = { ...(writer.clock as ClientPorts), transport };
+    const leaving = await hub.until(connect("ws://member-1", { token, readOnly: true, ports }));
+    let other = await openTab({ token });
+    await hub.until(leaving.logout());
+    if (way === "a new tab") other = await openTab({ token });
+    else await hub.until(other.auth({ scheme: "token", credential: token }));
+    await hub.advance(10_000);
+    expect((await other.get("/ann")).data).toBe("private");
+    await expect(leaving.get("/ann")).rejects.toMatchObject({ code: "NO_AUTH" });
+  },
+);
 
 it("[U9] a tab that shares a resumed subscription keeps its value at the first rules", async () => {
   const { hub, writer, openTab } = await simulatedTabs();

@@ -25,7 +25,8 @@ type HydratedValues = Readonly<Record<string, HydratedValue>> | undefined;
 export type RenderedValues = readonly [
   /** Returns the server's value for a hook, given the hook's own option. */
   hydratedAt: (path: string, own?: HydratedValue) => HydratedValue | undefined,
-  user?: string | undefined,
+  /** A token's user, or the `status` of the app's own client, which its wrappers share. */
+  user?: unknown,
   /** Suspends, if the provider is about to open its client (`opening.ts`). */
   suspend?: (() => never) | false,
 ];
@@ -44,11 +45,11 @@ interface RenderedProps {
 export function useRendered(
   client: CopseReader | null,
   { url, hydrated, children }: RenderedProps,
-  user?: string,
+  user?: unknown,
 ): ReactElement {
   const [suspend, shown] = useOpening(!client && url !== undefined, children);
   /** By the stat of a value: the first user who got it. */
-  const [users] = useState(() => new WeakMap<object, string | undefined>());
+  const [users] = useState(() => new WeakMap<object, unknown>());
   const value = useMemo((): RenderedValues => {
     const hydratedAt: RenderedValues[0] = (path, given = hydrated?.[path]) => {
       const stat = Object(given?.stat);

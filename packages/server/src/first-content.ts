@@ -111,7 +111,7 @@ export class FirstContent {
 
   async #writeIfNew(member: Member, sockets: Pick<ClientSockets, "add">): Promise<void> {
     while (this.isPending && !this.#isStopped) {
-      if (isUsed(member)) this.isPending = false;
+      if (isUsed(member, this.#rules)) this.isPending = false;
       else if (!member.isServing || member.tree.ensemble.version === 0) await after(lookMs);
       else {
         const origin = { address: "127.0.0.1", unsentBytes: 0 };
@@ -155,13 +155,14 @@ export class FirstContent {
     };
     // A session begins with a txn, so this member's tree is up to date afterwards.
     const unconnected = await ask("connect", { name: "copse serve" });
-    if (unconnected !== null || isUsed(member)) return unconnected;
+    if (unconnected !== null || isUsed(member, this.#rules)) return unconnected;
     const rules = this.#rules;
     const unruled =
       rules && (await ask("create", { path: rulesPath, data: rules, why }, "NODE_EXISTS"));
     if (unruled !== null) return unruled;
     const roots = rules === null ? [] : ruleRoots(rules).map(({ path }) => path);
-    const histories = [...new Set(this.#config.firstHistory)].sort();
+    const hasHistories = member.tree.find(historyRoot) !== undefined;
+    const histories = hasHistories ? [] : [...new Set(this.#config.firstHistory)].sort();
     const ops = [
       ...histories.map((path) => ({ path: historyRoot + (path === "/" ? "" : path), data: "{}" })),
       ...roots.map((path) => ({ path })),
@@ -170,12 +171,12 @@ export class FirstContent {
     if (failure === null)
       this.#config.logger.info({ hasRules: rules !== null, roots, histories }, "set up a new hub");
     // Another member may have been quicker.
-    return isUsed(member) ? null : failure;
+    return isUsed(member, this.#rules) ? null : failure;
   }
 }
 
-function isUsed({ tree }: Member): boolean {
-  return (
-    tree.root.numChildren > 1 || tree.root.creations > 0 || tree.find(historyRoot) !== undefined
-  );
+/** An empty hub that began without first rules still takes them at a later start. */
+function isUsed({ tree }: Member, rules: string | null): boolean {
+  if (tree.root.numChildren > 1 || tree.root.creations > 0) return true;
+  return tree.find(historyRoot) !== undefined && (rules === null || tree.rules !== null);
 }

@@ -212,5 +212,6 @@ it("a read from the last running member doesn't wait for the others", async () =
   }
   const status = async (): Promise<number> => (await fetch(`http://${ready}`)).status;
   await expect.poll(status, { timeout: 30_000 }).toBeGreaterThanOrEqual(500);
-  expect((await copseOffline("get", "/kept", ...configs[0]!, "--timeout", "1h")).code).toBe(0);
+  const read = await copseOffline("get", "/kept", "--stale", ...configs[0]!, "--timeout", "1h");
+  expect(read.code).toBe(0);
 });

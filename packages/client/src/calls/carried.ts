@@ -1,8 +1,37 @@
-/** Sorts the znodes that a hub has shown into those that a copy carries, and those it leaves out. */
+/** Sorts the znodes that a hub has shown into those that a copy carries, and the rest. */
 import { CopseError } from "../errors.ts";
 import type { LiveZnode } from "../following/subscriptions.ts";
 import { parentOf, relativePath } from "../path.ts";
-import type { CarriedZnode, SubtreeContents } from "../subtree.ts";
+import type { AclItem } from "./acl.ts";
+import type { CreateKind, Data } from "./call.ts";
+
+/** A znode in an export or a copy. */
+export interface CarriedZnode {
+  /** Its path relative to the top of the subtree, which is ".". */
+  readonly path: string;
+  /** Its data. */
+  readonly data: Data;
+  /** The options with which it is created. */
+  readonly kind?: Pick<CreateKind, "acl" | "ttl" | "container">;
+  /** The ACL of descendants that are created without an ACL. */
+  readonly defaultAcl?: readonly AclItem[];
+  /** The number of its next sequential child. */
+  readonly counter?: number;
+  /** True if it belonged to a session. */
+  readonly isEphemeral?: boolean;
+  /** Its czxid, version and aversion at the time of reading. */
+  readonly read?: string;
+}
+
+/** The result of `carrySubtree`. */
+export interface SubtreeContents {
+  /** The znodes to copy, parents first. */
+  readonly znodes: readonly CarriedZnode[];
+  /** The paths of the subtree's ephemerals. */
+  readonly ephemerals: readonly string[];
+  /** The paths of quotas, rules and history settings, which are left out. */
+  readonly system: readonly string[];
+}
 
 /** @throws CopseError NO_AUTH if the data of a znode may not be read */
 export function contentsOf(
