@@ -39,6 +39,23 @@ describe("an election with observers", () => {
     expect(ghosts(hub, "/e")).toEqual([]);
   });
 
+  it.each([
+    ["a leader", true],
+    ["no leader", false],
+  ])("E13: an observer of %s fails when it loses the right to see it", async (_, hasLeader) => {
+    const hub = new TestEnsemble();
+    const [admin, watcher] = (await clientsOf(hub, 2)) as [Copse, Copse];
+    if (hasLeader) await election(admin, "/e").next();
+    const leaders = observeLeader(watcher, "/e");
+    await leaders.next();
+    const next = leaders.next().catch((error) => error);
+    await quiet([admin, watcher]);
+    const allow = [{ scheme: "world", id: "anyone", perms: ["read", "admin"] }];
+    const rules = [{ path: "/", allow }];
+    await admin.create("/copse/rules", JSON.stringify({ version: 1, otherwise: "deny", rules }));
+    expect(await hub.until(next)).toMatchObject({ code: "NO_AUTH" });
+  });
+
   it("wakes no observer if a candidate leaves", async () => {
     const hub = new TestEnsemble();
     const clients = await clientsOf(hub, 6);

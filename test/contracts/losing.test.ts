@@ -23,7 +23,7 @@ const using = (hold: Hold) => async (held: (Holding & { close(): Promise<void> }
 const holders: Record<string, Start> = {
   lock: (copse, options, hold) => recipes.lock(copse, "/x", options).then(using(hold)),
   tryLock: (copse, options, hold) => recipes.tryLock(copse, "/x", options).then(using(hold)),
-  withLock: (copse, options, hold) => recipes.withLock(copse, "/x", options, hold),
+  withLock: (copse, options, hold) => recipes.withLock(copse, "/x", options, hold).catch(onError),
   multiLock: (copse, options, hold) =>
     recipes.multiLock(copse, ["/x", "/y"], options).then(using(hold)),
   readLock: (copse, options, hold) => recipes.readLock(copse, "/x", options).then(using(hold)),
@@ -123,4 +123,37 @@ it("E5: a run that ends before it hears of its broken lock does not store its en
   link.heal();
   await hub.advance(100);
   expect(await ended()).toBe(before);
+});
+
+describe("E12: withLock", () => {
+  it.each([
+    [
+      "a break",
+      {},
+      (_: Copse, other: Copse, path: string) => other.delete(path),
+      "SESSION_EXPIRED",
+    ],
+    ["holdMs", { holdMs: 100 }, () => {}, "TIMEOUT"],
+    ["the client's close", {}, (copse: Copse) => void copse.close(), "CLOSED"],
+  ])("rejects with the function's result after %s", async (_, options, lose, code) => {
+    const hub = await testEnsemble();
+    const [copse, other] = [await hub.connect(), await hub.connect()];
+    const running = recipes.withLock(copse, "/x", options, async ({ path, signal }) => {
+      await lose(copse, other, path);
+      await aborted(signal);
+      return "billed";
+    });
+    expect(await hub.until(running.catch((error) => error))).toMatchObject({
+      code: "OUTCOME_UNKNOWN",
+      retryable: false,
+      result: "billed",
+      cause: { code },
+    });
+  });
+
+  it("resolves if the function releases the lock itself", async () => {
+    const copse = await (await testEnsemble()).connect();
+    const early = recipes.withLock(copse, "/x", (held) => held.close().then(() => "billed"));
+    expect(await early).toBe("billed");
+  });
 });

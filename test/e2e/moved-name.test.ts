@@ -10,6 +10,7 @@ import { temporaryFolder } from "../support/hub.ts";
 import { freePort, killAll, serve } from "../support/processes.ts";
 import { Relay } from "../support/relay.ts";
 
+// The hubs are `--insecure`, because they would take the names of these tests for a proxy.
 afterEach(killAll);
 
 it.each([
@@ -21,7 +22,7 @@ it.each([
   const lookup = (_name: string, _options: object, done: (...found: unknown[]) => void) =>
     setTimeout(done, answer.afterMs, null, [{ address: answer.address, family: 4 }]);
   for (const address of ["127.0.0.1", "127.0.0.2"])
-    await serve(temporaryFolder("moved"), port, "--listen", `${address}:${port}`);
+    await serve(temporaryFolder("moved"), port, "--listen", `${address}:${port}`, "--insecure");
   const spy = vi.spyOn(dns, "lookup").mockImplementation(lookup as never);
   onTestFinished(() => spy.mockRestore());
 
@@ -42,7 +43,7 @@ describe("a reconnect whose look-up takes 300 ms", () => {
     const relay = Object.assign(new Relay(), { to: hubPort });
     const port = await relay.listen();
     const url = `ws://${name}.test:${port}`;
-    await serve(temporaryFolder("moved"), hubPort);
+    await serve(temporaryFolder("moved"), hubPort, "--insecure");
     const answer = { address: "127.0.0.1", afterMs: 0 };
     const real = dns.lookup;
     const lookup = (host: string, ...rest: [object, (...found: unknown[]) => void]) =>
@@ -73,7 +74,8 @@ describe("a reconnect whose look-up takes 300 ms", () => {
     return { copse, held, relay, answer, reconnect };
   }
 
-  const otherHub = async () => (await serve(temporaryFolder("moved"), await freePort())).port;
+  const otherHub = async () =>
+    (await serve(temporaryFolder("moved"), await freePort(), "--insecure")).port;
 
   it.each([
     ["refuses", {}],

@@ -22,7 +22,11 @@ it.runIf(mayUseAsRoot("a nameless user"))(
     for (const path of [folder, join(folder, "data")]) chownSync(path, uid, uid);
     const serve = (...flags: string[]): Process => {
       const args = [join(folder, "bin/copse.js"), "serve", ...flags];
-      return new Process(process.execPath, args, { uid, cwd: folder, env: {} });
+      return new Process(process.execPath, args, {
+        uid,
+        cwd: folder,
+        env: { XDG_STATE_HOME: undefined },
+      });
     };
     const [port, peer] = [await freePort(), await freePort()];
     const alone = serve("--data", "data", "--listen", `127.0.0.1:${port}`);

@@ -19,7 +19,9 @@ describe.runIf(isPossible).concurrent("if the first name server is down", () => 
 
   beforeAll(async () => {
     names = await startSlowNames();
-    url = `ws://hub.test:${(await serve(temporaryFolder("names"), await freePort())).port}`;
+    // Otherwise it would take this name for a proxy.
+    const { port } = await serve(temporaryFolder("names"), await freePort(), "--insecure");
+    url = `ws://hub.test:${port}`;
   });
   afterAll(() => {
     killAll();

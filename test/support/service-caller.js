@@ -17,7 +17,9 @@ globalThis.fetch = (...given) => {
   return answer;
 };
 const copse = open(hub, { token, sessionTimeoutMs, allowClusterChange: true });
-const payments = services(copse).discover("payments", { cache: fileCache(cache) });
+const payments = services(copse).discover("payments", {
+  cache: fileCache(cache, { user: "caller" }),
+});
 
 async function send(method) {
   const response = await payments.fetch(`/${randomUUID()}`, { method, zone });

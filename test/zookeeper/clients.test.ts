@@ -1,14 +1,23 @@
 /** Programs for ZooKeeper work on a hub of copse. */
 
+import { readFileSync } from "node:fs";
 import { connect } from "@copse/client";
-import { withLock } from "@copse/recipes/lock";
+import { lock, tryLock, withLock } from "@copse/recipes/lock";
 import { afterEach, describe, expect, it } from "vitest";
 import { startZooKeeper } from "../conformance/zookeeper-server.ts";
 import { launch } from "../support/chromium.ts";
 import { temporaryFolder } from "../support/hub.ts";
 import { mayInstall } from "../support/machine.ts";
 import { serveModulePage } from "../support/module-page.ts";
-import { freePort, killAll, Process, type ServedHub, serve, until } from "../support/processes.ts";
+import {
+  freePort,
+  killAll,
+  Process,
+  root,
+  type ServedHub,
+  serve,
+  until,
+} from "../support/processes.ts";
 import { isFull, long } from "../support/sizes.ts";
 import { hasCurator, runJava } from "./java.ts";
 
@@ -75,6 +84,24 @@ describe("on a hub", () => {
     expect([await run.exited, run.err]).toEqual([0, ""]);
     await copse.close();
   });
+
+  it.runIf(hasKazoo)(
+    "the guide's class for kazoo and copse's default names exclude each other",
+    async () => {
+      const guide = readFileSync(`${root}/apps/docs/operating/zookeeper.md`, "utf8");
+      const hub = await serveZookeeper();
+      const copse = await connect(hub.url);
+      const held = await lock(copse, "/locks/key");
+      const run = runPython("held_lock.py", hub.zookeeper, /class SharedLock[^`]*/.exec(guide)![0]);
+      expect((await run.printed(/tried (\w+)\n/))[1]).toBe("False");
+      await held.close();
+      await run.printed(/holds/);
+      expect(await tryLock(copse, "/locks/key")).toBeNull();
+      run.child.stdin!.end("\n");
+      expect([await run.exited, run.err]).toEqual([0, ""]);
+      await copse.close();
+    },
+  );
 
   withJava("Curator works with its recipes", async () => {
     const hub = await serveZookeeper();

@@ -7,7 +7,7 @@ from kazoo.recipe.lock import Lock
 
 class SharedLock(Lock):
     _NODE_NAME = "-lock-"
-    _EXCLUDE_NAMES = ["-lock-"]
+    _EXCLUDE_NAMES = ["lock-"]
 
 
 client = KazooClient(hosts=sys.argv[1], timeout=10.0)

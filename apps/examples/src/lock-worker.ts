@@ -68,8 +68,9 @@ for (let turn = 1; turn <= Number(values.turns); turn++) {
     });
   } catch (error) {
     if (copse.state === "closed" && copse.refusal === null) break; // by a signal
-    if (!isCopseError(error, "SESSION_EXPIRED")) throw error;
-    turn--; // The session was lost: repeat this turn with the next one.
+    // Repeat this turn with the next session, unless the lock was lost after the turn's write.
+    if (isCopseError(error, "SESSION_EXPIRED")) turn--;
+    else if (!isCopseError(error, "OUTCOME_UNKNOWN")) throw error;
   }
   await pause(Number(values["pause-ms"]));
 }

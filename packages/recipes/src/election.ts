@@ -9,17 +9,19 @@ import {
   type Copse,
   compareSequences,
   isCopseError,
+  type LiveZnode,
   type OutageOptions,
   reportOutages,
 } from "@copse/client";
+import { nameOf } from "@copse/client/path";
 import { checkCall, checkOptions, placeOptions } from "./waiting/arguments.ts";
 import { Backoff } from "./waiting/backoff.ts";
 import { campaign, candidateKind } from "./waiting/campaign.ts";
 import type { Naming } from "./waiting/naming.ts";
-import { ignoreFailure, vanished } from "./waiting/own-znode.ts";
+import { ignoreFailure } from "./waiting/own-znode.ts";
 import { childrenOf, type HeldPlace, type PlaceOptions } from "./waiting/place.ts";
 import { withRetries } from "./waiting/retries.ts";
-import { untilSeen } from "./waiting/until-seen.ts";
+import { untilChanged } from "./waiting/until-changed.ts";
 
 export { type Candidate, type Leadership, type LeadOptions, lead } from "./elections/lead.ts";
 
@@ -140,6 +142,7 @@ async function* terms(
 
 /**
  * Iterates over the leaders at `path`; null if there is none.
+ * @throws CopseError NO_AUTH, also if the client loses the right to see the election later
  * @example
  * for await (const leader of observeLeader(copse, "/election/cron", { signal }))
  *   console.log(leader?.data);
@@ -161,15 +164,23 @@ async function* leaders(
 ): AsyncGenerator<Leader | null, void> {
   checkCall("observeLeader", copse, path);
   try {
-    for (;;) {
-      let leader = await leaderAt(copse, path, signal);
-      if (leader === null) {
-        yield null;
-        leader = await untilSeen(copse, [path], signal, () => leaderAt(copse, path, signal));
-      }
-      yield leader;
-      const { token } = leader;
-      await vanished(copse, leader.path, signal, ({ czxid }) => czxid === token);
+    for (let last: Leader | null | undefined; ; ) {
+      const leader = await leaderAt(copse, path, signal);
+      if (last === undefined || leader?.token !== last?.token) yield leader;
+      last = leader;
+      const isCandidate = ({ path: at, stat }: LiveZnode): boolean =>
+        stat.ephemeralOwner !== null && candidateKind(copse).waitsFor(nameOf(at));
+      await (leader === null
+        ? untilChanged(copse, path, "children", signal, (znodes) =>
+            znodes.some((one) => one.path !== path && isCandidate(one)),
+          )
+        : untilChanged(
+            copse,
+            leader.path,
+            "node",
+            signal,
+            ([own]) => own?.stat.czxid !== leader.token,
+          ));
     }
   } catch (error) {
     if (!signal.aborted && !isCopseError(error, "CLOSED")) throw error;

@@ -6,7 +6,7 @@ import { randomOf } from "./random.ts";
 
 /**
  * How a lock names its znodes. `curator` shares a queue with Curator, and with a kazoo lock class
- * that has `_NODE_NAME = "-lock-"` and `_EXCLUDE_NAMES = ["-lock-"]`.
+ * that has `_NODE_NAME = "-lock-"` and `_EXCLUDE_NAMES = ["lock-"]`.
  */
 export type Naming = "copse" | "curator";
 
