@@ -297,3 +297,16 @@ it.each(["/café", "/caf%C3%A9"])("follows the redirect of a POST to %s", async 
   await pay.fetch("/", post);
   expect(seen.at(-1)).toBe("0 GET /caf%C3%A9");
 });
+
+it.each([
+  ["its instance", "good"],
+  ["the target of a redirect", "UNAVAILABLE"],
+])("D1: a call whose connection to %s is refused gives %s", async (refuser, result) => {
+  const redirect = status(303, { location: `http://127.0.0.1:${await freePort()}` });
+  const { pay } = await serviceOf(good, refuser === "its instance" ? null : redirect, good);
+  const charging = pay.call(
+    ({ url }) => (url === "no URL" ? "good" : fetch(url, post).then((one) => one.text())),
+    { zone: "1" },
+  );
+  expect(await charging.catch(({ code }) => code)).toBe(result);
+});

@@ -20,6 +20,7 @@ const never = () => new Promise<never>(() => {});
 const onError = () => {};
 const refuse = () => Promise.reject(new Error("no", { cause: { code: "ECONNREFUSED" } }));
 const fail = () => Promise.reject(new Error("broken"));
+const repeatable = { isRetryable: () => true };
 
 /** Each name is an address, and its first letter is its zone. */
 async function fleet(names: readonly string[], discovering: DiscoverOptions = {}) {
@@ -40,7 +41,10 @@ async function fleet(names: readonly string[], discovering: DiscoverOptions = {}
   const tries: string[] = [];
   const faults: Record<string, () => unknown> = {};
   const call = (options?: ServiceCallOptions) =>
-    pay.call(({ url }) => tries.push(url) && (faults[url]?.() ?? url), options);
+    pay.call(({ url }) => tries.push(url) && (faults[url]?.() ?? url), {
+      ...repeatable,
+      ...options,
+    });
   /** The addresses that answer a hundred calls. */
   const served = async (options?: ServiceCallOptions) => {
     const answers = new Set();
@@ -100,6 +104,35 @@ describe("D1: call", () => {
       ["enough"],
       ["a1"],
     ]);
+  });
+});
+
+describe("D1: a call without isRetryable", () => {
+  const plain = { zone: "a", isRetryable: undefined };
+  const reset = () => Promise.reject(new Error("closed", { cause: { code: "ECONNRESET" } }));
+
+  it.each([never, fail, reset])("is not repeated if it may have arrived (%#)", async (fault) => {
+    const { hub, call, faults, tries } = await fleet(["a1", "b1", "b2"]);
+    faults["a1"] = fault;
+    await expect(hub.until(call(plain))).rejects.toMatchObject({
+      code: "UNAVAILABLE",
+      outcome: "unknown",
+      message: expect.stringContaining("isRetryable"),
+    });
+    expect(tries).toEqual(["a1"]);
+  });
+
+  it("avoids the address that has failed", async () => {
+    const { call, faults } = await fleet(["a1", "b1"]);
+    faults["a1"] = fail;
+    await expect(call(plain)).rejects.toThrow("broken");
+    expect(await call(plain)).toBe("b1");
+  });
+
+  it("is repeated after a refused connection", async () => {
+    const { call, faults } = await fleet(["a1", "b1"]);
+    faults["a1"] = refuse;
+    expect(await call(plain)).toBe("b1");
   });
 });
 
@@ -421,7 +454,8 @@ it.each([refuse, fail])(
     faults["a3"] = crashed;
     for (let count = 0; count < 500; count++) {
       expect(await call()).not.toBe("a3");
-      for (const _ of [1, 2]) await pay.call(({ url }) => (faults[url] ?? fail)()).catch(onError);
+      for (const _ of [1, 2])
+        await pay.call(({ url }) => (faults[url] ?? fail)(), repeatable).catch(onError);
       await hub.advance(20);
     }
   },

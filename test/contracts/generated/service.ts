@@ -49,6 +49,7 @@ export function serviceModel(
       await pay.call(({ url }) => tried.push(url) && ask(url, isBadRoute), {
         triesMax,
         tryMs,
+        isRetryable: () => true,
       });
       stage.count("calls");
     } catch (error) {

@@ -25,7 +25,10 @@ export interface ServiceCallOptions {
   readonly tryMs?: number | undefined;
   /** Cancels the call. */
   readonly signal?: AbortSignal | null | undefined;
-  /** Decides whether an error leads to another try. Default: every error does. */
+  /**
+   * Decides whether an error or a timeout leads to another try. By default, `call` tries again only
+   * if the connection could not be made. For `fetch`, it can only prevent a try.
+   */
   readonly isRetryable?: ((error: unknown) => boolean) | undefined;
 }
 
@@ -42,7 +45,9 @@ export interface TryPlan<T> {
   /** False if the error says that the instance was not reached. */
   isAnswer(error: unknown): boolean;
   /** retry, stop: the instance has failed. rethrow: the error is the caller's to handle. */
-  judge(error: unknown): "retry" | "stop" | "rethrow";
+  judge(error: unknown, target: ServiceTarget): "retry" | "stop" | "rethrow";
+  /** Ends the message of the error after a `stop`. */
+  readonly stopAdvice?: string;
 }
 
 /** Longer timers fire at once. */
@@ -68,6 +73,7 @@ export async function withTries<T>(
   const wish = { zone, tried, needsHttp: plan.needsHttp, isRepeatable: plan.isRepeatable };
   /** An address that gets a second try if no other is left. */
   let closing: ServiceTarget | undefined;
+  let advice = "";
   while (tried.length < triesMax) {
     signal?.throwIfAborted();
     const now = clock.now();
@@ -87,7 +93,7 @@ export async function withTries<T>(
       const error = end.kind === "threw" ? end.error : lateness(tryMs);
       const isRefused = causesOf(error).some(({ code }) => refusedCodes.includes(code));
       if (isRefused) book.refused(target);
-      const verdict = plan.judge(error);
+      const verdict = plan.judge(error, target);
       if (isRefused || end.kind === "abandoned") outcome = "silent";
       else if (verdict !== "rethrow") outcome = plan.isAnswer(error) ? "failed" : "silent";
       if (verdict === "rethrow") throw error;
@@ -97,14 +103,17 @@ export async function withTries<T>(
       else if (closing === target) closing = undefined;
       tried.push(target);
       errors.push(error);
-      if (verdict === "stop") break;
+      if (verdict === "stop") {
+        advice = plan.stopAdvice ?? "";
+        break;
+      }
     } finally {
       finish(outcome, clock.now());
     }
   }
   if (tried.length === 0) throw directory.emptiness;
   const lines = tried.map(({ instance }, at) => `${instance.url} (${messageOf(errors[at])})`);
-  const why = `every try of the service has failed: ${lines.join(", ")}`;
+  const why = `every try of the service has failed: ${lines.join(", ")}${advice}`;
   throw new CopseError("UNAVAILABLE", why, { path, cause: errors.at(-1), outcome: "unknown" });
 }
 
@@ -160,6 +169,22 @@ export function isConnectError(error: unknown): boolean {
     ({ code, syscall }) => unsentCodes.includes(code) || syscall === "connect",
   );
 }
+
+/**
+ * False if the error names another port than the address. That connection may have followed a
+ * request that has arrived, as after a redirect.
+ */
+export function isConnectErrorOf(address: string, error: unknown): boolean {
+  const [, scheme = "", own = defaultPorts[scheme]] = schemeAndPort.exec(address)!;
+  // Node lists an error for each IP address of a name.
+  const ports = causesOf(error).map(({ port, errors }) => port ?? Object(errors)[0]?.port);
+  const isElsewhere = own !== undefined && ports.some((port) => port && `${port}` !== own);
+  return isConnectError(error) && !isElsewhere;
+}
+
+/** An address need not be a URL, so both parts are optional. */
+const schemeAndPort = /^(?:(\w+:)\/\/)?(?:[^/?#]*:(\d+)(?:[/?#]|$))?/;
+const defaultPorts: Readonly<Record<string, string>> = { "http:": "80", "https:": "443" };
 
 /** The error itself, its cause, and so on. */
 export function causesOf(error: unknown): Readonly<Record<string, unknown>>[] {
