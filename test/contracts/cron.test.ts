@@ -112,6 +112,51 @@ describe("E5: a cron run", () => {
   });
 });
 
+describe("E12: since", () => {
+  const periodMs = 20_000;
+
+  it("is the time of the last run that succeeded", async () => {
+    const hub = new TestEnsemble();
+    const fail = () => Promise.reject(new Error("no database"));
+    const jobs = [onError, fail, () => new Promise(() => {}), onError, onError];
+    const runs: Run[] = [];
+    const job = (run: Run) => jobs[runs.push(run) - 1]!();
+    for (const copse of [await hub.connect(), await hub.connect()])
+      schedule(copse, "/c", "*/20 * * * * *", job, { holdMs: 100, onError });
+    while (runs.length < jobs.length) await hub.advance(1_000);
+    const periods = runs.map(({ at, since }) => (Number(at) - Number(since)) / periodMs);
+    expect(periods.slice(1)).toEqual([1, 2, 3, 1]);
+  });
+
+  /** Times are periods before the next run. A worker of 0.16 keeps `succeeded` as it finds it. */
+  it.each([
+    { what: "a success", outcome: "done", known: [5, 2], since: 1 },
+    { what: "a failure", outcome: "failed", known: [5, 2], since: 5 },
+    { what: "an unknown run and a failure", outcome: "failed", known: [5, 3], since: 2 },
+    { what: "a failure without any record", outcome: "failed", since: 2 },
+    { what: "a run that keeps crashing", outcome: "failed", isCrashing: true, since: 1 },
+  ])("after $what of an older worker is $since runs ago", async (given) => {
+    const { outcome, known, isCrashing, since } = given;
+    const hub = new TestEnsemble();
+    const copse = await hub.connect();
+    await hub.advance(10 * periodMs + 1_000 - (copse.clock.now() % periodMs));
+    const dueMs = copse.clock.now() - (copse.clock.now() % periodMs);
+    const ago = (periods: number) => new Date(dueMs - periods * periodMs).toISOString();
+    const state = {
+      ended: ago(1),
+      begun: ago(isCrashing ? 0 : 1),
+      attempt: isCrashing ? 4 : 1,
+      lastRun: { at: ago(1), outcome, durationMs: 0 },
+      succeeded: known && { at: ago(known[0]!), asOf: ago(known[1]!) },
+    };
+    await copse.create("/c", JSON.stringify(state));
+    const run = new Promise<Run>((job) =>
+      schedule(copse, "/c", "*/20 * * * * *", job, { onError }),
+    );
+    expect((await hub.until(run)).since.toISOString()).toBe(ago(since));
+  });
+});
+
 it("E6: a run is repeated if it goes on after a shutdown has aborted its fetches", async () => {
   const hub = new TestEnsemble();
   const copse = await hub.connect();

@@ -226,7 +226,7 @@ describe("a cron job", () => {
     await failing.close();
     expect(errors).toEqual([new Error("no paper")]);
     const { attempt, since } = await firstRun("2026-05-03T12:00:00Z", "0 3 * * *");
-    expect([attempt, since]).toEqual([1, failing.run.at]);
+    expect([attempt, since]).toEqual([1, failing.run.since]);
   });
 
   it("is refused if its expression or zone is wrong, and overwrites no other data", async () => {

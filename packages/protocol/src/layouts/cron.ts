@@ -26,6 +26,8 @@ export interface CronState {
   readonly next?: unknown;
   /** Read it with `lastRunOf`. */
   readonly lastRun?: unknown;
+  /** `at` is the last run that succeeded, among the runs up to `asOf`. */
+  readonly succeeded?: unknown;
 }
 
 /** The hub does not look at longer data. */
