@@ -1,5 +1,5 @@
 /** Work queues with a definition, and the types of queues without. On simulated time. */
-import { defineNode, textNode } from "@copse/client";
+import { CopseError, defineNode, textNode } from "@copse/client";
 import { lock } from "@copse/recipes/lock";
 import { countJobs, type ExtendableJob, workQueue } from "@copse/recipes/work-queue";
 import { TestEnsemble } from "@copse/testing";
@@ -44,6 +44,7 @@ it("J8: a job that doesn't match fails with SCHEMA, and the worker goes on", asy
   const [seen, errors]: [unknown[], unknown[]] = [[], []];
   typed.work(({ data, attempt }) => seen.push([data.to, attempt]), {
     attemptsMax: 2,
+    retryMs: 1_000,
     onError: (error) => errors.push(error),
   });
   await hub.advance(5_000);
@@ -51,6 +52,47 @@ it("J8: a job that doesn't match fails with SCHEMA, and the worker goes on", asy
   expect(errors).toMatchObject(Array(8).fill({ code: "SCHEMA" }));
   expect(await countJobs(copse, "/q")).toMatchObject({ failed: 4, waiting: 0, retrying: 0 });
   expect((await copse.get("/q/failed/job-0000000000/error")).data).toContain("SCHEMA");
+});
+
+it.each([
+  [{}, [0, 40, 120, 280, 600]],
+  [{ attemptsMax: 2 }, [0, 600]],
+  [{ retryMs: 1_000 }, [0, 1, 3, 7, 15]],
+])("J8: with %j, a job that doesn't match is tried after %j s", async (options, expected) => {
+  const { hub, typed, plain } = await start();
+  await plain.put('{"to":7}');
+  const [startedAt, seconds] = [hub.now(), [] as number[]];
+  const onError = () => seconds.push(Math.floor((hub.now() - startedAt) / 1_000));
+  typed.work(() => {}, { ...options, onError });
+  await hub.advance(610_000);
+  expect(seconds).toEqual(expected);
+});
+
+it("J8: a newer worker gets the job that an older schema has rejected", async () => {
+  const { hub, copse, typed } = await start();
+  const newer = workQueue(copse, defineNode("/q", z.object({ to: z.array(z.string()) })));
+  await newer.put({ to: ["ada"] });
+  const older = typed.work(() => {}, { onError: () => {} });
+  await hub.advance(300_000);
+  await older.close();
+  const seen: unknown[] = [];
+  newer.work(({ data }) => seen.push(data));
+  await hub.advance(310_000);
+  expect(seen).toEqual([{ to: ["ada"] }]);
+});
+
+it("J8: a SCHEMA error of the function has the usual delays, and onError gets text", async () => {
+  const { hub, typed } = await start();
+  await typed.put(toAda);
+  const reported: unknown[] = [];
+  typed.work(() => Promise.reject(new CopseError("SCHEMA", "of another znode")), {
+    onError: (_, job) => {
+      expectTypeOf(job!.data).toEqualTypeOf<string | null>();
+      reported.push(job!.data);
+    },
+  });
+  await hub.advance(16_000);
+  expect(reported).toEqual(Array(5).fill(JSON.stringify(toAda)));
 });
 
 it("J8: take fails a job that doesn't match, so the next take gets the next job", async () => {
