@@ -42,7 +42,7 @@ describe("an election with observers", () => {
   it.each([
     ["a leader", true],
     ["no leader", false],
-  ])("E13: an observer of %s fails when it loses the right to see it", async (_, hasLeader) => {
+  ])("E14: an observer of %s fails when it loses the right to see it", async (_, hasLeader) => {
     const hub = new TestEnsemble();
     const [admin, watcher] = (await clientsOf(hub, 2)) as [Copse, Copse];
     if (hasLeader) await election(admin, "/e").next();

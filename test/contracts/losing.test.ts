@@ -125,7 +125,7 @@ it("E5: a run that ends before it hears of its broken lock does not store its en
   expect(await ended()).toBe(before);
 });
 
-describe("E12: withLock", () => {
+describe("E13: withLock", () => {
   it.each([
     [
       "a break",

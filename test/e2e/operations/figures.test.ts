@@ -21,7 +21,10 @@ const ready = async (port: number): Promise<string> => {
 
 describe("metrics", () => {
   it("have every series from the first scrape on, and count events", async () => {
-    const hub = await serve(temporaryFolder("figures"), await freePort(), "--log-level", "warn");
+    // The first histories would be written by a client, which counts too.
+    const config = join(temporaryFolder("settings"), "copse.json");
+    writeFileSync(config, JSON.stringify({ firstHistory: [], logLevel: "warn" }));
+    const hub = await serve(temporaryFolder("figures"), await freePort(), "--config", config);
     const first = await scraped(hub.port);
     for (const op of ["get", "create", "connect", "snapshot", "subscribe"]) {
       expect([op, figure(first, `copse_request_seconds_count{op="${op}"}`)]).toEqual([op, 0]);

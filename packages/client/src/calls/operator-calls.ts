@@ -26,7 +26,7 @@ import type { MemberWanted, Page, SearchPage } from "./inspection.ts";
 export class OperatorCalls extends EventTarget {
   /** Raw requests of the protocol, for recipes. */
   readonly calls: Calls;
-  /** @internal */
+  /** For subclasses: `calls`, which first refuse unknown options. */
   protected readonly checked: Pick<Calls, "read" | "write">;
 
   constructor(calls: Calls) {
