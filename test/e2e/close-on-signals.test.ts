@@ -273,6 +273,27 @@ async function expectNoJobs(queue: string, hub: string | string[] = url): Promis
   expect(Object.values(await countJobs(copse, queue))).toEqual([0, 0, 0, 0, 0]);
 }
 
+it.each([
+  ["a traced client", "closeOnSignals(traced(copse), [stopping]);"],
+  ["another copy of the package", "copy.closeOnSignals(copse, [stopping]);"],
+])("X13: a second call with %s lets the job of the first finish", async (name, second) => {
+  const queue = `/${name.replaceAll(" ", "-")}`;
+  const run = startWith(`
+    import { traced } from "@copse/client/opentelemetry";
+    const file = new URL("process/close-on-signals.js?copy", import.meta.resolve("@copse/client/process"));
+    const copy = await import(file);
+    ${midJob(queue)}
+    const asking = { close: () => pause(1).then(() => copse.sync()).finally(() => console.log("asked")) };
+    closeOnSignals(copse, [worker, asking]);
+    ${second}`);
+  await signal(run);
+  await run.printed(/asked/);
+  tell(run);
+  await run.exited;
+  expect(run.out).toBe("ready\nstopping\nasked\nfinished\nclosed\n");
+  await expectNoJobs(queue);
+});
+
 describe("beside NestJS", () => {
   /** Its last line is printed when the repeated signal has arrived. */
   const nest = (options = "{}", hooks = "") => `
