@@ -318,12 +318,12 @@ describe("beside NestJS", () => {
     await expectNoJobs("/nest");
   });
 
-  it("X13: a person's signal after Nest's ends the process", async () => {
+  it("X13: a person's Ctrl-C after Nest's signal ends the process", async () => {
     const run = startWith(midJob("/nest-forced") + nest() + closing);
     await signal(run);
     await run.printed(/repeated/);
-    run.child.kill("SIGTERM");
-    expect(await run.exited).toBe(143);
+    run.child.kill("SIGINT");
+    expect(await run.exited).toBe(130);
     expect(run.out).not.toContain("finished");
     expect(run.err).toBe("");
   });
@@ -355,42 +355,58 @@ it("X13: a Ctrl-C that concurrently passes on to a child without a terminal is o
   expect(await run.exited).toBe(0);
 });
 
-it.each([
-  ["SIGTERM", 143, 0],
-  ["SIGINT", 130, 1_050],
-] as const)(
-  "X13: a second %s ends the process, also if a listener has left",
-  async (name, code, pauseMs) => {
-    const run = startWith(`
-    process.once("${name}", () => {});
-    closeOnSignals(copse, [{ close: told }, { close: () => pause(${pauseMs}).then(stopping.close) }]);`);
-    await signal(run, name);
-    run.child.kill(name);
-    expect(await run.exited).toBe(code);
-  },
-);
+it("X13: a second Ctrl-C ends the process at once", async () => {
+  const run = startWith(
+    "closeOnSignals(copse, [{ close: told }, { close: () => pause(1_050).then(stopping.close) }]);",
+  );
+  await signal(run, "SIGINT");
+  run.child.kill("SIGINT");
+  expect(await run.exited).toBe(130);
+});
 
-describe("a signal that a listener of `once` sends to its own process", () => {
-  const again = `process.once("SIGTERM", () => {
-    process.on("SIGUSR2", () => console.log("sent"));
-    process.kill(process.pid, "SIGTERM");
-    setTimeout(() => process.kill(process.pid, "SIGUSR2"), 50);
-  });`;
+describe("a repeated SIGTERM", () => {
+  /** Only the signal can end this process. */
+  const staying = `
+    setInterval(() => {}, 1_000);
+    let signals = 0;
+    for (const name of ["SIGTERM", "SIGINT"])
+      process.on(name, () => ++signals === 2 && setImmediate(console.log, "repeated"));`;
 
-  it("X13: lets a job finish", async () => {
-    const run = startWith(`${midJob("/once")} ${again} closeOnSignals(copse, [worker, stopping]);`);
+  it.each(["SIGTERM", "SIGINT"] as const)(
+    "X13: after a %s waits for the stop, and then ends the process",
+    async (first) => {
+      const run = startWith(`${midJob(`/${first}`)} ${staying}
+        closeOnSignals(copse, [worker, stopping], { after: () => console.log("after") });`);
+      await signal(run, first);
+      run.child.kill("SIGTERM");
+      await run.printed(/repeated/);
+      tell(run);
+      expect(await run.exited).toBe(143);
+      expect(run.out).toBe("ready\nstopping\nrepeated\nfinished\nclosed\nafter\n");
+      await expectNoJobs(`/${first}`);
+    },
+  );
+
+  it("X13: waits for a client that was added after the first signal", async () => {
+    const run = startWith(`${staying}
+      const other = await connect("${url}");
+      const slow = { close: () => told().then(() => console.log("finished")) };
+      closeOnSignals(copse, [], { after() { closeOnSignals(other, [slow]); stopping.close(); } });`);
     await signal(run);
-    await run.printed(/sent/);
+    run.child.kill("SIGTERM");
+    await run.printed(/repeated/);
     tell(run);
     expect(await run.exited).toBe(143);
-    await expectNoJobs("/once");
+    expect(run.out).toContain("finished");
   });
+});
 
-  long("X13: ends a stop that hangs", async () => {
-    const run = startWith(`${again} closeOnSignals(copse, [{ close: told }, stopping]);`);
-    await signal(run);
-    expect(await run.exited).toBe(143);
-  });
+it("X13: a stop leaves process.kill as it is", async () => {
+  const run = startWith(`const { kill } = process;
+    closeOnSignals(copse, [stopping], { after: () => console.log("same:", kill === process.kill) });`);
+  await signal(run);
+  await run.exited;
+  expect(run.out).toContain("same: true");
 });
 
 const withChannel: StdioOptions = ["pipe", "pipe", "pipe", "ipc"];

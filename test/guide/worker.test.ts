@@ -179,7 +179,7 @@ describe("with a function that", () => {
     expectOneAtATime(failing, healthy);
   });
 
-  it("X13: hangs, it leads after SIGTERM until a second signal", async () => {
+  it("X13: hangs, it leads after SIGTERM until Ctrl-C", async () => {
     const hung = await startWorker(hub.url, hangs);
     await hung.printed(/begun/);
     const next = await startWorker(hub.url, traced("$&"));
@@ -227,7 +227,7 @@ long("X13: ends at SIGTERM while the hub is frozen", async () => {
   expect(performance.now() - begunAt).toBeLessThan(13_000);
 });
 
-it("X13: ends at a second signal as the main process of a container", async () => {
+it("X13: ends at Ctrl-C during its stop as the main process of a container", async () => {
   mayUseAsRoot("a process namespace", ["unshare", "util-linux"]);
   const worker = await startWorker(hub.url, hangs, ["unshare", "--pid", "--kill-child"]);
   await worker.printed(/ready as 1\n.*begun/s);
@@ -235,8 +235,8 @@ it("X13: ends at a second signal as the main process of a container", async () =
   const main = Number(readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8"));
   process.kill(main, "SIGTERM");
   await worker.printed(/aborted/);
-  process.kill(main, "SIGTERM");
-  expect(await worker.exited).toBe(143);
+  process.kill(main, "SIGINT");
+  expect(await worker.exited).toBe(130);
 });
 
 it("is the file that the guide shows", () => {
