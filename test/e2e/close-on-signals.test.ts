@@ -251,6 +251,38 @@ describe("after", () => {
     expect(run.out).toBe("ready\nstopping\nclosed\nrolled back\nafter\n");
     expect(run.err).toContain("the hub is unreachable");
   });
+
+  it.each([
+    [
+      "a Node server",
+      `createServer(answer).listen(port, "127.0.0.1"); await once(app, "listening")`,
+    ],
+  ])("X13: waits for the request of %s in an outage", async (_, listening) => {
+    const [hub, port] = [await ownHub(), await freePort()];
+    const run = startWith(
+      `import { createServer } from "node:http";
+       const port = ${port};
+       let pool = "open";
+       async function answer(_, response) {
+         console.log("asked");
+         await once(copse.sessionSignal, "abort");
+         // Longer than other parts are awaited.
+         await pause(2_000);
+         response.end(pool);
+       }
+       const app = ${listening};
+       closeOnSignals(copse, [app, stopping], { after: () => console.log(pool = "ended") });`,
+      hub.url,
+    );
+    await run.printed(/ready/);
+    const response = fetch(`http://127.0.0.1:${port}`);
+    await run.printed(/asked/);
+    await hub.process.kill9();
+    await signal(run);
+    expect(await (await response).text()).toBe("open");
+    expect(await run.exited).toBe(0);
+    expect(run.out).toContain("ended");
+  });
 });
 
 /** A worker in the middle of a job, which ends when the test tells it to. */
