@@ -257,6 +257,11 @@ describe("after", () => {
       "a Node server",
       `createServer(answer).listen(port, "127.0.0.1"); await once(app, "listening")`,
     ],
+    [
+      "Fastify",
+      `(await import("fastify")).default().get("/", (_, reply) => void answer(_, reply.raw));
+       await app.listen({ port, host: "127.0.0.1" })`,
+    ],
   ])("X13: waits for the request of %s in an outage", async (_, listening) => {
     const [hub, port] = [await ownHub(), await freePort()];
     const run = startWith(
@@ -324,6 +329,92 @@ it.each([
   await run.exited;
   expect(run.out).toBe("ready\nstopping\nasked\nfinished\nclosed\n");
   await expectNoJobs(queue);
+});
+
+describe("a Fastify app, closed as the guide advises", () => {
+  const guide = readFileSync(join(root, "apps/docs/frameworks.md"), "utf8");
+  const [advice] = /^closeOnSignals\(.*/m.exec(guide)!;
+
+  /** Its `localhost` has two addresses, as on a machine with IPv6. */
+  async function startApp(route: string, before = "const worker = stopping;") {
+    const port = await freePort();
+    const run = startWith(`
+      import dns from "node:dns";
+      import fastify from "fastify";
+      const { lookup } = dns;
+      const addresses = ["127.0.0.1", "127.0.0.2"].map((address) => ({ address, family: 4 }));
+      dns.lookup = (name, options, done) => {
+        if (name !== "localhost") return lookup(name, options, done);
+        if (options.all) process.nextTick(done, null, addresses);
+        else process.nextTick(done ?? options, null, "127.0.0.1", 4);
+      };
+      const pool = { end: () => console.log("pool ended") };
+      const app = fastify().get("/", async (request, reply) => { console.log("asked"); ${route} });
+      ${before}
+      await app.listen({ port: ${port} });
+      ${advice}`);
+    await run.printed(/ready/);
+    const agent = new Agent({ keepAlive: true });
+    onTestFinished(() => agent.destroy());
+    const request = (host = "127.0.0.1") =>
+      new Promise<IncomingMessage>((resolve, reject) =>
+        get({ host, port, agent }, resolve).on("error", reject),
+      );
+    return { run, request };
+  }
+
+  it.each(["127.0.0.1", "127.0.0.2"])(
+    "X13: answers a keep-alive caller at %s, and exits soon after",
+    async (host) => {
+      const { run, request } = await startApp("await told(); await copse.sync(); return 'paid';");
+      const response = request(host);
+      await run.printed(/asked/);
+      await signal(run);
+      tell(run);
+      expect(await text(await response)).toBe("paid");
+      const answeredAt = performance.now();
+      expect(await run.exited).toBe(0);
+      // Fastify keeps a connection for 72 s.
+      expect(performance.now() - answeredAt).toBeLessThan(10_000);
+      expect(run.err).toBe("");
+    },
+  );
+
+  it("X13: finishes its job and its hooks before the pool ends", async () => {
+    const hook = `app.addHook("onClose", async () => stopping.close());`;
+    const { run } = await startApp("", midJob("/fastify") + hook);
+    await signal(run);
+    tell(run);
+    expect(await run.exited).toBe(0);
+    expect(run.out).toBe("ready\nstopping\nfinished\nclosed\npool ended\n");
+    await expectNoJobs("/fastify");
+  });
+
+  it("X13: stops waiting for an endless stream, but doesn't cut it", async () => {
+    const { run, request } = await startApp(
+      'reply.hijack().raw.write("first"); await told(); reply.raw.end(" last");',
+      `const worker = stopping;
+       const later = setTimeout;
+       globalThis.setTimeout = (call, ms) => later(call, ms === 20_000 ? 100 : ms);`,
+    );
+    const response = await request();
+    await signal(run);
+    await run.printed(/closed\npool ended/);
+    tell(run);
+    expect(await text(response)).toBe("first last");
+    expect(await run.exited).toBe(0);
+  });
+});
+
+it("X13: a part's `server` that the part leaves open isn't awaited", async () => {
+  const run = startWith(`
+    import { createServer } from "node:http";
+    const server = createServer();
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    closeOnSignals(copse, [{ ...stopping, server }], { after: () => server.close() });`);
+  await signal(run);
+  expect(await run.exited).toBe(0);
+  expect(run.err).toBe("");
 });
 
 describe("beside NestJS", () => {
