@@ -251,6 +251,43 @@ describe("after", () => {
     expect(run.out).toBe("ready\nstopping\nclosed\nrolled back\nafter\n");
     expect(run.err).toContain("the hub is unreachable");
   });
+
+  it.each([
+    [
+      "a Node server",
+      `createServer(answer).listen(port, "127.0.0.1"); await once(app, "listening")`,
+    ],
+    [
+      "Fastify",
+      `(await import("fastify")).default().get("/", (_, reply) => void answer(_, reply.raw));
+       await app.listen({ port, host: "127.0.0.1" })`,
+    ],
+  ])("X13: waits for the request of %s in an outage", async (_, listening) => {
+    const [hub, port] = [await ownHub(), await freePort()];
+    const run = startWith(
+      `import { createServer } from "node:http";
+       const port = ${port};
+       let pool = "open";
+       async function answer(_, response) {
+         console.log("asked");
+         await once(copse.sessionSignal, "abort");
+         // Longer than other parts are awaited.
+         await pause(2_000);
+         response.end(pool);
+       }
+       const app = ${listening};
+       closeOnSignals(copse, [app, stopping], { after: () => console.log(pool = "ended") });`,
+      hub.url,
+    );
+    await run.printed(/ready/);
+    const response = fetch(`http://127.0.0.1:${port}`);
+    await run.printed(/asked/);
+    await hub.process.kill9();
+    await signal(run);
+    expect(await (await response).text()).toBe("open");
+    expect(await run.exited).toBe(0);
+    expect(run.out).toContain("ended");
+  });
 });
 
 /** A worker in the middle of a job, which ends when the test tells it to. */
@@ -272,6 +309,113 @@ async function expectNoJobs(queue: string, hub: string | string[] = url): Promis
   await copse.sync();
   expect(Object.values(await countJobs(copse, queue))).toEqual([0, 0, 0, 0, 0]);
 }
+
+it.each([
+  ["a traced client", "closeOnSignals(traced(copse), [stopping]);"],
+  ["another copy of the package", "copy.closeOnSignals(copse, [stopping]);"],
+])("X13: a second call with %s lets the job of the first finish", async (name, second) => {
+  const queue = `/${name.replaceAll(" ", "-")}`;
+  const run = startWith(`
+    import { traced } from "@copse/client/opentelemetry";
+    const file = new URL("process/close-on-signals.js?copy", import.meta.resolve("@copse/client/process"));
+    const copy = await import(file);
+    ${midJob(queue)}
+    const asking = { close: () => pause(1).then(() => copse.sync()).finally(() => console.log("asked")) };
+    closeOnSignals(copse, [worker, asking]);
+    ${second}`);
+  await signal(run);
+  await run.printed(/asked/);
+  tell(run);
+  await run.exited;
+  expect(run.out).toBe("ready\nstopping\nasked\nfinished\nclosed\n");
+  await expectNoJobs(queue);
+});
+
+describe("a Fastify app, closed as the guide advises", () => {
+  const guide = readFileSync(join(root, "apps/docs/frameworks.md"), "utf8");
+  const [advice] = /^closeOnSignals\(.*/m.exec(guide)!;
+
+  /** Its `localhost` has two addresses, as on a machine with IPv6. */
+  async function startApp(route: string, before = "const worker = stopping;") {
+    const port = await freePort();
+    const run = startWith(`
+      import dns from "node:dns";
+      import fastify from "fastify";
+      const { lookup } = dns;
+      const addresses = ["127.0.0.1", "127.0.0.2"].map((address) => ({ address, family: 4 }));
+      dns.lookup = (name, options, done) => {
+        if (name !== "localhost") return lookup(name, options, done);
+        if (options.all) process.nextTick(done, null, addresses);
+        else process.nextTick(done ?? options, null, "127.0.0.1", 4);
+      };
+      const pool = { end: () => console.log("pool ended") };
+      const app = fastify().get("/", async (request, reply) => { console.log("asked"); ${route} });
+      ${before}
+      await app.listen({ port: ${port} });
+      ${advice}`);
+    await run.printed(/ready/);
+    const agent = new Agent({ keepAlive: true });
+    onTestFinished(() => agent.destroy());
+    const request = (host = "127.0.0.1") =>
+      new Promise<IncomingMessage>((resolve, reject) =>
+        get({ host, port, agent }, resolve).on("error", reject),
+      );
+    return { run, request };
+  }
+
+  it.each(["127.0.0.1", "127.0.0.2"])(
+    "X13: answers a keep-alive caller at %s, and exits soon after",
+    async (host) => {
+      const { run, request } = await startApp("await told(); await copse.sync(); return 'paid';");
+      const response = request(host);
+      await run.printed(/asked/);
+      await signal(run);
+      tell(run);
+      expect(await text(await response)).toBe("paid");
+      const answeredAt = performance.now();
+      expect(await run.exited).toBe(0);
+      // Fastify keeps a connection for 72 s.
+      expect(performance.now() - answeredAt).toBeLessThan(10_000);
+      expect(run.err).toBe("");
+    },
+  );
+
+  it("X13: finishes its job and its hooks before the pool ends", async () => {
+    const hook = `app.addHook("onClose", async () => stopping.close());`;
+    const { run } = await startApp("", midJob("/fastify") + hook);
+    await signal(run);
+    tell(run);
+    expect(await run.exited).toBe(0);
+    expect(run.out).toBe("ready\nstopping\nfinished\nclosed\npool ended\n");
+    await expectNoJobs("/fastify");
+  });
+
+  it("X13: stops waiting for an endless stream, but doesn't cut it", async () => {
+    const { run, request } = await startApp(
+      'reply.hijack().raw.write("first"); await told(); reply.raw.end(" last");',
+      `const worker = stopping;
+       const later = setTimeout;
+       globalThis.setTimeout = (call, ms) => later(call, ms === 20_000 ? 100 : ms);`,
+    );
+    const response = await request();
+    await signal(run);
+    await run.printed(/closed\npool ended/);
+    tell(run);
+    expect(await text(response)).toBe("first last");
+    expect(await run.exited).toBe(0);
+  });
+});
+
+it("X13: a part's `server` that the part leaves open isn't awaited", async () => {
+  const run = startWith(`
+    import { createServer } from "node:http";
+    const server = createServer();
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    closeOnSignals(copse, [{ ...stopping, server }], { after: () => server.close() });`);
+  await signal(run);
+  expect(await run.exited).toBe(0);
+  expect(run.err).toBe("");
+});
 
 describe("beside NestJS", () => {
   /** Its last line is printed when the repeated signal has arrived. */
@@ -297,12 +441,12 @@ describe("beside NestJS", () => {
     await expectNoJobs("/nest");
   });
 
-  it("X13: a person's signal after Nest's ends the process", async () => {
+  it("X13: a person's Ctrl-C after Nest's signal ends the process", async () => {
     const run = startWith(midJob("/nest-forced") + nest() + closing);
     await signal(run);
     await run.printed(/repeated/);
-    run.child.kill("SIGTERM");
-    expect(await run.exited).toBe(143);
+    run.child.kill("SIGINT");
+    expect(await run.exited).toBe(130);
     expect(run.out).not.toContain("finished");
     expect(run.err).toBe("");
   });
@@ -334,42 +478,58 @@ it("X13: a Ctrl-C that concurrently passes on to a child without a terminal is o
   expect(await run.exited).toBe(0);
 });
 
-it.each([
-  ["SIGTERM", 143, 0],
-  ["SIGINT", 130, 1_050],
-] as const)(
-  "X13: a second %s ends the process, also if a listener has left",
-  async (name, code, pauseMs) => {
-    const run = startWith(`
-    process.once("${name}", () => {});
-    closeOnSignals(copse, [{ close: told }, { close: () => pause(${pauseMs}).then(stopping.close) }]);`);
-    await signal(run, name);
-    run.child.kill(name);
-    expect(await run.exited).toBe(code);
-  },
-);
+it("X13: a second Ctrl-C ends the process at once", async () => {
+  const run = startWith(
+    "closeOnSignals(copse, [{ close: told }, { close: () => pause(1_050).then(stopping.close) }]);",
+  );
+  await signal(run, "SIGINT");
+  run.child.kill("SIGINT");
+  expect(await run.exited).toBe(130);
+});
 
-describe("a signal that a listener of `once` sends to its own process", () => {
-  const again = `process.once("SIGTERM", () => {
-    process.on("SIGUSR2", () => console.log("sent"));
-    process.kill(process.pid, "SIGTERM");
-    setTimeout(() => process.kill(process.pid, "SIGUSR2"), 50);
-  });`;
+describe("a repeated SIGTERM", () => {
+  /** Only the signal can end this process. */
+  const staying = `
+    setInterval(() => {}, 1_000);
+    let signals = 0;
+    for (const name of ["SIGTERM", "SIGINT"])
+      process.on(name, () => ++signals === 2 && setImmediate(console.log, "repeated"));`;
 
-  it("X13: lets a job finish", async () => {
-    const run = startWith(`${midJob("/once")} ${again} closeOnSignals(copse, [worker, stopping]);`);
+  it.each(["SIGTERM", "SIGINT"] as const)(
+    "X13: after a %s waits for the stop, and then ends the process",
+    async (first) => {
+      const run = startWith(`${midJob(`/${first}`)} ${staying}
+        closeOnSignals(copse, [worker, stopping], { after: () => console.log("after") });`);
+      await signal(run, first);
+      run.child.kill("SIGTERM");
+      await run.printed(/repeated/);
+      tell(run);
+      expect(await run.exited).toBe(143);
+      expect(run.out).toBe("ready\nstopping\nrepeated\nfinished\nclosed\nafter\n");
+      await expectNoJobs(`/${first}`);
+    },
+  );
+
+  it("X13: waits for a client that was added after the first signal", async () => {
+    const run = startWith(`${staying}
+      const other = await connect("${url}");
+      const slow = { close: () => told().then(() => console.log("finished")) };
+      closeOnSignals(copse, [], { after() { closeOnSignals(other, [slow]); stopping.close(); } });`);
     await signal(run);
-    await run.printed(/sent/);
+    run.child.kill("SIGTERM");
+    await run.printed(/repeated/);
     tell(run);
     expect(await run.exited).toBe(143);
-    await expectNoJobs("/once");
+    expect(run.out).toContain("finished");
   });
+});
 
-  long("X13: ends a stop that hangs", async () => {
-    const run = startWith(`${again} closeOnSignals(copse, [{ close: told }, stopping]);`);
-    await signal(run);
-    expect(await run.exited).toBe(143);
-  });
+it("X13: a stop leaves process.kill as it is", async () => {
+  const run = startWith(`const { kill } = process;
+    closeOnSignals(copse, [stopping], { after: () => console.log("same:", kill === process.kill) });`);
+  await signal(run);
+  await run.exited;
+  expect(run.out).toContain("same: true");
 });
 
 const withChannel: StdioOptions = ["pipe", "pipe", "pipe", "ipc"];
