@@ -34,7 +34,11 @@ async function expectWhole(files: Record<string, string>): Promise<void> {
   for (const { data } of members) rmSync(data, { recursive: true });
   restoreFiles(folder, files);
   await Promise.all(members.map((member) => ensemble.restart(member)));
-  for (const { url } of members) expect((await copse(url, "get", "/before")).out).toMatch(/^kept/);
+  // A read needs a quorum.
+  for (const { url } of members)
+    await expect
+      .poll(async () => (await copse(url, "get", "/before")).out, { timeout: 30_000 })
+      .toMatch(/^kept/);
   expect((await copse(urls[0]!, "hash")).code).toBe(0);
   expect(await scrape(members[0]!.port)).toContain('_replacements_total{peer="3"} 1');
   // Without the first member, a write needs the vote of the replaced one.

@@ -121,10 +121,13 @@ it.each([
   expect(keys[3]).not.toContain(keys[0]![0]);
 });
 
-it.each(["# the secret of the hub for production", "the-secret-of-the-hub-for-production"])(
-  "the line %s is no secret of its own",
-  async (line) => expect(await keysOf(`${line}\nOLD`)).toHaveLength(1),
-);
+it("a line of words is no secret of its own", async () =>
+  expect(await keysOf("the-secret-of-the-hub-for-production\nOLD")).toHaveLength(1));
+
+it("a comment is refused", () =>
+  expect(keysOf("# the secret of the hub for production\nOLD")).rejects.toThrow(
+    "line 1 has a comment",
+  ));
 
 it("a wrapped secret signs as a whole, as older members expect", async () => {
   const line = "Zz".repeat(32);

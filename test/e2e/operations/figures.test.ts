@@ -1,4 +1,6 @@
 /** A member reports metrics and its readiness to monitoring. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { connect } from "@copse/client";
 import { afterEach, describe, expect, it } from "vitest";
 import { CertificateAuthority } from "../../support/certificates.ts";

@@ -105,11 +105,12 @@ api.trace.setGlobalTracerProvider(new sdk.BasicTracerProvider({ spanProcessors: 
           parent?: { traceId: string; spanId: string };
         },
     );
-  // The client itself also reads the configuration.
+  // The client itself also reads the configuration, and a new hub creates its histories.
   expect([...new Set(spans.map(({ name }) => name))].sort()).toEqual([
     "copse connect",
     "copse create",
     "copse get",
+    "copse multi",
     "copse serving",
   ]);
   for (const { startTime, endTime } of spans)

@@ -29,6 +29,7 @@ export async function usedFolderSamples(command: string): Promise<Record<string,
   notifier.child.kill("SIGTERM");
   await notifier.exited;
   copse("set", "/config/sample", "2", "--why", "not posted", "--config", config);
+  copse("token", "create", "sample", "--role", "reader", "--config", config);
   copse("revoke", "sample", "--config", config);
   await hub.kill9();
   return filesIn(folder);
