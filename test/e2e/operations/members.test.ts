@@ -127,8 +127,13 @@ describe("running members", () => {
   });
 
   it("refuse writes that would fill the leader's disk, on any member, until another leads", async () => {
+    // If the full member leads first, the first histories can't be written, and nobody is ready.
     const ensemble = await EnsembleProcesses.start(3, {
-      flagsOf: (id) => (id === "1" ? EnsembleProcesses.config({ diskReserveBytes: 2 ** 50 }) : []),
+      flagsOf: (id) =>
+        EnsembleProcesses.config({
+          firstHistory: [],
+          ...(id === "1" && { diskReserveBytes: 2 ** 50 }),
+        }),
     });
     const all = ensemble.urls.join(",");
     const [full, two] = ensemble.members;
